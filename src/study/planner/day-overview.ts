@@ -1,4 +1,7 @@
-/** The plan with everything around it. Today shows it, and every ending takes its way on from it. */
+/**
+ * Combines the day's plan with its offers and card counts. The Today screen shows this overview, and the screen at the
+ * end of each activity uses it to suggest what to do next.
+ */
 import type { Deck, ModuleSummary, PuzzleIndex, PuzzleSummary } from '#content/compiled.ts';
 import { pickOutageOfWeek } from '#study/progress/course/outages.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
@@ -12,25 +15,25 @@ import { findRedo } from './redo.ts';
 import { getReviewQueue } from './review.ts';
 import { type DayPlan, buildDayPlan } from './tasks.ts';
 
-/** Everything that a returning learner sees. It arrives in one piece, so that nothing moves while the page loads. */
+/** All the data on a returning learner's Today screen. It's loaded in one go, to avoid layout shifts. */
 export interface DayOverview {
   readonly today: StudyDay;
   readonly modules: readonly ModuleSummary[];
   readonly puzzles: readonly PuzzleSummary[];
   readonly rows: StudyRows;
   readonly plan: DayPlan;
-  /** `null` if the cards are not on the device yet, and then the day is never called done. */
+  /** `null` if the cards haven't been downloaded yet. In that case, `isDone` is always false. */
   readonly collection: Collection | null;
-  /** Whether no task is open. A day that has asked for nothing is not done, but empty. */
+  /** True if no task is open. A day with no tasks and no due cards counts as empty rather than done. */
   readonly isDone: boolean;
-  /** The cards that are left although no task asks for them. */
+  /** Counts of the remaining cards that no task requires. `fresh` is the number of new cards. */
   readonly left: { readonly due: number; readonly fresh: number; readonly toRetry: number };
   readonly offers: readonly DayOffer[];
-  /** How many texts have versions that the learner has to choose from. */
+  /** The number of writings with conflicting edits for the learner to resolve. The caller fills this in. */
   readonly openChoices: number;
 }
 
-/** A learner may also begin with cards of their own, or with a deadline. */
+/** Besides studying, adding their own cards or setting a deadline also counts as the learner having started. */
 export function hasStartedStudying(
   { sections, checks, days, concepts, ownDeck, settings }: StudyRows,
   now: Instant,
@@ -39,23 +42,23 @@ export function hasStartedStudying(
   return hasStudied || ownDeck !== undefined || settings.readyBy >= toStudyDay(now);
 }
 
-interface DaySources extends Pick<DayOverview, 'modules'> {
+interface DayOverviewInput extends Pick<DayOverview, 'modules'> {
   readonly deck: Deck | null;
   readonly rows: StudyRows;
   readonly index: PuzzleIndex | null;
   readonly now: Instant;
 }
 
-export function buildDayOverview({ modules, rows, deck, index, now }: DaySources): DayOverview {
+export function buildDayOverview({ modules, rows, deck, index: puzzleIndex, now }: DayOverviewInput): DayOverview {
   const { days, settings, prompts } = rows;
   const today = toStudyDay(now);
   const collection = deck && buildCollection(deck, rows, today);
   const plan = collection
     ? getDayPlan(collection)
     : buildDayPlan({ modules, standing: rows, days, settings, cards: null, hasOwnCards: false, now });
-  const left = cardsLeft(collection, plan);
-  const puzzles = index?.puzzles ?? [];
-  const unsolved = puzzles.filter((puzzle) => !computePuzzleProgress(puzzle, rows.puzzles).isSolved);
+  const remaining = countRemainingCards(collection, plan);
+  const puzzles = puzzleIndex?.puzzles ?? [];
+  const unsolvedPuzzles = puzzles.filter((puzzle) => !computePuzzleProgress(puzzle, rows.puzzles).isSolved);
   const outage = pickOutageOfWeek(deck?.incidents ?? [], prompts, today);
   const redo = collection ? findRedo(collection) : undefined;
   const offers = chooseDayOffers({
@@ -64,19 +67,19 @@ export function buildDayOverview({ modules, rows, deck, index, now }: DaySources
     days,
     now,
     plan,
-    newCards: left.fresh,
-    unsolved,
+    newCards: remaining.fresh,
+    unsolved: unsolvedPuzzles,
     outage,
     redo,
   });
-  const isDone = collection !== null && plan.open.length === 0 && (plan.tasks.length > 0 || left.due > 0);
-  return { today, modules, puzzles, rows, plan, collection, isDone, left, offers, openChoices: 0 };
+  const isDone = collection !== null && plan.open.length === 0 && (plan.tasks.length > 0 || remaining.due > 0);
+  return { today, modules, puzzles, rows, plan, collection, isDone, left: remaining, offers, openChoices: 0 };
 }
 
-/** New cards wait behind the due ones, so they only count once none is due. */
-function cardsLeft(collection: Collection | null, { open }: DayPlan): DayOverview['left'] {
+/** New cards are queued behind due cards, so they're only counted once nothing is due. */
+function countRemainingCards(collection: Collection | null, { open: openTasks }: DayPlan): DayOverview['left'] {
   const toRetry = collection ? listCardsToRetry(collection).length : 0;
-  if (!collection || open.some(({ kind }) => kind === 'review')) return { due: 0, fresh: 0, toRetry };
+  if (!collection || openTasks.some(({ kind }) => kind === 'review')) return { due: 0, fresh: 0, toRetry };
   const { entries, due } = getReviewQueue(collection);
   return { due: countDueCards(collection), fresh: sumDueCards(due) > 0 ? 0 : entries.length, toRetry };
 }

@@ -1,6 +1,7 @@
 /**
- * The queue holds everything that could be reviewed on a day, and the plan says how much of it is asked for, alongside which
- * step of the course. Whatever a screen says about today or a coming day comes from here.
+ * Builds the day's plan from a collection. The review queue holds every card that could be reviewed on a day, while the
+ * plan says how many of them are required, and which course step. Screens get everything they say about today or a
+ * future day from here.
  */
 import { isBuried } from '#study/scheduling/next-day.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
@@ -17,35 +18,35 @@ import { findWaitingSince } from './waiting-since.ts';
 export const getDayPlan = memoisePerCollection((collection): DayPlan => {
   const { studyRows, today, ownCards } = collection;
   const now = { at: dayStartMs(today, studyRows.offset), offset: studyRows.offset };
-  const cards = reviewFacts(collection, now);
-  return buildDayPlan({ ...studyRows, standing: studyRows, cards, hasOwnCards: ownCards.length > 0, now });
+  const reviewFacts = computeReviewFacts(collection, now);
+  return buildDayPlan({ ...studyRows, standing: studyRows, cards: reviewFacts, hasOwnCards: ownCards.length > 0, now });
 });
 
 export const findOpenReviewTask = (collection: Collection): ReviewTask | undefined =>
   getDayPlan(collection).open.find((task) => task.kind === 'review');
 
-/** The cards of the day's review, including retries. There are none once it's finished. */
+/** Returns the cards in the day's review, including retries. It's empty once the review is finished. */
 export const getPlannedReviewCards = memoisePerCollection((collection): readonly QueuedCard[] => {
   const task = findOpenReviewTask(collection);
   return task ? buildReview(collection, { maxCards: task.cards }).entries : [];
 });
 
-export const isInPlannedReview = (collection: Collection, card: string): boolean =>
-  getPlannedReviewCards(collection).some((entry) => entry.card === card);
+export const isInPlannedReview = (collection: Collection, cardId: string): boolean =>
+  getPlannedReviewCards(collection).some((entry) => entry.card === cardId);
 
-function reviewFacts(collection: Collection, now: Instant): ReviewFacts {
+function computeReviewFacts(collection: Collection, now: Instant): ReviewFacts {
   const { studyRows, today } = collection;
   const { entries, due, time } = getReviewQueue(collection);
-  const planned = getDeadlineCards(collection);
-  const untaught = Math.max(0, planned.perDay - planned.introducedToday - planned.cards.length);
+  const deadlineCards = getDeadlineCards(collection);
+  const untaughtCount = Math.max(0, deadlineCards.perDay - deadlineCards.introducedToday - deadlineCards.cards.length);
   return {
     waiting: entries.length,
     retries: insertRetryCards(entries, listCardsToRetry(collection), time.leftMs).length - entries.length,
     isOwed: sumDueCards(due) > 0 || hasOwedNewCards(collection, now),
     reviewed: studyRows.cardRows.filter(({ reviewDay }) => reviewDay === today).length,
-    // A postponed card still counts if a lesson or a check has graded it since.
+    // A card that has been graded today still counts as postponed if the grade came from a lesson or a check.
     postponed: studyRows.cardRows.filter((row) => isBuried(row.buriedUntil, today) && row.reviewDay !== today).length,
-    stillToTeach: Math.min(untaught, time.slots - entries.length),
+    stillToTeach: Math.min(untaughtCount, time.slots - entries.length),
     slots: time.slots,
     waitingSince: findWaitingSince(collection),
   };

@@ -1,4 +1,4 @@
-/** Gathers the cards that are due, including those whose missed questions come back. */
+/** Gathers the cards that are due, including cards with a missed question to ask again. */
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
 import { type ReviewCard, isBuried, isDueBy, isDueOn } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -8,39 +8,41 @@ import { selectDueOwnCards, iterateImportedDueDays } from './own-cards.ts';
 import { getLastReviewDay } from './rhythm.ts';
 
 export interface DueCards {
-  /** In teaching order. */
+  /** The course's due cards, in teaching order. */
   readonly course: readonly ReviewCard[];
-  /** The most urgent first. */
+  /** The learner's own due cards, most urgent first. */
   readonly own: readonly ReviewCard[];
-  /** How many own cards are due, including those that wait for a weekly review. */
+  /** How many own cards are due, including those waiting for the next weekly review. */
   readonly ownCount: number;
-  /** The own texts that have already had a card today, or have one due. */
+  /** The keys of the own-card texts that already have a card due or seen today. Their sibling cards have to wait. */
   readonly busyTexts: ReadonlySet<string>;
   readonly missed: readonly MissedQuestion[];
 }
 
-/** Cards that became due after this day wait for the next weekly review. It's today for a daily learner. */
+/** Cards that became due after this day wait for the next weekly review. With daily reviews, it's today. */
 export const getDueCutoffDay = ({ settings, today }: Collection): StudyDay => getLastReviewDay(settings, today);
 
-/** An imported backlog can be huge, so it only fills the own cards up to `mostOwn`. */
+/**
+ * An imported backlog can be huge, so imported cards are only added while there are fewer than `maxOwnCards` own cards.
+ */
 export function gatherDueCards(
   collection: Collection,
   dueBy: StudyDay,
-  mostOwn: number,
+  maxOwnCards: number,
   missed = getDueMisses(collection, dueBy),
 ): DueCards {
   const { today } = collection;
-  const { due, busyTexts } = selectDueOwnCards(
+  const { due: dueOwnCards, busyTexts } = selectDueOwnCards(
     getOwnCardRows(collection),
     iterateImportedDueDays(collection),
     today,
-    mostOwn,
+    maxOwnCards,
   );
-  const isInTime = (row: ReviewCard): boolean => isDueBy(row, dueBy, today);
+  const isDueByCutoff = (row: ReviewCard): boolean => isDueBy(row, dueBy, today);
   return {
-    course: listDueCourseCards(collection, missed).filter(isInTime),
-    own: due.filter(isInTime),
-    ownCount: due.length,
+    course: listDueCourseCards(collection, missed).filter(isDueByCutoff),
+    own: dueOwnCards.filter(isDueByCutoff),
+    ownCount: dueOwnCards.length,
     busyTexts,
     missed,
   };
@@ -48,26 +50,39 @@ export function gatherDueCards(
 
 export const sumDueCards = ({ course, own }: DueCards): number => course.length + own.length;
 
-/** Ignores the daily limit, and so goes through a whole imported backlog. The way to the first card doesn't call it. */
+/**
+ * Counts the due cards regardless of the daily limit. It scans the whole imported backlog, so it isn't called on the
+ * path to the first card.
+ */
 export const countDueCards = (collection: Collection, dueBy = getDueCutoffDay(collection)): number =>
   sumDueCards(gatherDueCards(collection, dueBy, Infinity, getDueMisses(collection, getDueCutoffDay(collection))));
 
 /**
- * A missed question's card is due whatever its schedule says, and even if it has none. It counts as the longest overdue,
- * so that a full review doesn't leave it out.
+ * Returns the course's due cards in teaching order. A card with a missed question is due whatever its schedule says,
+ * even if it has never been started. It gets `dueDay: 0`, making it the most overdue, so that a full review doesn't
+ * drop it.
  */
 export function listDueCourseCards(collection: Collection, missed: readonly MissedQuestion[]): readonly ReviewCard[] {
   const { deck, rows, today } = collection;
   return deck.cards.flatMap(({ id }) => {
     const row = rows.get(id);
-    if (missed.some(({ card }) => card === id)) return { ...unstartedCard, ...row, card: id, dueDay: 0 };
+    if (missed.some(({ card }) => card === id)) return { ...unstartedCardDefaults, ...row, card: id, dueDay: 0 };
     return row && isCardRowCurrent(collection, row) && isDueOn(row, today) ? row : [];
   });
 }
 
-const unstartedCard = { memory: null, lastDay: null, buriedUntil: null, isSureAndWrong: false, isSuspended: false };
+const unstartedCardDefaults = {
+  memory: null,
+  lastDay: null,
+  buriedUntil: null,
+  isSureAndWrong: false,
+  isSuspended: false,
+};
 
-/** Again promises that a card returns soon, even if the learner leaves the review in between. */
+/**
+ * Returns the cards whose last review grade today was Again. That grade promises that the card will return soon, even
+ * if the learner leaves the review in between.
+ */
 export function listCardsToRetry(collection: Collection): readonly string[] {
   const { rows, today } = collection;
   return [...rows.values()]

@@ -1,7 +1,7 @@
 /**
- * The review of one deck, tag or any other filter of the list of cards. It's their share of today's review. If they have
- * none, it studies more: as in Anki, they then get the day's minutes and number of new cards for themselves. The grades
- * are ordinary ones, so Today counts them afterwards.
+ * Builds the review for one deck, tag or other filter on the card list. Normally, that's the matching cards in today's
+ * review. If none match, it becomes extra study: as in Anki, the matching cards get a daily time limit and new-card
+ * limit of their own. The grades are ordinary grades, so Today counts them afterwards.
  */
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
 import { countCardSlots } from '#study/scheduling/review-time.ts';
@@ -17,91 +17,111 @@ import { getPlannedReviewCards } from './day-plan.ts';
 import { type Review, buildReview } from './review.ts';
 
 export interface FilteredReview extends Review {
-  /** Whether the entries use up what is left of the day's new cards. */
+  /** Whether the entries use up the rest of the day's new-card limit. */
   readonly isAtLimit: boolean;
-  /** False if the entries go beyond what the day asks for. */
+  /** True if the entries are part of today's planned review, and false if they're extra study. */
   readonly isShareOfToday: boolean;
 }
 
-/** `introduced` is how many of today's new cards count against this review's limit. */
+/**
+ * `cardIds` are the cards that match the filter. `introducedCount` is how many of the cards introduced today count
+ * against this review's new-card limit.
+ */
 export function buildFilteredReview(
   collection: Collection,
-  ids: ReadonlySet<string>,
-  introduced: number,
+  cardIds: ReadonlySet<string>,
+  introducedCount: number,
 ): FilteredReview {
   const { newCardsPerDay, reviewMinutesPerDay } = collection.settings;
-  const { whole, retries } = candidatesOf(collection);
-  const share = getPlannedReviewCards(collection).filter(({ card }) => ids.has(card));
-  const isShareOfToday = share.length > 0;
-  const leftMs = isShareOfToday ? whole.leftMs : reviewMinutesPerDay * 60_000;
-  const mostNew = Math.max(0, newCardsPerDay - introduced);
-  const entries = isShareOfToday ? share : moreCards(collection, ids, countCardSlots(leftMs), mostNew);
+  const { whole: fullReview, retries } = getCandidates(collection);
+  const plannedEntries = getPlannedReviewCards(collection).filter(({ card }) => cardIds.has(card));
+  const isShareOfToday = plannedEntries.length > 0;
+  const leftMs = isShareOfToday ? fullReview.leftMs : reviewMinutesPerDay * 60_000;
+  const maxNewCards = Math.max(0, newCardsPerDay - introducedCount);
+  const entries = isShareOfToday
+    ? plannedEntries
+    : selectExtraCards(collection, cardIds, countCardSlots(leftMs), maxNewCards);
   return {
     entries: insertRetryCards(
       entries,
-      retries.filter((id) => ids.has(id)),
+      retries.filter((id) => cardIds.has(id)),
       leftMs,
     ),
-    missed: whole.missed.filter(({ card }) => ids.has(card)),
+    missed: fullReview.missed.filter(({ card }) => cardIds.has(card)),
     leftMs,
-    forgetting: whole.forgetting,
-    isAtLimit: entries.filter(({ isNew }) => isNew).length >= mostNew,
+    forgetting: fullReview.forgetting,
+    isAtLimit: entries.filter(({ isNew }) => isNew).length >= maxNewCards,
     isShareOfToday,
   };
 }
 
 /** Whether a card was started today, or postponed before its first grade. */
-export function isNewToday(collection: Collection, card: string): boolean {
-  const row = collection.rows.get(card);
+export function isNewToday(collection: Collection, cardId: string): boolean {
+  const row = collection.rows.get(cardId);
   return row?.memory === null
     ? getPostponedCardRows(collection).includes(row)
     : row?.introducedDay === collection.today;
 }
 
-/** The collection as if only these cards had schedules, so that whatever counts due cards can count a part of them. */
-export function narrowCollection(collection: Collection, ids: ReadonlySet<string>): Collection {
+/**
+ * Returns a copy of the collection in which only these cards have schedules, so that any function that counts due cards
+ * can be run on a subset.
+ */
+export function narrowCollection(collection: Collection, cardIds: ReadonlySet<string>): Collection {
   const { studyRows } = collection;
-  const missed = getOpenMisses(collection).filter(({ card }) => ids.has(card));
-  const isKept = ({ item }: MissedQuestion): boolean => missed.some((miss) => miss.item === item);
-  const practice = studyRows.practice && { ...studyRows.practice, missed: studyRows.practice.missed.filter(isKept) };
+  const matchingMisses = getOpenMisses(collection).filter(({ card }) => cardIds.has(card));
+  const isMatchingMiss = ({ item }: MissedQuestion): boolean => matchingMisses.some((miss) => miss.item === item);
+  const practice = studyRows.practice && {
+    ...studyRows.practice,
+    missed: studyRows.practice.missed.filter(isMatchingMiss),
+  };
   return {
     ...collection,
-    rows: new Map([...collection.rows].filter(([id]) => ids.has(id))),
-    ownCards: collection.ownCards.filter((id) => ids.has(id)),
+    rows: new Map([...collection.rows].filter(([id]) => cardIds.has(id))),
+    ownCards: collection.ownCards.filter((id) => cardIds.has(id)),
     studyRows: { ...studyRows, practice },
   };
 }
 
-/** What every filter chooses from. Finding it takes several passes over all cards, which a keystroke in the search shouldn't repeat. */
-const candidatesOf = memoisePerCollection((collection) => ({
+/**
+ * The cards that every filter chooses from. They're memoised, because finding them takes several passes over all cards,
+ * which is too slow to repeat on every keystroke in the search box.
+ */
+const getCandidates = memoisePerCollection((collection) => ({
   whole: buildReview(collection),
   retries: listCardsToRetry(collection),
   importedDue: [...iterateImportedDueDays(collection)].filter(([, day]) => day <= collection.today),
   unseen: new Set(listUnstartedOwnCards(collection)),
 }));
 
-function moreCards(
+/** Picks due and new cards for extra study, when none of the matching cards is in today's planned review. */
+function selectExtraCards(
   collection: Collection,
-  ids: ReadonlySet<string>,
+  cardIds: ReadonlySet<string>,
   slots: number,
-  mostNew: number,
+  maxNewCards: number,
 ): readonly QueuedCard[] {
   const { cards, settings, today } = collection;
-  const { whole, importedDue, unseen } = candidatesOf(collection);
-  const isFound = ({ card }: { readonly card: string }): boolean => ids.has(card);
-  const imported = importedDue.filter(([id]) => ids.has(id));
-  const own = selectDueOwnCards(getOwnCardRows(collection).filter(isFound), imported, today, slots);
-  const due = [...listDueCourseCards(collection, whole.missed).filter(isFound), ...own.due];
-  // The course decides which of its cards are ready to be introduced.
-  const newOfCourse = whole.entries.flatMap(({ card, isNew }) =>
-    isNew && ids.has(card) && cards.has(card) ? card : [],
+  const { whole: fullReview, importedDue, unseen: unstartedOwnIds } = getCandidates(collection);
+  const matchesFilter = ({ card }: { readonly card: string }): boolean => cardIds.has(card);
+  const matchingImported = importedDue.filter(([id]) => cardIds.has(id));
+  const ownSelection = selectDueOwnCards(
+    getOwnCardRows(collection).filter(matchesFilter),
+    matchingImported,
+    today,
+    slots,
   );
-  const newOwn = selectNewOwnCards(
+  const due = [...listDueCourseCards(collection, fullReview.missed).filter(matchesFilter), ...ownSelection.due];
+  // New course cards come from the full review, because the course decides which ones are ready to be introduced.
+  const newCourseCards = fullReview.entries.flatMap(({ card, isNew }) =>
+    isNew && cardIds.has(card) && cards.has(card) ? card : [],
+  );
+  const newOwnCards = selectNewOwnCards(
     collection,
     settings.newCardsPerDay,
-    (id) => ids.has(id) && unseen.has(id),
-    own.busyTexts,
+    (id) => cardIds.has(id) && unstartedOwnIds.has(id),
+    ownSelection.busyTexts,
   );
-  const fresh = [...newOfCourse, ...newOwn].slice(0, mostNew);
-  return interleaveGroups(fillSlots({ due, fresh }, slots, today), collection);
+  const newCards = [...newCourseCards, ...newOwnCards].slice(0, maxNewCards);
+  return interleaveGroups(fillSlots({ due, fresh: newCards }, slots, today), collection);
 }

@@ -7,30 +7,33 @@ export interface CardWithConcept {
 export type LookAlikes = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Mixes the cards of different concepts (Rohrer, Dedrick & Stershic 2015). Two cards of the same concept follow each
- * other only if that cannot be avoided, and then only at the end. Where this leaves a choice, concepts that are often
- * confused come next to each other. Cards of the same concept keep their order. `after` is the concept before the first
- * card.
+ * Interleaves the cards of different concepts (Rohrer, Dedrick & Stershic 2015). Two cards of the same concept are only
+ * adjacent if that's unavoidable, and then only at the end. When there's a choice, concepts that are often confused are
+ * placed next to each other. Cards of the same concept keep their order.
+ *
+ * `previousConcept` is the concept of the card that comes just before this list.
  */
 export function interleaveConcepts<Card extends CardWithConcept>(
   cards: readonly Card[],
   lookAlikes: LookAlikes,
-  after = '',
+  previousConcept = '',
 ): Card[] {
-  let piles = pilesOf(cards);
+  let piles = groupIntoPiles(cards);
   const result: Card[] = [];
-  let last = after;
+  let lastConcept = previousConcept;
   while (piles[0]) {
-    const others = piles.filter(({ concept }) => concept !== last);
-    const largest = largestOf(others) ?? piles[0];
+    const otherPiles = piles.filter(({ concept }) => concept !== lastConcept);
+    const largestPile = findLargestPile(otherPiles) ?? piles[0];
     // If a pile has more than half of the remaining cards, we have to draw from it now, or several of its cards would
     // be left in a row at the end.
-    const isForced = largest.cards.length * 2 > cards.length - result.length;
-    const partners = isForced ? [] : others.filter(({ concept }) => lookAlikes.get(last)?.includes(concept));
-    const pile = largestOf(partners) ?? largest;
+    const isForced = largestPile.cards.length * 2 > cards.length - result.length;
+    const lookAlikePiles = isForced
+      ? []
+      : otherPiles.filter(({ concept }) => lookAlikes.get(lastConcept)?.includes(concept));
+    const pile = findLargestPile(lookAlikePiles) ?? largestPile;
     result.push(pile.cards.shift() as Card);
-    last = pile.concept;
-    piles = piles.filter((other) => other !== pile);
+    lastConcept = pile.concept;
+    piles = piles.filter((candidate) => candidate !== pile);
     if (pile.cards.length > 0) piles.push(pile);
   }
   return result;
@@ -42,7 +45,7 @@ interface Pile<Card> {
   readonly cards: Card[];
 }
 
-function pilesOf<Card extends CardWithConcept>(cards: readonly Card[]): Pile<Card>[] {
+function groupIntoPiles<Card extends CardWithConcept>(cards: readonly Card[]): Pile<Card>[] {
   const piles = new Map<string, Pile<Card>>();
   for (const card of cards) {
     const pile = piles.get(card.concept);
@@ -52,8 +55,8 @@ function pilesOf<Card extends CardWithConcept>(cards: readonly Card[]): Pile<Car
   return [...piles.values()];
 }
 
-/** The largest pile. Of equally large ones it is the first, which was drawn from longest ago. */
-const largestOf = <Card>(piles: readonly Pile<Card>[]): Pile<Card> | undefined =>
+/** Ties go to the first pile in the list, which is the least recently drawn from. */
+const findLargestPile = <Card>(piles: readonly Pile<Card>[]): Pile<Card> | undefined =>
   piles.reduce<Pile<Card> | undefined>(
     (largest, pile) => (largest && largest.cards.length >= pile.cards.length ? largest : pile),
     undefined,

@@ -1,4 +1,7 @@
-/** Decides when to ask whether a deadline's weekdays are still right. The answer never changes the plan by itself. */
+/**
+ * Decides when to ask the learner whether their deadline's weekdays still suit them. The result only triggers that
+ * question, and never changes the plan.
+ */
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { StudyRows } from './collection.ts';
 import { isChosenDay } from './deadline-pace.ts';
@@ -7,15 +10,20 @@ import { DAYS_PER_WEEK } from './rhythm.ts';
 
 const MISSED_DAYS_BEFORE_ASKING = 2;
 
-/** Whether the learner has missed two chosen days in the last week, counting from when they last chose. */
+/**
+ * Whether the learner has missed at least two chosen days in the past week. Only days since they last set the
+ * deadline's date or weekdays count.
+ */
 export function hasMissedChosenDays(
   { settings, days }: Pick<StudyRows, 'settings' | 'days'>,
   today: StudyDay,
 ): boolean {
   const { readyByWeekdays, deadlineChosenDay = today } = settings;
   if (readyByWeekdays === 0) return false;
-  const studied = new Set(listActiveDays(days, today).map(({ day }) => day));
+  const activeDays = new Set(listActiveDays(days, today).map(({ day }) => day));
   const lastWeek = Array.from({ length: DAYS_PER_WEEK }, (_, index) => today - 1 - index);
-  const missed = lastWeek.filter((day) => day > deadlineChosenDay && isChosenDay(settings, day) && !studied.has(day));
-  return missed.length >= MISSED_DAYS_BEFORE_ASKING;
+  const missedDays = lastWeek.filter(
+    (day) => day > deadlineChosenDay && isChosenDay(settings, day) && !activeDays.has(day),
+  );
+  return missedDays.length >= MISSED_DAYS_BEFORE_ASKING;
 }

@@ -1,6 +1,6 @@
 /**
- * A missed question comes back until the learner gets it right or suspends its card. It's tracked by its own ID, and its
- * card only gives it a place in the review.
+ * A missed question keeps coming back until the learner answers it correctly or suspends its card. It's tracked by its
+ * own ID, and only uses its card to get a slot in the review.
  */
 import { getMajorRevision } from '#content/revision.ts';
 import type { MissedQuestion } from '#study/progress/projections/rows.ts';
@@ -9,14 +9,14 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, memoisePerCollection } from './collection.ts';
 
 /**
- * Every missed question that will come back, with the module and card that it has in this version of the course. `day`
- * is when it was last missed, or last passed over in a review.
+ * Returns every missed question that will come back, with its module and card in the current version of the course.
+ * `day` is when the question was last missed, or when its card was last reviewed if that's later.
  */
 export const getOpenMisses = memoisePerCollection((collection): readonly MissedQuestion[] =>
   (collection.studyRows.practice?.missed ?? []).flatMap((miss) => toOpenMiss(collection, miss) ?? []),
 );
 
-/** The questions that today's review asks in place of their cards, if it includes what was due by `dueBy`. */
+/** Returns the missed questions that today's review asks instead of their cards. `dueBy` is the review's cutoff day. */
 export function getDueMisses(collection: Collection, dueBy: StudyDay): readonly MissedQuestion[] {
   const { rows, today } = collection;
   return getOpenMisses(collection).filter(
@@ -24,16 +24,18 @@ export function getDueMisses(collection: Collection, dueBy: StudyDay): readonly 
   );
 }
 
+/** Updates a logged miss to match the current course. Returns `undefined` if the question shouldn't come back. */
 function toOpenMiss(collection: Collection, miss: MissedQuestion): MissedQuestion | undefined {
   const { cards, rows, today } = collection;
-  const link = findLink(collection, miss);
+  const link = findQuestionLink(collection, miss);
   const card = cards.get(link?.card ?? miss.card);
   if (!card) return undefined;
 
   const rowWhenMissed = rows.get(miss.card);
-  // A retired question can't be answered any more, so recalling its card has to settle it.
-  const settledDay = link ? rowWhenMissed?.legacyKnownDay : rowWhenMissed?.knownDay;
-  if ((settledDay ?? 0) > miss.day) return undefined;
+  // A retired question can't be answered any more, so recalling its card on a later day resolves the miss. For any
+  // other question, only a grade from version 1.7.0 or earlier does.
+  const resolvedDay = link ? rowWhenMissed?.legacyKnownDay : rowWhenMissed?.knownDay;
+  if ((resolvedDay ?? 0) > miss.day) return undefined;
 
   const row = rows.get(card.id);
   const wasSuspendedBeforeRetiring = rowWhenMissed?.isSuspended && !cards.has(miss.card);
@@ -41,12 +43,15 @@ function toOpenMiss(collection: Collection, miss: MissedQuestion): MissedQuestio
   // If a newer device has revised the card, the log ignores this device's grades, so the review could never finish.
   if (row && row.major > getMajorRevision(card)) return undefined;
 
-  const days = [miss.day, row?.reviewDay ?? 0].filter((day) => !isImpossibleDay(day, today));
-  return { ...miss, ...link, card: card.id, day: Math.max(0, ...days) };
+  const plausibleDays = [miss.day, row?.reviewDay ?? 0].filter((day) => !isImpossibleDay(day, today));
+  return { ...miss, ...link, card: card.id, day: Math.max(0, ...plausibleDays) };
 }
 
-/** Where the course has the question now, or `undefined` if it doesn't have it. */
-function findLink({ deck }: Collection, { item }: MissedQuestion): Pick<MissedQuestion, 'module' | 'card'> | undefined {
+/** Returns the question's current module and card, or `undefined` if it's no longer in the course. */
+function findQuestionLink(
+  { deck }: Collection,
+  { item }: MissedQuestion,
+): Pick<MissedQuestion, 'module' | 'card'> | undefined {
   if (Object.hasOwn(deck.questionLinks, item)) return deck.questionLinks[item];
   const family = deck.drills.find(({ id }) => item.startsWith(`${id}/`));
   return family && { module: family.module, card: family.cards[0] };

@@ -1,45 +1,47 @@
-/** Shares the day's new cards between the course, the learner's own cards and the cards that have a deadline. */
+/**
+ * Divides the day's new-card limit between the deadline's cards, the other course cards and the learner's own cards.
+ */
 
 export interface NewCardSource<Card = string> {
-  /** The cards that may be introduced, in their order. */
+  /** The cards that can be introduced, in order. */
   readonly cards: readonly Card[];
   readonly introducedToday: number;
 }
 
 export interface NewCardSources<Card = string> {
-  /** The cards that "Ready by" applies to, and how many of them its plan wants today. */
+  /** The cards covered by the "Ready by" deadline. `perDay` is how many of them it requires today. */
   readonly planned: NewCardSource<Card> & { readonly perDay: number };
-  /** The other cards of the course. */
+  /** The course cards that the deadline doesn't cover. */
   readonly course: NewCardSource<Card>;
   readonly own: NewCardSource<Card>;
 }
 
 /**
- * The cards to introduce in the rest of the day. Planned cards come first, and count as the course's. Then the course
- * and the own cards take turns, so each gets half of `perDay`, and what one does not use goes to the other. A plan never
- * takes the half that belongs to the own cards.
+ * Returns the cards to introduce during the rest of the day. The deadline's cards come first, and count as course
+ * cards. After that, course cards and own cards alternate, so each side gets half of `dailyLimit`, plus any that the
+ * other side doesn't use. A deadline never takes the own cards' half.
  */
 export function allocateNewCards<Card>(
   { planned, course, own }: NewCardSources<Card>,
-  perDay: number,
+  dailyLimit: number,
 ): readonly Card[] {
-  const chosen = planned.cards.slice(0, Math.max(0, planned.perDay - planned.introducedToday));
-  const byPlan = planned.introducedToday + chosen.length;
-  let ofCourse = Math.min(byPlan, Math.ceil(perDay / 2)) + course.introducedToday;
-  let ofOwn = own.introducedToday;
-  let courseRoom = perDay - byPlan - course.introducedToday;
-  const courseCards = course.cards.slice(0, perDay);
-  const ownCards = own.cards.slice(0, perDay);
-  while (ofCourse + ofOwn < perDay) {
-    const canTakeCourse = courseRoom > ofOwn && courseCards.length > 0;
-    const isCourse = canTakeCourse && (ofCourse <= ofOwn || ownCards.length === 0);
-    const card = (isCourse ? courseCards : ownCards).shift();
+  const chosenCards = planned.cards.slice(0, Math.max(0, planned.perDay - planned.introducedToday));
+  const plannedCount = planned.introducedToday + chosenCards.length;
+  let courseCount = Math.min(plannedCount, Math.ceil(dailyLimit / 2)) + course.introducedToday;
+  let ownCount = own.introducedToday;
+  let courseSlotsLeft = dailyLimit - plannedCount - course.introducedToday;
+  const courseCards = course.cards.slice(0, dailyLimit);
+  const ownCards = own.cards.slice(0, dailyLimit);
+  while (courseCount + ownCount < dailyLimit) {
+    const canTakeCourse = courseSlotsLeft > ownCount && courseCards.length > 0;
+    const isCourseTurn = canTakeCourse && (courseCount <= ownCount || ownCards.length === 0);
+    const card = (isCourseTurn ? courseCards : ownCards).shift();
     if (card === undefined) break;
-    chosen.push(card);
-    if (isCourse) {
-      ofCourse++;
-      courseRoom--;
-    } else ofOwn++;
+    chosenCards.push(card);
+    if (isCourseTurn) {
+      courseCount++;
+      courseSlotsLeft--;
+    } else ownCount++;
   }
-  return chosen;
+  return chosenCards;
 }

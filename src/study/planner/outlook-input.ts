@@ -11,7 +11,7 @@ import {
 import type { OutlookInput } from './outlook.ts';
 import { buildReview } from './review.ts';
 
-/** Where the learner stands, for playing the coming days through. The collection must have the rows of all cards. */
+/** Builds the starting state for `simulateOutlook`. The collection must include the rows of all cards. */
 export function buildOutlookInput(collection: Collection): OutlookInput {
   const { rows, settings, today } = collection;
   const { leftMs, forgetting } = buildReview(collection);
@@ -29,12 +29,12 @@ export function buildOutlookInput(collection: Collection): OutlookInput {
   );
   const toLearn = countNewDeadlineCards(collection);
   const unplanned = listUnstartedCourseCards(collection).length - toLearn;
-  const unseen = { toLearn, unplanned, ownToLearn: listUnstartedOwnCards(collection).length };
+  const newCardCounts = { toLearn, unplanned, ownToLearn: listUnstartedOwnCards(collection).length };
   const { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay } = settings;
   const pace = { readyBy, readyByWeekdays, retention, reviewOn, newCardsPerDay, reviewMinutesPerDay };
   return {
     ...pace,
-    ...unseen,
+    ...newCardCounts,
     cards,
     today,
     introducedToday: getIntroducedToday(collection).planned,

@@ -1,6 +1,6 @@
 /**
- * Answers when something comes back, for every screen that says so. It asks the plan about the later day, so the
- * answers hold if the learner does nothing until then.
+ * Works out when a card or question will come back, for every screen that shows this. It runs the planner for the
+ * future day, so the results assume that the learner does nothing until then.
  */
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { type Collection, isCardRowCurrent } from './collection.ts';
@@ -11,79 +11,93 @@ import { getOpenMisses } from './missed-questions.ts';
 import { iterateImportedDueDays } from './own-cards.ts';
 import { isInPlannedReview, findOpenReviewTask } from './day-plan.ts';
 
-/** Today's review while it's open, and otherwise the next one. */
+/** Returns the collection for today if today's review is still open, and otherwise for the day of the next review. */
 export const findUpcomingReview = (collection: Collection): Collection | undefined =>
   findOpenReviewTask(collection) ? collection : findNextReview(collection);
 
-/** The collection on the first day after today whose review has any card, or `undefined` if none will. */
+/** Returns the collection with `today` set to the next day that has a review, or `undefined` if there won't be one. */
 export function findNextReview(collection: Collection): Collection | undefined {
-  // New cards come on the next day of reviews or not at all, so no day but these two can be the first.
-  const days = new Set([getNextReviewDay(collection.settings, collection.today + 1), findNextDueDay(collection)]);
-  for (const day of [...days].filter(Number.isFinite).sort((one, other) => one - other)) {
-    const review = { ...collection, today: day };
-    if (findOpenReviewTask(review)) return review;
+  // New cards appear on the next review day or not at all, so only that day and the next due day need checking.
+  const candidateDays = new Set([
+    getNextReviewDay(collection.settings, collection.today + 1),
+    findNextDueDay(collection),
+  ]);
+  for (const day of [...candidateDays].filter(Number.isFinite).sort((a, b) => a - b)) {
+    const futureCollection = { ...collection, today: day };
+    if (findOpenReviewTask(futureCollection)) return futureCollection;
   }
   return undefined;
 }
 
-/** The first day after today on which a review may ask one of the started cards, or infinity if there is none. */
+/**
+ * Returns the first day after today on which a review could include a started card, or `Infinity` if there isn't one.
+ */
 export function findNextDueDay(collection: Collection): StudyDay {
   const { rows, settings, today } = collection;
-  const [imported] = iterateImportedDueDays(collection);
-  let first = imported ? getReviewDayForDueDay(settings, imported[1], today + 1) : Infinity;
+  const [firstImported] = iterateImportedDueDays(collection);
+  let earliestDay = firstImported ? getReviewDayForDueDay(settings, firstImported[1], today + 1) : Infinity;
   for (const row of rows.values()) {
     if (isCardRowCurrent(collection, row))
-      first = Math.min(first, findCardReturnDay(collection, row, today + 1) ?? Infinity);
+      earliestDay = Math.min(earliestDay, findCardReturnDay(collection, row, today + 1) ?? Infinity);
   }
-  return first;
+  return earliestDay;
 }
 
 /**
- * The first day, from `from` on, on which a review may ask this card. A full review can still leave it for a later one.
- * `null` if the card is new or put away.
+ * Returns the first day, on or after `fromDay`, on which a review could include this card. If that review is full, the
+ * card may still be left for a later one. Returns `null` if the card is new or suspended.
  */
 export function findCardReturnDay(
   collection: Collection,
   row: CardRow,
-  from: StudyDay = collection.today,
+  fromDay: StudyDay = collection.today,
 ): StudyDay | null {
   const { settings, today } = collection;
-  const scheduled = getEffectiveDueDay(row, today);
-  if (scheduled === null || row.isSuspended) return null;
+  const scheduledDay = getEffectiveDueDay(row, today);
+  if (scheduledDay === null || row.isSuspended) return null;
   const misses = getOpenMisses(collection).filter(({ card }) => card === row.card);
-  const dueDay = Math.min(scheduled, ...misses.map(({ day }) => day + 1));
-  return getReviewDayForDueDay(settings, dueDay, Math.max(from, getNextShowDay({ ...row, dueDay }, today) ?? from));
+  const dueDay = Math.min(scheduledDay, ...misses.map(({ day }) => day + 1));
+  return getReviewDayForDueDay(
+    settings,
+    dueDay,
+    Math.max(fromDay, getNextShowDay({ ...row, dueDay }, today) ?? fromDay),
+  );
 }
 
-/** Where a started card stands, in a list: "due in 9 days". Only a card of today's review is due today. */
+/**
+ * Describes a started card's status for a list, such as "due in 9 days". It's only "due today" if it's in today's
+ * review.
+ */
 export function describeDueStatus(collection: Collection, row: CardRow): string {
   if (isInPlannedReview(collection, row.card)) return 'due today';
   const day = findCardReturnDay(collection, row) ?? collection.today;
   return day > collection.today ? `due ${describeDue(day, collection.today)}` : 'waiting for its turn';
 }
 
-/** When a card that was missed or postponed is asked again: "tomorrow". `null` if no review will ask it. */
-export function describeCardReturn(collection: Collection, card: string): string | null {
+/** Describes when a missed or postponed card will come back, such as "tomorrow". Returns `null` if it won't. */
+export function describeCardReturn(collection: Collection, cardId: string): string | null {
   const { rows, settings, today } = collection;
-  const row = rows.get(card);
+  const row = rows.get(cardId);
   if (!row || row.isSuspended) return null;
   const day = findCardReturnDay(collection, row, today + 1) ?? getNextReviewDay(settings, today + 1);
-  return isInPlannedReview({ ...collection, today: day }, card) ? describeDue(day, today) : LATER;
+  return isInPlannedReview({ ...collection, today: day }, cardId) ? describeDue(day, today) : LATER_REVIEW_TEXT;
 }
 
-/** The same for several cards. They get a day only if they all come on it. */
-export function describeAllCardsReturn(collection: Collection, cards: readonly string[]): string | null {
-  const [first = null, ...others] = new Set(cards.map((card) => describeCardReturn(collection, card)));
-  return others.length === 0 ? first : 'in later reviews';
+/** Like `describeCardReturn`, for several cards. It only names a day if they all come back on the same one. */
+export function describeAllCardsReturn(collection: Collection, cardIds: readonly string[]): string | null {
+  const [firstDescription = null, ...otherDescriptions] = new Set(
+    cardIds.map((cardId) => describeCardReturn(collection, cardId)),
+  );
+  return otherDescriptions.length === 0 ? firstDescription : 'in later reviews';
 }
 
-/** When a question that is missed now comes back. The miss may still be on its way into the log. */
-export function describeMissedQuestionReturn(collection: Collection, card: string): string | null {
+/** Describes when a question that has just been missed will come back. The miss may not have been logged yet. */
+export function describeMissedQuestionReturn(collection: Collection, cardId: string): string | null {
   const { studyRows, rows, settings, today } = collection;
-  const isLogged = studyRows.practice?.missed.some((missed) => missed.card === card && missed.day === today);
-  if (isLogged || rows.get(card)?.isSuspended) return describeCardReturn(collection, card);
+  const isLogged = studyRows.practice?.missed.some((miss) => miss.card === cardId && miss.day === today);
+  if (isLogged || rows.get(cardId)?.isSuspended) return describeCardReturn(collection, cardId);
   return describeDue(getNextReviewDay(settings, today + 1), today);
 }
 
-/** For a card that has to wait until there is room for it. */
-const LATER = 'in a later review';
+/** Shown for a card that has to wait until a review has room for it. */
+const LATER_REVIEW_TEXT = 'in a later review';

@@ -1,6 +1,8 @@
 /**
- * Builds a day's review in three steps: gather, limit and order. It has every card that fits in the day, and `day-plan.ts` says
- * how many of them the day asks for. This file loads before the first card, so it must not import the plan.
+ * Builds a day's review in three stages: gather the candidates, limit them to the time available, and order them. The
+ * result has every card that fits in the day, and `day-plan.ts` decides how many of them are required.
+ *
+ * This file is loaded before the first card is shown, so it mustn't import the plan.
  */
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { CardRow, MissedQuestion } from '#study/progress/projections/rows.ts';
@@ -25,18 +27,20 @@ import { isWeekly } from './rhythm.ts';
 
 export interface Review {
   readonly entries: readonly QueuedCard[];
-  /** Questions from earlier days that are asked in place of their cards. */
+  /** Questions missed on earlier days, which are asked instead of their cards. */
   readonly missed: readonly MissedQuestion[];
-  /** What is left of the day's minutes. */
+  /** The review time left today. */
   readonly leftMs: number;
-  /** The learner's `forgettingRatio`. */
+  /** The learner's ratio of actual to expected misses, from `computeForgettingRatio`. */
   readonly forgetting: number;
 }
 
 export interface ReviewOptions {
   /** Stops after this many cards, not counting retries. */
   readonly maxCards?: number | undefined;
-  /** An extra review has the day's minutes once more and no new cards, and doesn't wait for a weekly review. */
+  /**
+   * An extra review gets the full daily time limit again, has no new cards, and doesn't wait for the weekly review day.
+   */
   readonly isExtra?: boolean;
 }
 
@@ -50,69 +54,81 @@ export function buildReview(collection: Collection, { maxCards, isExtra }: Revie
   };
 }
 
-/** What "Study more" asks: the rest of the day's queue or, if that's empty, an extra review. */
+/** Builds the review for "Study more": the rest of the day's queue or, if that's empty, an extra review. */
 export const buildStudyMoreReview = (collection: Collection): Review =>
   buildReview(collection, { isExtra: getReviewQueue(collection).entries.length === 0 });
 
-/** The day's review without its retries, and what it was chosen from. */
-export const getReviewQueue = memoisePerCollection((collection): Queue => buildQueue(collection, false));
+/** Returns the day's review entries without retries, along with the candidates they were chosen from. */
+export const getReviewQueue = memoisePerCollection((collection): ReviewQueue => buildQueue(collection, false));
 
-interface Gathered {
+interface GatheredCards {
   readonly time: ReviewTimeBudget;
   readonly due: DueCards;
+  /** The IDs of the new cards. */
   readonly fresh: readonly string[];
 }
 
-interface Queue extends Gathered {
+interface ReviewQueue extends GatheredCards {
   readonly entries: readonly QueuedCard[];
 }
 
-function buildQueue(collection: Collection, isExtra: boolean): Queue {
-  const gathered = gather(collection, isExtra);
-  const groups = limit(collection, gathered);
-  const entries = order(collection, groups, gathered.due.missed);
-  return { ...gathered, entries };
+function buildQueue(collection: Collection, isExtra: boolean): ReviewQueue {
+  const gatheredCards = gatherCards(collection, isExtra);
+  const groups = limitToTimeBudget(collection, gatheredCards);
+  const entries = orderCards(collection, groups, gatheredCards.due.missed);
+  return { ...gatheredCards, entries };
 }
 
-/** Finds the time that's left, the due cards, and the day's share of new ones. */
-function gather(collection: Collection, isExtra: boolean): Gathered {
+/** Finds the time that's left, the due cards, and the day's share of new cards. */
+function gatherCards(collection: Collection, isExtra: boolean): GatheredCards {
   const time = isExtra ? getFullDayBudget(collection) : getRemainingBudget(collection);
   const due = gatherDueCards(collection, isExtra ? collection.today : getDueCutoffDay(collection), time.slots);
-  const fresh = isExtra || isRestDay(collection, due) ? [] : gatherNewCards(collection, due, time.slots);
-  return { time, due, fresh: fresh.filter((id) => due.missed.every(({ card }) => card !== id)) };
+  const newCards = isExtra || isRestDay(collection, due) ? [] : gatherNewCards(collection, due, time.slots);
+  return { time, due, fresh: newCards.filter((id) => due.missed.every(({ card }) => card !== id)) };
 }
 
-/** Cuts the learner's own cards down to their share of the time, and then all cards down to the time itself. */
-function limit(collection: Collection, { time, due, fresh }: Gathered): CardGroups {
+/** Limits the learner's own cards to their share of the time, and then limits all the cards to the total time. */
+function limitToTimeBudget(collection: Collection, { time, due, fresh: newCards }: GatheredCards): CardGroups {
   if (!hasTimeForCard(time.leftMs)) return [];
   const { studyRows, today } = collection;
-  const newOfCourse = fresh.filter((id) => !isOwnCardId(id));
-  const ownRoom = countOwnCardSlots(time, due.course.length + newOfCourse.length);
-  const ownDue = due.own.slice(0, ownRoom);
-  const leftOut = fresh.filter(isOwnCardId).slice(ownRoom - ownDue.length);
+  const newCourseCards = newCards.filter((id) => !isOwnCardId(id));
+  const ownSlots = countOwnCardSlots(time, due.course.length + newCourseCards.length);
+  const dueOwnCards = due.own.slice(0, ownSlots);
+  const excessOwnCards = newCards.filter(isOwnCardId).slice(ownSlots - dueOwnCards.length);
   const gradedDays = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossibleDay(day, today));
   const candidates = {
-    due: [...due.course, ...ownDue],
-    fresh: fresh.filter((id) => !leftOut.includes(id)),
-    early: newOfCourse.slice(0, getEarlyCardLimit(collection)),
+    due: [...due.course, ...dueOwnCards],
+    fresh: newCards.filter((id) => !excessOwnCards.includes(id)),
+    early: newCourseCards.slice(0, getEarlyCardLimit(collection)),
     isGentle: isAfterBreak(gradedDays, today),
   };
   return fillSlots(candidates, time.slots, today);
 }
 
-/** Mixes the concepts. Missed questions come first, except after a break, when the learner begins with what they still know. */
-function order(collection: Collection, groups: CardGroups, missed: readonly MissedQuestion[]): readonly QueuedCard[] {
+/**
+ * Interleaves the concepts and puts missed questions first. After a break they go last instead, so that the learner
+ * starts with cards they still know.
+ */
+function orderCards(
+  collection: Collection,
+  groups: CardGroups,
+  missed: readonly MissedQuestion[],
+): readonly QueuedCard[] {
   const { studyRows, settings, today } = collection;
-  const isBack = isBackFromBreak(studyRows.days, today, isWeekly(settings, today));
+  const isReturning = isBackFromBreak(studyRows.days, today, isWeekly(settings, today));
   const missedCards = new Set(missed.map(({ card }) => card));
-  const rank = ({ card }: QueuedCard): number => Number(missedCards.has(card) === isBack);
-  return interleaveGroups(groups, collection).toSorted((one, other) => rank(one) - rank(other));
+  const getRank = ({ card }: QueuedCard): number => Number(missedCards.has(card) === isReturning);
+  return interleaveGroups(groups, collection).toSorted((a, b) => getRank(a) - getRank(b));
 }
 
-/** A day between two weekly reviews. One that's done late keeps its new cards, even after its last due card. */
+/**
+ * Whether today is between two weekly reviews, and so gets no new cards. A weekly review that's done late still gets
+ * its new cards, even after its last due card has been graded.
+ */
 function isRestDay(collection: Collection, due: DueCards): boolean {
   const { studyRows, today } = collection;
   const dueBy = getDueCutoffDay(collection);
-  const wasDue = (row: CardRow): boolean => row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= dueBy;
-  return dueBy < today && sumDueCards(due) === 0 && !studyRows.cardRows.some(wasDue);
+  const wasDueAndReviewedToday = (row: CardRow): boolean =>
+    row.reviewDay === today && (row.firstReview?.dueDay ?? today) <= dueBy;
+  return dueBy < today && sumDueCards(due) === 0 && !studyRows.cardRows.some(wasDueAndReviewedToday);
 }

@@ -1,4 +1,4 @@
-/** Decides which cards a review has time for. Time is counted in slots, each of which is one card. */
+/** Decides which cards a review has time for. Time is measured in slots, where one slot is one card. */
 import type { ReviewCard } from '#study/scheduling/next-day.ts';
 import { SECONDS_PER_CARD, countCardSlots } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
@@ -6,13 +6,14 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, getCourseCardRows, getPostponedCardRows } from './collection.ts';
 import { getReviewMinutes } from './rhythm.ts';
 
-const EASY_CARDS_AFTER_PAUSE = 3;
+const EASY_CARDS_AFTER_BREAK = 3;
 
 export interface ReviewTimeBudget {
-  /** What is left of the day's minutes. */
+  /** The review time left today. */
   readonly leftMs: number;
-  /** The slots of the whole day, those that are left, and those that the course's cards have used. */
+  /** The number of slots in the whole day. */
   readonly totalSlots: number;
+  /** The number of slots left. */
   readonly slots: number;
   readonly courseSlotsUsed: number;
 }
@@ -24,81 +25,89 @@ export function createTimeBudget(leftMs: number): ReviewTimeBudget {
 export const getFullDayBudget = ({ settings, today }: Collection): ReviewTimeBudget =>
   createTimeBudget(getReviewMinutes(settings, today) * 60_000);
 
-/** Neither a quick answer nor a postponed card makes room for another card, or a finished review would fill up again. */
+/** A quick answer or a postponed card still uses up a whole slot. Otherwise, a finished review would fill up again. */
 export function getRemainingBudget(collection: Collection): ReviewTimeBudget {
   const { studyRows, today } = collection;
   const { reviewMs = 0, graded = 0 } = studyRows.days.find(({ day }) => day === today) ?? {};
   const { leftMs, totalSlots } = getFullDayBudget(collection);
-  const postponed = getPostponedCardRows(collection);
+  const postponedRows = getPostponedCardRows(collection);
   const cardMs = SECONDS_PER_CARD * 1000;
   return {
     leftMs: leftMs - reviewMs,
     totalSlots,
-    slots: countCardSlots(leftMs - Math.max(reviewMs, graded * cardMs) - postponed.length * cardMs),
-    courseSlotsUsed: getCourseCardRows(collection).filter((row) => row.lastDay === today || postponed.includes(row))
+    slots: countCardSlots(leftMs - Math.max(reviewMs, graded * cardMs) - postponedRows.length * cardMs),
+    courseSlotsUsed: getCourseCardRows(collection).filter((row) => row.lastDay === today || postponedRows.includes(row))
       .length,
   };
 }
 
-/** The course keeps half of the day however many own cards wait, and they get whatever it doesn't need. */
+/**
+ * Course cards keep half of the day's slots however many own cards are waiting. Own cards get all the slots that the
+ * course doesn't need.
+ */
 export const countOwnCardSlots = (
   { totalSlots, slots, courseSlotsUsed }: ReviewTimeBudget,
-  courseWaiting: number,
-): number => Math.max(0, slots - Math.min(courseWaiting, Math.max(0, Math.floor(totalSlots / 2) - courseSlotsUsed)));
+  waitingCourseCards: number,
+): number =>
+  Math.max(0, slots - Math.min(waitingCourseCards, Math.max(0, Math.floor(totalSlots / 2) - courseSlotsUsed)));
 
 export interface ReviewCandidates {
   readonly due: readonly ReviewCard[];
+  /** The IDs of the new cards. */
   readonly fresh: readonly string[];
   /** The new cards that go first on a crowded day, instead of waiting behind the due ones. */
   readonly early?: readonly string[];
-  /** Whether the review should begin with a few easy cards. */
+  /** Whether to start the review with a few easy cards. */
   readonly isGentle?: boolean;
 }
 
-/** A review asks one group after the other. */
+/** Groups of cards, in the order that the review shows them. */
 export type CardGroups = readonly (readonly QueuedCard[])[];
 
 /**
- * Fills the slots with four groups in turn: the cards that the learner was sure about but got wrong, the easy cards, the
- * early new cards, and the rest. The cards that have been due longest go first, and new cards get the slots that are left.
+ * Fills the slots with four groups, in this order: cards that the learner was sure about but got wrong, easy cards,
+ * early new cards, and the rest. The most overdue cards go first, and the other new cards get any slots that are left.
  */
 export function fillSlots(
-  { due, fresh, early = [], isGentle }: ReviewCandidates,
+  { due, fresh: newCards, early = [], isGentle }: ReviewCandidates,
   slots: number,
   today: StudyDay,
 ): CardGroups {
-  let room = slots;
+  let slotsLeft = slots;
   const take = (cards: readonly string[], isNew: boolean): readonly QueuedCard[] => {
-    const taken = cards.slice(0, room).map((card) => ({ card, isNew }));
-    room -= taken.length;
-    return taken;
+    const entries = cards.slice(0, slotsLeft).map((card) => ({ card, isNew }));
+    slotsLeft -= entries.length;
+    return entries;
   };
   const takeDue = (rows: readonly ReviewCard[]): readonly QueuedCard[] =>
     take(
       rows.map(({ card }) => card),
       false,
     );
-  const since = ({ dueDay }: ReviewCard): number => Math.min(Math.max(0, dueDay ?? 0), today);
-  const sorted = due.toSorted((one, other) => since(one) - since(other));
-  const others = sorted.filter((row) => !row.isSureAndWrong);
-  const easy = isGentle ? easiest(others, today) : [];
-  const first = [takeDue(sorted.filter((row) => row.isSureAndWrong)), takeDue(easy)];
-  // Retries can use up the time before the end of a queue that fits, so half full already counts as crowded.
-  const ahead = 2 * others.length > room ? early : [];
-  const laterDue = others.filter((row) => !easy.includes(row));
-  const laterNew = fresh.filter((id) => !ahead.includes(id));
-  return [...first, take(ahead, true), [...takeDue(laterDue), ...take(laterNew, true)]];
+  const getDueSince = ({ dueDay }: ReviewCard): number => Math.min(Math.max(0, dueDay ?? 0), today);
+  const sortedDue = due.toSorted((a, b) => getDueSince(a) - getDueSince(b));
+  const ordinaryDue = sortedDue.filter((row) => !row.isSureAndWrong);
+  const easyCards = isGentle ? pickEasiestCards(ordinaryDue, today) : [];
+  const priorityGroups = [takeDue(sortedDue.filter((row) => row.isSureAndWrong)), takeDue(easyCards)];
+  // Retries can use up the time even if the queue fits, so a day that's over half full already counts as crowded.
+  const earlyNew = 2 * ordinaryDue.length > slotsLeft ? early : [];
+  const laterDue = ordinaryDue.filter((row) => !easyCards.includes(row));
+  const laterNew = newCards.filter((id) => !earlyNew.includes(id));
+  return [...priorityGroups, take(earlyNew, true), [...takeDue(laterDue), ...take(laterNew, true)]];
 }
 
-/** Whatever the model's weights, recall falls with the time since the last grade divided by stability, so this compares that. */
-function easiest(rows: readonly ReviewCard[], today: StudyDay): readonly ReviewCard[] {
+/**
+ * Picks the cards that are most likely to be recalled. Whatever the model's weights, recall falls as the time since the
+ * last grade divided by the stability grows, so the cards are sorted by that ratio.
+ */
+function pickEasiestCards(rows: readonly ReviewCard[], today: StudyDay): readonly ReviewCard[] {
   return rows
     .flatMap((row) => {
       const { memory, lastDay } = row;
       if (!memory || lastDay === null) return [];
       return { row, faded: Math.max(0, today - lastDay) / memory.stability, difficulty: memory.difficulty };
     })
-    .sort((one, other) => one.faded - other.faded || one.difficulty - other.difficulty)
-    .slice(0, EASY_CARDS_AFTER_PAUSE)
+    .sort((a, b) => a.faded - b.faded || a.difficulty - b.difficulty)
+    .slice(0, EASY_CARDS_AFTER_BREAK)
     .map(({ row }) => row);
 }

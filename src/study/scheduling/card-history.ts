@@ -1,7 +1,7 @@
 import type { Grade } from './memory.ts';
 import type { StudyDay } from './study-day.ts';
 
-/** A grade that a card was given, and how long its memory lasted from then on. */
+/** One of a card's past grades, and the card's stability after it. */
 export interface PastGrade {
   readonly day: StudyDay;
   readonly grade: Grade;

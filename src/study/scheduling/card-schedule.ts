@@ -1,7 +1,7 @@
 /**
- * Decides on which study day a card returns. The memory model gives the interval, and this file turns it into a day.
- * The result is the same on every device, so that a card returns on the day that the button promised. This file knows
- * nothing about queues or events.
+ * Decides on which study day a card is next due. The memory model gives an interval, and this file turns it into a day.
+ * The result is the same on every device, so a card comes back on the day that the grade button promised. This file
+ * doesn't depend on queues or events.
  */
 import { unreachable } from '#base/assert.ts';
 import { hashText } from '#base/random.ts';
@@ -11,152 +11,162 @@ import type { Grade, MemoryModel, MemoryState } from './memory.ts';
 import { isImpossibleDay } from './next-day.ts';
 import type { StudyDay } from './study-day.ts';
 
-/** What scheduling must know about a card before a grade. */
+/** The state that scheduling needs about a card before it's graded. */
 export interface CardMemory {
   readonly card: string;
   /** `null` while the card is new. */
   readonly memory: MemoryState | null;
   /**
-   * The study day of the last grade. It does not get earlier if the clock is set back by a day, as on a journey west.
+   * The study day of the last grade. It doesn't move backwards if the clock is set back by a day, as when travelling
+   * west.
    */
   readonly lastDay: StudyDay | null;
-  /** The latest study day of any grade. It is after `lastDay` only if a clock was wrong. */
+  /** The latest study day of any grade. It's only later than `lastDay` if a clock was wrong. */
   readonly latestDay: StudyDay | null;
-  /** How many grades it has had. */
+  /** How many times the card has been graded. */
   readonly reps: number;
   readonly lastGap?: ReviewGap | undefined;
 }
 
-type Success = Exclude<Grade, 'again'>;
+type PassingGrade = Exclude<Grade, 'again'>;
 
-/** How many cards are due on each day; a day that is missing has none. */
-type Load = ReadonlyMap<StudyDay, number>;
+/** The number of cards due on each day. Days with none can be left out. */
+type DueCountsByDay = ReadonlyMap<StudyDay, number>;
 
 /**
- * The card's memory after a grade on `day`. If the card was already graded on that day, or if the clock was set back,
- * no time counts as passed. If the clock has returned from a jump ahead, the card loses what the jump had earned it.
+ * Returns the card's memory after a grade on `day`. No time counts as having passed if the card was already graded that
+ * day, or if the clock was set back. If the clock jumped ahead and has since been corrected, the card loses the
+ * stability that it gained from the jump.
  */
-export function computeNextMemory(memory: MemoryModel, before: CardMemory, day: StudyDay, grade: Grade): MemoryState {
-  const next = memory.next(before.memory, countDaysSinceGrade(before, day), grade);
+export function computeNextMemory(model: MemoryModel, before: CardMemory, day: StudyDay, grade: Grade): MemoryState {
+  const nextMemory = model.next(before.memory, countDaysSinceGrade(before, day), grade);
   const { lastGap, lastDay } = before;
-  if (!lastGap || !isImpossibleDay(lastDay, day) || !isInGap(lastGap, day)) return next;
-  const withoutJump = memory.next(lastGap.memory, day - lastGap.from, grade);
-  return withoutJump.stability < next.stability ? withoutJump : next;
+  if (!lastGap || !isImpossibleDay(lastDay, day) || !isInGap(lastGap, day)) return nextMemory;
+  const memoryWithoutJump = model.next(lastGap.memory, day - lastGap.from, grade);
+  return memoryWithoutJump.stability < nextMemory.stability ? memoryWithoutJump : nextMemory;
 }
 
 /**
- * The study day on which a card that is graded on `day` becomes due. It is tomorrow at the earliest, and hard ≤ good <
- * easy (equal only at the longest interval). After Again, it is always the next study day; `session.ts` also brings the
- * card back within the session. With `load`, this is the day with the fewest due cards within the fuzz range. Without
- * it, the card's id decides. A replay must leave `leastGoodDays` alone, so that old logs keep their due days.
+ * Returns the study day on which a card graded on `day` is next due. That's tomorrow at the earliest, and hard ≤ good <
+ * easy (good only equals easy at the maximum interval). After Again it's always the next study day, although
+ * `session.ts` also repeats the card within the session.
+ *
+ * With `dueCounts`, this picks the day in the fuzz range that has the fewest due cards. Without it, the day is derived
+ * from the card's ID. A replay must use the default `minGoodDays`, so that old logs keep their due days.
  */
 export function computeDueDay(
-  memory: MemoryModel,
+  model: MemoryModel,
   before: CardMemory,
   day: StudyDay,
   grade: Grade,
   retention: number,
-  load?: Load,
-  leastGoodDays = 1,
+  dueCounts?: DueCountsByDay,
+  minGoodDays = 1,
 ): StudyDay {
-  const intervalDays = (of: Success, bounds: DayRange): number => {
-    const idealDays = idealIntervalDays(memory, computeNextMemory(memory, before, day, of), retention);
-    const range = within(computeFuzzRange(idealDays, countDaysSinceGrade(before, day)), bounds);
-    return load === undefined
+  const pickInterval = (passingGrade: PassingGrade, bounds: DayRange): number => {
+    const idealDays = computeIdealInterval(model, computeNextMemory(model, before, day, passingGrade), retention);
+    const range = clampRange(computeFuzzRange(idealDays, countDaysSinceGrade(before, day)), bounds);
+    return dueCounts === undefined
       ? pickFuzzedDay(range, before.card, before.reps)
-      : leastLoadedDay(range, idealDays, (days) => load.get(day + days) ?? 0);
+      : findLeastBusyInterval(range, idealDays, (days) => dueCounts.get(day + days) ?? 0);
   };
-  const goodDays = (): number => intervalDays('good', { least: leastGoodDays, most: MAX_INTERVAL_DAYS });
+  const pickGoodInterval = (): number => pickInterval('good', { least: minGoodDays, most: MAX_INTERVAL_DAYS });
   switch (grade) {
     case 'again':
       return day + 1;
     case 'hard':
-      return day + intervalDays('hard', { least: 1, most: goodDays() });
+      return day + pickInterval('hard', { least: 1, most: pickGoodInterval() });
     case 'good':
-      return day + goodDays();
+      return day + pickGoodInterval();
     case 'easy':
-      return day + intervalDays('easy', { least: goodDays() + 1, most: MAX_INTERVAL_DAYS });
+      return day + pickInterval('easy', { least: pickGoodInterval() + 1, most: MAX_INTERVAL_DAYS });
     default:
       return unreachable(grade);
   }
 }
 
 /**
- * A card that's recalled on a later day gets at least one day off. Otherwise, a few misses can leave it so unstable that
- * Good means "tomorrow" ten times in a row.
+ * A card that's recalled on a later day than its last grade gets at least one day off. Otherwise, a few misses can
+ * leave its stability so low that Good means "tomorrow" ten times in a row.
  */
 export const getMinDaysAfterGood = (daysSinceGrade: number): number => (daysSinceGrade > 0 ? 2 : 1);
 
 /**
- * Whether a grade on `day` can have promised this due day, given the memory after the grade. The limit is more generous
- * than fuzz and load balancing need. It rejects due days that are wrong because the day changed between the promise
- * and the grade, or because a file was forged.
+ * Whether a grade on `day` could have produced this due day, given the memory after the grade. The limit is more
+ * generous than fuzz and load balancing need. It rejects due days that are wrong because the study day changed between
+ * showing the button and pressing it, or because a file was forged.
  */
 export function isPlausibleDueDay(
-  memory: MemoryModel,
-  after: MemoryState,
+  model: MemoryModel,
+  memoryAfter: MemoryState,
   day: StudyDay,
-  promised: StudyDay,
+  dueDay: StudyDay,
   retention: number,
 ): boolean {
   return (
-    promised > day && promised - day <= Math.min(2 * idealIntervalDays(memory, after, retention) + 7, MAX_INTERVAL_DAYS)
+    dueDay > day &&
+    dueDay - day <= Math.min(2 * computeIdealInterval(model, memoryAfter, retention) + 7, MAX_INTERVAL_DAYS)
   );
 }
 
 /**
- * A short text that is the same for the same memory, last day and number of grades. Stability and difficulty are
- * rounded to four decimals, because JavaScript engines differ in the last bits of `Math.exp` and `Math.pow`.
+ * Returns a short hash of a card's memory, last day and number of grades. Stability and difficulty are rounded to four
+ * decimal places, because JavaScript engines differ in the last bits of `Math.exp` and `Math.pow`.
  */
 export function computeMemoryDigest({ memory, lastDay, reps }: CardMemory): string {
-  const state = memory === null ? 'new' : `${fourDecimals(memory.stability)} ${fourDecimals(memory.difficulty)}`;
+  const state =
+    memory === null ? 'new' : `${toTenThousandths(memory.stability)} ${toTenThousandths(memory.difficulty)}`;
   return hashText(`${state} ${lastDay} ${reps}`).toString(36);
 }
 
-/** A whole number of ten-thousandths, because a whole number becomes text several times faster than a fraction. */
-const fourDecimals = (value: number): number => Math.round(value * 10_000);
+/** Returns an integer, because converting an integer to a string is several times faster than converting a fraction. */
+const toTenThousandths = (value: number): number => Math.round(value * 10_000);
 
 /**
- * The study day on which a card was last seen, judged on `day`. This is the latest day of any grade, unless that day is
- * still to come. The day of the last grade would be wrong if the clock was behind for a while: a card that was seen
- * yesterday could then count as remembered for years.
+ * Returns the study day on which a card was last seen, as of `day`. That's `latestDay`, unless it's impossibly far in
+ * the future. Always using `lastDay` would be wrong if the clock was behind for a while, because a card seen yesterday
+ * could then appear to have been remembered for years.
  */
 export function getLastSeenDay({ lastDay, latestDay }: CardMemory, day: StudyDay): StudyDay | null {
   return isImpossibleDay(latestDay, day) ? lastDay : latestDay;
 }
 
-/** Whole study days since the last grade. It is 0 before the first grade, or if the clock was set back. */
+/** Counts the whole study days since the last grade. Returns 0 before the first grade, or if the clock was set back. */
 export function countDaysSinceGrade(before: CardMemory, day: StudyDay): number {
   return Math.max(0, day - (getLastSeenDay(before, day) ?? day));
 }
 
-/** The interval before fuzz: whole days, at least one. */
-function idealIntervalDays(memory: MemoryModel, state: MemoryState, retention: number): number {
-  return clamp(Math.round(memory.intervalDays(state, retention)), { least: 1, most: MAX_INTERVAL_DAYS });
+/** Returns the interval before fuzz, in whole days and at least 1. */
+function computeIdealInterval(model: MemoryModel, state: MemoryState, retention: number): number {
+  return clamp(Math.round(model.intervalDays(state, retention)), { least: 1, most: MAX_INTERVAL_DAYS });
 }
 
 /**
- * The part of a range that lies within the bounds, or the nearest bound if no part does. If the bounds contradict each
- * other, the upper one wins.
+ * Returns the part of a range that's within the bounds, or the nearest bound if they don't overlap. If the bounds
+ * contradict each other, the upper one wins.
  */
-function within(range: DayRange, bounds: DayRange): DayRange {
+function clampRange(range: DayRange, bounds: DayRange): DayRange {
   return { least: clamp(range.least, bounds), most: clamp(range.most, bounds) };
 }
 
-function clamp(days: number, { least, most }: DayRange): number {
-  return Math.min(Math.max(days, least), most);
+function clamp(days: number, { least: minDays, most: maxDays }: DayRange): number {
+  return Math.min(Math.max(days, minDays), maxDays);
 }
 
 /**
- * The day with the fewest due cards. If several days are equal, the one nearest to the ideal interval wins, and then
- * the earlier one.
+ * Returns the interval that lands on the day with the fewest due cards. Ties go to the one nearest the ideal interval,
+ * and then to the shorter one.
  */
-function leastLoadedDay({ least, most }: DayRange, idealDays: number, loadOf: (days: number) => number): number {
-  let best = least;
-  for (let days = least + 1; days <= most; days++) {
-    const lighter = loadOf(days) - loadOf(best);
-    const nearer = Math.abs(days - idealDays) - Math.abs(best - idealDays);
-    if (lighter < 0 || (lighter === 0 && nearer < 0)) best = days;
+function findLeastBusyInterval(
+  { least: minDays, most: maxDays }: DayRange,
+  idealDays: number,
+  countDueAfter: (days: number) => number,
+): number {
+  let bestDays = minDays;
+  for (let days = minDays + 1; days <= maxDays; days++) {
+    const loadDifference = countDueAfter(days) - countDueAfter(bestDays);
+    const distanceDifference = Math.abs(days - idealDays) - Math.abs(bestDays - idealDays);
+    if (loadDifference < 0 || (loadDifference === 0 && distanceDifference < 0)) bestDays = days;
   }
-  return best;
+  return bestDays;
 }

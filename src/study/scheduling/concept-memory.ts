@@ -1,10 +1,11 @@
 /**
- * Those of a concept's cards that its memory is measured by: the cards of main steps, or all if it has only optional ones.
- * They do not depend on what the learner has begun, because beginning an optional card would then shorten the memory.
+ * Selects the cards that a concept's memory is measured by: its main cards, or all of its cards if they're all
+ * optional. The selection doesn't depend on which cards the learner has started, because starting an optional card
+ * would then lower the measurement.
  */
 export function selectMeasuredCards<Card extends { readonly isDeeper?: true }>(
   cards: readonly Card[],
 ): readonly Card[] {
-  const main = cards.filter(({ isDeeper }) => !isDeeper);
-  return main.length > 0 ? main : cards;
+  const mainCards = cards.filter(({ isDeeper }) => !isDeeper);
+  return mainCards.length > 0 ? mainCards : cards;
 }

@@ -1,70 +1,77 @@
 /**
- * One round of cramming, as a pure reducer. It asks every card once and repeats a missed card until the learner has known
- * it twice in a row. It knows nothing about memory or due days, so cramming can never change them.
+ * A pure reducer for one round of cramming. It shows every card once, and repeats a missed card until the learner has
+ * recalled it twice in a row. It has no access to memory states or due days, so cramming can never change them.
  */
 
-/** After a miss, a card returns after this many other answers, and after the second number once it was known again. */
-const OTHERS_BEFORE_RETURN = [3, 8] as const;
+/** How many other answers come before a card returns: 3 after a miss, and 8 after the first recall that follows it. */
+const ANSWERS_BEFORE_RETRY = [3, 8] as const;
 
-/** A round offers a place to stop after this many cards, unless hardly any are left. */
+/** The learner is offered a break after this many cards, unless only a few are left. */
 export const CRAM_BATCH_SIZE = 20;
-const FEWEST_IN_LAST_BATCH = 5;
+const MIN_LAST_BATCH_SIZE = 5;
 
 interface Retry {
-  /** The card's position in the round. */
+  /** The card's index in the round. */
   readonly place: number;
-  /** How often it was known since its last miss. */
+  /** How many times the card has been recalled since its last miss. */
   readonly known: number;
-  /** It returns when this many answers have been given. */
+  /** The card returns once `answered` reaches this number. */
   readonly dueAt: number;
 }
 
 export interface CramState {
   /** How many cards the round has. */
   readonly size: number;
-  /** The position of the first card that has not been asked yet. */
+  /** The index of the first card that hasn't been shown yet. */
   readonly next: number;
+  /** The number of answers so far, including retries. */
   readonly answered: number;
-  /** The card that returns first is at the front. */
+  /** Sorted by `dueAt`, soonest first. */
   readonly retries: readonly Retry[];
-  /** The positions of the cards that were missed at least once. */
+  /** The indexes of the cards that were missed at least once. */
   readonly missed: readonly number[];
 }
 
 export const startCram = (size: number): CramState => ({ size, next: 0, answered: 0, retries: [], missed: [] });
 
-function openRetry({ retries: [first], answered, next, size }: CramState): Retry | undefined {
-  return first && (first.dueAt <= answered || next >= size) ? first : undefined;
+function getCurrentRetry({ retries: [firstRetry], answered, next, size }: CramState): Retry | undefined {
+  return firstRetry && (firstRetry.dueAt <= answered || next >= size) ? firstRetry : undefined;
 }
 
-/** The position of the open card, or `undefined` once every card sticks. */
+/** Returns the index of the card to show, or `undefined` once the round is finished. */
 export function getCurrentCramIndex(cram: CramState): number | undefined {
-  return openRetry(cram)?.place ?? (cram.next < cram.size ? cram.next : undefined);
+  return getCurrentRetry(cram)?.place ?? (cram.next < cram.size ? cram.next : undefined);
 }
 
-/** How many cards will not be asked again. */
+/** Counts the cards that won't be shown again. */
 export const countFinishedCramCards = ({ next, retries }: CramState): number => next - retries.length;
 
-export function answerCram(cram: CramState, isKnown: boolean): CramState {
+export function answerCram(cram: CramState, isRecalled: boolean): CramState {
   const index = getCurrentCramIndex(cram);
   if (index === undefined) return cram;
-  const retry = openRetry(cram);
+  const retry = getCurrentRetry(cram);
   const answered = cram.answered + 1;
-  const known = isKnown ? (retry?.known ?? Infinity) + 1 : 0;
-  const wait = OTHERS_BEFORE_RETURN[known];
-  const others = cram.retries.filter((each) => each !== retry);
-  const retries = wait === undefined ? others : [...others, { place: index, known, dueAt: answered + wait }];
+  // A card that's recalled on its first try gets `Infinity`, so it has no delay below and never returns.
+  const recallCount = isRecalled ? (retry?.known ?? Infinity) + 1 : 0;
+  const retryDelay = ANSWERS_BEFORE_RETRY[recallCount];
+  const otherRetries = cram.retries.filter((candidate) => candidate !== retry);
+  const retries =
+    retryDelay === undefined
+      ? otherRetries
+      : [...otherRetries, { place: index, known: recallCount, dueAt: answered + retryDelay }];
   return {
     size: cram.size,
     next: retry ? cram.next : cram.next + 1,
     answered,
-    retries: retries.toSorted((one, other) => one.dueAt - other.dueAt),
-    missed: isKnown || retry ? cram.missed : [...cram.missed, index],
+    retries: retries.toSorted((a, b) => a.dueAt - b.dueAt),
+    missed: isRecalled || retry ? cram.missed : [...cram.missed, index],
   };
 }
 
-export const hasCramBatches = (cards: number): boolean => cards >= CRAM_BATCH_SIZE + FEWEST_IN_LAST_BATCH;
+export const hasCramBatches = (cardCount: number): boolean => cardCount >= CRAM_BATCH_SIZE + MIN_LAST_BATCH_SIZE;
 
-/** Whether the answer between these two states was the last of a batch. Missed cards carry over to the next one. */
+/**
+ * Whether the answer between these two states was the last one in a batch. Missed cards carry over to the next batch.
+ */
 export const endsCramBatch = (before: CramState, { next, size }: CramState): boolean =>
-  next > before.next && next % CRAM_BATCH_SIZE === 0 && size - next >= FEWEST_IN_LAST_BATCH;
+  next > before.next && next % CRAM_BATCH_SIZE === 0 && size - next >= MIN_LAST_BATCH_SIZE;

@@ -1,9 +1,15 @@
-/** Keeps a card's first answer on each of its latest days, so that the chart of reviews doesn't have to read the log. */
+/**
+ * Records a card's first answer on each of the last days it was graded, so that the review chart doesn't have to read
+ * the log.
+ */
 import type { StudyDay } from './study-day.ts';
 
 export const REVIEW_HISTORY_DAYS = 30;
 
-/** Each answer is one number, because these rows are read before the first card. */
+/**
+ * Each answer is packed into one number, to keep the card rows small, because they're loaded before the first card is
+ * shown. The lowest bit says whether the card was recalled, and the rest is the day.
+ */
 export type FirstAnswers = readonly number[];
 
 export const encodeFirstAnswer = (day: StudyDay, isRecalled: boolean): number => 2 * day + Number(isRecalled);
@@ -13,7 +19,7 @@ export const decodeFirstAnswer = (answer: number): { readonly day: StudyDay; rea
   isRecalled: answer % 2 !== 0,
 });
 
-export function recordFirstAnswer(before: FirstAnswers, day: StudyDay, isRecalled: boolean): FirstAnswers {
-  const isRepeat = before.includes(encodeFirstAnswer(day, true)) || before.includes(encodeFirstAnswer(day, false));
-  return isRepeat ? before : [...before.slice(1 - REVIEW_HISTORY_DAYS), encodeFirstAnswer(day, isRecalled)];
+export function recordFirstAnswer(answers: FirstAnswers, day: StudyDay, isRecalled: boolean): FirstAnswers {
+  const isRepeat = answers.includes(encodeFirstAnswer(day, true)) || answers.includes(encodeFirstAnswer(day, false));
+  return isRepeat ? answers : [...answers.slice(1 - REVIEW_HISTORY_DAYS), encodeFirstAnswer(day, isRecalled)];
 }

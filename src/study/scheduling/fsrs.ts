@@ -1,6 +1,6 @@
 /**
- * Implements our `Memory` interface with FSRS-6. The formulas come from ts-fsrs, but we count the days ourselves. Only
- * pages that grade cards may load this file; the others use `forgetting-curve.ts`.
+ * Implements `MemoryModel` with FSRS-6. The formulas come from ts-fsrs, but we count the days ourselves. Only pages
+ * that grade cards may load this file, and the others use `forgetting-curve.ts`.
  */
 import { FSRSAlgorithm } from 'ts-fsrs';
 import { grades, type MemoryModel } from './memory.ts';

@@ -1,6 +1,7 @@
 /**
- * Remembers a card's memory before its last long pause. A clock that jumps ahead looks like such a pause, and recalling a
- * card after it earns a long interval. If the clock later returns to a day within the pause, the pause never happened.
+ * Keeps a card's memory state from before its last long gap between grades. A clock that jumps ahead looks like such a
+ * gap, and recalling the card afterwards earns it a long interval. If the clock later returns to a day inside the gap,
+ * the gap wasn't real, and the saved state is used to undo the gain.
  */
 import type { MemoryState } from './memory.ts';
 import type { StudyDay } from './study-day.ts';
@@ -13,21 +14,24 @@ export interface ReviewGap {
   readonly memory: MemoryState;
 }
 
-/** A shorter jump cannot be told from a journey across the date line. */
-const SHORTEST_DAYS = 3;
-/** A gap of this length replaces even a longer one. Shorter gaps do not, because a clock can stay wrong for a while. */
-const LONG_DAYS = 7;
+/** A shorter jump can't be distinguished from travelling across the date line. */
+const MIN_GAP_DAYS = 3;
+/**
+ * A gap this long replaces the saved gap even if that's longer. A shorter gap doesn't, because a clock can stay wrong
+ * for a while.
+ */
+const LONG_GAP_DAYS = 7;
 
 export const isInGap = ({ from, to }: ReviewGap, day: StudyDay): boolean => from <= day && day < to;
 
-/** The gap to remember after a grade on `day`, for a card that was last seen on `seenDay`. */
+/** Returns the gap to save after a grade on `day`. */
 export function updateLastGap(
   { memory, lastGap }: { readonly memory: MemoryState | null; readonly lastGap?: ReviewGap | undefined },
-  seenDay: StudyDay | null,
+  lastSeenDay: StudyDay | null,
   day: StudyDay,
 ): ReviewGap | undefined {
-  if (memory === null || seenDay === null) return undefined;
-  const kept = lastGap && day >= lastGap.to ? lastGap : undefined;
-  const leastDays = kept ? Math.min(kept.to - kept.from, LONG_DAYS) : SHORTEST_DAYS;
-  return day - seenDay >= leastDays ? { from: seenDay, to: day, memory } : kept;
+  if (memory === null || lastSeenDay === null) return undefined;
+  const previousGap = lastGap && day >= lastGap.to ? lastGap : undefined;
+  const minDays = previousGap ? Math.min(previousGap.to - previousGap.from, LONG_GAP_DAYS) : MIN_GAP_DAYS;
+  return day - lastSeenDay >= minDays ? { from: lastSeenDay, to: day, memory } : previousGap;
 }

@@ -3,8 +3,8 @@ export type Grade = 'again' | 'hard' | 'good' | 'easy';
 export const grades: readonly Grade[] = ['again', 'hard', 'good', 'easy'];
 
 /**
- * What FSRS stores about a card. `stability` is the number of days until the probability of recall falls to 0.9, and
- * `difficulty` goes from 1 to 10.
+ * The state that FSRS keeps for a card. `stability` is the number of days until the probability of recall falls to 0.9,
+ * and `difficulty` ranges from 1 to 10.
  */
 export interface MemoryState {
   readonly stability: number;
@@ -12,14 +12,14 @@ export interface MemoryState {
 }
 
 /**
- * A model of how a learner forgets. Scheduling only uses this interface, so it does not depend on a particular model.
+ * A model of how a learner forgets. Scheduling only uses this interface, so it isn't tied to a particular algorithm.
  */
 export interface MemoryModel {
   /**
-   * The state after a grade that comes `elapsedDays` after the last one (whole study days, never negative). Before the
-   * first grade, `state` is `null`.
+   * Returns the state after a grade given `elapsedDays` after the previous one (whole study days, never negative).
+   * `state` is `null` for the first grade.
    */
   readonly next: (state: MemoryState | null, elapsedDays: number, grade: Grade) => MemoryState;
-  /** Days (not rounded) until recall falls to `retention`, a probability. */
+  /** Returns the unrounded number of days until the probability of recall falls to `retention`. */
   readonly intervalDays: (state: MemoryState, retention: number) => number;
 }

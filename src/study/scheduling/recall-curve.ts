@@ -3,51 +3,54 @@ import { recallProbability } from './forgetting-curve.ts';
 import type { StudyDay } from './study-day.ts';
 
 export interface RecallPoint {
-  /** A study day, or a fraction between two. */
+  /** A study day, which can be fractional. */
   readonly day: number;
-  /** The mean probability of recall of the cards that had been graded by then. */
+  /** The mean probability of recall across the cards that had been graded by then. */
   readonly recall: number;
 }
 
-/** The forgetting curve of several cards together. */
+/** The combined forgetting curve of several cards. */
 export interface RecallCurve {
-  /** From the first grade until today. A later day with grades has two points, one before them and one after. */
+  /**
+   * From the first grade until today. Each later day with grades has two points: one before the grades and one after.
+   */
   readonly past: readonly RecallPoint[];
-  /** From today on, if there were no more reviews. */
+  /** The forecast from today onwards, assuming no more reviews. */
   readonly ahead: readonly RecallPoint[];
-  /** The point after the grades of each day. */
+  /** One point for each day with grades, showing the recall just after them. */
   readonly reviews: readonly RecallPoint[];
   readonly first: RecallPoint;
   readonly now: RecallPoint;
   readonly last: RecallPoint;
 }
 
-const LEAST_DAYS_AHEAD = 7;
-const STEPS_BETWEEN_REVIEWS = 16;
+const MIN_FORECAST_DAYS = 7;
+const SEGMENTS_PER_DECAY = 16;
 
 /** Returns `null` if no card has been graded by `today`. */
 export function buildRecallCurve(histories: readonly CardHistory[], today: StudyDay): RecallCurve | null {
-  const days = [...new Set(histories.flat().map(({ day }) => day))]
+  const gradeDays = [...new Set(histories.flat().map(({ day }) => day))]
     .filter((day) => day <= today)
-    .sort((one, other) => one - other);
-  const [firstDay] = days;
+    .sort((a, b) => a - b);
+  const [firstDay] = gradeDays;
   if (firstDay === undefined) return null;
-  const pointOn = (day: number, gradedBy = day): RecallPoint => {
-    const latest = histories.flatMap((history) => history.findLast((past) => past.day <= gradedBy) ?? []);
-    const sum = latest.reduce((total, past) => total + recallProbability(past, day - past.day), 0);
-    return { day, recall: sum / latest.length };
+  // Only the grades up to `gradeCutoffDay` are taken into account.
+  const computePoint = (day: number, gradeCutoffDay = day): RecallPoint => {
+    const latestGrades = histories.flatMap((history) => history.findLast((grade) => grade.day <= gradeCutoffDay) ?? []);
+    const recallSum = latestGrades.reduce((total, grade) => total + recallProbability(grade, day - grade.day), 0);
+    return { day, recall: recallSum / latestGrades.length };
   };
-  const fading = (from: StudyDay, to: StudyDay) =>
-    Array.from({ length: STEPS_BETWEEN_REVIEWS + 1 }, (_, step) =>
-      pointOn(from + ((to - from) * step) / STEPS_BETWEEN_REVIEWS, from),
+  const sampleDecay = (from: StudyDay, to: StudyDay) =>
+    Array.from({ length: SEGMENTS_PER_DECAY + 1 }, (_, step) =>
+      computePoint(from + ((to - from) * step) / SEGMENTS_PER_DECAY, from),
     );
-  const lastDay = today + Math.max(LEAST_DAYS_AHEAD, Math.round((today - firstDay) / 2));
+  const lastDay = today + Math.max(MIN_FORECAST_DAYS, Math.round((today - firstDay) / 2));
   return {
-    past: days.flatMap((day, index) => fading(day, days[index + 1] ?? today)),
-    ahead: fading(today, lastDay),
-    reviews: days.map((day) => pointOn(day)),
-    first: pointOn(firstDay),
-    now: pointOn(today),
-    last: pointOn(lastDay, today),
+    past: gradeDays.flatMap((day, index) => sampleDecay(day, gradeDays[index + 1] ?? today)),
+    ahead: sampleDecay(today, lastDay),
+    reviews: gradeDays.map((day) => computePoint(day)),
+    first: computePoint(firstDay),
+    now: computePoint(today),
+    last: computePoint(lastDay, today),
   };
 }

@@ -1,18 +1,18 @@
-/** How long we expect an answer to take when we plan a review. */
+/** The time per answer that we assume when planning a review. */
 export const SECONDS_PER_CARD = 20;
 
-export const estimateReviewMinutes = (count: number): number => Math.ceil((count * SECONDS_PER_CARD) / 60);
+export const estimateReviewMinutes = (cardCount: number): number => Math.ceil((cardCount * SECONDS_PER_CARD) / 60);
 
-/** How many cards fit into this time, rounded up, because a card that was started in time may be finished. */
+/** Returns how many cards fit in this time. It rounds up, because a card that was started in time can be finished. */
 export const countCardSlots = (ms: number): number => Math.max(0, Math.ceil(ms / (SECONDS_PER_CARD * 1000)));
 
-const LONGEST_GRADE_MS = 60_000;
+const MAX_ANSWER_MS = 60_000;
 
 /**
- * How much of an answer's time counts towards the day's minutes. After a minute the learner was probably away, so the
- * rest does not count. If the clock was set back in the meantime, no time counts at all.
+ * Returns how much of an answer's time counts towards the daily limit. After a minute, the learner was probably away,
+ * so the rest doesn't count. If the clock was set back in the meantime, it counts as 0.
  */
-export const clampAnswerMs = (elapsedMs: number): number => Math.min(Math.max(0, elapsedMs), LONGEST_GRADE_MS);
+export const clampAnswerMs = (elapsedMs: number): number => Math.min(Math.max(0, elapsedMs), MAX_ANSWER_MS);
 
-/** Another card is only asked if even the slowest answer would stay within the day's minutes. */
-export const hasTimeForCard = (leftMs: number): boolean => leftMs >= LONGEST_GRADE_MS;
+/** Another card is only shown if even the slowest answer would stay within the daily limit. */
+export const hasTimeForCard = (leftMs: number): boolean => leftMs >= MAX_ANSWER_MS;

@@ -1,6 +1,6 @@
 /**
- * One review session, as a pure reducer: which card is open, which cards come next, and how to undo a step. It knows
- * nothing about memory or due days, and its caller writes the events.
+ * A pure reducer for one review session. It tracks the current card, the cards still to come, and the history for undo.
+ * It has no access to memory states or due days, and the caller is responsible for logging events.
  */
 import type { Grade } from './memory.ts';
 import { clampAnswerMs, hasTimeForCard } from './review-time.ts';
@@ -10,22 +10,22 @@ export interface QueuedCard {
   readonly isNew: boolean;
 }
 
-/** How many other cards come before a card that was graded Again returns. */
+/** A card that's graded Again comes back after this many other cards. */
 export const CARDS_BEFORE_RETRY = 3;
 
-/** What the learner did to move the session on. */
+/** An action by the learner that advanced the session. */
 export type SessionStep =
   | { readonly kind: 'graded'; readonly card: string; readonly grade: Grade }
   | { readonly kind: 'removed'; readonly card: string };
 
 export interface Session {
-  /** The cards that are still to be asked, the open one first. No card is in the list twice. */
+  /** The remaining cards, starting with the current one. No card appears twice. */
   readonly waiting: readonly QueuedCard[];
   /** How many grades have been given. */
   readonly answered: number;
-  /** What is left of the day's minutes. */
+  /** The review time left today. */
   readonly leftMs: number;
-  /** The last step and the session before it, or `null` at the start. */
+  /** The undo history as a linked list: the last step and the session before it, or `null` at the start. */
   readonly past: { readonly step: SessionStep; readonly session: Session } | null;
 }
 
@@ -33,40 +33,42 @@ export function startSession(queue: readonly QueuedCard[], leftMs = Infinity): S
   return { waiting: queue, answered: 0, leftMs, past: null };
 }
 
-/** The open card, `undefined` once the session is over. */
+/** Returns `undefined` once the session is over. */
 export function getCurrentCard(session: Session): QueuedCard | undefined {
   return session.waiting[0];
 }
 
-/** The first grade of each card that has been graded. */
+/** Returns each card's first grade in this session, by card ID. */
 export function getFirstGrades({ past }: Session): ReadonlyMap<string, Grade> {
-  const first = new Map<string, Grade>();
-  // The steps are visited backwards, so the grade that remains is the earliest.
-  for (let each = past; each; each = each.session.past) {
-    if (each.step.kind === 'graded') first.set(each.step.card, each.step.grade);
+  const firstGrades = new Map<string, Grade>();
+  // The steps are visited from newest to oldest, so the earliest grade is the one that's left in the map.
+  for (let entry = past; entry; entry = entry.session.past) {
+    if (entry.step.kind === 'graded') firstGrades.set(entry.step.card, entry.step.grade);
   }
-  return first;
+  return firstGrades;
 }
 
 /**
- * The numbers for a counter such as "3 of 6 · retry 1". Each card counts once, so the total does not grow after Again.
- * `retry` numbers the retries of the session, and is 0 while a card is asked for the first time.
+ * Returns the numbers for a counter such as "3 of 6 · retry 1", where `at` is 3 and `of` is 6. Each card counts once,
+ * so the total doesn't grow after Again. `retry` numbers the session's retries, and is 0 while a card is being shown
+ * for the first time.
  */
 export function getSessionCounts(session: Session) {
-  const graded = getFirstGrades(session);
-  const unasked = session.waiting.filter(({ card }) => !graded.has(card));
-  const isRetry = getCurrentCard(session) !== unasked[0];
-  const of = graded.size + unasked.length;
+  const firstGrades = getFirstGrades(session);
+  const ungradedCards = session.waiting.filter(({ card }) => !firstGrades.has(card));
+  const isRetry = getCurrentCard(session) !== ungradedCards[0];
+  const total = firstGrades.size + ungradedCards.length;
   return {
-    at: Math.min(graded.size + (isRetry ? 0 : 1), of),
-    of,
-    retry: isRetry ? session.answered - graded.size + 1 : 0,
+    at: Math.min(firstGrades.size + (isRetry ? 0 : 1), total),
+    of: total,
+    retry: isRetry ? session.answered - firstGrades.size + 1 : 0,
   };
 }
 
 /**
- * Grades the open card. After Again, the card returns after three others, or at the end if fewer are left. Once the
- * day's minutes are used up, each missed card gets one last try, and the unasked cards wait for another day.
+ * Grades the current card. After Again, the card comes back after three others, or at the end if there are fewer left.
+ * Once the daily time limit is reached, each missed card gets one last try, and the cards that haven't been shown wait
+ * for another day.
  */
 export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0): Session {
   const [current, ...rest] = session.waiting;
@@ -85,8 +87,8 @@ export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0):
 }
 
 /** Removes a card that was suspended or buried, wherever it is in the session. */
-export function removeCard(session: Session, card: string): Session {
-  const waiting = session.waiting.filter((queued) => queued.card !== card);
+export function removeCard(session: Session, cardId: string): Session {
+  const waiting = session.waiting.filter((queued) => queued.card !== cardId);
   if (waiting.length === session.waiting.length) return session;
-  return { ...session, waiting, past: { step: { kind: 'removed', card }, session } };
+  return { ...session, waiting, past: { step: { kind: 'removed', card: cardId }, session } };
 }

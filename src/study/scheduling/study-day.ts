@@ -1,25 +1,30 @@
-/** A moment, and how far the learner's local time was ahead of UTC. Every event has one. */
+/** A point in time, with the learner's UTC offset at that time. Every event has one. */
 export interface Instant {
-  /** UTC ms since 1970, by a clock that may be wrong. */
+  /** UTC ms since 1970, according to a clock that may be wrong. */
   readonly at: number;
-  /** Minutes that local time was ahead of UTC: 120 for Berlin in summer. */
+  /** How many minutes local time is ahead of UTC, such as 120 for Berlin in summer. */
   readonly offset: number;
 }
 
-/** A study day, counted from 1 January 1970: the local calendar day, which ends at 04:00 the next morning. */
+/**
+ * The number of days since 1 January 1970. A study day is a local calendar day, except that it ends at 04:00 the next
+ * morning.
+ */
 export type StudyDay = number;
 
 const MINUTE_MS = 60_000;
 export const DAY_MS = 86_400_000;
-const CUT_OFF_MS = 4 * 60 * MINUTE_MS;
+const DAY_ROLLOVER_MS = 4 * 60 * MINUTE_MS;
 
 export function toStudyDay({ at, offset }: Instant): StudyDay {
-  return Math.floor((at + offset * MINUTE_MS - CUT_OFF_MS) / DAY_MS);
+  return Math.floor((at + offset * MINUTE_MS - DAY_ROLLOVER_MS) / DAY_MS);
 }
 
-/** The instant (UTC ms) at which a study day begins, 04:00, for someone whose clock is `offset` minutes ahead of UTC. */
+/**
+ * Returns the time (UTC ms) at which a study day starts, which is 04:00 in a time zone `offset` minutes ahead of UTC.
+ */
 export function dayStartMs(day: StudyDay, offset: number): number {
-  return day * DAY_MS + CUT_OFF_MS - offset * MINUTE_MS;
+  return day * DAY_MS + DAY_ROLLOVER_MS - offset * MINUTE_MS;
 }
 
 export interface LocalDate {
@@ -30,14 +35,14 @@ export interface LocalDate {
   readonly day: number;
 }
 
-/** The calendar date of a study day. Counting in UTC keeps the device's time zone out of it. */
+/** Returns the calendar date of a study day. It uses UTC methods, so the device's time zone has no effect. */
 export function toLocalDate(studyDay: StudyDay): LocalDate {
   // oxlint-disable-next-line no-restricted-globals -- This converts a given day and does not read the clock.
   const date = new Date(studyDay * DAY_MS);
   return { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() };
 }
 
-/** When a card comes back, in the words of a button: "tomorrow", "in 9 days", "in 3 weeks", "in 4 months". */
+/** Describes when a card is due, as shown on a grade button: "tomorrow", "in 9 days", "in 3 weeks", "in 4 months". */
 export function describeDue(day: StudyDay, today: StudyDay): string {
   const days = day - today;
   if (days <= 0) return 'today';

@@ -1,63 +1,93 @@
 /**
- * Tells a typo from a word that the course does not have. There is no dictionary on the device, so it goes by the kind
- * of difference, by the length of the word, and by how often the course uses the other one.
+ * Distinguishes a typo from a real word that isn't in the course. There's no dictionary on the device, so it uses
+ * heuristics: the kind of edit, the length of the word, and how often the course uses the possible correction.
  */
 import { pickMostFrequentWords, type Vocabulary } from './vocabulary.ts';
 
-/** A word that the course uses this often is more likely meant than a similar one that it never uses. */
-const OFTEN = 20;
-/** From these lengths on, it is rarely chance if two words differ in only one letter, or in two. */
-const LONG_FOR_ONE_TYPO = 7;
-const LONG_FOR_TWO_TYPOS = 11;
+/**
+ * If the course uses a word this often, it's more likely to be what the learner meant than a similar word that the
+ * course never uses.
+ */
+const MIN_COMMON_WORD_COUNT = 20;
+/** It's rarely a coincidence if two long words differ by only one letter, or two very long words by only two. */
+const LONG_WORD_LENGTH = 7;
+const VERY_LONG_WORD_LENGTH = 11;
 
-const SOUNDS: readonly string[] = ['aeiouy', 'ckq', 'csz'];
-/** Each row of a keyboard starts half a key further right. */
-const KEYS: ReadonlyMap<string, { readonly row: number; readonly column: number }> = new Map(
+const SIMILAR_SOUNDING_LETTERS: readonly string[] = ['aeiouy', 'ckq', 'csz'];
+/** Each letter's position on a QWERTY keyboard, where each row starts half a key further right. */
+const KEY_POSITIONS: ReadonlyMap<string, { readonly row: number; readonly column: number }> = new Map(
   ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'].flatMap((keys, row) =>
     keys.split('').map((key, index) => [key, { row, column: index + row / 2 }] as const),
   ),
 );
 
-/** Long words may have two typos, and short ones and numbers none. Two neighbours that have changed places count as one. */
+/**
+ * Returns up to two likely corrections. Long words can have two typos, while short words and words with digits are
+ * never corrected. Swapping two adjacent letters counts as one typo.
+ */
 export function findTypoCorrections(vocabulary: Vocabulary, word: string): readonly string[] {
   if (word.length < 4 || /\d/.test(word)) return [];
-  const swapped = Array.from(word.slice(1), (letter, at) => word.slice(0, at) + letter + word[at] + word.slice(at + 2));
-  const within = (typos: number, spelling: string): readonly string[] =>
-    [...vocabulary.fuzzyGet(spelling, typos)]
-      .filter(([other, [count]]) => isLikelyMeant(spelling, other, typos, count))
-      .map(([other]) => other);
-  const near = [...within(1, word), ...swapped.filter((one) => vocabulary.has(one))];
-  if (near.length > 0 || word.length < 8) return pickMostFrequentWords(vocabulary, near, 2);
-  const far = [...within(2, word), ...swapped.flatMap((one) => within(1, one))];
-  // Two changes that reach the first letter or only add an ending make another word, as "deadlock" is not "Redlock".
-  const alike = far.filter((other) => other[0] === word[0] && !word.includes(other));
-  return pickMostFrequentWords(vocabulary, alike, 2);
+  const transpositions = Array.from(
+    word.slice(1),
+    (letter, index) => word.slice(0, index) + letter + word[index] + word.slice(index + 2),
+  );
+  const findWithinDistance = (editDistance: number, spelling: string): readonly string[] =>
+    [...vocabulary.fuzzyGet(spelling, editDistance)]
+      .filter(([candidate, [count]]) => isLikelyMeant(spelling, candidate, editDistance, count))
+      .map(([candidate]) => candidate);
+  const oneTypoMatches = [
+    ...findWithinDistance(1, word),
+    ...transpositions.filter((variant) => vocabulary.has(variant)),
+  ];
+  if (oneTypoMatches.length > 0 || word.length < 8) return pickMostFrequentWords(vocabulary, oneTypoMatches, 2);
+  const twoTypoMatches = [
+    ...findWithinDistance(2, word),
+    ...transpositions.flatMap((variant) => findWithinDistance(1, variant)),
+  ];
+  // Two edits that change the first letter, or that only add an ending, make a different word: "deadlock" isn't a typo
+  // for "Redlock".
+  const plausibleMatches = twoTypoMatches.filter((candidate) => candidate[0] === word[0] && !word.includes(candidate));
+  return pickMostFrequentWords(vocabulary, plausibleMatches, 2);
 }
 
-function isLikelyMeant(typed: string, other: string, typos: number, count: number): boolean {
-  if (withoutDoubles(typed) === withoutDoubles(other)) return true;
-  const isCommon = count >= OFTEN;
-  // Letters before or after a whole word usually make another word, as in "planet" and "plane".
-  if (typed.includes(other) && !isCommon) return false;
-  if (typos === 2) return isCommon || typed.length >= LONG_FOR_TWO_TYPOS;
-  return isSlip(typed, other) || (typed.length >= LONG_FOR_ONE_TYPO && typed[0] === other[0]);
+function isLikelyMeant(
+  typedWord: string,
+  candidate: string,
+  editDistance: number,
+  candidateFrequency: number,
+): boolean {
+  if (collapseRepeatedLetters(typedWord) === collapseRepeatedLetters(candidate)) return true;
+  const isCommon = candidateFrequency >= MIN_COMMON_WORD_COUNT;
+  // Extra letters before or after a complete word usually make a different word, as with "planet" and "plane".
+  if (typedWord.includes(candidate) && !isCommon) return false;
+  if (editDistance === 2) return isCommon || typedWord.length >= VERY_LONG_WORD_LENGTH;
+  return isTypingSlip(typedWord, candidate) || (typedWord.length >= LONG_WORD_LENGTH && typedWord[0] === candidate[0]);
 }
 
-/** Whether the one difference is a missing letter, a letter for a similar one, or a key that was hit beside the right one. */
-function isSlip(typed: string, other: string): boolean {
-  if (typed.length < other.length) return true;
-  const at = typed.split('').findIndex((letter, index) => letter !== other[index]);
-  const wrong = typed.charAt(at);
-  if (typed.length > other.length) return [at - 1, at + 1].some((beside) => areNeighbours(wrong, typed.charAt(beside)));
-  const right = other.charAt(at);
-  return areNeighbours(wrong, right) || SOUNDS.some((letters) => letters.includes(wrong) && letters.includes(right));
+/**
+ * Whether the single difference is a typical slip: a missing letter, a similar-sounding letter, or an adjacent key
+ * pressed instead of or as well as the correct one.
+ */
+function isTypingSlip(typedWord: string, candidate: string): boolean {
+  if (typedWord.length < candidate.length) return true;
+  const mismatchIndex = typedWord.split('').findIndex((letter, index) => letter !== candidate[index]);
+  const typedLetter = typedWord.charAt(mismatchIndex);
+  if (typedWord.length > candidate.length)
+    return [mismatchIndex - 1, mismatchIndex + 1].some((adjacentIndex) =>
+      areAdjacentKeys(typedLetter, typedWord.charAt(adjacentIndex)),
+    );
+  const expectedLetter = candidate.charAt(mismatchIndex);
+  return (
+    areAdjacentKeys(typedLetter, expectedLetter) ||
+    SIMILAR_SOUNDING_LETTERS.some((letters) => letters.includes(typedLetter) && letters.includes(expectedLetter))
+  );
 }
 
-function areNeighbours(one: string, other: string): boolean {
-  const first = KEYS.get(one);
-  const second = KEYS.get(other);
-  if (first === undefined || second === undefined) return false;
-  return Math.abs(first.row - second.row) <= 1 && Math.abs(first.column - second.column) <= 1;
+function areAdjacentKeys(a: string, b: string): boolean {
+  const positionA = KEY_POSITIONS.get(a);
+  const positionB = KEY_POSITIONS.get(b);
+  if (positionA === undefined || positionB === undefined) return false;
+  return Math.abs(positionA.row - positionB.row) <= 1 && Math.abs(positionA.column - positionB.column) <= 1;
 }
 
-const withoutDoubles = (word: string): string => word.replaceAll(/(.)\1+/g, '$1');
+const collapseRepeatedLetters = (word: string): string => word.replaceAll(/(.)\1+/g, '$1');

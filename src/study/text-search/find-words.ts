@@ -1,4 +1,4 @@
-/** Prepares a text for searching: lower case, without accents, and with one kind of apostrophe and dash. */
+/** Converts text to lower case, strips accents, and replaces curly apostrophes and dashes with their ASCII forms. */
 export const normaliseForSearch = (text: string): string =>
   text
     .normalize('NFD')
@@ -7,15 +7,15 @@ export const normaliseForSearch = (text: string): string =>
     .replaceAll(/[‐‑–—]/g, '-')
     .toLowerCase();
 
-/** The words of a query, normalized. A query of blanks has none. */
+/** Returns a query's normalised words, or an empty list if the query is blank. */
 export const splitQueryWords = (query: string): readonly string[] =>
   normaliseForSearch(query).split(/\s+/).filter(Boolean);
 
-/** Whether a word in `text` begins with `beginning`. Both must be normalized already. */
-export function hasWordWithPrefix(text: string, beginning: string): boolean {
-  for (let at = text.indexOf(beginning); at >= 0; at = text.indexOf(beginning, at + 1)) {
-    const before = text[at - 1];
-    if (before === undefined || !/[\p{L}\p{N}]/u.test(before)) return true;
+/** Whether any word in `text` starts with `prefix`. Both must already be normalised. */
+export function hasWordWithPrefix(text: string, prefix: string): boolean {
+  for (let index = text.indexOf(prefix); index >= 0; index = text.indexOf(prefix, index + 1)) {
+    const previousCharacter = text[index - 1];
+    if (previousCharacter === undefined || !/[\p{L}\p{N}]/u.test(previousCharacter)) return true;
   }
   return false;
 }

@@ -1,4 +1,7 @@
-/** Works out what each word of a query may stand for: other endings, the rest of a begun word, a correction, or a synonym. */
+/**
+ * Expands each word of a query into the forms it could match: other endings, completions of a prefix, typo corrections
+ * and synonyms.
+ */
 import { findTypoCorrections } from './corrections.ts';
 import type { CourseSearchIndex } from './course-index.ts';
 import { pickMostFrequentWords, findWordsWithSameStem, type Vocabulary } from './vocabulary.ts';
@@ -11,103 +14,124 @@ import {
   tokeniseWords,
 } from './tokenise.ts';
 
-/** One idea of the query. Its forms are stems, or several stems with spaces between them, each with a weight up to 1. */
+/** Maps each form of one query word to a weight of up to 1. A form is a stem, or several stems separated by spaces. */
 export type QueryTerm = ReadonlyMap<string, number>;
 
-const BEGUN = 0.6;
-const SYNONYM = 0.7;
-/** Ends a form that stands for every stem which begins with it. */
-const UNFINISHED = '…';
-/** A short beginning fits hundreds of words, of which only the most frequent are looked up. */
-const MOST_COMPLETIONS = 12;
-/** A longer ending makes another word, although "authorization" has the stem of "author". */
-const LONGEST_ENDING = 4;
+const COMPLETION_WEIGHT = 0.6;
+const SYNONYM_WEIGHT = 0.7;
+/** A form that ends with this marker matches every stem that starts with it. */
+const PREFIX_MARKER = '…';
+/** A short prefix matches hundreds of words, so only the most frequent ones are looked up. */
+const MAX_COMPLETIONS = 12;
+/** A longer suffix makes a different word, even if the stem is the same, as with "authorization" and "author". */
+const MAX_SUFFIX_LENGTH = 4;
 
-/** How a word of the query was understood. */
+/** One word of the query, and how it was interpreted. */
 export interface QueryWord {
   readonly word: string;
   readonly forms: QueryTerm;
-  /** Whether the word occurs nowhere, not even with another ending, as a synonym or as the beginning of the last word. */
+  /**
+   * True if the word doesn't occur anywhere, even with another ending, as a synonym or, for the query's last word, as a
+   * prefix.
+   */
   readonly isMissing: boolean;
-  /** What is looked for in place of a missing word, if anything. */
+  /** The word that's searched for instead of a missing word, if there is one. */
   readonly replacement: string | undefined;
 }
 
-/** Says whether the learner's own texts, which are not in the vocabulary, have a word. */
+/** Checks whether a word occurs in the learner's own notes and cards, which aren't in the vocabulary. */
 export type HasWord = (word: string) => boolean;
 
 export function parseSearchQuery(index: CourseSearchIndex, query: string, hasOwnWord: HasWord): readonly QueryWord[] {
-  const typed = tokeniseWords(query);
-  const telling = typed.filter((word) => !queryStopWords.has(word) && (word.length > 1 || isUnspacedScript(word)));
-  const phrase = stemText(query);
-  const words = [...new Set(telling.length > 0 ? telling : typed)].map((word) =>
-    readWord(index, word, word === typed.at(-1), hasOwnWord),
+  const typedWords = tokeniseWords(query);
+  const significantWords = typedWords.filter(
+    (word) => !queryStopWords.has(word) && (word.length > 1 || isUnspacedScript(word)),
   );
+  const stemmedQuery = stemText(query);
+  const queryWords = [...new Set(significantWords.length > 0 ? significantWords : typedWords)].map((word) =>
+    parseWord(index, word, word === typedWords.at(-1), hasOwnWord),
+  );
+  // Synonyms are attached to the first query word that belongs to the matching word or phrase.
   for (const group of index.synonyms) {
-    const forms = group.map(stemText);
-    const used = forms.find((form) => phrase.includes(form))?.trim();
-    const meant = words.filter((one) => used?.split(' ').some((stem) => one.forms.get(stem) === 1));
-    const term = meant[0]?.forms;
-    for (const form of forms) if (term && !term.has(form.trim())) term.set(form.trim(), SYNONYM);
-    for (const one of meant) if (used?.split(' ').includes(stemWord(one.word))) one.isMissing = false;
+    const synonymForms = group.map(stemText);
+    const matchedForm = synonymForms.find((form) => stemmedQuery.includes(form))?.trim();
+    const matchedWords = queryWords.filter((queryWord) =>
+      matchedForm?.split(' ').some((stem) => queryWord.forms.get(stem) === 1),
+    );
+    const term = matchedWords[0]?.forms;
+    for (const form of synonymForms) if (term && !term.has(form.trim())) term.set(form.trim(), SYNONYM_WEIGHT);
+    for (const queryWord of matchedWords)
+      if (matchedForm?.split(' ').includes(stemWord(queryWord.word))) queryWord.isMissing = false;
   }
-  return words;
+  return queryWords;
 }
 
-/** Only the last word may still be unfinished. Any word that occurs nowhere is completed or corrected. */
-function readWord({ vocabulary, synonyms }: CourseSearchIndex, word: string, isLast: boolean, hasOwnWord: HasWord) {
-  const relatives = findWordsWithSameStem(vocabulary, word);
-  const isKnown =
-    relatives.length > 0 || synonyms.some((group) => group.some((synonym) => tokeniseWords(synonym).includes(word)));
-  const begun = isLast || !isKnown ? completionsOf(vocabulary, word) : [];
+/**
+ * The last word may still be incomplete, so it's always treated as a prefix too. Any other word is only completed or
+ * corrected if the course doesn't contain it.
+ */
+function parseWord({ vocabulary, synonyms }: CourseSearchIndex, word: string, isLast: boolean, hasOwnWord: HasWord) {
+  const sameStemWords = findWordsWithSameStem(vocabulary, word);
+  const isInCourse =
+    sameStemWords.length > 0 ||
+    synonyms.some((group) => group.some((synonym) => tokeniseWords(synonym).includes(word)));
+  const completions = isLast || !isInCourse ? findCompletions(vocabulary, word) : [];
   const isFound =
-    relatives.some((other) => isInflectionOf(word, other)) || (isLast && begun.length > 0) || hasOwnWord(word);
-  if (!isFound && word.length - (relatives[0] ?? word).length > LONGEST_ENDING) {
+    sameStemWords.some((candidate) => isInflectionOf(word, candidate)) ||
+    (isLast && completions.length > 0) ||
+    hasOwnWord(word);
+  if (!isFound && word.length - (sameStemWords[0] ?? word).length > MAX_SUFFIX_LENGTH) {
     return { word, forms: new Map<string, number>(), isMissing: true, replacement: undefined };
   }
-  const corrected = isFound || isKnown || begun.length > 0 ? [] : findTypoCorrections(vocabulary, word);
+  const corrections = isFound || isInCourse || completions.length > 0 ? [] : findTypoCorrections(vocabulary, word);
   const forms = new Map<string, number>([
-    ...begun.map((other) => [stemWord(other), BEGUN] as const),
-    ...corrected.map((other) => [stemWord(other), 1] as const),
-    // The learner's own texts may have a word that begins like this.
-    ...(isKnown ? [] : [[word + UNFINISHED, BEGUN] as const]),
+    ...completions.map((completion) => [stemWord(completion), COMPLETION_WEIGHT] as const),
+    ...corrections.map((correction) => [stemWord(correction), 1] as const),
+    // The learner's own notes and cards may contain a word with this prefix.
+    ...(isInCourse ? [] : [[word + PREFIX_MARKER, COMPLETION_WEIGHT] as const]),
     [stemWord(word), 1],
   ]);
-  return { word, forms, isMissing: !isFound, replacement: relatives[0] ?? begun[0] ?? corrected[0] };
+  return { word, forms, isMissing: !isFound, replacement: sameStemWords[0] ?? completions[0] ?? corrections[0] };
 }
 
-/** "Drainin" is on its way to "draining", even if the course only has "drain". */
-function completionsOf(vocabulary: Vocabulary, word: string): readonly string[] {
-  const longer = pickMostFrequentWords(vocabulary, vocabulary.atPrefix(word).keys(), MOST_COMPLETIONS);
-  return longer.length === 0 && /...in?$/.test(word)
-    ? findWordsWithSameStem(vocabulary, word.replace(/in?$/, 'ing'))
-    : longer;
+/**
+ * Returns the most frequent words with this prefix. If there are none, a half-typed "-ing" is completed, so "drainin"
+ * matches even if the course only has "drain".
+ */
+function findCompletions(vocabulary: Vocabulary, prefix: string): readonly string[] {
+  const completions = pickMostFrequentWords(vocabulary, vocabulary.atPrefix(prefix).keys(), MAX_COMPLETIONS);
+  return completions.length === 0 && /...in?$/.test(prefix)
+    ? findWordsWithSameStem(vocabulary, prefix.replace(/in?$/, 'ing'))
+    : completions;
 }
 
-/** The weight of the best form of a term that occurs in these stems, or 0. */
+/** Returns the weight of the term's best form that occurs in these stems, or 0 if none does. */
 export const getTermWeight = (stems: string, term: QueryTerm): number =>
-  patternsOf(term).find(({ text }) => stems.includes(text))?.weight ?? 0;
+  getPatterns(term).find(({ text }) => stems.includes(text))?.weight ?? 0;
 
-interface Pattern {
+interface WeightedPattern {
   readonly text: string;
   readonly weight: number;
 }
 
-const knownPatterns = new WeakMap<QueryTerm, readonly Pattern[]>();
+const patternCache = new WeakMap<QueryTerm, readonly WeightedPattern[]>();
 
-/** What each form looks like among stems, with the best first. One key asks for them thousands of times. */
-function patternsOf(term: QueryTerm): readonly Pattern[] {
-  const known = knownPatterns.get(term);
-  if (known) return known;
+/**
+ * Returns the substring to search for in stemmed text for each form, highest weight first. They're cached, because a
+ * single keystroke needs them thousands of times.
+ */
+function getPatterns(term: QueryTerm): readonly WeightedPattern[] {
+  const cached = patternCache.get(term);
+  if (cached) return cached;
   const patterns = [...term]
-    .map(([form, weight]) => ({ text: patternOf(form), weight }))
-    .sort((one, other) => other.weight - one.weight);
-  knownPatterns.set(term, patterns);
+    .map(([form, weight]) => ({ text: toPattern(form), weight }))
+    .sort((a, b) => b.weight - a.weight);
+  patternCache.set(term, patterns);
   return patterns;
 }
 
-function patternOf(form: string): string {
-  if (form.endsWith(UNFINISHED)) return ` ${form.slice(0, -1)}`;
+function toPattern(form: string): string {
+  if (form.endsWith(PREFIX_MARKER)) return ` ${form.slice(0, -1)}`;
   return isUnspacedScript(form) ? form : ` ${form} `;
 }
 

@@ -1,31 +1,38 @@
-/** Puts everything that matches a query into one order, whatever its kind. */
+/** Ranks all the documents that match a query in a single list, whatever their kind. */
 import type { CourseSearchIndex, IndexedField } from './course-index.ts';
 import type { SearchDocument } from './search-documents.ts';
 import { parseSearchQuery, getTermWeight, type HasWord, type QueryTerm, type QueryWord } from './query-terms.ts';
 import { queryStopWords, stemText, tokeniseWords } from './tokenise.ts';
 
 export interface SearchResults {
+  /** The matching documents, best first. */
   readonly found: readonly SearchDocument[];
   readonly terms: readonly WeightedTerm[];
   readonly words: readonly QueryWord[];
 }
 
-/** The learner's notes and cards. They are not in the index, because there can be tens of thousands, and they change. */
+/**
+ * Searches the learner's notes and cards. They aren't indexed, because there can be tens of thousands of them and they
+ * change.
+ */
 export interface OwnTextSearch {
   readonly hasWord: HasWord;
-  /** Those that may match the terms. */
+  /** Returns the notes and cards that might match the terms. */
   readonly findCandidates: (terms: readonly WeightedTerm[]) => readonly SearchDocument[];
 }
 
 export interface WeightedTerm {
   readonly forms: QueryTerm;
-  /** Higher for a term that fewer passages have. */
+  /** The inverse document frequency, which is higher for a term that occurs in fewer passages. */
   readonly rarity: number;
 }
 
 const roleWeights: Record<IndexedField['role'], number> = { title: 1.3, keywords: 1.3, words: 0.8, passage: 1 };
 
-/** A question is best answered by a text that explains. The other kinds are short, which already helps their scores. */
+/**
+ * Sections get a high weight, because an explanation is the best answer to a question. The other kinds are short, which
+ * already boosts their scores.
+ */
 const kindWeights: Record<SearchDocument['kind'], number> = {
   section: 1,
   concept: 0.8,
@@ -46,121 +53,147 @@ const kindWeights: Record<SearchDocument['kind'], number> = {
   note: 1.2,
 };
 
-/** Each further result of a kind counts for this share of the one before, so that ten similar cards do not fill the list. */
-const REPEATED_KIND = 0.93;
-/** Results for a long query are left out if they have less than this share of the best score. */
-const WEAKEST_SHARE = 0.3;
-/** Up to this many words, a result must have all of them, if any result does. */
-const SHORT_QUERY = 2;
+/**
+ * The second result of each kind has its score multiplied by this, the third by its square, and so on. That stops ten
+ * similar cards from filling the list.
+ */
+const REPEATED_KIND_DECAY = 0.93;
+/** For a long query, results that score less than this fraction of the best score are dropped. */
+const MIN_SCORE_FRACTION = 0.3;
+/** For a query with up to this many terms, a result must match all of them, unless no result does. */
+const MAX_SHORT_QUERY_TERMS = 2;
 
-/** What a thing has of a query: for each of its parts, the score of each term. */
-type Matches = Map<SearchDocument, Map<IndexedField, number[]>>;
+/** For each matching document and each of its matching fields, the score of every query term. */
+type MatchScores = Map<SearchDocument, Map<IndexedField, number[]>>;
 
-const noOwnTexts: OwnTextSearch = { hasWord: () => false, findCandidates: () => [] };
+const emptyOwnTextSearch: OwnTextSearch = { hasWord: () => false, findCandidates: () => [] };
 
-export function searchCourse(index: CourseSearchIndex, query: string, own: OwnTextSearch = noOwnTexts): SearchResults {
-  const words = parseSearchQuery(index, query, own.hasWord);
-  const forms = words.map((word) => word.forms);
-  const matches: Matches = new Map();
-  const note = (part: IndexedField, term: number, score: number): void => {
-    const parts = matches.get(part.of) ?? new Map<IndexedField, number[]>();
-    const scores = parts.get(part) ?? forms.map(() => 0);
-    scores[term] = score;
-    matches.set(part.of, parts.set(part, scores));
+export function searchCourse(
+  index: CourseSearchIndex,
+  query: string,
+  ownTextSearch: OwnTextSearch = emptyOwnTextSearch,
+): SearchResults {
+  const words = parseSearchQuery(index, query, ownTextSearch.hasWord);
+  const queryTerms = words.map((word) => word.forms);
+  const matches: MatchScores = new Map();
+  const recordScore = (field: IndexedField, termIndex: number, score: number): void => {
+    const scoresByField = matches.get(field.of) ?? new Map<IndexedField, number[]>();
+    const scores = scoresByField.get(field) ?? queryTerms.map(() => 0);
+    scores[termIndex] = score;
+    matches.set(field.of, scoresByField.set(field, scores));
   };
-  const terms = forms.map((term, position) => {
-    const scores = scoresOf(index, term);
-    for (const [part, score] of scores) note(part, position, score);
+  const terms = queryTerms.map((term, termIndex) => {
+    const scores = scoreFields(index, term);
+    for (const [field, score] of scores) recordScore(field, termIndex, score);
     return { forms: term, rarity: Math.log(1 + index.parts.length / (scores.size + 1)) };
   });
-  for (const of of own.findCandidates(terms)) {
-    const part: IndexedField = {
-      of,
+  for (const searchDocument of ownTextSearch.findCandidates(terms)) {
+    const field: IndexedField = {
+      of: searchDocument,
       role: 'passage',
-      stems: stemText([of.title, ...of.passages.map(({ text }) => text)].join(' ')),
+      stems: stemText([searchDocument.title, ...searchDocument.passages.map(({ text }) => text)].join(' ')),
     };
-    // BM25 gives a short text about twice the rarity of a word that it has once.
-    terms.forEach((term, index) => note(part, index, 2 * term.rarity * getTermWeight(part.stems, term.forms)));
+    // This approximates BM25, which scores a short text that contains a word once at about twice the word's rarity.
+    terms.forEach((term, termIndex) =>
+      recordScore(field, termIndex, 2 * term.rarity * getTermWeight(field.stems, term.forms)),
+    );
   }
-  return { found: ordered(matches, query, terms), terms, words };
+  return { found: rankMatches(matches, query, terms), terms, words };
 }
 
-/** The BM25 score of each part that has a form of the term. */
-function scoresOf({ engine, parts }: CourseSearchIndex, term: QueryTerm): ReadonlyMap<IndexedField, number> {
-  const found = [...term].map(([form, weight]) => {
+/** Returns the BM25 score of each field that contains a form of the term. */
+function scoreFields({ engine, parts: fields }: CourseSearchIndex, term: QueryTerm): ReadonlyMap<IndexedField, number> {
+  const resultsByForm = [...term].map(([form, weight]) => {
     const hits = engine.search(form, { combineWith: 'AND' }).flatMap(({ id, score }) => {
-      const part = parts[id as number] as IndexedField;
-      return part.stems.includes(` ${form} `) ? [{ part, score }] : [];
+      const field = fields[id as number] as IndexedField;
+      return field.stems.includes(` ${form} `) ? [{ part: field, score }] : [];
     });
     return { weight, hits, best: hits[0]?.score ?? 0 };
   });
-  // A rare synonym or completion says no more about the query than the word that was typed.
-  const ceiling = Math.max(...found.map(({ weight, best }) => (weight === 1 ? best : 0))) || Infinity;
+  // Cap the scores, so that a rare synonym or completion can't outrank the word that was actually typed.
+  const maxScore =
+    Math.max(...resultsByForm.map(({ weight, best: bestScore }) => (weight === 1 ? bestScore : 0))) || Infinity;
   const scores = new Map<IndexedField, number>();
-  for (const { weight, hits, best } of found) {
-    const factor = weight * Math.min(1, ceiling / best);
-    for (const { part, score } of hits) scores.set(part, Math.max(scores.get(part) ?? 0, score * factor));
+  for (const { weight, hits, best: bestScore } of resultsByForm) {
+    const factor = weight * Math.min(1, maxScore / bestScore);
+    for (const { part: field, score } of hits) scores.set(field, Math.max(scores.get(field) ?? 0, score * factor));
   }
   return scores;
 }
 
-function ordered(matches: Matches, query: string, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
-  const typed = tokeniseWords(query);
-  const phrase = stemText(query);
-  const topic = terms.map(({ forms }) => forms);
-  const isShort = terms.length <= SHORT_QUERY && !typed.some((word) => queryStopWords.has(word));
-  const all = [...matches]
-    .map(([findable, parts]) => ({
-      findable,
-      ...scoreOf(findable, parts, terms, typed.length > 1 ? phrase : null),
-      title: titleFit(findable, phrase, topic),
+function rankMatches(matches: MatchScores, query: string, terms: readonly WeightedTerm[]): readonly SearchDocument[] {
+  const typedWords = tokeniseWords(query);
+  const stemmedQuery = stemText(query);
+  const queryTerms = terms.map(({ forms }) => forms);
+  const isShortQuery = terms.length <= MAX_SHORT_QUERY_TERMS && !typedWords.some((word) => queryStopWords.has(word));
+  const results = [...matches]
+    .map(([searchDocument, scoresByField]) => ({
+      findable: searchDocument,
+      ...scoreDocument(searchDocument, scoresByField, terms, typedWords.length > 1 ? stemmedQuery : null),
+      title: scoreTitleMatch(searchDocument, stemmedQuery, queryTerms),
     }))
     .filter(({ score }) => score > 0);
-  const complete = all.filter(({ coverage }) => coverage > 0.999);
-  const weakest = WEAKEST_SHARE * Math.max(...all.map(({ score }) => score));
-  const kept =
-    isShort && complete.length > 0 ? complete : all.filter(({ score, title }) => title > 0 || score >= weakest);
-  const counts = new Map<SearchDocument['kind'], number>();
-  return kept
-    .sort((one, other) => other.score - one.score || one.findable.title.localeCompare(other.findable.title, 'en'))
+  const fullMatches = results.filter(({ coverage }) => coverage > 0.999);
+  const minScore = MIN_SCORE_FRACTION * Math.max(...results.map(({ score }) => score));
+  const relevantResults =
+    isShortQuery && fullMatches.length > 0
+      ? fullMatches
+      : results.filter(({ score, title: titleScore }) => titleScore > 0 || score >= minScore);
+  const countsByKind = new Map<SearchDocument['kind'], number>();
+  return relevantResults
+    .sort((a, b) => b.score - a.score || a.findable.title.localeCompare(b.findable.title, 'en'))
     .map((result) => {
-      const count = counts.get(result.findable.kind) ?? 0;
-      counts.set(result.findable.kind, count + 1);
-      return { ...result, score: result.score * REPEATED_KIND ** count };
+      const count = countsByKind.get(result.findable.kind) ?? 0;
+      countsByKind.set(result.findable.kind, count + 1);
+      return { ...result, score: result.score * REPEATED_KIND_DECAY ** count };
     })
-    .sort((one, other) => other.title - one.title || other.score - one.score)
-    .map(({ findable }) => findable);
+    .sort((a, b) => b.title - a.title || b.score - a.score)
+    .map(({ findable: searchDocument }) => searchDocument);
 }
 
-/** Half of a score is what the whole page has, and half is its best part, because an answer stands in one place. */
-function scoreOf(
+/**
+ * A document's score adds the score of the whole page to the score of its best field, because an answer is usually in
+ * one place. `coverage` is the fraction of the terms that it matches, weighted by rarity.
+ */
+function scoreDocument(
   { kind }: SearchDocument,
-  parts: ReadonlyMap<IndexedField, readonly number[]>,
+  scoresByField: ReadonlyMap<IndexedField, readonly number[]>,
   terms: readonly WeightedTerm[],
-  phrase: string | null,
+  stemmedQuery: string | null,
 ): { readonly score: number; readonly coverage: number } {
-  const weighed = [...parts].map(([{ role, stems }, scores]) => {
-    const weight = roleWeights[role] * (phrase !== null && stems.includes(phrase) ? 2 : 1);
+  const weightedScores = [...scoresByField].map(([{ role, stems }, scores]) => {
+    const weight = roleWeights[role] * (stemmedQuery !== null && stems.includes(stemmedQuery) ? 2 : 1);
     return scores.map((score) => score * weight);
   });
-  const ofPage = terms.map((_, term) => {
-    const scores = weighed.map((part) => part[term] ?? 0).filter(Boolean);
+  const pageScores = terms.map((_, termIndex) => {
+    const scores = weightedScores.map((fieldScores) => fieldScores[termIndex] ?? 0).filter(Boolean);
     return scores.length === 0 ? 0 : Math.max(...scores) * (1 + 0.25 * Math.log(scores.length));
   });
   const coverage =
-    sum(terms.map(({ rarity }, term) => (ofPage[term] ? rarity : 0))) / sum(terms.map(({ rarity }) => rarity));
-  return { score: (sum(ofPage) + Math.max(...weighed.map(sum))) * Math.sqrt(coverage) * kindWeights[kind], coverage };
+    sum(terms.map(({ rarity }, termIndex) => (pageScores[termIndex] ? rarity : 0))) /
+    sum(terms.map(({ rarity }) => rarity));
+  return {
+    score: (sum(pageScores) + Math.max(...weightedScores.map(sum))) * Math.sqrt(coverage) * kindWeights[kind],
+    coverage,
+  };
 }
 
-/** Whoever types a title, or asks what it means, wants that page, whatever the scores are. */
-function titleFit({ title, kind }: SearchDocument, phrase: string, topic: readonly QueryTerm[]): number {
+/**
+ * Scores how closely the title matches the query, from 0 to 2. This outranks the other scores, because a learner who
+ * types a title, or asks what it means, wants that page.
+ */
+function scoreTitleMatch(
+  { title, kind }: SearchDocument,
+  stemmedQuery: string,
+  queryTerms: readonly QueryTerm[],
+): number {
   const stems = stemText(title);
-  if (stems === phrase) return 2;
-  const words = stems.trim().split(' ');
-  const weights = words.map((stem, index) => topic[index]?.get(stem) ?? 0);
-  if (words.length === topic.length && !weights.includes(0)) return Math.min(...weights);
-  // The title of a card is a question, and many begin alike.
-  return kind !== 'card' && stems.startsWith(phrase) ? 0.5 : 0;
+  if (stems === stemmedQuery) return 2;
+  const titleStems = stems.trim().split(' ');
+  const weights = titleStems.map((stem, index) => queryTerms[index]?.get(stem) ?? 0);
+  if (titleStems.length === queryTerms.length && !weights.includes(0)) return Math.min(...weights);
+  // A prefix match doesn't count for cards, because their titles are questions, and many start the same way.
+  return kind !== 'card' && stems.startsWith(stemmedQuery) ? 0.5 : 0;
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);

@@ -1,4 +1,7 @@
-/** What the search looks through. The texts of sections and concepts come from the files of their pages, to save bytes. */
+/**
+ * Builds the documents to search. The text of sections and concepts comes from their pages' data files, so it isn't
+ * downloaded twice.
+ */
 import type { DeckCard, SearchEntry } from '#content/compiled.ts';
 import { getLessonBlocks, type Lesson } from '#content/lessons/lesson.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
@@ -13,50 +16,53 @@ export interface SearchDocument extends Omit<SearchEntry, 'kind' | 'texts'> {
 
 export interface Passage {
   readonly text: string;
-  /** The id of its block or paragraph, if the page can open there. */
+  /** The ID of the passage's block or paragraph, if the page can be opened at that point. */
   readonly id?: string;
 }
 
-interface Pages {
+interface PageContent {
   readonly sections: readonly Lesson[];
   readonly concepts: readonly Concept[];
   readonly cards: readonly DeckCard[];
 }
 
-/** An entry whose page is not among `pages` is still found by its title and its keywords. */
+/** If an entry's page isn't in the content passed in, the entry can still be found by its title and keywords. */
 export function buildSearchDocuments(
   entries: readonly SearchEntry[],
-  { sections, concepts, cards }: Pages,
+  { sections, concepts, cards }: PageContent,
 ): readonly SearchDocument[] {
-  const passages = new Map<string, readonly Passage[]>();
-  for (const section of sections) passages.set(`/learn/${section.module}/${section.id}/`, inSection(section));
+  const passagesByPath = new Map<string, readonly Passage[]>();
+  for (const section of sections)
+    passagesByPath.set(`/learn/${section.module}/${section.id}/`, listSectionPassages(section));
   for (const { id, meaning, summary, explanation } of concepts) {
-    const onCard = [meaning, ...Object.values(summary ?? {})].map((text) => ({ text: markupToPlainText(text) }));
+    const summaryPassages = [meaning, ...Object.values(summary ?? {})].map((text) => ({
+      text: markupToPlainText(text),
+    }));
     const paragraphs = explanation.map((paragraph) => ({ id: paragraph.id, text: markupToPlainText(paragraph.text) }));
-    passages.set(`/concepts/${id}/`, [...onCard, ...paragraphs]);
+    passagesByPath.set(`/concepts/${id}/`, [...summaryPassages, ...paragraphs]);
   }
   return [
     ...entries.map(({ texts = [], ...entry }) => ({
       ...entry,
-      passages: passages.get(entry.path) ?? texts.map((text) => ({ text })),
+      passages: passagesByPath.get(entry.path) ?? texts.map((text) => ({ text })),
     })),
-    ...cards.map(findableCard),
+    ...cards.map(cardToDocument),
   ];
 }
 
-function inSection(section: Lesson): readonly Passage[] {
-  const inBlocks = getLessonBlocks(section).flatMap((block) => {
+function listSectionPassages(section: Lesson): readonly Passage[] {
+  const blockPassages = getLessonBlocks(section).flatMap((block) => {
     const texts = [...getBlockProse(block).map(markupToPlainText), ...(block.kind === 'code' ? block.lines : [])];
     return texts.length > 0 ? [{ id: block.id, text: texts.join(block.kind === 'table' ? ' · ' : ' ') }] : [];
   });
-  // The end of a section has no address, so its question leads to the last text before it.
+  // The end of a section has no URL of its own, so its closing question links to the last block with text.
   const question = section.ask && `Closing question: ${markupToPlainText(section.ask.text)}`;
-  const closing = question ? inBlocks.slice(-1).map(({ id }) => ({ id, text: question })) : [];
+  const closingPassages = question ? blockPassages.slice(-1).map(({ id }) => ({ id, text: question })) : [];
   const summary = getSummaryTexts(section).map(markupToPlainText).join(' ');
-  return [...inBlocks, ...(summary ? [{ id: SUMMARY_ID, text: summary }] : []), ...closing];
+  return [...blockPassages, ...(summary ? [{ id: SUMMARY_ID, text: summary }] : []), ...closingPassages];
 }
 
-function findableCard({ id, prompt, answer, note, module }: DeckCard): SearchDocument {
+function cardToDocument({ id, prompt, answer, note, module }: DeckCard): SearchDocument {
   const back = [answer ?? prompt.replaceAll(/\{\{|\}\}/g, ''), note ?? ''].join(' ');
   return {
     kind: 'card',

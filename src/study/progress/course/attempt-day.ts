@@ -2,22 +2,25 @@ import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { CheckRow, DayRow } from '#study/progress/projections/rows.ts';
 
 export interface CheckHistory {
-  /** The attempts of all modules. */
+  /** The attempts at every module's check. */
   readonly checks: readonly CheckRow[];
   readonly days: readonly DayRow[];
 }
 
 /**
- * The day on which an attempt was finished, or else begun. A result has no time zone, but each day counts its finished
- * checks, so their order gives a date that stays when the learner travels. `offset` is the present one, in minutes.
+ * Returns the day on which an attempt was finished or, if it's unfinished, started.
+ *
+ * A result doesn't record its time zone, but each day's row counts the checks finished on it. Matching the two up in
+ * order gives a date that doesn't shift when the learner travels. `offset` is the current UTC offset in minutes, used
+ * as a fallback.
  */
 export function getAttemptDay(attempt: CheckRow, { checks, days }: CheckHistory, offset: number): StudyDay {
-  const at = attempt.result?.at ?? attempt.startedAt;
-  const times = checks.flatMap(({ result }) => result?.at ?? []).sort((one, other) => one - other);
-  const dates = days
+  const attemptTime = attempt.result?.at ?? attempt.startedAt;
+  const finishTimes = checks.flatMap(({ result }) => result?.at ?? []).sort((a, b) => a - b);
+  const finishDays = days
     .flatMap(({ day, checksFinished }) => Array.from({ length: checksFinished }, () => day))
-    .sort((one, other) => one - other);
-  // The two lists differ if one attempt was finished on two devices.
-  const logged = times.length === dates.length ? dates[times.indexOf(at)] : undefined;
-  return logged ?? toStudyDay({ at, offset });
+    .sort((a, b) => a - b);
+  // The two lists have different lengths if the same attempt was finished on two devices.
+  const loggedDay = finishTimes.length === finishDays.length ? finishDays[finishTimes.indexOf(attemptTime)] : undefined;
+  return loggedDay ?? toStudyDay({ at: attemptTime, offset });
 }

@@ -1,13 +1,13 @@
-/** The course offers its core puzzles, and the extras are there for whoever looks for them. */
+/** The course only suggests core puzzles. Extra puzzles are there for learners who go looking for them. */
 import type { PuzzleSummary } from '#content/compiled.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { computePuzzleProgress } from './puzzle-progress.ts';
 
-const rankOf = ({ difficulty = Number.MAX_VALUE }: PuzzleSummary): number => difficulty;
+const getDifficultyRank = ({ difficulty = Number.MAX_VALUE }: PuzzleSummary): number => difficulty;
 
-/** In rising difficulty. Those without a difficulty follow in the course's order. */
+/** Sorted from easiest to hardest. Puzzles without a difficulty come last, in course order. */
 export const listCorePuzzles = (puzzles: readonly PuzzleSummary[]): readonly PuzzleSummary[] =>
-  puzzles.filter(({ isExtra }) => !isExtra).toSorted((a, b) => rankOf(a) - rankOf(b));
+  puzzles.filter(({ isExtra }) => !isExtra).toSorted((a, b) => getDifficultyRank(a) - getDifficultyRank(b));
 
 export const listExtraPuzzles = (puzzles: readonly PuzzleSummary[]): readonly PuzzleSummary[] =>
   puzzles.filter(({ isExtra }) => isExtra);

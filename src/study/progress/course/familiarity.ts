@@ -2,13 +2,17 @@ import type { SectionSummary } from '#content/compiled.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** Only the day of a release is known, so whoever finished on that day counts as having finished before it. */
-export const isAddedSince = ({ addedAt }: SectionSummary, at: number): boolean =>
-  addedAt !== undefined && at < addedAt + DAY_MS;
+/**
+ * Whether a section was added to the course after `finishedAt` (UTC ms). Only the day of a release is known, so a
+ * learner who finished on that day counts as having finished before the release.
+ */
+export const isAddedSince = ({ addedAt }: SectionSummary, finishedAt: number): boolean =>
+  addedAt !== undefined && finishedAt < addedAt + DAY_MS;
 
 /**
- * How late an unread section is offered to somebody who has finished the course. What was added since comes first,
- * then steps, then texts, and last the topic of the first visit.
+ * Ranks an unread section for a learner who has finished the course. Lower ranks are offered first: sections added
+ * since they finished, then step-by-step lessons, then articles, and finally the topic of the question on their first
+ * visit.
  */
 export function rankSectionFamiliarity(section: SectionSummary, finishedAt: number): number {
   if (isAddedSince(section, finishedAt)) return 0;

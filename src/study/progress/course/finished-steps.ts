@@ -1,4 +1,4 @@
-/** Which sections and checks a learner finished on a given day. */
+/** Finds the sections and checks that a learner finished on a given day. */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
@@ -10,20 +10,22 @@ export type FinishedStep = { readonly module: ModuleSummary; readonly turn: numb
 );
 
 /**
- * Oldest first, with only the latest attempt at each check. A section's row only records its last visit, so a finished
- * section that was merely reopened today is listed too.
+ * Returns the steps oldest first, with only the latest attempt at each check. A section's row only records its last
+ * visit, so a finished section that was merely reopened on that day is listed too.
  */
 export function listStepsFinishedOn(now: Instant, { modules, sections, checks }: Standing): readonly FinishedStep[] {
-  const isToday = (at: number): boolean => toStudyDay({ ...now, at }) === toStudyDay(now);
-  const read = sections.filter(({ isRead, isSkipped, lastAt }) => isRead && !isSkipped && isToday(lastAt));
+  const isToday = (time: number): boolean => toStudyDay({ ...now, at: time }) === toStudyDay(now);
+  const rowsReadToday = sections.filter(({ isRead, isSkipped, lastAt }) => isRead && !isSkipped && isToday(lastAt));
   return modules
     .flatMap((module): FinishedStep[] => {
       const steps = [...module.sections, ...module.deeper].flatMap((section): FinishedStep[] => {
-        const row = read.find((each) => each.section === section.id);
+        const row = rowsReadToday.find((candidate) => candidate.section === section.id);
         return row ? [{ kind: 'section', module, section, turn: row.turn }] : [];
       });
-      const last = checks.findLast((row) => row.module === module.id && row.result && isToday(row.result.at));
-      return last?.result ? [...steps, { kind: 'check', module, result: last.result, turn: last.turn }] : steps;
+      const lastAttempt = checks.findLast((row) => row.module === module.id && row.result && isToday(row.result.at));
+      return lastAttempt?.result
+        ? [...steps, { kind: 'check', module, result: lastAttempt.result, turn: lastAttempt.turn }]
+        : steps;
     })
     .sort(compareByTurn);
 }

@@ -1,21 +1,26 @@
-/** How far a learner has come. Today, Learn and You all take their figures from here, so that they agree. */
+/**
+ * Measures a learner's progress through a module. The Today, Learn and Progress screens all use this, so their numbers
+ * agree.
+ */
 import type { ModuleSummary } from '#content/compiled.ts';
 
 export interface ModuleProgress {
-  /** How many core sections are read, skipped or covered by a pass. */
+  /** How many core sections have been read, skipped or covered by passing the check. */
   readonly done: number;
-  /** How long the other core sections take. */
+  /** The estimated time for the remaining core sections. */
   readonly minutesLeft: number;
 }
 
-/** `known` are the known sections of the learner's standing. */
 export function computeModuleProgress(
   { sections, minutes }: ModuleSummary,
-  known: ReadonlySet<string>,
+  knownSections: ReadonlySet<string>,
 ): ModuleProgress {
-  const left = sections.filter(({ id }) => !known.has(id));
-  const done = sections.length - left.length;
-  // Each section's minutes are rounded, so their sum may exceed those of the module.
-  const sum = left.reduce((total, section) => total + section.minutes, 0);
-  return { done, minutesLeft: done === 0 && left.length > 0 ? minutes : Math.min(minutes, sum) };
+  const remainingSections = sections.filter(({ id }) => !knownSections.has(id));
+  const done = sections.length - remainingSections.length;
+  // Each section's minutes are rounded, so their sum can exceed the module's total.
+  const remainingMinutes = remainingSections.reduce((total, section) => total + section.minutes, 0);
+  return {
+    done,
+    minutesLeft: done === 0 && remainingSections.length > 0 ? minutes : Math.min(minutes, remainingMinutes),
+  };
 }

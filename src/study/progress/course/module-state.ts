@@ -10,27 +10,30 @@ export interface ModuleState extends ModuleProgress {
   readonly isPassed: boolean;
   /** `null` once nothing is left to do in the module. */
   readonly next: CourseStep | null;
-  /** The result of the best finished check. Once the module is passed, only passes count. */
+  /** The best score (`right` out of `of`) among the finished attempts. Once the module is passed, only passes count. */
   readonly best: { readonly right: number; readonly of: number } | null;
 }
 
 export function computeModuleState(module: ModuleSummary, standing: Standing): ModuleState {
   const { sections, checks, known } = standing;
   const isPassed = standing.passed.has(module.id);
-  const rows = new Map(sections.map((row) => [row.section, row]));
+  const rowsBySection = new Map(sections.map((row) => [row.section, row]));
   const progress = computeModuleProgress(module, known);
-  const isBegun = module.sections.some(({ id }) => rows.has(id));
+  const isStarted = module.sections.some(({ id }) => rowsBySection.has(id));
   const best = checks
     .filter((check) => check.module === module.id && check.result !== null)
     .map((check) => check.result as NonNullable<CheckRow['result']>)
     .filter(({ passed }) => passed || !isPassed)
-    .reduce<ModuleState['best']>((top, result) => (top === null || result.right > top.right ? result : top), null);
-  const state = () => {
+    .reduce<ModuleState['best']>(
+      (bestSoFar, result) => (bestSoFar === null || result.right > bestSoFar.right ? result : bestSoFar),
+      null,
+    );
+  const getState = () => {
     if (isPassed) return 'passed';
     if (module.status === 'outline') return 'outline';
     if (progress.done === module.sections.length) return 'read';
-    return isBegun ? 'started' : 'new';
+    return isStarted ? 'started' : 'new';
   };
   const next = findNextStepInModule(module, standing);
-  return { module, next, state: state(), ...progress, isPassed, best };
+  return { module, next, state: getState(), ...progress, isPassed, best };
 }

@@ -1,4 +1,4 @@
-/** Which of the published incidents the learner has followed to their end, and which one is next. */
+/** Tracks which outages (published incidents) the learner has finished, and picks the next one to offer. */
 import type { OutageSummary } from '#content/compiled.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
@@ -9,51 +9,54 @@ export interface ListedOutage extends OutageSummary {
   readonly isDone: boolean;
 }
 
-/** An outage is finished once something is stored under this name. Earlier releases stored their guess there. */
-export const outagePromptKey = (incident: string): string => `incident:${incident}`;
+/** An outage is finished once a prompt row exists with this key. Earlier releases stored the learner's guess there. */
+export const outagePromptKey = (outageId: string): string => `incident:${outageId}`;
 
-/** Weeks begin on Monday, and day 0 was a Thursday. */
-const weekOf = (day: StudyDay): number => Math.floor((day + 3) / 7);
+/** Weeks start on Monday, and study day 0 was a Thursday. */
+const getWeekNumber = (day: StudyDay): number => Math.floor((day + 3) / 7);
 
-const weekPrompt = (day: StudyDay): string => `outage-week:${weekOf(day)}`;
+const getWeekPromptKey = (day: StudyDay): string => `outage-week:${getWeekNumber(day)}`;
 
 export const outagePath = ({ id }: Pick<OutageSummary, 'id'>): string => `/outages/${id}/`;
 
 export const listOutages = (
-  incidents: readonly OutageSummary[],
+  outages: readonly OutageSummary[],
   prompts: readonly PromptRow[],
 ): readonly ListedOutage[] =>
-  incidents.map((incident) => ({
-    ...incident,
-    path: outagePath(incident),
-    isDone: prompts.some(({ prompt }) => prompt === outagePromptKey(incident.id)),
+  outages.map((outage) => ({
+    ...outage,
+    path: outagePath(outage),
+    isDone: prompts.some(({ prompt }) => prompt === outagePromptKey(outage.id)),
   }));
 
-type PromptAnswered = Extract<EventBody, { kind: 'promptAnswered' }>;
+type PromptAnsweredEvent = Extract<EventBody, { kind: 'promptAnswered' }>;
 
-/** Each question has a prompt of its own, so that an answer alone does not finish the outage. */
+/** Each question has its own prompt key, so that answering a question doesn't mark the outage as finished. */
 export const buildOutageAnswerEvent = (
-  incident: string,
-  question: string,
+  outageId: string,
+  questionId: string,
   answer: Pick<PromptRow, 'choice' | 'isRight'>,
-): PromptAnswered => ({ kind: 'promptAnswered', prompt: `${outagePromptKey(incident)}#${question}`, ...answer });
+): PromptAnsweredEvent => ({ kind: 'promptAnswered', prompt: `${outagePromptKey(outageId)}#${questionId}`, ...answer });
 
-/** The row of a prompt has no date, so a second prompt records that this week has had its outage. */
-export const buildOutageFinishEvents = (incident: string, today: StudyDay): readonly PromptAnswered[] => [
-  { kind: 'promptAnswered', prompt: outagePromptKey(incident), choice: 'finished', isRight: false },
-  { kind: 'promptAnswered', prompt: weekPrompt(today), choice: incident, isRight: false },
+/**
+ * A prompt's row doesn't say when it was last answered, so a second prompt records that an outage was finished this
+ * week.
+ */
+export const buildOutageFinishEvents = (outageId: string, today: StudyDay): readonly PromptAnsweredEvent[] => [
+  { kind: 'promptAnswered', prompt: outagePromptKey(outageId), choice: 'finished', isRight: false },
+  { kind: 'promptAnswered', prompt: getWeekPromptKey(today), choice: outageId, isRight: false },
 ];
 
 /**
- * One that the learner has not seen, unless they have finished one this week. It changes with the week, even if they
- * have passed it by.
+ * Picks an unfinished outage, unless the learner has already finished one this week. The pick changes every week, even
+ * if they ignored the previous one.
  */
 export function pickOutageOfWeek(
-  incidents: readonly OutageSummary[],
+  outages: readonly OutageSummary[],
   prompts: readonly PromptRow[],
   today: StudyDay,
 ): ListedOutage | undefined {
-  if (prompts.some(({ prompt }) => prompt === weekPrompt(today))) return undefined;
-  const left = listOutages(incidents, prompts).filter(({ isDone }) => !isDone);
-  return left[weekOf(today) % left.length];
+  if (prompts.some(({ prompt }) => prompt === getWeekPromptKey(today))) return undefined;
+  const unfinishedOutages = listOutages(outages, prompts).filter(({ isDone }) => !isDone);
+  return unfinishedOutages[getWeekNumber(today) % unfinishedOutages.length];
 }

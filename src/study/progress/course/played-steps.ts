@@ -1,19 +1,25 @@
-/** Which extra steps a learner has played. Their answers say so, also those that were given before the steps became extra. */
+/**
+ * Tracks which extra steps a learner has played. This is derived from their answers, including answers given before
+ * those steps became extra steps.
+ */
 import type { PromptRow } from '#study/progress/projections/rows.ts';
 
-/** The fragment that opens a section at its first extra step that is not played yet. */
+/** The URL fragment that opens a section at its first unplayed extra step. */
 export const EXTRA_STEPS_FRAGMENT = 'extra-steps';
 
-/** Something is stored under this name when a learner passes an extra step without answering it. */
+/** A prompt is logged under this key when a learner moves past an extra step without answering it. */
 export const seenStepKey = (step: string): string => `seen:${step}`;
 
-/** The names of the steps, as in `section#step`. */
+/** Returns the steps that were answered or seen, in the form `section#step`. */
 export const getPlayedSteps = (rows: readonly PromptRow[]): ReadonlySet<string> =>
   new Set(rows.map(({ prompt }) => prompt.replace(/#(step|seen):/, '#')));
 
-/** Whether the learner has been through what teaches a card or a question: its extra step, or else its section. */
+/**
+ * Whether the learner has been taught a card or question: by its extra step if it has one, and otherwise by its
+ * section.
+ */
 export const isTaught = (
   { section = '', extraStep }: { readonly section?: string; readonly extraStep?: string | undefined },
-  sections: ReadonlySet<string>,
-  played: ReadonlySet<string>,
-): boolean => (extraStep === undefined ? sections.has(section) : played.has(extraStep));
+  finishedSections: ReadonlySet<string>,
+  playedSteps: ReadonlySet<string>,
+): boolean => (extraStep === undefined ? finishedSections.has(section) : playedSteps.has(extraStep));

@@ -9,23 +9,23 @@ export interface PuzzleProgress {
   readonly isSolved: boolean;
 }
 
-/** A round that stands in for a released one is solved if either of them is. */
+/** A round that replaces a previously released round counts as solved if either of them is solved. */
 export const isRoundSolved = (
   { id, replaces = id }: Pick<PuzzleSummary['rounds'][number], 'id' | 'replaces'>,
   row: PuzzleRow | undefined,
 ): boolean => row?.rounds[id]?.isSolved === true || row?.rounds[replaces]?.isSolved === true;
 
 export function computePuzzleProgress(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): PuzzleProgress {
-  const row = rows.find((each) => each.puzzle === puzzle.id);
-  const repair = { id: REPAIR_ROUND_ID, isOptional: puzzle.isRepairOptional };
-  const all = puzzle.hasRepair ? [...puzzle.rounds, repair] : puzzle.rounds;
-  const rounds = all.map((round) => isRoundSolved(round, row));
-  const isSolved = rounds.every((isDone, index) => isDone || all[index]?.isOptional === true);
-  return { rounds, isTried: row !== undefined, isSolved };
+  const row = rows.find((candidate) => candidate.puzzle === puzzle.id);
+  const repairRound = { id: REPAIR_ROUND_ID, isOptional: puzzle.isRepairOptional };
+  const allRounds = puzzle.hasRepair ? [...puzzle.rounds, repairRound] : puzzle.rounds;
+  const solvedFlags = allRounds.map((round) => isRoundSolved(round, row));
+  const isSolved = solvedFlags.every((isDone, index) => isDone || allRounds[index]?.isOptional === true);
+  return { rounds: solvedFlags, isTried: row !== undefined, isSolved };
 }
 
-/** The goal of the first required round that isn't solved yet. */
+/** Returns the goal of the first required round that isn't solved yet. */
 export function findOpenGoal(puzzle: PuzzleSummary, rows: readonly PuzzleRow[]): string | undefined {
-  const { rounds } = computePuzzleProgress(puzzle, rows);
-  return puzzle.rounds.find(({ isOptional }, index) => !isOptional && !rounds[index])?.ask;
+  const { rounds: solvedFlags } = computePuzzleProgress(puzzle, rows);
+  return puzzle.rounds.find(({ isOptional }, index) => !isOptional && !solvedFlags[index])?.ask;
 }

@@ -1,26 +1,27 @@
 /**
- * When a released section is split, its first half keeps the id. So the log's "read" may mean the whole section, and it
- * does unless the log also says that the first half was finished by itself.
+ * When a released section is split in two, the first half keeps the ID. A "read" event for that ID may therefore refer
+ * to the original, unsplit section. We assume that it does, unless the log also records that only the first half was
+ * finished.
  */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 
-/** Something is stored under this name once a learner has finished only the first half of the section. */
+/** A prompt is logged under this key when a learner finishes only the first half of a split section. */
 export const firstHalfPromptKey = (section: string): string => `first-half:${section}`;
 
-/** Whoever has finished a section before it was split has finished its second half too. */
+/** Marks a section's second half as read if the learner finished the section before it was split. */
 export function addSecondHalfRows<Row extends SectionRow>(
-  stored: readonly Row[],
+  storedRows: readonly Row[],
   modules: readonly ModuleSummary[],
   prompts: readonly PromptRow[],
 ): readonly Row[] {
-  const rows = new Map(stored.map((row) => [row.section, row]));
+  const rows = new Map(storedRows.map((row) => [row.section, row]));
   for (const { id, splitFrom = '' } of modules.flatMap(({ sections, deeper }) => [...sections, ...deeper])) {
-    const whole = rows.get(splitFrom);
-    if (!whole?.isRead || rows.get(id)?.isRead) continue;
-    if (whole.isSkipped && rows.get(id)?.unskippedDay !== undefined) continue;
+    const originalRow = rows.get(splitFrom);
+    if (!originalRow?.isRead || rows.get(id)?.isRead) continue;
+    if (originalRow.isSkipped && rows.get(id)?.unskippedDay !== undefined) continue;
     if (!prompts.some(({ prompt }) => prompt === firstHalfPromptKey(splitFrom)))
-      rows.set(id, { ...whole, section: id });
+      rows.set(id, { ...originalRow, section: id });
   }
   return [...rows.values()];
 }

@@ -1,32 +1,38 @@
-/** Where a learner stands in the course. What came first is decided by the log, and never by a clock. */
+/**
+ * Computes the learner's standing: which sections they know, and which checks are passed or unfinished. The order of
+ * their work comes from the log, never from a clock.
+ */
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import { getPlayedSteps } from './played-steps.ts';
 import type { CheckRow, CourseOrderRow, PromptRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { addSecondHalfRows } from './split-sections.ts';
 
-/** The later the learner has worked on a section or an attempt, the higher its turn, which is at least 1. */
+/**
+ * `turn` ranks sections and attempts by how recently the learner worked on them. Higher is more recent, and the minimum
+ * is 1.
+ */
 type WithTurn<Row> = Row & { readonly turn: number };
 
 export interface Standing {
-  /** The course that this is a standing in. */
+  /** The course's modules. */
   readonly modules: readonly ModuleSummary[];
-  /** The one that was worked on last comes last. */
+  /** Sorted by `turn`, so the most recently studied section is last. */
   readonly sections: readonly WithTurn<SectionRow>[];
   /** Every attempt, in the order in which they were started. */
   readonly checks: readonly WithTurn<CheckRow>[];
   readonly prompts: readonly PromptRow[];
-  /** The `playedSteps` of these prompts. */
+  /** The lesson steps that have been played, from `getPlayedSteps(prompts)`. */
   readonly played: ReadonlySet<string>;
-  /** The sections that are read, skipped, or covered by a pass of their module. */
+  /** The sections that have been read, skipped or covered by passing their module's check. */
   readonly known: ReadonlySet<string>;
-  /** The unfinished sections that the learner has done more than look at. */
+  /** The unfinished sections that the learner has worked on, rather than just opened. */
   readonly begun: ReadonlySet<string>;
   /** The modules whose check was passed at least once. */
   readonly passed: ReadonlySet<string>;
-  /** By module, the latest attempt, if it has an answer and no result. */
+  /** Each module's latest attempt, by module ID, if it has at least one answer but no result yet. */
   readonly open: ReadonlyMap<string, WithTurn<CheckRow>>;
-  /** The turn of the last work on a core section of a module that is not passed, or 0. */
+  /** The `turn` of the most recently studied core section in any unpassed module, or 0 if there isn't one. */
   readonly readingTurn: number;
   readonly isCoursePassed: boolean;
 }
@@ -40,35 +46,40 @@ interface StandingRows {
 
 export function computeStanding(modules: readonly ModuleSummary[], rows: StandingRows): Standing {
   const { prompts = [] } = rows;
-  const ordered = inLogOrder(rows);
-  const { checks } = ordered;
-  const sections = addSecondHalfRows(ordered.sections, modules, prompts).toSorted(compareByTurn);
+  const orderedRows = assignTurns(rows);
+  const { checks } = orderedRows;
+  const sections = addSecondHalfRows(orderedRows.sections, modules, prompts).toSorted(compareByTurn);
   const played = getPlayedSteps(prompts);
   const passed = new Set(checks.filter(({ result }) => result?.passed).map(({ module }) => module));
-  const covered = modules.filter(({ id }) => passed.has(id)).flatMap((module) => module.sections.map(({ id }) => id));
-  const read = sections.filter(({ isRead }) => isRead).map(({ section }) => section);
-  const begun = modules
+  const coveredSectionIds = modules
+    .filter(({ id }) => passed.has(id))
+    .flatMap((module) => module.sections.map(({ id }) => id));
+  const readSectionIds = sections.filter(({ isRead }) => isRead).map(({ section }) => section);
+  const startedSectionIds = modules
     .flatMap((module) => [...module.sections, ...module.deeper])
-    .filter((section) => sections.some((row) => row.section === section.id && isUnderWay(section, row, played)))
+    .filter((section) => sections.some((row) => row.section === section.id && isInProgress(section, row, played)))
     .map(({ id }) => id);
-  const left = modules.filter(({ id }) => !passed.has(id));
-  const latest = new Map(checks.map((check) => [check.module, check]));
-  const reading = { sections, begun: new Set(begun) };
+  const unpassedModules = modules.filter(({ id }) => !passed.has(id));
+  const latestAttempts = new Map(checks.map((check) => [check.module, check]));
+  const readingState = { sections, begun: new Set(startedSectionIds) };
   return {
-    ...reading,
+    ...readingState,
     modules,
     checks,
     prompts,
     played,
-    known: new Set([...read, ...covered]),
+    known: new Set([...readSectionIds, ...coveredSectionIds]),
     passed,
-    open: new Map([...latest].filter(([, check]) => check.result === null && isAttemptListed(check))),
-    readingTurn: Math.max(0, ...left.map((module) => findLastWorkedSection(module, reading)?.turn ?? 0)),
-    isCoursePassed: left.length < modules.length && left.every(({ items }) => items === 0),
+    open: new Map([...latestAttempts].filter(([, check]) => check.result === null && isAttemptListed(check))),
+    readingTurn: Math.max(
+      0,
+      ...unpassedModules.map((module) => findLastWorkedSection(module, readingState)?.turn ?? 0),
+    ),
+    isCoursePassed: unpassedModules.length < modules.length && unpassedModules.every(({ items }) => items === 0),
   };
 }
 
-/** The core section of a module that the learner has worked on last. */
+/** Returns the row of the core section in this module that the learner worked on most recently. */
 export const findLastWorkedSection = (
   module: ModuleSummary,
   { sections, begun }: Pick<Standing, 'sections' | 'begun'>,
@@ -77,41 +88,52 @@ export const findLastWorkedSection = (
     ({ section, isRead }) => (isRead || begun.has(section)) && module.sections.some(({ id }) => id === section),
   );
 
-/** An attempt without an answer was only a look at the check. One without a start has not arrived whole from another device. */
+/**
+ * Whether an attempt counts. With no answers or result, the learner only looked at the check. With no start time, the
+ * attempt has only partly synced from another device.
+ */
 export const isAttemptListed = ({ startedAt, answers, result }: CheckRow): boolean =>
   startedAt > 0 && (answers.length > 0 || result !== null);
 
-export const findLastCheckResult = (id: string, { checks }: Pick<Standing, 'checks'>): CheckRow['result'] | undefined =>
-  checks.findLast(({ module, result }) => module === id && result)?.result;
+export const findLastCheckResult = (
+  moduleId: string,
+  { checks }: Pick<Standing, 'checks'>,
+): CheckRow['result'] | undefined => checks.findLast(({ module, result }) => module === moduleId && result)?.result;
 
-/** The first pass of the module that was passed last, once that has finished the course. */
+/**
+ * Returns the attempt that completed the course, which is the latest of the modules' first passes. Returns `undefined`
+ * if the course isn't complete.
+ */
 export function findCourseFinishingPass({ checks, isCoursePassed }: Standing): CheckRow | undefined {
   if (!isCoursePassed) return undefined;
   const passes = checks.filter(({ result }) => result?.passed).sort(compareByTurn);
   return passes.findLast((pass) => pass === passes.find(({ module }) => module === pass.module));
 }
 
-export function compareByTurn(one: WithTurn<object>, other: WithTurn<object>): number {
-  return one.turn - other.turn;
+export function compareByTurn(a: WithTurn<object>, b: WithTurn<object>): number {
+  return a.turn - b.turn;
 }
 
-/** What is too old for the order's row has turn 1, and such attempts go by their times. */
-function inLogOrder({ sections = [], checks = [], order }: StandingRows): Pick<Standing, 'sections' | 'checks'> {
+/**
+ * Adds a `turn` to each row, and sorts the attempts by when they were started. Rows that are too old to be in the
+ * `courseOrder` row get turn 1, and those attempts are sorted by their timestamps.
+ */
+function assignTurns({ sections = [], checks = [], order }: StandingRows): Pick<Standing, 'sections' | 'checks'> {
   const { worked = [], started = [] } = order ?? {};
-  const turnOf = (subject: string): number => worked.indexOf(subject) + 2;
-  const startOf = ({ attempt }: CheckRow): number => started.indexOf(attempt);
+  const getTurn = (subject: string): number => worked.indexOf(subject) + 2;
+  const getStartIndex = ({ attempt }: CheckRow): number => started.indexOf(attempt);
   return {
-    sections: sections.map((row) => ({ ...row, turn: turnOf(`section:${row.section}`) })),
+    sections: sections.map((row) => ({ ...row, turn: getTurn(`section:${row.section}`) })),
     checks: checks
-      .map((row) => ({ ...row, turn: turnOf(`check:${row.attempt}`) }))
-      .sort((one, other) => startOf(one) - startOf(other) || one.startedAt - other.startedAt),
+      .map((row) => ({ ...row, turn: getTurn(`check:${row.attempt}`) }))
+      .sort((a, b) => getStartIndex(a) - getStartIndex(b) || a.startedAt - b.startedAt),
   };
 }
 
-/** A saved place alone says nothing, because older versions save one as soon as the section is opened. */
-function isUnderWay(section: SectionSummary, row: SectionRow, played: ReadonlySet<string>): boolean {
+/** A saved position isn't enough on its own, because older versions save one as soon as the section is opened. */
+function isInProgress(section: SectionSummary, row: SectionRow, played: ReadonlySet<string>): boolean {
   return !row.isRead && ((row.stepIndex ?? row.screen) > 0 || played.has(toSectionLogKey(section, row.step ?? '')));
 }
 
-/** What a page shows until the log has been read. */
+/** The placeholder that pages use until the log has loaded. */
 export const emptyStanding: Standing = computeStanding([], {});

@@ -1,30 +1,30 @@
-/** Counts what a learner has done since they began. A break lowers none of these numbers. */
+/** Counts everything that a learner has finished so far. Taking a break never lowers these numbers. */
 import type { OutageSummary, PuzzleSummary } from '#content/compiled.ts';
 import { listOutages } from './outages.ts';
 import { computePuzzleProgress } from './puzzle-progress.ts';
 import type { PromptRow, PuzzleRow, SectionRow } from '#study/progress/projections/rows.ts';
 
 export interface ProgressTotals {
-  /** Deeper sections count too, but those that were skipped or only covered by a check do not. */
+  /** Includes deeper sections, but not sections that were skipped or only covered by passing a check. */
   readonly sections: number;
   readonly puzzles: number;
   readonly outages: number;
 }
 
-interface Done {
+interface ProgressRows {
   readonly sections: readonly SectionRow[];
   readonly puzzles: readonly PuzzleRow[];
   readonly prompts: readonly PromptRow[];
 }
 
 export function computeProgressTotals(
-  done: Done,
+  rows: ProgressRows,
   puzzles: readonly PuzzleSummary[],
-  incidents: readonly OutageSummary[],
+  outages: readonly OutageSummary[],
 ): ProgressTotals {
   return {
-    sections: done.sections.filter(({ isRead, isSkipped }) => isRead && !isSkipped).length,
-    puzzles: puzzles.filter((puzzle) => computePuzzleProgress(puzzle, done.puzzles).isSolved).length,
-    outages: listOutages(incidents, done.prompts).filter(({ isDone }) => isDone).length,
+    sections: rows.sections.filter(({ isRead, isSkipped }) => isRead && !isSkipped).length,
+    puzzles: puzzles.filter((puzzle) => computePuzzleProgress(puzzle, rows.puzzles).isSolved).length,
+    outages: listOutages(outages, rows.prompts).filter(({ isDone }) => isDone).length,
   };
 }

@@ -1,45 +1,54 @@
-/** What an import's deck is called. The name is kept apart from the label, because a newer file is matched by label. */
+/**
+ * Works out the name of each import's deck. The name is stored separately from the import's label, because a newer file
+ * is matched to its import by label.
+ */
 import { capitalise } from '#base/capitalise.ts';
 import { groupBy } from '#base/group-by.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { compareText } from '#study/progress/log/event-order.ts';
 import { type DeckImport, parseImportLabelName } from './imports.ts';
 
-type Nameable = Pick<DeckImport, 'id' | 'label' | 'names'>;
+type NameableDeck = Pick<DeckImport, 'id' | 'label' | 'names'>;
 
-/** The name to show for each deck, by its ID. No two are the same, even if devices chose one name before they synced. */
-export function resolveDeckNames(all: readonly Nameable[]): ReadonlyMap<string, string> {
-  const groups = groupBy(all, plainNameOf);
+/**
+ * Returns each deck's display name, by ID. The names are unique, even if two devices chose the same name before they
+ * synced.
+ */
+export function resolveDeckNames(allDecks: readonly NameableDeck[]): ReadonlyMap<string, string> {
+  const decksByBaseName = groupBy(allDecks, getBaseName);
   const names = new Map<string, string>();
-  const taken = new Set<string>();
-  // Sorted by ID, so that every device numbers the decks alike.
-  for (const deck of all.toSorted((one, other) => compareText(one.id, other.id))) {
-    const name = freeName(nameAmong(deck, groups.get(plainNameOf(deck)) ?? []), taken);
+  const usedNames = new Set<string>();
+  // Sorted by ID, so that every device numbers duplicate names in the same way.
+  for (const deck of allDecks.toSorted((a, b) => compareText(a.id, b.id))) {
+    const name = findUnusedName(disambiguateName(deck, decksByBaseName.get(getBaseName(deck)) ?? []), usedNames);
     names.set(deck.id, name);
-    taken.add(name);
+    usedNames.add(name);
   }
   return names;
 }
 
-/** `deck` doesn't have to be among `all` yet. */
-export const resolveDeckName = (deck: Nameable, all: readonly Nameable[]): string =>
-  resolveDeckNames([deck, ...all.filter(({ id }) => id !== deck.id)]).get(deck.id) ?? '';
+/** Returns one deck's display name. `deck` doesn't have to be in `allDecks` yet. */
+export const resolveDeckName = (deck: NameableDeck, allDecks: readonly NameableDeck[]): string =>
+  resolveDeckNames([deck, ...allDecks.filter(({ id }) => id !== deck.id)]).get(deck.id) ?? '';
 
-export const getStoredDeckName = ({ names }: Nameable): string | undefined => names.at(-1)?.name;
+export const getStoredDeckName = ({ names }: NameableDeck): string | undefined => names.at(-1)?.name;
 
-/** The deck's stored name or, without one, a name that no other deck has, such as "Flashcards (2)". */
-export function suggestDeckName(deck: Nameable, all: readonly Nameable[], declaredName = ''): string {
-  const taken = new Set(all.filter(({ id }) => id !== deck.id).map(plainNameOf));
+/**
+ * Returns the deck's stored name if it has one, and otherwise a name that no other deck uses, such as "Flashcards (2)".
+ * `declaredName` is the name that the imported file specifies, if any.
+ */
+export function suggestDeckName(deck: NameableDeck, allDecks: readonly NameableDeck[], declaredName = ''): string {
+  const usedNames = new Set(allDecks.filter(({ id }) => id !== deck.id).map(getBaseName));
   return (
     getStoredDeckName(deck) ??
-    freeName(shortened(normaliseDeckName(declaredName).normalize()) || plainNameOf(deck), taken)
+    findUnusedName(truncateName(normaliseDeckName(declaredName).normalize()) || getBaseName(deck), usedNames)
   );
 }
 
 export const formatNumberedName = (name: string, number: number): string =>
   number === 1 ? name : `${name} (${number})`;
 
-export const normaliseDeckName = (typed: string): string => typed.replaceAll(/\s+/g, ' ').trim();
+export const normaliseDeckName = (rawName: string): string => rawName.replaceAll(/\s+/g, ' ').trim();
 
 export const buildDeckNamedEvent = (
   { id, names }: Pick<DeckImport, 'id' | 'names'>,
@@ -50,43 +59,48 @@ export const buildDeckNamedEvent = (
   version,
   import: id,
   name,
-  replaces: names.map((each) => each.version),
+  replaces: names.map((storedName) => storedName.version),
 });
 
-/** Normalised, because a file's name can encode an accent differently from a keyboard. */
-const plainNameOf = (deck: Nameable): string =>
-  (getStoredDeckName(deck) ?? readableName(parseImportLabelName(deck.label))).normalize();
+/** The name is Unicode-normalised, because an accent can be encoded differently in a file name than in typed text. */
+const getBaseName = (deck: NameableDeck): string =>
+  (getStoredDeckName(deck) ?? fileNameToTitle(parseImportLabelName(deck.label))).normalize();
 
-/** Decks with the same name show their file, and also its time if that isn't enough. `namesakes` includes `deck`. */
-function nameAmong(deck: Nameable, namesakes: readonly Nameable[]): string {
-  if (namesakes.length === 1) return plainNameOf(deck);
-  if (namesakes.every(({ names }) => names.length === 0)) return deck.label;
-  const file = parseImportLabelName(deck.label);
-  const sharesFile = namesakes.some((other) => other !== deck && parseImportLabelName(other.label) === file);
-  return `${plainNameOf(deck)} (${sharesFile ? deck.label : file})`;
+/**
+ * Distinguishes decks with the same name by adding the file name, plus the import time if that isn't enough.
+ * `sameNameDecks` includes `deck`.
+ */
+function disambiguateName(deck: NameableDeck, sameNameDecks: readonly NameableDeck[]): string {
+  if (sameNameDecks.length === 1) return getBaseName(deck);
+  if (sameNameDecks.every(({ names }) => names.length === 0)) return deck.label;
+  const fileName = parseImportLabelName(deck.label);
+  const sharesFile = sameNameDecks.some(
+    (otherDeck) => otherDeck !== deck && parseImportLabelName(otherDeck.label) === fileName,
+  );
+  return `${getBaseName(deck)} (${sharesFile ? deck.label : fileName})`;
 }
 
-function freeName(name: string, taken: ReadonlySet<string>): string {
+function findUnusedName(name: string, usedNames: ReadonlySet<string>): string {
   let number = 1;
-  while (taken.has(formatNumberedName(name, number))) number += 1;
+  while (usedNames.has(formatNumberedName(name, number))) number += 1;
   return formatNumberedName(name, number);
 }
 
-/** Leaves room for a number within the limit on a deck's name. */
-const LONGEST_SUGGESTION_CHARACTERS = 70;
+/** Leaves room for a suffix such as " (2)" within the length limit for deck names. */
+const MAX_SUGGESTION_CHARACTERS = 70;
 
-/** Cuts at a space if there's one near the end, and never within a surrogate pair. */
-const shortened = (name: string): string =>
-  name.length <= LONGEST_SUGGESTION_CHARACTERS
+/** Cuts at a space if there's one near the end, and never in the middle of a surrogate pair. */
+const truncateName = (name: string): string =>
+  name.length <= MAX_SUGGESTION_CHARACTERS
     ? name
-    : `${name.slice(0, LONGEST_SUGGESTION_CHARACTERS).replace(/ \S{0,20}$|[\uD800-\uDBFF]$/, '')}…`;
+    : `${name.slice(0, MAX_SUGGESTION_CHARACTERS).replace(/ \S{0,20}$|[\uD800-\uDBFF]$/, '')}…`;
 
 /** "on_call.txt" becomes "On call". */
-function readableName(file: string): string {
-  const stem = file.replace(/\.[a-z][a-z\d]{1,7}$/i, '').replaceAll('_', ' ');
-  // Hyphens are deliberate in a name that has spaces, and in a date.
-  const words = file.includes(' ')
+function fileNameToTitle(fileName: string): string {
+  const stem = fileName.replace(/\.[a-z][a-z\d]{1,7}$/i, '').replaceAll('_', ' ');
+  // Hyphens become spaces, except in a date or in a name that already has spaces, where they're deliberate.
+  const words = fileName.includes(' ')
     ? stem
-    : stem.replaceAll(/(\d-(?=\d))|-/g, (_, inNumber?: string) => inNumber ?? ' ');
-  return capitalise(normaliseDeckName(words)) || file;
+    : stem.replaceAll(/(\d-(?=\d))|-/g, (_, digitAndHyphen?: string) => digitAndHyphen ?? ' ');
+  return capitalise(normaliseDeckName(words)) || fileName;
 }

@@ -1,32 +1,48 @@
 /**
- * Release 1.0.0c shows a formatted card as its Markdown, and its editor keeps that. But when it imports a file again, it
- * overwrites the card with plain text. Such an edit must not take the formatting and the pictures from the other devices.
+ * Protects formatted cards from edits by release 1.0.0c. That release shows a formatted card's Markdown source, and its
+ * editor preserves it, but re-importing a file overwrites the card with plain text. Such an edit mustn't strip the
+ * formatting and images on other devices.
  */
 import type { EventOf, WritingEdit } from '#study/progress/log/event.ts';
 import { applyWritingEdit } from '#study/progress/writing/writing-edits.ts';
 import { MARKUP_FIELD, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 
-/** Pictures, and the signs of Markdown that the plain text of an import does not have. */
-const FORMATTING = [/\(image:/, /\]\(|\*\*|\*\w[^*\n]*\*|~~|<\/[a-z]+>|^\|.*\|$|\$[^\s$][^$]*\$/m];
+/**
+ * The first pattern matches an image. The second matches Markdown syntax that a plain-text import wouldn't contain: a
+ * link, bold, italics, strikethrough, a closing HTML tag, a table row or a formula.
+ */
+const FORMATTING_PATTERNS = [/\(image:/, /\]\(|\*\*|\*\w[^*\n]*\*|~~|<\/[a-z]+>|^\|.*\|$|\$[^\s$][^$]*\$/m];
 
-/** Like `applyEdit`, except for a side that would lose its formatting to an edit which names no markup. */
+/**
+ * Like `applyWritingEdit`, but if an edit without a markup field would strip a side's formatting, the formatted version
+ * is kept.
+ */
 export function applyCardEdit(row: WritingRow, edit: WritingEdit, event: EventOf<'textsWritten'>): WritingRow {
   const { texts = {}, replaces = [] } = edit;
-  const isStripped = (field: string): boolean => {
+  const losesFormatting = (field: string): boolean => {
     const text = texts[field];
-    // Whoever replaces several versions has chosen among them.
-    if (text === undefined || replaces.filter((old) => old.field === field).length > 1) return false;
-    return FORMATTING.some((signs) => signs.test(getFieldText(row, field)) && !signs.test(text));
+    // An edit that replaces several versions is the learner resolving a conflict, so it's deliberate.
+    if (text === undefined || replaces.filter((replaced) => replaced.field === field).length > 1) return false;
+    return FORMATTING_PATTERNS.some((pattern) => pattern.test(getFieldText(row, field)) && !pattern.test(text));
   };
-  const isOlder = !(MARKUP_FIELD in texts) && getFieldText(row, MARKUP_FIELD) !== '';
-  const stripped = isOlder ? ['prompt', 'answer'].filter(isStripped) : [];
-  const after = applyWritingEdit(row, edit, event.version, event.at);
-  if (stripped.length === 0) return after;
-  const kept = stripped.flatMap(
-    (field) => row.versions.findLast((old) => old.field === field && old.text !== '') ?? [],
+  const isLegacyEdit = !(MARKUP_FIELD in texts) && getFieldText(row, MARKUP_FIELD) !== '';
+  const strippedFields = isLegacyEdit ? ['prompt', 'answer'].filter(losesFormatting) : [];
+  const editedRow = applyWritingEdit(row, edit, event.version, event.at);
+  if (strippedFields.length === 0) return editedRow;
+  const formattedVersions = strippedFields.flatMap(
+    (field) => row.versions.findLast((previous) => previous.field === field && previous.text !== '') ?? [],
   );
-  // Only an import changes several cards at once. A single change may have been typed, so it waits for a choice.
+  // Only an import changes several cards at once, so its plain text can be dropped. A single edit may have been typed
+  // by hand, so it's kept as a conflict for the learner to resolve.
   const isDropped = ({ field, version }: WritingRow['versions'][number]): boolean =>
-    event.edits.length > 1 && version === event.version && stripped.includes(field);
-  return { ...after, versions: [...after.versions.filter((one) => !kept.includes(one) && !isDropped(one)), ...kept] };
+    event.edits.length > 1 && version === event.version && strippedFields.includes(field);
+  return {
+    ...editedRow,
+    versions: [
+      ...editedRow.versions.filter(
+        (textVersion) => !formattedVersions.includes(textVersion) && !isDropped(textVersion),
+      ),
+      ...formattedVersions,
+    ],
+  };
 }

@@ -1,4 +1,6 @@
-/** How the text of own cards is stored: as a writing of the kind `ownCard`, whose fields are all strings. */
+/**
+ * Converts an own card's text to and from its stored form: a writing of kind `ownCard`, whose fields are all strings.
+ */
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { MARKUP_FIELD, getFieldText, type WritingRow } from '#study/progress/writing/writing.ts';
 

@@ -1,6 +1,7 @@
 /**
- * The events of the log. Each says what happened, in the past tense, and what came of it, so that a replay needs
- * neither the content nor the simulator. To add a kind of event, add a member here and handle it in a reducer.
+ * The log's event types. Each event is named in the past tense, and records both what happened and its outcome, so that
+ * a replay doesn't need the course content or the simulator. To add a kind of event, add a member to `EventBody` and
+ * handle it in a reducer.
  */
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import type { Confidence } from '#study/assessment/response.ts';
@@ -11,36 +12,42 @@ import type { SettingName } from './settings.ts';
 import type { FieldTexts, WritingKind } from '#study/progress/writing/writing.ts';
 
 export interface EventHead extends Instant {
-  /** `device-seq-nonce`. */
+  /** Has the form `device-seq-nonce`. */
   readonly id: string;
   readonly device: string;
   readonly seq: number;
   /**
-   * Determines the event's position in the log (see `event-order.ts`). It is `at`, or one more than the last tick in the log if
-   * that is larger, but at most a day past `at`.
+   * Determines the event's position in the log (see `event-order.ts`). It's `at` or the log's last tick plus one,
+   * whichever is larger, but at most a day after `at`.
    */
   readonly tick: number;
 }
 
 /**
- * The due day that a grade promised, and what it was computed from. A replay keeps `dueDay` if the card's memory still
- * matches `memoryBefore`, and otherwise computes it again.
+ * The due day that the grade button promised, and the inputs it was computed from. A replay keeps `dueDay` if the
+ * card's memory still matches `memoryBefore`, and otherwise recomputes it.
  */
 export interface GradeOutcome {
   readonly grade: Grade;
   readonly dueDay: StudyDay;
   /** A digest of the card's memory before the grade. */
   readonly memoryBefore: string;
-  /** The retention that `dueDay` was computed with, 0 to 1. In a review, it is corrected for how the learner forgets. */
+  /**
+   * The retention that `dueDay` was computed with, from 0 to 1. In a review, it's adjusted by the learner's forgetting
+   * ratio.
+   */
   readonly retention: number;
   /**
-   * The grade says nothing about the card's missed questions, because their answers are logged separately. Versions up
-   * to 1.7.0 don't write this, and their grades also settle those questions.
+   * True if the grade doesn't affect the card's missed questions, because their answers are logged separately. Versions
+   * up to 1.7.0 don't write this field, and their grades also resolve those questions.
    */
   readonly isCardOnly?: boolean;
 }
 
-/** How much of a round the player has to solve, from nothing to all of it. Only `alone` is still written, but old logs hold the others. */
+/**
+ * How much of a round the player has to solve, from none of it to all of it. Only `alone` is written now, but old logs
+ * contain the other values.
+ */
 export type PuzzleRung = 'watch' | 'lastMove' | 'lastTwoMoves' | 'alone';
 
 /** One attempt at a round of a puzzle, with the help that the player used. */
@@ -49,7 +56,7 @@ export interface PuzzleAttemptFields {
   readonly round: string;
   readonly rung: PuzzleRung;
   readonly hints: number;
-  /** How often the player wrongly claimed that the round cannot be solved. */
+  /** How many times the player wrongly claimed that the round can't be solved. */
   readonly wrongClaims: number;
 }
 
@@ -58,46 +65,56 @@ interface CardAnswer {
   readonly isRight: boolean;
   readonly confidence: Confidence;
   readonly card: string;
+  /** The card's major revision. */
   readonly major: number;
   /** The grade that the answer gave its card, or `null` if it gave none. */
   readonly outcome: GradeOutcome | null;
 }
 
-/** A change to one writing. `writing-edits.ts` makes these. */
+/** A change to one writing. These are built in `writing-edits.ts`. */
 export interface WritingEdit {
   readonly key: string;
   readonly texts?: FieldTexts;
   /** The versions that the new texts replace. */
   readonly replaces?: readonly { readonly field: string; readonly version: string }[];
-  /** Deletes the writing, unless it has a version that is not among these. */
+  /** Deletes the writing, unless it has a version that isn't in this list. */
   readonly deletes?: readonly string[];
-  /** Takes back these deletions. */
+  /** The versions of the deletions to undo. */
   readonly revives?: readonly string[];
 }
 
-/** What a row of a file said when it was imported, so that the next import can tell who has changed what. */
+/**
+ * A snapshot of a file's row at import time, so that the next import can tell the file's changes from the learner's.
+ */
 export interface ImportedRow {
-  /** The key of its text or, if the row comes from Quorum's own export, its guid. */
+  /** The key of the row's card text or, if the row comes from a Quorum export, its GUID. */
   readonly row: string;
-  /** By the name of each field. */
+  /** A checksum for each field, by field name. */
   readonly checksums: FieldTexts;
   readonly tags: string;
-  /** The sides themselves, if the card may not have taken them, because no other event would then hold them. */
+  /**
+   * The row's prompt and answer. These are only stored if they may not have been applied to the card, because in that
+   * case no other event contains them.
+   */
   readonly sides?: FieldTexts;
 }
 
-/** A row of a newer file that is a rewording of a stored text. */
+/** Links a reworded row in a newer file to the stored card text that it matches. */
 export interface CardPair {
-  /** The key that the row would have by itself. */
+  /** The key that the row would get if it were imported as a new card. */
   readonly row: string;
+  /** The key of the stored card text. */
   readonly key: string;
 }
 
-/** Where a card stood in Anki. An undo writes what the card had before, which for a new card is no memory. */
+/**
+ * A card's schedule in Anki. Undoing an import writes the card's previous schedule, so `memory` is `null` for a new
+ * card.
+ */
 export interface ImportedSchedule {
   readonly card: string;
   readonly memory: ImportedMemory | null;
-  /** Without this, the card stays put away or in the reviews, as it is. */
+  /** If this is absent, the card keeps its current suspension state. */
   readonly isSuspended?: boolean;
 }
 
@@ -109,34 +126,40 @@ export type EventBody =
       readonly during: 'review' | 'recall';
       readonly elapsedMs: number;
     } & GradeOutcome)
-  /** `day` is the study day of the grade that is undone. */
+  /** `target` is the ID of the grade's event, and `day` is that grade's study day. */
   | { readonly kind: 'gradeUndone'; readonly target: string; readonly card: string; readonly day: StudyDay }
   | { readonly kind: 'cardSuspended'; readonly card: string }
   | { readonly kind: 'cardResumed'; readonly card: string }
-  /** The card is not asked before the study day `until`. */
+  /** Postpones the card until the study day `until`. */
   | { readonly kind: 'cardBuried'; readonly card: string; readonly until: StudyDay }
   /** Deletes the card's memory, so that the card is new again. */
   | { readonly kind: 'cardReset'; readonly card: string }
-  /** The learner's own wording, as older apps wrote it. Empty strings restore the wording of the course. */
+  /**
+   * The learner's own wording for a card, as written by older app versions. Empty strings restore the course's wording.
+   */
   | { readonly kind: 'cardReworded'; readonly card: string; readonly prompt: string; readonly answer: string }
-  /** Saves the learner's place in a section. `screen` is the open screen from 0, and `step` the id of a step within it. */
+  /**
+   * Saves the learner's position in a section. `screen` is the 0-based index of the open screen, and `step` is the ID
+   * of a step on it.
+   */
   | {
       readonly kind: 'sectionReached';
       readonly section: string;
       readonly module: string;
       readonly screen: number;
       readonly step?: string | undefined;
-      /** Its place among the steps of that day's content, for Today, which does not load their ids. */
+      /** The step's index in the content at that time. It's for the Today screen, which doesn't load step IDs. */
       readonly stepIndex?: number | undefined;
     }
   | { readonly kind: 'sectionRead'; readonly section: string; readonly module: string }
-  /** The learner skips a section as already known, or takes that back. */
+  /** The learner skipped a section because they already know it, or undid that. */
   | { readonly kind: 'sectionMarked'; readonly section: string; readonly module: string; readonly isKnown: boolean }
   /**
    * A guess before reading or a prediction before a run, which is never scored. `prompt` is `<section>#<block>`,
    * `incident:<id>`, `incident:<id>#<question>`, `outage-week:<number>` or `hook`.
    */
   | { readonly kind: 'promptAnswered'; readonly prompt: string; readonly choice: string; readonly isRight: boolean }
+  /** The learner added a concept's cards to their reviews. `conceptDropped` undoes this. */
   | { readonly kind: 'conceptKept'; readonly concept: string }
   | { readonly kind: 'conceptDropped'; readonly concept: string }
   | {
@@ -158,11 +181,15 @@ export type EventBody =
       readonly kind: 'checkFinished';
       readonly attempt: string;
       readonly module: string;
+      /** The score is `right` correct answers out of `of`. */
       readonly right: number;
       readonly of: number;
       readonly passed: boolean;
     }
-  /** An answer to a question of a check's bank, given outside a check. If it's wrong, the question comes back. */
+  /**
+   * An answer to a question from a check's question bank, given outside a check. If it's wrong, the question comes
+   * back.
+   */
   | {
       readonly kind: 'questionAnswered';
       readonly item: string;
@@ -170,18 +197,21 @@ export type EventBody =
       readonly card: string;
       readonly isRight: boolean;
     }
-  /** An answer on the page of a family of drills. */
+  /** An answer given on a drill family's page. */
   | { readonly kind: 'drillAnswered'; readonly family: string; readonly level: number; readonly isRight: boolean }
-  /** The first answer of a study day in Cram. It only marks the day, because cramming changes no schedule. */
+  /**
+   * Logged for the first Cram answer of a study day. It only marks the day as active, because cramming doesn't change
+   * any schedule.
+   */
   | { readonly kind: 'cardsCrammed' }
-  /** What the player expected to happen in a round, before the first move. */
+  /** The player's prediction for a round, made before the first move. */
   | ({
       readonly kind: 'puzzlePredicted';
       readonly puzzle: string;
       readonly round: string;
       readonly choice: string;
     } & CardAnswer)
-  /** Saves the player's place in an unfinished round. */
+  /** Saves the player's position in an unfinished round. */
   | ({
       readonly kind: 'puzzleAttempted';
       /** For each move, its index among the moves that were possible at that point. */
@@ -190,24 +220,28 @@ export type EventBody =
   | ({
       readonly kind: 'puzzleSolved';
       readonly moves: number;
-      /** Whether the player reached the goal, or correctly claimed that it cannot be reached. */
+      /** Whether the player reached the goal, or correctly claimed that it can't be reached. */
       readonly by: 'moves' | 'claim';
+      /** True if the player used no hints and made no wrong claims. */
       readonly isClean: boolean;
-      /** Cards that are added to the reviews because of this. */
+      /** The cards that solving the puzzle adds to the reviews. */
       readonly cards: readonly string[];
     } & PuzzleAttemptFields)
-  /** Changes to writings of one kind. `version` names the texts and deletions that they add. */
+  /** Edits to writings of one kind. `version` identifies the texts and deletions that these edits add. */
   | {
       readonly kind: 'textsWritten';
       readonly of: WritingKind;
       readonly version: string;
       readonly edits: readonly WritingEdit[];
     }
-  /** The changed rows of an import that met its cards again. `version` is that of the import's texts. */
+  /** The rows that had changed when a file was imported again. `version` matches the import's `textsWritten` events. */
   | { readonly kind: 'rowsImported'; readonly version: string; readonly rows: readonly ImportedRow[] }
-  /** Changes only the cards that have no grade yet. */
+  /** Only affects cards that haven't been graded yet. */
   | { readonly kind: 'schedulesImported'; readonly cards: readonly ImportedSchedule[] }
-  /** The import with this id holds these texts from now on, or no longer. `label` has its name and time. */
+  /**
+   * Adds card texts to an import (`holds`) or removes them from it (`releases`), by key. `import` is the import's ID,
+   * and `label` has its file name and time.
+   */
   | {
       readonly kind: 'importChanged';
       readonly version: string;
@@ -217,7 +251,7 @@ export type EventBody =
       readonly releases: readonly string[];
     }
   | { readonly kind: 'cardsPaired'; readonly version: string; readonly pairs: readonly CardPair[] }
-  /** Names the deck of an import. `replaces` has the versions of the names that the device knew for it. */
+  /** Names an import's deck. `replaces` lists the versions of the deck's previous names that the device knew about. */
   | {
       readonly kind: 'deckNamed';
       readonly version: string;
@@ -225,9 +259,9 @@ export type EventBody =
       readonly name: string;
       readonly replaces: readonly string[];
     }
-  /** Cancels `rowsImported`, `importChanged`, `cardsPaired` and `deckNamed` of this version. */
+  /** Cancels the `rowsImported`, `importChanged`, `cardsPaired` and `deckNamed` events with this version. */
   | { readonly kind: 'importUndone'; readonly version: string }
-  /** Only older apps write this event and the next. */
+  /** Only older app versions write `designReviewSaved` and `designReviewDeleted`. */
   | {
       readonly kind: 'designReviewSaved';
       readonly review: string;
@@ -237,14 +271,14 @@ export type EventBody =
   | { readonly kind: 'designReviewDeleted'; readonly review: string }
   | { readonly kind: 'settingChanged'; readonly name: SettingName; readonly value: string | number | boolean }
   /**
-   * Written when the log is more than a day ahead of the clock. `seen` names the last event of each device among those
-   * that are ahead, because all of them happened before this one, whatever their own clocks said.
+   * Written when the log is more than a day ahead of the clock. Among the events that are ahead, `seen` lists each
+   * device's last one. They all happened before this event, whatever their timestamps say.
    */
   | { readonly kind: 'clockCorrected'; readonly seen: readonly { readonly device: string; readonly seq: number }[] };
 
 export type ProgressEvent = EventHead & EventBody;
 /**
- * An event that only a newer version of the app knows. The log keeps it and backups include it, but this version
+ * An event written by a newer version of the app. It's kept in the log and included in backups, but this version
  * ignores it.
  */
 export type UnknownEvent = EventHead & { readonly kind: string };

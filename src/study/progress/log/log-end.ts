@@ -1,4 +1,4 @@
-/** What a device must know about the end of its log, so that the next events it writes sort after all others. */
+/** Tracks the end of a device's log, so that the next events it writes sort after all the existing ones. */
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { EventBody, LogEvent, ProgressEvent } from './event.ts';
 import { MAX_LOG_EVENTS } from './log-limits.ts';
@@ -6,45 +6,50 @@ import { type ClockCorrection, formatEventId, getMaxTick, computeNextTick } from
 
 export interface LogEnd {
   /**
-   * The device id, which is random. It belongs to the log, so a device whose log was deleted gets a new one. A restore
-   * never copies it, so that two devices never give events the same id.
+   * A random device ID. It's stored with the log, so a device gets a new ID if its log is deleted. A restore never
+   * copies it, so two devices never give their events the same ID.
    */
   readonly device: string;
   readonly nextSeq: number;
-  /** The smallest tick that sorts after all events of the log. */
+  /** The smallest tick that sorts after every event in the log. */
   readonly nextTick: number;
 }
 
 /**
- * The most devices that one `clockCorrected` event names, so that it does not get longer than an event may be. No
- * learner has nearly as many devices.
+ * Keeps each `clockCorrected` event within the size limit for events. No real learner has anywhere near this many
+ * devices.
  */
-const MOST_DEVICES_SEEN = 1000;
+const MAX_DEVICES_PER_CORRECTION = 1000;
 
 /**
- * Whether the log is more than a day ahead of the clock. If so, the clock was wrong earlier or is wrong now. We cannot
- * tell which, but in both cases the events that are written now happened last.
+ * Whether the log is more than a day ahead of the clock. If so, the clock either was wrong earlier or is wrong now. We
+ * can't tell which, but either way, the events being written now happened last.
  */
-export function isAheadOfClock({ nextTick }: LogEnd, at: number, eventsToWrite: number): boolean {
-  return nextTick + eventsToWrite - 1 > getMaxTick(at);
+export function isAheadOfClock({ nextTick }: LogEnd, nowMs: number, eventsToWrite: number): boolean {
+  return nextTick + eventsToWrite - 1 > getMaxTick(nowMs);
 }
 
 /**
- * Makes the events that correct the clock. `ahead` are the events of the log whose tick is later than the clock's time.
+ * Builds the events for a clock correction. `eventsAhead` are the logged events whose tick is later than the current
+ * time.
  */
 export function buildClockCorrectionEvents(
-  ahead: Iterable<{ readonly device: string; readonly seq: number }>,
+  eventsAhead: Iterable<{ readonly device: string; readonly seq: number }>,
 ): readonly Extract<EventBody, { kind: 'clockCorrected' }>[] {
-  const lastSeq = new Map<string, number>();
-  for (const { device, seq } of ahead) lastSeq.set(device, Math.max(seq, lastSeq.get(device) ?? 0));
-  const seen = Array.from(lastSeq, ([device, seq]) => ({ device, seq }));
-  return Array.from({ length: Math.ceil(seen.length / MOST_DEVICES_SEEN) }, (_, index) => ({
+  const lastSeqByDevice = new Map<string, number>();
+  for (const { device, seq } of eventsAhead)
+    lastSeqByDevice.set(device, Math.max(seq, lastSeqByDevice.get(device) ?? 0));
+  const seen = Array.from(lastSeqByDevice, ([device, seq]) => ({ device, seq }));
+  return Array.from({ length: Math.ceil(seen.length / MAX_DEVICES_PER_CORRECTION) }, (_, index) => ({
     kind: 'clockCorrected',
-    seen: seen.slice(index * MOST_DEVICES_SEEN, (index + 1) * MOST_DEVICES_SEEN),
+    seen: seen.slice(index * MAX_DEVICES_PER_CORRECTION, (index + 1) * MAX_DEVICES_PER_CORRECTION),
   }));
 }
 
-/** Returns the events as the log will store them, corrections first, and the end of the log after them. */
+/**
+ * Gives each event body an ID, timestamp and tick. Returns the events ready to store, corrections first, along with the
+ * new end of the log.
+ */
 export function stampEvents(
   { device, nextSeq, nextTick }: LogEnd,
   corrections: readonly EventBody[],
@@ -62,22 +67,23 @@ export function stampEvents(
 }
 
 /**
- * The end of a log after other logs were merged into it. `corrections` are all clock corrections of the merged log.
+ * Returns the end of a log after other logs have been merged into it. `corrections` must be all the clock corrections
+ * in the merged log.
  *
- * The next seq is larger than any that the events and corrections mention for this device, so that none of them can
- * refer to an event that the device has yet to write. If a forged file mentions a seq that no device ever reaches, the
- * device takes a new id instead.
+ * The next seq is higher than any that the events and corrections mention for this device, so none of them can refer to
+ * an event that the device hasn't written yet. If a forged file mentions an impossibly high seq, the device takes a new
+ * ID instead.
  */
 export function computeLogEndAfterMerge(
   end: LogEnd,
-  merged: readonly LogEvent[],
+  mergedEvents: readonly LogEvent[],
   corrections: readonly ClockCorrection[],
-  newToken: () => string,
+  createDeviceId: () => string,
 ): LogEnd {
-  const nextTick = Math.max(end.nextTick, computeNextTick(merged, corrections));
+  const nextTick = Math.max(end.nextTick, computeNextTick(mergedEvents, corrections));
   let lastSeq = end.nextSeq - 1;
-  for (const { device, seq } of merged) if (device === end.device) lastSeq = Math.max(lastSeq, seq);
+  for (const { device, seq } of mergedEvents) if (device === end.device) lastSeq = Math.max(lastSeq, seq);
   for (const { seen } of corrections) lastSeq = Math.max(lastSeq, seen.get(end.device) ?? 0);
-  if (lastSeq >= end.nextSeq && lastSeq > MAX_LOG_EVENTS) return { device: newToken(), nextSeq: 1, nextTick };
+  if (lastSeq >= end.nextSeq && lastSeq > MAX_LOG_EVENTS) return { device: createDeviceId(), nextSeq: 1, nextTick };
   return { device: end.device, nextSeq: lastSeq + 1, nextTick };
 }

@@ -1,7 +1,7 @@
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import type { EventHead } from './event.ts';
 
-/** When an event happened. Within a study day, its tick says what came before and after it. */
+/** When an event happened. The tick orders events within a study day. */
 export interface LogPosition {
   readonly day: StudyDay;
   readonly tick: number;

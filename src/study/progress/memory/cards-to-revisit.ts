@@ -1,4 +1,4 @@
-/** Finds the ideas that a learner keeps forgetting, or got wrong while sure. */
+/** Finds the cards that a learner keeps forgetting, or got wrong despite being sure of the answer. */
 import type { DeckCard } from '#content/compiled.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import type { CardRow, CheckRow, MissedQuestion } from '#study/progress/projections/rows.ts';
@@ -9,9 +9,11 @@ export interface DifficultCard {
   readonly row: CardRow;
 }
 
-const MOST_LOOKS = 3;
+const MAX_CARDS_TO_REVISIT = 3;
 
-/** First the cards that were wrong while sure, and then the weak ones that were missed most often. */
+/**
+ * Returns the cards that the learner was sure about but got wrong, followed by the weak cards, most often missed first.
+ */
 export function listDifficultCards(
   cards: readonly DeckCard[],
   rows: ReadonlyMap<string, CardRow>,
@@ -23,29 +25,34 @@ export function listDifficultCards(
       return (row.isSureAndWrong && row.isMissedOnLastDay) || isWeakCard(row) ? [{ card, row }] : [];
     })
     .sort(
-      ({ row: one }, { row: other }) =>
-        Number(other.isSureAndWrong) - Number(one.isSureAndWrong) || other.missedDays - one.missedDays,
+      ({ row: a }, { row: b }) => Number(b.isSureAndWrong) - Number(a.isSureAndWrong) || b.missedDays - a.missedDays,
     );
 }
 
-/** The first few of the `troubleCards`, with one for each step. */
-export function pickCardsToRevisit(missed: readonly DifficultCard[]): readonly DifficultCard[] {
-  const looks: DifficultCard[] = [];
-  for (const look of missed) {
-    if (looks.length < MOST_LOOKS && looks.every(({ card }) => card.paragraph !== look.card.paragraph)) {
-      looks.push(look);
+/** Picks the first few cards from `listDifficultCards`, with at most one per lesson step. */
+export function pickCardsToRevisit(difficultCards: readonly DifficultCard[]): readonly DifficultCard[] {
+  const pickedCards: DifficultCard[] = [];
+  for (const candidate of difficultCards) {
+    if (
+      pickedCards.length < MAX_CARDS_TO_REVISIT &&
+      pickedCards.every(({ card }) => card.paragraph !== candidate.card.paragraph)
+    ) {
+      pickedCards.push(candidate);
     }
   }
-  return looks;
+  return pickedCards;
 }
 
-/** The question that was asked in the card's place, if a miss of that has made it worth another look. */
+/**
+ * If the card needs revisiting because of a missed question, rather than a miss of the card itself, returns that
+ * question.
+ */
 export function findMissedQuestionForCard(
   { card, isSureAndWrong, knownDay }: CardRow,
   checks: readonly CheckRow[],
-  missed: readonly MissedQuestion[],
+  missedQuestions: readonly MissedQuestion[],
 ): Pick<MissedQuestion, 'item' | 'module'> | undefined {
-  if (!isSureAndWrong) return missed.findLast((each) => each.card === card && each.day >= knownDay);
+  if (!isSureAndWrong) return missedQuestions.findLast((miss) => miss.card === card && miss.day >= knownDay);
   return checks
     .flatMap(({ module, answers, missedCards = [] }) =>
       answers

@@ -7,31 +7,31 @@ import { listEffectiveEvents } from '#study/progress/projections/replay.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 
 /** A card is rarely graded this often, and a longer table or curve would be hard to read. */
-const MOST_GRADES = 24;
+const MAX_HISTORY_GRADES = 24;
 
-/** Like `replaySubject` for a card, but returns what each grade did to its memory. */
+/** Replays a card's events like `replaySubject`, but returns the card's stability after each grade. */
 export function replayCardHistory(
-  card: string,
+  cardId: string,
   events: readonly LogEvent[],
   corrections: readonly ClockCorrection[],
-  memory: MemoryModel,
+  model: MemoryModel,
 ): CardHistory {
   const history: PastGrade[] = [];
   let row: CardRow | undefined;
   for (const event of listEffectiveEvents(events, corrections)) {
-    const before = row;
-    row = applyEventToRow('card', card, before, event, memory);
-    const grade = gradeIn(event);
+    const previousRow = row;
+    row = applyEventToRow('card', cardId, previousRow, event, model);
+    const grade = getEventGrade(event);
     // A grade for an earlier major revision leaves the row as it is.
-    if (grade && row !== before && row.memory && row.lastDay !== null) {
+    if (grade && row !== previousRow && row.memory && row.lastDay !== null) {
       history.push({ day: row.lastDay, grade, stability: row.memory.stability });
     }
   }
   // `reps` counts only the grades since the last reset or major revision.
-  return history.slice(history.length - Math.min(row?.reps ?? 0, MOST_GRADES));
+  return history.slice(history.length - Math.min(row?.reps ?? 0, MAX_HISTORY_GRADES));
 }
 
-function gradeIn(event: ProgressEvent): Grade | undefined {
+function getEventGrade(event: ProgressEvent): Grade | undefined {
   if (event.kind === 'cardGraded') return event.grade;
   return event.kind === 'checkAnswered' || event.kind === 'puzzlePredicted' ? event.outcome?.grade : undefined;
 }

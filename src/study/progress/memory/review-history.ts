@@ -8,18 +8,21 @@ export interface ReviewedDay {
   readonly missed: number;
 }
 
-/** Oldest first, up to today. A retry doesn't count, because it comes just after reading the answer. */
+/**
+ * Counts the recalled and missed cards on each recent day, oldest first and ending today. Retries don't count, because
+ * the learner has only just seen the answer.
+ */
 export function buildReviewHistory(rows: readonly CardRow[], today: StudyDay): readonly ReviewedDay[] {
-  const counts = new Map<number, number>();
+  const countsByEncodedAnswer = new Map<number, number>();
   for (const { firstAnswers } of rows) {
-    for (const answer of firstAnswers) counts.set(answer, (counts.get(answer) ?? 0) + 1);
+    for (const answer of firstAnswers) countsByEncodedAnswer.set(answer, (countsByEncodedAnswer.get(answer) ?? 0) + 1);
   }
   return Array.from({ length: REVIEW_HISTORY_DAYS }, (_, index) => {
     const day = today - REVIEW_HISTORY_DAYS + 1 + index;
     return {
       day,
-      recalled: counts.get(encodeFirstAnswer(day, true)) ?? 0,
-      missed: counts.get(encodeFirstAnswer(day, false)) ?? 0,
+      recalled: countsByEncodedAnswer.get(encodeFirstAnswer(day, true)) ?? 0,
+      missed: countsByEncodedAnswer.get(encodeFirstAnswer(day, false)) ?? 0,
     };
   });
 }

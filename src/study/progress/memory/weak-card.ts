@@ -1,13 +1,13 @@
 import type { CardRow } from '#study/progress/projections/rows.ts';
 
-/** Everybody misses a card once. */
-const LEAST_MISSED_DAYS = 2;
+/** Missing a card once is normal. */
+const MIN_MISSED_DAYS = 2;
 
 /**
- * Whether a card was missed on several days, and has not been recalled on three days in a row since. Only a day's first
- * answer counts as recalled, because a retry comes just after reading the answer.
+ * Whether a card has been missed on several days, and hasn't had three successful days in a row since. Only a day's
+ * first answer counts as a recall, because a retry comes just after seeing the answer.
  */
 export function isWeakCard(row: CardRow | undefined): boolean {
-  if (row === undefined || row.missedDays < LEAST_MISSED_DAYS) return false;
+  if (row === undefined || row.missedDays < MIN_MISSED_DAYS) return false;
   return row.isMissedOnLastDay || row.firstOfDay.includes(false);
 }

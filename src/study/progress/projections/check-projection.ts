@@ -7,8 +7,9 @@ import type { Projection } from './projection.ts';
 import type { CheckRow, LoggedAnswer } from './rows.ts';
 
 /**
- * One attempt at a module's check. While it is open, the first answer to an item counts, because a second one came
- * after the explanation. If the log holds several finishes, the first pass counts, or else the first finish.
+ * Tracks one attempt at a module's check. While it's open, only the first answer to each item counts, because any later
+ * answer was given after seeing the explanation. If the log has several finishes, the first pass counts or, if there's
+ * no pass, the first finish.
  */
 export const checkProjection: Projection<'check'> = {
   initial: (attempt) => ({ attempt, module: '', items: [], answers: [], startedAt: 0, result: null }),
@@ -19,36 +20,42 @@ export const checkProjection: Projection<'check'> = {
       if (row.result?.passed) return row;
       const logged = [...(row.logged ?? []), { device, card, item, objective, response, isRight, score, confidence }];
       if (row.result !== null) return { ...row, logged };
-      const first = logged.filter((answer) => answer === logged.find((other) => other.item === answer.item));
-      return withAnswers({ ...row, module, logged, answeredDay: toStudyDay(event) }, first);
+      const firstAnswers = logged.filter(
+        (answer) => answer === logged.find((candidate) => candidate.item === answer.item),
+      );
+      return withAnswers({ ...row, module, logged, answeredDay: toStudyDay(event) }, firstAnswers);
     },
     checkFinished: (row, finish) => {
       const { module, right, of, at } = finish;
       const passed = isPass(finish);
       if (row.result !== null && (row.result.passed || !passed)) return row;
       const { logged = [], ...rest } = row;
-      const finished = {
+      const finishedRow = {
         ...rest,
         ...(passed ? { added: getLogPosition(finish) } : { logged }),
         module,
         result: { right, of, passed, at },
       };
-      return withAnswers(finished, selectFinishingAnswers(logged, finish));
+      return withAnswers(finishedRow, selectFinishingAnswers(logged, finish));
     },
   },
 };
 
-/** Early releases failed a perfect score if an update had added an objective while the attempt was open. */
+/** Early releases marked a perfect score as a fail if an update had added an objective while the attempt was open. */
 function isPass({ right, of, passed }: EventOf<'checkFinished'>): boolean {
   return right >= MIN_CORRECT_TO_PASS && (passed || right === of);
 }
 
-function withAnswers({ missedCards: _earlier, ...row }: CheckRow, counted: readonly LoggedAnswer[]): CheckRow {
-  const missedCards = counted.filter(({ isRight }) => !isRight).map(({ card }) => card);
-  const answers = counted.map(({ device: _device, card: _card, ...answer }) => answer);
+function withAnswers(
+  { missedCards: _previousMissedCards, ...row }: CheckRow,
+  countedAnswers: readonly LoggedAnswer[],
+): CheckRow {
+  const missedCards = countedAnswers.filter(({ isRight }) => !isRight).map(({ card }) => card);
+  const answers = countedAnswers.map(({ device: _device, card: _card, ...answer }) => answer);
   return { ...row, answers, ...(missedCards.length > 0 && { missedCards }) };
 }
 
+/** Counts the correct answers at each confidence level, across all checks. */
 export const calibrationProjection: Projection<'calibration'> = {
   initial: () => ({ counts: { guess: { right: 0, of: 0 }, think: { right: 0, of: 0 }, sure: { right: 0, of: 0 } } }),
   on: {

@@ -1,31 +1,37 @@
 import type { Projection } from './projection.ts';
 import type { CourseOrderRow } from './rows.ts';
 
-/** The limit keeps the row small, however long the log grows. What drops out is older than everything that stays. */
-const MOST_KEPT = 300;
+/** Keeps the row small however long the log grows. The oldest entries are dropped first. */
+const MAX_ENTRIES = 300;
 
-/** The order in which the learner worked on sections and attempts. Their own rows only have times, from clocks that may be wrong. */
+/**
+ * Records the order in which the learner worked on sections and attempts. The section and check rows only have
+ * timestamps, which come from clocks that may be wrong.
+ */
 export const courseOrderProjection: Projection<'courseOrder'> = {
   initial: () => ({ worked: [], started: [] }),
   on: {
-    sectionReached: withSection,
-    sectionRead: withSection,
-    sectionMarked: withSection,
-    checkStarted: (row, event) => ({ ...withAttempt(row, event), started: endingWith(row.started, event.attempt) }),
-    checkAnswered: withAttempt,
-    checkFinished: withAttempt,
+    sectionReached: recordSectionWork,
+    sectionRead: recordSectionWork,
+    sectionMarked: recordSectionWork,
+    checkStarted: (row, event) => ({
+      ...recordAttemptWork(row, event),
+      started: moveToEnd(row.started, event.attempt),
+    }),
+    checkAnswered: recordAttemptWork,
+    checkFinished: recordAttemptWork,
   },
 };
 
-function withSection(row: CourseOrderRow, { section }: { readonly section: string }): CourseOrderRow {
-  return { ...row, worked: endingWith(row.worked, `section:${section}`) };
+function recordSectionWork(row: CourseOrderRow, { section }: { readonly section: string }): CourseOrderRow {
+  return { ...row, worked: moveToEnd(row.worked, `section:${section}`) };
 }
 
-function withAttempt(row: CourseOrderRow, { attempt }: { readonly attempt: string }): CourseOrderRow {
-  return { ...row, worked: endingWith(row.worked, `check:${attempt}`) };
+function recordAttemptWork(row: CourseOrderRow, { attempt }: { readonly attempt: string }): CourseOrderRow {
+  return { ...row, worked: moveToEnd(row.worked, `check:${attempt}`) };
 }
 
-function endingWith(list: readonly string[], last: string): readonly string[] {
-  if (list.at(-1) === last) return list;
-  return [...list.filter((each) => each !== last), last].slice(-MOST_KEPT);
+function moveToEnd(list: readonly string[], entry: string): readonly string[] {
+  if (list.at(-1) === entry) return list;
+  return [...list.filter((existing) => existing !== entry), entry].slice(-MAX_ENTRIES);
 }

@@ -5,9 +5,9 @@ import type { Projection } from './projection.ts';
 import type { DayRow } from './rows.ts';
 
 /** A grade with this `memoryBefore` was the card's first. */
-const newCard = computeMemoryDigest({ card: '', memory: null, lastDay: null, latestDay: null, reps: 0 });
+const newCardDigest = computeMemoryDigest({ card: '', memory: null, lastDay: null, latestDay: null, reps: 0 });
 
-/** What was done on one study day. The key is the day's number. */
+/** Sums up the learner's activity on one study day. The row's key is the day's number. */
 export const dayProjection: Projection<'day'> = {
   initial: (day) => ({
     day: Number(day),
@@ -30,11 +30,11 @@ export const dayProjection: Projection<'day'> = {
     promptAnswered: withOtherAnswer,
     puzzleAttempted: withOtherAnswer,
     textsWritten: withOtherAnswer,
-    puzzleSolved: counting('puzzlesSolved'),
-    questionAnswered: counting('questions'),
-    drillAnswered: counting('questions'),
-    sectionRead: counting('sectionsRead'),
-    checkFinished: counting('checksFinished'),
+    puzzleSolved: createCountReducer('puzzlesSolved'),
+    questionAnswered: createCountReducer('questions'),
+    drillAnswered: createCountReducer('questions'),
+    sectionRead: createCountReducer('sectionsRead'),
+    checkFinished: createCountReducer('checksFinished'),
   },
 };
 
@@ -42,19 +42,19 @@ function withOtherAnswer(row: DayRow): DayRow {
   return { ...row, hasOtherAnswers: true };
 }
 
-type Count = 'puzzlesSolved' | 'questions' | 'sectionsRead' | 'checksFinished';
+type CounterField = 'puzzlesSolved' | 'questions' | 'sectionsRead' | 'checksFinished';
 
-function counting(count: Count): (row: DayRow, event: EventHead) => DayRow {
-  return (row, { tick }) => ({ ...row, firstTick: row.firstTick ?? tick, [count]: row[count] + 1 });
+function createCountReducer(field: CounterField): (row: DayRow, event: EventHead) => DayRow {
+  return (row, { tick }) => ({ ...row, firstTick: row.firstTick ?? tick, [field]: row[field] + 1 });
 }
 
-/** Every field is written out for speed, because a replay makes such a row for each grade. */
+/** Every field is listed explicitly for speed, because a replay creates one of these rows for every grade. */
 function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, tick: number, spentMs: number): DayRow {
   return {
     day: row.day,
     firstTick: row.firstTick ?? tick,
     graded: row.graded + 1,
-    introduced: row.introduced + (memoryBefore === newCard ? 1 : 0),
+    introduced: row.introduced + (memoryBefore === newCardDigest ? 1 : 0),
     sectionsRead: row.sectionsRead,
     checksFinished: row.checksFinished,
     puzzlesSolved: row.puzzlesSolved,

@@ -1,16 +1,19 @@
-/** Applies the schedules that an import has brought. They count as no study, so no day's row changes. */
+/** Applies imported schedules. They don't count as studying, so they don't change any day's row. */
 import { clampImportedDueDay } from '#study/scheduling/imported-memory.ts';
 import type { EventOf, ImportedSchedule } from '#study/progress/log/event.ts';
 import type { CardRow, OwnDeckRow } from './rows.ts';
 
-/** An event holds hundreds of cards and is applied to the row of each, so searching its list would be quadratic. */
-const indexes = new WeakMap<object, ReadonlyMap<string, ImportedSchedule>>();
+/**
+ * Caches each event's schedules by card ID. An event holds hundreds of cards and is applied to every card's row, so
+ * searching its list each time would be quadratic.
+ */
+const scheduleIndexCache = new WeakMap<object, ReadonlyMap<string, ImportedSchedule>>();
 
 export function applyImportedSchedulesToCard(row: CardRow, { cards }: EventOf<'schedulesImported'>): CardRow {
-  const index = indexes.get(cards) ?? new Map(cards.map((schedule) => [schedule.card, schedule]));
-  indexes.set(cards, index);
-  const schedule = index.get(row.card);
-  // A memory that was earned here is never replaced.
+  const schedulesByCard = scheduleIndexCache.get(cards) ?? new Map(cards.map((schedule) => [schedule.card, schedule]));
+  scheduleIndexCache.set(cards, schedulesByCard);
+  const schedule = schedulesByCard.get(row.card);
+  // An import never overwrites the memory of a card that has been graded in this app.
   if (schedule === undefined || row.reps > 0) return row;
   const { memory, isSuspended = row.isSuspended } = schedule;
   return {
@@ -21,12 +24,15 @@ export function applyImportedSchedulesToCard(row: CardRow, { cards }: EventOf<'s
     dueDay: memory && clampImportedDueDay(memory),
     lastDay: memory && memory.lastDay,
     latestDay: memory && memory.lastDay,
-    // The card must not count among the new cards of any day on which it is asked here.
+    // This is before any day on which the card can be reviewed here, so it never counts as one of a day's new cards.
     introducedDay: memory && memory.lastDay - 1,
   };
 }
 
-/** Must say of each card what `afterSchedulesImported` says of a row that only imports have changed. */
+/**
+ * Must give each card the same due day and suspension state that `applyImportedSchedulesToCard` gives a row that only
+ * imports have changed.
+ */
 export function applyImportedSchedulesToDeck(row: OwnDeckRow, { cards }: EventOf<'schedulesImported'>): OwnDeckRow {
   const dueDays = new Map(row.imported?.dueDays);
   const suspended = new Set(row.imported?.suspended);
@@ -36,5 +42,5 @@ export function applyImportedSchedulesToDeck(row: OwnDeckRow, { cards }: EventOf
     if (isSuspended) suspended.add(card);
     else if (isSuspended === false) suspended.delete(card);
   }
-  return { ...row, imported: { dueDays: new Map([...dueDays].sort((one, other) => one[1] - other[1])), suspended } };
+  return { ...row, imported: { dueDays: new Map([...dueDays].sort((a, b) => a[1] - b[1])), suspended } };
 }

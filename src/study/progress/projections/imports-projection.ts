@@ -12,10 +12,10 @@ export const importsProjection: Projection<'imports'> = {
       ...row,
       names: [...row.names, { version, import: id, name, replaces }],
     }),
-    importUndone: ({ changes, pairings, names }, undone) => ({
-      changes: changes.filter(({ version }) => version !== undone.version),
-      pairings: pairings.filter(({ version }) => version !== undone.version),
-      names: names.filter(({ version }) => version !== undone.version),
+    importUndone: ({ changes, pairings, names }, undoEvent) => ({
+      changes: changes.filter(({ version }) => version !== undoEvent.version),
+      pairings: pairings.filter(({ version }) => version !== undoEvent.version),
+      names: names.filter(({ version }) => version !== undoEvent.version),
     }),
   },
 };

@@ -1,6 +1,6 @@
 /**
- * Keeps the list of the learner's own cards. It follows the last change to each text, so a card that one device has
- * deleted after another has changed it stays out of the reviews until the learner chooses to keep it.
+ * Maintains the list of the learner's own cards. The last change to each card text wins, so if one device edits a card
+ * and another then deletes it, the card stays out of reviews until the learner chooses to keep it.
  */
 import { getOwnCardKey, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { listPromptVariants } from '#content/own-cards/own-card.ts';
@@ -15,65 +15,82 @@ export const ownDeckProjection: Projection<'ownDeck'> = {
   initial: () => ({ groups: [{ version: '', cards: [] }], deleted: [] }),
   on: {
     textsWritten: (row, event) => {
-      const deleted = new Set(row.deleted);
+      const deletedKeys = new Set(row.deleted);
       for (const { key, deletes } of event.edits) {
-        if (deletes) deleted.add(key);
-        else deleted.delete(key);
+        if (deletes) deletedKeys.add(key);
+        else deletedKeys.delete(key);
       }
-      const groups = groupsAfter(row.groups, event);
-      return { ...withLastWritten(row, groups[0]?.cards ?? [], event), groups, deleted: [...deleted] };
+      const groups = updateGroups(row.groups, event);
+      return { ...withLastWritten(row, groups[0]?.cards ?? [], event), groups, deleted: [...deletedKeys] };
     },
     schedulesImported: applyImportedSchedulesToDeck,
   },
 };
 
-function withLastWritten(row: OwnDeckRow, written: readonly string[], event: EventOf<'textsWritten'>): OwnDeckRow {
-  const before = row.groups[0]?.cards ?? [];
+/** Records the handwritten cards that this event added, and forgets any that were added on another day. */
+function withLastWritten(
+  row: OwnDeckRow,
+  handwrittenIds: readonly string[],
+  event: EventOf<'textsWritten'>,
+): OwnDeckRow {
+  const previousIds = row.groups[0]?.cards ?? [];
   const added = getLogPosition(event);
-  const fresh = written.filter((card, index) => card !== before[index] && !before.includes(card));
-  if (fresh.length === 0) return row;
-  const earlier = row.lastWritten?.filter((each) => each.added?.day === added.day) ?? [];
-  return { ...row, lastWritten: [...earlier, ...fresh.map((card) => ({ card, added }))] };
+  const newIds = handwrittenIds.filter((card, index) => card !== previousIds[index] && !previousIds.includes(card));
+  if (newIds.length === 0) return row;
+  const sameDayEntries = row.lastWritten?.filter((entry) => entry.added?.day === added.day) ?? [];
+  return { ...row, lastWritten: [...sameDayEntries, ...newIds.map((card) => ({ card, added }))] };
 }
 
-function groupsAfter(before: OwnDeckRow['groups'], { edits, version }: EventOf<'textsWritten'>): OwnDeckRow['groups'] {
-  const changed = new Map(
+function updateGroups(
+  previousGroups: OwnDeckRow['groups'],
+  { edits, version }: EventOf<'textsWritten'>,
+): OwnDeckRow['groups'] {
+  // Only the `prompt` and `reversed` fields affect which cards a text produces.
+  const changedTexts = new Map(
     edits.flatMap(({ key, texts }) => (texts && ('prompt' in texts || 'reversed' in texts) ? [[key, texts]] : [])),
   );
-  if (changed.size === 0) return before;
-  const known = new Map<string, readonly string[]>();
-  for (const { cards } of before) {
+  if (changedTexts.size === 0) return previousGroups;
+  const existingIdsByKey = new Map<string, readonly string[]>();
+  for (const { cards } of previousGroups) {
     for (const id of cards) {
       const key = getOwnCardKey(id);
-      if (changed.has(key)) known.set(key, [...(known.get(key) ?? []), id]);
+      if (changedTexts.has(key)) existingIdsByKey.set(key, [...(existingIdsByKey.get(key) ?? []), id]);
     }
   }
-  // The cards of a changed text take the place of its first card.
-  const renewed = (id: string): string | readonly string[] => {
+  // The updated cards of a changed text all go where its first card was.
+  const replaceCardId = (id: string): string | readonly string[] => {
     const key = getOwnCardKey(id);
-    const ids = known.get(key);
+    const ids = existingIdsByKey.get(key);
     if (ids === undefined) return id;
-    return ids[0] === id ? cardsAfter(key, ids, changed.get(key) ?? {}) : [];
+    return ids[0] === id ? updateCardIds(key, ids, changedTexts.get(key) ?? {}) : [];
   };
-  const groups = before.map((group) => ({
+  const groups = previousGroups.map((group) => ({
     ...group,
-    cards: known.size > 0 ? group.cards.flatMap(renewed) : [...group.cards],
+    cards: existingIdsByKey.size > 0 ? group.cards.flatMap(replaceCardId) : [...group.cards],
   }));
-  for (const [key, texts] of changed) {
-    if (known.has(key)) continue;
-    const name = texts.import ? version : '';
-    if (!groups.some((group) => group.version === name)) groups.splice(1, 0, { version: name, cards: [] });
-    groups.find((group) => group.version === name)?.cards.push(...cardsAfter(key, [], texts));
+  for (const [key, texts] of changedTexts) {
+    if (existingIdsByKey.has(key)) continue;
+    const groupVersion = texts.import ? version : '';
+    if (!groups.some((group) => group.version === groupVersion))
+      groups.splice(1, 0, { version: groupVersion, cards: [] });
+    groups.find((group) => group.version === groupVersion)?.cards.push(...updateCardIds(key, [], texts));
   }
   return groups;
 }
 
-/** An edit holds only the fields that it changes, so the other cards of the text stay. */
-function cardsAfter(key: string, before: readonly string[], { prompt, reversed }: FieldTexts): readonly string[] {
-  const back = ownCardId(key, 'back');
+/**
+ * Returns a text's card IDs after an edit. An edit only contains the fields that it changes, so cards that depend on
+ * the other fields are kept.
+ */
+function updateCardIds(
+  key: string,
+  previousIds: readonly string[],
+  { prompt, reversed }: FieldTexts,
+): readonly string[] {
+  const backId = ownCardId(key, 'back');
   const ids =
     prompt === undefined
-      ? before.filter((id) => id !== back)
-      : listPromptVariants(prompt).map((part) => ownCardId(key, part));
-  return (reversed === undefined ? before.includes(back) : reversed !== '') ? [...ids, back] : ids;
+      ? previousIds.filter((id) => id !== backId)
+      : listPromptVariants(prompt).map((variant) => ownCardId(key, variant));
+  return (reversed === undefined ? previousIds.includes(backId) : reversed !== '') ? [...ids, backId] : ids;
 }

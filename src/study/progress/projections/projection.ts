@@ -3,7 +3,7 @@ import type { EventKind, EventOf } from '#study/progress/log/event.ts';
 import type { RowsByKind, SubjectKind } from './rows.ts';
 
 /**
- * How the rows of one kind of subject are computed: the row before any event, and a pure reducer for each kind of event
+ * Defines how the rows for one kind of subject are computed: an initial row, and a pure reducer for each kind of event
  * that changes it.
  */
 export interface Projection<Kind extends SubjectKind> {
@@ -12,7 +12,7 @@ export interface Projection<Kind extends SubjectKind> {
     readonly [Event in EventKind]?: (
       row: RowsByKind[Kind],
       event: EventOf<Event>,
-      memory: MemoryModel,
+      model: MemoryModel,
     ) => RowsByKind[Kind];
   };
 }

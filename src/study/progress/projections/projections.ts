@@ -37,23 +37,22 @@ const projections: { readonly [Kind in SubjectKind]: Projection<Kind> } = {
 };
 
 /**
- * Applies one more event to a row, which is `undefined` before the first event. The event must sort after all those
- * that the row was made from. A `gradeUndone` event cannot be applied like this, because the row already contains the
- * grade that it undoes, so the row must be replayed.
+ * Applies one more event to a row, which is `undefined` before its first event. The event must sort after every event
+ * already applied. A `gradeUndone` event can't be applied this way, because the row already includes the grade, so the
+ * row has to be replayed instead.
  */
 export function applyEventToRow<Kind extends SubjectKind>(
   kind: Kind,
   key: string,
   row: RowsByKind[Kind] | undefined,
   event: ProgressEvent,
-  memory: MemoryModel,
+  model: MemoryModel,
 ): RowsByKind[Kind] {
   const projection = projections[kind];
-  const before = row ?? projection.initial(key);
-  // The reducer that is stored under a kind takes events of that kind, but TypeScript cannot infer that from a lookup
-  // by a union.
-  const reduce = projection.on[event.kind] as
-    | ((row: RowsByKind[Kind], event: ProgressEvent, memory: MemoryModel) => RowsByKind[Kind])
+  const currentRow = row ?? projection.initial(key);
+  // Each reducer takes the kind of event that it's keyed by, but TypeScript can't infer that when the key is a union.
+  const reducer = projection.on[event.kind] as
+    | ((row: RowsByKind[Kind], event: ProgressEvent, model: MemoryModel) => RowsByKind[Kind])
     | undefined;
-  return reduce === undefined ? before : reduce(before, event, memory);
+  return reducer === undefined ? currentRow : reducer(currentRow, event, model);
 }

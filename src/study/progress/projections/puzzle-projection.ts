@@ -3,42 +3,42 @@ import { getLogPosition } from '#study/progress/log/log-position.ts';
 import type { Projection } from './projection.ts';
 import type { PuzzleRound, PuzzleRow } from './rows.ts';
 
-const SOLVES_KEPT = 8;
-const untried: PuzzleRound = { prediction: null, open: null, solves: [], isSolved: false };
+const MAX_SOLVES = 8;
+const untriedRound: PuzzleRound = { prediction: null, open: null, solves: [], isSolved: false };
 
-/** What the learner predicted in a puzzle, where they left each round, and how they solved it. */
+/** Tracks the learner's predictions in a puzzle, where they left off in each round, and how they solved it. */
 export const puzzleProjection: Projection<'puzzle'> = {
   initial: (puzzle) => ({ puzzle, rounds: {}, cards: [], lastAt: 0 }),
   on: {
     puzzlePredicted: (row, event) =>
-      changed(row, event, (round) => ({
+      updateRound(row, event, (round) => ({
         ...round,
         prediction: round.prediction ?? { choice: event.choice, isRight: event.isRight },
       })),
     puzzleAttempted: (row, event) => {
       const { rung, path, hints, wrongClaims, at } = event;
-      return changed(row, event, (round) => ({ ...round, open: { rung, path, hints, wrongClaims, at } }));
+      return updateRound(row, event, (round) => ({ ...round, open: { rung, path, hints, wrongClaims, at } }));
     },
     puzzleSolved: (row, event) => {
       const { rung, moves, isClean, at } = event;
-      const solved = changed(row, event, (round) => ({
+      const solvedRow = updateRound(row, event, (round) => ({
         ...round,
         open: null,
-        solves: [...round.solves, { rung, moves, isClean, at }].slice(-SOLVES_KEPT),
+        solves: [...round.solves, { rung, moves, isClean, at }].slice(-MAX_SOLVES),
         isSolved: round.isSolved || rung === 'alone',
       }));
       const cards = [...new Set([...row.cards, ...event.cards])];
-      return cards.length > row.cards.length ? { ...solved, cards, added: getLogPosition(event) } : solved;
+      return cards.length > row.cards.length ? { ...solvedRow, cards, added: getLogPosition(event) } : solvedRow;
     },
   },
 };
 
-function changed(
+function updateRound(
   row: PuzzleRow,
-  { round, at }: Pick<PuzzleAttemptFields, 'round'> & { readonly at: number },
-  change: (round: PuzzleRound) => PuzzleRound,
+  { round: roundId, at }: Pick<PuzzleAttemptFields, 'round'> & { readonly at: number },
+  update: (round: PuzzleRound) => PuzzleRound,
 ): PuzzleRow {
-  // A restored file can give a round any name, even `constructor`, which every object inherits.
-  const known = Object.hasOwn(row.rounds, round) ? row.rounds[round] : undefined;
-  return { ...row, rounds: { ...row.rounds, [round]: change(known ?? untried) }, lastAt: at };
+  // A restored file can give a round any ID, even `constructor`, which every object inherits.
+  const existingRound = Object.hasOwn(row.rounds, roundId) ? row.rounds[roundId] : undefined;
+  return { ...row, rounds: { ...row.rounds, [roundId]: update(existingRound ?? untriedRound) }, lastAt: at };
 }

@@ -6,7 +6,7 @@ export const sectionProjection: Projection<'section'> = {
   initial: (section) => ({ section, module: '', screen: 0, isRead: false, lastAt: 0 }),
   on: {
     sectionReached: (
-      { step: _left, stepIndex: _leftIndex, ...row },
+      { step: _previousStep, stepIndex: _previousStepIndex, ...row },
       { module, screen, step, stepIndex, at, offset },
     ) => ({
       ...row,
@@ -30,8 +30,8 @@ export const sectionProjection: Projection<'section'> = {
       if (row.isRead && !row.isSkipped) return row;
       const { section, screen, added = getLogPosition(event) } = row;
       const { module, isKnown, at } = event;
-      const marked = { section, module, screen, isRead: isKnown, lastAt: at };
-      return isKnown ? { ...marked, isSkipped: true, added } : { ...marked, unskippedDay: toStudyDay(event) };
+      const markedRow = { section, module, screen, isRead: isKnown, lastAt: at };
+      return isKnown ? { ...markedRow, isSkipped: true, added } : { ...markedRow, unskippedDay: toStudyDay(event) };
     },
   },
 };
@@ -48,7 +48,7 @@ export const promptProjection: Projection<'prompt'> = {
   },
 };
 
-/** Whether the learner has asked for a concept's cards on the page of the concept. */
+/** Tracks whether the learner has added a concept's cards to their reviews from the concept's page. */
 export const conceptProjection: Projection<'concept'> = {
   initial: (concept) => ({ concept, isKept: false }),
   on: {

@@ -1,6 +1,6 @@
 /**
- * Says which rows an event changes. A row is computed only from the events of its subject, so the log is indexed by
- * these subjects.
+ * Maps each event to its subjects, which identify the rows that it changes. A row is computed only from its subject's
+ * events, so the log is indexed by subject.
  */
 import { answerForms } from '#study/assessment/response.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
@@ -8,13 +8,16 @@ import type { EventKind, EventOf, LogEvent, ProgressEvent } from '#study/progres
 import type { Subject, SubjectKind } from './rows.ts';
 import { writingKinds } from '#study/progress/writing/writing.ts';
 
-type SubjectsOfKind = { readonly [Kind in EventKind]: (event: EventOf<Kind>) => readonly Subject[] };
+type SubjectGetters = { readonly [Kind in EventKind]: (event: EventOf<Kind>) => readonly Subject[] };
 
-/** These prompts only record that a section has ended or that an extra step was passed over. */
-const NO_ANSWER = /^first-half:|#seen:/;
+/**
+ * Matches prompts that aren't real answers. They only record that the first half of a split section was finished, or
+ * that an extra step was seen.
+ */
+const MARKER_PROMPT_PATTERN = /^first-half:|#seen:/;
 
-const subjects: SubjectsOfKind = {
-  cardGraded: (event) => [`card:${event.card}`, dayOf(event)],
+const subjectGetters: SubjectGetters = {
+  cardGraded: (event) => [`card:${event.card}`, getDaySubject(event)],
   gradeUndone: ({ card, day }) => [`card:${card}`, `day:${day}`],
   cardSuspended: ({ card }) => [`card:${card}`],
   cardResumed: ({ card }) => [`card:${card}`],
@@ -22,33 +25,40 @@ const subjects: SubjectsOfKind = {
   cardReset: ({ card }) => [`card:${card}`],
   cardReworded: ({ card }) => [`card:${card}`, `wording:${card}`],
   sectionReached: ({ section }) => [`section:${section}`, 'courseOrder:all'],
-  sectionRead: (event) => [`section:${event.section}`, 'courseOrder:all', dayOf(event)],
+  sectionRead: (event) => [`section:${event.section}`, 'courseOrder:all', getDaySubject(event)],
   sectionMarked: ({ section }) => [`section:${section}`, 'courseOrder:all'],
-  promptAnswered: (event) => [`prompt:${event.prompt}`, ...(NO_ANSWER.test(event.prompt) ? [] : [dayOf(event)])],
+  promptAnswered: (event) => [
+    `prompt:${event.prompt}`,
+    ...(MARKER_PROMPT_PATTERN.test(event.prompt) ? [] : [getDaySubject(event)]),
+  ],
   conceptKept: ({ concept }) => [`concept:${concept}`],
   conceptDropped: ({ concept }) => [`concept:${concept}`],
   checkStarted: ({ attempt }) => [`check:${attempt}`, 'courseOrder:all'],
   checkAnswered: (event) => {
-    const answered: Subject[] = [`check:${event.attempt}`, 'courseOrder:all', 'calibration:all', 'practice:all'];
-    return event.outcome === null ? [...answered, dayOf(event)] : [...answered, `card:${event.card}`, dayOf(event)];
+    const commonSubjects: Subject[] = [`check:${event.attempt}`, 'courseOrder:all', 'calibration:all', 'practice:all'];
+    return event.outcome === null
+      ? [...commonSubjects, getDaySubject(event)]
+      : [...commonSubjects, `card:${event.card}`, getDaySubject(event)];
   },
-  checkFinished: (event) => [`check:${event.attempt}`, 'courseOrder:all', dayOf(event)],
-  questionAnswered: (event) => ['practice:all', dayOf(event)],
-  drillAnswered: (event) => ['practice:all', dayOf(event)],
-  cardsCrammed: (event) => [dayOf(event)],
+  checkFinished: (event) => [`check:${event.attempt}`, 'courseOrder:all', getDaySubject(event)],
+  questionAnswered: (event) => ['practice:all', getDaySubject(event)],
+  drillAnswered: (event) => ['practice:all', getDaySubject(event)],
+  cardsCrammed: (event) => [getDaySubject(event)],
   puzzlePredicted: (event) => {
-    const own: Subject = `puzzle:${event.puzzle}`;
-    return event.outcome === null ? [own, dayOf(event)] : [own, `card:${event.card}`, dayOf(event)];
+    const puzzleSubject: Subject = `puzzle:${event.puzzle}`;
+    return event.outcome === null
+      ? [puzzleSubject, getDaySubject(event)]
+      : [puzzleSubject, `card:${event.card}`, getDaySubject(event)];
   },
-  puzzleAttempted: (event) => [`puzzle:${event.puzzle}`, ...(event.path.length > 0 ? [dayOf(event)] : [])],
-  puzzleSolved: (event) => [`puzzle:${event.puzzle}`, dayOf(event)],
+  puzzleAttempted: (event) => [`puzzle:${event.puzzle}`, ...(event.path.length > 0 ? [getDaySubject(event)] : [])],
+  puzzleSolved: (event) => [`puzzle:${event.puzzle}`, getDaySubject(event)],
   textsWritten: ({ of, edits, at, offset }) => [
     ...edits.flatMap(({ key }): Subject[] => (of === 'wording' ? [`wording:${key}`, `card:${key}`] : [`${of}:${key}`])),
     ...(of === 'ownCard' ? (['ownDeck:all'] as const) : []),
-    ...(of === 'answer' ? [dayOf({ at, offset })] : []),
+    ...(of === 'answer' ? [getDaySubject({ at, offset })] : []),
   ],
   schedulesImported: ({ cards }) => [...cards.map(({ card }): Subject => `card:${card}`), 'ownDeck:all'],
-  // Only the next import needs this, and it reads it from the log.
+  // Only the next import needs this event, and it reads it straight from the log.
   rowsImported: () => [],
   importChanged: () => ['imports:all'],
   cardsPaired: () => ['imports:all'],
@@ -61,28 +71,30 @@ const subjects: SubjectsOfKind = {
   clockCorrected: () => [],
 };
 
-/** The subjects of an event; none for an event that this version does not know. */
+/** Returns an event's subjects, or an empty list if this version doesn't recognise the event. */
 export function getEventSubjects(event: LogEvent): readonly Subject[] {
   if (!isKnownEvent(event)) return [];
-  return (subjects[event.kind] as (event: ProgressEvent) => readonly Subject[])(event);
+  return (subjectGetters[event.kind] as (event: ProgressEvent) => readonly Subject[])(event);
 }
 
 /**
- * Whether this version knows the event's kind and also the form of its answer or the kind of its writing. The log also keeps
- * the events that this version does not know, and they count as soon as a newer version knows them.
+ * Whether this version recognises the event's kind and, where relevant, its response form or writing kind. Unrecognised
+ * events stay in the log, and take effect once the app is updated to a version that supports them.
  */
 export function isKnownEvent(event: LogEvent): event is ProgressEvent {
-  if (event.kind === 'textsWritten') return !hasUnknownWriting(event);
-  return Object.hasOwn(subjects, event.kind) && !(event.kind === 'checkAnswered' && hasUnknownAnswer(event));
+  if (event.kind === 'textsWritten') return !hasUnknownWritingKind(event);
+  return (
+    Object.hasOwn(subjectGetters, event.kind) && !(event.kind === 'checkAnswered' && hasUnknownResponseForm(event))
+  );
 }
 
-function hasUnknownWriting(event: LogEvent): boolean {
-  const { of } = event as { readonly of?: unknown };
-  return typeof of === 'string' && !writingKinds.some((kind) => kind === of);
+function hasUnknownWritingKind(event: LogEvent): boolean {
+  const { of: writingKind } = event as { readonly of?: unknown };
+  return typeof writingKind === 'string' && !writingKinds.some((kind) => kind === writingKind);
 }
 
-/** An event that has not been validated yet may have no answer at all. That makes it invalid, but not unknown. */
-function hasUnknownAnswer(event: LogEvent): boolean {
+/** An event that hasn't been validated yet may have no response at all. That makes it invalid, but not unknown. */
+function hasUnknownResponseForm(event: LogEvent): boolean {
   const { response } = event as { readonly response?: { readonly kind?: unknown } | null };
   if (typeof response?.kind !== 'string') return false;
   const fields = Object.keys(response);
@@ -95,6 +107,6 @@ export function parseSubject(subject: Subject): { readonly kind: SubjectKind; re
   return { kind: subject.slice(0, colon) as SubjectKind, key: subject.slice(colon + 1) };
 }
 
-function dayOf(event: Instant): Subject {
+function getDaySubject(event: Instant): Subject {
   return `day:${toStudyDay(event)}`;
 }

@@ -19,7 +19,7 @@ export function applyCardReworded(row: WritingRow, event: EventOf<'cardReworded'
   return applyLegacySave(row, event, { prompt, answer }, false);
 }
 
-/** All kinds of writing are computed alike. */
+/** The same projection is used for every kind of writing. */
 export const writingProjection: Pick<Projection<WritingKind>, 'initial' | 'on'> = {
   initial: createEmptyWriting,
   on: {

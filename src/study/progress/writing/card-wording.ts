@@ -1,5 +1,8 @@
 import type { CardRow } from '#study/progress/projections/rows.ts';
 
-/** Whether the learner's wording belongs to a question that the course has changed since. `major` is today's revision. */
-export const isWordingOutdated = (row: Pick<CardRow, 'reworded'> | undefined, major: number): boolean =>
-  row?.reworded != null && row.reworded.major > 0 && row.reworded.major < major;
+/**
+ * Whether the course has revised the card since the learner reworded it. `currentMajor` is the card's current major
+ * revision.
+ */
+export const isWordingOutdated = (row: Pick<CardRow, 'reworded'> | undefined, currentMajor: number): boolean =>
+  row?.reworded != null && row.reworded.major > 0 && row.reworded.major < currentMajor;

@@ -1,21 +1,24 @@
 /**
- * Older apps saved all fields of a writing at once, and did not say which text they replaced. This works out what such
- * a save has changed from the saves before it. Where they leave a doubt, both texts are kept.
+ * Older app versions saved all of a writing's fields at once, without recording which text they replaced. This file
+ * infers what such a save changed by comparing it with the earlier saves. If that's ambiguous, both texts are kept.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import type { EventHead } from '#study/progress/log/event.ts';
 import { applyWritingEdit } from './writing-edits.ts';
 import { listFieldNames, type FieldTexts, type TextVersion, type LegacySave, type WritingRow } from './writing.ts';
 
-/** Two devices may well type the same short text, such as "no idea", so only a longer one shows that it was copied. */
-const SHORTEST_COPIED_TEXT = 12;
+/**
+ * A learner could easily type the same short text, such as "no idea", on two devices, so only a longer match is
+ * evidence of copying.
+ */
+const MIN_COPIED_TEXT_LENGTH = 12;
 
-/** The version follows from the text, so it stays the same when a merge brings earlier saves. */
-const versionOf = (field: string, text: string): string => computeChecksum(`${field}\n${text}`);
+/** The version is derived from the text, so it doesn't change when a merge adds earlier saves. */
+const computeVersion = (field: string, text: string): string => computeChecksum(`${field}\n${text}`);
 
 /**
- * `isSharedByRestore` says that a second device can only know the writing from a backup. That holds for a design review,
- * whose key is random, but not for the wording of a card.
+ * `isSharedByRestore` means that a second device can only have got the writing by restoring a backup. That's true of a
+ * design review, whose key is random, but not of a card's wording.
  */
 export function applyLegacySave(
   row: WritingRow,
@@ -25,71 +28,95 @@ export function applyLegacySave(
 ): WritingRow {
   const { device, seq, at } = event;
   const { saves, origins } = row.older ?? { saves: [], origins: {} };
-  const others = saves.filter((save) => save.device !== device);
-  const ownLast = saves.find((save) => save.device === device)?.checksums ?? [];
-  const wasShown = shownTo(row, device, isSharedByRestore ? texts : null);
-  const given = new Map(Object.entries(texts));
-  let next = applyWritingEdit(row, { key: row.key, revives: deletionsBy(row, device) }, event.id, at);
-  for (const field of new Set([...given.keys(), ...listFieldNames(row)])) {
-    const text = given.get(field) ?? '';
-    const version = versionOf(field, text);
-    if (ownLast.includes(version)) continue;
-    const current = row.versions.filter((old) => old.field === field);
+  const otherDeviceSaves = saves.filter((save) => save.device !== device);
+  const lastSavedChecksums = saves.find((save) => save.device === device)?.checksums ?? [];
+  const wasShown = createWasShownPredicate(row, device, isSharedByRestore ? texts : null);
+  const savedTexts = new Map(Object.entries(texts));
+  let nextRow = applyWritingEdit(row, { key: row.key, revives: listDeletionsByDevice(row, device) }, event.id, at);
+  for (const field of new Set([...savedTexts.keys(), ...listFieldNames(row)])) {
+    const text = savedTexts.get(field) ?? '';
+    const version = computeVersion(field, text);
+    if (lastSavedChecksums.includes(version)) continue;
+    const currentVersions = row.versions.filter((existing) => existing.field === field);
+    // Whether this value came from another device's save, rather than being typed or cleared on this device.
     const isCopied =
       text === ''
-        ? others.some(({ checksums }) => !current.some((old) => checksums.includes(old.version)))
+        ? otherDeviceSaves.some(
+            ({ checksums }) => !currentVersions.some((existing) => checksums.includes(existing.version)),
+          )
         : (origins[version]?.device ?? device) !== device ||
-          others.some(({ checksums }) => checksums.includes(version));
-    // A text that came with a backup replaces nothing. It only counts again if it took the place of the device's own.
-    if (isCopied && (text === '' || !current.some((old) => ownLast.includes(old.version)))) continue;
-    const replaced = isCopied ? [] : current.filter((old) => wasShown(old) || isExtended(old, text, origins));
-    if (text === '' && replaced.length === 0) continue;
-    const replaces = replaced.map((old) => ({ field, version: old.version }));
-    next = applyWritingEdit(next, { key: row.key, texts: { [field]: text }, replaces }, version, at);
+          otherDeviceSaves.some(({ checksums }) => checksums.includes(version));
+    // Text that came from a backup replaces nothing. It's only added again if it overwrote this device's own text.
+    if (isCopied && (text === '' || !currentVersions.some((existing) => lastSavedChecksums.includes(existing.version))))
+      continue;
+    const replacedVersions = isCopied
+      ? []
+      : currentVersions.filter((existing) => wasShown(existing) || isContainedInNewText(existing, text, origins));
+    if (text === '' && replacedVersions.length === 0) continue;
+    const replaces = replacedVersions.map((existing) => ({ field, version: existing.version }));
+    nextRow = applyWritingEdit(nextRow, { key: row.key, texts: { [field]: text }, replaces }, version, at);
   }
-  const checksums = [...given].filter(([, text]) => text !== '').map(([field, text]) => versionOf(field, text));
-  const firstSaved = Object.fromEntries(checksums.map((checksum) => [checksum, { device, seq }]));
+  const checksums = [...savedTexts]
+    .filter(([, text]) => text !== '')
+    .map(([field, text]) => computeVersion(field, text));
+  const newOrigins = Object.fromEntries(checksums.map((checksum) => [checksum, { device, seq }]));
   return {
-    ...next,
+    ...nextRow,
     older: {
-      saves: [...afterSave(others, checksums), { device, checksums, stillShown: checksums }],
-      origins: { ...firstSaved, ...origins },
+      saves: [...narrowStillShown(otherDeviceSaves, checksums), { device, checksums, stillShown: checksums }],
+      origins: { ...newOrigins, ...origins },
     },
   };
 }
 
-/** Deletes what the device is known to have shown. Whatever else there is stays, and the learner is asked. */
+/**
+ * Deletes the versions that the device is known to have shown. Any others are kept, as a conflict for the learner to
+ * resolve.
+ */
 export function applyLegacyDeletion(row: WritingRow, { id, device, at }: EventHead): WritingRow {
   const { saves, origins } = row.older ?? { saves: [], origins: {} };
-  const shown = saves.find((save) => save.device === device)?.stillShown ?? [];
-  const seen = row.versions.filter(({ version, text }) => text === '' || shown.includes(version));
-  const next = applyWritingEdit(row, { key: row.key, deletes: seen.map(({ version }) => version) }, id, at);
-  const after = saves.flatMap((save) => (save.device === device ? [save] : afterSave([save], [])));
-  return { ...next, older: { saves: after, origins } };
+  const shownVersions = saves.find((save) => save.device === device)?.stillShown ?? [];
+  const seenVersions = row.versions.filter(({ version, text }) => text === '' || shownVersions.includes(version));
+  const nextRow = applyWritingEdit(row, { key: row.key, deletes: seenVersions.map(({ version }) => version) }, id, at);
+  const updatedSaves = saves.flatMap((save) => (save.device === device ? [save] : narrowStillShown([save], [])));
+  return { ...nextRow, older: { saves: updatedSaves, origins } };
 }
 
-const afterSave = (saves: readonly LegacySave[], checksums: readonly string[]): readonly LegacySave[] =>
-  saves.map((save) => ({ ...save, stillShown: save.stillShown.filter((one) => checksums.includes(one)) }));
+/** Removes from each save's `stillShown` any text that's missing from a newer save with these checksums. */
+const narrowStillShown = (saves: readonly LegacySave[], checksums: readonly string[]): readonly LegacySave[] =>
+  saves.map((save) => ({ ...save, stillShown: save.stillShown.filter((checksum) => checksums.includes(checksum)) }));
 
-const deletionsBy = ({ deletions }: WritingRow, device: string): readonly string[] =>
+const listDeletionsByDevice = ({ deletions }: WritingRow, device: string): readonly string[] =>
   deletions.map(({ version }) => version).filter((id) => id.startsWith(`${device}-`));
 
-/** Nothing is lost if the new text contains the one that an older app saved before. */
-const isExtended = (old: TextVersion, text: string, origins: object): boolean =>
-  old.text === '' || (Object.hasOwn(origins, old.version) && text.includes(old.text));
+/** A version can safely be replaced if it's empty, or if it came from a legacy save and the new text contains it. */
+const isContainedInNewText = (existing: TextVersion, text: string, origins: object): boolean =>
+  existing.text === '' || (Object.hasOwn(origins, existing.version) && text.includes(existing.text));
 
-/** Returns a test of whether a version was in the form when `device` changed it. `texts` is what it saves now. */
-function shownTo({ older }: WritingRow, device: string, texts: FieldTexts | null): (old: TextVersion) => boolean {
+/**
+ * Returns a predicate for whether a version was visible in the form when the learner edited it on `device`. `texts` are
+ * the fields being saved, or `null` if they can't be used as evidence of a restore.
+ */
+function createWasShownPredicate(
+  { older }: WritingRow,
+  device: string,
+  texts: FieldTexts | null,
+): (existing: TextVersion) => boolean {
   const { saves, origins } = older ?? { saves: [], origins: {} };
-  /** The first saves of the texts that were copied. A backup that held one of them held all earlier saves too. */
-  const copied = Object.entries(texts ?? {}).flatMap(([field, text]) => {
-    const origin = origins[versionOf(field, text)];
-    return origin && text.length >= SHORTEST_COPIED_TEXT ? [origin] : [];
+  /**
+   * The first save of each text that was copied. A backup containing one of these also contained that device's earlier
+   * saves.
+   */
+  const copiedOrigins = Object.entries(texts ?? {}).flatMap(([field, text]) => {
+    const origin = origins[computeVersion(field, text)];
+    return origin && text.length >= MIN_COPIED_TEXT_LENGTH ? [origin] : [];
   });
   return ({ version }) => {
     const origin = origins[version];
-    const isCopiedAfter = copied.some((one) => one.device === origin?.device && one.seq >= origin.seq);
-    const witnesses = isCopiedAfter ? [device, origin?.device] : [device];
-    return saves.some((save) => witnesses.includes(save.device) && save.stillShown.includes(version));
+    const wasInBackup = copiedOrigins.some(
+      (copiedOrigin) => copiedOrigin.device === origin?.device && copiedOrigin.seq >= origin.seq,
+    );
+    const candidateDevices = wasInBackup ? [device, origin?.device] : [device];
+    return saves.some((save) => candidateDevices.includes(save.device) && save.stillShown.includes(version));
   };
 }

@@ -1,4 +1,4 @@
-/** Makes the changes to a writing, and applies them. A change names only what the learner had in front of them. */
+/** Builds and applies edits to a writing. An edit only replaces or deletes versions that the learner could see. */
 import type { EventBody, WritingEdit } from '#study/progress/log/event.ts';
 import { MAX_EVENT_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import {
@@ -12,46 +12,52 @@ import {
 } from './writing.ts';
 
 /**
- * Changes some fields of `shown`, the row that the learner was looking at. Returns `null` if nothing differs. Only the
- * text that was shown is replaced, so a rival from another device still waits for a choice.
+ * Builds an edit that changes some fields of `shownRow`, the row that the learner was looking at. Returns `null` if
+ * nothing has changed. Only the text that was shown is replaced, so a conflicting version from another device is left
+ * for the learner to resolve.
  */
-export function buildWritingEdit(key: string, shown: WritingRow | undefined, texts: FieldTexts): WritingEdit | null {
-  const differs = (field: string): boolean =>
-    Object.hasOwn(texts, field) && texts[field] !== getFieldText(shown, field);
-  // A new side of a formatted card names its markup again, which tells it from a side that an older release has written.
-  const markup = texts[MARKUP_FIELD] ?? getFieldText(shown, MARKUP_FIELD);
-  const changed = Object.entries(texts).filter(([field]) => differs(field));
-  if (markup !== '' && (differs('prompt') || differs('answer'))) changed.push([MARKUP_FIELD, markup]);
-  if (changed.length === 0) return null;
-  if (shown === undefined) return { key, texts: Object.fromEntries(changed) };
-  // Writing in the place of something deleted starts afresh, so its other fields must not come back.
-  if (isWritingDeleted(shown)) {
-    const emptied = listFieldNames(shown).map((field) => [field, ''] as const);
+export function buildWritingEdit(key: string, shownRow: WritingRow | undefined, texts: FieldTexts): WritingEdit | null {
+  const hasChanged = (field: string): boolean =>
+    Object.hasOwn(texts, field) && texts[field] !== getFieldText(shownRow, field);
+  // Editing a side of a formatted card also rewrites its markup field, to distinguish the edit from one made by an
+  // older release (see `legacy-card-edits.ts`).
+  const markup = texts[MARKUP_FIELD] ?? getFieldText(shownRow, MARKUP_FIELD);
+  const changedFields = Object.entries(texts).filter(([field]) => hasChanged(field));
+  if (markup !== '' && (hasChanged('prompt') || hasChanged('answer'))) changedFields.push([MARKUP_FIELD, markup]);
+  if (changedFields.length === 0) return null;
+  if (shownRow === undefined) return { key, texts: Object.fromEntries(changedFields) };
+  // Writing over a deleted writing starts from scratch, so its other fields are cleared instead of being restored.
+  if (isWritingDeleted(shownRow)) {
+    const clearedFields = listFieldNames(shownRow).map((field) => [field, ''] as const);
     return {
-      ...buildConflictResolutionEdit(shown, Object.fromEntries([...emptied, ...changed])),
-      ...buildUndeleteEdit(shown),
+      ...buildConflictResolutionEdit(shownRow, Object.fromEntries([...clearedFields, ...changedFields])),
+      ...buildUndeleteEdit(shownRow),
     };
   }
-  const edit = replacing(shown, Object.fromEntries(changed), (field, text) => text === getFieldText(shown, field));
-  return shown.deletions.length > 0 ? { ...edit, ...buildUndeleteEdit(shown) } : edit;
+  const edit = buildReplacingEdit(
+    shownRow,
+    Object.fromEntries(changedFields),
+    (field, text) => text === getFieldText(shownRow, field),
+  );
+  return shownRow.deletions.length > 0 ? { ...edit, ...buildUndeleteEdit(shownRow) } : edit;
 }
 
-/** Settles fields: each text replaces all versions of its field. */
-export const buildConflictResolutionEdit = (shown: WritingRow, texts: FieldTexts): WritingEdit =>
-  replacing(shown, texts, () => true);
+/** Builds an edit that resolves conflicts: each text replaces every version of its field. */
+export const buildConflictResolutionEdit = (shownRow: WritingRow, texts: FieldTexts): WritingEdit =>
+  buildReplacingEdit(shownRow, texts, () => true);
 
 export const buildDeleteEdit = ({ key, versions }: WritingRow): WritingEdit => ({
   key,
   deletes: [...new Set(versions.map(({ version }) => version))],
 });
 
-/** Takes back the deletions of a writing, whose texts then show again. */
+/** Builds an edit that undoes all of a writing's deletions, making its text visible again. */
 export const buildUndeleteEdit = ({ key, deletions }: WritingRow): WritingEdit => ({
   key,
   revives: deletions.map(({ version }) => version),
 });
 
-function replacing(
+function buildReplacingEdit(
   row: WritingRow,
   texts: FieldTexts,
   isReplaced: (field: string, text: string) => boolean,
@@ -62,48 +68,58 @@ function replacing(
   return { key: row.key, texts, ...(replaces.length > 0 && { replaces }) };
 }
 
-/** Leaves room in an event for everything but its edits. */
-const MOST_EDIT_CHARACTERS = MAX_EVENT_CHARACTERS - 1000;
+/** Reserves 1,000 characters for the event's other fields. */
+const MAX_BATCH_CHARACTERS = MAX_EVENT_CHARACTERS - 1000;
 export const MAX_EDITS_PER_EVENT = 1000;
 
 /** Packs edits into as few events as the log accepts. `version` must be new, and no two edits may have the same key. */
 export function buildTextsWrittenEvents(
-  of: WritingKind,
+  writingKind: WritingKind,
   edits: readonly (WritingEdit | null)[],
   version: string,
 ): readonly Extract<EventBody, { kind: 'textsWritten' }>[] {
-  const made = edits.filter((edit) => edit !== null);
-  return splitIntoEventBatches(made).map((batch) => ({ kind: 'textsWritten', of, version, edits: batch }));
+  const nonNullEdits = edits.filter((edit) => edit !== null);
+  return splitIntoEventBatches(nonNullEdits).map((batch) => ({
+    kind: 'textsWritten',
+    of: writingKind,
+    version,
+    edits: batch,
+  }));
 }
 
-/** Splits a list into parts that each fit into an event. */
+/** Splits a list into batches that each fit in one event. */
 export function splitIntoEventBatches<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
   const batches: Item[][] = [];
-  let room = 0;
+  let charactersLeft = 0;
   for (const item of items) {
     const length = JSON.stringify(item).length + 1;
-    if (length > room || batches.at(-1)?.length === MAX_EDITS_PER_EVENT) {
+    if (length > charactersLeft || batches.at(-1)?.length === MAX_EDITS_PER_EVENT) {
       batches.push([]);
-      room = MOST_EDIT_CHARACTERS;
+      charactersLeft = MAX_BATCH_CHARACTERS;
     }
     batches.at(-1)?.push(item);
-    room -= length;
+    charactersLeft -= length;
   }
   return batches;
 }
 
-/** Applying the same edit twice gives the same texts as applying it once. */
+/** This is idempotent: applying the same edit twice gives the same texts as applying it once. */
 export function applyWritingEdit(row: WritingRow, edit: WritingEdit, version: string, at: number): WritingRow {
   const { texts = {}, replaces = [], deletes, revives = [] } = edit;
-  const written = Object.entries(texts).map(([field, text]) => ({ field, text, version, at }));
-  const gone = [...replaces, ...written];
-  const kept = row.versions.filter(
-    (old) => !gone.some((one) => one.field === old.field && one.version === old.version),
+  const newVersions = Object.entries(texts).map(([field, text]) => ({ field, text, version, at }));
+  const supersededVersions = [...replaces, ...newVersions];
+  const remainingVersions = row.versions.filter(
+    (existing) =>
+      !supersededVersions.some(
+        (superseded) => superseded.field === existing.field && superseded.version === existing.version,
+      ),
   );
-  const deletions = row.deletions.filter((old) => old.version !== version && !revives.includes(old.version));
+  const deletions = row.deletions.filter(
+    (deletion) => deletion.version !== version && !revives.includes(deletion.version),
+  );
   return {
     ...row,
-    versions: [...kept, ...written],
+    versions: [...remainingVersions, ...newVersions],
     deletions: deletes ? [...deletions, { version, seen: deletes }] : deletions,
     createdAt: row.createdAt || at,
     changedAt: at,

@@ -1,13 +1,13 @@
 /**
- * A writing is anything that a learner types: a card, a note, an answer or a design review. Each of its fields is a
- * multi-value register. A new version names the versions that it replaces, so if two devices change a field without
- * knowing of each other, both texts stay until the learner chooses.
+ * A writing is anything that a learner types, such as a card, a note, an answer or a design review. Each of its fields
+ * is a multi-value register: a new version lists the versions that it replaces. So if two devices change a field
+ * concurrently, both texts are kept until the learner picks one.
  */
 
 export const writingKinds = ['ownCard', 'wording', 'note', 'answer', 'designReview', 'labSetUp'] as const;
 export type WritingKind = (typeof writingKinds)[number];
 
-/** Texts by the name of their field. */
+/** Maps each field's name to its text. */
 export type FieldTexts = Readonly<Record<string, string>>;
 
 export interface TextVersion {
@@ -18,33 +18,38 @@ export interface TextVersion {
   readonly at: number;
 }
 
-/** A deletion only hides the versions that it has seen, so it cannot take an edit from another device with it. */
+/** A deletion only hides the versions that it has seen, so it can't remove a concurrent edit from another device. */
 export interface WritingDeletion {
   readonly version: string;
   readonly seen: readonly string[];
 }
 
-/** The last save of one device in an event without versions. It holds a checksum for each field that had a text. */
+/**
+ * A device's last save in the legacy event format, which has no versions. It holds a checksum for each non-empty field.
+ */
 export interface LegacySave {
   readonly device: string;
   readonly checksums: readonly string[];
-  /** Those that every later save has too, so the device still shows them, whichever backups it has restored. */
+  /**
+   * The checksums that are also in every later save. The device must still show these texts, whichever backups it has
+   * restored.
+   */
   readonly stillShown: readonly string[];
 }
 
 export interface WritingRow {
   readonly key: string;
-  /** The versions that nothing has replaced, the latest last. */
+  /** The versions that haven't been replaced, oldest first. */
   readonly versions: readonly TextVersion[];
   readonly deletions: readonly WritingDeletion[];
   /** UTC ms. */
   readonly createdAt: number;
   readonly changedAt: number;
-  /** What `legacy-saves.ts` remembers about the events of older apps. */
+  /** The state that `legacy-saves.ts` keeps about events from older app versions. */
   readonly older?: {
-    /** The latest last. */
+    /** Each device's last save, oldest first. */
     readonly saves: readonly LegacySave[];
-    /** Who first saved each text, by its checksum. */
+    /** The event that first saved each text, keyed by the text's checksum. */
     readonly origins: Readonly<Record<string, { readonly device: string; readonly seq: number }>>;
   };
 }
@@ -60,11 +65,11 @@ export const createEmptyWriting = (key: string): WritingRow => ({
 export const isWritingDeleted = ({ versions, deletions }: WritingRow): boolean =>
   deletions.length > 0 && versions.every(({ version }) => deletions.some(({ seen }) => seen.includes(version)));
 
-/** Whether there is anything to show, which is not so if the writing is deleted or blank. */
+/** Returns false if the writing is missing, deleted or blank. */
 export const hasWritingContent = (row: WritingRow | undefined): row is WritingRow =>
   row !== undefined && !isWritingDeleted(row) && row.versions.some(({ text }) => text.trim() !== '');
 
-/** The text to show. Of several versions, this is the latest that is not empty. */
+/** Returns the text to show for a field. If it has several versions, this is the latest non-empty one. */
 export function getFieldText(row: WritingRow | undefined, field: string): string {
   if (row === undefined || isWritingDeleted(row)) return '';
   return row.versions.findLast((version) => version.field === field && version.text !== '')?.text ?? '';
@@ -77,30 +82,39 @@ export const listFieldNames = (row: WritingRow): readonly string[] => [
 export const getFieldTexts = (row: WritingRow | undefined): FieldTexts =>
   Object.fromEntries((row ? listFieldNames(row) : []).map((field) => [field, getFieldText(row, field)]));
 
-/** The different texts of a field, the latest first. If there is more than one, the learner has to choose. */
+/**
+ * Returns a field's versions with distinct texts, latest first. If there's more than one, the learner has to choose.
+ */
 export function listConflictingVersions(row: WritingRow, field: string): readonly TextVersion[] {
   const latestFirst = row.versions.filter((version) => version.field === field).reverse();
-  return latestFirst.filter(({ text }, index) => latestFirst.findIndex((other) => other.text === text) === index);
+  return latestFirst.filter(
+    ({ text }, index) => latestFirst.findIndex((candidate) => candidate.text === text) === index,
+  );
 }
 
-/** Whether one device has deleted the writing while another has changed it. */
+/** Whether one device deleted the writing while another edited it. */
 export const hasDeletionConflict = (row: WritingRow): boolean => row.deletions.length > 0 && hasWritingContent(row);
 
-/** The field of a wording that says which major revision of the card it belongs to. Nobody types it. */
+/** The field of a `wording` that records which major revision of the card it was written for. */
 export const REVISION_FIELD = 'revision';
 
-/** The field of an own card that names the import which brought it. Nobody types that either. */
+/** The field of an `ownCard` that holds the label of the import that added it. */
 export const IMPORT_FIELD = 'import';
 
-/** The field of an own card that says how its sides are written. If its versions differ, the one that is not empty counts. */
+/**
+ * The field of an `ownCard` that says whether its sides are Markdown. If its versions conflict, the non-empty one wins.
+ */
 export const MARKUP_FIELD = 'markup';
 
-const untypedFields: ReadonlySet<string> = new Set([REVISION_FIELD, IMPORT_FIELD, MARKUP_FIELD]);
+/** The app sets these fields itself, so the learner is never asked to resolve a conflict in them. */
+const metadataFields: ReadonlySet<string> = new Set([REVISION_FIELD, IMPORT_FIELD, MARKUP_FIELD]);
 
-/** The fields with several texts. */
+/** Returns the names of the fields that have more than one distinct text. */
 export const listConflictingFields = (row: WritingRow): readonly string[] =>
   hasWritingContent(row)
-    ? listFieldNames(row).filter((field) => !untypedFields.has(field) && listConflictingVersions(row, field).length > 1)
+    ? listFieldNames(row).filter(
+        (field) => !metadataFields.has(field) && listConflictingVersions(row, field).length > 1,
+      )
     : [];
 
 export const hasWritingConflict = (row: WritingRow): boolean =>
