@@ -1,6 +1,6 @@
 /**
- * Makes the preview of a table or of Markdown files off the main thread. It reads the log itself, and asks the page for
- * each picture that a card names.
+ * Builds the import preview of a table, JSON or Markdown files off the main thread. The worker reads the log itself,
+ * but asks the page for each image file that a card refers to.
  */
 import { createLogReader } from '#device/storage/log-reader.ts';
 import type { ReadMediaFile } from '#device/storage/named-images.ts';
@@ -9,11 +9,12 @@ import type { PreviewResult } from './import/cards-preview.ts';
 import type { TextImportError } from './import/text-cards.ts';
 import { previewText, type TextPreviewRequest } from './import/text-preview.ts';
 
-type Medium = Awaited<ReturnType<ReadMediaFile>>;
+type MediaFileBytes = Awaited<ReturnType<ReadMediaFile>>;
 
 export type ImportRequest =
   | ({ readonly kind: 'preview'; readonly database: string } & TextPreviewRequest)
-  | { readonly kind: 'medium'; readonly bytes: Medium };
+  /** The page's response when the worker asks for a media file. */
+  | { readonly kind: 'medium'; readonly bytes: MediaFileBytes };
 
 export type ImportReply =
   | { readonly kind: 'progress'; readonly fraction: number }
@@ -23,23 +24,23 @@ export type ImportReply =
 
 const reply = (message: ImportReply): void => postMessage(message);
 
-let reported = 0;
-async function report(fraction: number): Promise<void> {
-  if (fraction - reported >= 0.01) reply({ kind: 'progress', fraction: (reported = fraction) });
+let lastReportedFraction = 0;
+async function reportProgress(fraction: number): Promise<void> {
+  if (fraction - lastReportedFraction >= 0.01) reply({ kind: 'progress', fraction: (lastReportedFraction = fraction) });
 }
 
-/** The page answers in the order of the questions. */
-const waiting: ((bytes: Medium) => void)[] = [];
-const medium: ReadMediaFile = (name, mostBytes) =>
+/** A queue of resolvers. The page responds to media requests in the order they were sent. */
+const pendingMediaRequests: ((bytes: MediaFileBytes) => void)[] = [];
+const readMediaFile: ReadMediaFile = (name, mostBytes) =>
   new Promise((resolve) => {
-    waiting.push(resolve);
+    pendingMediaRequests.push(resolve);
     reply({ kind: 'medium', name, mostBytes });
   });
 
-// A rejected promise in a worker does not reach the page, but an error that is reported like this does.
+// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
 addEventListener('message', ({ data }: MessageEvent<ImportRequest>) => {
-  if (data.kind === 'medium') return waiting.shift()?.(data.bytes);
-  previewText(data, medium, createLogReader(data.database), report)
-    .then((previewed) => reply({ kind: 'done', answer: sendPreviewChunks(previewed, reply) }))
+  if (data.kind === 'medium') return pendingMediaRequests.shift()?.(data.bytes);
+  previewText(data, readMediaFile, createLogReader(data.database), reportProgress)
+    .then((preview) => reply({ kind: 'done', answer: sendPreviewChunks(preview, reply) }))
     .catch(reportError);
 });

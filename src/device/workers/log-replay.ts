@@ -1,6 +1,6 @@
 /**
- * Replays a log off the main thread. The page sends the events in slices, and gets back reports of the progress and
- * then the rows. This code does not open the database.
+ * Replays a log off the main thread. The page sends the events in batches, and gets back progress reports followed by
+ * the rows. This code doesn't open the database.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { type ReplayedRows, replayInSlices } from '#study/progress/projections/replay.ts';
@@ -8,12 +8,13 @@ import { fsrs } from '#study/scheduling/fsrs.ts';
 
 export type RebuildRequest =
   | { readonly kind: 'addEvents'; readonly events: readonly LogEvent[] }
-  /** All events have been sent. */
+  /** Starts the replay, once all events have been sent. */
   | { readonly kind: 'replay' };
 
 export type RebuildReply =
-  /** A slice has arrived; the next one may be sent. */
+  /** A batch has arrived, so the page can send the next one. */
   | { readonly kind: 'eventsAdded' }
+  /** A progress report, with the number of events replayed so far. */
   | { readonly kind: 'replayed'; readonly events: number }
   | { readonly kind: 'rows'; readonly rows: ReplayedRows };
 
@@ -26,9 +27,9 @@ export function createRebuilder(reply: (message: RebuildReply) => void): (reques
       for (const event of request.events) log.push(event);
       return reply({ kind: 'eventsAdded' });
     }
-    const replaying = replayInSlices(log, fsrs, EVENTS_PER_REPLY);
-    let step = replaying.next();
-    for (; !step.done; step = replaying.next()) reply({ kind: 'replayed', events: step.value });
+    const replay = replayInSlices(log, fsrs, EVENTS_PER_REPLY);
+    let step = replay.next();
+    for (; !step.done; step = replay.next()) reply({ kind: 'replayed', events: step.value });
     reply({ kind: 'rows', rows: step.value });
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Writes a backup or an import to the log, off the main thread. This worker opens the database itself, because sending it
- * the whole log would block the page. It tells the tabs about changes through the channel that they use among themselves.
+ * Writes a backup or an import to the log, off the main thread. This worker opens the database itself, because sending
+ * it the whole log would block the page. It announces changes on the broadcast channel that the tabs use.
  */
 import type { Result } from '#base/result.ts';
 import type { EventBody, EventHead } from '#study/progress/log/event.ts';
@@ -10,7 +10,7 @@ import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import { restoreBackup, type RestoreError, type RestoreReport } from '#device/storage/restore-backup.ts';
 
-/** The names of the database, and of the channel between tabs. */
+/** The names of the database and of the broadcast channel between tabs. */
 export interface LogNames {
   readonly database: string;
   readonly channel: string;
@@ -18,55 +18,62 @@ export interface LogNames {
 
 export type RestoreRequest = LogNames & { readonly file: Blob | string };
 
-/** The events come first, in parts. */
+/** The page sends the event bodies in batches, followed by one request that appends them all. */
 export type AppendRequest =
   | { readonly bodies: readonly EventBody[] }
   | (LogNames & { readonly time: Instant; readonly token: string });
 
-interface Progress {
+interface ProgressReply {
   readonly kind: 'progress';
   readonly fraction: number;
 }
 
 export type RestoreReply =
-  | Progress
+  | ProgressReply
   | { readonly kind: 'restored'; readonly restored: Result<RestoreReport, RestoreError> };
 
-/** Only the heads of the events come back, because the page has their bodies. */
+/** Only the events' heads are sent back, because the page already has their bodies. */
 export type AppendReply =
-  | Progress
+  | ProgressReply
   | { readonly kind: 'received' }
   | { readonly kind: 'appended'; readonly heads: Result<readonly EventHead[], StorageError> };
 
 const reply = (message: RestoreReply | AppendReply): void => postMessage(message);
 const onProgress = (fraction: number): void => reply({ kind: 'progress', fraction });
-const parts: (readonly EventBody[])[] = [];
+const receivedBatches: (readonly EventBody[])[] = [];
 
-async function withStore<Value>(names: LogNames, use: (store: ProgressStore) => Promise<Value>): Promise<Value> {
+async function withStore<Value>(names: LogNames, operation: (store: ProgressStore) => Promise<Value>): Promise<Value> {
   const channel = new BroadcastChannel(names.channel);
   const store = createIndexedDbStore({ ...browserDependencies, name: names.database, channel });
-  return use(store).finally(store.close);
+  return operation(store).finally(store.close);
 }
 
-async function answerTo(request: RestoreRequest | AppendRequest): Promise<RestoreReply | AppendReply> {
+async function handleRequest(request: RestoreRequest | AppendRequest): Promise<RestoreReply | AppendReply> {
   if ('bodies' in request) {
-    parts.push(request.bodies);
+    receivedBatches.push(request.bodies);
     return { kind: 'received' };
   }
   if ('file' in request) {
-    const restored = await withStore(request, (store) => restoreBackup(store, request.file, onProgress));
-    return { kind: 'restored', restored };
+    const restoreResult = await withStore(request, (store) => restoreBackup(store, request.file, onProgress));
+    return { kind: 'restored', restored: restoreResult };
   }
-  const written = await withStore(request, (store) =>
-    store.append(parts.flat(), request.time, request.token, onProgress),
+  const appendResult = await withStore(request, (store) =>
+    store.append(receivedBatches.flat(), request.time, request.token, onProgress),
   );
-  if (!written.ok) return { kind: 'appended', heads: written };
-  const heads = written.value.map(({ id, device, seq, tick, at, offset }) => ({ id, device, seq, tick, at, offset }));
+  if (!appendResult.ok) return { kind: 'appended', heads: appendResult };
+  const heads = appendResult.value.map(({ id, device, seq, tick, at, offset }) => ({
+    id,
+    device,
+    seq,
+    tick,
+    at,
+    offset,
+  }));
   return { kind: 'appended', heads: { ok: true, value: heads } };
 }
 
-// A rejected promise in a worker does not reach the page, but an error that is reported like this does. The page then
-// does the work itself.
+// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does. The page then does
+// the work itself.
 addEventListener('message', ({ data }: MessageEvent<RestoreRequest | AppendRequest>) => {
-  answerTo(data).then(reply, reportError);
+  handleRequest(data).then(reply, reportError);
 });

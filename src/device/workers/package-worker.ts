@@ -1,6 +1,7 @@
 /**
- * Makes the preview of an Anki package off the main thread, and stores its pictures. It is fetched only when a learner
- * first imports a package. The pages' policy forbids WebAssembly, but does not apply to a worker that is loaded from a file.
+ * Builds the preview of an Anki package off the main thread, and stores its images. This worker is only fetched when
+ * the learner first imports a package. The pages' content security policy forbids WebAssembly, but it doesn't apply to
+ * a worker that's loaded from a file.
  */
 import { failed, type Result } from '#base/result.ts';
 import type { YieldWithProgress } from '#study/card-files/limits.ts';
@@ -23,15 +24,17 @@ interface PreviewRequest {
 
 export type PackageRequest =
   | PreviewRequest
+  /** Reads one image from the package, for display. */
   | { readonly kind: 'show'; readonly file: Blob; readonly name: string }
+  /** Saves these images from the package to the image database. */
   | { readonly kind: 'store'; readonly file: Blob; readonly images: readonly NamedImage[]; readonly database: string };
 
-/** The last reply to each kind of request. */
+/** The final result of each kind of request. */
 export interface PackageResults {
-  /** Its texts and remarks have come before, in parts. */
+  /** The planned texts and warnings are missing from this, because they've already been sent in chunks. */
   readonly preview: PreviewResult<PackageError>;
   readonly show: CardImage | undefined;
-  /** The ids of the pictures that were new. */
+  /** The IDs of the images that weren't already stored. */
   readonly store: Result<readonly string[], PackageError | ImageError>;
 }
 
@@ -42,31 +45,31 @@ export type PackageReply =
 
 const reply = (message: PackageReply): void => postMessage(message);
 
-let reported = 0;
+let lastReportedFraction = 0;
 function onProgress(fraction: number): void {
-  if (fraction - reported >= 0.01) reply({ kind: 'progress', fraction: (reported = fraction) });
+  if (fraction - lastReportedFraction >= 0.01) reply({ kind: 'progress', fraction: (lastReportedFraction = fraction) });
 }
 
-async function preview({ reading, planning, database }: PreviewRequest): Promise<PackageResults['preview']> {
-  // If SQLite cannot be fetched, that must not look like a damaged package.
+async function previewPackage({ reading, planning, database }: PreviewRequest): Promise<PackageResults['preview']> {
+  // Load SQLite first, so that a failed download isn't reported as a damaged package.
   await loadSqlite();
-  const read = (pause: YieldWithProgress) => readPackage(reading, (fraction) => void pause(fraction));
-  const report: YieldWithProgress = async (fraction) => onProgress(fraction);
-  return sendPreviewChunks(await previewCards(read, planning, createLogReader(database), report), reply);
+  const readSource = (pause: YieldWithProgress) => readPackage(reading, (fraction) => void pause(fraction));
+  const reportProgress: YieldWithProgress = async (fraction) => onProgress(fraction);
+  return sendPreviewChunks(await previewCards(readSource, planning, createLogReader(database), reportProgress), reply);
 }
 
-async function answerTo(request: PackageRequest): Promise<PackageResults[keyof PackageResults]> {
-  if (request.kind === 'preview') return preview(request);
+async function handleRequest(request: PackageRequest): Promise<PackageResults[keyof PackageResults]> {
+  if (request.kind === 'preview') return previewPackage(request);
   if (request.kind === 'show') return readNamedImage(request.name, (await openArchive(request.file)).medium);
   try {
-    const { medium } = await openArchive(request.file);
-    return await openImageStore(request.database).add(readNamedImages(request.images, medium, onProgress));
+    const { medium: readMediaFile } = await openArchive(request.file);
+    return await openImageStore(request.database).add(readNamedImages(request.images, readMediaFile, onProgress));
   } catch (error) {
     return failed(toPackageError(error));
   }
 }
 
-// A rejected promise in a worker does not reach the page, but an error that is reported like this does.
+// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
 addEventListener('message', ({ data }: MessageEvent<PackageRequest>) => {
-  answerTo(data).then((answer) => reply({ kind: 'done', answer }), reportError);
+  handleRequest(data).then((answer) => reply({ kind: 'done', answer }), reportError);
 });

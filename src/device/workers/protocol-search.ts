@@ -1,6 +1,6 @@
 /**
- * Tries everything that can happen in a protocol's cluster, in every order, and puts the result into words. It works in
- * slices, and knows nothing about threads or clocks.
+ * Explores everything that can happen in a protocol's cluster, in every order, and describes the result. The search
+ * runs in slices, and doesn't depend on threads or clocks.
  */
 import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
@@ -22,13 +22,13 @@ import {
 } from './puzzle-proof.ts';
 
 export interface ProtocolSearchRequest extends ExampleVariation {
-  /** The id of a protocol in the catalog. */
+  /** The ID of a protocol in `protocolCatalog`. */
   readonly protocol: string;
-  /** The number of worlds after which the search gives up. */
+  /** The search gives up after this many worlds. */
   readonly limit: number;
   /**
-   * The moves of the run that the learner has just seen, as sentences. The search allows at least the faults among
-   * them.
+   * The moves of the run that the learner has just watched, as script lines. The search allows at least the faults that
+   * they include.
    */
   readonly shown?: readonly string[];
 }
@@ -36,8 +36,8 @@ export interface ProtocolSearchRequest extends ExampleVariation {
 export type ProtocolSearchResult = SearchAnswer | InconclusiveResult;
 
 /**
- * What the search worker can be asked: whether a cluster keeps its invariants, whether a puzzle's goal can be reached, or
- * how a player gets there from the present position.
+ * The search worker answers three kinds of request: whether a cluster maintains its invariants, whether a puzzle's goal
+ * is reachable, and how a player can reach it from the current position.
  */
 export type SearchWorkerRequest = ProtocolSearchRequest | ProofRequest | PathRequest;
 export type SearchWorkerResult = ProtocolSearchResult | RoundProofResult | PathSearchResult;
@@ -46,42 +46,43 @@ export type SearchReply =
   | { readonly kind: 'progress'; readonly progress: SearchProgress }
   | { readonly kind: 'answer'; readonly answer: SearchWorkerResult };
 
-/** Yields its progress each time it has expanded `slice` worlds. The caller can stop at any yield. */
+/** Yields its progress after every `sliceSize` worlds that it expands. The caller can stop at any yield. */
 export async function* searchProtocol(
-  { protocol, limit, shown = [], ...variation }: ProtocolSearchRequest,
-  slice?: number,
+  { protocol, limit, shown: shownMoves = [], ...variation }: ProtocolSearchRequest,
+  sliceSize?: number,
 ): AsyncGenerator<SearchProgress, ProtocolSearchResult> {
-  const load = Object.hasOwn(protocolCatalog, protocol) ? protocolCatalog[protocol] : undefined;
-  if (load === undefined) return { kind: 'failed', why: `There is no protocol “${protocol}”.` };
-  const entry = await load();
-  const varied = buildExample(entry, variation);
-  if (!varied.ok) return { kind: 'failed', why: `${entry.name}: ${describeVariationError(varied.error)}.` };
-  const answer = yield* searchingWithFaults(varied.value, limit, shown, slice);
+  const loadProtocol = Object.hasOwn(protocolCatalog, protocol) ? protocolCatalog[protocol] : undefined;
+  if (loadProtocol === undefined) return { kind: 'failed', why: `There is no protocol “${protocol}”.` };
+  const entry = await loadProtocol();
+  const exampleResult = buildExample(entry, variation);
+  if (!exampleResult.ok)
+    return { kind: 'failed', why: `${entry.name}: ${describeVariationError(exampleResult.error)}.` };
+  const answer = yield* searchWithShownFaults(exampleResult.value, limit, shownMoves, sliceSize);
   const missing = entry.brokenRules[variation.broken ?? ''];
   return answer.kind === 'found' && missing !== undefined ? { ...answer, missing } : answer;
 }
 
 /**
- * Searches the example as it is, and then with the faults that the learner has seen. The first search is small enough
- * for any phone, and may already find a broken invariant.
+ * Searches the example as it is, and then again with the faults that the learner has seen. The first search is small
+ * enough for any phone, and may already find an invariant violation.
  */
-async function* searchingWithFaults(
+async function* searchWithShownFaults(
   example: ProtocolExample<AnyProtocol>,
   limit: number,
-  shown: readonly string[],
-  slice: number | undefined,
+  shownMoves: readonly string[],
+  sliceSize: number | undefined,
 ): AsyncGenerator<SearchProgress, ProtocolSearchResult> {
-  const answer = yield* searchingExample(example, limit, slice);
-  const withFaults = allowScriptedFaults(example, shown);
-  if (answer.kind !== 'holds' || withFaults === null) return answer;
-  const wider = yield* searchingExample(withFaults, limit, slice);
-  return wider.kind === 'unknown' ? { ...answer, hasFewerFaults: true } : wider;
+  const answer = yield* searchExample(example, limit, sliceSize);
+  const exampleWithFaults = allowScriptedFaults(example, shownMoves);
+  if (answer.kind !== 'holds' || exampleWithFaults === null) return answer;
+  const answerWithFaults = yield* searchExample(exampleWithFaults, limit, sliceSize);
+  return answerWithFaults.kind === 'unknown' ? { ...answer, hasFewerFaults: true } : answerWithFaults;
 }
 
-async function* searchingExample(
+async function* searchExample(
   example: ProtocolExample<AnyProtocol>,
   limit: number,
-  slice: number | undefined,
+  sliceSize: number | undefined,
 ): AsyncGenerator<SearchProgress, ProtocolSearchResult> {
   const result = yield* searchInSlices(
     systemOf(example.config, example.within),
@@ -90,7 +91,7 @@ async function* searchingExample(
       limit,
       withDigest: true,
       ...(example.withoutIdlePackets && { representative: example.withoutIdlePackets }),
-      ...(slice !== undefined && { slice }),
+      ...(sliceSize !== undefined && { slice: sliceSize }),
     },
   );
   return result.kind === 'unknown'
@@ -98,21 +99,19 @@ async function* searchingExample(
     : toSearchAnswer(example, result);
 }
 
-/** Chooses the search that can answer the question, and starts it. */
+/** Starts the kind of search that the request calls for. */
 export function runSearchRequest(
-  question: SearchWorkerRequest,
-  slice?: number,
+  request: SearchWorkerRequest,
+  sliceSize?: number,
 ): AsyncGenerator<SearchProgress, SearchWorkerResult> {
-  if ('made' in question) return searchPathToGoal(question, slice);
-  return 'goal' in question ? proveRoundInSlices(question, slice) : searchProtocol(question, slice);
+  if ('made' in request) return searchPathToGoal(request, sliceSize);
+  return 'goal' in request ? proveRoundInSlices(request, sliceSize) : searchProtocol(request, sliceSize);
 }
 
-/** Answers a question with a search, and reports the progress on the way. */
-export function createSearcher(
-  reply: (message: SearchReply) => void,
-): (question: SearchWorkerRequest) => Promise<void> {
-  return async (question) => {
-    const steps = runSearchRequest(question);
+/** Returns a request handler that sends progress reports while it searches, and then the answer. */
+export function createSearcher(reply: (message: SearchReply) => void): (request: SearchWorkerRequest) => Promise<void> {
+  return async (request) => {
+    const steps = runSearchRequest(request);
     let step = await steps.next();
     for (; !step.done; step = await steps.next()) reply({ kind: 'progress', progress: step.value });
     reply({ kind: 'answer', answer: step.value });

@@ -1,6 +1,6 @@
 /**
- * Finds out whether the goal of a puzzle's round can be reached, and says so in words. It works in slices, and knows
- * nothing about threads or clocks.
+ * Determines whether the goal of a puzzle round is reachable, and describes the result. The search runs in slices, and
+ * doesn't depend on threads or clocks.
  */
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
@@ -11,27 +11,27 @@ import type { SearchProgress } from '#simulation/simulator/search.ts';
 export interface ProofRequest {
   readonly system: PuzzleSystem;
   readonly goal: Condition;
-  /** The number of states after which the proof gives up. */
+  /** The proof gives up after this many states. */
   readonly limit: number;
 }
 
-/** Whether a player can still reach the goal, and how. */
+/** Asks whether a player can still reach the goal, and how. */
 export interface PathRequest extends ProofRequest {
   /** The moves made so far. */
   readonly made: readonly number[];
 }
 
-/** The search could not start. `why` is a sentence. */
-interface NotStarted {
+/** The search couldn't start. `why` is a full sentence. */
+interface StartFailure {
   readonly kind: 'failed';
   readonly why: string;
 }
-export type PathSearchResult = PathToGoal | NotStarted;
+export type PathSearchResult = PathToGoal | StartFailure;
 
-/** Why there is no answer. */
+/** A search that either reached its limit or couldn't start. */
 export type InconclusiveResult =
   | { readonly kind: 'unknown'; readonly states: number; readonly limit: number }
-  | NotStarted;
+  | StartFailure;
 
 export type RoundProofResult =
   | {
@@ -49,15 +49,15 @@ export type RoundProofResult =
     }
   | InconclusiveResult;
 
-/** Yields its progress each time it has expanded `slice` states. The caller can stop at any yield. */
+/** Yields its progress after every `sliceSize` states that it expands. The caller can stop at any yield. */
 export async function* proveRoundInSlices(
   { system, goal, limit }: ProofRequest,
-  slice?: number,
+  sliceSize?: number,
 ): AsyncGenerator<SearchProgress, RoundProofResult> {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${loaded.error.reason}.` };
-  const game = loaded.value;
-  const proof = yield* proveInSlices(game, goal, { limit, ...(slice !== undefined && { slice }) });
+  const gameResult = await loadGame(system);
+  if (!gameResult.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${gameResult.error.reason}.` };
+  const game = gameResult.value;
+  const proof = yield* proveInSlices(game, goal, { limit, ...(sliceSize !== undefined && { slice: sliceSize }) });
   switch (proof.kind) {
     case 'possible':
       return { kind: 'possible', moves: describeMovePath(game, proof.path), states: proof.states };
@@ -70,12 +70,15 @@ export async function* proveRoundInSlices(
   }
 }
 
-/** Yields its progress like `provingRound`. */
+/** Yields its progress in the same way as `proveRoundInSlices`. */
 export async function* searchPathToGoal(
   { system, goal, limit, made }: PathRequest,
-  slice?: number,
+  sliceSize?: number,
 ): AsyncGenerator<SearchProgress, PathSearchResult> {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${loaded.error.reason}.` };
-  return yield* pathToGoalInSlices(loaded.value, goal, made, { limit, ...(slice !== undefined && { slice }) });
+  const gameResult = await loadGame(system);
+  if (!gameResult.ok) return { kind: 'failed', why: `The puzzle cannot be set up: ${gameResult.error.reason}.` };
+  return yield* pathToGoalInSlices(gameResult.value, goal, made, {
+    limit,
+    ...(sliceSize !== undefined && { slice: sliceSize }),
+  });
 }

@@ -1,3 +1,4 @@
+/** The worker that rebuilds the rows by replaying the log. See `log-replay.ts`. */
 import { createRebuilder, type RebuildRequest } from './log-replay.ts';
 
 const handleRequest = createRebuilder((reply) => postMessage(reply));

@@ -1,6 +1,6 @@
 /**
- * Runs one sync off the main thread. The pages' content security policy does not apply to a worker that is loaded from
- * a file, so this is the only part of the app that can reach the learner's storage.
+ * Runs one sync off the main thread. The pages' content security policy doesn't apply to a worker that's loaded from a
+ * file, so this is the only part of the app that can reach the learner's remote storage.
  */
 import type { Result } from '#base/result.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
@@ -17,9 +17,9 @@ import { testConnection, type ConnectionTestResult } from '#device/sync/test-con
 
 export interface SyncRequest {
   readonly pairing: Pairing;
-  /** `test` tries the connection, and transfers no event. */
+  /** `test` checks the connection without transferring any events. */
   readonly task: SyncOptions | 'test';
-  /** The names of the databases, and of the channel between tabs. */
+  /** The names of the databases and of the broadcast channel between tabs. */
   readonly names: Readonly<
     Record<'database' | 'imageDatabase' | 'syncDatabase' | 'bundleDatabase' | 'channel', string>
   >;
@@ -39,11 +39,11 @@ const network: SyncNetwork = {
   random: () => Math.random(),
 };
 
-async function run({ pairing, task, names }: SyncRequest): Promise<void> {
+async function handleRequest({ pairing, task, names }: SyncRequest): Promise<void> {
   const reply = (message: SyncReply): void => postMessage(message);
   const channel = new BroadcastChannel(names.channel);
   const log = openSyncedLog({ ...browserDependencies, name: names.database, channel });
-  const parts = {
+  const dependencies = {
     log,
     knownFiles: openKnownFiles(names.syncDatabase),
     images: openImageStore(names.imageDatabase),
@@ -54,10 +54,10 @@ async function run({ pairing, task, names }: SyncRequest): Promise<void> {
     network,
     onProgress: (progress: SyncProgress) => reply({ kind: 'progress', progress }),
   };
-  const result = await (task === 'test' ? testConnection(parts) : sync(parts, task));
+  const result = await (task === 'test' ? testConnection(dependencies) : sync(dependencies, task));
   log.close();
   reply({ kind: 'done', result });
 }
 
-// A rejected promise in a worker does not reach the page, but an error that is reported like this does.
-addEventListener('message', ({ data }: MessageEvent<SyncRequest>) => void run(data).catch(reportError));
+// A rejected promise in a worker doesn't reach the page, but an error passed to `reportError` does.
+addEventListener('message', ({ data }: MessageEvent<SyncRequest>) => void handleRequest(data).catch(reportError));

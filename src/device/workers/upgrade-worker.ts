@@ -5,14 +5,14 @@ import { openOrUpgrade, type UpgradeReply, type UpgradeRequest } from '#device/s
 import { migrate } from '#device/storage/migrations.ts';
 
 async function upgradeDatabase({ name, oldSchema }: UpgradeRequest): Promise<UpgradeReply> {
-  const opened = await openOrUpgrade(
+  const openResult = await openOrUpgrade(
     name,
     browserDependencies,
     () => {},
     (upgrade) => migrate(upgrade, oldSchema),
   );
-  if (!opened.ok) return opened;
-  opened.value.close();
+  if (!openResult.ok) return openResult;
+  openResult.value.close();
   return ok(null);
 }
 

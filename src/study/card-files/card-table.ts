@@ -1,6 +1,6 @@
 /**
- * Turns the text of a file into a table: its rows, the names of its columns, and what its headers declare. This folder
- * knows neither files nor the log. `columns.ts` chooses the columns, and `row-cards.ts` makes the cards.
+ * Parses a file's text into a table: its rows, its column names and whatever its headers declare. Nothing in this
+ * folder accesses files or the log. `columns.ts` chooses the columns, and `row-cards.ts` builds the cards.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { isHeaderRow, looksLikeColumnNames, hasBothSideNames } from './column-names.ts';
@@ -31,48 +31,52 @@ import {
 import { guessSeparator } from './separator.ts';
 import { type SideColumns, findSideColumns } from './side-names.ts';
 
-/** What the learner may decide instead of our guesses. */
+/** The learner's overrides for our guesses. */
 export interface TableChoices {
   readonly separator?: string;
+  /** Whether the table has a header row with the column names. */
   readonly hasNames?: boolean;
   readonly isHtml?: boolean;
-  /** How to read an answer key that could mean several options. */
+  /** How to interpret an answer key that could refer to several options. */
   readonly notation?: AnswerKeyNotation | undefined;
 }
 
 export interface CardTable extends Required<Omit<TableChoices, 'notation'>>, Pick<TableChoices, 'notation'> {
   readonly headers: FileHeaders;
-  /** The separators that fit the file, whichever the learner has chosen. JSON has none, and its `separator` is empty. */
+  /** The plausible separators, regardless of the learner's choice. For JSON, this and `separator` are empty. */
   readonly separators: readonly string[];
-  /** Whether the names of its columns are the keys of JSON objects. */
+  /** Whether the column names are the keys of JSON objects. */
   readonly hasKeys: boolean;
-  /** Whether it is a table of Markdown, whose cells are Markdown too. */
+  /** Whether this is a Markdown table, in which case its cells are Markdown too. */
   readonly isMarkdown: boolean;
-  /** Whether it looks like HTML without declaring it, whatever the learner has chosen. */
+  /** Whether the file looks like HTML without declaring it, regardless of the learner's choice. */
   readonly isHtmlGuessed: boolean;
-  /** Whether the file or the learner says that it has no HTML. */
+  /** Whether the file or the learner says that there's no HTML. */
   readonly isPlainText: boolean;
-  /** Its first row, if that may be a card just as well as the names of the columns. */
+  /** The first row, if it could be either a card or a header row. */
   readonly ambiguousFirstRow: readonly string[] | undefined;
-  /** One for each column, and empty where a column has no name. */
+  /** The name of each column, or '' for a column without one. */
   readonly names: readonly string[];
-  /** Only for a header that releases up to 1.6.0 took for a card. The cells below it are still parsed as they were then. */
+  /**
+   * Only set for a header row that releases up to 1.6.0 imported as a card. The cells below it are still parsed the way
+   * those releases parsed them.
+   */
   readonly sideColumns: SideColumns | undefined;
-  /** What a JSON file calls the deck around its cards. */
+  /** For a JSON file, the name of the deck that contains its cards. */
   readonly title?: string;
-  /** The number of cells that a row usually has. */
+  /** The number of cells in a typical row. */
   readonly typicalColumnCount: number;
-  /** Whether there is text beyond the last column that is read. */
+  /** Whether there's any text beyond the last column that we read. */
   readonly hasMoreColumns: boolean;
   readonly rows: readonly SourceRow[];
   readonly remarks: readonly ImportWarning[];
 }
 
-/** The names of the columns are looked for in this many rows. */
-const MOST_TITLE_ROWS = 10;
+/** We look for the header row within this many rows, because there may be a title above it. */
+const MAX_HEADER_SEARCH_ROWS = 10;
 
-/** The first row is compared with so many below it. */
-const COMPARED_ROWS = 50;
+/** To decide whether the first row is a header row, we compare it with this many rows below it. */
+const COMPARISON_ROW_COUNT = 50;
 
 export type TableError = 'tooManyRows' | 'longHeader';
 
@@ -81,122 +85,137 @@ export async function readTable(
   choices: TableChoices,
   pause: YieldWithProgress,
 ): Promise<Result<CardTable, TableError>> {
-  const lines = linesOf(text);
+  const lines = splitIntoLines(text);
   const headers = readHeaders(lines);
   for (const [key, value] of headers.values) {
     if (key !== 'columns' && value.length > MAX_HEADER_CHARACTERS) return failed('longHeader');
   }
-  const standard = separatorIn(lines, headers);
-  const isDeclared = headers.lines > 0 || isMarkdownTable(lines, standard, headers);
-  const separators = isDeclared ? [standard] : rankSeparators(lines, headers.lines, standard);
-  const separator = choices.separator ?? separators[0] ?? standard;
+  const standardSeparator = chooseStandardSeparator(lines, headers);
+  const isSeparatorCertain = headers.lines > 0 || isMarkdownTable(lines, standardSeparator, headers);
+  const separators = isSeparatorCertain ? [standardSeparator] : rankSeparators(lines, headers.lines, standardSeparator);
+  const separator = choices.separator ?? separators[0] ?? standardSeparator;
   const isMarkdown = isMarkdownTable(lines, separator, headers);
-  const found = await filledRows(lines, separator, headers, pause);
-  if (found === null) return failed('tooManyRows');
-  const all = !isDeclared && separator === separators[0] ? splitAtSimilarSeparators(found.all, separator) : found.all;
-  return ok(buildCardTable({ ...found, all, headers, separator, separators, isMarkdown }, choices));
+  const parsed = await readNonEmptyRows(lines, separator, headers, pause);
+  if (parsed === null) return failed('tooManyRows');
+  const allRows =
+    !isSeparatorCertain && separator === separators[0] ? splitAtSimilarSeparators(parsed.all, separator) : parsed.all;
+  return ok(buildCardTable({ ...parsed, all: allRows, headers, separator, separators, isMarkdown }, choices));
 }
 
-/** The separator at which releases up to 1.4.0 split this text. */
+/** Returns the separator that releases up to 1.4.0 would have used for this text. */
 export function detectStandardSeparator(text: string): string {
-  const lines = linesOf(text);
-  return separatorIn(lines, readHeaders(lines));
+  const lines = splitIntoLines(text);
+  return chooseStandardSeparator(lines, readHeaders(lines));
 }
 
-interface FileRows extends Pick<CardTable, 'headers' | 'separator' | 'separators' | 'isMarkdown' | 'remarks'> {
-  /** Including any title and the names of the columns. */
+interface ParsedRows extends Pick<CardTable, 'headers' | 'separator' | 'separators' | 'isMarkdown' | 'remarks'> {
+  /** Every row, including any title and header row. */
   readonly all: readonly SourceRow[];
-  /** The names of the columns, if the rows are JSON objects. */
+  /** The column names, if the rows are JSON objects. */
   readonly keys?: readonly string[];
 }
 
-export function buildCardTable(file: FileRows, choices: TableChoices): CardTable {
-  const { all, keys, headers, separator, separators, isMarkdown } = file;
-  const declared = keys ?? headers.values.get('columns')?.split(separator);
-  const { first, hasNames, sideColumns } = headerRowOf(file, choices.hasNames);
-  const nameRow = hasNames && !keys ? all[first] : undefined;
-  const remarks = [...file.remarks, ...all.slice(0, first).map((row): ImportWarning => ({ row, kind: 'title' }))];
-  const named = nameRow?.cells ?? declared ?? [];
-  const rows = keys ? all : withOptions(all.slice(nameRow ? first + 1 : first), named);
-  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), named.length);
-  const widths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
-  const html = getHeaderValue(headers, 'html').toLowerCase();
+export function buildCardTable(file: ParsedRows, choices: TableChoices): CardTable {
+  const { all: allRows, keys, headers, separator, separators, isMarkdown } = file;
+  const declaredNames = keys ?? headers.values.get('columns')?.split(separator);
+  const { first: firstRowIndex, hasNames, sideColumns } = analyseHeaderRow(file, choices.hasNames);
+  const headerRow = hasNames && !keys ? allRows[firstRowIndex] : undefined;
+  const warnings = [
+    ...file.remarks,
+    ...allRows.slice(0, firstRowIndex).map((row): ImportWarning => ({ row, kind: 'title' })),
+  ];
+  const columnNames = headerRow?.cells ?? declaredNames ?? [];
+  const rows = keys
+    ? allRows
+    : attachQuizItems(allRows.slice(headerRow ? firstRowIndex + 1 : firstRowIndex), columnNames);
+  const columnCount = rows.reduce((max, { cells }) => Math.max(max, cells.length), columnNames.length);
+  const rowWidths = rows.map(({ cells }) => cells.length).filter((length) => length > 1);
+  const htmlHeader = getHeaderValue(headers, 'html').toLowerCase();
   const isHtmlGuessed =
-    html !== 'true' &&
-    html !== 'false' &&
-    guessHtml(rows, headers, separator === '\t' && !hasSheetHeader({ hasNames, sideColumns }));
+    htmlHeader !== 'true' &&
+    htmlHeader !== 'false' &&
+    isProbablyHtml(rows, headers, separator === '\t' && !hasSheetHeader({ hasNames, sideColumns }));
   return {
     headers,
     separators,
     hasKeys: keys !== undefined,
     isMarkdown: isMarkdown && choices.isHtml !== true,
-    ambiguousFirstRow: isMarkdown || keys ? undefined : doubtfulRowOf(all, first, headers),
+    ambiguousFirstRow: isMarkdown || keys ? undefined : findAmbiguousFirstRow(allRows, firstRowIndex, headers),
     separator,
     hasNames,
     sideColumns,
-    isHtml: choices.isHtml ?? (html === 'true' || isHtmlGuessed),
+    isHtml: choices.isHtml ?? (htmlHeader === 'true' || isHtmlGuessed),
     isHtmlGuessed: isHtmlGuessed && !isMarkdown,
-    isPlainText: !(choices.isHtml ?? html !== 'false'),
+    isPlainText: !(choices.isHtml ?? htmlHeader !== 'false'),
     notation: choices.notation,
-    names: Array.from({ length: Math.min(width, MAX_IMPORT_COLUMNS) }, (_, index) => named[index]?.trim() ?? ''),
-    typicalColumnCount: (sideColumns ? declared?.length : named.length) || (findMostCommon(widths) ?? 1),
+    names: Array.from(
+      { length: Math.min(columnCount, MAX_IMPORT_COLUMNS) },
+      (_, index) => columnNames[index]?.trim() ?? '',
+    ),
+    typicalColumnCount: (sideColumns ? declaredNames?.length : columnNames.length) || (findMostCommon(rowWidths) ?? 1),
     rows,
-    remarks,
+    remarks: warnings,
     hasMoreColumns:
-      width > MAX_IMPORT_COLUMNS &&
+      columnCount > MAX_IMPORT_COLUMNS &&
       rows.some(({ cells }) => dropBlankCells(cells.slice(MAX_IMPORT_COLUMNS)).length > 0),
   };
 }
 
-/** Whether the header shows that the file comes from a spreadsheet, rather than from Quizlet or an old version of Anki. */
+/** Whether the header row shows that the file is from a spreadsheet, rather than Quizlet or an old version of Anki. */
 export const hasSheetHeader = ({ hasNames, sideColumns }: Pick<CardTable, 'hasNames' | 'sideColumns'>): boolean =>
   hasNames && !sideColumns;
 
-function headerRowOf({ all, keys, headers }: FileRows, chosen: boolean | undefined) {
+function analyseHeaderRow({ all: allRows, keys, headers }: ParsedRows, hasNamesChoice: boolean | undefined) {
   if (keys) return { first: 0, hasNames: true, sideColumns: undefined };
-  const sideColumns = chosen === false ? undefined : sideColumnsOf(all, headers);
-  return { ...startOf(all, headers, sideColumns ? true : chosen), sideColumns };
+  const sideColumns = hasNamesChoice === false ? undefined : findHeaderSideColumns(allRows, headers);
+  return { ...findTableStart(allRows, headers, sideColumns ? true : hasNamesChoice), sideColumns };
 }
 
-function sideColumnsOf(rows: readonly SourceRow[], headers: FileHeaders): SideColumns | undefined {
-  const { first, hasNames } = startOf(rows, headers, undefined);
-  // Anki's own exports have such columns, and never a row of names.
-  const isExport = (['guid', 'notetype', 'deck', 'tags'] as const).some(
+function findHeaderSideColumns(rows: readonly SourceRow[], headers: FileHeaders): SideColumns | undefined {
+  const { first: firstRowIndex, hasNames } = findTableStart(rows, headers, undefined);
+  // Anki's own exports declare these columns, and never have a header row.
+  const isAnkiExport = (['guid', 'notetype', 'deck', 'tags'] as const).some(
     (role) => getDeclaredColumn(headers, role) >= 0,
   );
-  return hasNames || isExport ? undefined : findSideColumns(rows[first]?.cells.slice(0, MAX_IMPORT_COLUMNS) ?? []);
+  return hasNames || isAnkiExport
+    ? undefined
+    : findSideColumns(rows[firstRowIndex]?.cells.slice(0, MAX_IMPORT_COLUMNS) ?? []);
 }
 
-function withOptions(rows: readonly SourceRow[], names: readonly string[]): readonly SourceRow[] {
-  const parse = createQuizItemParser(names.slice(0, MAX_IMPORT_COLUMNS));
+function attachQuizItems(rows: readonly SourceRow[], names: readonly string[]): readonly SourceRow[] {
+  const parseQuizItem = createQuizItemParser(names.slice(0, MAX_IMPORT_COLUMNS));
   return rows.map((row) => {
-    const quiz = parse(row.cells);
+    const quiz = parseQuizItem(row.cells);
     return quiz ? { ...row, quiz } : row;
   });
 }
 
-/** The rows that hold something, and a remark on each comment that looks like one. `null` if there are too many. */
-async function filledRows(
+/**
+ * Returns the non-empty rows, plus a warning for each comment line that looks like a row. Returns `null` if there are
+ * too many rows.
+ */
+async function readNonEmptyRows(
   lines: readonly string[],
   separator: string,
   headers: FileHeaders,
   pause: YieldWithProgress,
 ): Promise<{ readonly all: readonly SourceRow[]; readonly remarks: ImportWarning[] } | null> {
-  const all: SourceRow[] = [];
-  const remarks: ImportWarning[] = [];
+  const allRows: SourceRow[] = [];
+  const warnings: ImportWarning[] = [];
   const rows = isMarkdownTable(lines, separator, headers)
     ? parseMarkdownRows(lines, headers.lines)
     : parseDelimitedRows(lines, separator, headers.lines, headers.isAnki);
   for (const row of rows) {
     if (row.number % 100 === 0) await pause(row.line / lines.length);
-    const filled = dropBlankCells(row.cells);
-    // A table in Markdown has a row of dashes below its names.
-    if (filled.length === 0 || (separator === '|' && filled.every((cell) => /^\s*:?-+:?\s*$/.test(cell)))) continue;
-    if (!headers.isAnki || !lines[row.line]?.startsWith('#')) all.push(row);
-    else if (filled.length > 1) remarks.push({ row, kind: 'comment' });
-    if (all.length > MAX_IMPORT_ROWS) return null;
+    const nonEmptyCells = dropBlankCells(row.cells);
+    // A Markdown table has a row of dashes below its header row.
+    if (nonEmptyCells.length === 0 || (separator === '|' && nonEmptyCells.every((cell) => /^\s*:?-+:?\s*$/.test(cell))))
+      continue;
+    if (!headers.isAnki || !lines[row.line]?.startsWith('#')) allRows.push(row);
+    else if (nonEmptyCells.length > 1) warnings.push({ row, kind: 'comment' });
+    if (allRows.length > MAX_IMPORT_ROWS) return null;
   }
-  return { all, remarks };
+  return { all: allRows, remarks: warnings };
 }
 
 const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }: FileHeaders): boolean =>
@@ -204,58 +223,71 @@ const isMarkdownTable = (lines: readonly string[], separator: string, { isAnki }
   !isAnki &&
   lines.slice(0, 50).some((line) => /^[\s|:]*-[\s|:-]*\|[\s:-]*$/.test(line.slice(0, 300)));
 
-function doubtfulRowOf(rows: readonly SourceRow[], first: number, headers: FileHeaders): readonly string[] | undefined {
-  const cells = rows[first]?.cells ?? [];
+function findAmbiguousFirstRow(
+  rows: readonly SourceRow[],
+  firstRowIndex: number,
+  headers: FileHeaders,
+): readonly string[] | undefined {
+  const cells = rows[firstRowIndex]?.cells ?? [];
   if (headers.isAnki || hasBothSideNames(cells)) return undefined;
   return looksLikeColumnNames(cells) ||
     findSideColumns(cells.slice(0, MAX_IMPORT_COLUMNS)) ||
-    startOf(rows, headers, undefined).hasNames
+    findTableStart(rows, headers, undefined).hasNames
     ? cells
     : undefined;
 }
 
-/** Rows that were copied from a chat or a README still have the fence of their block around them. */
-function linesOf(text: string): readonly string[] {
+/** Rows copied from a chat or a README may still be inside a code fence, so this blanks out the fence lines. */
+function splitIntoLines(text: string): readonly string[] {
   const lines = text
     .replace(/^\uFEFF+/, '')
     .replaceAll('\0', '')
     .split(/\r?\r?\n|\r/);
-  const ends = [lines.findIndex((line) => line !== ''), lines.findLastIndex((line) => line !== '')];
-  const isFenced = ends.every((index) => /^```\w*$/.test(lines[index] ?? ''));
-  return isFenced ? lines.map((line, index) => (ends.includes(index) ? '' : line)) : lines;
+  const outerLineIndexes = [lines.findIndex((line) => line !== ''), lines.findLastIndex((line) => line !== '')];
+  const isFenced = outerLineIndexes.every((index) => /^```\w*$/.test(lines[index] ?? ''));
+  return isFenced ? lines.map((line, index) => (outerLineIndexes.includes(index) ? '' : line)) : lines;
 }
 
-/** A spreadsheet that saves a file again keeps its headers, but may change its separator. */
-function separatorIn(lines: readonly string[], headers: FileHeaders): string {
-  const declared = getDeclaredSeparator(headers);
-  const isUsed = declared !== undefined && lines.some((line, at) => at >= headers.lines && line.includes(declared));
-  return isUsed ? declared : guessSeparator(lines, headers.lines);
+/**
+ * If a spreadsheet re-saves a file, it keeps the headers but may change the separator, so we check that the declared
+ * one is actually used.
+ */
+function chooseStandardSeparator(lines: readonly string[], headers: FileHeaders): string {
+  const declaredSeparator = getDeclaredSeparator(headers);
+  const isUsed =
+    declaredSeparator !== undefined &&
+    lines.some((line, index) => index >= headers.lines && line.includes(declaredSeparator));
+  return isUsed ? declaredSeparator : guessSeparator(lines, headers.lines);
 }
 
-/** Finds the first row below any title, and whether it holds the names of the columns. */
-function startOf(rows: readonly SourceRow[], headers: FileHeaders, chosen: boolean | undefined) {
-  const top = rows.slice(0, MOST_TITLE_ROWS).map(({ cells }) => cells.slice(0, MAX_IMPORT_COLUMNS));
-  const hasGuid = top[0]?.[getDeclaredColumn(headers, 'guid')]?.startsWith('quorum-') === true;
-  // A note of the type "Cloze" in the deck "Definitions" is no row of names.
-  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
-  const fields = top[0]?.filter((_, column) => !taken.includes(column)) ?? [];
-  if (headers.isAnki) return { first: 0, hasNames: chosen ?? (!hasGuid && hasBothSideNames(fields)) };
-  const named = top.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
-  const isCard = (cells: readonly string[]) =>
+/** Finds the index of the first row below any title (`first`), and whether it's a header row (`hasNames`). */
+function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNamesChoice: boolean | undefined) {
+  const topRows = rows.slice(0, MAX_HEADER_SEARCH_ROWS).map(({ cells }) => cells.slice(0, MAX_IMPORT_COLUMNS));
+  const hasQuorumGuid = topRows[0]?.[getDeclaredColumn(headers, 'guid')]?.startsWith('quorum-') === true;
+  // Ignore these columns, so that a note of type "Cloze" in the deck "Definitions" isn't mistaken for a header row.
+  const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(headers, role));
+  const fields = topRows[0]?.filter((_, column) => !metadataColumns.includes(column)) ?? [];
+  if (headers.isAnki) return { first: 0, hasNames: hasNamesChoice ?? (!hasQuorumGuid && hasBothSideNames(fields)) };
+  const headerIndex = topRows.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
+  const looksLikeCard = (cells: readonly string[]) =>
     dropBlankCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
-  if (named >= 0 && chosen !== false && !top.slice(0, named).some(isCard)) return { first: named, hasNames: true };
-  const first = Math.max(
+  if (headerIndex >= 0 && hasNamesChoice !== false && !topRows.slice(0, headerIndex).some(looksLikeCard))
+    return { first: headerIndex, hasNames: true };
+  const firstRowIndex = Math.max(
     0,
-    top.findIndex((cells) => dropBlankCells(cells).length > 1 || cells.some(containsCloze)),
+    topRows.findIndex((cells) => dropBlankCells(cells).length > 1 || cells.some(containsCloze)),
   );
-  const cells = top[first] ?? [];
-  const below = rows.slice(first + 1, first + 1 + COMPARED_ROWS).map((row) => row.cells);
-  return { first, hasNames: chosen ?? (!cells.some(containsCloze) && isHeaderRow(cells, below)) };
+  const cells = topRows[firstRowIndex] ?? [];
+  const rowsBelow = rows.slice(firstRowIndex + 1, firstRowIndex + 1 + COMPARISON_ROW_COUNT).map((row) => row.cells);
+  return {
+    first: firstRowIndex,
+    hasNames: hasNamesChoice ?? (!cells.some(containsCloze) && isHeaderRow(cells, rowsBelow)),
+  };
 }
 
-/** Old exports of Anki do not declare their HTML. In a spreadsheet, an occasional tag is more likely meant as text. */
-function guessHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeExport: boolean): boolean {
+/** Old Anki exports don't declare their HTML. In a spreadsheet, an occasional tag is more likely to be literal text. */
+function isProbablyHtml(rows: readonly SourceRow[], headers: FileHeaders, mayBeExport: boolean): boolean {
   const sample = rows.slice(0, 1000);
-  const share = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
-  return headers.isAnki || mayBeExport ? share > 0 : share >= 0.3 && share * sample.length > 2;
+  const htmlFraction = fractionWhere(sample, ({ cells }) => cells.some(looksLikeHtml));
+  return headers.isAnki || mayBeExport ? htmlFraction > 0 : htmlFraction >= 0.3 && htmlFraction * sample.length > 2;
 }

@@ -1,44 +1,47 @@
 /**
- * Anki looks for gaps in the HTML of a field, so a comment, a tag or an entity between two colons or braces makes them
- * ordinary text. Our cards look for gaps in plain text, where those signs would meet again.
+ * Anki looks for clozes in a field's HTML, so a comment, tag or entity between two colons or braces makes them ordinary
+ * text. Our cards look for clozes in plain text, where those characters would be adjacent again. To prevent that, we
+ * mark each such position with a cloze break, and later escape it if necessary.
  */
 import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
 
-/** Marks where the HTML kept two signs apart. No field contains it, because the reader removes it from every file. */
-const SEAM = '\0';
+/** Marks where the HTML separated two characters. No field contains it, as the parsers strip it from every file. */
+const CLOZE_BREAK = '\0';
 
-/** An empty gap with the number 0 shows nothing and gives no card, in every release that knows gaps. */
-const ESCAPE = '{{c0::}}';
+/** An empty cloze numbered 0 renders nothing and produces no card, in every release that supports clozes. */
+const EMPTY_CLOZE = '{{c0::}}';
 
-/** What has to stand between two pieces of text that were apart in the HTML. */
+/** Returns a cloze break if joining these two HTML fragments would create cloze syntax, and otherwise ''. */
 export function getClozeBreak(before: string, after: string): string {
   if (!/^[:{}c]/.test(after)) return '';
-  const meeting = `${before.slice(-2)}${SEAM}${after.slice(0, 2)}`;
-  return [':\0:', '}\0}', '{\0{', '{{\0c'].some((signs) => meeting.includes(signs)) ? SEAM : '';
+  const boundary = `${before.slice(-2)}${CLOZE_BREAK}${after.slice(0, 2)}`;
+  return [':\0:', '}\0}', '{\0{', '{{\0c'].some((splitSyntax) => boundary.includes(splitSyntax)) ? CLOZE_BREAK : '';
 }
 
-/** Keeps all colons and braces of a text apart, also from those that may follow it. */
-export const insertClozeBreaks = (text: string): string => text.replaceAll(/([:}])(?=\1|$)/g, `$1${SEAM}`);
+/** Inserts a break between repeated colons or closing braces, and after a final one in case another follows. */
+export const insertClozeBreaks = (text: string): string => text.replaceAll(/([:}])(?=\1|$)/g, `$1${CLOZE_BREAK}`);
 
-export const stripClozeBreaks = (text: string): string => text.replaceAll(SEAM, '');
+export const stripClozeBreaks = (text: string): string => text.replaceAll(CLOZE_BREAK, '');
 
-/** Turns the seams into escapes, unless the text has the same gaps without them. */
-export function escapeClozeBreaks(seamed: string): string {
-  if (!seamed.includes(SEAM)) return seamed;
-  const nodes = parseClozes(seamed);
-  const plain = stripClozeBreaks(seamed);
-  const meant = JSON.stringify(nodes, (_, value: unknown) =>
+/** Replaces the breaks with escapes, or just removes them if that leaves the text's clozes unchanged. */
+export function escapeClozeBreaks(textWithBreaks: string): string {
+  if (!textWithBreaks.includes(CLOZE_BREAK)) return textWithBreaks;
+  const nodes = parseClozes(textWithBreaks);
+  const textWithoutBreaks = stripClozeBreaks(textWithBreaks);
+  const intendedJson = JSON.stringify(nodes, (_, value: unknown) =>
     typeof value === 'string' ? stripClozeBreaks(value) : value,
   );
-  return meant === JSON.stringify(parseClozes(plain)) ? plain : written(nodes);
+  return intendedJson === JSON.stringify(parseClozes(textWithoutBreaks))
+    ? textWithoutBreaks
+    : serialiseWithEscapes(nodes);
 }
 
-function written(nodes: readonly ClozeNode[]): string {
-  const pieces = nodes.map((node) => {
-    if (typeof node === 'string') return node.replaceAll(SEAM, ESCAPE);
-    // A hint cannot contain a gap, so a space keeps its braces apart.
-    const hint = stripClozeBreaks(node.hint.replaceAll(`}${SEAM}`, '} ').replaceAll(`{${SEAM}`, '{ '));
-    return `{{c${node.numbers.join(',')}::${written(node.children)}${hint && `::${hint}`}}}`;
+function serialiseWithEscapes(nodes: readonly ClozeNode[]): string {
+  const chunks = nodes.map((node) => {
+    if (typeof node === 'string') return node.replaceAll(CLOZE_BREAK, EMPTY_CLOZE);
+    // A hint can't contain a cloze, so we separate its braces with a space instead.
+    const hint = stripClozeBreaks(node.hint.replaceAll(`}${CLOZE_BREAK}`, '} ').replaceAll(`{${CLOZE_BREAK}`, '{ '));
+    return `{{c${node.numbers.join(',')}::${serialiseWithEscapes(node.children)}${hint && `::${hint}`}}}`;
   });
-  return pieces.join('');
+  return chunks.join('');
 }

@@ -1,61 +1,66 @@
-/** Our cards have no folds, so what a question keeps in a closed fold goes below the answer instead. */
+/** Our cards have no collapsible sections, so any collapsed content in a question is moved below the answer. */
 import type { CardText } from '#content/own-cards/own-card.ts';
 import { splitAtCollapsibles } from './collapsibles.ts';
 import type { ImportWarning } from './import-warning.ts';
 import { dropBlankCells, type SourceRow } from './source-rows.ts';
 import { unifyMarkup, isEmptySide, type ParsedSide, createFinalSide } from './sides.ts';
 
-type Words = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
+type CardSides = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
 
 export interface CollapsibleQuestion {
+  /** The question without the content that moves to the answer. */
   readonly shown: ParsedSide;
-  /** Empty if no fold can be moved. */
+  /** The collapsed content to move to the answer. Empty if nothing can be moved. */
   readonly folded: readonly ParsedSide[];
   readonly hasUnmovedCollapsible: boolean;
 }
 
-/** Resolves to `null` if the question has no closed fold. */
+/** Resolves to `null` if the question has no collapsed section. */
 export async function readCollapsibleQuestion(
   source: string,
-  read: (source: string) => Promise<ParsedSide>,
+  parseSide: (source: string) => Promise<ParsedSide>,
 ): Promise<CollapsibleQuestion | null> {
   const split = splitAtCollapsibles(source);
   if (!split) return null;
-  const shown = await read(split.shown);
-  if (isEmptySide(shown)) return { shown, folded: [], hasUnmovedCollapsible: true };
-  const folded: ParsedSide[] = [];
-  for (const content of split.folded) folded.push(await read(content));
-  return { shown, folded, hasUnmovedCollapsible: split.hasUnmovedCollapsible };
+  const visibleSide = await parseSide(split.shown);
+  if (isEmptySide(visibleSide)) return { shown: visibleSide, folded: [], hasUnmovedCollapsible: true };
+  const collapsedSides: ParsedSide[] = [];
+  for (const content of split.folded) collapsedSides.push(await parseSide(content));
+  return { shown: visibleSide, folded: collapsedSides, hasUnmovedCollapsible: split.hasUnmovedCollapsible };
 }
 
-/** `whole` shows the folds in its question, as releases up to 1.5.0 did. It's returned itself if nothing moves. */
-export function moveCollapsedToAnswer(whole: Words, question: CollapsibleQuestion | null): Words {
-  if (!question || question.folded.length === 0) return whole;
+/**
+ * `expanded` has the collapsed content visible in its question, as in releases up to 1.5.0. If there's nothing to move,
+ * it's returned unchanged.
+ */
+export function moveCollapsedToAnswer(expanded: CardSides, question: CollapsibleQuestion | null): CardSides {
+  if (!question || question.folded.length === 0) return expanded;
   const { markup, texts } = unifyMarkup([
     question.shown,
-    createFinalSide(whole.answer, whole.markup),
+    createFinalSide(expanded.answer, expanded.markup),
     ...question.folded,
   ]);
   const prompt = texts[0]?.text ?? '';
-  // A style may hide the entire fold.
-  if (prompt === whole.prompt) return whole;
-  const [answer = '', ...folded] = texts.slice(1).map(({ unescaped }) => unescaped);
-  const told = comparable(answer);
-  const news = folded.filter((text) => !told.includes(comparable(text)));
-  return { markup, prompt, answer: dropBlankCells([answer, ...news]).join('\n\n') };
+  // CSS may hide the whole collapsible section.
+  if (prompt === expanded.prompt) return expanded;
+  const [answer = '', ...collapsedTexts] = texts.slice(1).map(({ unescaped }) => unescaped);
+  const normalisedAnswer = normaliseForComparison(answer);
+  const textsToAppend = collapsedTexts.filter((text) => !normalisedAnswer.includes(normaliseForComparison(text)));
+  return { markup, prompt, answer: dropBlankCells([answer, ...textsToAppend]).join('\n\n') };
 }
 
-const comparable = (text: string): string => ` ${text.replaceAll(/\*\*|\\/g, '')} `.replaceAll(/\s+/g, ' ');
+const normaliseForComparison = (text: string): string => ` ${text.replaceAll(/\*\*|\\/g, '')} `.replaceAll(/\s+/g, ' ');
 
-/** `back` is the source of the answer, which a reverse card shows as its question. */
+/** `backSource` is the source text of the answer, which a reverse card shows as its question. */
 export function buildCollapsibleWarnings(
   row: SourceRow,
   question: CollapsibleQuestion | null,
-  back: string,
-  whole: Words,
+  backSource: string,
+  expanded: CardSides,
   text: CardText,
 ): readonly ImportWarning[] {
-  const isInReverse = text.isReversed && (text.answer !== whole.answer || splitAtCollapsibles(back) !== null);
-  if (question?.hasUnmovedCollapsible || isInReverse) return [{ row, kind: 'openFold' }];
-  return text.prompt === whole.prompt ? [] : [{ row, kind: 'movedFold' }];
+  const isVisibleOnReverse =
+    text.isReversed && (text.answer !== expanded.answer || splitAtCollapsibles(backSource) !== null);
+  if (question?.hasUnmovedCollapsible || isVisibleOnReverse) return [{ row, kind: 'openFold' }];
+  return text.prompt === expanded.prompt ? [] : [{ row, kind: 'movedFold' }];
 }

@@ -1,90 +1,113 @@
-/** Finds the closed `<details>` elements of a side. It works on the source text, so it serves both HTML and Markdown. */
+/** Finds a side's closed `<details>` elements. This works on source text, so it handles both HTML and Markdown. */
 import { TEMPLATE_ATTRIBUTE } from './html-visibility.ts';
 import { type HtmlElement, parseHtml } from './html-tree.ts';
 import { containsCloze } from './source-rows.ts';
 
 export interface CollapsibleSplit {
-  /** The side without the contents of its folds. */
+  /** The side without its collapsed content. */
   readonly shown: string;
+  /** The content that was removed from each collapsible section. */
   readonly folded: readonly string[];
-  /** Whether a fold had to stay in `shown`, because it contains a cloze deletion. */
+  /** Whether a collapsible section had to stay in `shown`, because it contains a cloze deletion. */
   readonly hasUnmovedCollapsible: boolean;
 }
 
 export const isClosedDetails = ({ name, attributes }: HtmlElement): boolean =>
   name === 'details' && !('open' in attributes);
 
-/** Returns `null` if the side has no closed fold. */
+/** Returns `null` if the side has no closed `<details>` element. */
 export function splitAtCollapsibles(side: string): CollapsibleSplit | null {
-  const folds = /<details/i.test(side) ? foldsIn(side) : [];
-  if (folds.length === 0) return null;
-  const movable = folds.filter(({ content }) => !containsCloze(content) && !content.includes('data-cloze'));
-  const around = [0, ...movable.map(({ to }) => to)].map((from, at) => side.slice(from, movable[at]?.from));
-  const hasOwnQuestion = around.some((text) => withoutTags(text) !== '' || /<img/i.test(text));
-  const parts = movable.map(({ opening, summary, content }) => {
-    const [isLabel, hint] = (hasOwnQuestion && LABEL.exec(withoutTags(summary))) || [];
-    if (!isLabel) return { shown: summary && `${opening}${summary}</details>`, folded: content };
-    return { shown: '', folded: hint ? `<div>${withoutTags(summary)}</div>\n${content}` : content };
+  const collapsibles = /<details/i.test(side) ? findCollapsibles(side) : [];
+  if (collapsibles.length === 0) return null;
+  const movableCollapsibles = collapsibles.filter(
+    ({ content }) => !containsCloze(content) && !content.includes('data-cloze'),
+  );
+  const surroundingTexts = [0, ...movableCollapsibles.map(({ to }) => to)].map((from, index) =>
+    side.slice(from, movableCollapsibles[index]?.from),
+  );
+  const hasQuestionOutside = surroundingTexts.some((text) => stripTags(text) !== '' || /<img/i.test(text));
+  const parts = movableCollapsibles.map(({ opening, summary, content }) => {
+    const [label, hintLabel] = (hasQuestionOutside && SUMMARY_LABEL_PATTERN.exec(stripTags(summary))) || [];
+    if (!label) return { shown: summary && `${opening}${summary}</details>`, folded: content };
+    return { shown: '', folded: hintLabel ? `<div>${stripTags(summary)}</div>\n${content}` : content };
   });
   return {
-    shown: around.map((text, at) => text + (parts[at] ? parts[at].shown || ' ' : '')).join(''),
+    shown: surroundingTexts.map((text, index) => text + (parts[index] ? parts[index].shown || ' ' : '')).join(''),
     folded: parts.map(({ folded }) => folded),
-    hasUnmovedCollapsible: movable.length < folds.length,
+    hasUnmovedCollapsible: movableCollapsibles.length < collapsibles.length,
   };
 }
 
-/** Such a summary would label nothing once its content has moved. Any other summary is part of the question. */
-const LABEL =
+/**
+ * Matches a summary such as "Show answer" or "Hint", which has nothing to label once its content has moved. Any other
+ * summary is part of the question. The capture group matches labels that should move along with their content.
+ */
+const SUMMARY_LABEL_PATTERN =
   /^\P{L}{0,9}(?:(?:click|tap|to|for|show|see|view|reveal|the|a) ){0,5}(?:answer|solution|spoiler|reveal|(hint|tip|explanation|note|example|detail|more))s?\P{L}{0,9}$/iu;
 
-const withoutTags = (html: string): string => html.replaceAll(/<[^<>]*>/g, '').trim();
+const stripTags = (html: string): string => html.replaceAll(/<[^<>]*>/g, '').trim();
 
-interface Fold {
+interface Collapsible {
+  /** The offsets of the element's start and end in the side. */
   readonly from: number;
   readonly to: number;
+  /** The opening `<details>` tag. */
   readonly opening: string;
-  /** With its tags. */
+  /** The `<summary>` element, including its tags. */
   readonly summary: string;
   readonly content: string;
 }
 
-/** Code, comments and scripts are matched only to skip the tags inside them. */
-const TOKEN =
+/**
+ * Matches `<details>` tags and cloze delimiters. Code, comments and scripts are only matched to skip the tags inside
+ * them.
+ */
+const TOKEN_PATTERN =
   /(```|~~~)[^]*?\1|`[^`\n]+`|<!--[^]*?(?:-->|$)|<script\b[^]*?(?:<\/script>|$)|\{\{c[\d,]+::|\}\}|<\/?details(?:\s[^<>]*)?>/gi;
 
-/** Only the outermost folds, and none inside a cloze deletion, which hides them already. */
-function foldsIn(side: string): readonly Fold[] {
-  const folds: Fold[] = [];
+/** Only finds the outermost ones, and skips any inside a cloze deletion, since the cloze already hides them. */
+function findCollapsibles(side: string): readonly Collapsible[] {
+  const collapsibles: Collapsible[] = [];
   let from = 0;
   let opening = '';
   let depth = 0;
-  let gaps = 0;
-  for (const { 0: token, index } of side.matchAll(TOKEN)) {
-    if (token.startsWith('{{')) gaps++;
-    else if (token === '}}') gaps = Math.max(0, gaps - 1);
+  let clozeDepth = 0;
+  for (const { 0: token, index } of side.matchAll(TOKEN_PATTERN)) {
+    if (token.startsWith('{{')) clozeDepth++;
+    else if (token === '}}') clozeDepth = Math.max(0, clozeDepth - 1);
     else if (/^<details/i.test(token)) {
       if (depth > 0) depth++;
-      else if (gaps === 0 && opensFold(token)) [from, opening, depth] = [index, token, 1];
+      else if (clozeDepth === 0 && isCollapsibleStart(token)) [from, opening, depth] = [index, token, 1];
     } else if (token.startsWith('</') && depth > 0 && --depth === 0) {
-      folds.push({ from, to: index + token.length, opening, ...partsOf(side.slice(from + opening.length, index)) });
+      collapsibles.push({
+        from,
+        to: index + token.length,
+        opening,
+        ...splitOffSummary(side.slice(from + opening.length, index)),
+      });
     }
   }
-  // A browser closes a fold at the end of the side, but a question may also just mention the tag.
-  const unclosed = depth > 0 && partsOf(side.slice(from + opening.length));
-  if (unclosed && unclosed.summary) folds.push({ from, to: side.length, opening, ...unclosed });
-  return folds.filter(({ content }) => withoutTags(content) !== '' || /<img/i.test(content));
+  // A browser closes an unclosed `<details>` at the end of the side. But a question may just be mentioning the tag, so
+  // we require a summary.
+  const unclosedParts = depth > 0 && splitOffSummary(side.slice(from + opening.length));
+  if (unclosedParts && unclosedParts.summary) collapsibles.push({ from, to: side.length, opening, ...unclosedParts });
+  return collapsibles.filter(({ content }) => stripTags(content) !== '' || /<img/i.test(content));
 }
 
-/** The layout of an Anki card has dealt with its template's own folds. */
-function opensFold(tag: string): boolean {
+/** Ignores elements that come from an Anki template, because `card-layout.ts` has already handled those. */
+function isCollapsibleStart(tag: string): boolean {
   const [element] = parseHtml(`${tag}</details>`);
   return typeof element === 'object' && isClosedDetails(element) && !(TEMPLATE_ATTRIBUTE in element.attributes);
 }
 
-function partsOf(inside: string): Pick<Fold, 'summary' | 'content'> {
-  const from = inside.search(/<summary[\s>]/i);
-  const end = inside.search(/<\/summary\s*>/i);
-  if (from < 0 || end < from || /<details/i.test(inside.slice(0, from))) return { summary: '', content: inside };
-  const to = inside.indexOf('>', end) + 1;
-  return { summary: inside.slice(from, to), content: inside.slice(0, from) + inside.slice(to) };
+function splitOffSummary(innerHtml: string): Pick<Collapsible, 'summary' | 'content'> {
+  const summaryStart = innerHtml.search(/<summary[\s>]/i);
+  const closingTagStart = innerHtml.search(/<\/summary\s*>/i);
+  if (summaryStart < 0 || closingTagStart < summaryStart || /<details/i.test(innerHtml.slice(0, summaryStart)))
+    return { summary: '', content: innerHtml };
+  const summaryEnd = innerHtml.indexOf('>', closingTagStart) + 1;
+  return {
+    summary: innerHtml.slice(summaryStart, summaryEnd),
+    content: innerHtml.slice(0, summaryStart) + innerHtml.slice(summaryEnd),
+  };
 }

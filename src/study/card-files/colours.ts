@@ -1,7 +1,8 @@
-/** Names the colours of CSS by their hue, so that two shades of red count as one colour. */
+/** Classifies CSS colours by hue, so that two shades of red count as the same colour. */
 import { looksLikeCode } from '#content/own-cards/looks-like-code.ts';
 
-const hues = [
+/** Each entry is the hue's upper bound in degrees (exclusive), and its name. */
+const HUE_RANGES = [
   [15, 'red'],
   [45, 'orange'],
   [70, 'yellow'],
@@ -12,7 +13,7 @@ const hues = [
   [361, 'red'],
 ] as const;
 
-const namesByHue = {
+const COLOUR_NAMES_BY_HUE = {
   red: /red|crimson|maroon|tomato|firebrick|salmon/,
   orange: /orange|coral|brown|chocolate/,
   yellow: /yellow|gold|khaki/,
@@ -22,36 +23,42 @@ const namesByHue = {
   pink: /pink|magenta|fuchsia/,
 };
 
-/** Text that was copied from a page brings the page's nearly black ink and nearly white paper, which mean nothing. */
-const LEAST_CHROMA = 60;
+/**
+ * Colours with less chroma than this (on a scale of 0 to 255) count as grey. Text copied from a web page carries the
+ * page's near-black text colour and near-white background, which don't mean anything.
+ */
+const MIN_CHROMA = 60;
 
-/** Empty for black, white, grey and whatever is no colour. */
+/** Returns '' for black, white, grey and anything that isn't a colour. */
 export function getHueName(colour: string): string {
-  const channels = channelsOf(colour);
-  if (channels === null) return Object.entries(namesByHue).find(([, names]) => names.test(colour))?.[0] ?? '';
+  const channels = parseRgbChannels(colour);
+  if (channels === null)
+    return Object.entries(COLOUR_NAMES_BY_HUE).find(([, pattern]) => pattern.test(colour))?.[0] ?? '';
   const [red = 0, green = 0, blue = 0, alpha = 1] = channels;
-  if (alpha < 0.2 || Math.max(red, green, blue) - Math.min(red, green, blue) < LEAST_CHROMA) return '';
+  if (alpha < 0.2 || Math.max(red, green, blue) - Math.min(red, green, blue) < MIN_CHROMA) return '';
   const degrees = ((Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue) * 180) / Math.PI + 360) % 360;
-  return hues.find(([end]) => degrees < end)?.[1] ?? '';
+  return HUE_RANGES.find(([upperBound]) => degrees < upperBound)?.[1] ?? '';
 }
 
-function channelsOf(colour: string): readonly number[] | null {
+function parseRgbChannels(colour: string): readonly number[] | null {
   const hex = /^#?([\da-f]{3}|[\da-f]{6})$/.exec(colour)?.[1];
   if (hex) {
-    return (hex.match(hex.length === 3 ? /./g : /../g) ?? []).map((pair) => Number.parseInt(pair.padEnd(2, pair), 16));
+    return (hex.match(hex.length === 3 ? /./g : /../g) ?? []).map((digits) =>
+      Number.parseInt(digits.padEnd(2, digits), 16),
+    );
   }
   return colour.startsWith('rgb') ? (colour.match(/[\d.]+/g) ?? []).map(Number) : null;
 }
 
-const KEYWORD =
+const CODE_KEYWORD_PATTERN =
   /^(?:def|class|function|func|fn|const|let|var|import|from|return|public|private|static|void|int|new|if|for|while|select|create|insert|update|echo|sudo|git|docker|kubectl)\b/i;
 
-/** Whether the words in each colour are those that an editor has picked out of code. */
-export function isSyntaxHighlighting(colours: ReadonlyMap<string, string>, text: string): boolean {
-  if (colours.size === 0) return false;
-  const hasKeyword = [...colours.values()].some((words) => KEYWORD.test(words));
+/** Whether the colours look like an editor's syntax highlighting. `wordsByHue` has the text in each colour. */
+export function isSyntaxHighlighting(wordsByHue: ReadonlyMap<string, string>, text: string): boolean {
+  if (wordsByHue.size === 0) return false;
+  const hasKeyword = [...wordsByHue.values()].some((words) => CODE_KEYWORD_PATTERN.test(words));
   if (hasKeyword && /\w\(|[={*]|;$| --?\w|["']$/m.test(text)) return true;
-  // The code may follow a question or an explanation.
+  // The code may come after a question or an explanation.
   const lines = text.split('\n', 200);
-  return lines.some((_, at) => looksLikeCode(lines.slice(at, at + 3).join('\n')));
+  return lines.some((_, index) => looksLikeCode(lines.slice(index, index + 3).join('\n')));
 }

@@ -1,9 +1,12 @@
-/** Recognises a row of column names. The learner can correct the result, because no list has every language. */
+/** Recognises a header row of column names. The learner can correct the result, since no list covers every language. */
 import { findLanguageCode } from './language-names.ts';
 import { dropBlankCells, containsCloze, fractionWhere } from './source-rows.ts';
 
-/** The earlier a role stands here, the surer its names are. A `term` is the question only if no column is a `question`. */
-const namesByRole = {
+/**
+ * Roles are listed from most to least certain. For example, a `term` is only the question if no column is a `question`.
+ * An underscore represents a space.
+ */
+const NAMES_BY_ROLE = {
   question: `question q front prompt frage vorderseite recto pregunta anverso frente pergunta domanda fronte vraag voorkant
     pytanie przód otázka fråga framsida spørgsmål spørsmål kysymys kérdés întrebare soru ön pertanyaan câu_hỏi вопрос питання
     ερώτηση سؤال سوال שאלה प्रश्न คำถาม 问题 問題 正面 質問 表面 表 질문 문제 앞면 side_1 side_a`,
@@ -24,7 +27,7 @@ const namesByRole = {
     kanji kana romaji reading pinyin hanzi`,
 } as const;
 
-export type ColumnRole = keyof typeof namesByRole;
+export type ColumnRole = keyof typeof NAMES_BY_ROLE;
 
 export const normaliseColumnName = (text: string): string =>
   text
@@ -32,89 +35,116 @@ export const normaliseColumnName = (text: string): string =>
     .normalize('NFKD')
     .replaceAll(/[\u0300-\u036f]/g, '');
 
-const roles = new Map(
-  Object.entries(namesByRole).flatMap(([role, names]) =>
+const ROLES_BY_NAME = new Map(
+  Object.entries(NAMES_BY_ROLE).flatMap(([role, names]) =>
     names.split(/\s+/).map((name) => [normaliseColumnName(name).replaceAll('_', ' '), role as ColumnRole] as const),
   ),
 );
 
-/** "Question", "QUESTIONS:", "front_text", "Correct answer" and "Back (English)" all name their column. */
+/** Recognises variations such as "Question", "QUESTIONS:", "front_text", "Correct answer" and "Back (English)". */
 export function findColumnRole(cell: string): ColumnRole | undefined {
   if (cell.length > 40) return undefined;
   const name = normaliseColumnName(cell)
     .replaceAll(/\(.*\)|[*:._]/g, ' ')
     .trim()
     .replace(/^(?:#|correct|card|the)\s*(?=\S)| +(?:text|side)$/g, '');
-  return roles.get(name) ?? (name.length > 3 ? roles.get(name.replace(/[sn]$/, '')) : undefined);
+  return ROLES_BY_NAME.get(name) ?? (name.length > 3 ? ROLES_BY_NAME.get(name.replace(/[sn]$/, '')) : undefined);
 }
 
-/** Whether a row names both sides of a card, which is certain enough to believe it below a title too. */
+/** Whether a row names both sides of a card. That's enough evidence to accept it as a header even below a title. */
 export function hasBothSideNames(cells: readonly string[]): boolean {
-  const found = cells.map(findColumnRole);
-  const has = (...wanted: ColumnRole[]) => wanted.some((role) => found.includes(role));
-  return has('question', 'term') && has('answer', 'meaning', 'remark');
+  const roles = cells.map(findColumnRole);
+  const hasAnyRole = (...expectedRoles: ColumnRole[]) => expectedRoles.some((role) => roles.includes(role));
+  return hasAnyRole('question', 'term') && hasAnyRole('answer', 'meaning', 'remark');
 }
 
-/** Whether the first row of a table holds names. In doubt it is a card, because a lost card is worse than a silly one. */
-export function isHeaderRow(cells: readonly string[], below: readonly (readonly string[])[]): boolean {
-  const filled = dropBlankCells(cells);
-  const known = filled.filter((cell) => cell.trim().length > 1 && findColumnRole(cell) !== undefined);
+/**
+ * Whether a table's first row is a header row. When in doubt we treat it as a card, because losing a card is worse than
+ * importing a silly one.
+ */
+export function isHeaderRow(cells: readonly string[], rowsBelow: readonly (readonly string[])[]): boolean {
+  const nonEmptyCells = dropBlankCells(cells);
+  const recognisedCells = nonEmptyCells.filter((cell) => cell.trim().length > 1 && findColumnRole(cell) !== undefined);
   if (hasBothSideNames(cells)) return true;
-  // In a deck about languages, every row names some.
-  if (looksLikeColumnNames(cells) && namesLanguage(cells) && fractionWhere(below, namesLanguage) > 0.5) return false;
-  if (new Set(known).size >= 2 || areLanguages(filled) || areNumberedAlike(filled, below)) return true;
-  if (isUnlikeOthers(cells, below)) return true;
-  if (!filled.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
-  if (known.some((cell) => findColumnRole(cell) === 'question' || findColumnRole(cell) === 'answer')) return true;
-  // In a language that we do not know, bare words above a column of questions are still names.
-  const asks = (column: number) => fractionWhere(below, (row) => looksLikeQuestion(row[column] ?? '')) >= 0.8;
-  return below.length >= 2 && filled.every((cell) => !cell.trim().includes(' ')) && cells.some((_, at) => asks(at));
+  // In a deck about languages, every row contains language names.
+  if (looksLikeColumnNames(cells) && hasLanguageName(cells) && fractionWhere(rowsBelow, hasLanguageName) > 0.5)
+    return false;
+  if (
+    new Set(recognisedCells).size >= 2 ||
+    isLanguageHeader(nonEmptyCells) ||
+    isNumberedHeader(nonEmptyCells, rowsBelow)
+  )
+    return true;
+  if (differsFromRowsBelow(cells, rowsBelow)) return true;
+  if (!nonEmptyCells.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
+  if (recognisedCells.some((cell) => findColumnRole(cell) === 'question' || findColumnRole(cell) === 'answer'))
+    return true;
+  // Even in a language that we don't know, single words above a column of questions are column names.
+  const isQuestionColumn = (column: number) =>
+    fractionWhere(rowsBelow, (row) => looksLikeQuestion(row[column] ?? '')) >= 0.8;
+  return (
+    rowsBelow.length >= 2 &&
+    nonEmptyCells.every((cell) => !cell.trim().includes(' ')) &&
+    cells.some((_, column) => isQuestionColumn(column))
+  );
 }
 
-const namesLanguage = (cells: readonly string[]): boolean => cells.some((cell) => findLanguageCode(cell) !== undefined);
+const hasLanguageName = (cells: readonly string[]): boolean =>
+  cells.some((cell) => findLanguageCode(cell) !== undefined);
 
-/** As in "de,en", "Polski,Español", "word_de,word_en" or "Term,FR". The same language twice is a card about its name. */
-function areLanguages(filled: readonly string[]): boolean {
-  if (!looksLikeColumnNames(filled)) return false;
-  const languages = filled.flatMap((cell) => findLanguageCode(cell) ?? []);
-  const areAllNames = filled.every(
+/**
+ * Matches "de,en", "Polski,Español", "word_de,word_en" or "Term,FR". A row with the same language twice is a card that
+ * translates the language's name.
+ */
+function isLanguageHeader(nonEmptyCells: readonly string[]): boolean {
+  if (!looksLikeColumnNames(nonEmptyCells)) return false;
+  const languages = nonEmptyCells.flatMap((cell) => findLanguageCode(cell) ?? []);
+  const areAllRecognised = nonEmptyCells.every(
     (cell) => findLanguageCode(cell) !== undefined || findColumnRole(cell) !== undefined,
   );
-  return new Set(languages).size > 1 || (languages.length === 1 && areAllNames);
+  return new Set(languages).size > 1 || (languages.length === 1 && areAllRecognised);
 }
 
-/** As in "Field 1,Field 2" or "col_a,col_b", unless the rows below are like that too. */
-function areNumberedAlike(filled: readonly string[], below: readonly (readonly string[])[]): boolean {
+/** Matches "Field 1,Field 2" or "col_a,col_b", unless the rows below look like that too. */
+function isNumberedHeader(nonEmptyCells: readonly string[], rowsBelow: readonly (readonly string[])[]): boolean {
   const isNumbered = (cells: readonly string[]): boolean => {
-    const [one = '', other = ''] = cells.map((cell) => cell.trim().toLowerCase());
-    const stem = /^(\p{L}{3,12}[ _-]?)[01]$|^(\p{L}{3,12}[ _-])a$/u.exec(one);
-    return stem !== null && other.slice(0, -1) === one.slice(0, -1) && /[12b]$/.test(other) && one !== other;
+    const [firstCell = '', secondCell = ''] = cells.map((cell) => cell.trim().toLowerCase());
+    const stem = /^(\p{L}{3,12}[ _-]?)[01]$|^(\p{L}{3,12}[ _-])a$/u.exec(firstCell);
+    return (
+      stem !== null &&
+      secondCell.slice(0, -1) === firstCell.slice(0, -1) &&
+      /[12b]$/.test(secondCell) &&
+      firstCell !== secondCell
+    );
   };
-  return isNumbered(filled) && !below.some(isNumbered);
+  return isNumbered(nonEmptyCells) && !rowsBelow.some(isNumbered);
 }
 
-const LEAST_OTHERS = 5;
-const wordsIn = (cell: string): number => cell.trim().slice(0, 200).split(/\s+/).length;
+const MIN_ROWS_TO_COMPARE = 5;
+const countWords = (cell: string): number => cell.trim().slice(0, 200).split(/\s+/).length;
 const isLatin = (cell: string): boolean => !/[^\P{L}\p{Script=Latin}]/u.test(cell.slice(0, 200));
 
 const isLabel = (cell: string): boolean =>
   cell.length <= 40 &&
-  wordsIn(cell) <= 3 &&
+  countWords(cell) <= 3 &&
   /\p{L}/u.test(cell) &&
   !/[?？؟.!。]\s*$/.test(cell) &&
   !containsCloze(cell);
 
-/** Whether a row could be names in some language, as the first row of most word lists could. */
+/** Whether a row could be column names in some language. That's also true of the first row of most word lists. */
 export const looksLikeColumnNames = (cells: readonly string[]): boolean =>
   dropBlankCells(cells).length > 1 && dropBlankCells(cells).every((cell) => isLabel(cell) || cell.trim() === '#');
 
-/** Whether a row has only short labels, above a column of questions, of long sentences or in another script. */
-function isUnlikeOthers(cells: readonly string[], below: readonly (readonly string[])[]): boolean {
-  if (below.length < LEAST_OTHERS || !dropBlankCells(cells).every(isLabel)) return false;
+/**
+ * Whether a row has only short labels, at least one of which is above a column of questions, long sentences or text in
+ * another script.
+ */
+function differsFromRowsBelow(cells: readonly string[], rowsBelow: readonly (readonly string[])[]): boolean {
+  if (rowsBelow.length < MIN_ROWS_TO_COMPARE || !dropBlankCells(cells).every(isLabel)) return false;
   return cells.some((name, column) => {
     const differs = (cell = ''): boolean =>
-      looksLikeQuestion(cell) || wordsIn(cell) > wordsIn(name) + 3 || isLatin(cell) !== isLatin(name);
-    return name.trim() !== '' && fractionWhere(below, (row) => differs(row[column])) >= 0.95;
+      looksLikeQuestion(cell) || countWords(cell) > countWords(name) + 3 || isLatin(cell) !== isLatin(name);
+    return name.trim() !== '' && fractionWhere(rowsBelow, (row) => differs(row[column])) >= 0.95;
   });
 }
 

@@ -1,63 +1,69 @@
-/** Guesses which columns hold the sides of a card. Each of Anki's note types has fields of its own. */
+/** Guesses which columns hold the sides of a card. Each Anki note type has its own fields, and so its own mapping. */
 import { looksLikeQuestion, type ColumnRole, findColumnRole } from './column-names.ts';
 import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
 import { findAnswerKeyColumns, isOptionColumnName } from './quiz/quiz-names.ts';
 import { dropBlankCells, type SourceRow, fractionWhere } from './source-rows.ts';
 import { type CardTable, hasSheetHeader } from './card-table.ts';
 
-/** Indexes of columns, or -1 for none. */
+/** Column indexes, or -1 for none. */
 export interface ColumnMapping {
   readonly question: number;
   readonly answer: number;
-  /** Goes below the answer. */
+  /** Extra text that goes below the answer. */
   readonly remark: number;
   readonly tags: number;
 }
 
-/** Stands for all columns without another role, which can go below the answer together. */
+/** A special index meaning every column that has no other role. They can all go below the answer. */
 export const ALL_OTHER_COLUMNS = -2;
 
-const SAMPLE_ROWS = 200;
+const MAX_SAMPLE_ROWS = 200;
 
 export const getNoteTypeName = ({ headers }: CardTable, { cells }: SourceRow): string =>
   cells[getDeclaredColumn(headers, 'notetype')]?.trim() || getHeaderValue(headers, 'notetype');
 
 export function findGuidColumn({ headers, names }: CardTable): number {
-  const declared = getDeclaredColumn(headers, 'guid');
-  return declared >= 0 ? declared : names.findIndex((name) => findColumnRole(name) === 'guid');
+  const declaredColumn = getDeclaredColumn(headers, 'guid');
+  return declaredColumn >= 0 ? declaredColumn : names.findIndex((name) => findColumnRole(name) === 'guid');
 }
 
-/** The columns that are left when those of the guid, note type, deck and tags are removed. */
+/** Lists every column except those for the GUID, note type, deck and tags. */
 export function listFieldColumns(table: CardTable): readonly number[] {
-  const taken = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(table.headers, role));
-  taken.push(findGuidColumn(table));
-  return [...table.names.keys()].filter((column) => !taken.includes(column));
+  const metadataColumns = (['notetype', 'deck', 'tags'] as const).map((role) => getDeclaredColumn(table.headers, role));
+  metadataColumns.push(findGuidColumn(table));
+  return [...table.names.keys()].filter((column) => !metadataColumns.includes(column));
 }
 
-/** The first rows of each note type. A file without note types has one, whose name is empty. */
+/** Returns the first rows of each note type. A file without note types has a single entry, with an empty name. */
 export function sampleRowsByNoteType(table: CardTable): ReadonlyMap<string, readonly SourceRow[]> {
   const samples = new Map<string, SourceRow[]>();
   for (const row of table.rows) {
-    const type = getNoteTypeName(table, row);
-    const sample = samples.get(type) ?? [];
-    if (sample.length < SAMPLE_ROWS) sample.push(row);
-    samples.set(type, sample);
+    const noteType = getNoteTypeName(table, row);
+    const sample = samples.get(noteType) ?? [];
+    if (sample.length < MAX_SAMPLE_ROWS) sample.push(row);
+    samples.set(noteType, sample);
   }
   return samples;
 }
 
-/** What the guesses have to go by. */
-interface Clues {
+/** The evidence that the guesses are based on. */
+interface ColumnEvidence {
+  /** The columns that could hold a side, from `listFieldColumns`. */
   readonly fields: readonly number[];
+  /** The `named…` fields are the columns that have that role according to their name, if any. */
   readonly namedQuestion: number | undefined;
   readonly namedAnswer: number | undefined;
   readonly namedTags: number | undefined;
-  /** The filled cells of a column in the sample. */
+  /** Returns a column's non-empty cells in the sample. */
   readonly cellsOf: (column: number) => readonly string[];
+  /** Whether at least half of a column's cells in the sample are non-empty. */
   readonly isFull: (column: number) => boolean;
 }
 
-/** A multiple-choice question is answered by its key or, if the options themselves are flagged, by those. */
+/**
+ * For multiple-choice questions, the answer column is the answer key or, if the correct options are flagged instead,
+ * the first column of options.
+ */
 export function guessColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
   const columns = guessPlainColumns(table, sample);
   if (!sample.some(({ quiz }) => quiz)) return columns;
@@ -69,88 +75,105 @@ export function guessColumns(table: CardTable, sample: readonly SourceRow[]): Co
 /** The guess for a table without multiple-choice questions. */
 export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]): ColumnMapping {
   const fields = listFieldColumns(table);
-  const cellsOf = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
-  // Beside a column called "Answer", one called "A" holds the first option of a quiz.
-  const byName = fields.toSorted(
-    (one, other) => Number(table.names[one]?.length === 1) - Number(table.names[other]?.length === 1),
+  const getCells = (column: number) => dropBlankCells(sample.map(({ cells }) => cells[column]?.slice(-500) ?? ''));
+  // If there's a column called "Answer", one called "A" is a quiz's first option, so one-letter names sort last.
+  const rankedFields = fields.toSorted(
+    (a, b) => Number(table.names[a]?.length === 1) - Number(table.names[b]?.length === 1),
   );
-  const named = (...roles: ColumnRole[]) =>
-    roles.flatMap((role) => byName.filter((column) => findColumnRole(table.names[column] ?? '') === role))[0];
-  const clues: Clues = {
+  const findNamedColumn = (...roles: ColumnRole[]) =>
+    roles.flatMap((role) => rankedFields.filter((column) => findColumnRole(table.names[column] ?? '') === role))[0];
+  const evidence: ColumnEvidence = {
     fields,
-    namedQuestion: table.sideColumns?.question ?? named('question', 'term'),
-    namedAnswer: table.sideColumns?.answer ?? named('answer', 'meaning'),
-    namedTags: named('tags', 'topic'),
-    cellsOf,
-    isFull: (column) => cellsOf(column).length >= sample.length / 2,
+    namedQuestion: table.sideColumns?.question ?? findNamedColumn('question', 'term'),
+    namedAnswer: table.sideColumns?.answer ?? findNamedColumn('answer', 'meaning'),
+    namedTags: findNamedColumn('tags', 'topic'),
+    cellsOf: getCells,
+    isFull: (column) => getCells(column).length >= sample.length / 2,
   };
-  const { question, answer } = guessSides(clues);
-  const remark = named('remark') ?? -1;
-  const asks = (column: number) => fractionWhere(cellsOf(column), looksLikeQuestion);
-  const isNamed = table.headers.isAnki || clues.namedAnswer !== undefined || clues.namedQuestion !== undefined;
-  const isSwapped = !isNamed && asks(answer) > 0.5 && asks(question) === 0;
+  const { question, answer } = guessSides(evidence);
+  const remark = findNamedColumn('remark') ?? -1;
+  const getQuestionFraction = (column: number) => fractionWhere(getCells(column), looksLikeQuestion);
+  const isOrderKnown =
+    table.headers.isAnki || evidence.namedAnswer !== undefined || evidence.namedQuestion !== undefined;
+  const isSwapped = !isOrderKnown && getQuestionFraction(answer) > 0.5 && getQuestionFraction(question) === 0;
   return {
     ...(isSwapped ? { question: answer, answer: question } : { question, answer }),
     remark: remark === answer ? -1 : remark,
-    tags: guessTags(table, clues, Math.max(question, answer)),
+    tags: guessTags(table, evidence, Math.max(question, answer)),
   };
 }
 
-function guessSides(clues: Clues): Pick<ColumnMapping, 'question' | 'answer'> {
-  const { fields, namedQuestion, namedAnswer, namedTags, cellsOf, isFull } = clues;
-  const isFree = (column: number) => column !== namedAnswer && column !== namedTags;
-  const worded = fields.filter((column) => column !== namedTags && cellsOf(column).some(hasWords));
-  const open = (worded.length < 2 ? fields : worded).filter(isFree);
-  // A column of numbers or of topics often comes before the question.
-  const candidates = (namedAnswer === undefined ? open.slice(0, -1) : open).filter(isFull);
+function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 'answer'> {
+  const { fields, namedQuestion, namedAnswer, namedTags, cellsOf: getCells, isFull: isMostlyFilled } = evidence;
+  const isUnassigned = (column: number) => column !== namedAnswer && column !== namedTags;
+  const textColumns = fields.filter((column) => column !== namedTags && getCells(column).some(hasWords));
+  const availableColumns = (textColumns.length < 2 ? fields : textColumns).filter(isUnassigned);
+  // A column of numbers or topics often comes before the question.
+  const candidates = (namedAnswer === undefined ? availableColumns.slice(0, -1) : availableColumns).filter(
+    isMostlyFilled,
+  );
   const question =
     namedQuestion ??
-    candidates.find((column) => fractionWhere(cellsOf(column), looksLikeQuestion) > 0.5) ??
-    candidates.find((column) => worded.length > 2 && isVaried(cellsOf(column))) ??
-    open[0] ??
-    fields.find(isFree) ??
+    candidates.find((column) => fractionWhere(getCells(column), looksLikeQuestion) > 0.5) ??
+    candidates.find((column) => textColumns.length > 2 && isVaried(getCells(column))) ??
+    availableColumns[0] ??
+    fields.find(isUnassigned) ??
     -1;
-  const later = open.filter((column) => column > question);
-  const isCloze = fractionWhere(cellsOf(question), (cell) => cell.includes('{{c')) > 0.5;
-  const next = isCloze ? fields.find((column) => column > question && column !== namedTags) : later.find(isFull);
-  return { question, answer: namedAnswer ?? next ?? later[0] ?? fields.find((column) => column > question) ?? -1 };
+  const laterColumns = availableColumns.filter((column) => column > question);
+  const isCloze = fractionWhere(getCells(question), (cell) => cell.includes('{{c')) > 0.5;
+  const nextColumn = isCloze
+    ? fields.find((column) => column > question && column !== namedTags)
+    : laterColumns.find(isMostlyFilled);
+  return {
+    question,
+    answer: namedAnswer ?? nextColumn ?? laterColumns[0] ?? fields.find((column) => column > question) ?? -1,
+  };
 }
 
-function guessTags(table: CardTable, { fields, namedTags, cellsOf }: Clues, lastSide: number): number {
-  const declared = getDeclaredColumn(table.headers, 'tags');
-  if (declared >= 0) return declared;
+function guessTags(
+  table: CardTable,
+  { fields, namedTags, cellsOf: getCells }: ColumnEvidence,
+  lastSideColumn: number,
+): number {
+  const declaredColumn = getDeclaredColumn(table.headers, 'tags');
+  if (declaredColumn >= 0) return declaredColumn;
   if (namedTags !== undefined) return namedTags;
-  const last = table.separator === '\t' ? table.names.length - 1 : table.typicalColumnCount - 1;
-  return !hasSheetHeader(table) && last > lastSide && fields.includes(last) && areTags(cellsOf(last)) ? last : -1;
+  const lastColumn = table.separator === '\t' ? table.names.length - 1 : table.typicalColumnCount - 1;
+  return !hasSheetHeader(table) &&
+    lastColumn > lastSideColumn &&
+    fields.includes(lastColumn) &&
+    looksLikeTags(getCells(lastColumn))
+    ? lastColumn
+    : -1;
 }
 
-/** The fields that have text in some row whose note type does not use them. */
+/** Finds the columns that have text in at least one row whose note type doesn't use them. */
 export function findUnusedColumns(
   table: CardTable,
   columnsByType: ReadonlyMap<string, ColumnMapping>,
 ): readonly number[] {
-  const areOptions = table.names.map(isOptionColumnName);
+  const isOptionByColumn = table.names.map(isOptionColumnName);
   const isUsed = (row: SourceRow, column: number) =>
-    (row.quiz !== undefined && areOptions[column] === true) ||
+    (row.quiz !== undefined && isOptionByColumn[column] === true) ||
     Object.values(columnsByType.get(getNoteTypeName(table, row)) ?? {}).some(
-      (used) => used === column || used === ALL_OTHER_COLUMNS,
+      (mappedColumn) => mappedColumn === column || mappedColumn === ALL_OTHER_COLUMNS,
     );
-  // In other files, cells beyond the usual ones get a remark of their own.
-  const isRagged = table.separator === '\t' || getDeclaredColumn(table.headers, 'notetype') >= 0;
+  // In any other file, a row with more cells than usual gets its own warning.
+  const allowsUnevenRows = table.separator === '\t' || getDeclaredColumn(table.headers, 'notetype') >= 0;
   return listFieldColumns(table)
-    .filter((column) => isRagged || column < table.typicalColumnCount)
+    .filter((column) => allowsUnevenRows || column < table.typicalColumnCount)
     .filter((column) => table.rows.some((row) => row.cells[column]?.trim() && !isUsed(row, column)));
 }
 
 const hasWords = (cell: string): boolean => cell.replaceAll(/<img[^>]*>|\[sound:[^\]]*\]/g, '').trim() !== '';
 
-/** Neither running numbers nor a few repeated values. */
+/** Whether the cells are neither serial numbers nor a few repeated values. */
 const isVaried = (cells: readonly string[]): boolean =>
   fractionWhere(cells, (cell) => /^\s*[a-z]{0,3}[-_]?\d+\.?\s*$/i.test(cell)) < 0.9 &&
   new Set(cells).size > cells.length / 2;
 
-/** Tags are not sentences, and either they repeat or they are written like identifiers. */
-function areTags(cells: readonly string[]): boolean {
+/** Tags aren't sentences, and they either repeat or look like identifiers. */
+function looksLikeTags(cells: readonly string[]): boolean {
   if (cells.length === 0 || fractionWhere(cells, (cell) => /[<>?!。]|\.\s*$/.test(cell)) > 0.05) return false;
   const words = cells.flatMap((cell) => cell.trim().split(/[\s,]+/));
   if (words.every((word) => /^[\d.]+$/.test(word))) return false;

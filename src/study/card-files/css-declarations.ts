@@ -1,14 +1,14 @@
-/** Reads those declarations of CSS that decide what a card shows, and spells their shorthands out. */
+/** Parses the CSS declarations that affect what a card shows, and expands their shorthands. */
 
 export type CssDeclaration = readonly [property: string, value: string, isImportant: boolean];
 
-/** The value of each property that is set for an element. */
+/** The value of each property that's set on an element. */
 export type CssStyle = Readonly<Partial<Record<string, string>>>;
 
-const KNOWN =
+const SUPPORTED_PROPERTY_PATTERN =
   /^(?:display|visibility|opacity|(?:background-)?color|margin-(?:left|right)|padding-left|white-space|list-style-type|font-(?:family|weight|style)|text-decoration|vertical-align|top|bottom|border-(?:top|bottom)|transform)$/;
 
-const synonyms: ReadonlyMap<string, string> = new Map([
+const PROPERTY_ALIASES: ReadonlyMap<string, string> = new Map([
   ['background', 'background-color'],
   ['margin-inline-start', 'margin-left'],
   ['padding-inline-start', 'padding-left'],
@@ -16,21 +16,28 @@ const synonyms: ReadonlyMap<string, string> = new Map([
   ['white-space-collapse', 'white-space'],
 ]);
 
-const LONGEST_VALUE = 300;
+const MAX_VALUE_LENGTH = 300;
 
 export const parseCssDeclarations = (text: string): readonly CssDeclaration[] =>
   text.split(';').flatMap((declaration) => {
-    const [name = '', written = ''] = declaration.split(':', 2);
+    const [name = '', rawValue = ''] = declaration.split(':', 2);
     const property = name.trim().toLowerCase();
-    const value = written.slice(0, LONGEST_VALUE).replace(/!.*/s, '').trim();
-    const isMarker = property.startsWith('list-style') && /^["']/.test(value);
-    const longhands = longhandsOf(synonyms.get(property) ?? property, isMarker ? value : value.toLowerCase());
-    return Object.entries(longhands).map(([key, each = '']): CssDeclaration => [key, each, written.includes('!')]);
+    const value = rawValue.slice(0, MAX_VALUE_LENGTH).replace(/!.*/s, '').trim();
+    const isCustomMarker = property.startsWith('list-style') && /^["']/.test(value);
+    const longhands = expandShorthand(
+      PROPERTY_ALIASES.get(property) ?? property,
+      isCustomMarker ? value : value.toLowerCase(),
+    );
+    return Object.entries(longhands).map(([longhand, longhandValue = '']): CssDeclaration => [
+      longhand,
+      longhandValue,
+      rawValue.includes('!'),
+    ]);
   });
 
-function longhandsOf(property: string, value: string): CssStyle {
-  if (KNOWN.test(property)) return { [property]: value };
-  if (property === 'list-style') return { 'list-style-type': listTypeIn(value) };
+function expandShorthand(property: string, value: string): CssStyle {
+  if (SUPPORTED_PROPERTY_PATTERN.test(property)) return { [property]: value };
+  if (property === 'list-style') return { 'list-style-type': extractListType(value) };
   if (property === 'font') {
     return {
       'font-family': value,
@@ -39,22 +46,30 @@ function longhandsOf(property: string, value: string): CssStyle {
     };
   }
   if (property !== 'margin' && property !== 'padding') return {};
-  // With fewer than four values, both sides are alike, which makes a box and not an indent.
+  // With fewer than four values, left and right are equal, which makes a box rather than an indent.
   return { [`${property}-left`]: value.split(/\s+/)[3] ?? '0' };
 }
 
-function listTypeIn(shorthand: string): string {
+function extractListType(shorthand: string): string {
   if (/^["']/.test(shorthand)) return shorthand;
   const words = shorthand.split(/\s+/).filter((word) => /^(?!inside|outside)[a-z-]+$/.test(word));
   return words.find((word) => word !== 'none') ?? words[0] ?? 'disc';
 }
 
-const pixelsPerUnit: Readonly<Record<string, number>> = { px: 1, pt: 4 / 3, em: 16, rem: 16, in: 96, cm: 38, mm: 3.8 };
+const PIXELS_PER_UNIT: Readonly<Record<string, number>> = {
+  px: 1,
+  pt: 4 / 3,
+  em: 16,
+  rem: 16,
+  in: 96,
+  cm: 38,
+  mm: 3.8,
+};
 
-/** 0 for whatever is no positive length. */
+/** Returns 0 for anything that isn't a positive length. */
 export function parsePixels(length = ''): number {
   const [, number = '', unit = ''] = /^(\d+|\d*\.\d+)(px|pt|r?em|in|[cm]m)$/.exec(length) ?? [];
-  return Number(number) * (pixelsPerUnit[unit] ?? 0);
+  return Number(number) * (PIXELS_PER_UNIT[unit] ?? 0);
 }
 
 export const isInvisible = ({ display, visibility, opacity, color }: CssStyle): boolean =>

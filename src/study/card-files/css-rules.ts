@@ -1,61 +1,66 @@
 /**
- * Works out the style of an element from its attributes and from simple rules: those that select by names, classes and
- * ids, also of outer elements. Rules that depend on a state or on the screen are ignored.
+ * Computes an element's style from its attributes and from simple CSS rules: those that select the element and its
+ * ancestors by tag name, class and ID. Rules that depend on a state or on the screen are ignored.
  */
 import { type CssDeclaration, parseCssDeclarations, type CssStyle } from './css-declarations.ts';
 import type { HtmlElement } from './html-tree.ts';
 
-/** Each step of a selector, from the outside in, such as `['div', '.back']`. `>` stands between a parent and its child. */
+/**
+ * A selector's steps, outermost first. Each step is a list of keys, such as `['div', '.back']`. The child combinator
+ * `>` is a step of its own.
+ */
 type Selector = readonly (readonly string[])[];
 
-interface Rule {
+interface CssRule {
   readonly selector: Selector;
   readonly specificity: number;
   readonly order: number;
   readonly declarations: readonly CssDeclaration[];
 }
 
-/** Its rules by one name, class or id that the selected element must have. */
-export type ParsedStylesheet = ReadonlyMap<string, readonly Rule[]>;
+/** A stylesheet's rules, indexed by one tag name, class or ID that the selected element must have. */
+export type ParsedStylesheet = ReadonlyMap<string, readonly CssRule[]>;
 
-/** What applies to a side of a card. */
+/** The CSS context of one side of a card. */
 export interface StyleContext {
   readonly sheets: readonly ParsedStylesheet[];
-  /** The elements around the side, each as the result of `keysOf`. */
+  /** The elements that enclose the side, outermost first, in the form that `getSelectorKeys` returns. */
   readonly outer: readonly ReadonlySet<string>[];
 }
 
 export const emptyStyleContext: StyleContext = { sheets: [], outer: [] };
 
-/** These limits keep the work for one element small, whatever the sheet. */
-const MOST_RULES_PER_KEY = 60;
-const LONGEST_SELECTOR = 200;
+/** These two limits bound the work per element, however large the stylesheet is. */
+const MAX_RULES_PER_KEY = 60;
+const MAX_SELECTOR_LENGTH = 200;
 
 export function parseCardStylesheet(css: string): ParsedStylesheet {
-  const sheet = new Map<string, Rule[]>();
-  for (const [order, { selector, declarations }] of blocksIn(css).flatMap(rulesOf).entries()) {
+  const sheet = new Map<string, CssRule[]>();
+  for (const [order, { selector, declarations }] of findTopLevelBlocks(css).flatMap(parseBlockRules).entries()) {
     const key = selector.at(-1)?.at(-1) ?? '';
     const rules = sheet.get(key) ?? [];
-    if (rules.length < MOST_RULES_PER_KEY) {
-      rules.push({ selector, specificity: specificityOf(selector), order, declarations });
+    if (rules.length < MAX_RULES_PER_KEY) {
+      rules.push({ selector, specificity: computeSpecificity(selector), order, declarations });
     }
     sheet.set(key, rules);
   }
   return sheet;
 }
 
-interface Block {
+interface CssBlock {
+  /** The selector list. */
   readonly head: string;
+  /** The declarations between the braces. */
   readonly body: string;
 }
 
-/** The blocks that neither hold another one nor stand in one, as those of `@media` do. */
-function blocksIn(css: string): readonly Block[] {
-  const blocks: Block[] = [];
+/** Skips blocks that are nested or contain other blocks, such as `@media` and the rules inside it. */
+function findTopLevelBlocks(css: string): readonly CssBlock[] {
+  const blocks: CssBlock[] = [];
   let depth = 0;
   let head = '';
-  const withoutComments = css.replaceAll(/\/\*[^]*?(?:\*\/|$)|<!--|-->/g, '');
-  for (const [, text = '', brace] of withoutComments.matchAll(/([^{}]*)([{}]|$)/g)) {
+  const cssWithoutComments = css.replaceAll(/\/\*[^]*?(?:\*\/|$)|<!--|-->/g, '');
+  for (const [, text = '', brace] of cssWithoutComments.matchAll(/([^{}]*)([{}]|$)/g)) {
     if (brace === '{') {
       head = depth === 0 ? text.slice(text.lastIndexOf(';') + 1) : '';
       depth++;
@@ -67,65 +72,75 @@ function blocksIn(css: string): readonly Block[] {
   return blocks;
 }
 
-/** Stands for the kind of numbers that a rule draws in front of an element, in the place of a list's own markers. */
+/** A pseudo-property for the counter style that a rule draws in front of an element, replacing a list's markers. */
 export const COUNTER_PROPERTY = 'counter';
 
-/** Stands for the text that a rule draws before or after an element. */
+/** A pseudo-property for the text that a rule generates before or after an element. */
 export const CONTENT_PROPERTY = 'content';
 
-function rulesOf({ head, body }: Block): readonly Pick<Rule, 'selector' | 'declarations'>[] {
+function parseBlockRules({ head, body }: CssBlock): readonly Pick<CssRule, 'selector' | 'declarations'>[] {
   const counter = /counter\([\w-]+(?:, ?([\w-]+))?\)/.exec(body);
   const declarations: readonly CssDeclaration[] = counter
     ? [[COUNTER_PROPERTY, counter[1] ?? 'decimal', false]]
     : parseCssDeclarations(body);
-  const generated = counter ? undefined : /\bcontent: ?(["'])(?!\1)(.{1,40}?)\1/.exec(body)?.[2]?.trim();
-  return head.split(',').flatMap((text) => {
-    const element = text.replace(counter ? /::?(?:before|marker)/ : /::?(?:before|after)/, '');
-    if (counter || element === text) return rulesFor(element, declarations);
-    return generated ? rulesFor(element, [[CONTENT_PROPERTY, generated, false]]) : [];
+  const generatedText = counter ? undefined : /\bcontent: ?(["'])(?!\1)(.{1,40}?)\1/.exec(body)?.[2]?.trim();
+  return head.split(',').flatMap((selectorText) => {
+    const baseSelector = selectorText.replace(counter ? /::?(?:before|marker)/ : /::?(?:before|after)/, '');
+    if (counter || baseSelector === selectorText) return buildRules(baseSelector, declarations);
+    return generatedText ? buildRules(baseSelector, [[CONTENT_PROPERTY, generatedText, false]]) : [];
   });
 }
 
-const rulesFor = (text: string, declarations: readonly CssDeclaration[]): ReturnType<typeof rulesOf> =>
-  declarations.length === 0 ? [] : selectorsIn(text).map((selector) => ({ selector, declarations }));
+const buildRules = (
+  selectorText: string,
+  declarations: readonly CssDeclaration[],
+): ReturnType<typeof parseBlockRules> =>
+  declarations.length === 0 ? [] : parseSelector(selectorText).map((selector) => ({ selector, declarations }));
 
-function selectorsIn(text: string): readonly Selector[] {
-  if (text.length > LONGEST_SELECTOR || /[^\p{L}\p{N}\s_.#>-]/u.test(text)) return [];
+/** Returns a list of one, or an empty list if the selector is too long or isn't supported. */
+function parseSelector(text: string): readonly Selector[] {
+  if (text.length > MAX_SELECTOR_LENGTH || /[^\p{L}\p{N}\s_.#>-]/u.test(text)) return [];
   const steps = text.match(/>|[^\s>]+/g) ?? [];
   return [steps.map((step) => step.split(/(?=[.#])/).map((key) => (/^[.#]/.test(key) ? key : key.toLowerCase())))];
 }
 
-const specificityOf = (selector: Selector): number =>
+const computeSpecificity = (selector: Selector): number =>
   selector.flat().reduce((sum, key) => sum + ({ '#': 10_000, '.': 100, '>': 0 }[key.charAt(0)] ?? 1), 0);
 
+/** Returns the simple selectors that match an element: its tag name, `#id` and each `.class`. */
 export const getSelectorKeys = ({ name, attributes: { id, class: classes = '' } }: HtmlElement): ReadonlySet<string> =>
-  new Set([name, ...(id ? [`#${id}`] : []), ...(classes.match(/\S+/g) ?? []).map((each) => `.${each}`)]);
+  new Set([name, ...(id ? [`#${id}`] : []), ...(classes.match(/\S+/g) ?? []).map((className) => `.${className}`)]);
 
-/** `path` has the keys of the elements from the outermost down to this one. */
+/** `path` has the selector keys of each element, from the outermost one down to `element`. */
 export function computeElementStyle(
   element: HtmlElement,
   path: StyleContext['outer'],
   sheets: readonly ParsedStylesheet[],
 ): CssStyle {
-  const style = styleOfAttributes(element);
+  const style = getDefaultStyle(element);
   const keys = [...(path.at(-1) ?? [])].filter((key) => sheets.some((sheet) => sheet.has(key)));
-  const own = element.attributes['style'];
-  if (keys.length === 0 && own === undefined) return style;
+  const inlineStyle = element.attributes['style'];
+  if (keys.length === 0 && inlineStyle === undefined) return style;
   const rules = sheets
-    .flatMap((sheet) => keys.flatMap((key) => sheet.get(key) ?? []).sort((one, other) => one.order - other.order))
-    .filter(({ selector }) => selects(selector, path))
-    .sort((one, other) => one.specificity - other.specificity);
-  const all = [...rules.flatMap(({ declarations }) => declarations), ...parseCssDeclarations(own ?? '')];
-  for (const [property, value] of [...all, ...all.filter(([, , isImportant]) => isImportant)]) style[property] = value;
+    .flatMap((sheet) => keys.flatMap((key) => sheet.get(key) ?? []).sort((a, b) => a.order - b.order))
+    .filter(({ selector }) => matchesSelector(selector, path))
+    .sort((a, b) => a.specificity - b.specificity);
+  const allDeclarations = [
+    ...rules.flatMap(({ declarations }) => declarations),
+    ...parseCssDeclarations(inlineStyle ?? ''),
+  ];
+  // Apply the `!important` declarations a second time, so that they win.
+  for (const [property, value] of [...allDeclarations, ...allDeclarations.filter(([, , isImportant]) => isImportant)])
+    style[property] = value;
   return style;
 }
 
-const listTypes: ReadonlyMap<string, string> = new Map(
+const LIST_STYLES_BY_TYPE_ATTRIBUTE: ReadonlyMap<string, string> = new Map(
   Object.entries({ 1: 'decimal', a: 'lower-alpha', A: 'upper-alpha', i: 'lower-roman', I: 'upper-roman' }),
 );
 
-/** What a browser gives an element before any rule applies. */
-function styleOfAttributes({ name, attributes }: HtmlElement): Record<string, string> {
+/** Returns the style that a browser derives from an element's tag and attributes, before any rule applies. */
+function getDefaultStyle({ name, attributes }: HtmlElement): Record<string, string> {
   const { hidden, color, face, type = '' } = attributes;
   const style: Record<string, string> = {};
   if (hidden !== undefined) style['display'] = 'none';
@@ -133,25 +148,25 @@ function styleOfAttributes({ name, attributes }: HtmlElement): Record<string, st
   if (face !== undefined) style['font-family'] = face.toLowerCase();
   if (name === 'pre') style['white-space'] = 'pre';
   if (name === 'dd') style['margin-left'] = '40px';
-  if (name === 'ol') style['list-style-type'] = listTypes.get(type) ?? 'decimal';
+  if (name === 'ol') style['list-style-type'] = LIST_STYLES_BY_TYPE_ATTRIBUTE.get(type) ?? 'decimal';
   if (name === 'ul') style['list-style-type'] = type === 'none' ? type : 'disc';
-  if (name === 'li' && type !== '') style['list-style-type'] = listTypes.get(type) ?? 'disc';
+  if (name === 'li' && type !== '') style['list-style-type'] = LIST_STYLES_BY_TYPE_ATTRIBUTE.get(type) ?? 'disc';
   return style;
 }
 
-function selects(selector: Selector, path: StyleContext['outer']): boolean {
-  let at = path.length - 1;
-  let mustBeNext = true;
+function matchesSelector(selector: Selector, path: StyleContext['outer']): boolean {
+  let pathIndex = path.length - 1;
+  let mustMatchDirectly = true;
   for (const step of selector.toReversed()) {
     if (step[0] === '>') {
-      mustBeNext = true;
+      mustMatchDirectly = true;
       continue;
     }
-    const fits = (): boolean => step.every((key) => path[at]?.has(key));
-    if (!mustBeNext) while (at >= 0 && !fits()) at--;
-    if (!fits()) return false;
-    at--;
-    mustBeNext = false;
+    const matchesStep = (): boolean => step.every((key) => path[pathIndex]?.has(key));
+    if (!mustMatchDirectly) while (pathIndex >= 0 && !matchesStep()) pathIndex--;
+    if (!matchesStep()) return false;
+    pathIndex--;
+    mustMatchDirectly = false;
   }
   return true;
 }

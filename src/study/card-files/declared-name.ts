@@ -1,30 +1,32 @@
-/** The name that a file gives its own deck. It's only a suggestion, so it never affects a card's identity or tags. */
+/** Finds the deck name that a file declares. It's only a suggestion, so it never affects a card's identity or tags. */
 import { findGuidColumn } from './columns.ts';
 import { getDeclaredColumn, getHeaderValue } from './file-headers.ts';
 import type { CardTable } from './card-table.ts';
 
-/** Names that say less than the file's name probably does. */
-const GENERIC = /^(?:default|untitled|(?:my |anki )?(?:(?:flash ?)?cards|deck|notes|questions|quiz))$/i;
+/** Names that are probably less informative than the file's name. */
+const GENERIC_NAME_PATTERN = /^(?:default|untitled|(?:my |anki )?(?:(?:flash ?)?cards|deck|notes|questions|quiz))$/i;
 
-/** What all of these decks have in common: "Birds" for `Birds::Owls` and `Birds::Gulls`. Empty if there's nothing. */
+/** Returns the decks' common parent, such as "Birds" for `Birds::Owls` and `Birds::Gulls`, or '' if there isn't one. */
 export function findCommonDeckName(decks: readonly string[]): string {
-  const [first = [], ...others] = Array.from(new Set(decks), (deck) =>
+  const [firstPath = [], ...otherPaths] = Array.from(new Set(decks), (deck) =>
     deck
       .replaceAll(/\s+/g, ' ')
       .split('::')
       .map((part) => part.trim()),
   );
-  const end = first.findIndex((part, at) => others.some((other) => other[at] !== part));
-  return (end < 0 ? first : first.slice(0, end)).filter((part) => part !== '' && !GENERIC.test(part)).join(': ');
+  const mismatchIndex = firstPath.findIndex((part, index) => otherPaths.some((path) => path[index] !== part));
+  return (mismatchIndex < 0 ? firstPath : firstPath.slice(0, mismatchIndex))
+    .filter((part) => part !== '' && !GENERIC_NAME_PATTERN.test(part))
+    .join(': ');
 }
 
-/** From the title around a JSON list, a deck column or Anki's `#deck` header. */
+/** Takes the name from the title around a JSON list, a deck column or Anki's `#deck` header. */
 export function findTableDeckName(table: CardTable): string {
   const { headers, names, rows, title } = table;
   // Quorum's own exports put all cards into a deck called Quorum.
   if (rows[0]?.cells[findGuidColumn(table)]?.startsWith('quorum-')) return '';
-  const declared = getDeclaredColumn(headers, 'deck');
-  const column = declared >= 0 ? declared : names.findIndex((name) => /^deck(?:[ _-]?name)?$/i.test(name));
-  const usual = getHeaderValue(headers, 'deck');
-  return title || findCommonDeckName(rows.map(({ cells }) => cells[column]?.trim() || usual));
+  const declaredColumn = getDeclaredColumn(headers, 'deck');
+  const column = declaredColumn >= 0 ? declaredColumn : names.findIndex((name) => /^deck(?:[ _-]?name)?$/i.test(name));
+  const defaultDeck = getHeaderValue(headers, 'deck');
+  return title || findCommonDeckName(rows.map(({ cells }) => cells[column]?.trim() || defaultDeck));
 }

@@ -1,24 +1,31 @@
 /**
- * A formatted side travels as HTML for Anki, inside an element that also holds its Markdown, so that Quorum reads exactly
- * the same card again. A checksum shows whether somebody has edited the HTML since, which then counts instead.
+ * A formatted side is exported as HTML for Anki, inside an element that also holds its Markdown source, so that Quorum
+ * can re-import exactly the same card. A checksum detects whether the HTML has been edited since, in which case the
+ * HTML is used instead.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import { toHtmlEntity, escapeForSpreadsheet } from './anki-text-export.ts';
 
-/** Neither Anki, which looks for gaps, formulas and sounds everywhere, nor a spreadsheet finds anything in the copy. */
-const ACTIVE_SIGNS = /["&<>{}[\\=+@＝＋－＠\uFFFD\p{Cc}-]/gu;
-/** Control characters would make the file look binary, and U+FFFD would make it look like another encoding. */
-const UNSAFE = /\uFFFD|\p{Cc}|\[(?=sound:|anki:|\[type:)/gu;
+/**
+ * Characters to escape in the embedded Markdown, so that neither a spreadsheet nor Anki interprets it. Anki looks for
+ * clozes, formulas and sounds everywhere, even in attributes.
+ */
+const MARKDOWN_ESCAPE_PATTERN = /["&<>{}[\\=+@＝＋－＠\uFFFD\p{Cc}-]/gu;
+/**
+ * Characters to escape in the HTML. Control characters would make the file look binary, and U+FFFD would make it look
+ * like another encoding. The brackets would start one of Anki's own tags.
+ */
+const HTML_ESCAPE_PATTERN = /\uFFFD|\p{Cc}|\[(?=sound:|anki:|\[type:)/gu;
 
 export function embedMarkdown(html: string, markdown: string): string {
-  const inside = escapeForSpreadsheet(escapeForSpreadsheet(html).replaceAll(UNSAFE, toHtmlEntity));
-  return `<div data-markdown="${markdown.replaceAll(ACTIVE_SIGNS, toHtmlEntity)}" data-checksum="${computeChecksum(inside)}">${inside}</div>`;
+  const innerHtml = escapeForSpreadsheet(escapeForSpreadsheet(html).replaceAll(HTML_ESCAPE_PATTERN, toHtmlEntity));
+  return `<div data-markdown="${markdown.replaceAll(MARKDOWN_ESCAPE_PATTERN, toHtmlEntity)}" data-checksum="${computeChecksum(innerHtml)}">${innerHtml}</div>`;
 }
 
-/** The Markdown of a cell that `withMarkdown` has written, or `null`. */
+/** Returns the Markdown in a cell written by `embedMarkdown`, or `null` if there's none or the HTML has been edited. */
 export function extractEmbeddedMarkdown(cell: string): string | null {
-  const [, copy, checksum, inside = ''] =
+  const [, escapedMarkdown, checksum, innerHtml = ''] =
     /^<div data-markdown="([^"]*)" data-checksum="(\w+)">([^]*)<\/div>$/.exec(cell) ?? [];
-  if (copy === undefined || computeChecksum(inside) !== checksum) return null;
-  return copy.replaceAll(/&#(\d{1,5});/g, (_, code: string) => String.fromCodePoint(Number(code)));
+  if (escapedMarkdown === undefined || computeChecksum(innerHtml) !== checksum) return null;
+  return escapedMarkdown.replaceAll(/&#(\d{1,5});/g, (_, code: string) => String.fromCodePoint(Number(code)));
 }

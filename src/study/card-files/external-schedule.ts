@@ -1,4 +1,4 @@
-/** Translates what another app knows about a card into our memory and due day. */
+/** Converts a card's schedule from another app to our memory state and due day. */
 import { MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { type ImportedMemory, MAX_INTERVAL_TO_STABILITY_RATIO } from '#study/scheduling/imported-memory.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -7,34 +7,36 @@ export interface ExternalSchedule {
   readonly dueDay: StudyDay;
   readonly lastDay: StudyDay;
   readonly intervalDays: number;
-  /** How many times the scheduler SM-2 lets the interval grow, or 0 if that is not known. */
+  /** The SM-2 ease, which is the factor by which the interval grows, or 0 if unknown. */
   readonly ease: number;
-  /** Only an app with FSRS has these. */
+  /** Stability and difficulty are only available from apps that use FSRS. */
   readonly stability?: number | undefined;
   readonly difficulty?: number | undefined;
 }
 
-export const clamp = (value: number, least: number, most: number): number => Math.min(Math.max(value, least), most);
+export const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max);
 
-export function toImportedMemory(other: ExternalSchedule, today: StudyDay): ImportedMemory {
-  const intervalDays = clamp(other.intervalDays, 1, MAX_INTERVAL_DAYS);
-  const lastDay = Math.floor(clamp(other.lastDay, 0, today));
-  const dueDay = Math.floor(clamp(other.dueDay, lastDay, lastDay + MAX_INTERVAL_DAYS));
-  // A due date that was set by hand can lie far beyond what the memory allows.
-  const leastStability = Math.max(0.1, (dueDay - lastDay) / MAX_INTERVAL_TO_STABILITY_RATIO);
+export function toImportedMemory(schedule: ExternalSchedule, today: StudyDay): ImportedMemory {
+  const intervalDays = clamp(schedule.intervalDays, 1, MAX_INTERVAL_DAYS);
+  const lastDay = Math.floor(clamp(schedule.lastDay, 0, today));
+  const dueDay = Math.floor(clamp(schedule.dueDay, lastDay, lastDay + MAX_INTERVAL_DAYS));
+  // A manually set due date can be much later than the memory state would allow.
+  const minStability = Math.max(0.1, (dueDay - lastDay) / MAX_INTERVAL_TO_STABILITY_RATIO);
   return {
-    stability: rounded(clamp(other.stability ?? intervalDays, leastStability, MAX_INTERVAL_DAYS)),
-    difficulty: rounded(clamp(other.difficulty ?? difficultyOf(other.ease || 2.5, intervalDays), 1, 10)),
+    stability: roundToTwoDecimals(clamp(schedule.stability ?? intervalDays, minStability, MAX_INTERVAL_DAYS)),
+    difficulty: roundToTwoDecimals(
+      clamp(schedule.difficulty ?? estimateDifficulty(schedule.ease || 2.5, intervalDays), 1, 10),
+    ),
     lastDay,
     dueDay,
   };
 }
 
 /**
- * Without FSRS, an interval stands for the stability. The difficulty is the one at which FSRS-6, with its published
- * weights 8 to 10, would let that interval grow by the card's ease.
+ * Without FSRS data, we use the interval as the stability. This returns the difficulty at which FSRS-6, with its
+ * published weights 8 to 10, would grow that interval by the card's ease.
  */
-const difficultyOf = (ease: number, stability: number): number =>
+const estimateDifficulty = (ease: number, stability: number): number =>
   11 - (ease - 1) / (Math.exp(1.8722) * stability ** -0.1666 * Math.expm1(0.1 * 0.796));
 
-const rounded = (value: number): number => Math.round(value * 100) / 100;
+const roundToTwoDecimals = (value: number): number => Math.round(value * 100) / 100;

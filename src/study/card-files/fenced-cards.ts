@@ -1,6 +1,6 @@
 /**
- * Finds the cards in a chat reply, which has them in code fences with a few sentences before and after. A deck whose
- * answers contain code looks similar, so both the fences and the text around them have to fit.
+ * Finds the cards in a pasted chat reply, where they're inside code fences with a few sentences before and after. A
+ * deck whose answers contain code looks similar, so both the fences and the surrounding text have to look right.
  */
 import { looksLikeQuestion, hasBothSideNames } from './column-names.ts';
 import { readHeaders } from './file-headers.ts';
@@ -9,106 +9,119 @@ import type { ImportWarning } from './import-warning.ts';
 import { dropBlankCells, fractionWhere } from './source-rows.ts';
 
 export interface FencedCards {
-  /** Every other line is empty, so that the line numbers stay the same. */
+  /** The text inside the fences. All other lines are blanked out, so that line numbers stay the same. */
   readonly text: string;
-  /** One for each line of text that is left out. */
+  /** One warning for each line of text outside the fences. */
   readonly remarks: readonly ImportWarning[];
 }
 
 interface Fence {
   readonly language: string;
-  /** The index of the first line inside it, and of the line after the last. */
+  /** The index of the first line inside the fence. */
   readonly from: number;
+  /** The index of the line after the last one inside the fence. */
   readonly to: number;
 }
 
-const FENCE = /^\s*(?:`{3,}|~{3,}) ?(\w*)\s*$/;
-const MOST_LINES_AROUND = 40;
-const SAMPLE_LINES = 200;
+const FENCE_PATTERN = /^\s*(?:`{3,}|~{3,}) ?(\w*)\s*$/;
+const MAX_SURROUNDING_LINES = 40;
+const MAX_SAMPLE_LINES = 200;
 
-/** Returns `null` if the text should be read as a whole. */
+/** Returns `null` if this isn't such a reply, so the whole text should be parsed. */
 export function findFencedCards(text: string): FencedCards | null {
   if (!/```|~~~|[\r\n][[{]/.test(text)) return null;
   const lines = text.split(/\r?\r?\n|\r/);
-  const fences = lines.some((line) => FENCE.test(line)) ? fencesIn(lines) : bareJsonIn(lines);
-  const sampleOf = ({ from, to }: Fence) => dropBlankCells(lines.slice(from, Math.min(to, from + SAMPLE_LINES)));
-  const named = fences.filter((fence) => namesSides(sampleOf(fence)));
-  const isNamed = named.length > 0 && named.length >= fences.length / 2;
-  const chosen = isNamed ? named : fences.filter((fence) => fences.length === 1 && mayBeCards(fence, sampleOf(fence)));
-  const last = chosen.at(-1);
-  if (!last || readHeaders(lines).isAnki) return null;
-  const isInside = lines.map(() => false);
-  for (const { from, to } of chosen) isInside.fill(true, from, to);
-  const around = lines.flatMap((words, line) =>
-    isInside[line] || FENCE.test(words) || !/[\p{L}\p{N}]/u.test(words) ? [] : { words, line },
+  const fences = lines.some((line) => FENCE_PATTERN.test(line)) ? findFences(lines) : findUnfencedJson(lines);
+  const getSample = ({ from, to }: Fence) => dropBlankCells(lines.slice(from, Math.min(to, from + MAX_SAMPLE_LINES)));
+  const fencesWithSideNames = fences.filter((fence) => hasSideNames(getSample(fence)));
+  const areMostFencesNamed = fencesWithSideNames.length > 0 && fencesWithSideNames.length >= fences.length / 2;
+  const cardFences = areMostFencesNamed
+    ? fencesWithSideNames
+    : fences.filter((fence) => fences.length === 1 && mayBeCards(fence, getSample(fence)));
+  const lastFence = cardFences.at(-1);
+  if (!lastFence || readHeaders(lines).isAnki) return null;
+  const isInsideByLine = lines.map(() => false);
+  for (const { from, to } of cardFences) isInsideByLine.fill(true, from, to);
+  const surroundingLines = lines.flatMap((words, line) =>
+    isInsideByLine[line] || FENCE_PATTERN.test(words) || !/[\p{L}\p{N}]/u.test(words) ? [] : { words, line },
   );
-  const before = around.filter(({ line }) => line < last.from).map(({ words }) => words);
-  const after = around.slice(before.length).map(({ words }) => words);
-  if (around.length > MOST_LINES_AROUND || hasOwnCards(before, after, chosen.length)) return null;
-  if (!isNamed && !isOnlyProse(before, after)) return null;
+  const linesBefore = surroundingLines.filter(({ line }) => line < lastFence.from).map(({ words }) => words);
+  const linesAfter = surroundingLines.slice(linesBefore.length).map(({ words }) => words);
+  if (surroundingLines.length > MAX_SURROUNDING_LINES || hasCardsOutside(linesBefore, linesAfter, cardFences.length))
+    return null;
+  if (!areMostFencesNamed && !isOnlyProse(linesBefore, linesAfter)) return null;
   return {
-    text: lines.map((line, at) => (isInside[at] ? line : '')).join('\n'),
-    remarks: around.map(({ words, line }) => ({ row: { number: line + 1, line, cells: [words] }, kind: 'around' })),
+    text: lines.map((line, index) => (isInsideByLine[index] ? line : '')).join('\n'),
+    remarks: surroundingLines.map(({ words, line }) => ({
+      row: { number: line + 1, line, cells: [words] },
+      kind: 'around',
+    })),
   };
 }
 
-/** Fenced Markdown may have code blocks of its own, and a reply that was cut off lacks its last fence. */
-function fencesIn(lines: readonly string[]): readonly Fence[] {
+/** Fenced Markdown may contain its own code blocks, and a truncated reply is missing its closing fence. */
+function findFences(lines: readonly string[]): readonly Fence[] {
   const fences: Fence[] = [];
   let language = '';
   let from = 0;
   let depth = 0;
-  for (const [at, line] of lines.entries()) {
-    const name = FENCE.exec(line)?.[1]?.toLowerCase();
-    if (name === undefined) continue;
-    if (depth === 0) [language, from, depth] = [name, at + 1, 1];
-    else if (name !== '') depth++;
-    else if (--depth === 0) fences.push({ language, from, to: at });
+  for (const [index, line] of lines.entries()) {
+    const fenceLanguage = FENCE_PATTERN.exec(line)?.[1]?.toLowerCase();
+    if (fenceLanguage === undefined) continue;
+    if (depth === 0) [language, from, depth] = [fenceLanguage, index + 1, 1];
+    else if (fenceLanguage !== '') depth++;
+    else if (--depth === 0) fences.push({ language, from, to: index });
   }
   return depth > 0 ? [...fences, { language, from, to: lines.length }] : fences;
 }
 
 /** Selecting a reply with the mouse copies it without its fence. */
-function bareJsonIn(lines: readonly string[]): readonly Fence[] {
+function findUnfencedJson(lines: readonly string[]): readonly Fence[] {
   const from = lines.findIndex((line) => /^\s*[[{]/.test(line));
   const to = lines.findLastIndex((line) => /^\s*(?:[[\]{}]|".*":)/.test(line)) + 1;
   const hasIntroduction = from > 0 && /^\s*[^\s/]/.test(lines.slice(0, from).join(''));
   return hasIntroduction ? [{ language: 'unfenced', from, to }] : [];
 }
 
-/** Whether the lines are a list in JSON, or a table, with names such as "question" and "answer". */
-function namesSides(lines: readonly string[]): boolean {
-  const start = lines.join('\n').slice(0, 20_000).trim();
-  if (!/^[[{]/.test(start)) return hasBothSideNames((lines[0] ?? '').replaceAll('"', '').split(/[,;|\t]/, 100));
-  const keys = Array.from(start.matchAll(/"([^"\n]{1,40})"\s*:/g), ([, key = '']) => key.replace(/Text$/, ''));
-  const isList = /\[\s*\{|\}\s*\{/.test(start);
+/** Whether the lines are a JSON list or a table with names such as "question" and "answer". */
+function hasSideNames(lines: readonly string[]): boolean {
+  const sample = lines.join('\n').slice(0, 20_000).trim();
+  if (!/^[[{]/.test(sample)) return hasBothSideNames((lines[0] ?? '').replaceAll('"', '').split(/[,;|\t]/, 100));
+  const keys = Array.from(sample.matchAll(/"([^"\n]{1,40})"\s*:/g), ([, key = '']) => key.replace(/Text$/, ''));
+  const isList = /\[\s*\{|\}\s*\{/.test(sample);
   return isList && (hasBothSideNames(keys) || hasQuizNames(keys));
 }
 
 function mayBeCards({ language }: Fence, lines: readonly string[]): boolean {
   if (/^(?:json[cl]?|ndjson|[ct]sv|markdown|md)$/.test(language)) return true;
-  const areRows = lines.length > 1 && fractionWhere(lines, (line) => /[,;|\t:—]| [-–=>]+ /.test(line)) > 0.5;
-  return /^(?:te?xt|plaintext)?$/.test(language) && areRows;
+  const looksLikeRows = lines.length > 1 && fractionWhere(lines, (line) => /[,;|\t:—]| [-–=>]+ /.test(line)) > 0.5;
+  return /^(?:te?xt|plaintext)?$/.test(language) && looksLikeRows;
 }
 
-/** A reply may well end with a question, such as "Do you want more?". */
-function hasOwnCards(before: readonly string[], after: readonly string[], fences: number): boolean {
-  const asks = (line: string): boolean => looksLikeQuestion(line.replaceAll('*', ''));
-  const isMarked = (line: string): boolean =>
+/**
+ * Whether the text around the fences has cards of its own. One question at the end doesn't count, because replies often
+ * finish with something like "Do you want more?".
+ */
+function hasCardsOutside(linesBefore: readonly string[], linesAfter: readonly string[], fenceCount: number): boolean {
+  const isQuestion = (line: string): boolean => looksLikeQuestion(line.replaceAll('*', ''));
+  const hasCardMarker = (line: string): boolean =>
     /\S\t+\S|::|#card|<details|^#.*\?|^\W{0,9}(?:Q|A|Question|Answer|Front|Back)\W{0,2}:/.test(line);
-  const isInQuotedCell = before.join('').split('"').length % 2 === 0;
-  const all = [...before, ...after];
-  const hasMoreSections = [/^# /, /^##/].some((heading) => all.filter((line) => heading.test(line)).length > fences);
-  const hasRows = all.filter((line) => ROW.test(line) && !/^\s*[-*#]|[.!?]\s*$/.test(line)).length > 1;
-  const hasQuestions = before.some(asks) || after.filter(asks).length > 1;
-  return isInQuotedCell || hasMoreSections || hasRows || hasQuestions || all.some(isMarked);
+  const isInQuotedCell = linesBefore.join('').split('"').length % 2 === 0;
+  const allLines = [...linesBefore, ...linesAfter];
+  const hasMoreHeadingsThanFences = [/^# /, /^##/].some(
+    (heading) => allLines.filter((line) => heading.test(line)).length > fenceCount,
+  );
+  const hasRows =
+    allLines.filter((line) => ROW_SEPARATOR_PATTERN.test(line) && !/^\s*[-*#]|[.!?]\s*$/.test(line)).length > 1;
+  const hasQuestions = linesBefore.some(isQuestion) || linesAfter.filter(isQuestion).length > 1;
+  return isInQuotedCell || hasMoreHeadingsThanFences || hasRows || hasQuestions || allLines.some(hasCardMarker);
 }
 
-const ROW = /\S[,;|]\S| [-–—=>]+ |--/;
+const ROW_SEPARATOR_PATTERN = /\S[,;|]\S| [-–—=>]+ |--/;
 
-const isOnlyProse = (before: readonly string[], after: readonly string[]): boolean =>
-  before.length <= 2 &&
-  after.length <= 2 &&
-  before.every((line) => /[:.!]\s*$/.test(line)) &&
-  !after.slice(0, -1).some(looksLikeQuestion) &&
-  ![...before, ...after].some((line) => line.startsWith('#') || ROW.test(line));
+const isOnlyProse = (linesBefore: readonly string[], linesAfter: readonly string[]): boolean =>
+  linesBefore.length <= 2 &&
+  linesAfter.length <= 2 &&
+  linesBefore.every((line) => /[:.!]\s*$/.test(line)) &&
+  !linesAfter.slice(0, -1).some(looksLikeQuestion) &&
+  ![...linesBefore, ...linesAfter].some((line) => line.startsWith('#') || ROW_SEPARATOR_PATTERN.test(line));

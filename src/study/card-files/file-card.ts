@@ -4,29 +4,33 @@ import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 import type { ImportWarning } from './import-warning.ts';
 import type { SourceRow } from './source-rows.ts';
 
-/** A text that a file of any kind gives. */
+/** A card text parsed from any kind of file. */
 export interface IncomingCard {
-  /** Stays the same when the card is imported again: its guid or, without one, something like its question. */
+  /** Identifies the card across imports. It's the GUID or, if there isn't one, a value based on the question. */
   readonly identity: string;
-  /** Whether the identity comes from a guid, so that the card is known by it whatever it says. */
+  /** Whether the identity comes from a GUID, in which case it identifies the card even if the text changes. */
   readonly hasId?: boolean;
-  /** The identities that it has in a text export without guids, from which it may have been imported before. */
+  /** Other identities that the card may have been imported under, such as those from a text export without GUIDs. */
   readonly formerIdentities?: readonly string[];
-  /** For the second template of a note, the identity of the first. A text export gives both as one reversed text. */
+  /** For a note's second template, the identity of the first. A text export combines both into one reversed text. */
   readonly backOf?: string;
-  /** If earlier releases made one text of its note's several: that text, and the identities of all but the first. */
+  /**
+   * Set if the note now produces several card texts but earlier releases made just one. `whole` is that single text,
+   * and `laterParts` has the identities of all the current texts except the first.
+   */
   readonly split?: { readonly whole: IncomingCard; readonly laterParts: readonly string[] };
-  /** For a reversed text, the identity that its back has if an earlier reader made a text of its own from it. */
+  /** For a reversed card text, the identity that its reverse has if an earlier parser imported that separately. */
   readonly backIdentity?: string;
   readonly text: CardText;
-  /** What earlier releases made of it, if they may have dropped a part of its row or joined it with the next slides. */
+  /** The sides that earlier releases produced, if they may have dropped part of the row or merged later slides. */
   readonly formerText?: Pick<CardText, 'markup' | 'prompt' | 'answer'>;
-  /** Whether it names a picture or a sound that did not come with the file. */
+  /** Whether the card refers to an image or sound that didn't come with the file. */
   readonly lacksPictures?: boolean;
-  /** For those of its cards that were studied or suspended in another app. */
+  /** The schedules of any of its cards that were studied or suspended in another app. */
   readonly schedules?: readonly PartSchedule[];
 }
 
+/** The imported schedule of one card (a direction or cloze number) of a card text. */
 export interface PartSchedule {
   readonly part: CardVariant;
   readonly memory: ImportedMemory | null;
@@ -34,13 +38,13 @@ export interface PartSchedule {
 }
 
 export interface FileCard extends IncomingCard {
-  /** The row of a table, the note of a package or the first line of a card in Markdown. */
+  /** Where the card came from: a table row, a package's note, or its first line in Markdown. */
   readonly row: SourceRow;
 }
 
 export interface FileCards {
   readonly cards: readonly FileCard[];
   readonly remarks: readonly ImportWarning[];
-  /** What the file calls its deck. Empty or missing if it doesn't say. */
+  /** The deck name given in the file. Empty or absent if there isn't one. */
   readonly declaredName?: string;
 }

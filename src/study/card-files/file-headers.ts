@@ -1,43 +1,44 @@
-/** The `#key:value` lines at the top of Anki's text files, and the `sep=;` that Excel understands. */
+/** Parses the `#key:value` lines at the top of Anki's text files, and Excel's `sep=;` line. */
 import { standardSeparators } from './separator.ts';
 
 export interface FileHeaders {
   /** The number of lines before the first row. */
   readonly lines: number;
-  /** Whether any line is one of Anki's. Only then is a row that starts with `#` a comment. */
+  /** Whether any of the headers is an Anki header. Only then does a row starting with `#` count as a comment. */
   readonly isAnki: boolean;
-  /** By their keys in lower case. */
+  /** The header values, by lowercase key. */
   readonly values: ReadonlyMap<string, string>;
 }
 
-const HEADER =
+const HEADER_PATTERN =
   /^"?#\s*(separator|html|tags|columns|notetype|deck|if matches|match scope|(?:guid|notetype|deck|tags) column)\s*:(.*)$/i;
 
 export function readHeaders(lines: readonly string[]): FileHeaders {
   const values = new Map<string, string>();
-  let count = 0;
+  let lineCount = 0;
   let isAnki = false;
   for (const [index, line] of lines.entries()) {
-    const [, key, value = ''] = HEADER.exec(line) ?? (index === 0 ? /^(tags):(?!:)([^\t,;]*)$/.exec(line) : null) ?? [];
-    const ofExcel = /^"?sep=(.)"?[,;\t]*$/i.exec(line)?.[1];
+    const [, key, value = ''] =
+      HEADER_PATTERN.exec(line) ?? (index === 0 ? /^(tags):(?!:)([^\t,;]*)$/.exec(line) : null) ?? [];
+    const excelSeparator = /^"?sep=(.)"?[,;\t]*$/i.exec(line)?.[1];
     if (key !== undefined) values.set(key.toLowerCase(), value);
-    else if (ofExcel !== undefined) values.set('separator', ofExcel);
+    else if (excelSeparator !== undefined) values.set('separator', excelSeparator);
     else if (line.startsWith('#') || line.trim() === '') continue;
     else break;
-    count = index + 1;
+    lineCount = index + 1;
     isAnki ||= key !== undefined;
   }
-  return { lines: count, isAnki, values };
+  return { lines: lineCount, isAnki, values };
 }
 
-/** A spreadsheet that has saved the file again pads the headers with separators. */
+/** Strips the trailing separators that a spreadsheet pads the headers with when it re-saves the file. */
 export const getHeaderValue = ({ values }: FileHeaders, key: string): string =>
   /^[^]*[^"\s,;]/.exec(values.get(key) ?? '')?.[0].trim() ?? '';
 
-/** The index of the column that a header names, or -1. */
+/** Returns the index of the column that a header declares for this role, or -1. */
 export function getDeclaredColumn(headers: FileHeaders, role: 'guid' | 'notetype' | 'deck' | 'tags'): number {
-  const number = Number(getHeaderValue(headers, `${role} column`));
-  return Number.isInteger(number) && number > 0 ? number - 1 : -1;
+  const columnNumber = Number(getHeaderValue(headers, `${role} column`));
+  return Number.isInteger(columnNumber) && columnNumber > 0 ? columnNumber - 1 : -1;
 }
 
 export function getDeclaredSeparator(headers: FileHeaders): string | undefined {

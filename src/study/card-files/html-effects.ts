@@ -1,44 +1,45 @@
-/** Finds the signs that a browser draws although they are not in the text, such as a ticked box or a line over a letter. */
+/** Handles things that a browser draws although they aren't in the text, such as a ticked checkbox or an overline. */
 import type { CssStyle } from './css-declarations.ts';
 import { CONTENT_PROPERTY } from './css-rules.ts';
 import { type HtmlElement, getTextContent } from './html-tree.ts';
 
-/** What a field of a form shows. */
+/** Returns the text or symbol that an `<input>` element displays. */
 export function getInputText({ attributes: { type = 'text', value = '', checked } }: HtmlElement): string {
-  const kind = type.toLowerCase();
-  if (kind === 'checkbox') return checked === undefined ? '☐' : '☑';
-  if (kind === 'radio') return checked === undefined ? '○' : '◉';
-  return /^(?:hidden|password|button|submit|reset|image)$/.test(kind) ? '' : value;
+  const inputType = type.toLowerCase();
+  if (inputType === 'checkbox') return checked === undefined ? '☐' : '☑';
+  if (inputType === 'radio') return checked === undefined ? '○' : '◉';
+  return /^(?:hidden|password|button|submit|reset|image)$/.test(inputType) ? '' : value;
 }
 
 export const hasOverline = (style: CssStyle): boolean => /overline/.test(style['text-decoration'] ?? '');
 
-/** Unicode has a single and a double line to put over a character. */
+/** Unicode's combining overlines, indexed by the number of lines: none, single and double. */
 const OVERLINES = ['', '\u0305', '\u033f'];
 
+/** Adds `count` overlines to every character except cloze delimiters. */
 export const addOverlines = (text: string, count: number): string =>
   count === 0
     ? text
-    : text.replaceAll(/(\{\{c[\d,]+::|::|\}\})|./gu, (sign, ofGap?: string) =>
-        ofGap === undefined ? sign + OVERLINES[Math.min(count, 2)] : sign,
+    : text.replaceAll(/(\{\{c[\d,]+::|::|\}\})|./gu, (match, clozeDelimiter?: string) =>
+        clozeDelimiter === undefined ? match + OVERLINES[Math.min(count, 2)] : match,
       );
 
 export const stripOverlines = (text: string): string => text.replaceAll(/[\u0305\u033f]/g, '');
 
-/** Names what this element shows in a browser and a card cannot, or returns nothing. */
+/** Describes a visual effect of this element that a card can't reproduce, or returns `undefined` if there's none. */
 export function describeUnsupportedEffect(element: HtmlElement, isInCodeBlock: boolean): string | undefined {
   const { name, style = {} } = element;
-  const words = (): string => getTextContent(element).replaceAll(/\s+/g, ' ').trim().slice(0, 40);
-  if (style[CONTENT_PROPERTY] !== undefined) return `${style[CONTENT_PROPERTY]} beside “${words()}”`;
+  const getExcerpt = (): string => getTextContent(element).replaceAll(/\s+/g, ' ').trim().slice(0, 40);
+  if (style[CONTENT_PROPERTY] !== undefined) return `${style[CONTENT_PROPERTY]} beside “${getExcerpt()}”`;
   if (name === 'select') return 'a list to choose from';
   if (name === 'progress' || name === 'meter') return 'a bar that shows an amount';
-  const look = lookOf(element, isInCodeBlock);
-  return look === undefined || words() === '' ? undefined : `“${words()}” ${look}`;
+  const styleDescription = describeUnsupportedStyle(element, isInCodeBlock);
+  return styleDescription === undefined || getExcerpt() === '' ? undefined : `“${getExcerpt()}” ${styleDescription}`;
 }
 
-function lookOf({ name, style = {} }: HtmlElement, isInCodeBlock: boolean): string | undefined {
+function describeUnsupportedStyle({ name, style = {} }: HtmlElement, isInCodeBlock: boolean): string | undefined {
   const { 'border-top': top = 'none', 'border-bottom': bottom = 'none', transform = '' } = style;
-  if (name === 'span' && [top, bottom].some((line) => /solid|double/.test(line) && !/^0(?:px)? /.test(line))) {
+  if (name === 'span' && [top, bottom].some((border) => /solid|double/.test(border) && !/^0(?:px)? /.test(border))) {
     return 'with a line above or below';
   }
   if (name === 'bdo' || /rotate|scale[xy]?\(-/.test(transform)) return 'turned or mirrored';

@@ -1,4 +1,4 @@
-/** Lays the nodes of a field out as a browser would: as lines of words, between blocks such as lists and tables. */
+/** Lays out a field's HTML as a browser would: as lines of text between blocks such as lists and tables. */
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { type TextStyle, computeTextStyle } from './html-style.ts';
@@ -7,17 +7,21 @@ import { type HtmlElement, type HtmlNode, isBlockTag, isHiddenElement } from './
 import { escapeLinkUrl, joinRuns, type LineRun } from './markdown-line.ts';
 
 export interface FieldContext {
-  /** The id of each picture that was found, by its `src`. */
+  /** The ID of each image that was found, by its `src`. */
   readonly images: ReadonlyMap<string, string>;
-  /** Without tags for line breaks, those of the text are meant. */
+  /** True if the HTML has no line-break tags, so its newlines are line breaks. */
   readonly preservesNewlines: boolean;
-  /** A block of code holds nothing but lines, and a cell of a table cannot hold a block of code. */
+  /**
+   * The enclosing context, if it restricts the layout. A code block only holds lines, and a table cell can't hold a
+   * code block.
+   */
   readonly within?: 'code' | 'cell';
 }
 
 export interface InlineLine {
   readonly kind: 'words';
   readonly runs: readonly LineRun[];
+  /** The indentation, in spaces. */
   readonly margin: number;
 }
 
@@ -27,35 +31,36 @@ export interface BlockLine {
   readonly look: TextStyle;
 }
 
-/** `space` separates two paragraphs. */
+/** A `space` line separates two paragraphs. */
 export type HtmlLine = InlineLine | BlockLine | { readonly kind: 'space' };
 
-const OWN_BLOCK = /^(?:[uo]l|li|table|pre|blockquote|h[1-6]|hr)$/;
+/** Elements that become a `BlockLine`, to be converted separately. */
+const STRUCTURAL_BLOCK_PATTERN = /^(?:[uo]l|li|table|pre|blockquote|h[1-6]|hr)$/;
 
 export function layOutHtmlLines(
   nodes: readonly HtmlNode[],
-  outer: TextStyle,
-  field: FieldContext,
+  parentStyle: TextStyle,
+  context: FieldContext,
 ): readonly HtmlLine[] {
-  const page = new Page(field.preservesNewlines);
-  for (const node of nodes) layOut(node, outer, field, page);
-  page.endLine();
-  return page.lines;
+  const collector = new LineCollector(context.preservesNewlines);
+  for (const node of nodes) layOutNode(node, parentStyle, context, collector);
+  collector.endLine();
+  return collector.lines;
 }
 
-/** The lines within a block, whose margins count from its own edge. */
-export const layOutBlockLines = ({ element, look }: BlockLine, field: FieldContext): readonly HtmlLine[] =>
-  layOutHtmlLines(element.children, { ...look, margin: 0 }, field);
+/** Lays out a block's content, with margins measured from the block's own edge. */
+export const layOutBlockLines = ({ element, look: textStyle }: BlockLine, context: FieldContext): readonly HtmlLine[] =>
+  layOutHtmlLines(element.children, { ...textStyle, margin: 0 }, context);
 
 export const isBlankLine = (line: HtmlLine): boolean =>
   line.kind === 'space' || (line.kind === 'words' && line.runs.every(({ text }) => /^[\s\u200b]*$/.test(text)));
 
-/** Collects words into lines, and collapses their white space by the rules of CSS. */
-class Page {
+/** Collects text into lines, and collapses whitespace according to the rules of CSS. */
+class LineCollector {
   readonly lines: HtmlLine[] = [];
   private runs: LineRun[] = [];
   private margin = 0;
-  /** A space that can collapse is dropped at the start of a line, and after another such space. */
+  /** Whether the next collapsible space is dropped, as it is at the start of a line or after another such space. */
   private dropsSpace = true;
   private readonly preservesNewlines: boolean;
 
@@ -70,19 +75,22 @@ class Page {
     this.dropsSpace = false;
   }
 
-  addText(text: string, look: TextStyle): void {
-    const { kind, marks, preservedWhitespace } = look;
-    const parts = preservedWhitespace !== 'nothing' || this.preservesNewlines ? text.split(/\r\n?|\n/) : [text];
-    for (const [index, part] of parts.entries()) {
+  addText(text: string, textStyle: TextStyle): void {
+    const { kind, marks, preservedWhitespace } = textStyle;
+    const textLines = preservedWhitespace !== 'nothing' || this.preservesNewlines ? text.split(/\r\n?|\n/) : [text];
+    for (const [index, textLine] of textLines.entries()) {
       if (index > 0) this.breakLine();
-      if (preservedWhitespace === 'spaces') this.addRun({ kind, marks, text: part }, look);
-      else this.addCollapsed(part.replaceAll(/[ \t\r\n]+/g, ' '), look);
+      if (preservedWhitespace === 'spaces') this.addRun({ kind, marks, text: textLine }, textStyle);
+      else this.addCollapsed(textLine.replaceAll(/[ \t\r\n]+/g, ' '), textStyle);
     }
   }
 
-  private addCollapsed(words: string, look: TextStyle): void {
-    this.addRun({ kind: look.kind, marks: look.marks, text: this.dropsSpace ? words.replace(/^ /, '') : words }, look);
-    if (words.endsWith(' ')) this.dropsSpace = true;
+  private addCollapsed(text: string, textStyle: TextStyle): void {
+    this.addRun(
+      { kind: textStyle.kind, marks: textStyle.marks, text: this.dropsSpace ? text.replace(/^ /, '') : text },
+      textStyle,
+    );
+    if (text.endsWith(' ')) this.dropsSpace = true;
   }
 
   breakLine(): void {
@@ -101,73 +109,81 @@ class Page {
   }
 }
 
-function layOut(node: HtmlNode, outer: TextStyle, field: FieldContext, page: Page): void {
-  if (typeof node === 'string') return page.addText(node, outer);
+function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContext, collector: LineCollector): void {
+  if (typeof node === 'string') return collector.addText(node, parentStyle);
   if (isHiddenElement(node)) return;
   const { name, attributes, children } = node;
-  const look = computeTextStyle(node, outer);
-  const whole = wholeRunOf(node, look, field);
-  if (whole) return page.addRun(whole, look);
-  if (name === 'br') return page.breakLine();
+  const textStyle = computeTextStyle(node, parentStyle);
+  const atomicRun = buildAtomicRun(node, textStyle, context);
+  if (atomicRun) return collector.addRun(atomicRun, textStyle);
+  if (name === 'br') return collector.breakLine();
   if (name === 'hr' && attributes['id'] === 'answer') {
-    // The back of an exported card repeats its front above this line.
-    page.endLine();
-    page.lines.length = 0;
+    // The back of a card exported from Anki repeats its front above this rule, so discard everything so far.
+    collector.endLine();
+    collector.lines.length = 0;
     return;
   }
-  if (field.within !== 'code' && OWN_BLOCK.test(name)) return page.addLine({ kind: 'block', element: node, look });
-  // A text export comes without the rule that kept the spaces of such code.
-  if (name === 'code' && outer.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
-    return page.addLine({ kind: 'block', element: node, look: { ...look, preservedWhitespace: 'spaces' } });
+  if (context.within !== 'code' && STRUCTURAL_BLOCK_PATTERN.test(name))
+    return collector.addLine({ kind: 'block', element: node, look: textStyle });
+  // A text export doesn't include the CSS rule that preserved the spaces in multi-line code.
+  if (name === 'code' && parentStyle.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
+    return collector.addLine({ kind: 'block', element: node, look: { ...textStyle, preservedWhitespace: 'spaces' } });
   }
-  const edge = (): void => {
-    if (name === 'p') page.addLine({ kind: 'space' });
-    else if (isBlockTag(name)) page.endLine();
+  const addBoundary = (): void => {
+    if (name === 'p') collector.addLine({ kind: 'space' });
+    else if (isBlockTag(name)) collector.endLine();
   };
-  edge();
-  for (const child of name === 'rt' ? ['(', ...children, ')'] : children) layOut(child, look, field, page);
-  edge();
+  addBoundary();
+  for (const child of name === 'rt' ? ['(', ...children, ')'] : children)
+    layOutNode(child, textStyle, context, collector);
+  addBoundary();
 }
 
-/** The run of an element whose children are not laid out: a picture, a formula or the gap of an exported card. */
-function wholeRunOf(
+/** Builds the run for an element whose children aren't laid out: an image, a formula or an exported card's cloze. */
+function buildAtomicRun(
   { name, attributes, children }: HtmlElement,
   { kind, marks }: TextStyle,
-  field: FieldContext,
+  context: FieldContext,
 ): LineRun | undefined {
-  const gap = attributes['data-cloze'];
-  if (gap !== undefined) return { kind, marks, text: restoreExportedCloze(gap, extractVerbatimText(children)) };
+  const clozeText = attributes['data-cloze'];
+  if (clozeText !== undefined)
+    return { kind, marks, text: restoreExportedCloze(clozeText, extractVerbatimText(children)) };
   if (name === 'anki-mathjax') {
     const formula = extractVerbatimText(children).replaceAll(/\s+/g, ' ').trim();
-    const sign = attributes['block'] === 'true' ? '$$' : '$';
-    return { kind: 'markdown', marks, text: formula && sign + formula + (formula.endsWith('\\') ? ',' : '') + sign };
+    const delimiter = attributes['block'] === 'true' ? '$$' : '$';
+    // A final backslash would escape the closing delimiter, so we turn it into `\,` (a thin space).
+    return {
+      kind: 'markdown',
+      marks,
+      text: formula && delimiter + formula + (formula.endsWith('\\') ? ',' : '') + delimiter,
+    };
   }
   if (name !== 'img') return undefined;
   const { src = '', alt = '' } = attributes;
-  const id = field.images.get(src);
-  const link = isHttpUrl(src)
+  const id = context.images.get(src);
+  const webImageMarkdown = isHttpUrl(src)
     ? `![${escapeMarkdown(alt.replaceAll(/[\s{}:]+/g, ' ').trim())}](${escapeLinkUrl(src)})`
     : '';
-  return { kind: 'markdown', marks: {}, text: id === undefined ? link : imageMarkdown(id, alt) };
+  return { kind: 'markdown', marks: {}, text: id === undefined ? webImageMarkdown : imageMarkdown(id, alt) };
 }
 
 export const isHttpUrl = (source: string): boolean => /^https?:\/\//i.test(source);
 
-/** The text of code or of a formula, with its spaces and line breaks but without any marks. */
+/** Returns the text of code or a formula, with its spaces and line breaks but without any formatting. */
 export function extractVerbatimText(nodes: readonly HtmlNode[]): string {
-  const pieces: { readonly text: string }[] = [];
-  const breakLine = (): void => void (pieces.at(-1)?.text.endsWith('\n') === false && pieces.push({ text: '\n' }));
+  const chunks: { readonly text: string }[] = [];
+  const breakLine = (): void => void (chunks.at(-1)?.text.endsWith('\n') === false && chunks.push({ text: '\n' }));
   const visit = (node: HtmlNode): void => {
-    if (typeof node === 'string') return void pieces.push({ text: node.replaceAll(/\r\n?/g, '\n') });
+    if (typeof node === 'string') return void chunks.push({ text: node.replaceAll(/\r\n?/g, '\n') });
     if (isHiddenElement(node)) return;
-    const gap = node.attributes['data-cloze'];
-    if (gap !== undefined)
-      return void pieces.push({ text: restoreExportedCloze(gap, extractVerbatimText(node.children)) });
-    if (node.name === 'br') pieces.push({ text: '\n' });
+    const clozeText = node.attributes['data-cloze'];
+    if (clozeText !== undefined)
+      return void chunks.push({ text: restoreExportedCloze(clozeText, extractVerbatimText(node.children)) });
+    if (node.name === 'br') chunks.push({ text: '\n' });
     if (isBlockTag(node.name)) breakLine();
     for (const child of node.children) visit(child);
     if (isBlockTag(node.name)) breakLine();
   };
   for (const node of nodes) visit(node);
-  return joinRuns(pieces);
+  return joinRuns(chunks);
 }

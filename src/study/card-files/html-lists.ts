@@ -1,4 +1,4 @@
-/** Finds the items of a list, and the marker that a browser shows in front of each. */
+/** Finds the items of an HTML list, and the marker that a browser shows in front of each. */
 import { COUNTER_PROPERTY } from './css-rules.ts';
 import { type BlockLine, type FieldContext, type HtmlLine, layOutBlockLines } from './html-lines.ts';
 import type { HtmlElement } from './html-tree.ts';
@@ -6,33 +6,37 @@ import type { HtmlElement } from './html-tree.ts';
 export const BULLET = '•';
 
 export interface HtmlListItem {
-  /** Such as "3.", "C." or `BULLET`. */
+  /** For example "3.", "C." or `BULLET`. */
   readonly marker: string;
   readonly lines: readonly HtmlLine[];
 }
 
 export interface HtmlLists {
-  /** The lines above the first marker, which are all of them if the list has no markers. */
+  /** The lines above the first marker. If the list has no markers, that's all of them. */
   readonly unmarked: readonly HtmlLine[];
-  /** Another list begins wherever bullets and other markers take turns. */
+  /** A new list starts whenever the markers switch between bullets and anything else. */
   readonly lists: readonly (readonly HtmlListItem[])[];
 }
 
-/** Whatever has no marker belongs to the item above it, because editors put an inner list beside its item. */
-export function parseHtmlLists(list: BlockLine, field: FieldContext): HtmlLists {
-  const lines = withItemsOpened(isItem(list) ? [list] : layOutBlockLines(list, field), field);
-  const markers = markersOf(list.element, lines.filter(isItem));
+/**
+ * Content without a marker belongs to the item above it, because editors put a nested list next to its parent item
+ * rather than inside it.
+ */
+export function parseHtmlLists(list: BlockLine, context: FieldContext): HtmlLists {
+  const lines = flattenItems(isItem(list) ? [list] : layOutBlockLines(list, context), context);
+  const markers = computeMarkers(list.element, lines.filter(isItem));
   const unmarked: HtmlLine[] = [];
   const lists: HtmlListItem[][] = [];
-  let open = unmarked;
+  let currentLines = unmarked;
   for (const line of lines) {
-    if (!isItem(line)) open.push(line);
+    if (!isItem(line)) currentLines.push(line);
     const marker = markers.get(line);
     if (!marker) continue;
-    open = [];
-    const last = lists.at(-1);
-    if (last && (last[0]?.marker === BULLET) === (marker === BULLET)) last.push({ marker, lines: open });
-    else lists.push([{ marker, lines: open }]);
+    currentLines = [];
+    const lastList = lists.at(-1);
+    if (lastList && (lastList[0]?.marker === BULLET) === (marker === BULLET))
+      lastList.push({ marker, lines: currentLines });
+    else lists.push([{ marker, lines: currentLines }]);
   }
   return { unmarked, lists };
 }
@@ -40,54 +44,56 @@ export function parseHtmlLists(list: BlockLine, field: FieldContext): HtmlLists 
 const isItem = (line: HtmlLine): line is BlockLine & { readonly element: { readonly name: 'li' } } =>
   line.kind === 'block' && line.element.name === 'li';
 
-/** Puts the lines of each item after it. An item among those is the next one, after a tag that was not closed. */
-const withItemsOpened = (lines: readonly HtmlLine[], field: FieldContext): readonly HtmlLine[] =>
-  lines.flatMap((line) => (isItem(line) ? [line, ...withItemsOpened(layOutBlockLines(line, field), field)] : [line]));
+/**
+ * Inserts each item's lines after it. An item found among those lines is really the next item, after an unclosed tag.
+ */
+const flattenItems = (lines: readonly HtmlLine[], context: FieldContext): readonly HtmlLine[] =>
+  lines.flatMap((line) => (isItem(line) ? [line, ...flattenItems(layOutBlockLines(line, context), context)] : [line]));
 
-function markersOf({ name, attributes }: HtmlElement, items: readonly BlockLine[]): ReadonlyMap<HtmlLine, string> {
+function computeMarkers({ name, attributes }: HtmlElement, items: readonly BlockLine[]): ReadonlyMap<HtmlLine, string> {
   const { start, reversed } = name === 'ol' ? attributes : {};
   const step = reversed === undefined ? 1 : -1;
   const markers = new Map<HtmlLine, string>();
-  let next = integerOf(start) ?? (step === 1 ? 1 : items.length);
+  let nextNumber = parseInteger(start) ?? (step === 1 ? 1 : items.length);
   for (const item of items) {
-    const { attributes: own, style = {} } = item.element;
-    const number = integerOf(own['value']) ?? next;
+    const { attributes: itemAttributes, style = {} } = item.element;
+    const number = parseInteger(itemAttributes['value']) ?? nextNumber;
     if (style['visibility'] !== 'hidden')
-      markers.set(item, markerOf(number, style[COUNTER_PROPERTY] ?? item.look.listType));
-    next = number + step;
+      markers.set(item, formatMarker(number, style[COUNTER_PROPERTY] ?? item.look.listType));
+    nextNumber = number + step;
   }
   return markers;
 }
 
-function integerOf(text = ''): number | undefined {
+function parseInteger(text = ''): number | undefined {
   const digits = /^\s*[-+]?\d{1,9}/.exec(text)?.[0];
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** Empty if there is none. The numerals of other scripts become digits. */
-function markerOf(number: number, type: string): string {
-  if (type === 'none') return '';
-  const own = /^(["'])([^\\]{0,12})\1/.exec(type)?.[2];
-  if (own !== undefined) return own.trim().replace(/^[-*–]$/, BULLET);
-  if (/^(?:disc|circle|square|initial|["'])/.test(type)) return BULLET;
-  const numeral = numeralOf(number, type);
-  return `${type.startsWith('upper-') ? numeral.toUpperCase() : numeral}.`;
+/** Returns '' if there's no marker. Numerals in other scripts become ordinary digits. */
+function formatMarker(number: number, listType: string): string {
+  if (listType === 'none') return '';
+  const customMarker = /^(["'])([^\\]{0,12})\1/.exec(listType)?.[2];
+  if (customMarker !== undefined) return customMarker.trim().replace(/^[-*–]$/, BULLET);
+  if (/^(?:disc|circle|square|initial|["'])/.test(listType)) return BULLET;
+  const numeral = formatNumeral(number, listType);
+  return `${listType.startsWith('upper-') ? numeral.toUpperCase() : numeral}.`;
 }
 
-function numeralOf(number: number, type: string): string {
-  if (type === 'decimal-leading-zero') return String(number).padStart(2, '0');
+function formatNumeral(number: number, listType: string): string {
+  if (listType === 'decimal-leading-zero') return String(number).padStart(2, '0');
   if (number < 1) return String(number);
-  if (/-(?:alpha|latin)$/.test(type)) return lettersOf(number, 'abcdefghijklmnopqrstuvwxyz');
-  if (type === 'lower-greek') return lettersOf(number, 'αβγδεζηθικλμνξοπρστυφχψω');
-  return type.endsWith('-roman') && number < 4000 ? romanOf(number) : String(number);
+  if (/-(?:alpha|latin)$/.test(listType)) return toLetters(number, 'abcdefghijklmnopqrstuvwxyz');
+  if (listType === 'lower-greek') return toLetters(number, 'αβγδεζηθικλμνξοπρστυφχψω');
+  return listType.endsWith('-roman') && number < 4000 ? toRoman(number) : String(number);
 }
 
-function lettersOf(number: number, alphabet: string): string {
+function toLetters(number: number, alphabet: string): string {
   if (number === 0) return '';
-  return lettersOf(Math.floor((number - 1) / alphabet.length), alphabet) + alphabet[(number - 1) % alphabet.length];
+  return toLetters(Math.floor((number - 1) / alphabet.length), alphabet) + alphabet[(number - 1) % alphabet.length];
 }
 
-const romanValues = {
+const ROMAN_NUMERAL_VALUES = {
   m: 1000,
   cm: 900,
   d: 500,
@@ -103,7 +109,7 @@ const romanValues = {
   i: 1,
 };
 
-function romanOf(number: number): string {
-  const found = Object.entries(romanValues).find(([, value]) => value <= number);
-  return found ? found[0] + romanOf(number - found[1]) : '';
+function toRoman(number: number): string {
+  const entry = Object.entries(ROMAN_NUMERAL_VALUES).find(([, value]) => value <= number);
+  return entry ? entry[0] + toRoman(number - entry[1]) : '';
 }

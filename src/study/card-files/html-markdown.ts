@@ -1,4 +1,4 @@
-/** Turns the HTML of one of Anki's fields into the Markdown of a card. Nothing of it ever reaches the page as HTML. */
+/** Converts the HTML of an Anki field to a card's Markdown. None of the HTML ever reaches the page as HTML. */
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import {
   type BlockLine,
@@ -22,31 +22,34 @@ import {
   escapeLeadingSpace,
 } from './markdown-line.ts';
 
-/** The result still has the seams of `cloze-escapes.ts`. `nodes` are those that `html` shows. */
+/** `nodes` are the visible nodes of `html`. The result still contains cloze breaks (see `cloze-escapes.ts`). */
 export function htmlToMarkdown(html: string, nodes: readonly HtmlNode[], images: FieldContext['images']): string {
-  const field = { images, preservesNewlines: !hasLineBreakTags(html) };
-  const chunks = chunksOf(layOutHtmlLines(nodes, defaultTextStyle, field), field);
-  const common = leastMargin(chunks.filter(({ text }) => text !== ''));
-  return written(chunks.map((chunk) => ({ ...chunk, margin: chunk.margin - common })));
+  const context = { images, preservesNewlines: !hasLineBreakTags(html) };
+  const chunks = linesToChunks(layOutHtmlLines(nodes, defaultTextStyle, context), context);
+  const commonMargin = getMinMargin(chunks.filter(({ text }) => text !== ''));
+  return joinChunks(chunks.map((chunk) => ({ ...chunk, margin: chunk.margin - commonMargin })));
 }
 
-/** A line or a block of Markdown. An empty one ends a paragraph. */
+/** A line or block of Markdown. An empty chunk ends a paragraph. */
 interface Chunk {
   readonly text: string;
   readonly isBlock: boolean;
-  /** In spaces. Markdown can indent only a line by it, and no block. */
+  /** The indentation, in spaces. Markdown can only apply it to a line, not to a block. */
   readonly margin: number;
-  /** A list with other signs, because Markdown would take it for the rest of a list directly above it. */
+  /**
+   * For a list, the same text with different markers. It's used directly after another list, which Markdown would
+   * otherwise merge it with.
+   */
   readonly afterList?: string;
 }
 
-const APART: Chunk = { text: '', isBlock: false, margin: 0 };
+const PARAGRAPH_BREAK: Chunk = { text: '', isBlock: false, margin: 0 };
 
-const leastMargin = (parts: readonly { readonly margin: number }[]): number =>
-  parts.reduce((least, { margin }) => Math.min(least, margin), Infinity);
+const getMinMargin = (items: readonly { readonly margin: number }[]): number =>
+  items.reduce((min, { margin }) => Math.min(min, margin), Infinity);
 
-function written(chunks: readonly Chunk[], isInItem = false): string {
-  const pieces: string[] = [];
+function joinChunks(chunks: readonly Chunk[], isInItem = false): string {
+  const output: string[] = [];
   let followsLine = false;
   let followsList = false;
   for (const { text, isBlock, margin, afterList } of chunks) {
@@ -54,95 +57,98 @@ function written(chunks: readonly Chunk[], isInItem = false): string {
       followsLine = false;
       continue;
     }
-    // A list may follow its item's words directly, unless it starts with another number than 1.
+    // A nested list can directly follow its item's text, unless it starts with a number other than 1.
     const isTight = followsLine && (!isBlock || (isInItem && /^(?:-|1\.) /.test(text)));
-    if (pieces.length > 0) pieces.push(isTight ? '\n' : '\n\n');
+    if (output.length > 0) output.push(isTight ? '\n' : '\n\n');
     const line = isBlock ? text : NO_BREAK_SPACE.repeat(margin) + text;
-    if (followsList && afterList !== undefined) pieces.push(afterList);
-    else pieces.push(isTight ? line : escapeLeadingSpace(line));
+    if (followsList && afterList !== undefined) output.push(afterList);
+    else output.push(isTight ? line : escapeLeadingSpace(line));
     followsList = !followsList && afterList !== undefined;
     followsLine = !isBlock;
   }
-  return pieces.join('');
+  return output.join('');
 }
 
-const markdownOf = (nodes: readonly HtmlNode[], look: TextStyle, field: FieldContext): string =>
-  written(chunksOf(layOutHtmlLines(nodes, { ...look, margin: 0 }, field), field));
+const nodesToMarkdown = (nodes: readonly HtmlNode[], textStyle: TextStyle, context: FieldContext): string =>
+  joinChunks(linesToChunks(layOutHtmlLines(nodes, { ...textStyle, margin: 0 }, context), context));
 
-function chunksOf(lines: readonly HtmlLine[], field: FieldContext): readonly Chunk[] {
+function linesToChunks(lines: readonly HtmlLine[], context: FieldContext): readonly Chunk[] {
   const chunks: (readonly Chunk[])[] = [];
-  for (let at = 0; at < lines.length; at++) {
-    const line = lines[at] ?? { kind: 'space' };
-    const last = field.within === 'cell' ? at : lastLineOfCode(lines, at);
-    if (last > at) {
-      const code = lines
-        .slice(at, last + 1)
-        .flatMap((each) => (each.kind === 'block' ? codeLinesOf(each, field) : each));
-      chunks.push(codeChunks(code, ''));
-    } else if (line.kind === 'block') chunks.push(blockChunks(line, field));
-    else if (line.kind === 'space' || isBlankLine(line)) chunks.push([APART]);
+  for (let index = 0; index < lines.length; index++) {
+    const line = lines[index] ?? { kind: 'space' };
+    const lastIndex = context.within === 'cell' ? index : findLastCodeLine(lines, index);
+    if (lastIndex > index) {
+      const codeLines = lines
+        .slice(index, lastIndex + 1)
+        .flatMap((codeLine) => (codeLine.kind === 'block' ? layOutCodeLines(codeLine, context) : codeLine));
+      chunks.push(buildCodeChunks(codeLines, ''));
+    } else if (line.kind === 'block') chunks.push(buildBlockChunks(line, context));
+    else if (line.kind === 'space' || isBlankLine(line)) chunks.push([PARAGRAPH_BREAK]);
     else chunks.push([{ text: runsToMarkdown(line.runs), isBlock: false, margin: line.margin }]);
-    at = last;
+    index = lastIndex;
   }
   return chunks.flat();
 }
 
-const isTyped = (line: HtmlLine | undefined): boolean =>
+const isMonospaceLine = (line: HtmlLine | undefined): boolean =>
   line?.kind === 'words' &&
   !isBlankLine(line) &&
   line.runs.every(({ kind, text }) => kind === 'typewriter' || text.trim() === '');
 
-const isOneLineBlock = (line: HtmlLine | undefined): boolean =>
+const isSingleLinePre = (line: HtmlLine | undefined): boolean =>
   line?.kind === 'block' &&
   line.element.name === 'pre' &&
   !extractVerbatimText(line.element.children).trim().includes('\n');
 
-/** Code that was pasted from an editor is several lines in a font of fixed width, or a block for each line. */
-function lastLineOfCode(lines: readonly HtmlLine[], first: number): number {
-  const isCode = [isTyped, isOneLineBlock].find((fits) => fits(lines[first]));
-  if (isCode === undefined) return first;
-  let last = first;
-  for (let at = first + 1; at < lines.length; at++) {
-    const line = lines[at];
-    if (isCode(line)) last = at;
+/**
+ * Code pasted from an editor is either several lines in a monospace font, or one `<pre>` per line. Returns the index of
+ * the last such line, or `firstIndex` if there aren't any more.
+ */
+function findLastCodeLine(lines: readonly HtmlLine[], firstIndex: number): number {
+  const isCodeLine = [isMonospaceLine, isSingleLinePre].find((predicate) => predicate(lines[firstIndex]));
+  if (isCodeLine === undefined) return firstIndex;
+  let lastIndex = firstIndex;
+  for (let index = firstIndex + 1; index < lines.length; index++) {
+    const line = lines[index];
+    if (isCodeLine(line)) lastIndex = index;
     else if (line && !isBlankLine(line)) break;
   }
-  return last;
+  return lastIndex;
 }
 
-const codeLinesOf = (block: BlockLine, field: FieldContext): readonly HtmlLine[] =>
-  layOutBlockLines(block, { ...field, within: 'code' });
+const layOutCodeLines = (block: BlockLine, context: FieldContext): readonly HtmlLine[] =>
+  layOutBlockLines(block, { ...context, within: 'code' });
 
-function blockChunks(block: BlockLine, field: FieldContext): readonly Chunk[] {
+function buildBlockChunks(block: BlockLine, context: FieldContext): readonly Chunk[] {
   const { name, children } = block.element;
   const { margin } = block.look;
   if (name === 'hr') return [{ text: '---', isBlock: true, margin }];
-  if (name === 'table') return [{ text: tableOf(block, field), isBlock: true, margin }];
-  if (/^(?:[uo]l|li)$/.test(name)) return listChunks(block, field);
+  if (name === 'table') return [{ text: tableToMarkdown(block, context), isBlock: true, margin }];
+  if (/^(?:[uo]l|li)$/.test(name)) return buildListChunks(block, context);
   if (name === 'pre' || name === 'code') {
-    const lines = codeLinesOf(block, field);
-    if (field.within === 'cell') return chunksOf(lines, field);
+    const lines = layOutCodeLines(block, context);
+    if (context.within === 'cell') return linesToChunks(lines, context);
     const classes = [block.element, ...findElementsByTag(children, /^code$/)].map(
       ({ attributes }) => attributes['class'],
     );
     const language = /\blang(?:uage)?-([\w+#-]+)/.exec(classes.join(' '))?.[1] ?? '';
-    return codeChunks(lines, language).map((chunk) => ({ ...chunk, margin }));
+    return buildCodeChunks(lines, language).map((chunk) => ({ ...chunk, margin }));
   }
-  const chunks = chunksOf(layOutBlockLines(block, field), field);
-  const text = written(chunks);
+  const chunks = linesToChunks(layOutBlockLines(block, context), context);
+  const text = joinChunks(chunks);
   if (name === 'blockquote') return [{ text: text && text.replaceAll(/^/gm, '> '), isBlock: true, margin }];
-  if (text === '' || text.includes('\n') || chunks.some(({ isBlock }) => isBlock)) return [APART, ...chunks, APART];
+  if (text === '' || text.includes('\n') || chunks.some(({ isBlock }) => isBlock))
+    return [PARAGRAPH_BREAK, ...chunks, PARAGRAPH_BREAK];
   return [{ text: `${'#'.repeat(Number(name[1]))} ${text.replace(/ #(?=#*$)/, ' \\#')}`, isBlock: true, margin }];
 }
 
-/** A block of code cannot hold pictures, so they follow it. */
-function codeChunks(all: readonly HtmlLine[], language: string): readonly Chunk[] {
-  const lines = all.filter((line) => line.kind === 'words');
-  const margin = leastMargin(lines.filter((line) => !isBlankLine(line)));
-  const isPicture = ({ kind, text }: InlineLine['runs'][number]): boolean =>
-    kind === 'markdown' && text.startsWith('!');
+/** A code block can't contain images, so they go after it. */
+function buildCodeChunks(allLines: readonly HtmlLine[], language: string): readonly Chunk[] {
+  const lines = allLines.filter((line) => line.kind === 'words');
+  const margin = getMinMargin(lines.filter((line) => !isBlankLine(line)));
+  const isImage = ({ kind, text }: InlineLine['runs'][number]): boolean => kind === 'markdown' && text.startsWith('!');
   const code = lines
-    .map((line) => ' '.repeat(Math.max(0, line.margin - margin)) + joinRuns(line.runs.filter((run) => !isPicture(run))))
+    .map((line) => ' '.repeat(Math.max(0, line.margin - margin)) + joinRuns(line.runs.filter((run) => !isImage(run))))
     .map((line) => line.replaceAll('\u200b', '').trimEnd())
     .join('\n')
     .replace(/^\n+/, '')
@@ -150,57 +156,68 @@ function codeChunks(all: readonly HtmlLine[], language: string): readonly Chunk[
   const fence = '`'.repeat(Math.max(3, measureLongestBacktickRun(code) + 1));
   return [
     { text: code && `${fence}${language}\n${code}\n${fence}`, isBlock: true, margin },
-    { text: runsToMarkdown(lines.flatMap(({ runs }) => runs.filter(isPicture))), isBlock: true, margin },
+    { text: runsToMarkdown(lines.flatMap(({ runs }) => runs.filter(isImage))), isBlock: true, margin },
   ];
 }
 
-/** A browser indents a list by this many of our spaces, also if it has no markers. */
-const LIST_MARGIN = 4;
+/** The number of spaces that corresponds to a browser's list indentation, which applies even without markers. */
+const LIST_INDENT_SPACES = 4;
 
-function listChunks(block: BlockLine, field: FieldContext): readonly Chunk[] {
-  const { unmarked, lists } = parseHtmlLists(block, field);
+function buildListChunks(block: BlockLine, context: FieldContext): readonly Chunk[] {
+  const { unmarked, lists } = parseHtmlLists(block, context);
   const { margin } = block.look;
-  const above = chunksOf(unmarked, field).map((chunk) => ({ ...chunk, margin: chunk.margin + margin + LIST_MARGIN }));
-  return [...above, ...lists.map((items) => ({ ...listOf(items, field), isBlock: true, margin }))];
+  const unmarkedChunks = linesToChunks(unmarked, context).map((chunk) => ({
+    ...chunk,
+    margin: chunk.margin + margin + LIST_INDENT_SPACES,
+  }));
+  return [...unmarkedChunks, ...lists.map((items) => ({ ...listToMarkdown(items, context), isBlock: true, margin }))];
 }
 
 /**
- * Markdown can only count up in digits. Any other marker becomes the first word of a bulleted item, with a no-break space
- * after it. `markdown-nodes.ts` shows it in the place of the bullet, and a release that does not know this shows both.
+ * Markdown only supports numbers that count upwards. Any other marker becomes the first word of a bulleted item,
+ * followed by a no-break space. `markdown-nodes.ts` shows it instead of the bullet, and older releases show both.
  */
-function listOf(items: readonly HtmlListItem[], field: FieldContext): Pick<Chunk, 'text' | 'afterList'> {
+function listToMarkdown(items: readonly HtmlListItem[], context: FieldContext): Pick<Chunk, 'text' | 'afterList'> {
   const start = Number(/^\d{1,6}(?=\.$)/.exec(items[0]?.marker ?? '')?.[0]);
-  const isCounting = items.every(({ marker }, index) => marker === `${start + index}.`);
+  const isNumbered = items.every(({ marker }, index) => marker === `${start + index}.`);
   const texts = items
-    .map(({ marker, lines }) => itemOf(isCounting || marker === BULLET ? '' : marker, chunksOf(lines, field)))
-    .filter((text) => isCounting || text !== '');
-  const withSigns = (bullet: string, dot: string): string =>
-    texts.map((text, index) => withSign(isCounting ? `${start + index}${dot} ` : `${bullet} `, text)).join('\n');
-  return { text: withSigns('-', '.'), afterList: withSigns('*', ')') };
+    .map(({ marker, lines }) =>
+      itemToMarkdown(isNumbered || marker === BULLET ? '' : marker, linesToChunks(lines, context)),
+    )
+    .filter((text) => isNumbered || text !== '');
+  const formatItems = (bullet: string, numberSuffix: string): string =>
+    texts
+      .map((text, index) => prefixItem(isNumbered ? `${start + index}${numberSuffix} ` : `${bullet} `, text))
+      .join('\n');
+  return { text: formatItems('-', '.'), afterList: formatItems('*', ')') };
 }
 
-const withSign = (sign: string, text: string): string =>
-  (sign + text.replaceAll(/\n(?=.)/g, `\n${' '.repeat(sign.length)}`)).trimEnd();
+const prefixItem = (marker: string, text: string): string =>
+  (marker + text.replaceAll(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)).trimEnd();
 
-function itemOf(marker: string, chunks: readonly Chunk[]): string {
-  // After a bullet, three dashes would turn the whole item into a rule.
-  const text = written(chunks, true).replace(/^---$/m, '___');
+function itemToMarkdown(marker: string, chunks: readonly Chunk[]): string {
+  // After a bullet, three dashes would turn the whole item into a horizontal rule.
+  const text = joinChunks(chunks, true).replace(/^---$/m, '___');
   if (marker === '') return text;
   const label = escapeMarkdown(marker) + NO_BREAK_SPACE;
   if (chunks.find((chunk) => chunk.text !== '')?.isBlock === false) return label + text;
   return `${label.trimEnd()}&nbsp;\n\n${text}`.trimEnd();
 }
 
-function tableOf({ element, look }: BlockLine, field: FieldContext): string {
+function tableToMarkdown({ element, look: textStyle }: BlockLine, context: FieldContext): string {
   const grid = buildTableGrid(element);
-  if (grid === null) return markdownOf(cellsToLines(element.children), look, field);
-  const cellOf = (cell: (typeof grid.head)[number]): string =>
+  if (grid === null) return nodesToMarkdown(cellsToLines(element.children), textStyle, context);
+  const cellToMarkdown = (cell: (typeof grid.head)[number]): string =>
     cell === null
       ? ''
-      : markdownOf(cell.children, computeTextStyle(cell, look), { ...field, within: 'cell' })
+      : nodesToMarkdown(cell.children, computeTextStyle(cell, textStyle), { ...context, within: 'cell' })
           .replaceAll(/\n+/g, '<br>')
-          .replaceAll(/\\[^]|\|/g, (sign) => (sign === '|' ? '\\|' : sign));
-  const rows = [grid.head.map(cellOf), grid.head.map(() => '---'), ...grid.body.map((cells) => cells.map(cellOf))];
-  const caption = markdownOf(findTableCaptions(element), look, field);
+          .replaceAll(/\\[^]|\|/g, (match) => (match === '|' ? '\\|' : match));
+  const rows = [
+    grid.head.map(cellToMarkdown),
+    grid.head.map(() => '---'),
+    ...grid.body.map((cells) => cells.map(cellToMarkdown)),
+  ];
+  const caption = nodesToMarkdown(findTableCaptions(element), textStyle, context);
   return (caption && `${caption}\n\n`) + rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }

@@ -1,4 +1,4 @@
-/** Finds out how the words of an element look, from its name and its style. */
+/** Computes how an element's text looks, from its tag name and CSS. */
 import { parsePixels, type CssStyle } from './css-declarations.ts';
 import type { HtmlElement } from './html-tree.ts';
 import type { InlineMark, InlineMarks, LineRun } from './markdown-line.ts';
@@ -6,9 +6,9 @@ import type { InlineMark, InlineMarks, LineRun } from './markdown-line.ts';
 export interface TextStyle {
   readonly kind: Exclude<LineRun['kind'], 'markdown'>;
   readonly marks: InlineMarks;
-  /** What is shown as it was typed, while other white space counts as one space. */
+  /** Which whitespace is preserved: none, only line breaks, or spaces too. Anything else collapses to one space. */
   readonly preservedWhitespace: 'nothing' | 'breaks' | 'spaces';
-  /** By how many spaces the margins of the blocks around it indent its lines. */
+  /** How many spaces the text is indented by the margins of its enclosing blocks. */
   readonly margin: number;
   /** The value of `list-style-type`. */
   readonly listType: string;
@@ -22,10 +22,10 @@ export const defaultTextStyle: TextStyle = {
   listType: 'disc',
 };
 
-/** The attribute of an element whose colour is shown as a highlight. If it is empty, the highlight ends there. */
+/** Marks an element whose colour is shown as a highlight. An empty value turns the highlight off for that element. */
 export const HIGHLIGHT_ATTRIBUTE = 'data-marked';
 
-const marksByName: ReadonlyMap<string, InlineMark> = new Map(
+const MARKS_BY_TAG: ReadonlyMap<string, InlineMark> = new Map(
   Object.entries({
     b: 'b strong',
     i: 'i em cite',
@@ -37,7 +37,8 @@ const marksByName: ReadonlyMap<string, InlineMark> = new Map(
   }).flatMap(([mark, names]) => names.split(' ').map((name) => [name, mark as InlineMark] as const)),
 );
 
-const marksByStyle: readonly (readonly [property: string, value: RegExp, mark: InlineMark, isSet: boolean])[] = [
+/** If an element's `property` matches `value`, then `mark` is turned on or off. */
+const STYLE_MARK_RULES: readonly (readonly [property: string, value: RegExp, mark: InlineMark, isSet: boolean])[] = [
   ['font-weight', /^(?:bold|[6-9]00)/, 'b', true],
   ['font-weight', /^(?:normal|[1-4]00)/, 'b', false],
   ['font-style', /^italic/, 'i', true],
@@ -53,54 +54,58 @@ export const isCodeTag = (name: string): boolean => /^(?:pre|code|kbd|tt|samp)$/
 export const hasMonospaceFont = (style: CssStyle): boolean =>
   /mono(?!type)|courier|consol|menlo|monaco|\bcode\b/.test(style['font-family'] ?? '');
 
-export function computeTextStyle(element: HtmlElement, outer: TextStyle): TextStyle {
+export function computeTextStyle(element: HtmlElement, parentStyle: TextStyle): TextStyle {
   const { name, style = {} } = element;
   return {
-    kind: kindOf(name, style, outer.kind),
-    marks: marksOf(element, outer.marks),
-    preservedWhitespace: keptBy(style['white-space'] ?? 'inherit', outer.preservedWhitespace),
-    margin: Math.min(WIDEST_MARGIN, outer.margin + marginOf(name, style)),
-    listType: inherited(style['list-style-type'], outer.listType),
+    kind: computeKind(name, style, parentStyle.kind),
+    marks: computeMarks(element, parentStyle.marks),
+    preservedWhitespace: computePreservedWhitespace(style['white-space'] ?? 'inherit', parentStyle.preservedWhitespace),
+    margin: Math.min(MAX_MARGIN_SPACES, parentStyle.margin + computeIndentSpaces(name, style)),
+    listType: resolveInherited(style['list-style-type'], parentStyle.listType),
   };
 }
 
-const inherited = (value: string | undefined, outer: string): string =>
-  value === undefined || value === 'inherit' || value === 'unset' ? outer : value;
+const resolveInherited = (value: string | undefined, parentValue: string): string =>
+  value === undefined || value === 'inherit' || value === 'unset' ? parentValue : value;
 
-function kindOf(name: string, style: CssStyle, outer: TextStyle['kind']): TextStyle['kind'] {
-  if (outer === 'code' || isCodeTag(name)) return 'code';
-  if (inherited(style['font-family'], '') === '') return outer;
+function computeKind(name: string, style: CssStyle, parentKind: TextStyle['kind']): TextStyle['kind'] {
+  if (parentKind === 'code' || isCodeTag(name)) return 'code';
+  if (resolveInherited(style['font-family'], '') === '') return parentKind;
   return hasMonospaceFont(style) ? 'typewriter' : 'text';
 }
 
-function marksOf({ name, attributes, style = {} }: HtmlElement, outer: InlineMarks): InlineMarks {
-  const marks = { ...outer };
-  const named = marksByName.get(name);
-  if (named) marks[named] = named;
+function computeMarks({ name, attributes, style = {} }: HtmlElement, parentMarks: InlineMarks): InlineMarks {
+  const marks = { ...parentMarks };
+  const tagMark = MARKS_BY_TAG.get(name);
+  if (tagMark) marks[tagMark] = tagMark;
   if (HIGHLIGHT_ATTRIBUTE in attributes) marks.mark = attributes[HIGHLIGHT_ATTRIBUTE] ? 'mark' : '';
-  for (const [property, value, mark, isSet] of marksByStyle) {
+  for (const [property, value, mark, isSet] of STYLE_MARK_RULES) {
     if (value.test(style[property] ?? '')) marks[mark] = isSet ? mark : '';
   }
-  const address = name === 'a' ? (attributes['href'] ?? '').trim() : '';
-  if (/^https?:\/\//i.test(address)) marks.link = address;
-  // A link is underlined anyway.
+  const url = name === 'a' ? (attributes['href'] ?? '').trim() : '';
+  if (/^https?:\/\//i.test(url)) marks.link = url;
+  // Links are underlined anyway.
   if (name !== 'a' && !marks.link && /underline/.test(style['text-decoration'] ?? '')) marks.u = 'u';
   return marks;
 }
 
-function keptBy(whiteSpace: string, outer: TextStyle['preservedWhitespace']): TextStyle['preservedWhitespace'] {
+function computePreservedWhitespace(
+  whiteSpace: string,
+  parentValue: TextStyle['preservedWhitespace'],
+): TextStyle['preservedWhitespace'] {
   if (/^(?:pre-line|preserve-breaks)/.test(whiteSpace)) return 'breaks';
   if (/^(?:pre|break-spaces)/.test(whiteSpace)) return 'spaces';
-  return /^(?:normal|nowrap|collapse|initial)/.test(whiteSpace) ? 'nothing' : outer;
+  return /^(?:normal|nowrap|collapse|initial)/.test(whiteSpace) ? 'nothing' : parentValue;
 }
 
-/** Editors indent by 40 pixels a level, which become four spaces. A much smaller margin only keeps things apart. */
+/** Editors indent by 40 pixels per level, which becomes four spaces. */
 const PIXELS_PER_SPACE = 10;
-const LEAST_INDENT_PIXELS = 18;
-const WIDEST_MARGIN = 40;
+/** A margin smaller than this is just spacing, not an indent. */
+const MIN_INDENT_PIXELS = 18;
+const MAX_MARGIN_SPACES = 40;
 
-function marginOf(name: string, style: CssStyle): number {
+function computeIndentSpaces(name: string, style: CssStyle): number {
   if (!/^(?:div|p|dd|section)$/.test(name)) return 0;
   const pixels = parsePixels(style['margin-left']) + parsePixels(style['padding-left']);
-  return pixels < LEAST_INDENT_PIXELS ? 0 : Math.round(pixels / PIXELS_PER_SPACE);
+  return pixels < MIN_INDENT_PIXELS ? 0 : Math.round(pixels / PIXELS_PER_SPACE);
 }

@@ -1,4 +1,4 @@
-/** Turns the HTML of one of Anki's fields into the plain text of a card. */
+/** Converts the HTML of an Anki field to a card's plain text. */
 import { getClozeBreak, escapeClozeBreaks, stripClozeBreaks, insertClozeBreaks } from './cloze-escapes.ts';
 import { escapeNonTagsLegacy } from './html-tags.ts';
 import {
@@ -12,92 +12,98 @@ import {
 
 export interface FieldText {
   readonly text: string;
-  /** The text without the escapes of its gaps (`cloze-escapes.ts`). */
+  /** The text without its cloze escapes (see `cloze-escapes.ts`). */
   readonly unescaped: string;
-  /** The names of the pictures and sounds that were left out. */
+  /** The names of the images and sounds that were left out. */
   readonly media: readonly string[];
 }
 
-/** A field that starts with this keeps every space and empty line. */
+/** A field that starts with this keeps all its spaces and blank lines. */
 export const VERBATIM_PREFIX = "<span style='white-space:pre-wrap'>";
 
-const SOUND = /\[sound:([^\]\n]{1,300})\]|\[anki:play:\w:\d+\]|\[\[type:[^\]\n]{1,100}\]\]/g;
+const SOUND_PATTERN = /\[sound:([^\]\n]{1,300})\]|\[anki:play:\w:\d+\]|\[\[type:[^\]\n]{1,100}\]\]/g;
 
-/** Whether text is marked up, as opposed to mentioning `List<T>` or the tag `<br>`. */
+/** Whether text contains HTML markup, as opposed to just mentioning `List<T>` or the `<br>` tag. */
 export const looksLikeHtml = (text: string): boolean =>
   /&(?:nbsp|lt|gt|amp|quot|#58|#125);|[:}]<!--\s?-->[:}]|\S<br ?\/?>|<img [^<>]*src=|<\/(?:div|p|b|i|u|em|strong|span|font|li|code|pre)>/i.test(
     text.replaceAll(/`[^`]*`/g, ''),
   );
 
 /**
- * A row without a guid is recognised by this text of its question, so for the same HTML it must stay what release
- * 1.0.0c made of it. What a card shows of foreign HTML comes from `plainTextOf`.
+ * A row without a GUID is identified by this function's output for its question, so for any given HTML the output must
+ * stay what it was in release 1.0.0c. The text that a card shows for other apps' HTML comes from `htmlToPlainText`.
  */
 export function parseField(field: string, isHtml: boolean): FieldText {
   const media: string[] = [];
-  const silent = extractSounds(field, media);
-  const isParsed = isHtml && /[<&]/.test(silent);
-  return fieldTextOf(isParsed ? textOfHtml(silent, parseHtml(silent, escapeNonTagsLegacy), media) : silent, media);
+  const fieldWithoutSounds = extractSounds(field, media);
+  const needsParsing = isHtml && /[<&]/.test(fieldWithoutSounds);
+  return toFieldText(
+    needsParsing
+      ? renderPlainText(fieldWithoutSounds, parseHtml(fieldWithoutSounds, escapeNonTagsLegacy), media)
+      : fieldWithoutSounds,
+    media,
+  );
 }
 
-/** `nodes` are those that `html` shows. */
+/** `nodes` are the visible nodes of `html`. */
 export const htmlToPlainText = (html: string, nodes: readonly HtmlNode[]): FieldText =>
-  fieldTextOf(/[<&]/.test(html) ? textOfHtml(html, nodes, []) : html, []);
+  toFieldText(/[<&]/.test(html) ? renderPlainText(html, nodes, []) : html, []);
 
-const fieldTextOf = (seamed: string, media: readonly string[]): FieldText => ({
-  text: escapeClozeBreaks(seamed.trim()),
-  unescaped: stripClozeBreaks(seamed.trim()),
+const toFieldText = (textWithBreaks: string, media: readonly string[]): FieldText => ({
+  text: escapeClozeBreaks(textWithBreaks.trim()),
+  unescaped: stripClozeBreaks(textWithBreaks.trim()),
   media,
 });
 
-/** Adds the names of the sounds to `media`. */
+/** Removes the sound tags from a field, and adds the sounds' names to `media`. */
 export const extractSounds = (field: string, media: string[]): string =>
-  field.replaceAll(SOUND, (_, name: string | undefined) => {
+  field.replaceAll(SOUND_PATTERN, (_, name: string | undefined) => {
     if (name !== undefined) media.push(name);
     return '';
   });
 
-/** Where a node stands. */
-interface Within {
+/** The element that a node is in, and the state that the node inherits from it. */
+interface ParentContext {
   readonly name: string;
   readonly isHidden: boolean;
   readonly keepsSpaces: boolean;
   readonly isInCode: boolean;
+  /** The number of list items or table cells seen in this element so far. */
   items: number;
 }
 
-function textOfHtml(html: string, nodes: readonly HtmlNode[], media: string[]): string {
-  const spaces = hasLineBreakTags(html) ? /[ \t\r\n]+/g : /[ \t]+/g;
-  // Looking at the end of one growing string would copy all of it each time.
-  const pieces: string[] = [];
-  const add = (piece: string): void => void (piece !== '' && pieces.push(piece));
-  const end = (): string => (pieces.at(-2)?.slice(-1) ?? '') + (pieces.at(-1)?.slice(-2) ?? '');
-  const breakLine = (): void => add(/^$|\n$/.test(end()) ? '' : '\n');
-  const visitText = (words: string, outer: Within): void => {
-    add(getClozeBreak(end(), words));
-    const spaced = outer.keepsSpaces ? words : words.replaceAll(spaces, ' ');
-    add(!outer.keepsSpaces && /^$|[ \n]$/.test(end()) ? spaced.replace(/^ /, '') : spaced);
+function renderPlainText(html: string, nodes: readonly HtmlNode[], media: string[]): string {
+  const collapsibleSpacePattern = hasLineBreakTags(html) ? /[ \t\r\n]+/g : /[ \t]+/g;
+  // We use an array, because reading the end of one growing string would copy all of it each time.
+  const chunks: string[] = [];
+  const append = (chunk: string): void => void (chunk !== '' && chunks.push(chunk));
+  const getTail = (): string => (chunks.at(-2)?.slice(-1) ?? '') + (chunks.at(-1)?.slice(-2) ?? '');
+  const breakLine = (): void => append(/^$|\n$/.test(getTail()) ? '' : '\n');
+  const visitText = (nodeText: string, parent: ParentContext): void => {
+    append(getClozeBreak(getTail(), nodeText));
+    const collapsedText = parent.keepsSpaces ? nodeText : nodeText.replaceAll(collapsibleSpacePattern, ' ');
+    append(!parent.keepsSpaces && /^$|[ \n]$/.test(getTail()) ? collapsedText.replace(/^ /, '') : collapsedText);
   };
-  const visit = (node: HtmlNode, outer: Within): void => {
-    if (typeof node === 'string') return outer.isHidden ? undefined : visitText(node, outer);
+  const visit = (node: HtmlNode, parent: ParentContext): void => {
+    if (typeof node === 'string') return parent.isHidden ? undefined : visitText(node, parent);
     const { name, attributes } = node;
     if (isBlockTag(name)) breakLine();
-    // The back of an exported card repeats its front above this line.
-    if (name === 'hr' && attributes['id'] === 'answer') pieces.length = 0;
-    add(signBefore(name, outer));
+    // The back of a card exported from Anki repeats its front above this rule, so discard everything so far.
+    if (name === 'hr' && attributes['id'] === 'answer') chunks.length = 0;
+    append(getElementPrefix(name, parent));
     if (/^(?:img|audio|video|svg)$/.test(name)) media.push(getMediaName(attributes['src']));
-    const within = withinOf(node, outer);
-    const start = pieces.length;
-    for (const child of node.children) visit(child, within);
-    if (!within.isHidden && (REWRITTEN.test(name) || 'data-cloze' in attributes)) {
-      const inner = pieces.splice(start).join('');
-      add(rewritten(node, within.isInCode, inner) ?? inner);
+    const childContext = createChildContext(node, parent);
+    const start = chunks.length;
+    for (const child of node.children) visit(child, childContext);
+    if (!childContext.isHidden && (REWRITTEN_TAG_PATTERN.test(name) || 'data-cloze' in attributes)) {
+      const innerText = chunks.splice(start).join('');
+      append(rewriteElement(node, childContext.isInCode, innerText) ?? innerText);
     }
     if (isBlockTag(name)) breakLine();
   };
-  const top = { name: '', isHidden: false, keepsSpaces: false, isInCode: false, items: 0 };
-  for (const node of nodes) visit(node, top);
-  const text = pieces.join('');
+  const rootContext = { name: '', isHidden: false, keepsSpaces: false, isInCode: false, items: 0 };
+  for (const node of nodes) visit(node, rootContext);
+  const text = chunks.join('');
   if (html.startsWith(VERBATIM_PREFIX)) return text;
   return text
     .split('\n')
@@ -106,49 +112,54 @@ function textOfHtml(html: string, nodes: readonly HtmlNode[], media: string[]): 
     .replaceAll(/\n{3,}/g, '\n\n');
 }
 
-/** The line break, the marker of an item or the bar between two cells. Items and cells are counted in `outer`. */
-function signBefore(name: string, outer: Within): string {
-  if (name === 'br') return outer.isHidden ? '' : '\n';
-  if (name === 'li') return outer.name === 'ol' ? `${++outer.items}. ` : '• ';
-  const isCell = (name === 'td' || name === 'th') && outer.name !== '';
-  return isCell && outer.items++ > 0 ? ' | ' : '';
+/**
+ * Returns the line break, list marker or cell separator that precedes an element. Counts items and cells in `parent`.
+ */
+function getElementPrefix(name: string, parent: ParentContext): string {
+  if (name === 'br') return parent.isHidden ? '' : '\n';
+  if (name === 'li') return parent.name === 'ol' ? `${++parent.items}. ` : '• ';
+  const isCell = (name === 'td' || name === 'th') && parent.name !== '';
+  return isCell && parent.items++ > 0 ? ' | ' : '';
 }
 
-const withinOf = (element: HtmlElement, outer: Within): Within => ({
+const createChildContext = (element: HtmlElement, parent: ParentContext): ParentContext => ({
   name: element.name,
-  isHidden: outer.isHidden || isHiddenElement(element),
+  isHidden: parent.isHidden || isHiddenElement(element),
   keepsSpaces:
-    outer.keepsSpaces || element.name === 'pre' || /white-space:\s*pre/.test(element.attributes['style'] ?? ''),
-  isInCode: outer.isInCode || outer.name === 'pre' || outer.name === 'code',
+    parent.keepsSpaces || element.name === 'pre' || /white-space:\s*pre/.test(element.attributes['style'] ?? ''),
+  isInCode: parent.isInCode || parent.name === 'pre' || parent.name === 'code',
   items: 0,
 });
 
-const REWRITTEN = /^(?:pre|code|sup|sub|rt|anki-mathjax|a)$/;
+const REWRITTEN_TAG_PATTERN = /^(?:pre|code|sup|sub|rt|anki-mathjax|a)$/;
 
-/** An exported card has its gap as an element, whose text is the hint. */
-export function restoreExportedCloze(hidden: string, inner: string): string {
-  const hint = /^\[(?!\.\.\.\]|…\])(.+)\]$/.exec(inner)?.[1];
-  return `{{c1::${insertClozeBreaks(parseField(hidden, true).unescaped)}${hint === undefined ? '' : `::${insertClozeBreaks(hint)}`}}}`;
+/**
+ * In a card exported from Anki, a cloze is an element whose `data-cloze` attribute has the hidden text and whose
+ * content is the hint.
+ */
+export function restoreExportedCloze(hiddenText: string, innerText: string): string {
+  const hint = /^\[(?!\.\.\.\]|…\])(.+)\]$/.exec(innerText)?.[1];
+  return `{{c1::${insertClozeBreaks(parseField(hiddenText, true).unescaped)}${hint === undefined ? '' : `::${insertClozeBreaks(hint)}`}}}`;
 }
 
-/** How a card writes the element whose text is `inner`, or `null` if that text is enough. */
-function rewritten({ name, attributes }: HtmlElement, isInCode: boolean, inner: string): string | null {
-  if (inner.trim() === '') return null;
-  const gap = attributes['data-cloze'];
-  if (gap !== undefined) return restoreExportedCloze(gap, inner);
+/** Returns the plain-text notation for an element, or `null` if `innerText` can be used as it is. */
+function rewriteElement({ name, attributes }: HtmlElement, isInCode: boolean, innerText: string): string | null {
+  if (innerText.trim() === '') return null;
+  const clozeText = attributes['data-cloze'];
+  if (clozeText !== undefined) return restoreExportedCloze(clozeText, innerText);
   if (isInCode) return null;
-  if (name === 'pre' || (name === 'code' && inner.trim().includes('\n'))) {
-    return `\`\`\`\n${inner.replace(/^\n/, '').trimEnd()}\n\`\`\``;
+  if (name === 'pre' || (name === 'code' && innerText.trim().includes('\n'))) {
+    return `\`\`\`\n${innerText.replace(/^\n/, '').trimEnd()}\n\`\`\``;
   }
-  if (name === 'code') return /[`\n]/.test(inner) ? null : `\`${inner}\``;
-  // Without a mark, 10<sup>3</sup> would become 103.
+  if (name === 'code') return /[`\n]/.test(innerText) ? null : `\`${innerText}\``;
+  // Without a marker, 10<sup>3</sup> would become 103.
   if (name === 'sup' || name === 'sub') {
-    return (name === 'sup' ? '^' : '_') + (/^\w+$/.test(inner) ? inner : `(${inner})`);
+    return (name === 'sup' ? '^' : '_') + (/^\w+$/.test(innerText) ? innerText : `(${innerText})`);
   }
-  if (name === 'rt') return `(${inner})`;
-  if (name === 'anki-mathjax') return `\\(${inner}\\)`;
-  const address = name === 'a' ? (attributes['href'] ?? '') : '';
-  return /^https?:/.test(address) && !address.includes(inner.trim()) ? `${inner} (${address})` : null;
+  if (name === 'rt') return `(${innerText})`;
+  if (name === 'anki-mathjax') return `\\(${innerText}\\)`;
+  const url = name === 'a' ? (attributes['href'] ?? '') : '';
+  return /^https?:/.test(url) && !url.includes(innerText.trim()) ? `${innerText} (${url})` : null;
 }
 
 export const getMediaName = (source = ''): string =>

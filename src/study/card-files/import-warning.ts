@@ -2,109 +2,135 @@ import { groupBy } from '#base/group-by.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 import type { SourceRow } from './source-rows.ts';
 
-/** Why a whole row gives no card. */
+/** Why a row doesn't produce any card. `import-messages.ts` has the message for each kind. */
 export type SkippedRowKind =
   | 'title'
+  /** The row repeats the column names. */
   | 'names'
   | 'comment'
   | 'noQuestion'
   | 'noAnswer'
   | 'emptyFront'
+  /** A cloze note has no cloze. */
   | 'noGap'
   | 'noTemplate'
+  /** Markdown text that isn't part of any card. */
   | 'noCard'
+  /** A JSON item that doesn't have the same structure as the cards. */
   | 'notCard'
+  /** A JSON list that doesn't seem to contain cards. */
   | 'otherList'
   | 'unknownFile'
   | 'onlyMedia'
   | 'occlusion'
+  /** The row is one of the course's cards. */
   | 'ofCourse'
+  /** The row is part of a card that the learner has or has deleted. */
   | 'known'
   | 'repeated'
   | 'tooLong';
 
-/** What the learner should know about a row that does give a card. */
+/** What the learner should know about a row that does produce a card. `import-messages.ts` has the messages. */
 export type AlteredRowKind =
   | 'media'
   | 'webPicture'
+  /** Images in different folders have the same name. */
   | 'sameName'
+  /** Some of the source's text is missing from the card. */
   | 'missing'
   | 'hidden'
+  /** A visual effect that the card can't reproduce. */
   | 'undrawn'
+  /** An Anki field that no card shows. */
   | 'field'
   | 'colours'
   | 'oneColour'
+  /** A comment or a schedule is left out. */
   | 'aside'
+  /** A reference to an item on another Logseq page. */
   | 'reference'
   | 'schedule'
+  /** An unclosed code block. */
   | 'openCode'
+  /** An unclosed formatting mark. */
   | 'openMark'
   | 'script'
   | 'emptyCard'
   | 'formula'
   | 'readAsQuestion'
   | 'readAsAnswer'
+  /** Collapsed content was moved from the question to the answer. */
   | 'movedFold'
+  /** Collapsed content stays visible in a question. */
   | 'openFold'
   | 'options'
   | 'ambiguousOption'
   | 'unknownOption'
   | 'noCorrectOption'
+  /** Text outside a chat reply's code fences. */
   | 'around'
   | 'otherSeparator'
+  /** A row without a separator continues the previous answer. */
   | 'continued'
+  /** A row has too many cells, and the last ones were joined. */
   | 'joined'
+  /** A row has too many cells, and the extra ones were dropped. */
   | 'cut';
 
-/** Nothing of a file is dropped or reinterpreted without one of these. */
+/** Anything in a file that we drop or reinterpret gets a warning. */
 export interface ImportWarning {
   readonly row: SourceRow;
   readonly kind: SkippedRowKind | AlteredRowKind;
-  /** What it is about: the words, the names of the pictures and sounds, or the gaps that are gone. */
+  /** What the warning is about: the affected words, the names of images and sounds, or the missing clozes. */
   readonly detail?: string;
-  /** The pictures and sounds that are left out. */
+  /** The names of the images and sounds that are left out. */
   readonly media?: readonly string[];
-  /** For a row without an answer, the card that it gives if the learner wants it anyway. */
+  /** For a row without an answer, the card to import if the learner wants it anyway. */
   readonly card?: {
     readonly identity: string;
     readonly hasId?: boolean;
     readonly formerIdentities?: readonly string[];
     readonly text: CardText;
   };
-  /** How many later rows have the same remark, which is not repeated for them. */
+  /** How many later rows have the same warning. It isn't repeated for those rows. */
   readonly others?: number;
 }
 
-/** Stands in the place of a sound's name for text that Anki reads aloud. */
+/** Used instead of a sound's name for text that Anki reads aloud. */
 export const SPOKEN_TEXT = 'spoken text';
 
 export function createMediaWarning(
   row: SourceRow,
   kind: 'media' | 'onlyMedia',
-  lost: readonly string[],
+  lostMedia: readonly string[],
 ): ImportWarning {
-  const media = [...new Set(lost)];
+  const media = [...new Set(lostMedia)];
   return { row, kind, detail: media.join(', '), media };
 }
 
-export const buildEffectWarnings = (row: SourceRow, undrawn: readonly string[]): readonly ImportWarning[] =>
-  undrawn.length > 0 ? [{ row, kind: 'undrawn', detail: [...new Set(undrawn)].join('; ').slice(0, 300) }] : [];
+export const buildEffectWarnings = (row: SourceRow, unsupportedEffects: readonly string[]): readonly ImportWarning[] =>
+  unsupportedEffects.length > 0
+    ? [{ row, kind: 'undrawn', detail: [...new Set(unsupportedEffects)].join('; ').slice(0, 300) }]
+    : [];
 
 /** These tend to apply to a whole deck, so they're only listed for its first row. */
-const SAID_ONCE: ReadonlySet<ImportWarning['kind']> = new Set(['field', 'options']);
+const KINDS_LISTED_ONCE: ReadonlySet<ImportWarning['kind']> = new Set(['field', 'options']);
 
-/** If all sides that have one colour have the same one, it is the deck's look and means nothing. */
-export function condenseWarnings(remarks: readonly ImportWarning[]): readonly ImportWarning[] {
-  const subjectOf = ({ kind, detail = '' }: ImportWarning): string => `${kind} ${detail}`;
-  const alike = groupBy(
-    remarks.filter(({ kind }) => SAID_ONCE.has(kind)),
-    subjectOf,
+/**
+ * Merges repeats of the warnings in `KINDS_LISTED_ONCE`. Also drops the `oneColour` warnings if they're all about the
+ * same colour, since that's just the deck's design.
+ */
+export function condenseWarnings(warnings: readonly ImportWarning[]): readonly ImportWarning[] {
+  const getGroupKey = ({ kind, detail = '' }: ImportWarning): string => `${kind} ${detail}`;
+  const groups = groupBy(
+    warnings.filter(({ kind }) => KINDS_LISTED_ONCE.has(kind)),
+    getGroupKey,
   );
-  const areColoursAlike = new Set(remarks.filter(({ kind }) => kind === 'oneColour').map(subjectOf)).size < 2;
-  return remarks.flatMap((remark) => {
-    if (remark.kind === 'oneColour' && areColoursAlike) return [];
-    const group = alike.get(subjectOf(remark));
-    if (!group) return remark;
-    return group[0] === remark ? { ...remark, others: group.length - 1 } : [];
+  const areColoursUniform = new Set(warnings.filter(({ kind }) => kind === 'oneColour').map(getGroupKey)).size < 2;
+  return warnings.flatMap((warning) => {
+    if (warning.kind === 'oneColour' && areColoursUniform) return [];
+    const group = groups.get(getGroupKey(warning));
+    if (!group) return warning;
+    return group[0] === warning ? { ...warning, others: group.length - 1 } : [];
   });
 }

@@ -1,17 +1,22 @@
 /**
- * Anki has LaTeX itself set whatever stands between `[latex]` and `[/latex]`, so that is prose with formulas in it. This
- * writes its lists, emphasis and formulas as HTML, and leaves every other command as it was typed.
+ * Anki has LaTeX itself typeset everything between `[latex]` and `[/latex]`, so the content is prose that contains
+ * formulas. This file converts its lists, emphasis and formulas to HTML, and leaves all other commands as they are.
  */
 
-/** The element that Anki's editor uses for a formula. `html` is its TeX, as it stands in a field. */
+/**
+ * Builds the element that Anki's editor uses for a formula. `html` is the formula's TeX, as it appears in the field.
+ */
 export const buildFormulaTag = (html: string, isBlock: boolean): string =>
   `<anki-mathjax block=${isBlock}>${html.replaceAll(/<(?!!--)/g, '&lt;')}</anki-mathjax>`;
 
-/** A comment ends with its line. After a number, its sign was meant as per cent, even if LaTeX did not take it so. */
+/**
+ * A `%` starts a comment that runs to the end of the line. After a number, it was meant as a percent sign, even if
+ * LaTeX didn't treat it as one.
+ */
 export const stripLatexComments = (html: string): string =>
   html.replaceAll(/(\\%|\d ?%)|%(?:(?!<\/?(?:br|div|p)\b|\{\{c\d|\}\}).){0,2000}/gi, '$1');
 
-const TOKEN = new RegExp(
+const TOKEN_PATTERN = new RegExp(
   [
     /\\begin\{(?<math>(?:align|alignat|equation|gather|multline|eqnarray|displaymath)\*?)\}(?<body>[^]*?)(?:\\end\{\k<math>\}|$)/,
     /\$\$(?<display>[^$]+)\$\$|\$(?<inline>[^$]+)\$/,
@@ -19,7 +24,7 @@ const TOKEN = new RegExp(
     /\\(?<edge>begin|end)\{(?<list>itemize|enumerate|description|center)\}/,
     /\{\\(?<declared>bf|it|em|tt)\b|\\(?:text)?(?<command>bf|it|emph|tt|underline)\{/,
     /\\(?<escaped>[%$#_]|&amp;)|\\item\b|\\\\|\\newline\b/,
-    // The markers of a gap are no groups.
+    // A cloze's opening braces are matched as one token, because they aren't a LaTeX group.
     /\{\{c\d|\\[{}]|[{}]/,
   ]
     .map(({ source }) => source)
@@ -27,7 +32,7 @@ const TOKEN = new RegExp(
   'g',
 );
 
-const tags: Readonly<Record<string, string>> = {
+const HTML_TAGS_BY_COMMAND: Readonly<Record<string, string>> = {
   itemize: 'ul',
   description: 'ul',
   enumerate: 'ol',
@@ -41,37 +46,46 @@ const tags: Readonly<Record<string, string>> = {
 };
 
 export function latexToHtml(latex: string): string {
-  // Some people change Anki's preamble so that the whole block is a formula.
+  // Some people change Anki's LaTeX preamble so that the whole block is a formula.
   if (
     /[\\^_]/.test(latex) &&
     !/\$|\\[[(]|\\(?:item|bf|text[bi]|emph)|\\begin\{(?:al|eq|ga)|[a-z]{3} [a-z]{3}/.test(latex)
   ) {
     return buildFormulaTag(latex, true);
   }
-  /** What each open brace ends with. */
-  const endings: string[] = [];
-  const pieces: string[] = [];
-  let done = 0;
-  for (const { 0: whole, groups = {}, index } of latex.matchAll(TOKEN)) {
-    pieces.push(latex.slice(done, index), htmlOfToken(whole, groups, endings));
-    done = index + whole.length;
+  /** A stack with the text to output when each open brace is closed. */
+  const closingStack: string[] = [];
+  const chunks: string[] = [];
+  let offset = 0;
+  for (const { 0: token, groups = {}, index } of latex.matchAll(TOKEN_PATTERN)) {
+    chunks.push(latex.slice(offset, index), tokenToHtml(token, groups, closingStack));
+    offset = index + token.length;
   }
-  return pieces.join('') + latex.slice(done);
+  return chunks.join('') + latex.slice(offset);
 }
 
-function htmlOfToken(whole: string, groups: Partial<Record<string, string>>, endings: string[]): string {
-  const { math, body, bracketed, rounded, display = bracketed, inline = rounded } = groups;
-  const { edge, list, declared, command = declared, escaped } = groups;
-  if (math !== undefined) return buildFormulaTag(math === 'displaymath' ? (body ?? '') : whole, true);
+function tokenToHtml(token: string, groups: Partial<Record<string, string>>, closingStack: string[]): string {
+  const {
+    math: mathEnvironment,
+    body,
+    bracketed,
+    rounded: parenthesised,
+    display = bracketed,
+    inline = parenthesised,
+  } = groups;
+  const { edge: beginOrEnd, list: listEnvironment, declared: declaration, command = declaration, escaped } = groups;
+  if (mathEnvironment !== undefined)
+    return buildFormulaTag(mathEnvironment === 'displaymath' ? (body ?? '') : token, true);
   if (display !== undefined || inline !== undefined)
     return buildFormulaTag(display ?? inline ?? '', inline === undefined);
-  if (list !== undefined) return `<${edge === 'end' ? '/' : ''}${tags[list]}>`;
+  if (listEnvironment !== undefined)
+    return `<${beginOrEnd === 'end' ? '/' : ''}${HTML_TAGS_BY_COMMAND[listEnvironment]}>`;
   if (command !== undefined) {
-    endings.push(`</${tags[command]}>`);
-    return `<${tags[command]}>`;
+    closingStack.push(`</${HTML_TAGS_BY_COMMAND[command]}>`);
+    return `<${HTML_TAGS_BY_COMMAND[command]}>`;
   }
-  if (whole === '}') return endings.pop() ?? whole;
-  if (whole.startsWith('{')) endings.push(...(whole === '{' ? ['}'] : ['}', '}']));
-  if (whole === '\\item') return '<li>';
-  return whole === '\\\\' || whole === '\\newline' ? '<br>' : (escaped ?? whole);
+  if (token === '}') return closingStack.pop() ?? token;
+  if (token.startsWith('{')) closingStack.push(...(token === '{' ? ['}'] : ['}', '}']));
+  if (token === '\\item') return '<li>';
+  return token === '\\\\' || token === '\\newline' ? '<br>' : (escaped ?? token);
 }

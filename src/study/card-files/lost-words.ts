@@ -1,32 +1,39 @@
 /**
- * Checks the law that every word of a file is on its card. It knows none of the readers and finds the words of a source
- * in a way of its own, so that it also notices what they did not foresee.
+ * Checks that every word in a file ends up on its card. This is independent of the parsers and finds the source's words
+ * in its own way, so it also catches losses that the parsers didn't anticipate.
  */
 import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { stripOverlines } from './html-effects.ts';
 
-const WORD = /[\p{L}\p{N}]+/gu;
+const WORD_PATTERN = /[\p{L}\p{N}]+/gu;
 
-/** More than these would not be read, and looking for each of them takes a pass over the card. */
-const MOST_LOST = 30;
-const MOST_SEARCHES = 500;
+/** The learner wouldn't read a longer list of lost words than this. */
+const MAX_LOST_WORDS = 30;
+/** Each substring search scans the whole card. */
+const MAX_SUBSTRING_SEARCHES = 500;
 
-/** The words of `source` that are not in `shown`. Markup may split a word, so a part of a word counts too. */
-export function findLostWords(source: string, shown: string): readonly string[] {
-  const card = stripOverlines(shown);
-  // Such a card is left out as a whole.
-  if (card.length > 2 * MAX_CARD_CHARACTERS) return [];
-  if (card.includes(source)) return [];
-  const kept = new Set(card.match(WORD));
-  const unsure = [...new Set(source.match(WORD))].filter((word) => !kept.has(word)).slice(0, MOST_SEARCHES);
-  return unsure.filter((word) => !card.includes(word)).slice(0, MOST_LOST);
+/** Finds the words of `source` that aren't in `cardText`. Markup can split a word, so a substring match counts too. */
+export function findLostWords(source: string, cardText: string): readonly string[] {
+  const plainCardText = stripOverlines(cardText);
+  // A card this long is skipped entirely anyway.
+  if (plainCardText.length > 2 * MAX_CARD_CHARACTERS) return [];
+  if (plainCardText.includes(source)) return [];
+  const cardWords = new Set(plainCardText.match(WORD_PATTERN));
+  const unmatchedWords = [...new Set(source.match(WORD_PATTERN))]
+    .filter((word) => !cardWords.has(word))
+    .slice(0, MAX_SUBSTRING_SEARCHES);
+  return unmatchedWords.filter((word) => !plainCardText.includes(word)).slice(0, MAX_LOST_WORDS);
 }
 
-const MARKUP = new RegExp(
+const MARKUP_PATTERN = new RegExp(
   [
+    // Comments, declarations, and elements whose content isn't text on the card.
     /<!--[^]*?(?:-->|$)|<(script|style|svg|head|rp|annotation(?:-xml)?)\b[^]*?(?:<\/\1>|$)|<[!?][^<>]*>/,
+    // Tags, with any well-formed attributes.
     /<\/?[a-z][\w:-]*(?:\s*(?:hidden|open|controls|checked|selected|disabled|readonly|[\w:-]{1,40}\s?=(?:\s{0,40}"[^"]*"|\s{0,40}'[^']*'|\s?[^\s<>"']*(?![^\s<>"'])))){0,200}[\s/]*>/,
+    // Other tags that have a quoted attribute.
     /<\/?[a-z][\w:-]*\s[^<>=]{0,100}=["'][^<>]*>/,
+    // Entities, Anki's sound and typing tags, and the start of a cloze.
     /&#?\w{1,32};?|\[sound:[^\]\n]{1,300}\]|\[anki:play:\w:\d+\]|\[\[type:[^\]\n]{1,100}\]\]|\{\{c[\d,]+::/,
   ]
     .map(({ source }) => source)
@@ -34,5 +41,5 @@ const MARKUP = new RegExp(
   'gi',
 );
 
-/** Takes out only what is markup beyond doubt. */
-export const stripHtmlMarkup = (html: string): string => html.replaceAll(MARKUP, ' ');
+/** Only removes things that are definitely markup. */
+export const stripHtmlMarkup = (html: string): string => html.replaceAll(MARKUP_PATTERN, ' ');

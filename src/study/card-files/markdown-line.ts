@@ -1,134 +1,158 @@
-/** Writes one line of formatted words as the Markdown of a card. */
+/** Converts one line of formatted text runs to a card's Markdown. */
 import { escapeMarkdown } from '#content/own-cards/markdown-escapes.ts';
 import { getClozeBreak } from './cloze-escapes.ts';
 
-/** From the outermost to the innermost. */
+/** In nesting order, outermost first. Apart from `link`, these are HTML tag names. */
 const MARKS = ['link', 'mark', 's', 'u', 'b', 'i', 'sup', 'sub'] as const;
 export type InlineMark = (typeof MARKS)[number];
 
-/** The value of `link` is its address. */
+/** The value of `link` is its URL. */
 export type InlineMarks = Readonly<Partial<Record<InlineMark, string>>>;
 
+/** A piece of a line that has the same formatting throughout. */
 export interface LineRun {
-  /** `markdown` is written as it is. `typewriter` is text in a font of fixed width, which people paste as code. */
+  /** A `markdown` run is output as it is. `typewriter` is monospace text, which people paste as code. */
   readonly kind: 'text' | 'code' | 'typewriter' | 'markdown';
   readonly text: string;
   readonly marks: InlineMarks;
 }
 
-const SIGNS: Partial<Record<InlineMark, string>> = { b: '**', i: '*', s: '~~' };
+const DELIMITERS_BY_MARK: Partial<Record<InlineMark, string>> = { b: '**', i: '*', s: '~~' };
 
 export const NO_BREAK_SPACE = '\u00a0';
 
-/** Markdown would drop an indent of ordinary spaces or tabs, or start a block of code with it. */
+/** Indentation is escaped, because Markdown would drop leading spaces and tabs, or treat them as a code block. */
 export function runsToMarkdown(runs: readonly LineRun[]): string {
-  const first = runs.findIndex(({ text }) => text.trim() !== '');
-  const run = runs[first];
-  if (run === undefined) return '';
-  const words = run.text.trimStart();
-  const indent = joinRuns(runs.slice(0, first)) + run.text.slice(0, -words.length);
-  const line = marked([{ ...run, text: words }, ...runs.slice(first + 1)], 0, '', '').trimEnd();
+  const firstIndex = runs.findIndex(({ text }) => text.trim() !== '');
+  const firstRun = runs[firstIndex];
+  if (firstRun === undefined) return '';
+  const trimmedText = firstRun.text.trimStart();
+  const indent = joinRuns(runs.slice(0, firstIndex)) + firstRun.text.slice(0, -trimmedText.length);
+  const line = renderRuns([{ ...firstRun, text: trimmedText }, ...runs.slice(firstIndex + 1)], 0, '', '').trimEnd();
   if (indent !== '') return indent.replaceAll(' ', NO_BREAK_SPACE).replaceAll('\t', '&#9;') + line;
-  // On the cards of the other gaps, this is where the line starts.
-  return line.replace(/^((?:\{\{c[\d,]+::)+)(\s)/, (_, gaps: string, space: string) => gaps + entityOf(space));
+  // On the cards for other clozes, a leading cloze is shown as its text, so a space inside it starts the line.
+  return line.replace(
+    /^((?:\{\{c[\d,]+::)+)(\s)/,
+    (_, clozeOpenings: string, space: string) => clozeOpenings + spaceToEntity(space),
+  );
 }
 
 /** At the start of a paragraph, even a no-break space would be trimmed. */
-export const escapeLeadingSpace = (line: string): string => line.replace(/^\s/, entityOf);
+export const escapeLeadingSpace = (line: string): string => line.replace(/^\s/, spaceToEntity);
 
-const entityOf = (space: string): string => (/[ \u00a0]/.test(space) ? '&nbsp;' : `&#${space.charCodeAt(0)};`);
+const spaceToEntity = (space: string): string => (/[ \u00a0]/.test(space) ? '&nbsp;' : `&#${space.charCodeAt(0)};`);
 
-/** The text of runs as it was typed. */
+/** Joins the runs' text as it was typed, with cloze breaks where necessary. */
 export function joinRuns(runs: readonly Pick<LineRun, 'text'>[]): string {
-  let end = '';
-  const pieces = runs.map(({ text }) => {
-    const piece = getClozeBreak(end, text) + text;
-    end = (end + piece).slice(-2);
-    return piece;
+  let tail = '';
+  const chunks = runs.map(({ text }) => {
+    const chunk = getClozeBreak(tail, text) + text;
+    tail = (tail + chunk).slice(-2);
+    return chunk;
   });
-  return pieces.join('').replaceAll('\u00a0', ' ');
+  return chunks.join('').replaceAll('\u00a0', ' ');
 }
 
-/** `before` and `after` are the characters around these runs, which decide whether asterisks can mark them. */
-function marked(runs: readonly LineRun[], depth: number, before: string, after: string): string {
+/**
+ * Renders the runs with the marks from `MARKS[depth]` inwards. `before` and `after` are the adjacent characters, which
+ * determine whether Markdown delimiters such as asterisks will work.
+ */
+function renderRuns(runs: readonly LineRun[], depth: number, before: string, after: string): string {
   const mark = MARKS[depth];
-  const groups = groupsOf(runs, (run) =>
+  const groups = groupAdjacentRuns(runs, (run) =>
     mark === undefined ? run.kind.replace('typewriter', 'code') : run.marks[mark],
   );
-  let last = before;
-  const pieces = groups.map((group, index) => {
-    const value = mark && group[0]?.marks[mark];
-    const following = firstSignOf(groups[index + 1]?.[0]) ?? after;
+  let previousCharacter = before;
+  const chunks = groups.map((group, index) => {
+    const markValue = mark && group[0]?.marks[mark];
+    const nextCharacter = getFirstCharacter(groups[index + 1]?.[0]) ?? after;
     let text: string;
-    if (mark === undefined) text = written(group, last === '');
-    else if (!value) text = marked(group, depth + 1, last, following);
-    else text = enclosed(marked(group, depth + 1, '*', '*'), mark, value, [last, following]);
-    // An exclamation mark would turn a link into a picture, and a digit would keep a formula from ending.
-    const isMisread = (last === '!' && text.startsWith('[')) || (last === '$' && /^[\d$]/.test(text));
-    const piece = index > 0 && isMisread ? `\u2060${text}` : text;
-    last = piece.slice(-1) || last;
-    return { text: piece };
+    if (mark === undefined) text = renderUnmarkedRuns(group, previousCharacter === '');
+    else if (!markValue) text = renderRuns(group, depth + 1, previousCharacter, nextCharacter);
+    else text = wrapInMark(renderRuns(group, depth + 1, '*', '*'), mark, markValue, [previousCharacter, nextCharacter]);
+    // A preceding `!` would turn a link into an image, and a following digit would stop a formula from ending. An
+    // invisible word joiner (U+2060) prevents both.
+    const needsSeparator =
+      (previousCharacter === '!' && text.startsWith('[')) || (previousCharacter === '$' && /^[\d$]/.test(text));
+    const chunk = index > 0 && needsSeparator ? `\u2060${text}` : text;
+    previousCharacter = chunk.slice(-1) || previousCharacter;
+    return { text: chunk };
   });
-  return joinRuns(pieces);
+  return joinRuns(chunks);
 }
 
-function firstSignOf(run: LineRun | undefined): string | undefined {
+function getFirstCharacter(run: LineRun | undefined): string | undefined {
   if (run === undefined) return undefined;
   return Object.values(run.marks).some(Boolean) ? '*' : run.text.charAt(0);
 }
 
-function groupsOf(
+function groupAdjacentRuns(
   runs: readonly LineRun[],
   keyOf: (run: LineRun) => string | undefined,
 ): readonly (readonly LineRun[])[] {
   const groups: LineRun[][] = [];
   for (const run of runs) {
-    const first = groups.at(-1)?.[0];
-    if (first && keyOf(first) === keyOf(run) && keyOf(run) !== 'markdown') groups.at(-1)?.push(run);
+    const groupStart = groups.at(-1)?.[0];
+    if (groupStart && keyOf(groupStart) === keyOf(run) && keyOf(run) !== 'markdown') groups.at(-1)?.push(run);
     else groups.push([run]);
   }
   return groups;
 }
 
-function written(runs: readonly LineRun[], startsLine: boolean): string {
+function renderUnmarkedRuns(runs: readonly LineRun[], startsLine: boolean): string {
   const kind = runs[0]?.kind;
   const text = joinRuns(runs);
   if (kind === 'markdown') return text;
-  if (kind !== 'text') return withinSpaces(text, codeOf);
-  return withinSpaces(text, (words) => (startsLine ? escapeMarkdown(words) : escapeMarkdown(`.${words}`).slice(1)));
+  if (kind !== 'text') return transformTrimmed(text, toInlineCode);
+  // In mid-line, a temporary "." stops the first character being escaped as if it started a line.
+  return transformTrimmed(text, (trimmedText) =>
+    startsLine ? escapeMarkdown(trimmedText) : escapeMarkdown(`.${trimmedText}`).slice(1),
+  );
 }
 
-function codeOf(code: string): string {
-  const ticks = '`'.repeat(measureLongestBacktickRun(code) + 1);
-  return ticks.length > 1 ? `${ticks} ${code} ${ticks}` : `\`${code}\``;
+function toInlineCode(code: string): string {
+  const backticks = '`'.repeat(measureLongestBacktickRun(code) + 1);
+  return backticks.length > 1 ? `${backticks} ${code} ${backticks}` : `\`${code}\``;
 }
 
 export const measureLongestBacktickRun = (code: string): number =>
-  (code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0);
+  (code.match(/`+/g) ?? []).reduce((max, { length }) => Math.max(max, length), 0);
 
-function enclosed(inner: string, mark: InlineMark, value: string, [before, after]: readonly [string, string]): string {
-  return withinSpaces(inner, (words) => {
-    if (mark === 'link') return `[${words}](${escapeLinkUrl(value)})`;
-    const sign = SIGNS[mark];
-    const isClear = (outside: string, inside: string): boolean =>
+/** Uses Markdown delimiters if they'll be recognised in this context, and an HTML tag otherwise. */
+function wrapInMark(
+  innerText: string,
+  mark: InlineMark,
+  value: string,
+  [before, after]: readonly [string, string],
+): string {
+  return transformTrimmed(innerText, (trimmedText) => {
+    if (mark === 'link') return `[${trimmedText}](${escapeLinkUrl(value)})`;
+    const delimiter = DELIMITERS_BY_MARK[mark];
+    const isSafeBoundary = (outside: string, inside: string): boolean =>
       /^\s?$/.test(outside) ? !/[*~]/.test(inside) : /[\p{L}\p{N}]/u.test(inside) && !/[*~\\]/.test(outside);
-    const fits =
-      isClear(inner.startsWith(' ') ? '' : before, words[0] ?? '') &&
-      isClear(inner.endsWith(' ') ? '' : after, words.slice(-1));
-    return sign !== undefined && fits ? sign + words + sign : `<${mark}>${words}</${mark}>`;
+    const canUseDelimiter =
+      isSafeBoundary(innerText.startsWith(' ') ? '' : before, trimmedText[0] ?? '') &&
+      isSafeBoundary(innerText.endsWith(' ') ? '' : after, trimmedText.slice(-1));
+    return delimiter !== undefined && canUseDelimiter
+      ? delimiter + trimmedText + delimiter
+      : `<${mark}>${trimmedText}</${mark}>`;
   });
 }
 
-/** Escapes whatever would end the address, or be taken for a part of a gap or a table. */
-export const escapeLinkUrl = (address: string): string =>
-  address.replaceAll(/[\s()<>{}|\\`$]|:(?=:)/g, (sign) =>
-    sign > '~' ? encodeURIComponent(sign) : `%${sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+/** Escapes any character that would end the URL, or be mistaken for cloze or table syntax. */
+export const escapeLinkUrl = (url: string): string =>
+  url.replaceAll(/[\s()<>{}|\\`$]|:(?=:)/g, (character) =>
+    character > '~'
+      ? encodeURIComponent(character)
+      : `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
   );
 
-/** Markdown wants the spaces around marked words outside the marks. */
-function withinSpaces(text: string, write: (words: string) => string): string {
-  const words = text.trim();
-  if (words === '') return text;
+/**
+ * Keeps leading and trailing spaces outside the transformed text, because Markdown needs them outside its delimiters.
+ */
+function transformTrimmed(text: string, transform: (trimmedText: string) => string): string {
+  const trimmedText = text.trim();
+  if (trimmedText === '') return text;
   const start = text.length - text.trimStart().length;
-  return text.slice(0, start) + write(words) + text.slice(start + words.length);
+  return text.slice(0, start) + transform(trimmedText) + text.slice(start + trimmedText.length);
 }

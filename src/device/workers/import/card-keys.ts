@@ -1,6 +1,9 @@
 /**
- * The keys of imported texts. A key comes from the identity of its row, which is an id or else the question, so several
- * texts can have one identity. `match-cards.ts` decides which of them a row is.
+ * Computes the keys of imported card texts. (A card text is like an Anki note: it produces one card per direction or
+ * cloze number.)
+ *
+ * A key is derived from the row's identity, which is its GUID or else its question, so several card texts can share an
+ * identity. `match-cards.ts` decides which of them a row matches.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import { groupBy } from '#base/group-by.ts';
@@ -11,7 +14,7 @@ import type { ImportsRow } from '#study/progress/projections/rows.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 
 export interface FileRow {
-  /** Its place among the incoming cards. */
+  /** The row's index in the list of incoming cards. */
   readonly index: number;
   readonly card: IncomingCard;
 }
@@ -22,146 +25,172 @@ export interface KeyedCard extends FileRow {
 
 export interface FileRows {
   readonly rows: readonly FileRow[];
-  /** The indexes of the cards that repeat an earlier one exactly. */
+  /** The indexes of cards that are exact duplicates of an earlier card in the file. */
   readonly repeated: readonly number[];
-  /** The indexes of those that are one side or gap of a text that the learner has or had. */
+  /** The indexes of cards that are just one direction or cloze of a card text that the learner has or has deleted. */
   readonly known: readonly number[];
-  /** The keys of the texts that the file has only in parts, or as the back of another text. */
+  /** The keys of card texts that only appear in the file split into parts, or as the reverse of another card. */
   readonly partialMatchKeys: ReadonlySet<string>;
 }
 
-/** The texts that the learner has or has deleted. */
-type Stored = ReadonlyMap<string, WritingRow>;
+/** The learner's card texts by key, including deleted ones. */
+type StoredTexts = ReadonlyMap<string, WritingRow>;
 
-export function classifyFileRows(incoming: readonly IncomingCard[], stored: Stored): FileRows {
+/** Separates the rows that need matching from duplicates and from parts of existing card texts. */
+export function classifyFileRows(incoming: readonly IncomingCard[], stored: StoredTexts): FileRows {
   const rows: FileRow[] = [];
-  const repeated: number[] = [];
-  const known: number[] = [];
-  const seen = new Set<string>();
-  const inParts = new Set<string>();
-  for (const [index, part] of incoming.entries()) {
-    const card = unsplitIfKnown(part, stored);
-    const whole = keyOfWhole(part.identity);
-    if (stored.has(whole) || card.identity !== part.identity) {
-      inParts.add(whole);
-      known.push(index);
+  const duplicateIndexes: number[] = [];
+  const knownPartIndexes: number[] = [];
+  const seenSignatures = new Set<string>();
+  const partialMatchKeys = new Set<string>();
+  for (const [index, incomingCard] of incoming.entries()) {
+    const card = unsplitIfStoredWhole(incomingCard, stored);
+    const wholeKey = parseLegacyPartKey(incomingCard.identity);
+    if (stored.has(wholeKey) || card.identity !== incomingCard.identity) {
+      partialMatchKeys.add(wholeKey);
+      knownPartIndexes.push(index);
       continue;
     }
-    const said = JSON.stringify([card.identity, card.text.prompt, card.text.answer, card.text.isReversed]);
-    if (seen.has(said)) repeated.push(index);
+    const signature = JSON.stringify([card.identity, card.text.prompt, card.text.answer, card.text.isReversed]);
+    if (seenSignatures.has(signature)) duplicateIndexes.push(index);
     else rows.push({ index, card });
-    seen.add(said);
-    if (card.backIdentity !== undefined) inParts.add(firstKeyOf(card.backIdentity));
+    seenSignatures.add(signature);
+    if (card.backIdentity !== undefined) partialMatchKeys.add(computeFirstKey(card.backIdentity));
   }
-  return { rows, repeated, known, partialMatchKeys: inParts };
+  return { rows, repeated: duplicateIndexes, known: knownPartIndexes, partialMatchKeys };
 }
 
-/** The key in a guid of Quorum's own export. */
+/** Extracts the key from a GUID written by Quorum's own export. Returns `undefined` for any other identity. */
 export function parseExportedKey(identity: string): string | undefined {
   const key = identity.startsWith(OWN_CARD_GUID_PREFIX) ? identity.slice(OWN_CARD_GUID_PREFIX.length) : '';
   return /^[a-z0-9-]{1,40}$/.test(key) ? key : undefined;
 }
 
-const firstKeyOf = (identity: string): string => computeChecksum(`0 ${identity}`);
-
-/** The first file that has an identity numbers its rows, as every release does, so all devices get the same keys from it. */
-export const computeNumberedKey = (identity: string, number: number): string =>
-  (number === 0 && parseExportedKey(identity)) || computeChecksum(`${number} ${identity}`);
+const computeFirstKey = (identity: string): string => computeChecksum(`0 ${identity}`);
 
 /**
- * The key of a card whose identity a different text has already. It begins with the first key of that identity, so that
- * the text is still found after its answer has changed. Such a text may also have taken the key that we try first.
+ * The first file to use an identity numbers the rows that have it, from 0. Every release does this, so all devices
+ * derive the same keys from that file.
+ */
+export const computeNumberedKey = (identity: string, occurrence: number): string =>
+  (occurrence === 0 && parseExportedKey(identity)) || computeChecksum(`${occurrence} ${identity}`);
+
+/**
+ * Computes a key for a card whose identity is already used by a different card text. The key starts with that
+ * identity's first key, so the card can still be found after its answer changes. A card whose answer has changed may
+ * also be using the key that we try first, so we rehash until we find a free one.
  */
 export function computeCollisionKey({ identity, text }: IncomingCard, isTaken: (key: string) => boolean): string {
-  let sum = computeChecksum(JSON.stringify([text.prompt, text.answer]));
-  while (isTaken(`${firstKeyOf(identity)}-${sum}`)) sum = computeChecksum(sum);
-  return `${firstKeyOf(identity)}-${sum}`;
+  let checksum = computeChecksum(JSON.stringify([text.prompt, text.answer]));
+  while (isTaken(`${computeFirstKey(identity)}-${checksum}`)) checksum = computeChecksum(checksum);
+  return `${computeFirstKey(identity)}-${checksum}`;
 }
 
-/** The keys of the stored texts that a row may be, going by its identity. */
+/** The keys of the stored card texts that a row could match, based on its identity. */
 export interface IdentityCandidates {
-  /** Those that were made from that identity. */
+  /** Keys that were derived from this identity. */
   readonly own: readonly string[];
-  /** Those that such a row was paired with. */
+  /** Keys of card texts that an earlier import paired with a row that had this identity. */
   readonly paired: readonly string[];
 }
 
-/** `count` is the number of rows that have the identity now. Earlier files may have had more. */
+/**
+ * Returns a function that finds an identity's candidates. Its `rowCount` is the number of rows with that identity in
+ * the current file, but earlier files may have had more.
+ */
 export function createCandidateFinder(
-  writings: Stored,
-  stored: Stored,
+  writings: StoredTexts,
+  stored: StoredTexts,
   { pairings }: ImportsRow,
-): (identity: string, count: number) => IdentityCandidates {
-  const pairs = groupBy(
+): (identity: string, rowCount: number) => IdentityCandidates {
+  const pairsByRowKey = groupBy(
     pairings.flatMap((pairing) => pairing.pairs),
     ({ row }) => row,
   );
-  const colliding = groupBy(
-    [...new Set([...stored.keys(), ...pairs.keys()])].filter((key) => key.includes('-')),
+  const collisionKeysByFirstKey = groupBy(
+    [...new Set([...stored.keys(), ...pairsByRowKey.keys()])].filter((key) => key.includes('-')),
     (key) => key.slice(0, key.indexOf('-')),
   );
   const isStored = (key: string): boolean => stored.has(key);
-  return (identity, count) => {
-    const keys = colliding.size === 0 ? [] : [...(colliding.get(firstKeyOf(identity)) ?? [])];
-    for (let number = 0; ; number++) {
-      const key = computeNumberedKey(identity, number);
-      if (number >= count && !writings.has(key) && !pairs.has(key)) break;
+  return (identity, rowCount) => {
+    const keys =
+      collisionKeysByFirstKey.size === 0 ? [] : [...(collisionKeysByFirstKey.get(computeFirstKey(identity)) ?? [])];
+    for (let occurrence = 0; ; occurrence++) {
+      const key = computeNumberedKey(identity, occurrence);
+      if (occurrence >= rowCount && !writings.has(key) && !pairsByRowKey.has(key)) break;
       keys.push(key);
     }
-    const paired = keys.flatMap((row) => (pairs.get(row) ?? []).map(({ key }) => key));
-    return { own: keys.filter(isStored), paired: paired.filter(isStored) };
+    const pairedKeys = keys.flatMap((rowKey) => (pairsByRowKey.get(rowKey) ?? []).map(({ key }) => key));
+    return { own: keys.filter(isStored), paired: pairedKeys.filter(isStored) };
   };
 }
 
-/** A note that the learner has as one text stays one, because a gap that moved to another text would lose its schedule. */
-function unsplitIfKnown(card: IncomingCard, stored: Stored): IncomingCard {
+/**
+ * If the learner already has an Anki note as a single card text, this returns the unsplit note, because a cloze that
+ * moved to another card text would lose its schedule.
+ */
+function unsplitIfStoredWhole(card: IncomingCard, stored: StoredTexts): IncomingCard {
   if (card.split === undefined) return card;
   const { whole, laterParts } = card.split;
-  const isStored = (identity: string): boolean => stored.has(firstKeyOf(identity));
-  const isWhole = [whole.identity, ...(whole.formerIdentities ?? [])].some(isStored) && !laterParts.some(isStored);
-  return isWhole ? whole : card;
+  const isStored = (identity: string): boolean => stored.has(computeFirstKey(identity));
+  const isStoredWhole =
+    [whole.identity, ...(whole.formerIdentities ?? [])].some(isStored) && !laterParts.some(isStored);
+  return isStoredWhole ? whole : card;
 }
 
-/** `backs` has the indexes of the cards that have become the back of the card before them. */
+/**
+ * Keeps two-way notes in the form that the learner already has: one reversed card text, or two separate ones. `backs`
+ * lists the indexes of the cards that were merged into the preceding card as its reverse.
+ */
 export function reconcileReversedCards<Card extends KeyedCard>(
-  keyed: readonly Card[],
-  stored: Stored,
+  keyedCards: readonly Card[],
+  stored: StoredTexts,
 ): { readonly cards: readonly Card[]; readonly backs: readonly number[] } {
   const cards: Card[] = [];
   const backs: number[] = [];
-  for (const [at, given] of keyed.entries()) {
-    if (given.index === backs.at(-1)) continue;
-    const next = keyed[at + 1];
-    const card = withKnownBack(given.card, next?.card, stored.get(given.key), stored);
-    if (next && card.text.isReversed && !given.card.text.isReversed) backs.push(next.index);
-    cards.push(card === given.card ? given : { ...given, card });
+  for (const [position, keyedCard] of keyedCards.entries()) {
+    if (keyedCard.index === backs.at(-1)) continue;
+    const next = keyedCards[position + 1];
+    const card = matchStoredReversal(keyedCard.card, next?.card, stored.get(keyedCard.key), stored);
+    if (next && card.text.isReversed && !keyedCard.card.text.isReversed) backs.push(next.index);
+    cards.push(card === keyedCard.card ? keyedCard : { ...keyedCard, card });
   }
   return { cards, backs };
 }
 
 /**
- * If the learner has a note as one reversed text, and its second template does not mirror the first, that template must
- * not become a new text, because the card that asks in reverse would go, and its schedule with it. Likewise, a
- * note that they have as two texts stays two.
+ * Makes a card reversed, or not, to match how its note is stored.
+ *
+ * If the learner has a note as one reversed card text, its second template mustn't become a new card text, even if it
+ * doesn't mirror the first. Otherwise the reverse card would be lost, along with its schedule. Likewise, a note that's
+ * stored as two card texts stays as two.
  */
-function withKnownBack(
+function matchStoredReversal(
   card: IncomingCard,
-  next: IncomingCard | undefined,
-  row: WritingRow | undefined,
-  stored: Stored,
+  nextCard: IncomingCard | undefined,
+  writing: WritingRow | undefined,
+  stored: StoredTexts,
 ): IncomingCard {
-  if (card.backIdentity !== undefined && stored.has(firstKeyOf(card.backIdentity))) {
+  if (card.backIdentity !== undefined && stored.has(computeFirstKey(card.backIdentity))) {
     const schedules = (card.schedules ?? []).filter(({ part }) => part !== 'back');
     return { ...card, text: { ...card.text, isReversed: false }, schedules };
   }
-  if (next?.backOf !== card.identity || !row || !writingToCardText({ ...row, deletions: [] }).isReversed) return card;
-  if (stored.has(firstKeyOf(next.identity))) return card;
-  const ofBack = (next.schedules ?? []).map((schedule) => ({ ...schedule, part: 'back' as const }));
-  return { ...card, text: { ...card.text, isReversed: true }, schedules: [...(card.schedules ?? []), ...ofBack] };
+  if (nextCard?.backOf !== card.identity || !writing || !writingToCardText({ ...writing, deletions: [] }).isReversed)
+    return card;
+  if (stored.has(computeFirstKey(nextCard.identity))) return card;
+  const backSchedules = (nextCard.schedules ?? []).map((schedule) => ({ ...schedule, part: 'back' as const }));
+  return {
+    ...card,
+    text: { ...card.text, isReversed: true },
+    schedules: [...(card.schedules ?? []), ...backSchedules],
+  };
 }
 
-/** Until release 1.0.0d, the export of all cards had a row for each side or gap of a text. Returns the key of that text, or ''. */
-const keyOfWhole = (guid: string): string =>
+/**
+ * Until release 1.0.0d, exporting all cards wrote one row per direction or cloze. Given the GUID of such a row, this
+ * returns the key of its card text. Returns '' for any other GUID.
+ */
+const parseLegacyPartKey = (guid: string): string =>
   guid.startsWith(OWN_CARD_GUID_PREFIX)
     ? (/^([^.]+)\.(?:front|back|\d+)$/.exec(guid.slice(OWN_CARD_GUID_PREFIX.length))?.[1] ?? '')
     : '';

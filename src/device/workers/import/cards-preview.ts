@@ -1,4 +1,4 @@
-/** Works out what importing the cards of a source would do, with the learner's choices. It writes nothing. */
+/** Previews what importing a source's cards would do, given the learner's choices. Nothing is saved. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { FileCard } from '#study/card-files/file-card.ts';
 import { MAX_IMPORT_CARDS, type YieldWithProgress } from '#study/card-files/limits.ts';
@@ -13,9 +13,9 @@ import { changesSides } from './planned-changes.ts';
 import type { TextCards } from './text-cards.ts';
 
 export interface PlanChoices {
-  /** Whether to import the cards that the course has too. */
+  /** Whether to import cards that are already part of the course. */
   readonly includesCourseCards?: boolean;
-  /** Whether rows without an answer come along, put away. */
+  /** Whether to import rows that have no answer, as suspended cards. */
   readonly includesUnanswered?: boolean;
   readonly continues?: ImportContext['continues'];
   readonly updates?: ImportContext['updates'];
@@ -23,98 +23,101 @@ export interface PlanChoices {
 
 export interface PlanOptions extends Omit<ImportContext, 'declaredName' | 'continues' | 'updates'> {
   readonly choices: PlanChoices;
-  /** The ids of the course's cards. */
+  /** The IDs of the course's cards. */
   readonly courseCards: readonly string[];
 }
 
 interface SourceCards extends TextCards {
   readonly decks?: readonly PackageDeck[];
-  /** Whether the chosen decks have too many cards, so that none was read. */
+  /** True if the selected decks have too many cards, in which case none were read. */
   readonly isTooMany?: boolean;
 }
 
 export interface CardsPreview extends Omit<SourceCards, 'cards' | 'declaredName'> {
-  /** The first of the cards that the import adds or changes without a question, and whether there are more. */
+  /** The first few cards that the import adds or changes without asking the learner. */
   readonly firstCards: readonly FileCard[];
   readonly hasMoreCards: boolean;
   readonly hasCourseCards: boolean;
-  /** How many rows have no answer, whether they come along or not. */
+  /** The number of rows without an answer, whether or not they're imported. */
   readonly unanswered: number;
   readonly plan: ImportPlan;
 }
 
-export type PreviewResult<ReadingError> = Result<CardsPreview, ReadingError | StorageError | 'tooMany'>;
+export type PreviewResult<ReadError> = Result<CardsPreview, ReadError | StorageError | 'tooMany'>;
 
-const FIRST_CARDS = 3;
+const SAMPLE_CARD_COUNT = 3;
 
-/** The part of the time that reading takes, as opposed to planning. */
-const READING = 0.7;
+/** The share of the total time that's spent reading the source. The rest is spent planning. */
+const READING_TIME_SHARE = 0.7;
 
-export async function previewCards<ReadingError>(
-  readSource: (pause: YieldWithProgress) => Promise<Result<SourceCards, ReadingError>>,
-  planning: PlanOptions,
+export async function previewCards<ReadError>(
+  readSource: (pause: YieldWithProgress) => Promise<Result<SourceCards, ReadError>>,
+  options: PlanOptions,
   log: LogReader,
   pause: YieldWithProgress,
-): Promise<PreviewResult<ReadingError>> {
-  const found = await readSource((fraction) => pause(READING * fraction));
-  if (!found.ok) return found;
-  const { cards: answered, remarks: allRemarks, declaredName, ...about } = found.value;
-  const { includesCourseCards, includesUnanswered, continues, updates } = planning.choices;
-  const unanswered = allRemarks.flatMap(({ row, card }) =>
+): Promise<PreviewResult<ReadError>> {
+  const source = await readSource((fraction) => pause(READING_TIME_SHARE * fraction));
+  if (!source.ok) return source;
+  const { cards: answeredCards, remarks: sourceWarnings, declaredName, ...sourceDetails } = source.value;
+  const { includesCourseCards, includesUnanswered, continues, updates } = options.choices;
+  const unansweredCards = sourceWarnings.flatMap(({ row, card }) =>
     card ? { ...card, row, text: { ...card.text, isReversed: false }, schedules: [] } : [],
   );
-  // They come last, so that a card with the same question keeps its key.
-  const cards = includesUnanswered ? [...answered, ...unanswered] : answered;
+  // Unanswered cards go last, so that an answered card with the same question keeps its key.
+  const cards = includesUnanswered ? [...answeredCards, ...unansweredCards] : answeredCards;
   if (cards.length > MAX_IMPORT_CARDS) return failed('tooMany');
 
-  const courseGuids = new Set(planning.courseCards.map((id) => `quorum-${id}`));
-  const ofCourse = cards.filter((card) => courseGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG));
-  const leftOut = new Map<SourceRow, ImportWarning['kind']>(
-    includesCourseCards ? [] : ofCourse.map(({ row }) => [row, 'ofCourse']),
+  const courseGuids = new Set(options.courseCards.map((id) => `quorum-${id}`));
+  const courseDuplicates = cards.filter(
+    (card) => courseGuids.has(card.identity) && !card.text.tags.includes(EDITED_TAG),
   );
-  const lacking = new Set(allRemarks.filter(({ kind }) => kind === 'media').map(({ row }) => row));
+  const skippedRows = new Map<SourceRow, ImportWarning['kind']>(
+    includesCourseCards ? [] : courseDuplicates.map(({ row }) => [row, 'ofCourse']),
+  );
+  const rowsMissingMedia = new Set(sourceWarnings.filter(({ kind }) => kind === 'media').map(({ row }) => row));
   const incoming = cards
-    .filter(({ row }) => !leftOut.has(row))
-    .map((card) => (lacking.has(card.row) ? { ...card, lacksPictures: true } : card));
-  const whilePlanning: YieldWithProgress = (fraction) => pause(READING + (1 - READING) * fraction);
-  const plan = await planImport(log, incoming, { ...planning, declaredName, continues, updates }, whilePlanning);
+    .filter(({ row }) => !skippedRows.has(row))
+    .map((card) => (rowsMissingMedia.has(card.row) ? { ...card, lacksPictures: true } : card));
+  const pauseWhilePlanning: YieldWithProgress = (fraction) =>
+    pause(READING_TIME_SHARE + (1 - READING_TIME_SHARE) * fraction);
+  const plan = await planImport(log, incoming, { ...options, declaredName, continues, updates }, pauseWhilePlanning);
   if (!plan.ok) return plan;
   for (const kind of ['repeated', 'tooLong', 'known'] as const) {
-    for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) leftOut.set(row, kind);
+    for (const { row } of plan.value[kind].flatMap((index) => incoming[index] ?? [])) skippedRows.set(row, kind);
   }
 
-  // A note can give several texts, and its remarks count as long as one of them comes along.
-  const planned = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
-  const isOnDevice = ({ row, kind, media = [] }: ImportWarning): boolean =>
-    kind === 'media' && (planned.get(row)?.keptPictures ?? 0) >= media.length;
-  const isTrue = (remark: ImportWarning): boolean =>
-    !(includesUnanswered && remark.card) &&
-    (planned.has(remark.row) || !leftOut.has(remark.row)) &&
-    !isOnDevice(remark);
-  const remarks = [
-    ...[...allRemarks, ...webPicturesOf(answered)].filter(isTrue),
-    ...Array.from(leftOut, ([row, kind]) => ({ row, kind })),
-  ].sort(({ row: one }, { row: other }) => {
-    if (one.file === other.file) return one.number - other.number;
-    return (one.file ?? '') < (other.file ?? '') ? -1 : 1;
+  // A note can produce several card texts. Its warnings apply as long as at least one of them is imported.
+  const plannedTextsByRow = new Map(plan.value.texts.map((text) => [incoming[text.index]?.row, text]));
+  const isMediaOnDevice = ({ row, kind, media = [] }: ImportWarning): boolean =>
+    kind === 'media' && (plannedTextsByRow.get(row)?.keptPictures ?? 0) >= media.length;
+  const shouldKeepWarning = (warning: ImportWarning): boolean =>
+    !(includesUnanswered && warning.card) &&
+    (plannedTextsByRow.has(warning.row) || !skippedRows.has(warning.row)) &&
+    !isMediaOnDevice(warning);
+  const warnings = [
+    ...[...sourceWarnings, ...buildWebImageWarnings(answeredCards)].filter(shouldKeepWarning),
+    ...Array.from(skippedRows, ([row, kind]) => ({ row, kind })),
+  ].sort(({ row: a }, { row: b }) => {
+    if (a.file === b.file) return a.number - b.number;
+    return (a.file ?? '') < (b.file ?? '') ? -1 : 1;
   });
-  // A row that changes nothing is not shown, because the learner's card may well say something else.
-  const changed = plan.value.texts.filter(
+  // Rows that change nothing aren't shown, because the learner's version of the card may well be different.
+  const changedTexts = plan.value.texts.filter(
     (text) => text.outcome.edit && !text.conflict && !text.pair?.rewording && !changesSides(text),
   );
   return ok({
-    ...about,
-    firstCards: changed.slice(0, FIRST_CARDS).flatMap(({ index }) => incoming[index] ?? []),
-    hasMoreCards: changed.length > FIRST_CARDS,
-    remarks,
-    hasCourseCards: ofCourse.length > 0,
-    unanswered: unanswered.length,
+    ...sourceDetails,
+    firstCards: changedTexts.slice(0, SAMPLE_CARD_COUNT).flatMap(({ index }) => incoming[index] ?? []),
+    hasMoreCards: changedTexts.length > SAMPLE_CARD_COUNT,
+    remarks: warnings,
+    hasCourseCards: courseDuplicates.length > 0,
+    unanswered: unansweredCards.length,
     plan: plan.value,
   });
 }
 
-/** A picture that is only an address is never fetched, whichever kind of file names it. */
-const webPicturesOf = (cards: readonly FileCard[]): readonly ImportWarning[] =>
+/** An image given only as a URL is never fetched, whatever kind of file it's in. */
+const buildWebImageWarnings = (cards: readonly FileCard[]): readonly ImportWarning[] =>
   cards
     .filter(({ text }) => text.markup !== '' && /!\[[^[\]]*\]\(<?https?:/i.test(`${text.prompt} ${text.answer}`))
     .map(({ row }) => ({ row, kind: 'webPicture' }));

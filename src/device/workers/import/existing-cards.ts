@@ -1,4 +1,4 @@
-/** Reads what the device knows about the learner's own cards, for the plan of an import. */
+/** Loads everything that planning an import needs to know about the learner's existing cards. */
 import { ok, type Result } from '#base/result.ts';
 import { emptyImportsRow, toUndoVersion } from '#study/progress/decks/imports.ts';
 import type { ImportsRow } from '#study/progress/projections/rows.ts';
@@ -12,31 +12,33 @@ import type { ExistingCards } from './plan-text.ts';
 export async function readExistingCards(
   log: LogReader,
 ): Promise<Result<ExistingCards & { readonly importsRow: ImportsRow }, StorageError>> {
-  const [texts, imports] = await Promise.all([log.rows('ownCard'), log.rows('imports')]);
-  if (!texts.ok) return texts;
-  if (!imports.ok) return imports;
-  const [importsRow = emptyImportsRow] = imports.value;
-  // Only a learner who has texts already needs a reading of the whole log.
-  const [events, rows] =
-    texts.value.length > 0 ? await Promise.all([log.events(), log.rows('card')]) : [ok([]), ok([])];
+  const [ownCardRows, importsRows] = await Promise.all([log.rows('ownCard'), log.rows('imports')]);
+  if (!ownCardRows.ok) return ownCardRows;
+  if (!importsRows.ok) return importsRows;
+  const [importsRow = emptyImportsRow] = importsRows.value;
+  // We only need to read the whole log if the learner already has cards of their own.
+  const [events, cardRows] =
+    ownCardRows.value.length > 0 ? await Promise.all([log.events(), log.rows('card')]) : [ok([]), ok([])];
   if (!events.ok) return events;
-  if (!rows.ok) return rows;
-  const byKey = (writings: readonly WritingRow[]): ExistingCards['stored'] =>
+  if (!cardRows.ok) return cardRows;
+  const indexByKey = (writings: readonly WritingRow[]): ExistingCards['stored'] =>
     new Map(writings.map((row) => [row.key, row]));
   return ok({
     importsRow,
-    writings: byKey(texts.value),
-    stored: byKey(texts.value.filter(isLearners)),
+    writings: indexByKey(ownCardRows.value),
+    stored: indexByKey(ownCardRows.value.filter(isOwnedOrDeletedByLearner)),
     removals: new Set(importsRow.changes.filter(({ releases }) => releases.length > 0).map(({ version }) => version)),
-    histories: buildTextHistories(new Set(texts.value.map(({ key }) => key)), events.value),
-    rows: new Map(rows.value.map((row) => [row.card, row])),
+    histories: buildTextHistories(new Set(ownCardRows.value.map(({ key }) => key)), events.value),
+    rows: new Map(cardRows.value.map((row) => [row.card, row])),
     imported: collectImportedSchedules(events.value),
   });
 }
 
-/** Whether the learner has this text or has deleted it. An import that was undone counts as if it had never happened. */
-function isLearners(row: WritingRow): boolean {
+/** Whether the learner has this card text or has deleted it. An undone import is treated as if it never happened. */
+function isOwnedOrDeletedByLearner(row: WritingRow): boolean {
   if (!isWritingDeleted(row)) return hasWritingContent(row);
-  const undos = row.versions.filter(({ field }) => field === IMPORT_FIELD).map(({ version }) => toUndoVersion(version));
-  return row.deletions.some(({ version }) => !undos.includes(version));
+  const undoVersions = row.versions
+    .filter(({ field }) => field === IMPORT_FIELD)
+    .map(({ version }) => toUndoVersion(version));
+  return row.deletions.some(({ version }) => !undoVersions.includes(version));
 }

@@ -3,8 +3,12 @@ import { type DeckImport, parseImportLabelName, PASTED_IMPORT_NAME } from '#stud
 import type { CardMatchResult } from './match-cards.ts';
 
 export interface PreviousImportGuess {
+  /** The earlier import that the file probably updates. */
   readonly earlier: DeckImport;
-  /** Whether the file has that import's name and one of its cards, so that it may join it without the learner's word. */
+  /**
+   * True if the file has that import's name and at least one of its cards, so it may join the import without the
+   * learner's confirmation.
+   */
   readonly isLikely: boolean;
 }
 
@@ -14,26 +18,39 @@ export function guessPreviousImport(
   imports: readonly DeckImport[],
 ): PreviousImportGuess | undefined {
   const { cards, groups, inFile } = matching;
-  const added = new Set(cards.filter(({ foundBy }) => !foundBy).map(({ index }) => index));
-  const collisions = new Set(
+  const newCardIndexes = new Set(cards.filter(({ foundBy }) => !foundBy).map(({ index }) => index));
+  // Stored cards that share an identity with one of the file's new cards.
+  const collidingKeys = new Set(
     groups
-      .filter(({ rows }) => rows.some(({ index }) => added.has(index)))
+      .filter(({ rows }) => rows.some(({ index }) => newCardIndexes.has(index)))
       .flatMap(({ own, paired }) => [...own, ...paired]),
   );
-  const rated = imports.map((earlier) => {
-    const shared = [...earlier.keys].filter((key) => inFile.has(key)).length;
-    // The same card says twice as much as the same question.
-    const score = 2 * shared + [...earlier.keys].filter((key) => collisions.has(key) && !inFile.has(key)).length;
-    const isNamesake = name !== PASTED_IMPORT_NAME && stemOf(name) === stemOf(parseImportLabelName(earlier.label));
-    return { earlier, score, isNamesake, isFirst: isNamesake && score > 0, isLikely: isNamesake && shared > 0 };
+  const scoredImports = imports.map((earlier) => {
+    const sharedCardCount = [...earlier.keys].filter((key) => inFile.has(key)).length;
+    // An identical card counts twice as much as one that only has the same question.
+    const score =
+      2 * sharedCardCount + [...earlier.keys].filter((key) => collidingKeys.has(key) && !inFile.has(key)).length;
+    const isNamesake =
+      name !== PASTED_IMPORT_NAME && normaliseFileName(name) === normaliseFileName(parseImportLabelName(earlier.label));
+    // `isFirst` sorts an import ahead of the others, whatever their scores.
+    return {
+      earlier,
+      score,
+      isNamesake,
+      isFirst: isNamesake && score > 0,
+      isLikely: isNamesake && sharedCardCount > 0,
+    };
   });
-  return rated
+  return scoredImports
     .filter(({ score, isNamesake }) => score > 0 || isNamesake)
-    .sort((one, other) => Number(other.isFirst) - Number(one.isFirst) || other.score - one.score)[0];
+    .sort((a, b) => Number(b.isFirst) - Number(a.isFirst) || b.score - a.score)[0];
 }
 
-/** A browser calls the second download of a file "deck (1).apkg". */
-const stemOf = (name: string): string =>
+/**
+ * Ignores the extension, and the number that browsers add to a repeated download, as in "deck (1).apkg". An import's
+ * label only stores the first 60 characters of the name.
+ */
+const normaliseFileName = (name: string): string =>
   name
     .slice(0, 60)
     .toLowerCase()

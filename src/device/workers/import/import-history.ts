@@ -1,6 +1,6 @@
 /**
- * Finds in the log what each card's row said when it was last imported. A first import writes the whole row as the text
- * of the card, and a later one adds a `rowsImported` event, because the card may then differ from its row.
+ * Reconstructs from the log what each card's row contained when it was last imported. The first import writes the whole
+ * row as the card's text. Later imports add a `rowsImported` event, because by then the card may differ from its row.
  */
 import { computeChecksum } from '#base/checksum.ts';
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
@@ -9,19 +9,28 @@ import { toUndoVersion } from '#study/progress/decks/imports.ts';
 import { isKnownEvent } from '#study/progress/projections/subjects.ts';
 import { IMPORT_FIELD, type FieldTexts } from '#study/progress/writing/writing.ts';
 
-/** The fields that a file and the learner can both change. The tags are merged one by one, and the markup follows the sides. */
+/**
+ * The fields that both a file and the learner can change. Tags are merged separately, one by one, and the markup is
+ * chosen to suit the merged sides.
+ */
 export const mergedFields = ['prompt', 'answer', 'reversed', 'concept'] as const;
 
 export interface TextHistory {
-  /** By the `row` of each. A card can come from its first file and from the learner's own export, which differ. */
+  /**
+   * The last imported rows, keyed by `ImportedRow.row`. A card can be imported both from its original file and from the
+   * learner's own export, and those rows differ.
+   */
   readonly rows: Map<string, ImportedRow>;
-  /** What the card was made with, which counts for a row that has not been imported since. */
+  /** The row that the card was created from. It's the fallback if `rows` has no later entry. */
   readonly first: ImportedRow;
-  /** Every text that may have been typed by hand since then. */
+  /** Every field value that may have been typed by hand since the card was created. */
   readonly typed: Set<string>;
-  /** Every question and answer that the card has had, or that a row of it has had. The oldest comes first. */
+  /** Every question and answer that the card or its rows have ever had, oldest first. */
   readonly sides: Readonly<Record<SideName, string[]>>;
-  /** Whether two devices have made it from rows with different answers before they synced, and no import has followed. */
+  /**
+   * True if two devices created the card from rows with different answers before they synced, and it hasn't been
+   * imported since.
+   */
   hasConflictingRows: boolean;
 }
 
@@ -29,62 +38,65 @@ export const SIDES = ['prompt', 'answer'] as const;
 export type SideName = (typeof SIDES)[number];
 export type SideTexts = Readonly<Record<SideName, string>>;
 
-/** The row of a text as it was last imported. */
-export const getLastImportedRow = (history: TextHistory | undefined, row: string): ImportedRow =>
-  history?.rows.get(row) ?? history?.first ?? createImportedRow(row, {});
+/** Returns a card text's row as it was last imported. `rowKey` is the value of `ImportedRow.row`. */
+export const getLastImportedRow = (history: TextHistory | undefined, rowKey: string): ImportedRow =>
+  history?.rows.get(rowKey) ?? history?.first ?? createImportedRow(rowKey, {});
 
-/** What the file said last time. If an older release has kept only its checksum, the first row stands in for it. */
-export function getLastImportedSides(history: TextHistory | undefined, row: string): SideTexts {
-  const { checksums } = getLastImportedRow(history, row);
-  const said = (side: SideName): string => {
-    const texts = history?.sides[side] ?? [];
-    return texts.findLast((text, at) => at === 0 || computeChecksum(text) === checksums[side]) ?? '';
+/**
+ * Returns the sides that the file had at the last import. If an older release only stored a side's checksum, this falls
+ * back to the side from the first import.
+ */
+export function getLastImportedSides(history: TextHistory | undefined, rowKey: string): SideTexts {
+  const { checksums } = getLastImportedRow(history, rowKey);
+  const findImportedSide = (side: SideName): string => {
+    const versions = history?.sides[side] ?? [];
+    return versions.findLast((text, index) => index === 0 || computeChecksum(text) === checksums[side]) ?? '';
   };
-  return { prompt: said('prompt'), answer: said('answer') };
+  return { prompt: findImportedSide('prompt'), answer: findImportedSide('answer') };
 }
 
-export const createImportedRow = (row: string, texts: FieldTexts): ImportedRow => ({
-  row,
+export const createImportedRow = (rowKey: string, texts: FieldTexts): ImportedRow => ({
+  row: rowKey,
   checksums: Object.fromEntries(mergedFields.map((field) => [field, computeChecksum(texts[field] ?? '')])),
   tags: texts['tags'] ?? '',
 });
 
-/** The histories of the texts with these keys. `events` is the whole log in its order. */
+/** Builds the histories of the card texts with these keys. `events` must be the whole log, in order. */
 export function buildTextHistories(
   keys: ReadonlySet<string>,
   events: readonly LogEvent[],
 ): ReadonlyMap<string, TextHistory> {
-  const known = events.filter(isKnownEvent);
-  const undone = new Set(known.flatMap((event) => (event.kind === 'importUndone' ? event.version : [])));
-  const recorded = new Set([
-    ...known.flatMap((event) => (event.kind === 'rowsImported' ? event.version : [])),
-    ...Array.from(undone, toUndoVersion),
+  const knownEvents = events.filter(isKnownEvent);
+  const undoneVersions = new Set(knownEvents.flatMap((event) => (event.kind === 'importUndone' ? event.version : [])));
+  const recordedVersions = new Set([
+    ...knownEvents.flatMap((event) => (event.kind === 'rowsImported' ? event.version : [])),
+    ...Array.from(undoneVersions, toUndoVersion),
   ]);
   const histories = new Map<string, TextHistory>();
-  const addTexts = ({ edits, version }: EventOf<'textsWritten'>): void => {
+  const applyTextsWritten = ({ edits, version }: EventOf<'textsWritten'>): void => {
     for (const { key, texts, revives } of edits) {
       if (!texts || !keys.has(key)) continue;
       const history = histories.get(key);
       if (!history || texts[IMPORT_FIELD]) {
         const sides = { prompt: [texts['prompt'] ?? ''], answer: [texts['answer'] ?? ''] };
-        const isRival = history !== undefined && !revives && history.sides.answer[0] !== sides.answer[0];
-        const hasRivalRows = isRival || (history?.hasConflictingRows === true && !revives);
+        const conflictsWithHistory = history !== undefined && !revives && history.sides.answer[0] !== sides.answer[0];
+        const hasConflictingRows = conflictsWithHistory || (history?.hasConflictingRows === true && !revives);
         histories.set(key, {
           rows: new Map(),
           first: createImportedRow(key, texts),
           typed: new Set(),
           sides,
-          hasConflictingRows: hasRivalRows,
+          hasConflictingRows,
         });
         continue;
       }
       addSides(history, texts);
-      if (!recorded.has(version)) addUnrecorded(history, { key, texts }, edits.length > 1);
+      if (!recordedVersions.has(version)) applyUnrecordedEdit(history, { key, texts }, edits.length > 1);
     }
   };
-  for (const event of known) {
-    if (event.kind === 'textsWritten' && event.of === 'ownCard') addTexts(event);
-    if (event.kind !== 'rowsImported' || undone.has(event.version)) continue;
+  for (const event of knownEvents) {
+    if (event.kind === 'textsWritten' && event.of === 'ownCard') applyTextsWritten(event);
+    if (event.kind !== 'rowsImported' || undoneVersions.has(event.version)) continue;
     for (const row of event.rows) {
       const history = histories.get(row.row.replace(OWN_CARD_GUID_PREFIX, ''));
       if (!history) continue;
@@ -104,18 +116,24 @@ function addSides({ sides }: TextHistory, texts: FieldTexts): void {
 }
 
 /**
- * Release 1.0.0c does not record its repeated imports. We recognise them because they change several texts at once,
- * which the editor never does. Its undo does that too, and may bring back what the learner had typed. In any doubt a text
- * counts as the learner's, which at worst costs a needless question.
+ * Applies an edit that has no `rowsImported` event, so it was either typed by hand or imported by release 1.0.0c, which
+ * doesn't record re-imports. We recognise those imports because they change several card texts at once (`isBatch`),
+ * which the editor never does. That release's undo is a batch too, and may restore text that the learner typed.
+ *
+ * When in doubt we treat a value as the learner's, which at worst means asking them an unnecessary question.
  */
-function addUnrecorded({ rows, first, typed }: TextHistory, { key, texts = {} }: WritingEdit, isBatch: boolean): void {
+function applyUnrecordedEdit(
+  { rows, first, typed }: TextHistory,
+  { key, texts = {} }: WritingEdit,
+  isBatch: boolean,
+): void {
   for (const field of mergedFields) {
     const text = texts[field];
     if (text === undefined) continue;
     if (!isBatch) typed.add(text);
     else if (!typed.has(text)) {
-      const last = rows.get(key) ?? first;
-      rows.set(key, { ...last, checksums: { ...last.checksums, [field]: computeChecksum(text) } });
+      const lastRow = rows.get(key) ?? first;
+      rows.set(key, { ...lastRow, checksums: { ...lastRow.checksums, [field]: computeChecksum(text) } });
     }
   }
 }

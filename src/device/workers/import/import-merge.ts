@@ -1,4 +1,4 @@
-/** Merges three versions of a text: its row as it was last imported, its row now, and the card that the learner has. */
+/** A three-way merge of a card text: the row as it was last imported, the row now, and the learner's card. */
 import { computeChecksum } from '#base/checksum.ts';
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
@@ -8,51 +8,59 @@ import { parseTags } from '#study/progress/decks/own-card-fields.ts';
 import { MARKUP_FIELD, type FieldTexts } from '#study/progress/writing/writing.ts';
 import { mergedFields, SIDES } from './import-history.ts';
 
-interface Versions {
+interface MergeVersions {
+  /** The merge base: the row as it was last imported. */
   readonly last: ImportedRow;
   readonly file: FieldTexts;
+  /** The learner's current version of the card. */
   readonly mine: FieldTexts;
-  /** The learner's earlier texts. A file with one of these is an older export, and brings nothing new. */
+  /** Values that the learner has typed in the past. A file that contains one is an older export, not a change. */
   readonly typed: ReadonlySet<string>;
 }
 
 export interface MergedText {
-  /** The fields of the card if the learner's version wins every conflict. */
+  /** The card's fields if the learner's version wins every conflict. */
   readonly texts: FieldTexts;
-  /** The file's version of each field that both sides have changed. */
+  /** The file's version of each field that both the file and the learner have changed. */
   readonly conflicts: FieldTexts;
 }
 
 /**
- * Both sides of a card share one markup. If only one of the file and the card is in Markdown, a side that comes from the
- * other is rewritten so that it looks as before.
+ * Both sides of a card use the same markup. If one version is Markdown and the other is plain text, any side taken from
+ * the plain version is converted so that it looks the same as before.
  */
-export function mergeText(versions: Versions): MergedText {
+export function mergeText(versions: MergeVersions): MergedText {
   const { file, mine } = versions;
   if ((file[MARKUP_FIELD] ?? '') === (mine[MARKUP_FIELD] ?? '')) return mergeFields(versions, file, mine);
-  const fileSides = inMarkdown(file);
-  const mySides = inMarkdown(mine);
+  const fileSides = toMarkdownFields(file);
+  const mySides = toMarkdownFields(mine);
   const { texts, conflicts } = mergeFields(versions, fileSides, mySides);
-  const hasSidesOf = (other: FieldTexts): boolean => SIDES.every((side) => texts[side] === other[side]);
-  const sidesOf = (whole: FieldTexts): FieldTexts =>
-    Object.fromEntries([...SIDES, MARKUP_FIELD].map((field) => [field, whole[field] ?? '']));
-  if (hasSidesOf(fileSides)) {
-    return { texts: { ...texts, ...sidesOf(hasSidesOf(mySides) && !isUntouched(versions) ? mine : file) }, conflicts };
+  const hasSameSidesAs = (version: FieldTexts): boolean => SIDES.every((side) => texts[side] === version[side]);
+  const pickSidesAndMarkup = (version: FieldTexts): FieldTexts =>
+    Object.fromEntries([...SIDES, MARKUP_FIELD].map((field) => [field, version[field] ?? '']));
+  if (hasSameSidesAs(fileSides)) {
+    return {
+      texts: {
+        ...texts,
+        ...pickSidesAndMarkup(hasSameSidesAs(mySides) && !isUneditedPlainCard(versions) ? mine : file),
+      },
+      conflicts,
+    };
   }
-  if (!hasSidesOf(mySides)) return { texts, conflicts };
-  // Unless the learner takes a side of the file's, their card stays exactly as it is.
-  const isAsked = SIDES.some((side) => side in conflicts);
+  if (!hasSameSidesAs(mySides)) return { texts, conflicts };
+  // The learner's card stays exactly as it is, unless they choose one of the file's sides.
+  const hasSideConflict = SIDES.some((side) => side in conflicts);
   return {
-    texts: { ...texts, ...sidesOf(mine) },
-    conflicts: isAsked ? { ...sidesOf(mySides), ...conflicts } : conflicts,
+    texts: { ...texts, ...pickSidesAndMarkup(mine) },
+    conflicts: hasSideConflict ? { ...pickSidesAndMarkup(mySides), ...conflicts } : conflicts,
   };
 }
 
-/** Whether the card is a plain one that the learner has not touched, which takes the file's markup even if it reads the same. */
-const isUntouched = ({ last, mine }: Versions): boolean =>
+/** A plain-text card that the learner hasn't edited takes the file's markup, even if it reads the same. */
+const isUneditedPlainCard = ({ last, mine }: MergeVersions): boolean =>
   !mine[MARKUP_FIELD] && SIDES.every((side) => computeChecksum(mine[side] ?? '') === last.checksums[side]);
 
-const inMarkdown = (texts: FieldTexts): FieldTexts =>
+const toMarkdownFields = (texts: FieldTexts): FieldTexts =>
   texts[MARKUP_FIELD]
     ? texts
     : {
@@ -61,39 +69,44 @@ const inMarkdown = (texts: FieldTexts): FieldTexts =>
         [MARKUP_FIELD]: 'markdown',
       };
 
-/** `file` and `mine` have the same markup, and `stored` has them as they were written, which tells who has changed what. */
-function mergeFields({ last, typed, ...stored }: Versions, file: FieldTexts, mine: FieldTexts): MergedText {
-  const texts: Record<string, string> = { ...mine, tags: mergedTags(last.tags, file['tags'], mine['tags']) };
+/**
+ * `file` and `mine` have the same markup. `originals` holds both versions before any conversion, which we need in order
+ * to tell who changed what.
+ */
+function mergeFields({ last, typed, ...originals }: MergeVersions, file: FieldTexts, mine: FieldTexts): MergedText {
+  const texts: Record<string, string> = { ...mine, tags: mergeTags(last.tags, file['tags'], mine['tags']) };
   const conflicts: Record<string, string> = {};
   for (const field of mergedFields) {
-    const theirs = file[field] ?? '';
-    const ours = mine[field] ?? '';
-    // Most files know nothing of concepts, so they leave alone what the learner has set.
-    if (theirs === ours || (field === 'concept' && theirs === '')) continue;
-    if (computeChecksum(stored.file[field] ?? '') === last.checksums[field]) continue;
-    if (computeChecksum(stored.mine[field] ?? '') === last.checksums[field]) texts[field] = theirs;
-    else if (theirs === '' || !typed.has(stored.file[field] ?? '')) conflicts[field] = theirs;
+    const fileValue = file[field] ?? '';
+    const myValue = mine[field] ?? '';
+    // Most files have no concepts, so an empty one doesn't clear the concept that the learner has set.
+    if (fileValue === myValue || (field === 'concept' && fileValue === '')) continue;
+    if (computeChecksum(originals.file[field] ?? '') === last.checksums[field]) continue;
+    if (computeChecksum(originals.mine[field] ?? '') === last.checksums[field]) texts[field] = fileValue;
+    else if (fileValue === '' || !typed.has(originals.file[field] ?? '')) conflicts[field] = fileValue;
   }
-  if ([texts, { ...texts, ...conflicts }].every(isCard) || !isCard(file) || !isCard(mine)) return { texts, conflicts };
-  // The changes do not fit together, as when one side removes the gaps and the other the answer.
+  if ([texts, { ...texts, ...conflicts }].every(isValidCard) || !isValidCard(file) || !isValidCard(mine))
+    return { texts, conflicts };
+  // The changes are incompatible, for example because one version removes the clozes and the other removes the answer.
   const { prompt = '', answer = '', reversed = '' } = file;
   return { texts: { ...mine, tags: texts['tags'] ?? '' }, conflicts: { ...conflicts, prompt, answer, reversed } };
 }
 
-/** Takes over the tags that the file has added or removed, and keeps what the learner has done to the others. */
-function mergedTags(last: string, file = '', mine = ''): string {
-  const before = new Set(parseTags(last));
-  const now = new Set(parseTags(file));
-  const kept = parseTags(mine).filter((tag) => now.has(tag) || !before.has(tag));
-  return [...new Set([...kept, ...[...now].filter((tag) => !before.has(tag))])].join(' ');
+/** Applies the tags that the file has added or removed, and keeps the learner's changes to all other tags. */
+function mergeTags(last: string, file = '', mine = ''): string {
+  const lastTags = new Set(parseTags(last));
+  const fileTags = new Set(parseTags(file));
+  const keptTags = parseTags(mine).filter((tag) => fileTags.has(tag) || !lastTags.has(tag));
+  return [...new Set([...keptTags, ...[...fileTags].filter((tag) => !lastTags.has(tag))])].join(' ');
 }
 
-/** A row may add tags and the reverse card to a text that another import holds too, but it takes neither away. */
+/** A row can add tags or a reverse card to a card text that's shared with another import, but can't remove either. */
 export const keepTagsAndReversal = (text: CardText, last: ImportedRow): CardText => ({
   ...text,
   tags: [...new Set([...parseTags(last.tags), ...text.tags])],
   isReversed: text.isReversed || last.checksums['reversed'] !== computeChecksum(''),
 });
 
-const isCard = ({ prompt = '', answer = '', reversed = '' }: FieldTexts): boolean =>
+/** A cloze card can't be reversed, and any other card needs an answer. */
+const isValidCard = ({ prompt = '', answer = '', reversed = '' }: FieldTexts): boolean =>
   findClozeNumbers(prompt).length > 0 ? reversed === '' : answer !== '';

@@ -1,4 +1,4 @@
-/** Decides which schedules an import writes. As with texts, only what has changed since the last import is news. */
+/** Decides which schedules an import writes. As with card texts, only changes since the last import are applied. */
 import type { PartSchedule } from '#study/card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import type { ImportedSchedule, LogEvent } from '#study/progress/log/event.ts';
@@ -8,23 +8,25 @@ import type { ImportedMemory } from '#study/scheduling/imported-memory.ts';
 
 export interface PlannedSchedule {
   readonly after: ImportedSchedule;
-  /** What an undo writes. */
+  /** The schedule to write if the import is undone. */
   readonly before: ImportedSchedule;
 }
 
 export interface ExistingSchedules {
+  /** The row of each card, by card ID. */
   readonly rows: ReadonlyMap<string, CardRow>;
+  /** The last imported schedule of each card, by card ID. */
   readonly imported: ReadonlyMap<string, ImportedSchedule>;
 }
 
-/** What was last imported for each card. `events` is the whole log in its order. */
+/** Returns the last imported schedule of each card. `events` must be the whole log, in order. */
 export function collectImportedSchedules(events: readonly LogEvent[]): ExistingSchedules['imported'] {
-  const last = new Map<string, ImportedSchedule>();
+  const schedules = new Map<string, ImportedSchedule>();
   for (const event of events.filter(isKnownEvent)) {
     if (event.kind !== 'schedulesImported') continue;
-    for (const schedule of event.cards) last.set(schedule.card, { ...last.get(schedule.card), ...schedule });
+    for (const schedule of event.cards) schedules.set(schedule.card, { ...schedules.get(schedule.card), ...schedule });
   }
-  return last;
+  return schedules;
 }
 
 export const planSchedules = (
@@ -35,18 +37,21 @@ export const planSchedules = (
   schedules.flatMap(({ part, memory, isSuspended }) => {
     const card = ownCardId(key, part);
     const row = rows.get(card);
-    const last = imported.get(card);
+    const lastImported = imported.get(card);
+    // Never overwrite the schedule of a card that has been graded in Quorum.
     if (row && row.reps > 0) return [];
-    const isNewer = memory !== null && isLater(memory, last?.memory);
-    const isToggled = isSuspended !== (last?.isSuspended ?? false);
-    if (!isNewer && !isToggled) return [];
-    const kept = row?.memory ? (last?.memory ?? null) : null;
+    const isNewer = memory !== null && isNewerMemory(memory, lastImported?.memory);
+    const hasSuspensionChanged = isSuspended !== (lastImported?.isSuspended ?? false);
+    if (!isNewer && !hasSuspensionChanged) return [];
+    const currentMemory = row?.memory ? (lastImported?.memory ?? null) : null;
     return {
-      after: { card, memory: isNewer ? memory : kept, ...(isToggled && { isSuspended }) },
-      before: { card, memory: kept, ...(isToggled && { isSuspended: row?.isSuspended ?? false }) },
+      after: { card, memory: isNewer ? memory : currentMemory, ...(hasSuspensionChanged && { isSuspended }) },
+      before: { card, memory: currentMemory, ...(hasSuspensionChanged && { isSuspended: row?.isSuspended ?? false }) },
     };
   });
 
-/** An older package does not take back what a newer one has brought. */
-const isLater = (memory: ImportedMemory, last: ImportedMemory | null | undefined): boolean =>
-  !last || memory.lastDay > last.lastDay || (memory.lastDay === last.lastDay && memory.dueDay !== last.dueDay);
+/** An older package mustn't overwrite a schedule that was imported from a newer one. */
+const isNewerMemory = (memory: ImportedMemory, lastImported: ImportedMemory | null | undefined): boolean =>
+  !lastImported ||
+  memory.lastDay > lastImported.lastDay ||
+  (memory.lastDay === lastImported.lastDay && memory.dueDay !== lastImported.dueDay);

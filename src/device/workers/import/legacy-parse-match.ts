@@ -1,25 +1,30 @@
-/** Recognises what releases up to 1.1.0 made of a card whose signs they dropped, or which they cut short. */
+/** Recognises cards that releases up to 1.1.0 misread, by dropping some of their symbols or truncating them. */
 import { stripOverlines } from '#study/card-files/html-effects.ts';
 import type { ComparableText } from './normalise-text.ts';
 
-/** Those releases took some of these signs for marks or labels, and escaped fewer signs. */
-const withoutMarks = (text: string): string => text.replaceAll(/^A: |<\/?mark>|==|\[\[|\]\]|[“”\\\s]/gm, '');
+/** Those releases mistook some of these characters for markup or labels, and escaped fewer characters. */
+const stripAmbiguousMarkup = (text: string): string => text.replaceAll(/^A: |<\/?mark>|==|\[\[|\]\]|[“”\\\s]/gm, '');
 
-/** They never drew a box or an overline, so a stored text that has one was read rightly. */
-const asOnceRead = (text: string): string => withoutMarks(stripOverlines(text).replaceAll(/[☑☐◉○]/g, ''));
+/**
+ * Reduces text to what those releases would have kept. They never produced checkboxes, radio buttons or overlines, so a
+ * stored card that has one was parsed correctly.
+ */
+const toLegacyText = (text: string): string => stripAmbiguousMarkup(stripOverlines(text).replaceAll(/[☑☐◉○]/g, ''));
 
-/** They ended a card at these lines, and a cell at any bar. */
-const FORMER_END = /\n(?:C|Tags): |\|/;
+/** Those releases ended a card at a "C: " or "Tags: " line, and a cell at any pipe. */
+const LEGACY_END_PATTERN = /\n(?:C|Tags): |\|/;
 
-/** The options of a quiz may have been read as its answer, so both sides count as one text. */
-const bothSidesOf = ({ prompt, answer }: ComparableText): string => `${prompt}\n${answer}`;
+/** A quiz question's options may have been parsed as its answer, so both sides are compared as one string. */
+const joinSides = ({ prompt, answer }: ComparableText): string => `${prompt}\n${answer}`;
 
-/** What every release has read of a card. */
+/** Returns the part of a card that every release was able to read. */
 export const toLegacyComparisonKey = (text: ComparableText): string =>
-  asOnceRead(bothSidesOf(text).split(FORMER_END, 1)[0] ?? '');
+  toLegacyText(joinSides(text).split(LEGACY_END_PATTERN, 1)[0] ?? '');
 
-/** Whether a row only has more than a stored text, since a better reader takes nothing away. */
+/** Whether the row starts with the stored card's text. A better parser only ever adds text. */
 export const extendsStoredText = (row: ComparableText, stored: ComparableText): boolean =>
-  asOnceRead(bothSidesOf(row)).startsWith(withoutMarks(bothSidesOf(stored)));
+  toLegacyText(joinSides(row)).startsWith(stripAmbiguousMarkup(joinSides(stored)));
 
-export const isLegacyParseOf = (stored: string, words: string): boolean => withoutMarks(stored) === asOnceRead(words);
+/** Whether `stored` is what those releases would have made of `text`. */
+export const isLegacyParseOf = (stored: string, text: string): boolean =>
+  stripAmbiguousMarkup(stored) === toLegacyText(text);

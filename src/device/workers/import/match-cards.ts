@@ -1,7 +1,7 @@
 /**
- * Finds the stored text that each row of a file is. In any import, that takes the same id, or the same question with the
- * same answer. The question alone only counts within the import that the file is a newer version of, and so does an id
- * that several decks use.
+ * Matches each row of a file to a stored card text. A row matches a card from any import if it has the same ID, or the
+ * same question and answer. The question alone is only enough within the import that the file is a newer version of,
+ * and the same goes for an ID that several decks use.
  */
 import { groupBy } from '#base/group-by.ts';
 import type { YieldWithProgress } from '#study/card-files/limits.ts';
@@ -38,288 +38,322 @@ import {
 } from './stored-texts.ts';
 
 export interface MatchedCard extends KeyedCard {
-  /** What its stored text was found by. A new card has none. */
+  /** How the row was matched: by ID, by question and answer (`text`), or by question alone. Absent for a new card. */
   readonly foundBy?: 'id' | 'text' | 'question';
-  /** The key that the row would have by itself, if its text was found under another identity. */
+  /** The key that the row would have had as a new card. Only set if it matched a card with a different identity. */
   readonly ownKey?: string;
 }
 
-/** The rows that have one identity, or had it in a text export without guids, and the texts that have it. */
-interface Group extends IdentityCandidates {
+/** The rows that share an identity (or did in a text export without GUIDs), and the stored card texts that have it. */
+interface IdentityGroup extends IdentityCandidates {
   readonly rows: readonly FileRow[];
-  /** Whether other rows ask the same with another number before it, so that the identity only gives a place in the file. */
+  /**
+   * True if other rows have the same question with a different number in front. The identity then only reflects the
+   * row's position in the file.
+   */
   readonly isNumbered: () => boolean;
 }
 
 export interface CardMatchResult {
   readonly cards: readonly MatchedCard[];
-  readonly groups: readonly Group[];
-  /** The keys of all stored texts that the file has, as a whole or in parts. */
+  readonly groups: readonly IdentityGroup[];
+  /** The keys of all stored card texts that appear in the file, whole or in parts. */
   readonly inFile: ReadonlySet<string>;
 }
 
-/** The matches so far, by the index of each row. */
-interface Search {
+interface MatchState {
   readonly known: ExistingCards;
+  /** The matches so far, by row index. */
   readonly found: Map<number, Pick<MatchedCard, 'key' | 'foundBy'>>;
+  /** The keys of the stored card texts that appear in the file, as far as we've matched it. */
   readonly inFile: Set<string>;
-  /** Is called for each row or text, and lets the page respond now and then. */
+  /** Call this for each row or card text. It periodically yields, so that the page stays responsive. */
   readonly step: () => Promise<void> | undefined;
 }
 
-/** With `isAnotherDeck`, the learner has said that the file continues no import, so an id alone matches nothing. */
+/** `isAnotherDeck` means the learner has said that the file doesn't update any import, so an ID alone isn't a match. */
 export async function matchCards(
   file: FileRows,
-  known: ExistingCards,
+  existing: ExistingCards,
   imports: ImportsRow,
   isAnotherDeck: boolean,
   pause: YieldWithProgress,
 ): Promise<CardMatchResult> {
-  let steps = 0;
-  const step = () => (++steps % 500 === 0 ? pause(0) : undefined);
-  const search: Search = { known, found: new Map(), inFile: new Set(file.partialMatchKeys), step };
-  const byIdentity = groupBy(file.rows, ({ card }) => card.identity);
-  const groups = await groupsOf(byIdentity, imports, search);
-  await findByIdentity(groups, isAnotherDeck ? [] : groupsWithOwnIds(groups, known), search);
-  const unfound = file.rows.filter(({ index }) => !search.found.has(index));
-  const formerGroups = await groupsOf(byFormerIdentity(file.rows, unfound), imports, search);
-  for (const group of formerGroups) await findSame(group, withOneIdentity, search);
+  let stepCount = 0;
+  const step = () => (++stepCount % 500 === 0 ? pause(0) : undefined);
+  const state: MatchState = { known: existing, found: new Map(), inFile: new Set(file.partialMatchKeys), step };
+  const rowsByIdentity = groupBy(file.rows, ({ card }) => card.identity);
+  const groups = await buildIdentityGroups(rowsByIdentity, imports, state);
+  await matchByIdentity(groups, isAnotherDeck ? [] : selectGroupsWithReliableIds(groups, existing), state);
+  const unmatchedRows = file.rows.filter(({ index }) => !state.found.has(index));
+  const formerGroups = await buildIdentityGroups(groupByFormerIdentity(file.rows, unmatchedRows), imports, state);
+  for (const group of formerGroups) await matchByContent(group, SAME_IDENTITY_STRATEGIES, state);
 
-  // Quorum's own export keeps its keys, so that a card is the same one on every device.
-  const strangers = unfound.filter(({ index, card }) => !search.found.has(index) && !parseExportedKey(card.identity));
-  const imported = [...known.stored.values()].filter(findImportLabel).map(({ key }) => key);
-  await findSame({ rows: strangers, own: imported, paired: [] }, inAnyPlace, search);
+  // Compare the remaining rows with every imported card. Rows from Quorum's own export are excluded: they keep their
+  // keys, so that a card is the same one on every device.
+  const leftoverRows = unmatchedRows.filter(
+    ({ index, card }) => !state.found.has(index) && !parseExportedKey(card.identity),
+  );
+  const importedKeys = [...existing.stored.values()].filter(findImportLabel).map(({ key }) => key);
+  await matchByContent({ rows: leftoverRows, own: importedKeys, paired: [] }, ANY_IDENTITY_STRATEGIES, state);
 
-  const isStranger = new Set(strangers);
-  const needsKey = (row: FileRow): boolean => isStranger.has(row) || !search.found.has(row.index);
-  const newKeys = await newKeysOf(byIdentity, groups, needsKey, search);
+  const leftoverRowSet = new Set(leftoverRows);
+  const needsKey = (row: FileRow): boolean => leftoverRowSet.has(row) || !state.found.has(row.index);
+  const newKeys = await assignNewKeys(rowsByIdentity, groups, needsKey, state);
   const cards = file.rows.map((row): MatchedCard => {
-    const match = search.found.get(row.index);
+    const match = state.found.get(row.index);
     const key = newKeys.get(row.index) ?? '';
-    return { ...row, key, ...match, ...(match && isStranger.has(row) && { ownKey: key }) };
+    return { ...row, key, ...match, ...(match && leftoverRowSet.has(row) && { ownKey: key }) };
   });
-  return { cards, groups: [...groups, ...formerGroups], inFile: search.inFile };
+  return { cards, groups: [...groups, ...formerGroups], inFile: state.inFile };
 }
 
 type RowsByIdentity = ReadonlyMap<string, readonly FileRow[]>;
 
-/** Only the identities of `unfound` matter, but all rows count, because they show whether a question is repeated. */
-function byFormerIdentity(rows: readonly FileRow[], unfound: readonly FileRow[]): RowsByIdentity {
-  const formerOf = ({ card }: FileRow): readonly string[] => card.formerIdentities ?? [];
-  const grouped = new Map(unfound.flatMap(formerOf).map((identity): [string, FileRow[]] => [identity, []]));
-  for (const row of rows) for (const identity of formerOf(row)) grouped.get(identity)?.push(row);
-  return grouped;
+/**
+ * Only the former identities of `unmatchedRows` get a group, but each group includes every row with that identity,
+ * because that shows whether a question is repeated.
+ */
+function groupByFormerIdentity(rows: readonly FileRow[], unmatchedRows: readonly FileRow[]): RowsByIdentity {
+  const getFormerIdentities = ({ card }: FileRow): readonly string[] => card.formerIdentities ?? [];
+  const rowsByIdentity = new Map(
+    unmatchedRows.flatMap(getFormerIdentities).map((identity): [string, FileRow[]] => [identity, []]),
+  );
+  for (const row of rows) for (const identity of getFormerIdentities(row)) rowsByIdentity.get(identity)?.push(row);
+  return rowsByIdentity;
 }
 
-/** Leaves out the identities that no stored text has. */
-async function groupsOf(rowsByIdentity: RowsByIdentity, imports: ImportsRow, search: Search): Promise<Group[]> {
-  const { writings, stored } = search.known;
+/** Skips identities that don't have any stored card text. */
+async function buildIdentityGroups(
+  rowsByIdentity: RowsByIdentity,
+  imports: ImportsRow,
+  state: MatchState,
+): Promise<IdentityGroup[]> {
+  const { writings, stored } = state.known;
   if (stored.size === 0) return [];
-  const namesakesOf = createCandidateFinder(writings, stored, imports);
-  const stemOf = (identity: string): string =>
+  const findCandidates = createCandidateFinder(writings, stored, imports);
+  // An identity's stem is the identity without the number in front of its question.
+  const getStem = (identity: string): string =>
     identity.replace(/\n.*/, (line) => `\n${stripLeadingNumber(line.slice(1))}`);
-  // Only rows that have changed need this.
-  let byStem: ReadonlyMap<string, readonly string[]> | undefined;
-  const sharesStem = (identity: string): boolean =>
-    (byStem ??= groupBy(rowsByIdentity.keys(), stemOf)).get(stemOf(identity))?.length !== 1;
-  const groups: Group[] = [];
+  // Built lazily, because it's only needed for rows that have changed.
+  let identitiesByStem: ReadonlyMap<string, readonly string[]> | undefined;
+  const hasSharedStem = (identity: string): boolean =>
+    (identitiesByStem ??= groupBy(rowsByIdentity.keys(), getStem)).get(getStem(identity))?.length !== 1;
+  const groups: IdentityGroup[] = [];
   for (const [identity, rows] of rowsByIdentity) {
-    await search.step();
-    const { own, paired } = namesakesOf(identity, rows.length);
+    await state.step();
+    const { own, paired } = findCandidates(identity, rows.length);
     if (own.length + paired.length === 0) continue;
-    groups.push({ rows, own, paired, isNumbered: () => sharesStem(identity) });
+    groups.push({ rows, own, paired, isNumbered: () => hasSharedStem(identity) });
   }
   return groups;
 }
 
-function take({ found, inFile }: Search, { index }: FileRow, key: string, foundBy: 'id' | 'text'): void {
+function recordMatch({ found, inFile }: MatchState, { index }: FileRow, key: string, foundBy: 'id' | 'text'): void {
   found.set(index, { key, foundBy });
   inFile.add(key);
 }
 
-/** Once two decks have used one of a file's ids, as when both number their rows, any of its ids may be the other deck's. */
-function groupsWithOwnIds(groups: readonly Group[], known: ExistingCards): readonly Group[] {
-  const withIds = groups.filter(({ rows }) => rows.every(({ card }) => card.hasId));
-  const isUsedTwice = ({ rows, own }: Group): boolean =>
+/**
+ * Returns the groups that can be matched by ID. If two decks have used even one of the file's IDs (for example, because
+ * both just number their rows), any of its IDs could belong to the other deck, so none are returned.
+ */
+function selectGroupsWithReliableIds(
+  groups: readonly IdentityGroup[],
+  existing: ExistingCards,
+): readonly IdentityGroup[] {
+  const groupsWithIds = groups.filter(({ rows }) => rows.every(({ card }) => card.hasId));
+  const isIdReused = ({ rows, own }: IdentityGroup): boolean =>
     !parseExportedKey(rows[0]?.card.identity ?? '') &&
-    own.filter((key) => !wasRemovedWithImport(key, known)).length > rows.length;
-  return withIds.some(isUsedTwice) ? [] : withIds;
+    own.filter((key) => !wasRemovedWithImport(key, existing)).length > rows.length;
+  return groupsWithIds.some(isIdReused) ? [] : groupsWithIds;
 }
 
-async function findByIdentity(groups: readonly Group[], withIds: readonly Group[], search: Search): Promise<void> {
-  // An id that only one row and one text have comes first, so that no other row takes its text.
-  for (const { rows, own, paired } of withIds) {
+async function matchByIdentity(
+  groups: readonly IdentityGroup[],
+  groupsWithIds: readonly IdentityGroup[],
+  state: MatchState,
+): Promise<void> {
+  // First match the IDs that belong to exactly one row and one card text, so that no other row can claim that text.
+  for (const { rows, own, paired } of groupsWithIds) {
     const [row] = rows;
     const [key] = own;
-    if (row && key && rows.length === 1 && own.length + paired.length === 1) take(search, row, key, 'id');
+    if (row && key && rows.length === 1 && own.length + paired.length === 1) recordMatch(state, row, key, 'id');
   }
-  for (const group of groups) await findSame(group, withOneIdentity, search);
-  const isOpen = ({ index }: FileRow): boolean => !search.found.has(index);
-  for (const group of withIds.filter(({ paired }) => paired.length === 0)) {
-    for (const [row, key] of changedIn(group, group.own, isOpen, search)) take(search, row, key, 'id');
+  for (const group of groups) await matchByContent(group, SAME_IDENTITY_STRATEGIES, state);
+  const isUnmatched = ({ index }: FileRow): boolean => !state.found.has(index);
+  for (const group of groupsWithIds.filter(({ paired }) => paired.length === 0)) {
+    for (const [row, key] of matchChangedRows(group, group.own, isUnmatched, state)) recordMatch(state, row, key, 'id');
   }
 }
 
-interface Likeness {
-  /** Is missing for a row that cannot be compared in this way. */
+/** A way to compare rows with stored card texts. They match if the row's signature is one of the text's signatures. */
+interface MatchStrategy {
+  /** Returns the row's signature, or `undefined` if this strategy doesn't apply to the row. */
   readonly ofRow: (row: FileRow) => string | undefined;
-  readonly ofText: (key: string, known: ExistingCards) => readonly string[];
+  /** Returns the signatures of the stored card text with this key. */
+  readonly ofText: (key: string, existing: ExistingCards) => readonly string[];
 }
 
-/** The ways in which a row can be the same card as a text, the strictest first. */
-const inAnyPlace: readonly Likeness[] = [
+/** Strategies that apply whatever the row's identity, strictest first. */
+const ANY_IDENTITY_STRATEGIES: readonly MatchStrategy[] = [
   { ofRow: ({ card }) => computeTextChecksums(card.text), ofText: getLastImportedChecksums },
   {
     ofRow: ({ card }) => getComparisonKey(card.text),
-    ofText: (key, known) => listTextVersions(key, known).map(getComparisonKey),
+    ofText: (key, existing) => listTextVersions(key, existing).map(getComparisonKey),
   },
 ];
 
 export const hasImages = ({ prompt, answer }: ComparableText): boolean =>
   findImageIds(`${prompt} ${answer}`).length > 0;
 
-/** Either the row or the text may have come without its pictures. */
-const withOneIdentity: readonly Likeness[] = [
-  ...inAnyPlace,
+/** If the identity matches, we also allow for the row or the stored card having come without its images. */
+const SAME_IDENTITY_STRATEGIES: readonly MatchStrategy[] = [
+  ...ANY_IDENTITY_STRATEGIES,
   {
     ofRow: ({ card }) => (card.lacksPictures ? getComparisonKeyWithoutImages(card.text) : undefined),
-    ofText: (key, known) => listTextVersions(key, known).map(getComparisonKeyWithoutImages),
+    ofText: (key, existing) => listTextVersions(key, existing).map(getComparisonKeyWithoutImages),
   },
   {
     ofRow: ({ card }) => (hasImages(card.text) ? getComparisonKeyWithoutImages(card.text) : undefined),
-    ofText: (key, known) =>
-      listTextVersions(key, known).flatMap((text) => (hasImages(text) ? [] : getComparisonKeyWithoutImages(text))),
+    ofText: (key, existing) =>
+      listTextVersions(key, existing).flatMap((text) => (hasImages(text) ? [] : getComparisonKeyWithoutImages(text))),
   },
 ];
 
-/** Gives each row that is still open one of these texts, if it has the same question and the same answer. */
-async function findSame(
-  { rows, own, paired }: Omit<Group, 'isNumbered'>,
-  likenesses: readonly Likeness[],
-  search: Search,
+/** Matches each unmatched row to one of the candidate card texts that has the same question and answer. */
+async function matchByContent(
+  { rows, own, paired }: Omit<IdentityGroup, 'isNumbered'>,
+  strategies: readonly MatchStrategy[],
+  state: MatchState,
 ): Promise<void> {
-  const { known, found, inFile, step } = search;
-  for (const { ofRow, ofText } of likenesses) {
-    const free = [...own, ...paired].filter((key) => !inFile.has(key));
-    if (free.length === 0) return;
-    const waiting = new Map<string | undefined, FileRow[]>();
+  const { known: existing, found, inFile, step } = state;
+  for (const { ofRow, ofText } of strategies) {
+    const unmatchedKeys = [...own, ...paired].filter((key) => !inFile.has(key));
+    if (unmatchedKeys.length === 0) return;
+    const rowsBySignature = new Map<string | undefined, FileRow[]>();
+    // Reversed, so that `pop` returns the rows in file order.
     for (const row of rows.filter(({ index }) => !found.has(index)).reverse()) {
       await step();
-      const said = ofRow(row);
-      if (said !== undefined && !waiting.get(said)?.push(row)) waiting.set(said, [row]);
+      const signature = ofRow(row);
+      if (signature !== undefined && !rowsBySignature.get(signature)?.push(row)) rowsBySignature.set(signature, [row]);
     }
-    if (waiting.size === 0) continue;
-    for (const key of sortByMatchPreference(free, new Set(paired), known)) {
+    if (rowsBySignature.size === 0) continue;
+    for (const key of sortByMatchPreference(unmatchedKeys, new Set(paired), existing)) {
       await step();
-      const said = ofText(key, known).find((each) => waiting.get(each)?.length);
-      const row = waiting.get(said)?.pop();
-      if (row) take(search, row, key, 'text');
+      const signature = ofText(key, existing).find((textSignature) => rowsBySignature.get(textSignature)?.length);
+      const row = rowsBySignature.get(signature)?.pop();
+      if (row) recordMatch(state, row, key, 'text');
     }
   }
 }
 
-/** The key that each row gets if it is a new card. */
-async function newKeysOf(
+/** Returns the key that each row gets if it turns out to be a new card, by row index. */
+async function assignNewKeys(
   rowsByIdentity: RowsByIdentity,
-  groups: readonly Group[],
+  groups: readonly IdentityGroup[],
   needsKey: (row: FileRow) => boolean,
-  { known, step }: Search,
+  { known: existing, step }: MatchState,
 ): Promise<ReadonlyMap<number, string>> {
   const takenIdentities = new Set(groups.filter(({ own }) => own.length > 0).map(({ rows }) => rows[0]?.card.identity));
-  const keys = new Map<number, string>();
-  const given = new Set<string>();
-  const isTaken = (key: string): boolean => known.stored.has(key) || given.has(key);
+  const keysByIndex = new Map<number, string>();
+  const assignedKeys = new Set<string>();
+  const isTaken = (key: string): boolean => existing.stored.has(key) || assignedKeys.has(key);
   for (const [identity, rows] of rowsByIdentity) {
-    for (const [number, row] of rows.entries()) {
+    for (const [occurrence, row] of rows.entries()) {
       if (!needsKey(row)) continue;
       await step();
-      const collides = takenIdentities.has(identity);
-      const key = collides ? computeCollisionKey(row.card, isTaken) : computeNumberedKey(identity, number);
-      keys.set(row.index, key);
-      given.add(key);
+      const hasCollision = takenIdentities.has(identity);
+      const key = hasCollision ? computeCollisionKey(row.card, isTaken) : computeNumberedKey(identity, occurrence);
+      keysByIndex.set(row.index, key);
+      assignedKeys.add(key);
     }
   }
-  return keys;
+  return keysByIndex;
 }
 
 /**
- * The texts of an import whose question the file still has, by the index of each row. Such a text comes before one with the
- * row's very words in another import, because it has the schedule that the learner has earned for that row.
+ * Finds the card texts of an import (`importKeys`) whose question is still in the file, and returns their keys by row
+ * index. Such a match takes priority over an identical card in another import, because it has the schedule that the
+ * learner has built up for that row.
  */
 export function matchChangedCards(
   { cards, groups, inFile }: CardMatchResult,
-  held: ReadonlySet<string>,
-  known: ExistingCards,
+  importKeys: ReadonlySet<string>,
+  existing: ExistingCards,
 ): ReadonlyMap<number, string> {
-  const settled = new Set(
-    cards.filter(({ key, foundBy }) => foundBy === 'id' || held.has(key)).map(({ index }) => index),
+  const settledIndexes = new Set(
+    cards.filter(({ key, foundBy }) => foundBy === 'id' || importKeys.has(key)).map(({ index }) => index),
   );
-  const isOpen = ({ index }: FileRow): boolean => !settled.has(index);
+  const isUnmatched = ({ index }: FileRow): boolean => !settledIndexes.has(index);
   const keyByRow = new Map<number, string>();
   for (const group of groups) {
-    const keys = [...group.own, ...group.paired].filter((key) => held.has(key));
-    for (const [{ index }, key] of changedIn(group, keys, isOpen, { known, inFile })) {
+    const keys = [...group.own, ...group.paired].filter((key) => importKeys.has(key));
+    for (const [{ index }, key] of matchChangedRows(group, keys, isUnmatched, { known: existing, inFile })) {
       if (!keyByRow.has(index)) keyByRow.set(index, key);
     }
   }
-  // A text has several identities once it has been paired, so two rows may want it.
+  // A card text that has been paired has several identities, so two rows may claim it. In that case, neither gets it.
   const rowsByKey = groupBy(keyByRow, ([, key]) => key);
   return new Map([...keyByRow].filter(([, key]) => rowsByKey.get(key)?.length === 1));
 }
 
 type RowAndKey = readonly [FileRow, string];
 
-/** Matches the open rows of a group with those of these texts that the file does not have yet. It never goes by position. */
-function changedIn(
-  { rows, paired, isNumbered }: Group,
+/** Matches a group's unmatched rows to those `keys` that haven't been found in the file yet. Position is never used. */
+function matchChangedRows(
+  { rows, paired, isNumbered }: IdentityGroup,
   keys: readonly string[],
-  isOpen: (row: FileRow) => boolean,
-  { known, inFile }: { readonly known: ExistingCards; readonly inFile: ReadonlySet<string> },
+  isUnmatched: (row: FileRow) => boolean,
+  { known: existing, inFile }: { readonly known: ExistingCards; readonly inFile: ReadonlySet<string> },
 ): readonly RowAndKey[] {
-  const open = rows.filter(isOpen);
-  if (open.length === 0) return [];
-  const lastOf = (key: string): ComparableText => getLastImportedText(key, known);
-  const preferred = sortByMatchPreference(keys, new Set(paired), known);
-  const duplicates =
-    preferred.length < 2 ? [preferred] : groupBy(preferred, (key) => getComparisonKey(lastOf(key))).values();
-  const texts = [...duplicates].flatMap((same) => same.find((key) => inFile.has(key)) ?? same.slice(0, 1));
-  const free = texts.filter((key) => !inFile.has(key));
-  const [firstRow] = open;
-  const [firstKey] = free;
+  const unmatchedRows = rows.filter(isUnmatched);
+  if (unmatchedRows.length === 0) return [];
+  const getLastText = (key: string): ComparableText => getLastImportedText(key, existing);
+  const rankedKeys = sortByMatchPreference(keys, new Set(paired), existing);
+  const duplicateSets =
+    rankedKeys.length < 2 ? [rankedKeys] : groupBy(rankedKeys, (key) => getComparisonKey(getLastText(key))).values();
+  // Keep one key from each set of duplicates, preferably one that's already matched.
+  const distinctKeys = [...duplicateSets].flatMap(
+    (duplicates) => duplicates.find((key) => inFile.has(key)) ?? duplicates.slice(0, 1),
+  );
+  const unmatchedKeys = distinctKeys.filter((key) => !inFile.has(key));
+  const [firstRow] = unmatchedRows;
+  const [firstKey] = unmatchedKeys;
   if (!firstRow || !firstKey) return [];
-  if (rows.length === 1 && texts.length === 1 && !isNumbered()) return [[firstRow, firstKey]];
+  if (rows.length === 1 && distinctKeys.length === 1 && !isNumbered()) return [[firstRow, firstKey]];
 
-  const keyByText = new Map(free.map((key) => [getComparisonKey(lastOf(key)), key]));
-  const byFormerText = open.flatMap((row): RowAndKey[] => {
+  const keyByText = new Map(unmatchedKeys.map((key) => [getComparisonKey(getLastText(key)), key]));
+  const byFormerText = unmatchedRows.flatMap((row): RowAndKey[] => {
     const key = row.card.formerText && keyByText.get(getComparisonKey(row.card.formerText));
     return key ? [[row, key]] : [];
   });
-  const byAnswer = onlyOnesWith(normaliseAnswer, open, free, lastOf);
-  const misread = onlyOnesWith(toLegacyComparisonKey, open, free, lastOf).filter(([{ card }, key]) =>
-    extendsStoredText(card.text, lastOf(key)),
+  const byAnswer = findUniqueMatches(normaliseAnswer, unmatchedRows, unmatchedKeys, getLastText);
+  const byLegacyParse = findUniqueMatches(toLegacyComparisonKey, unmatchedRows, unmatchedKeys, getLastText).filter(
+    ([{ card }, key]) => extendsStoredText(card.text, getLastText(key)),
   );
-  // An identity leaves out pictures, so questions that share it may still differ.
-  const byQuestion = isNumbered() ? [] : onlyOnesWith(normaliseQuestion, rows, texts, lastOf);
+  // An identity ignores images, so questions with the same identity can still differ.
+  const byQuestion = isNumbered() ? [] : findUniqueMatches(normaliseQuestion, rows, distinctKeys, getLastText);
   const matches = [] as RowAndKey[];
-  const taken = new Set<FileRow | string>();
-  for (const [row, key] of [...byFormerText, ...byAnswer, ...misread, ...byQuestion]) {
-    if (!isOpen(row) || inFile.has(key) || taken.has(row) || taken.has(key)) continue;
+  const claimedRowsAndKeys = new Set<FileRow | string>();
+  for (const [row, key] of [...byFormerText, ...byAnswer, ...byLegacyParse, ...byQuestion]) {
+    if (!isUnmatched(row) || inFile.has(key) || claimedRowsAndKeys.has(row) || claimedRowsAndKeys.has(key)) continue;
     matches.push([row, key]);
-    taken.add(row).add(key);
+    claimedRowsAndKeys.add(row).add(key);
   }
   return matches;
 }
 
-/** The rows and texts that have the same side, if no other row or text has it. */
-function onlyOnesWith(
-  sideOf: (text: ComparableText) => string,
+/** Pairs a row with a card text if they have the same signature, and no other row or card text does. */
+function findUniqueMatches(
+  getSignature: (text: ComparableText) => string,
   rows: readonly FileRow[],
   keys: readonly string[],
-  lastOf: (key: string) => ComparableText,
+  getLastText: (key: string) => ComparableText,
 ): readonly RowAndKey[] {
-  const keysBySide = groupBy(keys, (key) => sideOf(lastOf(key)));
-  return [...groupBy(rows, ({ card }) => sideOf(card.text))].flatMap(([side, [row, otherRow]]) => {
-    const [key, otherKey] = keysBySide.get(side) ?? [];
+  const keysBySignature = groupBy(keys, (key) => getSignature(getLastText(key)));
+  return [...groupBy(rows, ({ card }) => getSignature(card.text))].flatMap(([signature, [row, otherRow]]) => {
+    const [key, otherKey] = keysBySignature.get(signature) ?? [];
     return row && key && !otherRow && !otherKey ? [[row, key] as const] : [];
   });
 }

@@ -1,4 +1,4 @@
-/** Works out which texts of an import a file would change if it is a newer version of that import. */
+/** Works out which of an import's card texts would change if a file is treated as a newer version of that import. */
 import { groupBy } from '#base/group-by.ts';
 import type { YieldWithProgress } from '#study/card-files/limits.ts';
 import { type DeckImport, listExclusiveImportKeys } from '#study/progress/decks/imports.ts';
@@ -24,7 +24,7 @@ import {
 } from './stored-texts.ts';
 
 export interface RewordedPair extends Pick<Rewording, 'isDoubtful' | 'isShared'> {
-  /** The place of the row among the incoming cards. */
+  /** The row's index in the list of incoming cards. */
   readonly index: number;
   readonly key: string;
 }
@@ -32,111 +32,128 @@ export interface RewordedPair extends Pick<Rewording, 'isDoubtful' | 'isShared'>
 export interface ImportVersionDiff {
   readonly cards: readonly MatchedCard[];
   readonly pairs: readonly RewordedPair[];
-  /** The keys of the texts that only this import holds, and that the file has neither as they are nor in a pair. */
+  /** The keys of card texts that belong only to this import and aren't in the file, even as a reworded pair. */
   readonly gone: readonly string[];
-  /** How many texts of the import the file lacks, whether or not another import holds them too. */
+  /** How many of the import's card texts are missing from the file, including those shared with other imports. */
   readonly lacking: number;
-  /** How many stored texts get other words because of their id, and how many of them keep neither side. */
+  /** How many stored card texts would change because a row has their ID. */
   readonly changedById: number;
+  /** How many of the `changedById` card texts would get both a new question and a new answer. */
   readonly replaced: number;
-  /** Whether any card of the import is in the file by more than its question or its id. */
+  /** Whether any of the import's cards matches a row by more than just its question or ID. */
   readonly hasMatch: boolean;
 }
 
 export async function diffAgainstImport(
   matching: CardMatchResult,
-  earlier: DeckImport,
+  previousImport: DeckImport,
   imports: readonly DeckImport[],
-  known: ExistingCards,
+  existing: ExistingCards,
   pause: YieldWithProgress,
 ): Promise<ImportVersionDiff> {
-  const ownKeys = new Set(listExclusiveImportKeys(earlier, imports));
-  const changed = matchChangedCards(matching, earlier.keys, known);
-  const cards = matching.cards.map((matched): MatchedCard => {
-    const key = changed.get(matched.index) ?? '';
-    return ownKeys.has(key) ? { index: matched.index, card: matched.card, key, foundBy: 'question' } : matched;
+  const exclusiveKeys = new Set(listExclusiveImportKeys(previousImport, imports));
+  const changedKeysByIndex = matchChangedCards(matching, previousImport.keys, existing);
+  const cards = matching.cards.map((matchedCard): MatchedCard => {
+    const key = changedKeysByIndex.get(matchedCard.index) ?? '';
+    return exclusiveKeys.has(key)
+      ? { index: matchedCard.index, card: matchedCard.card, key, foundBy: 'question' }
+      : matchedCard;
   });
-  const texts = reconcileReversedCards(cards, known.stored).cards;
-  const shared = texts.flatMap(({ index }) => {
-    const key = changed.get(index);
-    return key === undefined || ownKeys.has(key) ? [] : { index, key, isDoubtful: true, isShared: true };
+  const reconciledCards = reconcileReversedCards(cards, existing.stored).cards;
+  const sharedPairs = reconciledCards.flatMap(({ index }) => {
+    const key = changedKeysByIndex.get(index);
+    return key === undefined || exclusiveKeys.has(key) ? [] : { index, key, isDoubtful: true, isShared: true };
   });
-  const changedKeys = new Set(changed.values());
-  const left = [...ownKeys].filter(
-    (key) => known.stored.has(key) && !matching.inFile.has(key) && !changedKeys.has(key),
+  const changedKeys = new Set(changedKeysByIndex.values());
+  const missingKeys = [...exclusiveKeys].filter(
+    (key) => existing.stored.has(key) && !matching.inFile.has(key) && !changedKeys.has(key),
   );
-  const added = texts.filter(
-    ({ index, key, foundBy }) => !changed.has(index) && (!foundBy || wasRemovedWithImport(key, known)),
+  const addedCards = reconciledCards.filter(
+    ({ index, key, foundBy }) => !changedKeysByIndex.has(index) && (!foundBy || wasRemovedWithImport(key, existing)),
   );
-  const reworded = await findPairs(added, left, { cards, earlier, known }, pause);
-  const paired = new Set(reworded.map(({ key }) => key));
-  const keeps = (sideOf: (text: ComparableText) => string, { key, card }: MatchedCard): boolean =>
-    sideOf(card.text) === sideOf(getLastImportedText(key, known));
-  const byId = cards.filter((matched) => isChangedById(matched, known));
-  const withOtherAnswer = byId.filter((matched) => !keeps(normaliseAnswer, matched));
-  const onlyById = new Set(withOtherAnswer.map(({ key }) => key));
-  const isInFile = (key: string): boolean => matching.inFile.has(key) || changedKeys.has(key) || paired.has(key);
+  const rewordedPairs = await findRewordedPairs(
+    addedCards,
+    missingKeys,
+    { cards, earlier: previousImport, known: existing },
+    pause,
+  );
+  const pairedKeys = new Set(rewordedPairs.map(({ key }) => key));
+  const isSideUnchanged = (normaliseSide: (text: ComparableText) => string, { key, card }: MatchedCard): boolean =>
+    normaliseSide(card.text) === normaliseSide(getLastImportedText(key, existing));
+  const cardsChangedById = cards.filter((matchedCard) => isChangedById(matchedCard, existing));
+  const cardsWithNewAnswer = cardsChangedById.filter((matchedCard) => !isSideUnchanged(normaliseAnswer, matchedCard));
+  const keysMatchedOnlyById = new Set(cardsWithNewAnswer.map(({ key }) => key));
+  const isInFile = (key: string): boolean => matching.inFile.has(key) || changedKeys.has(key) || pairedKeys.has(key);
   return {
     cards,
-    pairs: [...shared, ...reworded],
-    gone: left.filter((key) => !paired.has(key)),
-    lacking: [...earlier.keys].filter((key) => !isInFile(key) && hasWritingContent(known.stored.get(key))).length,
-    changedById: byId.length,
-    replaced: withOtherAnswer.filter((matched) => !keeps(normaliseQuestion, matched)).length,
+    pairs: [...sharedPairs, ...rewordedPairs],
+    gone: missingKeys.filter((key) => !pairedKeys.has(key)),
+    lacking: [...previousImport.keys].filter((key) => !isInFile(key) && hasWritingContent(existing.stored.get(key)))
+      .length,
+    changedById: cardsChangedById.length,
+    replaced: cardsWithNewAnswer.filter((matchedCard) => !isSideUnchanged(normaliseQuestion, matchedCard)).length,
     hasMatch:
-      [...earlier.keys].some((key) => matching.inFile.has(key) && !onlyById.has(key)) ||
-      reworded.some(({ isDoubtful }) => !isDoubtful) ||
-      cards.some((matched) => matched.foundBy === 'question' && keeps(normaliseAnswer, matched)),
+      [...previousImport.keys].some((key) => matching.inFile.has(key) && !keysMatchedOnlyById.has(key)) ||
+      rewordedPairs.some(({ isDoubtful }) => !isDoubtful) ||
+      cards.some((matchedCard) => matchedCard.foundBy === 'question' && isSideUnchanged(normaliseAnswer, matchedCard)),
   };
 }
 
-function isChangedById({ key, card, foundBy }: MatchedCard, known: ExistingCards): boolean {
-  if (foundBy !== 'id' || getLastImportedChecksums(key, known).includes(computeTextChecksums(card.text))) return false;
-  return !listTextVersions(key, known).map(getComparisonKey).includes(getComparisonKey(card.text));
+function isChangedById({ key, card, foundBy }: MatchedCard, existing: ExistingCards): boolean {
+  if (foundBy !== 'id' || getLastImportedChecksums(key, existing).includes(computeTextChecksums(card.text)))
+    return false;
+  return !listTextVersions(key, existing).map(getComparisonKey).includes(getComparisonKey(card.text));
 }
 
-interface BothVersions {
+/** The file's cards, and the earlier import that they're compared with. */
+interface ImportVersions {
   readonly cards: readonly MatchedCard[];
   readonly earlier: DeckImport;
   readonly known: ExistingCards;
 }
 
-/** `left` has the keys of the texts that the file no longer has. They are compared as the file had them last time. */
-async function findPairs(
-  added: readonly MatchedCard[],
-  left: readonly string[],
-  versions: BothVersions,
+/** `missingKeys` are the card texts that are no longer in the file. We compare their last imported versions. */
+async function findRewordedPairs(
+  addedCards: readonly MatchedCard[],
+  missingKeys: readonly string[],
+  versions: ImportVersions,
   pause: YieldWithProgress,
 ): Promise<readonly RewordedPair[]> {
-  if (added.length === 0 || left.length === 0) return [];
-  const olds = left.map((key) => ({ key, text: getLastImportedText(key, versions.known) }));
-  const nexts = added.map(({ index, card }) => ({ index, text: card.text }));
-  const oldWords = olds.map(({ text }) => tokeniseCard(text));
-  const nextWords = nexts.map(({ text }) => tokeniseCard(text));
-  let repeated: ReadonlySet<string> | undefined;
-  return (await pairCards(oldWords, nextWords, pause)).flatMap((pairing) => {
-    const old = olds[pairing.old];
-    const next = nexts[pairing.next];
-    const oldWording = oldWords[pairing.old];
-    const nextWording = nextWords[pairing.next];
-    if (!old || !next || !oldWording || !nextWording) return [];
+  if (addedCards.length === 0 || missingKeys.length === 0) return [];
+  const oldCards = missingKeys.map((key) => ({ key, text: getLastImportedText(key, versions.known) }));
+  const newCards = addedCards.map(({ index, card }) => ({ index, text: card.text }));
+  const oldTokenLists = oldCards.map(({ text }) => tokeniseCard(text));
+  const newTokenLists = newCards.map(({ text }) => tokeniseCard(text));
+  let repeatedQuestions: ReadonlySet<string> | undefined;
+  return (await pairCards(oldTokenLists, newTokenLists, pause)).flatMap((pairing) => {
+    const oldCard = oldCards[pairing.old];
+    const newCard = newCards[pairing.next];
+    const oldTokens = oldTokenLists[pairing.old];
+    const newTokens = newTokenLists[pairing.next];
+    if (!oldCard || !newCard || !oldTokens || !newTokens) return [];
     const isDoubtful =
-      normaliseAnswer(old.text) === normaliseAnswer(next.text)
-        ? mayDifferInMeaning(oldWording, nextWording)
-        : normaliseQuestion(old.text) !== normaliseQuestion(next.text) ||
-          (repeated ??= repeatedIn(versions)).has(askedBy(next.text));
-    return { index: next.index, key: old.key, isDoubtful, isShared: false };
+      normaliseAnswer(oldCard.text) === normaliseAnswer(newCard.text)
+        ? mayDifferInMeaning(oldTokens, newTokens)
+        : normaliseQuestion(oldCard.text) !== normaliseQuestion(newCard.text) ||
+          (repeatedQuestions ??= findRepeatedQuestions(versions)).has(getUnnumberedQuestion(newCard.text));
+    return { index: newCard.index, key: oldCard.key, isDoubtful, isShared: false };
   });
 }
 
-const askedBy = (text: ComparableText): string => stripLeadingNumber(normaliseQuestion(text));
+const getUnnumberedQuestion = (text: ComparableText): string => stripLeadingNumber(normaliseQuestion(text));
 
-/** The questions that the file or the import has more than once, so that only an answer tells their cards apart. */
-function repeatedIn({ cards, earlier, known }: BothVersions): ReadonlySet<string> {
+/** Finds questions that the file or the import has more than once, so only their answers tell the cards apart. */
+function findRepeatedQuestions({
+  cards,
+  earlier: previousImport,
+  known: existing,
+}: ImportVersions): ReadonlySet<string> {
   const versions = [
     cards.map(({ card }) => card.text),
-    Array.from(earlier.keys, (key) => getLastImportedText(key, known)),
+    Array.from(previousImport.keys, (key) => getLastImportedText(key, existing)),
   ];
-  const byQuestion = versions.flatMap((texts) => [...groupBy<string, ComparableText>(texts, askedBy)]);
-  return new Set(byQuestion.filter(([, texts]) => texts.length > 1).map(([question]) => question));
+  const questionGroups = versions.flatMap((texts) => [
+    ...groupBy<string, ComparableText>(texts, getUnnumberedQuestion),
+  ]);
+  return new Set(questionGroups.filter(([, texts]) => texts.length > 1).map(([question]) => question));
 }

@@ -1,18 +1,21 @@
 /**
- * Two texts are compared as they were written, with their case, signs and order. Only emphasis, Markdown's escapes,
- * spacing and the numbers of gaps make no difference, because those depend on the kind of file.
+ * Normalises card texts for comparison. Case, punctuation and order are significant. Emphasis, Markdown escapes,
+ * spacing and cloze numbering are ignored, because they depend on the file format.
  */
 import { fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
 
 export type ComparableText = Pick<CardText, 'markup' | 'prompt' | 'answer'>;
 
-const FORMATTING = new RegExp(
+const FORMATTING_PATTERN = new RegExp(
   [
-    // Code, formulas and the signs inside a word stay as they are.
+    // Code, formulas, and `*` or `_` inside a word are left as they are.
     /(?<kept>```[^]*?```|`[^`\n]+`|\$\$[^$]+\$\$|\$[^\s$][^$\n]*\$|[\p{L}\p{N}][*_]+)/u,
+    // A backslash escape, or a space or tab written as an entity.
     /\\(?<escaped>[!-/:-@[-`{-~])|&#(?<indent>32|9);/,
+    // Markdown emphasis.
     /(?<mark>\*{1,3}|_{1,3})(?![\s*_])(?<emphasised>[^\n]{0,500}?[^\s\\])\k<mark>(?![\p{L}\p{N}])/u,
+    // HTML emphasis.
     /<(?<tag>b|i|u|mark)>(?<tagged>[^\n]{0,500}?)<\/\k<tag>>/,
   ]
     .map(({ source }) => source)
@@ -20,52 +23,54 @@ const FORMATTING = new RegExp(
   'gu',
 );
 
-function withoutFormatting(markdown: string): string {
-  let plain = '';
-  let done = 0;
-  for (const { 0: all, index, groups = {} } of markdown.matchAll(FORMATTING)) {
+function stripFormatting(markdown: string): string {
+  let plainText = '';
+  let offset = 0;
+  for (const { 0: match, index, groups = {} } of markdown.matchAll(FORMATTING_PATTERN)) {
     const { kept, escaped, indent, emphasised, tagged = '' } = groups;
-    const sign = indent === undefined ? escaped : String.fromCodePoint(Number(indent));
-    plain += markdown.slice(done, index) + (kept ?? sign ?? withoutFormatting(emphasised ?? tagged));
-    done = index + all.length;
+    const literalCharacter = indent === undefined ? escaped : String.fromCodePoint(Number(indent));
+    plainText += markdown.slice(offset, index) + (kept ?? literalCharacter ?? stripFormatting(emphasised ?? tagged));
+    offset = index + match.length;
   }
-  return plain + markdown.slice(done);
+  return plainText + markdown.slice(offset);
 }
 
-/** Line breaks and indents stay, because they have a meaning in code. */
-const sideOf = (side: string, markup: ComparableText['markup']): string =>
-  (markup === 'markdown' ? withoutFormatting(side) : side)
+/** Collapses whitespace, but keeps line breaks and indentation, because they're significant in code. */
+const normaliseSide = (side: string, markup: ComparableText['markup']): string =>
+  (markup === 'markdown' ? stripFormatting(side) : side)
     .replaceAll(/(\S)(?:[^\S\n]{2,}|[^\S\n ])/g, '$1 ')
     .replaceAll(/ ?\n+/g, '\n')
     .trim();
 
-const hasGaps = (prompt: string): boolean => prompt.includes('{{c');
+const hasClozes = (prompt: string): boolean => prompt.includes('{{c');
 
-/** The question with its gaps filled in. */
+/** Returns the normalised question, with its clozes filled in. */
 export const normaliseQuestion = ({ markup, prompt }: ComparableText): string =>
-  sideOf(hasGaps(prompt) ? fillClozes(parseClozes(prompt)) : prompt, markup);
+  normaliseSide(hasClozes(prompt) ? fillClozes(parseClozes(prompt)) : prompt, markup);
 
-/** What the gaps hide is part of the answer. */
+/** Returns the normalised answer, which includes the text that the question's clozes hide. */
 export function normaliseAnswer({ markup, prompt, answer }: ComparableText): string {
-  const gaps = hasGaps(prompt) ? parseClozes(prompt).filter((node) => typeof node !== 'string') : [];
-  return sideOf([...gaps.map((gap) => fillClozes([gap])), answer].join('\n'), markup);
+  const clozes = hasClozes(prompt) ? parseClozes(prompt).filter((node) => typeof node !== 'string') : [];
+  return normaliseSide([...clozes.map((cloze) => fillClozes([cloze])), answer].join('\n'), markup);
 }
 
-/** Is equal for two texts if they are the same card. */
+/** Two card texts are the same card if they have the same comparison key. */
 export function getComparisonKey({ markup, prompt, answer }: ComparableText): string {
-  const order = new Map<string, number>();
-  const inOrder = (number: string): string => String(order.get(number) ?? order.set(number, order.size).get(number));
-  const renumbered = prompt.replaceAll(/\{\{c[\d,]+::/g, (marker) => marker.replaceAll(/\d+/g, inOrder));
-  return `${sideOf(renumbered, markup)}\0${sideOf(answer, markup)}`;
+  // Renumber the clozes in order of appearance.
+  const newNumbers = new Map<string, number>();
+  const renumber = (number: string): string =>
+    String(newNumbers.get(number) ?? newNumbers.set(number, newNumbers.size).get(number));
+  const renumberedPrompt = prompt.replaceAll(/\{\{c[\d,]+::/g, (marker) => marker.replaceAll(/\d+/g, renumber));
+  return `${normaliseSide(renumberedPrompt, markup)}\0${normaliseSide(answer, markup)}`;
 }
 
-/** The same for a file that has come without its pictures, which leave spaces of their own behind. */
+/** For a file that came without its images. Whitespace is ignored too, because missing images leave spaces behind. */
 export const getComparisonKeyWithoutImages = (text: ComparableText): string =>
   getComparisonKey(text).replaceAll(/!\[[^[\]]*\]\(image:[0-9a-f]{32}\)|\s/g, '');
 
-/** As in "3. ", "Q3: ", "(3) ", "3 - ", "3.What" or "1.2 What", but not as in "3 + 4" or "3 nodes". */
+/** Matches "3. ", "Q3: ", "(3) ", "3 - " and the numbers in "3.What" and "1.2 What", but not "3 + 4" or "3 nodes". */
 const LEADING_NUMBER =
   /^[*_]{0,2}(?:(?:Q|Question|Frage|Card|No)\.? ?|[#([])?\d{1,5}(?:\.\d{1,3})*(?:\\?[.):\]][*_]{0,2} | [-–] (?=\p{L})|[ .)](?=\p{Lu}\p{Ll}))/u;
 
-/** The number before a question only gives its place in the file. */
+/** A number in front of a question only gives its position in the file, so it's ignored when matching. */
 export const stripLeadingNumber = (question: string): string => question.replace(LEADING_NUMBER, '');

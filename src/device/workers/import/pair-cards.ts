@@ -1,79 +1,88 @@
-/** Pairs the cards that have left a file with those that are new in it, in a time that grows with their number. */
+/**
+ * Pairs cards that have disappeared from a file with similar cards that are new in it. To run in linear time, each new
+ * card is only compared with the few old cards that share its rarest terms.
+ */
 import type { YieldWithProgress } from '#study/card-files/limits.ts';
 import { computeSimilarity, type CardTokens } from './rewording.ts';
 
 export interface CardPairing {
-  /** Indexes into the two lists. */
+  /** An index into the list of old cards. */
   readonly old: number;
+  /** An index into the list of new cards. */
   readonly next: number;
 }
 
 interface Candidate extends CardPairing {
+  /** The score from `computeSimilarity`. */
   readonly likeness: number;
 }
 
-/** A word that more of the old cards have than this says nothing about which of them is meant. */
-const MOST_CARDS_WITH_CLUE = 30;
-const MOST_CLUES = 100;
-const MOST_CANDIDATES = 5;
-/** The best match of a card must lead the second best by this much. */
-const CLEAR_LEAD = 0.02;
+/** A term that occurs in more old cards than this is too common to identify any of them. */
+const MAX_CARDS_PER_TERM = 30;
+const MAX_WORDS_PER_CARD = 100;
+const MAX_CANDIDATES_PER_CARD = 5;
+/** A card's best match must beat the runner-up's similarity by at least this much. */
+const MIN_SIMILARITY_LEAD = 0.02;
 
+/** Returns the pairs in which each card is clearly the other's best match. */
 export async function pairCards(
-  olds: readonly CardTokens[],
-  nexts: readonly CardTokens[],
+  oldCards: readonly CardTokens[],
+  newCards: readonly CardTokens[],
   pause: YieldWithProgress,
 ): Promise<readonly CardPairing[]> {
-  const cardsByClue = new Map<string, number[]>();
-  for (const [old, wording] of olds.entries()) {
-    if (old % 100 === 0) await pause(0);
-    for (const clue of cluesOf(wording)) {
-      const cards = cardsByClue.get(clue);
-      if (cards) cards.push(old);
-      else cardsByClue.set(clue, [old]);
+  const oldIndexesByTerm = new Map<string, number[]>();
+  for (const [oldIndex, tokens] of oldCards.entries()) {
+    if (oldIndex % 100 === 0) await pause(0);
+    for (const term of listSearchTerms(tokens)) {
+      const oldIndexes = oldIndexesByTerm.get(term);
+      if (oldIndexes) oldIndexes.push(oldIndex);
+      else oldIndexesByTerm.set(term, [oldIndex]);
     }
   }
   const candidates: Candidate[] = [];
-  for (const [next, wording] of nexts.entries()) {
-    if (next % 100 === 0) await pause(next / nexts.length);
-    for (const old of closestTo(wording, cardsByClue)) {
-      const likeness = computeSimilarity(olds[old] ?? wording, wording);
-      if (likeness > 0) candidates.push({ old, next, likeness });
+  for (const [newIndex, tokens] of newCards.entries()) {
+    if (newIndex % 100 === 0) await pause(newIndex / newCards.length);
+    for (const oldIndex of findClosestOldCards(tokens, oldIndexesByTerm)) {
+      const similarity = computeSimilarity(oldCards[oldIndex] ?? tokens, tokens);
+      if (similarity > 0) candidates.push({ old: oldIndex, next: newIndex, likeness: similarity });
     }
   }
-  const bestOfOld = clearBest(candidates, 'old');
-  const bestOfNext = clearBest(candidates, 'next');
-  return candidates.filter((candidate) => bestOfOld.has(candidate) && bestOfNext.has(candidate));
+  const bestForOldCards = selectClearWinners(candidates, 'old');
+  const bestForNewCards = selectClearWinners(candidates, 'next');
+  return candidates.filter((candidate) => bestForOldCards.has(candidate) && bestForNewCards.has(candidate));
 }
 
-/** Whole sides and neighbouring words are clues too, because a deck may be made of few different words. */
-function cluesOf({ question, answer }: CardTokens): ReadonlySet<string> {
-  const words = [...question.slice(0, MOST_CLUES / 2), ...answer.slice(0, MOST_CLUES / 2)];
-  const neighbours = question.slice(1, MOST_CLUES / 5).map((word, at) => `${question[at]} ${word}`);
+/** Whole sides and pairs of adjacent words count as terms too, because a deck may have a very small vocabulary. */
+function listSearchTerms({ question, answer }: CardTokens): ReadonlySet<string> {
+  const words = [...question.slice(0, MAX_WORDS_PER_CARD / 2), ...answer.slice(0, MAX_WORDS_PER_CARD / 2)];
+  const bigrams = question.slice(1, MAX_WORDS_PER_CARD / 5).map((word, index) => `${question[index]} ${word}`);
   const sides = [`?${question.join(' ')}`, `!${answer.join(' ')}`];
-  return new Set([sides.join('\n'), ...sides, ...words, ...neighbours]);
+  return new Set([sides.join('\n'), ...sides, ...words, ...bigrams]);
 }
 
-/** The old cards that share the most and the rarest clues with this one. */
-function closestTo(wording: CardTokens, cardsByClue: ReadonlyMap<string, readonly number[]>): readonly number[] {
-  const votes = new Map<number, number>();
-  for (const clue of cluesOf(wording)) {
-    const cards = cardsByClue.get(clue) ?? [];
-    if (cards.length > MOST_CARDS_WITH_CLUE) continue;
-    for (const old of cards) votes.set(old, (votes.get(old) ?? 0) + 1 / cards.length);
+/** Returns the indexes of the old cards that share the most terms with this card. Rarer terms carry more weight. */
+function findClosestOldCards(
+  tokens: CardTokens,
+  oldIndexesByTerm: ReadonlyMap<string, readonly number[]>,
+): readonly number[] {
+  const scores = new Map<number, number>();
+  for (const term of listSearchTerms(tokens)) {
+    const oldIndexes = oldIndexesByTerm.get(term) ?? [];
+    if (oldIndexes.length > MAX_CARDS_PER_TERM) continue;
+    for (const oldIndex of oldIndexes) scores.set(oldIndex, (scores.get(oldIndex) ?? 0) + 1 / oldIndexes.length);
   }
-  const ranked = [...votes].sort((one, other) => other[1] - one[1]);
-  return ranked.slice(0, MOST_CANDIDATES).map(([old]) => old);
+  const ranking = [...scores].sort((a, b) => b[1] - a[1]);
+  return ranking.slice(0, MAX_CANDIDATES_PER_CARD).map(([oldIndex]) => oldIndex);
 }
 
-/** The best candidate of each card on one side, unless another is nearly as good. */
-function clearBest(candidates: readonly Candidate[], side: 'old' | 'next'): ReadonlySet<Candidate> {
-  const best = new Map<number, Candidate>();
-  const contested = new Set<number>();
-  for (const candidate of candidates.toSorted((one, other) => other.likeness - one.likeness)) {
-    const leader = best.get(candidate[side]);
-    if (leader === undefined) best.set(candidate[side], candidate);
-    else if (leader.likeness - candidate.likeness < CLEAR_LEAD) contested.add(candidate[side]);
+/** Returns the best candidate for each old card or each new card, unless the runner-up is nearly as good. */
+function selectClearWinners(candidates: readonly Candidate[], list: 'old' | 'next'): ReadonlySet<Candidate> {
+  const bestByIndex = new Map<number, Candidate>();
+  const contestedIndexes = new Set<number>();
+  for (const candidate of candidates.toSorted((a, b) => b.likeness - a.likeness)) {
+    const leader = bestByIndex.get(candidate[list]);
+    if (leader === undefined) bestByIndex.set(candidate[list], candidate);
+    else if (leader.likeness - candidate.likeness < MIN_SIMILARITY_LEAD) contestedIndexes.add(candidate[list]);
   }
-  return new Set([...best.values()].filter((candidate) => !contested.has(candidate[side])));
+  return new Set([...bestByIndex.values()].filter((candidate) => !contestedIndexes.has(candidate[list])));
 }

@@ -1,4 +1,4 @@
-/** Works out what an import would do to each of the learner's cards. It reads no files and writes nothing. */
+/** Works out what an import would do to each of the learner's cards. It doesn't read any files or save anything. */
 import { computeChecksum } from '#base/checksum.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
@@ -32,164 +32,197 @@ import { type ExistingCards, type PlannedText, planText, type UnmatchedText } fr
 import { getLastImportedText } from './stored-texts.ts';
 
 export interface ImportContext {
-  /** The name of the file, or `PASTED`. */
+  /** The file's name, or `PASTED_IMPORT_NAME`. */
   readonly name: string;
-  /** What the file calls its deck. An update ignores this, because the deck already has a name. */
+  /** The deck name given in the file. It's ignored for an update, because the deck already has a name. */
   readonly declaredName?: string | undefined;
   readonly now: Instant;
-  /** The version of every text that it writes. */
+  /** The version given to every card text that this import writes. */
   readonly version: string;
-  /** The id of the import that the learner says the file continues, or empty for none. Without it, we guess. */
+  /**
+   * The ID of the import that the learner says this file is a newer version of, or '' if they say it's a different
+   * deck. If absent, we guess.
+   */
   readonly continues?: string | undefined;
-  /** The id of the import whose Update has led here. That counts as the learner's word, unless no card matches. */
+  /**
+   * The ID of the import whose Update action the learner started from. That counts as confirmation, unless none of the
+   * cards match.
+   */
   readonly updates?: string | undefined;
 }
 
-/** An import that the file may continue, and what that would mean. */
+/** An earlier import that the file may be a newer version of, and what updating it would change. */
 export interface PossibleUpdate
   extends Pick<DeckImport, 'id'>, Pick<ImportVersionDiff, 'changedById' | 'lacking' | 'hasMatch'> {
   readonly deckName: string;
-  /** How many texts only the learner's word would change, because they have a row's identity or look reworded. */
+  /** How many card texts would change only if the learner confirms the update, because a row has their identity. */
   readonly changed: number;
+  /** How many card texts would change only if the learner confirms the update, because a row looks like a rewording. */
   readonly reworded: number;
   readonly hasIds: boolean;
-  /** Whether the import has to wait for the learner's answer. */
+  /** Whether the learner must answer before the import can go ahead. */
   readonly needsAnswer: boolean;
 }
 
 export interface ImportPlan {
   readonly version: string;
-  /** The import that the file continues or begins. */
+  /** The import that the file updates or creates. */
   readonly import: Pick<DeckImport, 'id' | 'label' | 'names'>;
-  /** What its deck will be called. The learner can change this in the preview. */
+  /** The suggested deck name. The learner can change it in the preview. */
   readonly deckName: string;
-  /** What its deck would be called if the import stored no name. */
+  /** The name that the deck would get if this import didn't save one. */
   readonly impliedName: string;
-  /** The name that its deck has so far, unless it is new. */
+  /** The deck's current name. Absent for a new deck. */
   readonly continuedName?: string;
-  /** The keys of the planned texts that it does not hold yet. It never holds a text that was written by hand. */
+  /** The keys of the planned card texts that don't belong to this import yet. Handwritten cards are never included. */
   readonly holds: readonly string[];
-  /** The keys of the texts that it leaves to the other imports that hold them. */
+  /** The keys of card texts to remove from this import. They stay in the other imports that contain them. */
   readonly releases?: readonly string[];
   readonly texts: readonly PlannedText[];
-  /** The indexes of incoming cards that are left out, because they repeat an earlier one exactly or are too long. */
+  /** The indexes of incoming cards that are skipped as exact duplicates of an earlier card in the file. */
   readonly repeated: readonly number[];
+  /** The indexes of incoming cards that are skipped because they're too long. */
   readonly tooLong: readonly number[];
-  /** The indexes of those that are left out because they are one side or gap of a text that the learner has or had. */
+  /**
+   * The indexes of incoming cards that are skipped because they're just one direction or cloze of a card text that the
+   * learner has or has deleted.
+   */
   readonly known: readonly number[];
   readonly unmatched: readonly UnmatchedText[];
-  /** The ids of the cards that the learner wants to put away. */
+  /** The IDs of the cards that the learner has chosen to suspend. */
   readonly cardsToSuspend?: readonly string[];
-  /** Is missing if the learner's word would make no difference, or has been given. */
+  /** An update to ask the learner about. Absent if they've already confirmed it, or if it would make no difference. */
   readonly doubt?: PossibleUpdate;
 }
 
 export async function planImport(
   log: LogReader,
   incoming: readonly IncomingCard[],
-  stamp: ImportContext,
+  context: ImportContext,
   pause: YieldWithProgress,
 ): Promise<Result<ImportPlan, StorageError>> {
-  const read = await readExistingCards(log);
-  if (!read.ok) return read;
-  const known = read.value;
-  const writings = [...known.stored.values()];
-  const imports = buildDeckImports(writings, known.importsRow);
+  const existingResult = await readExistingCards(log);
+  if (!existingResult.ok) return existingResult;
+  const existing = existingResult.value;
+  const writings = [...existing.stored.values()];
+  const imports = buildDeckImports(writings, existing.importsRow);
   const decks = selectImportsWithCards(imports, writings);
-  const file = classifyFileRows(incoming, known.stored);
-  const matching = await matchCards(file, known, known.importsRow, stamp.continues === '', pause);
-  const guess = guessOf(stamp, matching, imports);
-  const newer = guess && (await diffAgainstImport(matching, guess.earlier, imports, known, (part) => pause(part / 2)));
-  const { continued, confirmed, doubt } = guess && newer ? decide(stamp, guess, newer, decks) : undecided;
+  const file = classifyFileRows(incoming, existing.stored);
+  const matching = await matchCards(file, existing, existing.importsRow, context.continues === '', pause);
+  const guess = findPreviousImport(context, matching, imports);
+  const diff =
+    guess && (await diffAgainstImport(matching, guess.earlier, imports, existing, (fraction) => pause(fraction / 2)));
+  const {
+    continued: continuedImport,
+    confirmed: confirmedDiff,
+    doubt: possibleUpdate,
+  } = guess && diff ? decideUpdate(context, guess, diff, decks) : NO_UPDATE;
 
-  const { cards, backs } = reconcileReversedCards((confirmed ?? matching).cards, known.stored);
+  const { cards, backs } = reconcileReversedCards((confirmedDiff ?? matching).cards, existing.stored);
   const label = formatImportLabel(
-    stamp.name === PASTED_IMPORT_NAME && continued ? parseImportLabelName(continued.label) : stamp.name,
-    stamp.now,
+    context.name === PASTED_IMPORT_NAME && continuedImport ? parseImportLabelName(continuedImport.label) : context.name,
+    context.now,
   );
-  const ofOthers = new Set(imports.filter((other) => other !== continued).flatMap(({ keys }) => [...keys]));
-  const planning = { known, label, ofOthers };
-  const { texts, tooLong } = await planTexts(cards, confirmed?.pairs ?? [], planning, (part) => pause((1 + part) / 2));
-  const id = continued?.id ?? idOfNewImport(stamp, cards, imports);
-  const planned = { id, label, names: listCurrentDeckNames(id, known.importsRow) };
+  const keysInOtherImports = new Set(
+    imports.filter((deckImport) => deckImport !== continuedImport).flatMap(({ keys }) => [...keys]),
+  );
+  const planningContext = { known: existing, label, ofOthers: keysInOtherImports };
+  const { texts, tooLong } = await planTexts(cards, confirmedDiff?.pairs ?? [], planningContext, (fraction) =>
+    pause((1 + fraction) / 2),
+  );
+  const id = continuedImport?.id ?? computeNewImportId(context, cards, imports);
+  const plannedImport = { id, label, names: listCurrentDeckNames(id, existing.importsRow) };
   return ok({
-    version: stamp.version,
-    import: planned,
-    deckName: continued ? suggestDeckName(continued, decks) : suggestDeckName(planned, decks, stamp.declaredName),
-    impliedName: getStoredDeckName(planned) ?? resolveDeckName(planned, decks),
-    ...(continued && { continuedName: getStoredDeckName(continued) ?? resolveDeckName(continued, decks) }),
-    holds: texts.map(({ key }) => key).filter((key) => !continued?.keys.has(key) && !isWrittenByHand(key, known)),
+    version: context.version,
+    import: plannedImport,
+    deckName: continuedImport
+      ? suggestDeckName(continuedImport, decks)
+      : suggestDeckName(plannedImport, decks, context.declaredName),
+    impliedName: getStoredDeckName(plannedImport) ?? resolveDeckName(plannedImport, decks),
+    ...(continuedImport && {
+      continuedName: getStoredDeckName(continuedImport) ?? resolveDeckName(continuedImport, decks),
+    }),
+    holds: texts
+      .map(({ key }) => key)
+      .filter((key) => !continuedImport?.keys.has(key) && !isWrittenByHand(key, existing)),
     texts,
     repeated: file.repeated,
     tooLong,
     known: [...file.known, ...backs],
-    unmatched: continued && newer ? newer.gone.flatMap((key) => unmatchedText(key, known)) : [],
-    ...(doubt && texts.length > 0 && { doubt }),
+    unmatched: continuedImport && diff ? diff.gone.flatMap((key) => buildUnmatchedText(key, existing)) : [],
+    ...(possibleUpdate && texts.length > 0 && { doubt: possibleUpdate }),
   });
 }
 
-function guessOf(
-  stamp: ImportContext,
+function findPreviousImport(
+  context: ImportContext,
   matching: CardMatchResult,
   imports: readonly DeckImport[],
 ): PreviousImportGuess | undefined {
-  if (stamp.continues === '') return undefined;
-  const earlier = imports.find(({ id }) => id === (stamp.continues ?? stamp.updates));
-  return earlier ? { earlier, isLikely: false } : guessPreviousImport(stamp.name, matching, imports);
+  if (context.continues === '') return undefined;
+  const previousImport = imports.find(({ id }) => id === (context.continues ?? context.updates));
+  return previousImport
+    ? { earlier: previousImport, isLikely: false }
+    : guessPreviousImport(context.name, matching, imports);
 }
 
-interface Decision {
-  /** The import that the file joins. */
+interface UpdateDecision {
+  /** The existing import that the file joins. */
   readonly continued?: DeckImport;
-  /** Is only given if the learner has said that the file is a newer version. */
+  /** Only set if the learner has confirmed that the file is a newer version. */
   readonly confirmed?: ImportVersionDiff;
   readonly doubt?: PossibleUpdate;
 }
 
-const undecided: Decision = {};
+const NO_UPDATE: UpdateDecision = {};
 
-function decide(
+function decideUpdate(
   { continues, updates }: ImportContext,
-  { earlier, isLikely }: PreviousImportGuess,
-  newer: ImportVersionDiff,
+  { earlier: previousImport, isLikely }: PreviousImportGuess,
+  diff: ImportVersionDiff,
   decks: readonly DeckImport[],
-): Decision {
-  const { id } = earlier;
-  const { cards, pairs, hasMatch, lacking, changedById, replaced } = newer;
-  if (continues === id || (updates === id && hasMatch)) return { continued: earlier, confirmed: newer };
-  const changed = [
+): UpdateDecision {
+  const { id } = previousImport;
+  const { cards, pairs, hasMatch, lacking, changedById, replaced } = diff;
+  if (continues === id || (updates === id && hasMatch)) return { continued: previousImport, confirmed: diff };
+  const changedCards = [
     ...cards.filter(({ foundBy }) => foundBy === 'question'),
     ...pairs.filter(({ isShared }) => isShared),
   ];
-  const reworded = pairs.filter(({ isShared }) => !isShared).length;
-  // Two decks may well share their ids, or a name and a card.
-  const mayBeAnother = (changedById > 0 && !hasMatch) || (isLikely && lacking + replaced > 0);
-  const needsAnswer = changed.length + reworded > 0 || updates === id || mayBeAnother;
+  const rewordedCount = pairs.filter(({ isShared }) => !isShared).length;
+  // Two different decks could easily use the same IDs, or share a file name and a card.
+  const mayBeAnotherDeck = (changedById > 0 && !hasMatch) || (isLikely && lacking + replaced > 0);
+  const needsAnswer = changedCards.length + rewordedCount > 0 || updates === id || mayBeAnotherDeck;
   const hasIds = cards.some(({ card }) => card.hasId);
-  const deckName = resolveDeckName(earlier, decks);
-  const doubt = {
+  const deckName = resolveDeckName(previousImport, decks);
+  const possibleUpdate = {
     id,
     deckName,
-    changed: changed.length,
+    changed: changedCards.length,
     changedById,
-    reworded,
+    reworded: rewordedCount,
     lacking,
     hasIds,
     hasMatch,
     needsAnswer,
   };
-  if (!isLikely || needsAnswer) return { doubt };
-  return changedById > 0 ? { continued: earlier, doubt } : { continued: earlier };
+  if (!isLikely || needsAnswer) return { doubt: possibleUpdate };
+  return changedById > 0 ? { continued: previousImport, doubt: possibleUpdate } : { continued: previousImport };
 }
 
-/** Two devices that each import the same file before they sync get one import. */
-function idOfNewImport(
+/**
+ * The ID is derived from the file where possible, so that two devices that import it before syncing end up with one
+ * import.
+ */
+function computeNewImportId(
   { name, version }: ImportContext,
   cards: readonly MatchedCard[],
   imports: readonly DeckImport[],
 ): string {
-  const ofFile = computeChecksum([name, ...cards.map(({ key }) => key)].join(' '));
-  return name === PASTED_IMPORT_NAME || imports.some(({ id }) => id === ofFile) ? computeChecksum(version) : ofFile;
+  const fileChecksum = computeChecksum([name, ...cards.map(({ key }) => key)].join(' '));
+  return name === PASTED_IMPORT_NAME || imports.some(({ id }) => id === fileChecksum)
+    ? computeChecksum(version)
+    : fileChecksum;
 }
 
 function isWrittenByHand(key: string, { stored }: ExistingCards): boolean {
@@ -197,74 +230,83 @@ function isWrittenByHand(key: string, { stored }: ExistingCards): boolean {
   return writing !== undefined && findImportLabel(writing) === undefined;
 }
 
-function unmatchedText(key: string, { stored, rows }: ExistingCards): readonly UnmatchedText[] {
+/** Returns a list of one, or an empty list if the card text is deleted or has no content. */
+function buildUnmatchedText(key: string, { stored, rows }: ExistingCards): readonly UnmatchedText[] {
   const writing = stored.get(key);
   if (!hasWritingContent(writing)) return [];
   const text = writingToCardText(writing);
-  const cards = listCardVariants(text).map((part) => ownCardId(key, part));
-  return [{ prompt: text.prompt, cards: cards.filter((card) => rows.get(card)?.isSuspended !== true) }];
+  const cardIds = listCardVariants(text).map((variant) => ownCardId(key, variant));
+  return [{ prompt: text.prompt, cards: cardIds.filter((cardId) => rows.get(cardId)?.isSuspended !== true) }];
 }
 
-interface Planning {
+interface PlanningContext {
   readonly known: ExistingCards;
-  /** What a new text gets. */
+  /** The import label for any new card text. */
   readonly label: string;
-  /** The keys of the texts that another import holds. */
+  /** The keys of the card texts that belong to another import. */
   readonly ofOthers: ReadonlySet<string>;
 }
 
 async function planTexts(
   cards: readonly MatchedCard[],
   pairs: readonly RewordedPair[],
-  planning: Planning,
+  context: PlanningContext,
   pause: YieldWithProgress,
 ): Promise<Pick<ImportPlan, 'texts' | 'tooLong'>> {
-  const pairAt = new Map(pairs.map((pair) => [pair.index, pair]));
+  const pairsByIndex = new Map(pairs.map((pair) => [pair.index, pair]));
   const texts: PlannedText[] = [];
   const tooLong: number[] = [];
-  for (const [at, matched] of cards.entries()) {
-    if (at % 100 === 0) await pause(at / cards.length);
-    const pair = pairAt.get(matched.index);
-    const planned = pair ? planPair(matched, pair, planning) : planMatch(matched, planning);
-    if (planned) texts.push(planned);
-    else tooLong.push(matched.index);
+  for (const [position, matchedCard] of cards.entries()) {
+    if (position % 100 === 0) await pause(position / cards.length);
+    const pair = pairsByIndex.get(matchedCard.index);
+    const plannedText = pair ? planPair(matchedCard, pair, context) : planMatch(matchedCard, context);
+    if (plannedText) texts.push(plannedText);
+    else tooLong.push(matchedCard.index);
   }
   return { texts, tooLong };
 }
 
-function planMatch(matched: MatchedCard, { known, label, ofOthers }: Planning, isPaired = false): PlannedText | null {
-  const { key, card, foundBy, ownKey } = matched;
-  const isShared = foundBy !== 'id' && ofOthers.has(key);
-  const text = isShared ? sharedTextOf(matched, known) : card.text;
-  const planned = planText({ ...matched, card: { ...card, text } }, known, label, isPaired);
-  return planned && ownKey !== undefined ? { ...planned, pair: { row: ownKey } } : planned;
+function planMatch(
+  matchedCard: MatchedCard,
+  { known: existing, label, ofOthers: keysInOtherImports }: PlanningContext,
+  isPaired = false,
+): PlannedText | null {
+  const { key, card, foundBy, ownKey } = matchedCard;
+  const isShared = foundBy !== 'id' && keysInOtherImports.has(key);
+  const text = isShared ? buildSharedText(matchedCard, existing) : card.text;
+  const plannedText = planText({ ...matchedCard, card: { ...card, text } }, existing, label, isPaired);
+  return plannedText && ownKey !== undefined ? { ...plannedText, pair: { row: ownKey } } : plannedText;
 }
 
-/** Another import's Markdown keeps its emphasis if a row says the same. A note or a picture may bring more than an export had. */
-function sharedTextOf({ key, card, foundBy }: MatchedCard, known: ExistingCards): CardText {
-  const text = keepTagsAndReversal(card.text, getLastImportedRow(known.histories.get(key), key));
+/**
+ * Returns the text to import for a card that's shared with another import. If the row has the same content, the stored
+ * Markdown keeps its emphasis. The exception is a row with an ID (such as an Anki note) or an image, which may contain
+ * more than the export that was imported before.
+ */
+function buildSharedText({ key, card, foundBy }: MatchedCard, existing: ExistingCards): CardText {
+  const text = keepTagsAndReversal(card.text, getLastImportedRow(existing.histories.get(key), key));
   if (foundBy !== 'text' || card.hasId || card.lacksPictures || hasImages(text)) return text;
-  const last = getLastImportedText(key, known);
-  return last.markup === 'markdown' ? { ...text, ...last } : text;
+  const lastText = getLastImportedText(key, existing);
+  return lastText.markup === 'markdown' ? { ...text, ...lastText } : text;
 }
 
 function planPair(
-  matched: MatchedCard,
+  matchedCard: MatchedCard,
   { key, isDoubtful, isShared }: RewordedPair,
-  planning: Planning,
+  context: PlanningContext,
 ): PlannedText | null {
-  const { index, card, ownKey = matched.key } = matched;
-  const planned = planMatch({ index, card, key }, planning, true);
-  const apart = planMatch(matched, planning);
-  if (planned === null || apart === null) return null;
+  const { index, card, ownKey = matchedCard.key } = matchedCard;
+  const pairedPlan = planMatch({ index, card, key }, context, true);
+  const unpairedPlan = planMatch(matchedCard, context);
+  if (pairedPlan === null || unpairedPlan === null) return null;
   const { markup, prompt, answer } = card.text;
   const rewording = {
-    last: getLastImportedText(key, planning.known),
+    last: getLastImportedText(key, context.known),
     now: { markup, prompt, answer },
     isDoubtful,
     isShared,
-    apart,
-    unmatched: isShared ? [] : unmatchedText(key, planning.known),
+    apart: unpairedPlan,
+    unmatched: isShared ? [] : buildUnmatchedText(key, context.known),
   };
-  return { ...planned, pair: { row: ownKey, rewording } };
+  return { ...pairedPlan, pair: { row: ownKey, rewording } };
 }

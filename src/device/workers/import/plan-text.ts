@@ -1,4 +1,4 @@
-/** Works out what an import would do to one text. */
+/** Works out what an import would do to one card text. */
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { measureCardLength, MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
@@ -22,7 +22,7 @@ import { type ExistingSchedules, type PlannedSchedule, planSchedules } from './i
 import { renumberClozes } from './renumber-clozes.ts';
 import { type RestoreImagesResult, restoreMissingImages } from './restore-images.ts';
 
-/** What the import does to one text. With `kept`, the card differs from its row only by the learner's own changes. */
+/** The import's effect on one card text. `kept` means the card only differs from its row by the learner's edits. */
 export interface TextOutcome {
   readonly kind: 'added' | 'restored' | 'updated' | 'unchanged' | 'kept' | 'deleted';
   readonly edit: WritingEdit | null;
@@ -30,176 +30,207 @@ export interface TextOutcome {
 
 export interface PlannedText {
   readonly key: string;
-  /** Its place among the incoming cards. */
+  /** The row's index in the list of incoming cards. */
   readonly index: number;
-  /** How many cards the text gives. */
+  /** How many cards this card text produces. */
   readonly cards: number;
-  /** The fields of the card before the import, which a new card does not have. */
+  /** The card's fields before the import. Absent for a new card. */
   readonly mine?: FieldTexts;
   readonly outcome: TextOutcome;
-  /** What happens instead if the learner chooses the file's version, wants a deleted card back, or keeps a longer text. */
+  /** The outcome if the learner chooses the file's version, restores a deleted card, or keeps their longer text. */
   readonly alternativeOutcome?: TextOutcome;
-  /** The file's version of whatever both sides have changed. For a deleted card, that is all of it. */
+  /**
+   * The file's version of each field that both the file and the learner have changed. For a deleted card, it has every
+   * field.
+   */
   readonly conflict?: FieldTexts;
-  /** The row, if the log does not know it in this form yet. */
+  /** The row to record in the log. Absent if the log already has this version of it. */
   readonly row?: ImportedRow;
   readonly schedules: readonly PlannedSchedule[];
-  /** Puts a card without an answer away, or takes it back once it has one, whoever's the history is. */
+  /**
+   * Suspends a card that has no answer, or unsuspends it once it gets one. Unlike `schedules`, these apply whether or
+   * not the learner imports the file's review history.
+   */
   readonly suspensionChanges: readonly PlannedSchedule[];
-  /** How many pictures the card keeps although they did not come with the file. */
+  /** How many existing images the card keeps even though the file came without them. */
   readonly keptPictures?: number;
   readonly pair?: RowPairing;
 }
 
-/** A row that was paired with a stored text, although its key differs. */
+/** A row that was paired with a stored card text that has a different key. */
 export interface RowPairing {
-  /** The key that the row would have by itself. */
+  /** The key that the row would have had as a new card. */
   readonly row: string;
-  /** Is missing if both say the same. */
+  /** Absent if the row and the card text have the same content. */
   readonly rewording?: Rewording;
 }
 
 export interface Rewording {
-  /** Whether the two may well be different cards, so that the learner has to tick the pair. */
+  /** True if they could well be different cards. The pair then starts out unselected, so the learner has to opt in. */
   readonly isDoubtful: boolean;
-  /** Whether another import holds the text too. */
+  /** Whether the card text also belongs to another import. */
   readonly isShared: boolean;
-  /** What the file said last time, and what it says now. */
+  /** The card as the file had it at the last import. */
   readonly last: ComparableText;
+  /** The card as the file has it now. */
   readonly now: ComparableText;
-  /** The plan for a learner who says that the cards differ, and the text that the file then no longer has. */
+  /** The plan to use if the learner says that these are different cards. */
   readonly apart: PlannedText;
+  /** The card text that is no longer in the file if the learner says that these are different cards. */
   readonly unmatched: readonly UnmatchedText[];
 }
 
-/** A text that the continued import holds, and that the file no longer has. */
+/** A card text that belongs to the import being updated, but is no longer in the file. */
 export interface UnmatchedText {
   readonly prompt: string;
-  /** The ids of its cards that are not put away. */
+  /** The IDs of its cards that aren't suspended. */
   readonly cards: readonly string[];
 }
 
-/** What the device knows. */
+/** The learner's existing cards and their import history. The maps of card texts are indexed by key. */
 export interface ExistingCards extends ExistingSchedules {
-  /** Every stored text, also from imports that were undone. */
+  /** Every card text, including those from imports that were undone. */
   readonly writings: ReadonlyMap<string, WritingRow>;
-  /** The texts that the learner has or has deleted. */
+  /** The card texts that the learner has or has deleted. Undone imports are excluded. */
   readonly stored: ReadonlyMap<string, WritingRow>;
   readonly histories: ReadonlyMap<string, TextHistory>;
-  /** The versions of the deletions that removed a whole import. */
+  /** The versions of the deletions that came from removing a whole import. */
   readonly removals: ReadonlySet<string>;
 }
 
-/** `label` is what a new text gets. Returns `null` if the text is too long. */
-export function planText(keyed: KeyedCard, known: ExistingCards, label: string, isPaired = false): PlannedText | null {
-  const { index, key } = keyed;
-  const stored = known.stored.get(key);
-  const { card, kept } = stored ? fitted(keyed, known.histories.get(key), isPaired) : { card: keyed.card, kept: 0 };
-  const planned = stored ? planMerge(stored, card, known) : planNew(key, known.writings.get(key), card, label);
-  if (isTooLong(card.text, planned)) return null;
-  const isShelved = isUnanswered(card.text);
-  const isMoved = planned.mine === undefined ? isShelved : !isShelved && isUnanswered(planned.mine);
+/** `label` is the import label for a new card text. Returns `null` if the text is too long. */
+export function planText(
+  keyedCard: KeyedCard,
+  existing: ExistingCards,
+  label: string,
+  isPaired = false,
+): PlannedText | null {
+  const { index, key } = keyedCard;
+  const stored = existing.stored.get(key);
+  const { card, kept: keptImageCount } = stored
+    ? alignWithStoredCard(keyedCard, existing.histories.get(key), isPaired)
+    : { card: keyedCard.card, kept: 0 };
+  const editPlan = stored ? planMerge(stored, card, existing) : planNew(key, existing.writings.get(key), card, label);
+  if (isTooLong(card.text, editPlan)) return null;
+  const shouldSuspend = isUnanswered(card.text);
+  const changesSuspension = editPlan.mine === undefined ? shouldSuspend : !shouldSuspend && isUnanswered(editPlan.mine);
   return {
     key,
     index,
     cards: listCardVariants(card.text).length,
-    schedules: planSchedules(key, card.schedules ?? [], known),
-    suspensionChanges: isMoved
-      ? planSchedules(key, [{ part: 'front', memory: null, isSuspended: isShelved }], known)
+    schedules: planSchedules(key, card.schedules ?? [], existing),
+    suspensionChanges: changesSuspension
+      ? planSchedules(key, [{ part: 'front', memory: null, isSuspended: shouldSuspend }], existing)
       : [],
-    ...(kept > 0 && { keptPictures: kept }),
-    ...planned,
+    ...(keptImageCount > 0 && { keptPictures: keptImageCount }),
+    ...editPlan,
   };
 }
 
-/** Gives a row the numbers of its card's gaps, and the pictures that the file names but does not bring. */
-function fitted({ key, card }: KeyedCard, history: TextHistory | undefined, isPaired: boolean): RestoreImagesResult {
+/** Renumbers a row's clozes to match the stored card, and restores images that the file names but doesn't include. */
+function alignWithStoredCard(
+  { key, card }: KeyedCard,
+  history: TextHistory | undefined,
+  isPaired: boolean,
+): RestoreImagesResult {
   const isOwnExport = card.identity === OWN_CARD_GUID_PREFIX + key;
-  const last = getLastImportedSides(history, isOwnExport ? card.identity : key);
-  const earlier = { lastPrompt: last.prompt, allPrompts: history?.sides.prompt ?? [], isPaired };
-  const numbered = isOwnExport ? card : renumberClozes(card, earlier);
-  return card.lacksPictures ? restoreMissingImages(numbered, last) : { card: numbered, kept: 0 };
+  const lastSides = getLastImportedSides(history, isOwnExport ? card.identity : key);
+  const clozeHistory = { lastPrompt: lastSides.prompt, allPrompts: history?.sides.prompt ?? [], isPaired };
+  const renumberedCard = isOwnExport ? card : renumberClozes(card, clozeHistory);
+  return card.lacksPictures ? restoreMissingImages(renumberedCard, lastSides) : { card: renumberedCard, kept: 0 };
 }
 
+/** Cloze cards don't need an answer, so they never count as unanswered. */
 const isUnanswered = ({ prompt = '', answer = '' }: Partial<Record<'prompt' | 'answer', string>>): boolean =>
   answer === '' && listPromptVariants(prompt)[0] === 'front';
 
-/** A card that an earlier release has accepted may be longer than the limit, and only has to fit into an event. */
-function isTooLong(text: CardText, { mine, outcome, alternativeOutcome, row }: Planned): boolean {
+/** A card that an earlier release accepted may be over the limit, as long as it doesn't grow and fits in an event. */
+function isTooLong(text: CardText, { mine, outcome, alternativeOutcome, row }: EditPlan): boolean {
   const tagLength = text.tags.join(' ').length;
   if (mine === undefined) {
     return measureCardLength(text) > MAX_CARD_CHARACTERS || tagLength > MAX_OWN_WORDS_CHARACTERS;
   }
-  const isGrown =
+  const hasGrownPastLimit =
     measureCardLength(text) > Math.max(MAX_CARD_CHARACTERS, measureCardLength({ prompt: '', answer: '', ...mine }));
   return (
-    isGrown ||
-    [outcome, alternativeOutcome, row].some((part) => JSON.stringify(part ?? null).length > MAX_EVENT_CHARACTERS * 0.9)
+    hasGrownPastLimit ||
+    [outcome, alternativeOutcome, row].some(
+      (payload) => JSON.stringify(payload ?? null).length > MAX_EVENT_CHARACTERS * 0.9,
+    )
   );
 }
 
-type Planned = Omit<PlannedText, 'key' | 'index' | 'cards' | 'schedules' | 'suspensionChanges'>;
+type EditPlan = Omit<PlannedText, 'key' | 'index' | 'cards' | 'schedules' | 'suspensionChanges'>;
 
-const planNew = (key: string, row: WritingRow | undefined, { text }: IncomingCard, label: string): Planned => ({
-  outcome: { kind: 'added', edit: buildWritingEdit(key, row, { ...cardTextToFields(text), [IMPORT_FIELD]: label }) },
+const planNew = (key: string, writing: WritingRow | undefined, { text }: IncomingCard, label: string): EditPlan => ({
+  outcome: {
+    kind: 'added',
+    edit: buildWritingEdit(key, writing, { ...cardTextToFields(text), [IMPORT_FIELD]: label }),
+  },
 });
 
 function planMerge(
   stored: WritingRow,
   { identity, text }: IncomingCard,
   { histories, removals }: ExistingCards,
-): Planned {
+): EditPlan {
   const { key } = stored;
   const history = histories.get(key);
-  const shown = isWritingDeleted(stored) ? { ...stored, deletions: [] } : stored;
+  const undeletedRow = isWritingDeleted(stored) ? { ...stored, deletions: [] } : stored;
   const file = cardTextToFields(text);
-  const mine = cardTextToFields(writingToCardText(shown));
+  const mine = cardTextToFields(writingToCardText(undeletedRow));
   const row = createImportedRow(identity === OWN_CARD_GUID_PREFIX + key ? identity : key, file);
-  const last = getLastImportedRow(history, row.row);
-  const { texts, conflicts } = mergeText({ last, file, mine, typed: history?.typed ?? new Set() });
-  const isRowNew =
-    last.tags !== row.tags || Object.entries(row.checksums).some(([field, sum]) => last.checksums[field] !== sum);
-  const untaken = SIDES.filter((side) => texts[side] !== file[side] && last.checksums[side] !== row.checksums[side]);
-  const sides = untaken.length > 0 && { sides: Object.fromEntries(untaken.map((side) => [side, file[side]])) };
-  const common = { mine, ...(isRowNew && { row: { ...row, ...sides } }) };
-  const edit = buildWritingEdit(key, shown, texts);
-  const taken = buildWritingEdit(key, shown, { ...texts, ...conflicts });
+  const lastRow = getLastImportedRow(history, row.row);
+  const { texts, conflicts } = mergeText({ last: lastRow, file, mine, typed: history?.typed ?? new Set() });
+  const hasRowChanged =
+    lastRow.tags !== row.tags ||
+    Object.entries(row.checksums).some(([field, checksum]) => lastRow.checksums[field] !== checksum);
+  // If the file has changed a side but the card doesn't take it, the row records that side, as no other event would.
+  const unappliedSides = SIDES.filter(
+    (side) => texts[side] !== file[side] && lastRow.checksums[side] !== row.checksums[side],
+  );
+  const recordedSides = unappliedSides.length > 0 && {
+    sides: Object.fromEntries(unappliedSides.map((side) => [side, file[side]])),
+  };
+  const basePlan = { mine, ...(hasRowChanged && { row: { ...row, ...recordedSides } }) };
+  const keepMineEdit = buildWritingEdit(key, undeletedRow, texts);
+  const takeFileEdit = buildWritingEdit(key, undeletedRow, { ...texts, ...conflicts });
   if (!isWritingDeleted(stored))
-    return { ...common, ...outcomesOfMerge({ file, mine, texts, conflicts }, edit, taken) };
-  // Whoever has removed an import and then chooses its file again wants its cards back.
+    return { ...basePlan, ...buildMergeOutcomes({ file, mine, texts, conflicts }, keepMineEdit, takeFileEdit) };
+  // A learner who removes an import and then imports its file again wants the cards back.
   if (stored.deletions.every(({ version }) => removals.has(version))) {
-    return { ...common, outcome: { kind: 'restored', edit: { ...edit, ...buildUndeleteEdit(stored) } } };
+    return { ...basePlan, outcome: { kind: 'restored', edit: { ...keepMineEdit, ...buildUndeleteEdit(stored) } } };
   }
-  const isReworded = SIDES.some((side) => taken?.texts?.[side] !== undefined);
+  const isReworded = SIDES.some((side) => takeFileEdit?.texts?.[side] !== undefined);
   return {
-    ...common,
+    ...basePlan,
     ...(isReworded && { conflict: { ...texts, ...conflicts } }),
     outcome: { kind: 'deleted', edit: null },
-    alternativeOutcome: { kind: 'restored', edit: { ...taken, ...buildUndeleteEdit(stored) } },
+    alternativeOutcome: { kind: 'restored', edit: { ...takeFileEdit, ...buildUndeleteEdit(stored) } },
   };
 }
 
-/** `edit` lets the learner's version win every conflict, and `taken` the file's. */
-function outcomesOfMerge(
+/** `keepMineEdit` resolves every conflict in the learner's favour, and `takeFileEdit` in the file's. */
+function buildMergeOutcomes(
   { file, mine, texts, conflicts }: Readonly<Record<'file' | 'mine' | 'texts' | 'conflicts', FieldTexts>>,
-  edit: WritingEdit | null,
-  taken: WritingEdit | null,
-): Pick<Planned, 'outcome' | 'alternativeOutcome' | 'conflict'> {
+  keepMineEdit: WritingEdit | null,
+  takeFileEdit: WritingEdit | null,
+): Pick<EditPlan, 'outcome' | 'alternativeOutcome' | 'conflict'> {
   const hasConflict = Object.keys(conflicts).length > 0;
-  const isEdited = ['prompt', 'answer', 'reversed', 'tags'].some((field) => mine[field] !== file[field]);
-  const kindWithoutEdit = isEdited || hasConflict ? 'kept' : 'unchanged';
-  const outcome = { kind: edit ? 'updated' : kindWithoutEdit, edit } as const;
-  if (hasConflict) return { outcome, conflict: conflicts, alternativeOutcome: { kind: 'updated', edit: taken } };
-  if (edit && isMuchShorter({ ...mine, ...texts }, mine))
+  const differsFromFile = ['prompt', 'answer', 'reversed', 'tags'].some((field) => mine[field] !== file[field]);
+  const kindWithoutEdit = differsFromFile || hasConflict ? 'kept' : 'unchanged';
+  const outcome = { kind: keepMineEdit ? 'updated' : kindWithoutEdit, edit: keepMineEdit } as const;
+  if (hasConflict) return { outcome, conflict: conflicts, alternativeOutcome: { kind: 'updated', edit: takeFileEdit } };
+  if (keepMineEdit && isMuchShorter({ ...mine, ...texts }, mine))
     return { outcome, alternativeOutcome: { kind: 'kept', edit: null } };
   return { outcome };
 }
 
 /**
- * Whether a card loses at least a quarter of its length and at least 20 characters. This hints at an older file, whose
- * age the log cannot tell.
+ * Whether a card would lose at least a quarter of its length, and at least 20 characters. That suggests an older file,
+ * and the log can't tell us a file's age.
  */
-function isMuchShorter(next: FieldTexts, now: FieldTexts): boolean {
-  const lengthOf = ({ prompt = '', answer = '' }: FieldTexts): number => prompt.length + answer.length;
-  return lengthOf(now) - lengthOf(next) >= Math.max(20, lengthOf(now) / 4);
+function isMuchShorter(updated: FieldTexts, current: FieldTexts): boolean {
+  const getLength = ({ prompt = '', answer = '' }: FieldTexts): number => prompt.length + answer.length;
+  return getLength(current) - getLength(updated) >= Math.max(20, getLength(current) / 4);
 }

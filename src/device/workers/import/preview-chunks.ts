@@ -1,4 +1,4 @@
-/** A worker sends the long lists of a preview in parts, because receiving them at once would delay a frame of the page. */
+/** Workers send a preview's long lists in chunks, because receiving them at once would delay a frame on the page. */
 import { ok } from '#base/result.ts';
 import type { ImportWarning } from '#study/card-files/import-warning.ts';
 import type { PlannedText } from './plan-text.ts';
@@ -10,32 +10,33 @@ export interface PreviewChunk {
   readonly remarks: readonly ImportWarning[];
 }
 
-const ITEMS_PER_PART = 500;
+const ITEMS_PER_CHUNK = 500;
 
-/** Sends the parts, and returns the rest of the preview. */
-export function sendPreviewChunks<Cause>(
-  previewed: PreviewResult<Cause>,
-  send: (part: PreviewChunk) => void,
-): PreviewResult<Cause> {
-  if (!previewed.ok) return previewed;
-  const { plan, remarks } = previewed.value;
-  for (let from = 0; from < plan.texts.length; from += ITEMS_PER_PART) {
-    send({ kind: 'part', texts: plan.texts.slice(from, from + ITEMS_PER_PART), remarks: [] });
+/** Sends the planned texts and warnings in chunks, and returns the preview without them. */
+export function sendPreviewChunks<ReadError>(
+  preview: PreviewResult<ReadError>,
+  send: (chunk: PreviewChunk) => void,
+): PreviewResult<ReadError> {
+  if (!preview.ok) return preview;
+  const { plan, remarks } = preview.value;
+  for (let start = 0; start < plan.texts.length; start += ITEMS_PER_CHUNK) {
+    send({ kind: 'part', texts: plan.texts.slice(start, start + ITEMS_PER_CHUNK), remarks: [] });
   }
-  for (let from = 0, to = 0; from < remarks.length; from = to) {
-    to = from + ITEMS_PER_PART;
-    // Remarks share the object of their row only within one message, and the page counts those objects.
-    while (to < remarks.length && remarks[to]?.row.number === remarks[to - 1]?.row.number) to++;
-    send({ kind: 'part', texts: [], remarks: remarks.slice(from, to) });
+  for (let start = 0, end = 0; start < remarks.length; start = end) {
+    end = start + ITEMS_PER_CHUNK;
+    // Warnings only share their `row` object within one message, and the page counts distinct row objects, so we never
+    // split a row's warnings across chunks.
+    while (end < remarks.length && remarks[end]?.row.number === remarks[end - 1]?.row.number) end++;
+    send({ kind: 'part', texts: [], remarks: remarks.slice(start, end) });
   }
-  return ok({ ...previewed.value, plan: { ...plan, texts: [] }, remarks: [] });
+  return ok({ ...preview.value, plan: { ...plan, texts: [] }, remarks: [] });
 }
 
-export function mergePreviewChunks<Cause>(
-  rest: PreviewResult<Cause>,
-  parts: readonly PreviewChunk[],
-): PreviewResult<Cause> {
-  if (!rest.ok) return rest;
-  const plan = { ...rest.value.plan, texts: parts.flatMap(({ texts }) => texts) };
-  return ok({ ...rest.value, plan, remarks: parts.flatMap(({ remarks }) => remarks) });
+export function mergePreviewChunks<ReadError>(
+  partialPreview: PreviewResult<ReadError>,
+  chunks: readonly PreviewChunk[],
+): PreviewResult<ReadError> {
+  if (!partialPreview.ok) return partialPreview;
+  const plan = { ...partialPreview.value.plan, texts: chunks.flatMap(({ texts }) => texts) };
+  return ok({ ...partialPreview.value, plan, remarks: chunks.flatMap(({ remarks }) => remarks) });
 }

@@ -1,4 +1,7 @@
-/** A schedule belongs to the number of a gap, so a changed text is numbered to keep each schedule with its answer. */
+/**
+ * Schedules are stored per cloze number, so when a card changes we renumber its clozes to keep each schedule with its
+ * answer.
+ */
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { type ClozeNode, findClozeNumbers, fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import { normaliseAnswer } from './normalise-text.ts';
@@ -6,85 +9,95 @@ import { isLegacyParseOf } from './legacy-parse-match.ts';
 import { tokeniseSide } from './rewording.ts';
 
 export interface ClozeHistory {
-  /** The question as the file had it last time, with the numbers that its card has. */
+  /** The question as the file had it at the last import, with the stored card's cloze numbers. */
   readonly lastPrompt: string;
-  /** Every question that the card has had. Their numbers may have schedules. */
+  /** Every question that the card has ever had. Any cloze number in them may have a schedule. */
   readonly allPrompts: readonly string[];
-  /** Whether the card was only found by its likeness, and not by its id or its exact question. */
+  /** True if the card was only matched by similarity, rather than by its ID or exact question. */
   readonly isPaired: boolean;
 }
 
-const LAST_NUMBER = 999;
+const MAX_CLOZE_NUMBER = 999;
 
-export function renumberClozes(card: IncomingCard, earlier: ClozeHistory): IncomingCard {
+export function renumberClozes(card: IncomingCard, history: ClozeHistory): IncomingCard {
   const { prompt } = card.text;
-  if (prompt === earlier.lastPrompt || !prompt.includes('{{c')) return card;
-  const numbers = newNumbers(answersOf(prompt), earlier);
-  const renumbered = (number: number): number => numbers.get(number) ?? number;
-  const marker = (_: string, list: string): string => `{{c${list.split(',').map(Number).map(renumbered).join(',')}::`;
+  if (prompt === history.lastPrompt || !prompt.includes('{{c')) return card;
+  const newNumbers = assignClozeNumbers(getClozeAnswers(prompt), history);
+  const renumber = (number: number): number => newNumbers.get(number) ?? number;
+  const renumberMarker = (_: string, numberList: string): string =>
+    `{{c${numberList.split(',').map(Number).map(renumber).join(',')}::`;
   return {
     ...card,
-    text: { ...card.text, prompt: prompt.replaceAll(/\{\{c(\d{1,3}(?:,\d{1,3})*)::/g, marker) },
+    text: { ...card.text, prompt: prompt.replaceAll(/\{\{c(\d{1,3}(?:,\d{1,3})*)::/g, renumberMarker) },
     schedules: (card.schedules ?? []).map((schedule) =>
-      typeof schedule.part === 'number' ? { ...schedule, part: renumbered(schedule.part) } : schedule,
+      typeof schedule.part === 'number' ? { ...schedule, part: renumber(schedule.part) } : schedule,
     ),
   };
 }
 
-type Answers = ReadonlyMap<number, string>;
+type AnswersByNumber = ReadonlyMap<number, string>;
 
-function newNumbers(answers: Answers, { lastPrompt, allPrompts, isPaired }: ClozeHistory): ReadonlyMap<number, number> {
-  const free = new Map(answersOf(lastPrompt));
-  const numbers = new Map<number, number>();
-  const takeWhere = (fits: (number: number, answer: string) => number | undefined): void => {
+/** Maps each cloze number in the file to the number that it should have on the stored card. */
+function assignClozeNumbers(
+  answers: AnswersByNumber,
+  { lastPrompt, allPrompts, isPaired }: ClozeHistory,
+): ReadonlyMap<number, number> {
+  const unclaimedAnswers = new Map(getClozeAnswers(lastPrompt));
+  const newNumbers = new Map<number, number>();
+  const assignWith = (chooseNumber: (number: number, answer: string) => number | undefined): void => {
     for (const [number, answer] of answers) {
-      const old = numbers.has(number) ? undefined : fits(number, answer);
-      if (old === undefined) continue;
-      numbers.set(number, old);
-      free.delete(old);
+      const newNumber = newNumbers.has(number) ? undefined : chooseNumber(number, answer);
+      if (newNumber === undefined) continue;
+      newNumbers.set(number, newNumber);
+      unclaimedAnswers.delete(newNumber);
     }
   };
-  takeWhere((number, answer) => (free.get(number) === answer ? number : undefined));
-  takeWhere((_, answer) => [...free].find(([, old]) => old === answer)?.[0]);
-  if (!isPaired) takeWhere((number, answer) => (isReadAnew(free.get(number), answer) ? number : undefined));
-  const used = new Set(allPrompts.flatMap(findClozeNumbers));
-  takeWhere((number) => (used.has(number) ? undefined : number));
-  for (const number of numbers.values()) used.add(number);
-  let unused = 0;
-  takeWhere(() => {
-    do unused++;
-    while (used.has(unused));
-    return Math.min(unused, LAST_NUMBER);
+  // Each pass assigns some of the remaining clozes. First, those with the same number and the same answer as before.
+  assignWith((number, answer) => (unclaimedAnswers.get(number) === answer ? number : undefined));
+  // Then those whose answer had a different number last time.
+  assignWith((_, answer) => [...unclaimedAnswers].find(([, oldAnswer]) => oldAnswer === answer)?.[0]);
+  // Then those with the same number, whose answer may just have been parsed differently.
+  if (!isPaired)
+    assignWith((number, answer) => (isSameAnswerReparsed(unclaimedAnswers.get(number), answer) ? number : undefined));
+  // The rest are new. They keep their number if the card has never used it, and otherwise get the lowest unused one.
+  const usedNumbers = new Set(allPrompts.flatMap(findClozeNumbers));
+  assignWith((number) => (usedNumbers.has(number) ? undefined : number));
+  for (const number of newNumbers.values()) usedNumbers.add(number);
+  let nextUnusedNumber = 0;
+  assignWith(() => {
+    do nextUnusedNumber++;
+    while (usedNumbers.has(nextUnusedNumber));
+    return Math.min(nextUnusedNumber, MAX_CLOZE_NUMBER);
   });
-  return numbers;
+  return newNumbers;
 }
 
-/** A better reader finds more of a gap than an older one did, such as its picture, or leaves out what is only markup. */
-function isReadAnew(old: string | undefined, answer: string): boolean {
-  if (old === undefined) return false;
-  if (isLegacyParseOf(old, answer)) return true;
-  // Readers differ in the brackets around a formula.
-  const [before = [], now = []] = [old, answer].map((words) =>
-    words.split(' ').filter((word) => !/^[()[\]$\\]$/.test(word)),
+/** A newer parser may find more in a cloze than an older one did, such as an image, or drop leftover markup. */
+function isSameAnswerReparsed(oldAnswer: string | undefined, answer: string): boolean {
+  if (oldAnswer === undefined) return false;
+  if (isLegacyParseOf(oldAnswer, answer)) return true;
+  // Parsers differ in the delimiters that they put around a formula.
+  const [oldWords = [], newWords = []] = [oldAnswer, answer].map((text) =>
+    text.split(' ').filter((word) => !/^[()[\]$\\]$/.test(word)),
   );
-  return isWithin(before, now) || isWithin(now, before);
+  return isSubsequence(oldWords, newWords) || isSubsequence(newWords, oldWords);
 }
 
-/** Whether `all` has these words in the same order. */
-function isWithin(some: readonly string[], all: readonly string[]): boolean {
-  let next = 0;
-  for (const word of all) if (word === some[next]) next++;
-  return next === some.length || some.join('') === all.join('');
+/** Whether `sequence` contains `words` in the same order, or both are the same apart from word breaks. */
+function isSubsequence(words: readonly string[], sequence: readonly string[]): boolean {
+  let matchedCount = 0;
+  for (const word of sequence) if (word === words[matchedCount]) matchedCount++;
+  return matchedCount === words.length || words.join('') === sequence.join('');
 }
 
-/** The words that each number hides. */
-function answersOf(prompt: string): Answers {
+/** Returns the normalised text that each cloze number hides. */
+function getClozeAnswers(prompt: string): AnswersByNumber {
   const answers = new Map<number, string>();
   const visit = (node: ClozeNode): void => {
     if (typeof node === 'string') return;
     const answer = fillClozes(node.children);
     const words = tokeniseSide(normaliseAnswer({ markup: 'markdown', prompt: '', answer })).join(' ') || answer;
-    for (const number of node.numbers.filter((each) => each > 0)) {
+    for (const number of node.numbers.filter((clozeNumber) => clozeNumber > 0)) {
       answers.set(number, `${answers.get(number) ?? ''} ${words}`.trim());
     }
     node.children.forEach(visit);

@@ -1,11 +1,11 @@
 /**
- * Judges whether one card is a rewording of another. A wrong pair takes a card away, while a missed pair only leaves a
- * duplicate, so in doubt two cards are different.
+ * Decides whether one card is a rewording of another. A false match loses a card, whereas a missed match only leaves a
+ * duplicate, so when in doubt we treat two cards as different.
  */
 import { findImageIds } from '#content/own-cards/card-images.ts';
 import { normaliseAnswer, normaliseQuestion, stripLeadingNumber, type ComparableText } from './normalise-text.ts';
 
-/** The words and signs of a card, as they were written. The words in its gaps count for both sides. */
+/** A card's words and symbols, with their original case. Words inside clozes count towards both sides. */
 export interface CardTokens {
   readonly question: readonly string[];
   readonly answer: readonly string[];
@@ -16,126 +16,132 @@ export const tokeniseCard = (text: ComparableText): CardTokens => ({
   answer: tokeniseSide(normaliseAnswer(text)),
 });
 
-/** The punctuation of a sentence, quotes, and the marks of code and pictures. */
-const UNSPOKEN = /!\[[^[\]]*\]\(image:\w+\)|[.,;:!?](?=\s|$)|[。、，？！¿¡"'`‘’“”„«»]/gu;
+/** Sentence punctuation, quotation marks, backticks and image markup. */
+const IGNORED_TEXT_PATTERN = /!\[[^[\]]*\]\(image:\w+\)|[.,;:!?](?=\s|$)|[。、，？！¿¡"'`‘’“”„«»]/gu;
 
-const WORD = new RegExp(
+const TOKEN_PATTERN = new RegExp(
   [
     /(?: --?)?(?:[^\P{L}\u3040-\u9fff]|[\p{N}\p{M}])+/u, // A word, or an option such as "-a".
-    /[\u3040-\u9fff()[\]{}$\\]/u, // Chinese and Japanese go letter by letter, and so do brackets.
-    /[^\s\p{L}\p{N}\p{M}()[\]{}$\\]+/u, // Other signs stay together, as in "===".
+    /[\u3040-\u9fff()[\]{}$\\]/u, // One Chinese or Japanese character, bracket, `$` or backslash.
+    /[^\s\p{L}\p{N}\p{M}()[\]{}$\\]+/u, // A run of other symbols, such as "===".
   ]
     .map(({ source }) => source)
     .join('|'),
   'gu',
 );
 
-/** A side that is only a picture is known by the picture. */
+/** Image IDs count as tokens, so a side that only has an image can still be recognised. */
 export const tokeniseSide = (side: string): readonly string[] => [
-  ...(` ${side}`.replaceAll(UNSPOKEN, ' ').match(WORD) ?? []).map((word) => word.trimStart()),
+  ...(` ${side}`.replaceAll(IGNORED_TEXT_PATTERN, ' ').match(TOKEN_PATTERN) ?? []).map((token) => token.trimStart()),
   ...findImageIds(side),
 ];
 
-const isWord = (word: string): boolean => /[\p{L}\p{N}]/u.test(word);
+const isWord = (token: string): boolean => /[\p{L}\p{N}]/u.test(token);
 
-/** An answer of fewer words, such as "Yes" or "Port 443", is the answer to many questions. */
-const TELLING_ANSWER_WORDS = 4;
-const LONG_ANSWER_WORDS = 12;
+/** A shorter answer, such as "Yes" or "Port 443", could belong to many questions. */
+const MIN_DISTINCTIVE_ANSWER_WORDS = 4;
+/** An answer this long can identify a card even if it has changed slightly. */
+const MIN_LONG_ANSWER_WORDS = 12;
 
-/** From 0 for different cards to 2 for the same words. */
-export function computeSimilarity(old: CardTokens, next: CardTokens): number {
-  const question = compare(old.question, next.question);
-  const answer = compare(old.answer, next.answer);
+/** Returns a score from 0 (different cards) to 2 (the same words on both sides). */
+export function computeSimilarity(oldCard: CardTokens, newCard: CardTokens): number {
+  const question = compareWords(oldCard.question, newCard.question);
+  const answer = compareWords(oldCard.answer, newCard.answer);
   const score = question.overlap + answer.overlap;
-  if (old.question.join(' ') === next.question.join(' ')) return score;
-  const isAboutAnotherThing = question.gone.length > 0 && question.added.length > 0;
-  const hasOtherNumber = answer.gone.some(hasDigit) && answer.added.some(hasDigit);
-  if (hasOtherNumber) return 0;
-  if (!isAboutAnotherThing && question.overlap >= 0.6 && answer.overlap >= 0.6) return score;
-  // From here on, only the answer can show that the question means the same.
-  const hasOtherSubject = question.gone.some((word) => answer.gone.includes(word) || hasDigit(word));
-  if (hasOtherSubject) return 0;
-  const length = Math.min(old.answer.filter(isWord).length, next.answer.filter(isWord).length);
-  if (answer.overlap === 1 && length >= TELLING_ANSWER_WORDS && question.overlap >= 0.25) return score;
-  return answer.overlap >= 0.8 && length >= LONG_ANSWER_WORDS && question.overlap >= 0.4 ? score : 0;
+  if (oldCard.question.join(' ') === newCard.question.join(' ')) return score;
+  // A question in which words were replaced, rather than only added or removed, may be about something else.
+  const hasReplacedWords = question.gone.length > 0 && question.added.length > 0;
+  const hasDifferentNumber = answer.gone.some(hasDigit) && answer.added.some(hasDigit);
+  if (hasDifferentNumber) return 0;
+  if (!hasReplacedWords && question.overlap >= 0.6 && answer.overlap >= 0.6) return score;
+  // From here on, only the answer can show that the two questions mean the same thing.
+  const hasDifferentSubject = question.gone.some((word) => answer.gone.includes(word) || hasDigit(word));
+  if (hasDifferentSubject) return 0;
+  const answerWordCount = Math.min(oldCard.answer.filter(isWord).length, newCard.answer.filter(isWord).length);
+  if (answer.overlap === 1 && answerWordCount >= MIN_DISTINCTIVE_ANSWER_WORDS && question.overlap >= 0.25) return score;
+  return answer.overlap >= 0.8 && answerWordCount >= MIN_LONG_ANSWER_WORDS && question.overlap >= 0.4 ? score : 0;
 }
 
-/** The "t" is what is left of "doesn't". */
+/** "t" is the last token of a contraction such as "doesn't". The last four words are German. */
 const NEGATION = /^(?:not|no|never|cannot|without|t|nicht|nie|kein\w*|ohne)$/i;
 const NEGATING_PREFIX = /^(?:un|non|in|im|dis|a)/i;
 
 /**
- * Whether two questions differ in a way that often changes their meaning although they look alike: by a negation or a
- * number, or only in their signs, their order or the case of a short word.
+ * Whether two similar-looking questions differ in a way that often changes the meaning: by a negation or a number, or
+ * only in punctuation, word order or the case of a short word.
  */
-export function mayDifferInMeaning({ question: old }: CardTokens, { question: next }: CardTokens): boolean {
-  const { gone, added } = compare(old, next);
-  const changed = [...gone, ...added];
-  if (changed.some((word) => NEGATION.test(word) || hasDigit(word))) return true;
-  const roots = new Set(changed.map((word) => word.toLowerCase()));
+export function mayDifferInMeaning({ question: oldWords }: CardTokens, { question: newWords }: CardTokens): boolean {
+  const { gone: removed, added } = compareWords(oldWords, newWords);
+  const changedWords = [...removed, ...added];
+  if (changedWords.some((word) => NEGATION.test(word) || hasDigit(word))) return true;
+  const lowercaseWords = new Set(changedWords.map((word) => word.toLowerCase()));
   const isOpposite = (word: string): boolean =>
-    NEGATING_PREFIX.test(word) && roots.has(word.replace(NEGATING_PREFIX, '').toLowerCase());
-  if (changed.some(isOpposite)) return true;
-  const spelled = (words: readonly string[]): string => words.filter(isWord).join(' ').toLowerCase();
-  if (changed.length > 0) return spelled(gone) === spelled(added);
-  const shared = (words: readonly string[], others: readonly string[]): string => {
-    const inBoth = new Set(others);
-    return words.filter((word) => inBoth.has(word) && isTelling(word)).join(' ');
+    NEGATING_PREFIX.test(word) && lowercaseWords.has(word.replace(NEGATING_PREFIX, '').toLowerCase());
+  if (changedWords.some(isOpposite)) return true;
+  const toLowercaseText = (words: readonly string[]): string => words.filter(isWord).join(' ').toLowerCase();
+  if (changedWords.length > 0) return toLowercaseText(removed) === toLowercaseText(added);
+  const joinSharedWords = (words: readonly string[], otherWords: readonly string[]): string => {
+    const otherWordSet = new Set(otherWords);
+    return words.filter((word) => otherWordSet.has(word) && isContentWord(word)).join(' ');
   };
-  return shared(old, next) !== shared(next, old);
+  return joinSharedWords(oldWords, newWords) !== joinSharedWords(newWords, oldWords);
 }
 
-interface Comparison {
-  /** The share of the different words that both have, from 0 to 1. A mended typo counts as the same word. */
+interface WordComparison {
+  /** The fraction of distinct words that both versions share, from 0 to 1. A corrected typo counts as the same word. */
   readonly overlap: number;
-  /** The words that only one of them has, without typos and without small words such as "the". */
+  /** The words that only the old version has, excluding typos and stop words such as "the". */
   readonly gone: readonly string[];
+  /** The words that only the new version has, with the same exclusions. */
   readonly added: readonly string[];
 }
 
-const smallWords: ReadonlySet<string> = new Set(
+const STOP_WORDS: ReadonlySet<string> = new Set(
   'a an the is are was were be do does did s of it its this that what which you we'.split(' '),
 );
 
-const isTelling = (word: string): boolean => !smallWords.has(word.toLowerCase());
+const isContentWord = (word: string): boolean => !STOP_WORDS.has(word.toLowerCase());
 
-/** Looking for typos compares each changed word with each, so a side that has changed more is taken as it is. */
-const MOST_CHANGED_WORDS = 20;
+/** Typo detection is quadratic in the number of changed words, so it's skipped above this limit. */
+const MAX_WORDS_FOR_TYPO_CHECK = 20;
 
-function compare(oldWords: readonly string[], nextWords: readonly string[]): Comparison {
-  const old = new Set(oldWords);
-  const next = new Set(nextWords);
-  const onlyOld = [...old].filter((word) => !next.has(word));
-  const onlyNext = [...next].filter((word) => !old.has(word));
-  const seeksTypos = onlyOld.length + onlyNext.length <= MOST_CHANGED_WORDS;
-  const withoutTypos = (words: readonly string[], others: readonly string[]): readonly string[] =>
-    seeksTypos ? words.filter((word) => !others.some((other) => isTypo(word, other))) : words;
-  const gone = withoutTypos(onlyOld, onlyNext);
-  const added = withoutTypos(onlyNext, onlyOld);
-  const all = old.size + next.size;
+function compareWords(oldWords: readonly string[], newWords: readonly string[]): WordComparison {
+  const oldSet = new Set(oldWords);
+  const newSet = new Set(newWords);
+  const onlyInOld = [...oldSet].filter((word) => !newSet.has(word));
+  const onlyInNew = [...newSet].filter((word) => !oldSet.has(word));
+  const shouldCheckTypos = onlyInOld.length + onlyInNew.length <= MAX_WORDS_FOR_TYPO_CHECK;
+  const dropTypos = (words: readonly string[], otherWords: readonly string[]): readonly string[] =>
+    shouldCheckTypos ? words.filter((word) => !otherWords.some((otherWord) => isTypo(word, otherWord))) : words;
+  const removed = dropTypos(onlyInOld, onlyInNew);
+  const added = dropTypos(onlyInNew, onlyInOld);
+  const totalWordCount = oldSet.size + newSet.size;
   return {
-    overlap: all === 0 ? 1 : 1 - (gone.length + added.length) / all,
-    gone: gone.filter(isTelling),
-    added: added.filter(isTelling),
+    overlap: totalWordCount === 0 ? 1 : 1 - (removed.length + added.length) / totalWordCount,
+    gone: removed.filter(isContentWord),
+    added: added.filter(isContentWord),
   };
 }
 
 const hasDigit = (word: string): boolean => /\p{N}/u.test(word);
 
-/** Whether two words differ in one letter or in two neighbours. A new first letter makes another word, as in "async". */
-function isTypo(one: string, other: string): boolean {
-  const longer = Math.max(one.length, other.length);
-  if (longer < 4 || hasDigit(one + other) || !isWord(one)) return false;
-  // A word begins with a capital once it begins the sentence.
-  if (one[0] !== other[0]) return one.toLowerCase() === other.toLowerCase() && one.slice(1) === other.slice(1);
-  const shorter = Math.min(one.length, other.length);
-  let start = 0;
-  let end = 0;
-  while (start < shorter && one[start] === other[start]) start++;
-  while (start + end < shorter && one.at(-1 - end) === other.at(-1 - end)) end++;
-  const changed = longer - start - end;
-  const isSwap = changed === 2 && longer === shorter && one[start] === other[start + 1];
-  // Among short words, such as "PUT" and "PUB" or "POST" and "PORT", a replaced letter gives another name.
-  const isReplaced = changed === 1 && longer === shorter;
-  return isReplaced ? longer > 5 : changed === 1 || isSwap;
+/**
+ * Whether two words differ by one letter, or by swapping two adjacent letters. A different first letter makes a
+ * different word, as in "sync" and "async".
+ */
+function isTypo(a: string, b: string): boolean {
+  const maxLength = Math.max(a.length, b.length);
+  if (maxLength < 4 || hasDigit(a + b) || !isWord(a)) return false;
+  // A word is capitalised when it moves to the start of a sentence.
+  if (a[0] !== b[0]) return a.toLowerCase() === b.toLowerCase() && a.slice(1) === b.slice(1);
+  const minLength = Math.min(a.length, b.length);
+  let prefixLength = 0;
+  let suffixLength = 0;
+  while (prefixLength < minLength && a[prefixLength] === b[prefixLength]) prefixLength++;
+  while (prefixLength + suffixLength < minLength && a.at(-1 - suffixLength) === b.at(-1 - suffixLength)) suffixLength++;
+  const changedLength = maxLength - prefixLength - suffixLength;
+  const isSwap = changedLength === 2 && maxLength === minLength && a[prefixLength] === b[prefixLength + 1];
+  // In a short word, replacing a letter often gives a different term, as with "PUT" and "PUB" or "POST" and "PORT".
+  const isSubstitution = changedLength === 1 && maxLength === minLength;
+  return isSubstitution ? maxLength > 5 : changedLength === 1 || isSwap;
 }

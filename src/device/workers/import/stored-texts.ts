@@ -1,4 +1,4 @@
-/** What the rows of a file are compared with. */
+/** Looks up the versions of a stored card text that a file's rows are compared with. */
 import { computeChecksum } from '#base/checksum.ts';
 import { groupBy } from '#base/group-by.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
@@ -9,41 +9,46 @@ import type { ComparableText } from './normalise-text.ts';
 import { getLastImportedRow, getLastImportedSides } from './import-history.ts';
 import type { ExistingCards } from './plan-text.ts';
 
-/** The text as the learner has it, or had it before deleting it. */
-function shownOf(key: string, { stored }: ExistingCards): CardText {
+/** Returns the learner's current version of a card text, or the version that they deleted. */
+function getCurrentText(key: string, { stored }: ExistingCards): CardText {
   const writing = stored.get(key);
   return writing ? writingToCardText({ ...writing, deletions: [] }) : emptyCardText;
 }
 
-/** The text as its file had it last time. If two files have brought rival texts, only the one that is shown counts. */
-export function getLastImportedText(key: string, known: ExistingCards): ComparableText {
-  const { markup, prompt, answer } = shownOf(key, known);
-  const history = known.histories.get(key);
+/**
+ * Returns a card text as its file had it at the last import. If two files created conflicting versions, this returns
+ * the one that the learner currently sees.
+ */
+export function getLastImportedText(key: string, existing: ExistingCards): ComparableText {
+  const { markup, prompt, answer } = getCurrentText(key, existing);
+  const history = existing.histories.get(key);
   return { markup, ...(history?.hasConflictingRows ? { prompt, answer } : getLastImportedSides(history, key)) };
 }
 
-/** A row is the same card if it says what its file said last time, or what the learner has made of that. */
-export function listTextVersions(key: string, known: ExistingCards): readonly ComparableText[] {
-  const last = getLastImportedText(key, known);
-  const shown = shownOf(key, known);
-  return last.prompt === shown.prompt && last.answer === shown.answer ? [last] : [last, shown];
+/** A row is the same card if it matches either the last imported version or the learner's edited version. */
+export function listTextVersions(key: string, existing: ExistingCards): readonly ComparableText[] {
+  const lastText = getLastImportedText(key, existing);
+  const currentText = getCurrentText(key, existing);
+  return lastText.prompt === currentText.prompt && lastText.answer === currentText.answer
+    ? [lastText]
+    : [lastText, currentText];
 }
 
-const SUMMED_FIELDS = ['prompt', 'answer', 'reversed'] as const;
+const CHECKSUM_FIELDS = ['prompt', 'answer', 'reversed'] as const;
 
 export function computeTextChecksums(text: CardText): string {
   const fields = cardTextToFields(text);
-  return SUMMED_FIELDS.map((field) => computeChecksum(fields[field])).join(' ');
+  return CHECKSUM_FIELDS.map((field) => computeChecksum(fields[field])).join(' ');
 }
 
-/** Of some rows, the log has only the checksums. */
+/** For some rows the log only has checksums, not text. Returns a list of one, or none if the card's rows conflict. */
 export function getLastImportedChecksums(key: string, { histories }: ExistingCards): readonly string[] {
   const history = histories.get(key);
   const { checksums } = getLastImportedRow(history, key);
-  return history?.hasConflictingRows ? [] : [SUMMED_FIELDS.map((field) => checksums[field]).join(' ')];
+  return history?.hasConflictingRows ? [] : [CHECKSUM_FIELDS.map((field) => checksums[field]).join(' ')];
 }
 
-/** Whether the text is only gone because its import was removed. */
+/** Whether the card text was deleted only because its whole import was removed. */
 export function wasRemovedWithImport(key: string, { stored, removals }: ExistingCards): boolean {
   const writing = stored.get(key);
   return (
@@ -54,28 +59,29 @@ export function wasRemovedWithImport(key: string, { stored, removals }: Existing
 }
 
 /**
- * Orders texts that a row fits equally well. An older release knows no pairs and makes a duplicate, so a text that the row
- * was paired with comes first, unless the learner has only reviewed or edited the other.
+ * Sorts card texts that match a row equally well, best first. Older releases don't know about pairs and create a
+ * duplicate, so the card text that the row was paired with comes first, unless only the other one has been reviewed or
+ * edited.
  */
 export function sortByMatchPreference(
   keys: readonly string[],
-  paired: ReadonlySet<string>,
-  known: ExistingCards,
+  pairedKeys: ReadonlySet<string>,
+  existing: ExistingCards,
 ): readonly string[] {
   if (keys.length < 2) return keys;
-  const rankOf = (key: string): number => {
-    if (wasRemovedWithImport(key, known)) return 4;
-    return (isInUse(key, known) ? 0 : 2) + (paired.has(key) ? 0 : 1);
+  const getRank = (key: string): number => {
+    if (wasRemovedWithImport(key, existing)) return 4;
+    return (isReviewedOrEdited(key, existing) ? 0 : 2) + (pairedKeys.has(key) ? 0 : 1);
   };
-  const ranked = groupBy(new Set(keys), rankOf);
-  return [0, 1, 2, 3, 4].flatMap((rank) => ranked.get(rank) ?? []);
+  const keysByRank = groupBy(new Set(keys), getRank);
+  return [0, 1, 2, 3, 4].flatMap((rank) => keysByRank.get(rank) ?? []);
 }
 
-function isInUse(key: string, known: ExistingCards): boolean {
-  const writing = known.stored.get(key);
+function isReviewedOrEdited(key: string, existing: ExistingCards): boolean {
+  const writing = existing.stored.get(key);
   if (writing === undefined || isWritingDeleted(writing)) return false;
   const isReviewed = listCardVariants(writingToCardText(writing)).some(
-    (part) => known.rows.get(ownCardId(key, part))?.reps,
+    (variant) => existing.rows.get(ownCardId(key, variant))?.reps,
   );
-  return isReviewed || (known.histories.get(key)?.typed.size ?? 0) > 0;
+  return isReviewed || (existing.histories.get(key)?.typed.size ?? 0) > 0;
 }

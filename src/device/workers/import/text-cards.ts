@@ -1,4 +1,4 @@
-/** Reads the cards of a table, of JSON or of Markdown files, with the learner's choices. */
+/** Reads cards from a table, JSON or Markdown files, applying the learner's choices. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { buildCardsFromRows } from '#study/card-files/row-cards.ts';
 import {
@@ -32,21 +32,22 @@ import type { Instant } from '#study/scheduling/study-day.ts';
 import { createImageFinder, type NamedImage, type ReadMediaFile } from '#device/storage/named-images.ts';
 
 export interface TextChoices extends TableChoices {
-  /** By note type. */
+  /** The column mapping for each note type. */
   readonly columns?: ReadonlyMap<string, ColumnMapping>;
-  /** For Markdown. Without it, each file is read in the style that we guess. */
+  /** Markdown only. If absent, each file's style is guessed. */
   readonly style?: MarkdownStyle | undefined;
-  /** For Markdown. Without it, we decide line by line. */
+  /** Markdown only: how to read ambiguous lines. If absent, we decide line by line. */
   readonly doubtfulLines?: AmbiguousLinesChoice | undefined;
 }
 
-/** Our guesses about a table, which the learner may correct. */
+/** Our guesses about a table's format, which the learner can correct. */
 export interface TableGuesses {
   readonly table: Omit<CardTable, 'rows' | 'remarks'>;
-  /** The first rows and the columns of each note type. */
+  /** The first few rows of each note type. */
   readonly samples: ReadonlyMap<string, readonly SourceRow[]>;
+  /** The column mapping for each note type. */
   readonly columns: ReadonlyMap<string, ColumnMapping>;
-  /** The columns with text that is on no card. */
+  /** The columns whose text doesn't appear on any card. */
   readonly unused: readonly number[];
 }
 
@@ -54,14 +55,14 @@ export interface TextReadOptions {
   readonly kind: 'table' | 'json' | 'markdown';
   readonly files: readonly TextFile[];
   readonly choices: TextChoices;
-  /** The pictures that an earlier reading of these files has found. */
+  /** The images found the last time these files were read. */
   readonly knownImages: readonly NamedImage[];
   readonly now: Instant;
 }
 
 export interface TextCards extends FileCards {
   readonly images: readonly NamedImage[];
-  /** The names of the pictures that are too large. */
+  /** The names of the images that are too large to import. */
   readonly largeImages: readonly string[];
   readonly guesses?: TableGuesses;
   readonly styles?: StyleGuess;
@@ -70,82 +71,107 @@ export interface TextCards extends FileCards {
 export type TextImportError = TableError | JsonError | 'tooMany' | 'unknownMarkdown';
 
 export async function readTextCards(
-  reading: TextReadOptions,
-  medium: ReadMediaFile,
+  options: TextReadOptions,
+  readMediaFile: ReadMediaFile,
   pause: YieldWithProgress,
 ): Promise<Result<TextCards, TextImportError>> {
-  const { kind, files, choices, knownImages, now } = reading;
-  const { find, found, tooLarge } = createImageFinder(medium, knownImages);
+  const { kind, files, choices, knownImages, now } = options;
+  const {
+    find: findImage,
+    found: getFoundImages,
+    tooLarge: getLargeImageNames,
+  } = createImageFinder(readMediaFile, knownImages);
   const { style, doubtfulLines } = choices;
   const text = files[0]?.text ?? '';
-  const fenced = files.length === 1 ? findFencedCards(text) : null;
-  const inner = fenced ? files.map((file) => ({ ...file, text: fenced.text })) : files;
-  const read: Awaited<Read> = await (kind === 'markdown'
-    ? readMarkdownCards(inner, { style, doubtfulLines, findImage: find, now, pause })
-    : tableCards(kind === 'json' ? readJsonTable : readTable, fenced?.text ?? text, choices, find, pause));
-  if (!read.ok) return read;
-  let { cards } = read.value;
-  const around = fenced?.remarks ?? [];
-  if (fenced || wasSplitWrongly(reading, read.value.guesses)) {
-    const former = await tableCards(readTable, text, { separator: detectStandardSeparator(text) }, find, () =>
-      pause(1),
+  const fencedCards = files.length === 1 ? findFencedCards(text) : null;
+  const cardFiles = fencedCards ? files.map((file) => ({ ...file, text: fencedCards.text })) : files;
+  const result: Awaited<CardsResultPromise> = await (kind === 'markdown'
+    ? readMarkdownCards(cardFiles, { style, doubtfulLines, findImage, now, pause })
+    : readTableCards(
+        kind === 'json' ? readJsonTable : readTable,
+        fencedCards?.text ?? text,
+        choices,
+        findImage,
+        pause,
+      ));
+  if (!result.ok) return result;
+  let { cards } = result.value;
+  const outsideFenceWarnings = fencedCards?.remarks ?? [];
+  // Earlier releases parsed this text differently, so parse it their way too in order to recognise their cards.
+  if (fencedCards || wasMisreadByOldReleases(options, result.value.guesses)) {
+    const legacyResult = await readTableCards(
+      readTable,
+      text,
+      { separator: detectStandardSeparator(text) },
+      findImage,
+      () => pause(1),
     );
-    if (former.ok) cards = linkLegacyCards(cards, former.value, keptKeysOf(reading, read.value.guesses, around));
+    if (legacyResult.ok)
+      cards = linkLegacyCards(
+        cards,
+        legacyResult.value,
+        chooseLegacyKeyPolicy(options, result.value.guesses, outsideFenceWarnings),
+      );
   }
   return ok({
-    ...read.value,
+    ...result.value,
     cards,
-    remarks: [...around, ...read.value.remarks],
-    images: found(),
-    largeImages: tooLarge(),
+    remarks: [...outsideFenceWarnings, ...result.value.remarks],
+    images: getFoundImages(),
+    largeImages: getLargeImageNames(),
   });
 }
 
-/** `around` has the text outside a chat reply's fences, without which 1.5.0 read its cards correctly. */
-function keptKeysOf(
+/**
+ * `outsideFenceWarnings` lists the text outside a chat reply's code fences. If there's none, 1.5.0 parsed the cards
+ * correctly.
+ */
+function chooseLegacyKeyPolicy(
   { choices }: TextReadOptions,
   guesses: TableGuesses | undefined,
-  around: readonly ImportWarning[],
+  outsideFenceWarnings: readonly ImportWarning[],
 ): LegacyKeyPolicy {
   if (choices.columns?.size) return 'never';
   if (isCustomSeparator(guesses?.table.separator ?? '')) return 'always';
-  return around.length > 0 ? 'ifAsking' : 'never';
+  return outsideFenceWarnings.length > 0 ? 'ifAsking' : 'never';
 }
 
-/** Whether releases up to 1.4.0 split this text at a standard separator that isn't its own. */
-function wasSplitWrongly({ kind, files: [file] }: TextReadOptions, guesses: TableGuesses | undefined): boolean {
+/** Whether releases up to 1.4.0 would have split this text at a standard separator that it doesn't actually use. */
+function wasMisreadByOldReleases({ kind, files: [file] }: TextReadOptions, guesses: TableGuesses | undefined): boolean {
   if (file === undefined) return false;
   if (kind === 'table') return isCustomSeparator(guesses?.table.separator ?? '');
-  // They rejected a file of JSON objects, but not the same text when it was pasted.
+  // Those releases rejected a file of JSON objects, but accepted the same text when it was pasted.
   if (kind === 'json') return file.name === '' || !/^\s*\[?\s*\{\s*"/.test(file.text.slice(0, 1000));
   return isOnlyPlainQuiz(file);
 }
 
-type Read = Promise<Result<Omit<TextCards, 'images' | 'largeImages'>, TextImportError>>;
+type CardsResultPromise = Promise<Result<Omit<TextCards, 'images' | 'largeImages'>, TextImportError>>;
 
-async function tableCards(
+async function readTableCards(
   parse: typeof readTable | typeof readJsonTable,
   text: string,
   choices: TextChoices,
   findImage: FindImage,
   pause: YieldWithProgress,
-): Read {
-  const read = await parse(text, choices, (fraction) => pause(fraction / 2));
-  if (!read.ok) return read;
-  const table = read.value;
+): CardsResultPromise {
+  const tableResult = await parse(text, choices, (fraction) => pause(fraction / 2));
+  if (!tableResult.ok) return tableResult;
+  const table = tableResult.value;
   const samples = sampleRowsByNoteType(table);
   const columns = new Map<string, ColumnMapping>();
-  for (const [type, rows] of samples) columns.set(type, choices.columns?.get(type) ?? guessColumns(table, rows));
-  const found = await buildCardsFromRows(table, columns, findImage, (fraction) => pause((1 + fraction) / 2));
-  if (!found) return failed('tooMany');
-  const { rows: _rows, remarks: _remarks, ...shape } = table;
-  // Releases up to 1.6.0 ignored this header, so they may have keyed the cards by another column.
-  const former =
-    table.sideColumns && (await tableCards(parse, text, { ...choices, hasNames: false }, findImage, () => pause(1)));
+  for (const [noteType, rows] of samples)
+    columns.set(noteType, choices.columns?.get(noteType) ?? guessColumns(table, rows));
+  const fileCards = await buildCardsFromRows(table, columns, findImage, (fraction) => pause((1 + fraction) / 2));
+  if (!fileCards) return failed('tooMany');
+  const { rows: _rows, remarks: _remarks, ...tableFormat } = table;
+  // Releases up to 1.6.0 didn't recognise this header row, so they may have keyed the cards by a different column.
+  const legacyResult =
+    table.sideColumns &&
+    (await readTableCards(parse, text, { ...choices, hasNames: false }, findImage, () => pause(1)));
   return ok({
-    ...found,
-    cards: former?.ok ? linkLegacyCards(found.cards, former.value, 'always') : found.cards,
+    ...fileCards,
+    cards: legacyResult?.ok ? linkLegacyCards(fileCards.cards, legacyResult.value, 'always') : fileCards.cards,
     declaredName: findTableDeckName(table),
-    guesses: { table: shape, samples, columns, unused: findUnusedColumns(table, columns) },
+    guesses: { table: tableFormat, samples, columns, unused: findUnusedColumns(table, columns) },
   });
 }

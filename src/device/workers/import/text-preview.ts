@@ -9,11 +9,11 @@ export interface TextPreviewRequest {
   readonly planning: PlanOptions;
 }
 
-/** The preview of a table or of Markdown files. A page whose worker fails runs this itself. */
+/** Builds the preview of a table, JSON or Markdown files. If the worker fails, the page calls this directly. */
 export const previewText = (
   { reading, planning }: TextPreviewRequest,
-  medium: ReadMediaFile,
+  readMediaFile: ReadMediaFile,
   log: LogReader,
   pause: YieldWithProgress,
 ): Promise<PreviewResult<TextImportError>> =>
-  previewCards((whileReading) => readTextCards(reading, medium, whileReading), planning, log, pause);
+  previewCards((pauseWhileReading) => readTextCards(reading, readMediaFile, pauseWhileReading), planning, log, pause);

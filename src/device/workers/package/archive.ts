@@ -1,4 +1,4 @@
-/** Reads single entries of an Anki package straight from its file, so that the package never sits in memory. */
+/** Reads individual entries of an Anki package directly from its file, so the whole package is never in memory. */
 import { BlobReader, configure, type FileEntry, ZipReader } from '@zip.js/zip.js/lib/zip-core-native.js';
 import { Decompress } from 'fzstd';
 import { MAX_COLLECTION_BYTES } from '#study/card-files/limits.ts';
@@ -14,7 +14,7 @@ export type PackageError =
   | 'collectionTooLarge'
   | 'unreadable';
 
-/** Ends the reading of a package, for a reason that the learner is told. */
+/** Aborts reading a package. The `reason` is reported to the learner. */
 export class PackageReadError extends Error {
   readonly reason: PackageError;
 
@@ -25,73 +25,82 @@ export class PackageReadError extends Error {
 }
 
 export interface PackageArchive {
-  /** The SQLite database. */
+  /** Reads the SQLite database. */
   readonly collection: () => Promise<Uint8Array>;
-  /** Resolves with `undefined` if the package has no such picture or sound, and with `null` if it is too large. */
-  readonly medium: (name: string, mostBytes: number) => Promise<Uint8Array | null | undefined>;
+  /** Reads an image or sound. Resolves to `undefined` if the package doesn't have it, or `null` if it's too large. */
+  readonly medium: (name: string, maxBytes: number) => Promise<Uint8Array | null | undefined>;
 }
 
-/** By generation. A package of a later one also holds a placeholder under the first name, for old versions of Anki. */
-const DATABASES = ['collection.anki2', 'collection.anki21', 'collection.anki21b'];
-const LARGEST_LIST_BYTES = 50_000_000;
+/**
+ * The database's file name in each generation of the format, oldest first. Later generations also include a placeholder
+ * under the first name, for old versions of Anki.
+ */
+const DATABASE_NAMES = ['collection.anki2', 'collection.anki21', 'collection.anki21b'];
+const MAX_MEDIA_LIST_BYTES = 50_000_000;
 
 export async function openArchive(file: Blob): Promise<PackageArchive> {
-  const listed = await new ZipReader(new BlobReader(file)).getEntries();
-  const entries = new Map(listed.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry] as const])));
-  const meta = entries.get('meta');
-  const list = entries.get('media');
-  const declared = meta && getNumberField(parseProtobufFields((await read(meta, false, 1000)) ?? new Uint8Array()), 1);
-  const generation = declared || DATABASES.findLastIndex((name) => entries.has(name)) + 1;
-  if (!DATABASES.some((name) => entries.has(name))) throw new PackageReadError('notPackage');
-  if (generation > DATABASES.length) throw new PackageReadError('newerPackage');
-  const database = entries.get(DATABASES[generation - 1] ?? '');
-  if (database === undefined) throw new PackageReadError('damagedPackage');
+  const zipEntries = await new ZipReader(new BlobReader(file)).getEntries();
+  const entries = new Map(zipEntries.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry] as const])));
+  const metaEntry = entries.get('meta');
+  const mediaListEntry = entries.get('media');
+  const declaredGeneration =
+    metaEntry && getNumberField(parseProtobufFields((await readEntry(metaEntry, false, 1000)) ?? new Uint8Array()), 1);
+  const generation = declaredGeneration || DATABASE_NAMES.findLastIndex((name) => entries.has(name)) + 1;
+  if (!DATABASE_NAMES.some((name) => entries.has(name))) throw new PackageReadError('notPackage');
+  if (generation > DATABASE_NAMES.length) throw new PackageReadError('newerPackage');
+  const databaseEntry = entries.get(DATABASE_NAMES[generation - 1] ?? '');
+  if (databaseEntry === undefined) throw new PackageReadError('damagedPackage');
   const hasZstd = generation === 3;
-  const names = mediaNames(list && (await read(list, hasZstd, LARGEST_LIST_BYTES)), hasZstd);
+  const entryNamesByMediaName = parseMediaList(
+    mediaListEntry && (await readEntry(mediaListEntry, hasZstd, MAX_MEDIA_LIST_BYTES)),
+    hasZstd,
+  );
   return {
     collection: async () => {
-      const bytes = await read(database, hasZstd, MAX_COLLECTION_BYTES);
+      const bytes = await readEntry(databaseEntry, hasZstd, MAX_COLLECTION_BYTES);
       if (bytes === null) throw new PackageReadError('collectionTooLarge');
       return bytes;
     },
-    medium: async (name, mostBytes) => {
-      const entry = entries.get(names.get(name.normalize()) ?? '');
-      return entry && read(entry, hasZstd, mostBytes);
+    medium: async (name, maxBytes) => {
+      const entry = entries.get(entryNamesByMediaName.get(name.normalize()) ?? '');
+      return entry && readEntry(entry, hasZstd, maxBytes);
     },
   };
 }
 
-/** The entry of each picture and sound, by the name that the notes use. */
-function mediaNames(list: Uint8Array | null | undefined, isProtobuf: boolean): ReadonlyMap<string, string> {
+/** Maps the name that notes use for each image or sound to the name of its ZIP entry. */
+function parseMediaList(list: Uint8Array | null | undefined, isProtobuf: boolean): ReadonlyMap<string, string> {
   if (!list?.length) return new Map();
   const pairs = isProtobuf
     ? getBytesFields(parseProtobufFields(list), 1).map(
-        (entry, index) => [String(index), getStringField(parseProtobufFields(entry), 1)] as const,
+        (message, index) => [String(index), getStringField(parseProtobufFields(message), 1)] as const,
       )
     : Object.entries(JSON.parse(new TextDecoder().decode(list)) as Record<string, string>);
-  return new Map(pairs.map(([entry, name]) => [name.normalize(), entry]));
+  return new Map(pairs.map(([entryName, name]) => [name.normalize(), entryName]));
 }
 
-/** Resolves with `null` as soon as the entry turns out to have more than `mostBytes`, whatever the archive says. */
-async function read(entry: FileEntry, hasZstd: boolean, mostBytes: number): Promise<Uint8Array | null> {
-  if (!hasZstd && entry.uncompressedSize > mostBytes) return null;
+/** Resolves to `null` as soon as the entry exceeds `maxBytes`, whatever size the archive claims it has. */
+async function readEntry(entry: FileEntry, hasZstd: boolean, maxBytes: number): Promise<Uint8Array | null> {
+  if (!hasZstd && entry.uncompressedSize > maxBytes) return null;
   const chunks: Uint8Array[] = [];
   let length = 0;
-  const take = (chunk: Uint8Array): void => {
+  const addChunk = (chunk: Uint8Array): void => {
     length += chunk.length;
-    if (length > mostBytes) throw new RangeError('The entry is too large.');
+    if (length > maxBytes) throw new RangeError('The entry is too large.');
     chunks.push(chunk);
   };
-  const zstd = hasZstd && entry.uncompressedSize > 0 ? new Decompress(take) : undefined;
+  const decompressor = hasZstd && entry.uncompressedSize > 0 ? new Decompress(addChunk) : undefined;
   try {
-    const sink = new WritableStream<Uint8Array>({ write: (chunk) => (zstd ? zstd.push(chunk) : take(chunk)) });
+    const sink = new WritableStream<Uint8Array>({
+      write: (chunk) => (decompressor ? decompressor.push(chunk) : addChunk(chunk)),
+    });
     await entry.getData(sink, { checkCrc32: true });
-    zstd?.push(new Uint8Array(), true);
+    decompressor?.push(new Uint8Array(), true);
   } catch (error) {
-    if (length > mostBytes) return null;
+    if (length > maxBytes) return null;
     throw error;
   }
-  const whole = new Uint8Array(length);
-  chunks.reduce((at, chunk) => (whole.set(chunk, at), at + chunk.length), 0);
-  return whole;
+  const bytes = new Uint8Array(length);
+  chunks.reduce((offset, chunk) => (bytes.set(chunk, offset), offset + chunk.length), 0);
+  return bytes;
 }

@@ -1,26 +1,26 @@
-/** Reads the few fields that we need from Anki's Protocol Buffers, by their numbers in Anki's `.proto` files. */
+/** Reads the few fields that we need from Anki's protobuf messages, by their numbers in Anki's `.proto` files. */
 import { PbfReader } from 'pbf';
 
-type Fields = readonly (readonly [tag: number, value: number | Uint8Array])[];
+type ProtobufFields = readonly (readonly [tag: number, value: number | Uint8Array])[];
 
-const VARINT = 0;
-const BYTES = 2;
+const VARINT_WIRE_TYPE = 0;
+const BYTES_WIRE_TYPE = 2;
 
-export function parseProtobufFields(message: Uint8Array): Fields {
-  const fields: Fields[number][] = [];
+export function parseProtobufFields(message: Uint8Array): ProtobufFields {
+  const fields: ProtobufFields[number][] = [];
   new PbfReader(message).readFields((tag, _, reader) => {
-    if (reader.type === VARINT) fields.push([tag, reader.readVarint()]);
-    else if (reader.type === BYTES) fields.push([tag, reader.readBytes()]);
+    if (reader.type === VARINT_WIRE_TYPE) fields.push([tag, reader.readVarint()]);
+    else if (reader.type === BYTES_WIRE_TYPE) fields.push([tag, reader.readBytes()]);
   }, null);
   return fields;
 }
 
-/** Every value of a repeated field. */
-export const getBytesFields = (fields: Fields, wanted: number): readonly Uint8Array[] =>
-  fields.flatMap(([tag, value]) => (tag === wanted && typeof value !== 'number' ? [value] : []));
+/** Returns every value of a repeated field. */
+export const getBytesFields = (fields: ProtobufFields, fieldNumber: number): readonly Uint8Array[] =>
+  fields.flatMap(([tag, value]) => (tag === fieldNumber && typeof value !== 'number' ? [value] : []));
 
-export const getStringField = (fields: Fields, wanted: number): string =>
-  new TextDecoder().decode(getBytesFields(fields, wanted)[0]);
+export const getStringField = (fields: ProtobufFields, fieldNumber: number): string =>
+  new TextDecoder().decode(getBytesFields(fields, fieldNumber)[0]);
 
-export const getNumberField = (fields: Fields, wanted: number): number =>
-  Number(fields.find(([tag, value]) => tag === wanted && typeof value === 'number')?.[1] ?? 0);
+export const getNumberField = (fields: ProtobufFields, fieldNumber: number): number =>
+  Number(fields.find(([tag, value]) => tag === fieldNumber && typeof value === 'number')?.[1] ?? 0);

@@ -1,4 +1,4 @@
-/** Reads the cards of an Anki package. The pictures are only hashed here, and read again when they are stored. */
+/** Reads the cards of an Anki package. Images are only hashed here, and are read again when they're stored. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { readNoteCards } from '#study/card-files/anki/note-cards.ts';
 import { findCommonDeckName } from '#study/card-files/declared-name.ts';
@@ -12,7 +12,7 @@ import { type OpenCollection, openCollection } from './anki-database.ts';
 
 export interface PackageReadOptions {
   readonly file: Blob;
-  /** The names of the decks that the learner does not want. */
+  /** The names of the decks that the learner has deselected. */
   readonly leftOutDecks: readonly string[];
   readonly knownImages: readonly NamedImage[];
   readonly now: Instant;
@@ -20,16 +20,17 @@ export interface PackageReadOptions {
 
 export interface PackageDeck {
   readonly name: string;
+  /** The number of cards in the deck. */
   readonly cards: number;
 }
 
 export interface PackageCards extends FileCards {
-  /** All decks that have cards, in the order of their names. */
+  /** Every deck that has cards, sorted by name. */
   readonly decks: readonly PackageDeck[];
-  /** If the chosen decks have too many cards, none is read, and the learner can choose fewer. */
+  /** True if the selected decks have too many cards. None are read then, and the learner can select fewer decks. */
   readonly isTooMany: boolean;
   readonly images: readonly NamedImage[];
-  /** The names of the pictures that are too large. */
+  /** The names of the images that are too large to import. */
   readonly largeImages: readonly string[];
 }
 
@@ -42,31 +43,35 @@ export async function readPackage(
   try {
     const archive = await openArchive(file);
     collection = await openCollection(await archive.collection(), now);
-    const all = decksOf(collection);
-    const leftOut = new Set(leftOutDecks);
-    const chosen = all.filter(({ name }) => !leftOut.has(name));
-    const total = chosen.reduce((sum, { cards }) => sum + cards, 0);
-    const isTooMany = total > MAX_IMPORT_CARDS;
-    const { find, found, tooLarge } = createImageFinder(archive.medium, knownImages);
-    const reading = { collection, now, findImage: find, decks: new Set(isTooMany ? [] : chosen.map(({ id }) => id)) };
+    const allDecks = listDecks(collection);
+    const excludedNames = new Set(leftOutDecks);
+    const selectedDecks = allDecks.filter(({ name }) => !excludedNames.has(name));
+    const totalCardCount = selectedDecks.reduce((sum, { cards }) => sum + cards, 0);
+    const isTooMany = totalCardCount > MAX_IMPORT_CARDS;
+    const {
+      find: findImage,
+      found: getFoundImages,
+      tooLarge: getLargeImageNames,
+    } = createImageFinder(archive.medium, knownImages);
+    const context = { collection, now, findImage, decks: new Set(isTooMany ? [] : selectedDecks.map(({ id }) => id)) };
     const cards: FileCard[] = [];
-    const remarks: ImportWarning[] = [];
-    let notes = 0;
-    let done = 0;
-    for (const note of collection.notesIn(reading.decks)) {
-      const read = await readNoteCards(note, ++notes, reading);
-      cards.push(...read.cards);
-      remarks.push(...read.remarks);
-      onProgress(Math.min(1, (done += note.cards.length) / total));
+    const warnings: ImportWarning[] = [];
+    let noteNumber = 0;
+    let processedCardCount = 0;
+    for (const note of collection.notesIn(context.decks)) {
+      const noteCards = await readNoteCards(note, ++noteNumber, context);
+      cards.push(...noteCards.cards);
+      warnings.push(...noteCards.remarks);
+      onProgress(Math.min(1, (processedCardCount += note.cards.length) / totalCardCount));
     }
     return ok({
       cards,
-      remarks: condenseWarnings(remarks),
-      declaredName: findCommonDeckName(chosen.map(({ name }) => name)),
+      remarks: condenseWarnings(warnings),
+      declaredName: findCommonDeckName(selectedDecks.map(({ name }) => name)),
       isTooMany,
-      images: found(),
-      largeImages: tooLarge(),
-      decks: all.map(({ name, cards }) => ({ name, cards })),
+      images: getFoundImages(),
+      largeImages: getLargeImageNames(),
+      decks: allDecks.map(({ name, cards: cardCount }) => ({ name, cards: cardCount })),
     });
   } catch (error) {
     return failed(toPackageError(error));
@@ -75,12 +80,15 @@ export async function readPackage(
   }
 }
 
-const decksOf = ({ cardCounts, deckNames }: OpenCollection): readonly (PackageDeck & { readonly id: number })[] =>
-  Array.from(cardCounts, ([id, cards]) => ({ id, cards, name: deckNames.get(id) ?? 'Default' })).sort((one, other) =>
-    one.name.localeCompare(other.name, 'en', { numeric: true }),
+const listDecks = ({ cardCounts, deckNames }: OpenCollection): readonly (PackageDeck & { readonly id: number })[] =>
+  Array.from(cardCounts, ([id, cardCount]) => ({ id, cards: cardCount, name: deckNames.get(id) ?? 'Default' })).sort(
+    (a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }),
   );
 
-/** The libraries for ZIP, zstd, Protocol Buffers, JSON and SQLite each throw their own errors for damaged bytes. */
+/**
+ * The ZIP, zstd, protobuf, JSON and SQLite libraries each throw their own errors for corrupt data, so any error that we
+ * don't recognise is reported as a damaged package.
+ */
 export function toPackageError(error: unknown): PackageError {
   if (error instanceof PackageReadError) return error.reason;
   return error instanceof DOMException && /^Not(?:Readable|Found)Error$/.test(error.name)

@@ -1,11 +1,11 @@
 /**
- * What an Anki package holds, in the same form for all three generations. The worker reads it from the package's
- * database, and the other files of this folder make cards from it. The names are those of Anki's source.
+ * The contents of an Anki package, in the same form for all three generations of the format. The worker reads this from
+ * the package's database, and the other files in this folder convert it to cards. The names follow Anki's source code.
  */
 export interface AnkiCollection {
   /** The study day from which Anki counts its due days. */
   readonly firstDay: number;
-  /** The hour at which its days end. */
+  /** The hour at which Anki's day ends. */
   readonly rolloverHour: number;
   readonly deckNames: ReadonlyMap<number, string>;
   readonly noteTypes: ReadonlyMap<number, NoteType>;
@@ -27,38 +27,39 @@ export interface AnkiTemplate {
 
 export interface PackageNote {
   readonly guid: string;
+  /** The ID of its note type. */
   readonly type: number;
   readonly tags: string;
-  /** HTML. */
+  /** The HTML of each field. */
   readonly fields: readonly string[];
   readonly cards: readonly AnkiCard[];
 }
 
 export interface AnkiCard {
   readonly id: number;
-  /** The number of its coloured flag, or 0. */
+  /** The number of the card's coloured flag, or 0 for none. */
   readonly flag: number;
-  /** The index of its template, or the number of its gap minus one. */
+  /** The card's ordinal: the index of its template, or its cloze number minus one. */
   readonly ord: number;
-  /** Its own deck, and its due date there, even while it is in a filtered deck. */
+  /** The ID of the card's home deck, even while the card is in a filtered deck. */
   readonly deck: number;
-  /** A day since `firstDay`, or UTC seconds while the card is in the learning steps. */
+  /** The due date in the home deck: days since `firstDay`, or UTC seconds while the card is in the learning steps. */
   readonly due: number;
-  /** 0 is new, 1 learning, 2 in review and 3 relearning. */
+  /** 0 is new, 1 is learning, 2 is review and 3 is relearning. */
   readonly type: number;
   readonly isSuspended: boolean;
   readonly intervalDays: number;
-  /** The ease of the scheduler SM-2, where 2500 means that an interval grows 2.5 times. */
+  /** The SM-2 ease factor. 2500 means that each interval is 2.5 times the previous one. */
   readonly factor: number;
-  /** JSON, which holds the memory if the learner uses FSRS. */
+  /** JSON that holds the card's memory state if the learner uses FSRS. */
   readonly data: string;
-  /** UTC ms, or 0 if the package has no log of reviews. */
+  /** UTC ms, or 0 if the package has no review log. */
   readonly lastReviewAt: number;
-  /** Whether its history holds nothing but changes by hand, since it was made or last reset. */
+  /** True if the card has only been rescheduled manually, and not reviewed, since it was created or last reset. */
   readonly isOnlyMovedByHand?: boolean;
 }
 
-/** A tag has neither spaces nor commas. Every collection has a deck called Default, which says nothing. */
+/** Tags can't contain spaces or commas. Every collection has a deck called Default, so that name isn't worth a tag. */
 export const deckNameToTag = (name: string): string =>
   name === 'Default'
     ? ''

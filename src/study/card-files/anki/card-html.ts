@@ -1,4 +1,4 @@
-/** Fills the templates of a card with the fields of its note. */
+/** Renders a card's templates with the fields of its note. */
 import { type ClozeNode, findClozeNumbers, fillClozes, parseClozes } from '#content/own-cards/clozes.ts';
 import type { StyleContext } from '../css-rules.ts';
 import { SPOKEN_TEXT } from '../import-warning.ts';
@@ -13,18 +13,19 @@ export interface SideHtml {
 export interface CardHtml {
   readonly front: SideHtml;
   readonly back: SideHtml;
-  /** The names of the fields that either side shows. */
+  /** The names of the fields that appear on either side. */
   readonly fields: readonly string[];
   readonly hasScript: boolean;
-  /** Anki refuses to ask a card if all fields of its front are empty. */
+  /** True if every field on the front is empty. Anki doesn't show such a card. */
   readonly isEmpty: boolean;
 }
 
-interface Filling {
-  /** The fields of the note and Anki's special fields, such as `Deck`. */
+interface FieldValues {
+  /** The note's fields, plus Anki's special fields such as `Deck`. */
   readonly values: ReadonlyMap<string, string>;
+  /** The names of the fields that aren't empty. */
   readonly filledFields: ReadonlySet<string>;
-  /** For a note whose gaps show different texts, the number of the gap. */
+  /** The cloze number to render. Only set if the note's clozes don't all share one card text. */
   readonly gap?: number;
 }
 
@@ -32,60 +33,70 @@ export function renderCardHtml(
   front: ParsedTemplate,
   back: ParsedTemplate,
   design: NoteTypeDesign,
-  filling: Filling,
+  fieldValues: FieldValues,
 ): CardHtml {
-  const isFilled = (field: string): boolean => field === `c${design.number}` || filling.filledFields.has(field);
-  const hasText = (piece: TemplateSegment): boolean =>
-    typeof piece === 'string' || piece.field === 'FrontSide' || isFilled(piece.field);
-  const asked = resolveConditionals(front, isFilled).filter(hasText);
-  const told = resolveConditionals(back, isFilled).filter(hasText);
-  const layout = getCardLayout(asked, told, design);
-  const sideOf = ({ pieces, styling }: SideLayout, isFront: boolean): SideHtml => ({
-    html: pieces.map((piece) => (typeof piece === 'string' ? piece : filled(piece, filling, isFront))).join(''),
+  const isFilled = (field: string): boolean => field === `c${design.number}` || fieldValues.filledFields.has(field);
+  const hasText = (segment: TemplateSegment): boolean =>
+    typeof segment === 'string' || segment.field === 'FrontSide' || isFilled(segment.field);
+  const frontSegments = resolveConditionals(front, isFilled).filter(hasText);
+  const backSegments = resolveConditionals(back, isFilled).filter(hasText);
+  const layout = getCardLayout(frontSegments, backSegments, design);
+  const renderSide = ({ pieces: segments, styling }: SideLayout, isFront: boolean): SideHtml => ({
+    html: segments
+      .map((segment) => (typeof segment === 'string' ? segment : renderField(segment, fieldValues, isFront)))
+      .join(''),
     styling,
   });
-  const sides = { front: sideOf(layout.front, true), back: sideOf(layout.back, false) };
-  const hasScript = (piece: TemplateSegment): boolean => typeof piece === 'string' && /<script\b/i.test(piece);
+  const sides = { front: renderSide(layout.front, true), back: renderSide(layout.back, false) };
+  const hasScript = (segment: TemplateSegment): boolean => typeof segment === 'string' && /<script\b/i.test(segment);
   return {
     ...sides,
-    fields: [...layout.front.pieces, ...layout.back.pieces].flatMap((piece) =>
-      typeof piece === 'string' ? [] : piece.field,
+    fields: [...layout.front.pieces, ...layout.back.pieces].flatMap((segment) =>
+      typeof segment === 'string' ? [] : segment.field,
     ),
-    hasScript: [...asked, ...told, sides.front.html, sides.back.html].some(hasScript),
-    isEmpty: asked.every((piece) => typeof piece === 'string') && !asked.some(hasScript),
+    hasScript: [...frontSegments, ...backSegments, sides.front.html, sides.back.html].some(hasScript),
+    isEmpty: frontSegments.every((segment) => typeof segment === 'string') && !frontSegments.some(hasScript),
   };
 }
 
 export const isEmptyField = (html: string): boolean => html.replaceAll(/<\/?(?:br|div) ?\/?>/gi, '').trim() === '';
 
-function filled({ field, filters }: FieldReplacement, { values, gap }: Filling, isFront: boolean): string {
+function renderField(
+  { field, filters }: FieldReplacement,
+  { values, gap: clozeNumber }: FieldValues,
+  isFront: boolean,
+): string {
   return filters.reduce(
     (html, filter) => {
-      if (filter === 'cloze') return gap === undefined || findClozeNumbers(html).includes(gap) ? html : '';
+      if (filter === 'cloze')
+        return clozeNumber === undefined || findClozeNumbers(html).includes(clozeNumber) ? html : '';
       if (filter === 'text') {
         return html.replaceAll(/<!--[^]*?(?:-->|$)|<(style|script)\b[^]*?(?:<\/\1>|$)|<[^<>]*>/gi, '');
       }
       if (filter.startsWith('tts ')) return html.trim() && `[sound:${SPOKEN_TEXT}]`;
-      if (filter === 'cloze-only') return onlyGaps(parseClozes(html), gap, isFront);
-      const ruby = rubyForms.get(filter);
-      return ruby === undefined ? html : html.replaceAll('&nbsp;', ' ').replaceAll(RUBY, ruby);
+      if (filter === 'cloze-only') return renderClozesOnly(parseClozes(html), clozeNumber, isFront);
+      const rubyReplacement = RUBY_REPLACEMENTS_BY_FILTER.get(filter);
+      return rubyReplacement === undefined
+        ? html
+        : html.replaceAll('&nbsp;', ' ').replaceAll(RUBY_PATTERN, rubyReplacement);
     },
     values.get(field) ?? '',
   );
 }
 
-const onlyGaps = (nodes: readonly ClozeNode[], gap: number | undefined, isFront: boolean): string =>
+/** Implements Anki's `cloze-only` filter, which drops the text around the clozes. */
+const renderClozesOnly = (nodes: readonly ClozeNode[], clozeNumber: number | undefined, isFront: boolean): string =>
   nodes
     .filter((node) => typeof node !== 'string')
-    .filter(({ numbers }) => gap === undefined || numbers.includes(gap))
+    .filter(({ numbers }) => clozeNumber === undefined || numbers.includes(clozeNumber))
     .map(({ numbers, children }) =>
       isFront ? `{{c${numbers.join(',')}::${fillClozes(children)}}}` : fillClozes(children),
     )
     .join(', ');
 
-/** A word with its reading, as in `日本[にほん]`. */
-const RUBY = / ?([^ >[\]]{1,40})\[(?!sound:)([^[\]]{1,100})\]/g;
-const rubyForms: ReadonlyMap<string, string> = new Map([
+/** A word followed by its reading (ruby text), as in `日本[にほん]`. */
+const RUBY_PATTERN = / ?([^ >[\]]{1,40})\[(?!sound:)([^[\]]{1,100})\]/g;
+const RUBY_REPLACEMENTS_BY_FILTER: ReadonlyMap<string, string> = new Map([
   ['furigana', '$1($2)'],
   ['kanji', '$1'],
   ['kana', '$2'],

@@ -1,6 +1,6 @@
 /**
- * Decides which parts of its templates a card shows. In Anki the back of a card takes the place of its front, and so
- * repeats it. Our cards show the answer below the question, so the back is written without that repetition.
+ * Decides which parts of its templates a card shows. In Anki, the back of a card replaces the front, so it usually
+ * repeats it. Our cards show the answer below the question, so we remove that repetition from the back.
  */
 import type { ParsedStylesheet, StyleContext } from '../css-rules.ts';
 import { type TemplateLeaf, serialiseTemplateParts, parseTemplateParts } from './template-parts.ts';
@@ -11,157 +11,183 @@ export interface SideLayout {
   readonly styling: StyleContext;
 }
 
-interface Layout {
+interface CardLayout {
   readonly front: SideLayout;
   readonly back: SideLayout;
 }
 
-/** What a note type adds to its templates. */
+/** The note type's styling and behaviour, which apply to its templates. */
 export interface NoteTypeDesign {
   readonly sheet: ParsedStylesheet;
-  /** Whether a script or a tap could show what is hidden at first. */
+  /** Whether a script or a tap could reveal content that's initially hidden. */
   readonly canRevealHidden: boolean;
-  /** The layouts that its notes have needed so far. */
-  readonly layouts: Map<string, Layout>;
-  /** The number of the template or gap, for which a rule may be meant. */
+  /** A cache of the layouts computed for this note type so far. */
+  readonly layouts: Map<string, CardLayout>;
+  /** The template number or cloze number, which CSS rules can target as `.card<number>`. */
   readonly number: number;
 }
 
-const MOST_LAYOUTS = 200;
+const MAX_CACHED_LAYOUTS = 200;
 
 export function getCardLayout(
-  asked: readonly TemplateSegment[],
-  told: readonly TemplateSegment[],
+  frontSegments: readonly TemplateSegment[],
+  backSegments: readonly TemplateSegment[],
   design: NoteTypeDesign,
-): Layout {
-  const key = JSON.stringify([design.number, asked, told]);
-  const layout = design.layouts.get(key) ?? newLayout(asked, told, design);
-  if (design.layouts.size < MOST_LAYOUTS) design.layouts.set(key, layout);
+): CardLayout {
+  const key = JSON.stringify([design.number, frontSegments, backSegments]);
+  const layout = design.layouts.get(key) ?? computeLayout(frontSegments, backSegments, design);
+  if (design.layouts.size < MAX_CACHED_LAYOUTS) design.layouts.set(key, layout);
   return layout;
 }
 
-const isFrontSide = (piece: TemplateSegment | undefined): boolean =>
-  typeof piece === 'object' && piece.field === 'FrontSide';
-const nameOf = ({ field }: TemplateLeaf): string => (field ? [field.field, ...field.filters].join(':') : '');
-const fieldsIn = (leaves: readonly TemplateLeaf[]): ReadonlySet<string> =>
+const isFrontSide = (segment: TemplateSegment | undefined): boolean =>
+  typeof segment === 'object' && segment.field === 'FrontSide';
+const getFieldKey = ({ field }: TemplateLeaf): string => (field ? [field.field, ...field.filters].join(':') : '');
+const collectFieldNames = (leaves: readonly TemplateLeaf[]): ReadonlySet<string> =>
   new Set(leaves.flatMap(({ field }) => field?.field ?? []));
 const hasFilter = ({ field }: TemplateLeaf, filter: string): boolean => field?.filters.includes(filter) === true;
-/** What the learner would type or uncover on the front. */
-const isForBack = (leaf: TemplateLeaf): boolean => hasFilter(leaf, 'type') || hasFilter(leaf, 'hint');
+/** Whether the learner would type or reveal this field on the front. We show such fields on the back instead. */
+const belongsOnBack = (leaf: TemplateLeaf): boolean => hasFilter(leaf, 'type') || hasFilter(leaf, 'hint');
 
-function newLayout(
-  asked: readonly TemplateSegment[],
-  told: readonly TemplateSegment[],
+function computeLayout(
+  frontSegments: readonly TemplateSegment[],
+  backSegments: readonly TemplateSegment[],
   { sheet, canRevealHidden, number }: NoteTypeDesign,
-): Layout {
+): CardLayout {
+  // The elements that Anki puts around a card, which the note type's CSS may select.
   const outer = [['html'], ['body', '.card', `.card${number}`], ['div', '#qa']].map((keys) => new Set(keys));
   const styling = { sheets: [sheet], outer };
-  const copy = told.findIndex(isFrontSide);
+  const frontSideIndex = backSegments.findIndex(isFrontSide);
   const front = parseTemplateParts(
-    asked.filter((piece) => !isFrontSide(piece)),
+    frontSegments.filter((segment) => !isFrontSide(segment)),
     styling,
   );
+  // Expand the first `{{FrontSide}}` to a copy of the front, between two markers so that we can find it again.
   const back = parseTemplateParts(
-    told.flatMap((piece, at) => {
-      if (at === copy) return [piece, ...asked, piece];
-      return isFrontSide(piece) ? [] : [piece];
+    backSegments.flatMap((segment, index) => {
+      if (index === frontSideIndex) return [segment, ...frontSegments, segment];
+      return isFrontSide(segment) ? [] : [segment];
     }),
     styling,
   );
-  const question = questionIn(front.leaves);
-  const gapped = fieldsIn(question.filter((leaf) => hasFilter(leaf, 'cloze')));
-  const news = [...withoutFront(back.leaves, question)].filter(
-    ([leaf]) => !(hasFilter(leaf, 'cloze') && gapped.has(leaf.field?.field ?? '')),
+  const questionLeaves = selectQuestionLeaves(front.leaves);
+  const clozeFields = collectFieldNames(questionLeaves.filter((leaf) => hasFilter(leaf, 'cloze')));
+  const backEntries = [...removeRepeatedFront(back.leaves, questionLeaves)].filter(
+    ([leaf]) => !(hasFilter(leaf, 'cloze') && clozeFields.has(leaf.field?.field ?? '')),
   );
-  const open = news.flatMap(([leaf]) => (leaf.cover ? [] : leaf));
-  const seen = new Set(fieldsIn([...question, ...open]));
-  const needsAnswer = gapped.size === 0 && fieldsIn(open).size === 0;
-  const isNews = ({ field, cover }: TemplateLeaf): boolean =>
+  const visibleBackLeaves = backEntries.flatMap(([leaf]) => (leaf.cover ? [] : leaf));
+  const shownFields = new Set(collectFieldNames([...questionLeaves, ...visibleBackLeaves]));
+  const needsAnswer = clozeFields.size === 0 && collectFieldNames(visibleBackLeaves).size === 0;
+  const shouldAddField = ({ field, cover }: TemplateLeaf): boolean =>
     field !== undefined &&
     !isFrontSide(field) &&
-    !seen.has(field.field) &&
+    !shownFields.has(field.field) &&
     (!cover || cover.isCollapsible || canRevealHidden || needsAnswer);
-  // A back often hides its extras behind buttons, and our cards show them at once.
-  const lifted = new Set(news.flatMap(([leaf]) => (leaf.cover?.isCollapsible || isNews(leaf) ? [leaf.cover] : [])));
-  const answer = new Map(news.filter(([{ cover }]) => !cover || lifted.has(cover)));
-  for (const field of fieldsIn([...answer.keys()])) seen.add(field);
+  // Backs often hide extra fields behind buttons, but our cards show them straight away.
+  const revealedContainers = new Set(
+    backEntries.flatMap(([leaf]) => (leaf.cover?.isCollapsible || shouldAddField(leaf) ? [leaf.cover] : [])),
+  );
+  const answerLeaves = new Map(backEntries.filter(([{ cover }]) => !cover || revealedContainers.has(cover)));
+  for (const field of collectFieldNames([...answerLeaves.keys()])) shownFields.add(field);
+  // Append any fields that still aren't shown, such as a hint from the front.
   const extras: TemplateSegment[] = [];
   for (const leaf of [...front.leaves, ...back.leaves]) {
-    if (!isNews(leaf)) continue;
-    seen.add(leaf.field?.field ?? '');
+    if (!shouldAddField(leaf)) continue;
+    shownFields.add(leaf.field?.field ?? '');
     extras.push('<div>', ...leaf.pieces, '</div>');
   }
   return {
     front: {
-      pieces: serialiseTemplateParts(front.parts, new Map(question.map((leaf) => [leaf, leaf.pieces]))),
+      pieces: serialiseTemplateParts(front.parts, new Map(questionLeaves.map((leaf) => [leaf, leaf.pieces]))),
       styling: front.styling,
     },
-    back: { pieces: [...serialiseTemplateParts(back.parts, answer), ...extras], styling: back.styling },
+    back: { pieces: [...serialiseTemplateParts(back.parts, answerLeaves), ...extras], styling: back.styling },
   };
 }
 
-/** Some templates hide their question until a script has prepared it. */
-function questionIn(leaves: readonly TemplateLeaf[]): readonly TemplateLeaf[] {
-  const candidates = leaves.filter((leaf) => !isForBack(leaf));
-  const gaps = candidates.filter(({ field }) => field && isClozeReplacement(field));
-  const own = candidates.filter(
+/**
+ * Selects the front's leaves that make up the question. Some templates hide their question until a script has prepared
+ * it, so if all of the question's fields are hidden, the first one is shown anyway.
+ */
+function selectQuestionLeaves(leaves: readonly TemplateLeaf[]): readonly TemplateLeaf[] {
+  const candidates = leaves.filter((leaf) => !belongsOnBack(leaf));
+  const clozeLeaves = candidates.filter(({ field }) => field && isClozeReplacement(field));
+  const noteFieldLeaves = candidates.filter(
     ({ field }) => field && !/^(?:Tags|Type|Deck|Subdeck|Card|CardID|CardFlag)$/.test(field.field),
   );
-  const asking = gaps.length > 0 ? gaps : own;
-  const first = asking.every(({ cover }) => cover) ? asking[0] : undefined;
-  return candidates.filter((leaf) => !leaf.cover || leaf === first);
+  const mainLeaves = clozeLeaves.length > 0 ? clozeLeaves : noteFieldLeaves;
+  const revealedLeaf = mainLeaves.every(({ cover }) => cover) ? mainLeaves[0] : undefined;
+  return candidates.filter((leaf) => !leaf.cover || leaf === revealedLeaf);
 }
 
-/** The leaves of the back with their pieces, without its copy of the front and its start as far as that repeats it. */
-function withoutFront(
-  back: readonly TemplateLeaf[],
-  question: readonly TemplateLeaf[],
+/**
+ * Returns the back's leaves and their segments, without the `{{FrontSide}}` copy or any leading part that repeats the
+ * front.
+ */
+function removeRepeatedFront(
+  backLeaves: readonly TemplateLeaf[],
+  questionLeaves: readonly TemplateLeaf[],
 ): ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]> {
-  const from = back.findIndex(({ field }) => isFrontSide(field));
-  const to = back.findLastIndex(({ field }) => isFrontSide(field));
-  const leaves = back.filter((_, at) => at <= from || at > to);
-  const line = leaves.findIndex(({ isAnswerLine }) => isAnswerLine);
-  const unrepeated = question.map(nameOf).filter(Boolean);
-  let end = -1;
-  let hasNews = false;
-  for (const [at, leaf] of leaves.slice(0, line < 0 ? undefined : line).entries()) {
-    if (!leaf.field || (leaf.cover && at !== from)) continue;
-    const index = unrepeated.indexOf(nameOf(leaf));
-    hasNews = index < 0 && at !== from;
-    if (hasNews) break;
-    end = at;
-    if (at === from && line < 0) break;
-    if (index >= 0 && line < 0) unrepeated.splice(index, 1);
+  const copyStart = backLeaves.findIndex(({ field }) => isFrontSide(field));
+  const copyEnd = backLeaves.findLastIndex(({ field }) => isFrontSide(field));
+  const leaves = backLeaves.filter((_, index) => index <= copyStart || index > copyEnd);
+  const answerLineIndex = leaves.findIndex(({ isAnswerLine }) => isAnswerLine);
+  const unrepeatedFields = questionLeaves.map(getFieldKey).filter(Boolean);
+  let lastRepeatedIndex = -1;
+  let hasNewField = false;
+  for (const [index, leaf] of leaves.slice(0, answerLineIndex < 0 ? undefined : answerLineIndex).entries()) {
+    if (!leaf.field || (leaf.cover && index !== copyStart)) continue;
+    const fieldIndex = unrepeatedFields.indexOf(getFieldKey(leaf));
+    hasNewField = fieldIndex < 0 && index !== copyStart;
+    if (hasNewField) break;
+    lastRepeatedIndex = index;
+    if (index === copyStart && answerLineIndex < 0) break;
+    if (fieldIndex >= 0 && answerLineIndex < 0) unrepeatedFields.splice(fieldIndex, 1);
   }
-  if (line >= 0 && !hasNews) end = line;
-  // The back of "{{A}} or {{B}}?" may be nothing but one of them.
+  if (answerLineIndex >= 0 && !hasNewField) lastRepeatedIndex = answerLineIndex;
+  // The back of "{{A}} or {{B}}?" may consist of just one of those fields, which is then the answer, not a repetition.
   const isChoice =
-    line < 0 && from < 0 && !hasNews && unrepeated.length > 0 && !question.some((leaf) => hasFilter(leaf, 'cloze'));
-  if (isChoice) end = -1;
-  const rest = new Map(
-    leaves.slice(end + 1).flatMap((leaf) => (isFrontSide(leaf.field) ? [] : [[leaf, leaf.pieces] as const])),
+    answerLineIndex < 0 &&
+    copyStart < 0 &&
+    !hasNewField &&
+    unrepeatedFields.length > 0 &&
+    !questionLeaves.some((leaf) => hasFilter(leaf, 'cloze'));
+  if (isChoice) lastRepeatedIndex = -1;
+  const remainingLeaves = new Map(
+    leaves
+      .slice(lastRepeatedIndex + 1)
+      .flatMap((leaf) => (isFrontSide(leaf.field) ? [] : [[leaf, leaf.pieces] as const])),
   );
-  const last = leaves[end];
-  if (last?.field && end !== from) {
-    dropRepeatedWords(rest, question.slice(question.findLastIndex((leaf) => nameOf(leaf) === nameOf(last)) + 1));
+  const lastRepeatedLeaf = leaves[lastRepeatedIndex];
+  if (lastRepeatedLeaf?.field && lastRepeatedIndex !== copyStart) {
+    dropRepeatedEnding(
+      remainingLeaves,
+      questionLeaves.slice(
+        questionLeaves.findLastIndex((leaf) => getFieldKey(leaf) === getFieldKey(lastRepeatedLeaf)) + 1,
+      ),
+    );
   }
-  return rest;
+  return remainingLeaves;
 }
 
-/** The words after the last field repeat too, as the question mark does in "What is {{Term}}?". */
-function dropRepeatedWords(rest: Map<TemplateLeaf, readonly TemplateSegment[]>, ending: readonly TemplateLeaf[]): void {
-  for (const [at, leaf] of [...rest.keys()].entries()) {
+/** Removes repeated text after the question's last field, such as the question mark in "What is {{Term}}?". */
+function dropRepeatedEnding(
+  remainingLeaves: Map<TemplateLeaf, readonly TemplateSegment[]>,
+  questionEnding: readonly TemplateLeaf[],
+): void {
+  for (const [index, leaf] of [...remainingLeaves.keys()].entries()) {
     const [text] = leaf.pieces;
-    const repeated = ending[at]?.pieces[0];
+    const questionText = questionEnding[index]?.pieces[0];
     if (
       leaf.field ||
       typeof text !== 'string' ||
-      typeof repeated !== 'string' ||
-      !text.startsWith(repeated.trimEnd())
+      typeof questionText !== 'string' ||
+      !text.startsWith(questionText.trimEnd())
     ) {
       return;
     }
-    if (text !== repeated) return void rest.set(leaf, [text.slice(repeated.trimEnd().length), ...leaf.pieces.slice(1)]);
-    rest.delete(leaf);
+    if (text !== questionText)
+      return void remainingLeaves.set(leaf, [text.slice(questionText.trimEnd().length), ...leaf.pieces.slice(1)]);
+    remainingLeaves.delete(leaf);
   }
 }

@@ -1,4 +1,4 @@
-/** Makes our cards from one note of a package, and a remark for everything that it leaves out. */
+/** Converts one note of an Anki package to cards, with a warning for everything that's left out. */
 import { type ClozeNode, parseClozes } from '#content/own-cards/clozes.ts';
 import { type CardText, emptyCardText, listCardVariants } from '#content/own-cards/own-card.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
@@ -23,177 +23,207 @@ import { isScheduledWithoutReview, convertAnkiSchedule } from './anki-schedule.t
 
 export interface NoteReadContext {
   readonly collection: AnkiCollection;
-  /** The ids of the decks that the learner has chosen. */
+  /** The IDs of the decks that the learner has selected. */
   readonly decks: ReadonlySet<number>;
   readonly findImage: FindImage;
   readonly now: Instant;
 }
 
-interface ReadText extends Omit<NoteText, 'front' | 'back'> {
+interface ParsedNoteText extends Omit<NoteText, 'front' | 'back'> {
   readonly front: ParsedSide;
   readonly back: ParsedSide;
+  /** The question split at its collapsed sections, or `null` if it has none. */
   readonly folds: CollapsibleQuestion | null;
   readonly backHtml: string;
-  /** The question as a text export would have it, by which such an import is recognised. */
+  /** The question as it would appear in an Anki text export. It's used to recognise cards imported from one. */
   readonly exported: string;
 }
 
-/** `number` is the note's place in the package, counted from 1. */
-export async function readNoteCards(note: PackageNote, number: number, reading: NoteReadContext): Promise<FileCards> {
-  const type = reading.collection.noteTypes.get(note.type);
+/** `noteNumber` is the note's position in the package, counting from 1. */
+export async function readNoteCards(
+  note: PackageNote,
+  noteNumber: number,
+  context: NoteReadContext,
+): Promise<FileCards> {
+  const noteType = context.collection.noteTypes.get(note.type);
   const firstField = parseField(note.fields[0] ?? '', true).unescaped;
-  const row = { number, line: 0, cells: [firstField.slice(0, 200)] };
-  if (type === undefined) return { cards: [], remarks: [{ row, kind: 'noTemplate' }] };
-  if (isOcclusion(note, type)) return { cards: [], remarks: [{ row, kind: 'occlusion' }] };
-  const texts: ReadText[] = [];
-  for (const text of buildNoteTexts(note, type, reading.collection))
-    texts.push(await readText(text, note, type, reading));
-  const split = await splitOf(texts, note, type, firstField, reading);
+  const row = { number: noteNumber, line: 0, cells: [firstField.slice(0, 200)] };
+  if (noteType === undefined) return { cards: [], remarks: [{ row, kind: 'noTemplate' }] };
+  if (isOcclusion(note, noteType)) return { cards: [], remarks: [{ row, kind: 'occlusion' }] };
+  const texts: ParsedNoteText[] = [];
+  for (const text of buildNoteTexts(note, noteType, context.collection))
+    texts.push(await parseNoteText(text, note, noteType, context));
+  const split = await buildSplit(texts, note, noteType, firstField, context);
   const cards: FileCard[] = [];
-  const remarks: ImportWarning[] = [];
-  for (const text of withMirrorsJoined(texts)) {
-    if (![...text.cards.values()].some(({ deck }) => reading.decks.has(deck))) continue;
-    const own = { ...row };
-    const cardText = cardTextOf(text, note, type, reading);
-    const whole = text.folds ? cardTextOf({ ...text, folds: null }, note, type, reading) : cardText;
-    const reason = reasonToLeaveOut(text, cardText, type);
+  const warnings: ImportWarning[] = [];
+  for (const text of mergeMirroredTemplates(texts)) {
+    if (![...text.cards.values()].some(({ deck }) => context.decks.has(deck))) continue;
+    // Each card text gets its own row object, because later steps tell rows apart by object identity.
+    const cardRow = { ...row };
+    const cardText = buildCardText(text, note, noteType, context);
+    const expandedText = text.folds ? buildCardText({ ...text, folds: null }, note, noteType, context) : cardText;
+    const skipReason = findSkipReason(text, cardText, noteType);
     const card = {
       identity: text.identity,
       hasId: true,
-      formerIdentities: formerIdentitiesOf(text, note, type, firstField),
+      formerIdentities: listFormerIdentities(text, note, noteType, firstField),
       ...(split && { split }),
       ...(text.cards.get('front')?.ord === 1 && { backOf: note.guid }),
       ...(cardText.isReversed && { backIdentity: `${note.guid}\n1` }),
       text: cardText,
-      ...(text.folds && { formerText: whole }),
-      schedules: schedulesOf(text, cardText, reading),
+      ...(text.folds && { formerText: expandedText }),
+      schedules: convertSchedules(text, cardText, context),
     };
-    if (reason === 'noAnswer') remarks.push({ row: own, kind: reason, card });
+    if (skipReason === 'noAnswer') warnings.push({ row: cardRow, kind: skipReason, card });
     // Several templates of a note often fail for the same reason.
-    else if (!remarks.some(({ kind }) => kind === reason)) remarks.push(...remarksOn(text, whole, own, reason));
-    if (reason !== null) continue;
-    cards.push({ ...card, row: own });
-    remarks.push(...buildCollapsibleWarnings(own, text.folds, text.backHtml, whole, cardText));
+    else if (!warnings.some(({ kind }) => kind === skipReason))
+      warnings.push(...buildWarnings(text, expandedText, cardRow, skipReason));
+    if (skipReason !== null) continue;
+    cards.push({ ...card, row: cardRow });
+    warnings.push(...buildCollapsibleWarnings(cardRow, text.folds, text.backHtml, expandedText, cardText));
   }
-  const [first] = cards;
-  if (first) {
-    remarks.push(
-      ...unshownFields(note, type, texts).map((detail) => ({ row: first.row, kind: 'field', detail }) as const),
+  const [firstCard] = cards;
+  if (firstCard) {
+    warnings.push(
+      ...findUnshownFields(note, noteType, texts).map(
+        (detail) => ({ row: firstCard.row, kind: 'field', detail }) as const,
+      ),
     );
   }
-  return { cards, remarks };
+  return { cards, remarks: warnings };
 }
 
-function formerIdentitiesOf(text: ReadText, note: PackageNote, type: NoteType, firstField: string): readonly string[] {
+/** Lists the identities that the card would have in a text export without GUIDs, with and without its note type. */
+function listFormerIdentities(
+  text: ParsedNoteText,
+  note: PackageNote,
+  noteType: NoteType,
+  firstField: string,
+): readonly string[] {
   const fronts = text.identity === note.guid && firstField !== '' ? [firstField] : [];
   return [...new Set([...fronts, text.exported])]
     .filter(Boolean)
-    .flatMap((front) => [`${type.name}\n${front}`, `\n${front}`]);
+    .flatMap((front) => [`${noteType.name}\n${front}`, `\n${front}`]);
 }
 
-async function splitOf(
-  texts: readonly ReadText[],
+/** For a note that earlier releases imported as a single card text, returns the data needed to keep it that way. */
+async function buildSplit(
+  texts: readonly ParsedNoteText[],
   note: PackageNote,
-  type: NoteType,
+  noteType: NoteType,
   firstField: string,
-  reading: NoteReadContext,
+  context: NoteReadContext,
 ): Promise<IncomingCard['split']> {
   if (!texts[0]?.whole) return undefined;
-  const read = await readText(texts[0].whole, note, type, reading);
-  const text = cardTextOf(read, note, type, reading);
-  const formerIdentities = formerIdentitiesOf(read, note, type, firstField);
+  const parsedWhole = await parseNoteText(texts[0].whole, note, noteType, context);
+  const text = buildCardText(parsedWhole, note, noteType, context);
+  const formerIdentities = listFormerIdentities(parsedWhole, note, noteType, firstField);
   return {
-    whole: { identity: note.guid, hasId: true, formerIdentities, text, schedules: schedulesOf(read, text, reading) },
+    whole: {
+      identity: note.guid,
+      hasId: true,
+      formerIdentities,
+      text,
+      schedules: convertSchedules(parsedWhole, text, context),
+    },
     laterParts: texts.slice(1).map(({ identity }) => identity),
   };
 }
 
-/** Anki's own kind has marked gaps, and the add-on that came before it has a field for the mask. */
-const isOcclusion = ({ fields }: PackageNote, type: NoteType): boolean =>
+/** Anki's built-in image occlusion uses special clozes, and the add-on that preceded it has a field for the mask. */
+const isOcclusion = ({ fields }: PackageNote, noteType: NoteType): boolean =>
   fields.some((field) => field.includes('::image-occlusion:')) ||
-  /^image occlusion/i.test(type.name) ||
-  type.fields.includes('Question Mask');
+  /^image occlusion/i.test(noteType.name) ||
+  noteType.fields.includes('Question Mask');
 
-/** The names of the fields that have something which none of the note's cards shows. */
-function unshownFields(note: PackageNote, type: NoteType, texts: readonly ReadText[]): readonly string[] {
-  const shown = new Set([...texts.flatMap(({ fields }) => fields), ...parseNoteType(type).switches]);
-  let words: string | undefined;
-  return note.fields.flatMap((field, at) => {
-    const name = type.fields[at] ?? `number ${at + 1}`;
-    if (shown.has(name) || field === '') return [];
-    words ??= texts.map(({ front, back }) => `${front.plain.text} ${back.plain.text}`).join(' ');
-    return /<img|\[sound:/.test(field) || findLostWords(stripHtmlMarkup(field), words).length > 0 ? name : [];
+/** Returns the names of the fields whose content doesn't appear on any of the note's cards. */
+function findUnshownFields(note: PackageNote, noteType: NoteType, texts: readonly ParsedNoteText[]): readonly string[] {
+  const usedFields = new Set([...texts.flatMap(({ fields }) => fields), ...parseNoteType(noteType).switches]);
+  let visibleText: string | undefined;
+  return note.fields.flatMap((field, index) => {
+    const name = noteType.fields[index] ?? `number ${index + 1}`;
+    if (usedFields.has(name) || field === '') return [];
+    visibleText ??= texts.map(({ front, back }) => `${front.plain.text} ${back.plain.text}`).join(' ');
+    return /<img|\[sound:/.test(field) || findLostWords(stripHtmlMarkup(field), visibleText).length > 0 ? name : [];
   });
 }
 
-async function readText(
+async function parseNoteText(
   text: NoteText,
   note: PackageNote,
-  type: NoteType,
+  noteType: NoteType,
   { findImage }: NoteReadContext,
-): Promise<ReadText> {
-  // Only a note of the kind Cloze has gaps. In any other, Anki shows their signs as they are.
-  const side = ({ html, styling }: SideHtml): Promise<ParsedSide> =>
-    parseHtmlSide(type.isCloze ? html : html.replaceAll(/\{(?=\{c\d)/g, '{<!-- -->'), findImage, styling);
-  const read = async (html: Pick<CardHtml, 'front' | 'back' | 'fields'>): Promise<ReadText> => ({
+): Promise<ParsedNoteText> {
+  // Only cloze note types have clozes. In any other type, Anki shows the cloze syntax as it is, so we escape it.
+  const parseSide = ({ html, styling }: SideHtml): Promise<ParsedSide> =>
+    parseHtmlSide(noteType.isCloze ? html : html.replaceAll(/\{(?=\{c\d)/g, '{<!-- -->'), findImage, styling);
+  const parseSides = async (html: Pick<CardHtml, 'front' | 'back' | 'fields'>): Promise<ParsedNoteText> => ({
     ...text,
     fields: html.fields,
-    front: await side(html.front),
-    back: await side(html.back),
-    folds: await readCollapsibleQuestion(html.front.html, (part) => side({ ...html.front, html: part })),
+    front: await parseSide(html.front),
+    back: await parseSide(html.back),
+    folds: await readCollapsibleQuestion(html.front.html, (fragment) => parseSide({ ...html.front, html: fragment })),
     backHtml: html.back.html,
     exported: parseField(html.front.html, true).unescaped,
   });
-  const shown = await read(text);
-  const isBlank = (each: ParsedSide): boolean => isEmptySide(each) && each.lost.length === 0;
-  const needsScript = shown.hasScript && (isBlank(shown.front) || (isBlank(shown.back) && !type.isCloze));
-  return needsScript && text.identity === note.guid ? read(buildFallbackHtml(note, type)) : shown;
+  const parsed = await parseSides(text);
+  const isBlank = (side: ParsedSide): boolean => isEmptySide(side) && side.lost.length === 0;
+  const needsScript = parsed.hasScript && (isBlank(parsed.front) || (isBlank(parsed.back) && !noteType.isCloze));
+  return needsScript && text.identity === note.guid ? parseSides(buildFallbackHtml(note, noteType)) : parsed;
 }
 
-/** If the second template asks the first one's answer and answers with its question, they are one text asked both ways. */
-function withMirrorsJoined(texts: readonly ReadText[]): readonly ReadText[] {
-  const [one, other, ...rest] = texts;
-  const first = one?.cards.get('front');
-  const second = other?.cards.get('front');
-  if (!one || !other || first?.ord !== 0 || second?.ord !== 1) return texts;
-  const shown = ({ markdown, plain }: ParsedSide): string => (markdown ?? plain).text;
-  if (shown(one.front) !== shown(other.back) || shown(one.back) !== shown(other.front)) return texts;
-  return [{ ...one, cards: new Map([...one.cards, ['back', second]]) }, ...rest];
+/** If the second template swaps the first one's question and answer, the two become a single reversed card text. */
+function mergeMirroredTemplates(texts: readonly ParsedNoteText[]): readonly ParsedNoteText[] {
+  const [firstText, secondText, ...rest] = texts;
+  const firstCard = firstText?.cards.get('front');
+  const secondCard = secondText?.cards.get('front');
+  if (!firstText || !secondText || firstCard?.ord !== 0 || secondCard?.ord !== 1) return texts;
+  const getSideText = ({ markdown, plain }: ParsedSide): string => (markdown ?? plain).text;
+  if (
+    getSideText(firstText.front) !== getSideText(secondText.back) ||
+    getSideText(firstText.back) !== getSideText(secondText.front)
+  )
+    return texts;
+  return [{ ...firstText, cards: new Map([...firstText.cards, ['back', secondCard]]) }, ...rest];
 }
 
-function cardTextOf(
-  { front, back, folds, cards, onlyGaps }: ReadText,
+function buildCardText(
+  { front, back, folds, cards, onlyGaps }: ParsedNoteText,
   note: PackageNote,
-  type: NoteType,
+  noteType: NoteType,
   { collection }: NoteReadContext,
 ): CardText {
   const sides = unifyMarkup([front, back]);
-  const whole = { markup: sides.markup, prompt: sides.texts[0]?.text ?? '', answer: sides.texts[1]?.unescaped ?? '' };
-  const { markup, prompt, answer } = moveCollapsedToAnswer(whole, folds);
-  const decks = Array.from(cards.values(), ({ deck }) => deckNameToTag(collection.deckNames.get(deck) ?? ''));
-  const tags = new Set([...(note.tags.match(/[^\s,]+/g) ?? []), ...decks.filter(Boolean)]);
+  const expandedSides = {
+    markup: sides.markup,
+    prompt: sides.texts[0]?.text ?? '',
+    answer: sides.texts[1]?.unescaped ?? '',
+  };
+  const { markup, prompt, answer } = moveCollapsedToAnswer(expandedSides, folds);
+  const deckTags = Array.from(cards.values(), ({ deck }) => deckNameToTag(collection.deckNames.get(deck) ?? ''));
+  const tags = new Set([...(note.tags.match(/[^\s,]+/g) ?? []), ...deckTags.filter(Boolean)]);
   return {
     ...emptyCardText,
     ...parseExportedTags([...tags], note.guid),
     markup,
-    prompt: onlyGaps ? withOnlyGaps(parseClozes(prompt), onlyGaps) : prompt,
-    answer: type.isCloze ? stripClozes(answer) : answer,
+    prompt: onlyGaps ? keepOnlyClozes(parseClozes(prompt), onlyGaps) : prompt,
+    answer: noteType.isCloze ? stripClozes(answer) : answer,
     isReversed: cards.has('back'),
   };
 }
 
-/** The other gaps get the number 0, which shows their words and gives no card. */
-const withOnlyGaps = (nodes: readonly ClozeNode[], wanted: ReadonlySet<number>): string =>
+/** All other clozes get the number 0, which shows their text and doesn't produce a card. */
+const keepOnlyClozes = (nodes: readonly ClozeNode[], keptNumbers: ReadonlySet<number>): string =>
   nodes
     .map((node) => {
       if (typeof node === 'string') return node;
-      const numbers = node.numbers.filter((number) => wanted.has(number)).join(',') || 0;
-      return `{{c${numbers}::${withOnlyGaps(node.children, wanted)}${node.hint && `::${node.hint}`}}}`;
+      const numbers = node.numbers.filter((number) => keptNumbers.has(number)).join(',') || 0;
+      return `{{c${numbers}::${keepOnlyClozes(node.children, keptNumbers)}${node.hint && `::${node.hint}`}}}`;
     })
     .join('');
 
-function reasonToLeaveOut(
-  { front, back, isEmpty }: ReadText,
+function findSkipReason(
+  { front, back, isEmpty }: ParsedNoteText,
   text: CardText,
   { isCloze }: NoteType,
 ): ImportWarning['kind'] | null {
@@ -204,36 +234,36 @@ function reasonToLeaveOut(
   return null;
 }
 
-function remarksOn(
-  { front, back, hasScript, cards }: ReadText,
+function buildWarnings(
+  { front, back, hasScript, cards }: ParsedNoteText,
   text: CardText,
   row: SourceRow,
-  reason: ImportWarning['kind'] | null,
+  skipReason: ImportWarning['kind'] | null,
 ): readonly ImportWarning[] {
-  const parts = new Set(listCardVariants(text));
-  // Anki keeps the card of a gap that has been removed, until somebody chooses Empty Cards.
-  const gone = [...cards.keys()]
-    .filter((part) => !parts.has(part))
-    .map((part) => `c${part}`)
+  const variants = new Set(listCardVariants(text));
+  // Anki keeps the card for a deleted cloze until the user runs Empty Cards.
+  const deletedClozes = [...cards.keys()]
+    .filter((variant) => !variants.has(variant))
+    .map((variant) => `c${variant}`)
     .join(', ');
-  if (reason === 'noGap') return [{ row, kind: reason, detail: gone }];
-  if (reason === 'onlyMedia') return [createMediaWarning(row, reason, [...front.lost, ...back.lost])];
-  if (reason !== null) return [{ row, kind: reason }];
+  if (skipReason === 'noGap') return [{ row, kind: skipReason, detail: deletedClozes }];
+  if (skipReason === 'onlyMedia') return [createMediaWarning(row, skipReason, [...front.lost, ...back.lost])];
+  if (skipReason !== null) return [{ row, kind: skipReason }];
   return [
     ...buildSideWarnings(row, [front, back], text),
     ...([...cards.values()].some(isScheduledWithoutReview) ? [{ row, kind: 'schedule' } as const] : []),
-    ...(gone === '' ? [] : [{ row, kind: 'emptyCard', detail: gone } as const]),
+    ...(deletedClozes === '' ? [] : [{ row, kind: 'emptyCard', detail: deletedClozes } as const]),
     ...(hasScript ? [{ row, kind: 'script' } as const] : []),
   ];
 }
 
-const schedulesOf = (
-  { cards }: ReadText,
+const convertSchedules = (
+  { cards }: ParsedNoteText,
   text: CardText,
   { collection, now }: NoteReadContext,
 ): readonly PartSchedule[] =>
-  listCardVariants(text).flatMap((part) => {
-    const card = cards.get(part);
+  listCardVariants(text).flatMap((variant) => {
+    const card = cards.get(variant);
     const memory = card ? convertAnkiSchedule(card, collection, now) : null;
-    return card && (memory || card.isSuspended) ? { part, memory, isSuspended: card.isSuspended } : [];
+    return card && (memory || card.isSuspended) ? { part: variant, memory, isSuspended: card.isSuspended } : [];
   });

@@ -1,6 +1,6 @@
 /**
- * Decides which texts a note gives. Its gaps share one text, and so do two templates that mirror each other. Every
- * other template becomes a text of its own.
+ * Decides which card texts a note produces. A note's clozes normally share one card text, and so do two templates that
+ * mirror each other (`note-cards.ts` merges those). Every other template becomes its own card text.
  */
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import type { CardVariant } from '#content/own-cards/own-card-id.ts';
@@ -18,72 +18,83 @@ import {
 } from './template.ts';
 
 export interface NoteText extends CardHtml {
-  /** The guid for the first template, as in a text export, and the guid with a number for the others. */
+  /** The GUID for the first template, as in a text export. Other templates add a number to the GUID. */
   readonly identity: string;
   readonly cards: ReadonlyMap<CardVariant, AnkiCard>;
-  /** Present if the note's other gaps have other texts, and so must not give cards from this one. */
+  /** The cloze numbers that produce cards from this text. Only set if the note's clozes span several texts. */
   readonly onlyGaps?: ReadonlySet<number>;
-  /** The one text that earlier releases made of all gaps, because they showed every gap the same back. */
+  /** The single card text that earlier releases made from all the clozes, since they gave each one the same back. */
   readonly whole?: NoteText;
 }
 
-interface ParsedType extends Omit<NoteTypeDesign, 'number'> {
+interface ParsedNoteType extends Omit<NoteTypeDesign, 'number'> {
+  /** The front and back of each template. */
   readonly templates: readonly (readonly [ParsedTemplate, ParsedTemplate])[];
+  /** Fields that are only used in conditions and never shown, such as "Add Reverse". */
   readonly switches: ReadonlySet<string>;
 }
 
-const parsedTypes = new WeakMap<NoteType, ParsedType>();
+const noteTypeCache = new WeakMap<NoteType, ParsedNoteType>();
 
-export function parseNoteType(type: NoteType): ParsedType {
-  const known = parsedTypes.get(type);
-  if (known) return known;
-  const templates = type.templates.map(({ front, back }) => [parseTemplate(front), parseTemplate(back)] as const);
-  const sources = [type.css, ...type.templates.flatMap(({ front, back }) => [front, back])];
+export function parseNoteType(noteType: NoteType): ParsedNoteType {
+  const cached = noteTypeCache.get(noteType);
+  if (cached) return cached;
+  const templates = noteType.templates.map(({ front, back }) => [parseTemplate(front), parseTemplate(back)] as const);
+  const sources = [noteType.css, ...noteType.templates.flatMap(({ front, back }) => [front, back])];
   const parsed = {
     templates,
-    switches: new Set(type.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
-    sheet: parseCardStylesheet(type.css),
+    switches: new Set(noteType.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
+    sheet: parseCardStylesheet(noteType.css),
     canRevealHidden: sources.some((text) =>
       /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text),
     ),
     layouts: new Map(),
   };
-  parsedTypes.set(type, parsed);
+  noteTypeCache.set(noteType, parsed);
   return parsed;
 }
 
-/** Anki forgives stray commas among the numbers of a gap. */
-const withTidyGaps = (field: string): string =>
-  field.replaceAll(/\{\{c([\d,]+)::/g, (whole, list: string) => {
-    const numbers = list.split(',').filter(Boolean);
-    return numbers.length > 0 ? `{{c${numbers.join(',')}::` : whole;
+/** Anki tolerates stray commas in a cloze's list of numbers. */
+const normaliseClozeNumbers = (field: string): string =>
+  field.replaceAll(/\{\{c([\d,]+)::/g, (match, numberList: string) => {
+    const numbers = numberList.split(',').filter(Boolean);
+    return numbers.length > 0 ? `{{c${numbers.join(',')}::` : match;
   });
 
-/** Anki makes one card for all gaps from this number on. */
-const LAST_GAP = 500;
+/** Anki creates just one card for all clozes with this number or higher. */
+const MAX_ANKI_CLOZE_NUMBER = 500;
 
-export function buildNoteTexts(note: PackageNote, type: NoteType, { deckNames }: AnkiCollection): readonly NoteText[] {
-  const { templates, ...design } = parseNoteType(type);
-  const fields = type.isCloze ? note.fields.map(withTidyGaps) : note.fields;
-  const gapOf = ({ ord }: AnkiCard): number =>
-    ord + 1 === LAST_GAP ? (findClozeNumbers(fields.join(' ')).find((gap) => gap >= LAST_GAP) ?? LAST_GAP) : ord + 1;
-  const values = new Map(type.fields.map((name, at) => [name, fields[at] ?? '']));
-  const filledFields = new Set(type.fields.filter((name) => !isEmptyField(values.get(name) ?? '')));
-  const ownNames = new Set(type.fields);
-  const htmlOf = (card: AnkiCard, gap?: number): CardHtml => {
-    const index = type.isCloze ? 0 : card.ord;
-    const [front = [], back = []] = templates[index] ?? [];
+export function buildNoteTexts(
+  note: PackageNote,
+  noteType: NoteType,
+  { deckNames }: AnkiCollection,
+): readonly NoteText[] {
+  const { templates, ...design } = parseNoteType(noteType);
+  const fields = noteType.isCloze ? note.fields.map(normaliseClozeNumbers) : note.fields;
+  const getClozeNumber = ({ ord }: AnkiCard): number =>
+    ord + 1 === MAX_ANKI_CLOZE_NUMBER
+      ? (findClozeNumbers(fields.join(' ')).find((clozeNumber) => clozeNumber >= MAX_ANKI_CLOZE_NUMBER) ??
+        MAX_ANKI_CLOZE_NUMBER)
+      : ord + 1;
+  const values = new Map(noteType.fields.map((name, index) => [name, fields[index] ?? '']));
+  const filledFields = new Set(noteType.fields.filter((name) => !isEmptyField(values.get(name) ?? '')));
+  const noteFieldNames = new Set(noteType.fields);
+  const renderCard = (card: AnkiCard, clozeNumber?: number): CardHtml => {
+    const templateIndex = noteType.isCloze ? 0 : card.ord;
+    const [front = [], back = []] = templates[templateIndex] ?? [];
     const deck = deckNames.get(card.deck) ?? '';
-    const special = {
+    const specialFields = {
       Tags: note.tags.trim(),
-      Type: type.name,
+      Type: noteType.name,
       Deck: deck,
       Subdeck: deck.split('::').at(-1),
-      Card: type.templates[index]?.name,
+      Card: noteType.templates[templateIndex]?.name,
       CardID: String(card.id),
       CardFlag: `flag${card.flag}`,
     };
-    for (const [name, text = ''] of Object.entries(special).filter(([each]) => !ownNames.has(each))) {
+    for (const [name, text = ''] of Object.entries(specialFields).filter(
+      ([specialName]) => !noteFieldNames.has(specialName),
+    )) {
       values.set(name, text.replaceAll('<', '&lt;'));
       if (text === '') filledFields.delete(name);
       else filledFields.add(name);
@@ -91,55 +102,60 @@ export function buildNoteTexts(note: PackageNote, type: NoteType, { deckNames }:
     return renderCardHtml(
       front,
       back,
-      { ...design, number: gap ?? index + 1 },
-      { values, filledFields, ...(gap !== undefined && { gap }) },
+      { ...design, number: clozeNumber ?? templateIndex + 1 },
+      { values, filledFields, ...(clozeNumber !== undefined && { gap: clozeNumber }) },
     );
   };
-  const [first] = note.cards;
-  if (first === undefined) return [];
-  const identityOf = ({ ord }: AnkiCard): string => (ord === 0 ? note.guid : `${note.guid}\n${ord}`);
-  if (!type.isCloze) {
+  const [firstCard] = note.cards;
+  if (firstCard === undefined) return [];
+  const getIdentity = ({ ord }: AnkiCard): string => (ord === 0 ? note.guid : `${note.guid}\n${ord}`);
+  if (!noteType.isCloze) {
     return note.cards.map((card) => ({
-      ...htmlOf(card),
-      identity: identityOf(card),
+      ...renderCard(card),
+      identity: getIdentity(card),
       cards: new Map([['front', card]]),
     }));
   }
-  const byGap = (cards: readonly AnkiCard[]): NoteText['cards'] => new Map(cards.map((card) => [gapOf(card), card]));
+  const indexByCloze = (cards: readonly AnkiCard[]): NoteText['cards'] =>
+    new Map(cards.map((card) => [getClozeNumber(card), card]));
   const [front = [], back = []] = templates[0] ?? [];
-  const conditions = new Set(findConditionalClozes([...front, ...back]));
-  const whole = { ...htmlOf(first), identity: note.guid, cards: byGap(note.cards) };
-  const hasOneFront = conditions.size === 0 && front.filter(isClozeReplacement).length < 2;
-  const isForSomeGaps = ({ field }: FieldReplacement): boolean => {
-    const gaps = new Set(findClozeNumbers(values.get(field) ?? ''));
-    const isAsked = front.some((token) => isClozeReplacement(token) && token.field === field);
-    return !isAsked && gaps.size > 0 && note.cards.some((card) => !gaps.has(gapOf(card)));
+  const conditionalClozes = new Set(findConditionalClozes([...front, ...back]));
+  const whole = { ...renderCard(firstCard), identity: note.guid, cards: indexByCloze(note.cards) };
+  const hasSharedFront = conditionalClozes.size === 0 && front.filter(isClozeReplacement).length < 2;
+  // Whether a back-only field contains just some of the note's clozes, so that their backs differ.
+  const variesByCloze = ({ field }: FieldReplacement): boolean => {
+    const fieldClozes = new Set(findClozeNumbers(values.get(field) ?? ''));
+    const isOnFront = front.some((token) => isClozeReplacement(token) && token.field === field);
+    return !isOnFront && fieldClozes.size > 0 && note.cards.some((card) => !fieldClozes.has(getClozeNumber(card)));
   };
-  if (hasOneFront && !back.filter(isClozeReplacement).some(isForSomeGaps)) return [whole];
-  return groupsOfGaps(note.cards, gapOf, fields, conditions).map(([card, ...others], index) => ({
-    ...htmlOf(card, gapOf(card)),
-    identity: index === 0 ? note.guid : identityOf(card),
-    cards: byGap([card, ...others]),
-    onlyGaps: new Set([card, ...others].map(gapOf)),
-    ...(hasOneFront && { whole }),
-  }));
+  if (hasSharedFront && !back.filter(isClozeReplacement).some(variesByCloze)) return [whole];
+  return groupCardsBySharedText(note.cards, getClozeNumber, fields, conditionalClozes).map(
+    ([card, ...otherCards], index) => ({
+      ...renderCard(card, getClozeNumber(card)),
+      identity: index === 0 ? note.guid : getIdentity(card),
+      cards: indexByCloze([card, ...otherCards]),
+      onlyGaps: new Set([card, ...otherCards].map(getClozeNumber)),
+      ...(hasSharedFront && { whole }),
+    }),
+  );
 }
 
-/** Gaps that stand in the same fields show the same text, unless the template has a condition for one of them. */
-function groupsOfGaps(
+/** Clozes that appear in the same fields share a card text, unless the template has a condition for one of them. */
+function groupCardsBySharedText(
   cards: readonly AnkiCard[],
-  gapOf: (card: AnkiCard) => number,
+  getClozeNumber: (card: AnkiCard) => number,
   fields: readonly string[],
-  conditions: ReadonlySet<number>,
+  conditionalClozes: ReadonlySet<number>,
 ): readonly (readonly [AnkiCard, ...AnkiCard[]])[] {
-  const fieldsByGap = new Map<number, string>();
-  for (const [at, field] of fields.entries()) {
-    for (const gap of findClozeNumbers(field)) fieldsByGap.set(gap, `${fieldsByGap.get(gap) ?? ''} ${at}`);
+  const fieldIndexesByCloze = new Map<number, string>();
+  for (const [index, field] of fields.entries()) {
+    for (const clozeNumber of findClozeNumbers(field))
+      fieldIndexesByCloze.set(clozeNumber, `${fieldIndexesByCloze.get(clozeNumber) ?? ''} ${index}`);
   }
   const groups = new Map<string, [AnkiCard, ...AnkiCard[]]>();
   for (const card of cards) {
-    const gap = gapOf(card);
-    const key = conditions.has(gap) ? `c${gap}` : (fieldsByGap.get(gap) ?? '');
+    const clozeNumber = getClozeNumber(card);
+    const key = conditionalClozes.has(clozeNumber) ? `c${clozeNumber}` : (fieldIndexesByCloze.get(clozeNumber) ?? '');
     const group = groups.get(key);
     if (group) group.push(card);
     else groups.set(key, [card]);
@@ -147,15 +163,18 @@ function groupsOfGaps(
   return [...groups.values()];
 }
 
-/** For a template that shows nothing without its scripts: the first field asks, and the others answer. */
+/**
+ * For a template that shows nothing without its scripts: the first non-empty field is the question, and the rest are
+ * the answer.
+ */
 export function buildFallbackHtml(
   { fields }: PackageNote,
-  type: NoteType,
+  noteType: NoteType,
 ): Pick<CardHtml, 'front' | 'back' | 'fields'> {
-  const [front = '', ...others] = fields.filter((field) => !isEmptyField(field));
+  const [front = '', ...otherFields] = fields.filter((field) => !isEmptyField(field));
   return {
     front: { html: front },
-    back: { html: others.map((field) => `<div>${field}</div>`).join('') },
-    fields: type.fields,
+    back: { html: otherFields.map((field) => `<div>${field}</div>`).join('') },
+    fields: noteType.fields,
   };
 }

@@ -1,4 +1,7 @@
-/** Reads one side of a template as a browser would, to learn which of its fields are shown, and writes it again in part. */
+/**
+ * Parses one side of a template as a browser would, to find out which fields are visible, and serialises selected parts
+ * of it back to HTML.
+ */
 import { isInvisible } from '../css-declarations.ts';
 import { getSelectorKeys, computeElementStyle, type StyleContext } from '../css-rules.ts';
 import { isClosedDetails } from '../collapsibles.ts';
@@ -6,65 +9,86 @@ import { TEMPLATE_ATTRIBUTE, addEmbeddedStylesheet } from '../html-visibility.ts
 import { type HtmlElement, type HtmlNode, parseHtml, getTextContent } from '../html-tree.ts';
 import type { TemplateSegment, FieldReplacement } from './template.ts';
 
-/** An element whose content is not shown at first. A fold needs no script to open. */
+/** An element whose content is initially hidden. A collapsible one (`<details>`) opens without a script. */
 export interface HiddenContainer {
   readonly isCollapsible: boolean;
 }
 
-/** Text, a field, or an element without content, such as a picture or a line. */
+/** Text, a field, or an element without children, such as an image or a horizontal rule. */
 export interface TemplateLeaf {
   readonly pieces: readonly TemplateSegment[];
   readonly field?: FieldReplacement | undefined;
+  /** The outermost element that hides this leaf, if any. */
   readonly cover?: HiddenContainer | undefined;
+  /** True for `<hr id=answer>`, which separates the repeated question from the answer. */
   readonly isAnswerLine?: boolean;
 }
 
-type Part =
+type TemplatePart =
   | TemplateLeaf
-  | { readonly open: readonly TemplateSegment[]; readonly close: string; readonly parts: readonly Part[] };
+  | { readonly open: readonly TemplateSegment[]; readonly close: string; readonly parts: readonly TemplatePart[] };
 
 export interface TemplateParts {
-  readonly parts: readonly Part[];
+  readonly parts: readonly TemplatePart[];
   readonly leaves: readonly TemplateLeaf[];
   readonly styling: StyleContext;
 }
 
-/** While the HTML is parsed, each field is its index between two of these. */
-const SIGN = '\x1f';
-const VOID = /^(?:img|br|hr|input|link|meta|source|wbr|embed|audio|video|iframe|object|svg)$/;
+/** While the HTML is being parsed, each field is replaced with its index between two of these characters. */
+const PLACEHOLDER_DELIMITER = '\x1f';
+/** Elements that we treat as having no children. */
+const LEAF_TAG_PATTERN = /^(?:img|br|hr|input|link|meta|source|wbr|embed|audio|video|iframe|object|svg)$/;
 
-const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escapeHtml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
-export function parseTemplateParts(pieces: readonly TemplateSegment[], outer: StyleContext): TemplateParts {
-  const html = pieces.map((piece, at) => (typeof piece === 'string' ? piece.replaceAll(SIGN, '') : SIGN + at + SIGN));
-  const nodes = parseHtml(html.join(''));
-  const styling = addEmbeddedStylesheet(nodes, outer);
+export function parseTemplateParts(segments: readonly TemplateSegment[], outerStyling: StyleContext): TemplateParts {
+  const htmlChunks = segments.map((segment, index) =>
+    typeof segment === 'string'
+      ? segment.replaceAll(PLACEHOLDER_DELIMITER, '')
+      : PLACEHOLDER_DELIMITER + index + PLACEHOLDER_DELIMITER,
+  );
+  const nodes = parseHtml(htmlChunks.join(''));
+  const styling = addEmbeddedStylesheet(nodes, outerStyling);
   const path: ReadonlySet<string>[] = [...styling.outer];
   const leaves: TemplateLeaf[] = [];
-  const piecesIn = (text: string): readonly TemplateSegment[] =>
-    text.split(SIGN).map((part, at) => (at % 2 === 0 ? part : (pieces[Number(part)] ?? '')));
-  const leafOf = (own: readonly TemplateSegment[], cover?: HiddenContainer, isAnswerLine = false): TemplateLeaf => {
-    const leaf = { pieces: own, field: own.find((piece) => typeof piece !== 'string'), cover, isAnswerLine };
+  const resolvePlaceholders = (text: string): readonly TemplateSegment[] =>
+    text.split(PLACEHOLDER_DELIMITER).map((part, index) => (index % 2 === 0 ? part : (segments[Number(part)] ?? '')));
+  const addLeaf = (
+    leafSegments: readonly TemplateSegment[],
+    cover?: HiddenContainer,
+    isAnswerLine = false,
+  ): TemplateLeaf => {
+    const leaf = {
+      pieces: leafSegments,
+      field: leafSegments.find((segment) => typeof segment !== 'string'),
+      cover,
+      isAnswerLine,
+    };
     leaves.push(leaf);
     return leaf;
   };
-  const visit = (node: HtmlNode, around?: HiddenContainer): readonly Part[] => {
+  const visit = (node: HtmlNode, outerCover?: HiddenContainer): readonly TemplatePart[] => {
     if (typeof node === 'string') {
-      return piecesIn(escaped(node)).flatMap((piece) => (piece === '' ? [] : leafOf([piece], around)));
+      return resolvePlaceholders(escapeHtml(node)).flatMap((segment) =>
+        segment === '' ? [] : addLeaf([segment], outerCover),
+      );
     }
-    const hasField = (): boolean => getTextContent(node).includes(SIGN);
+    const hasField = (): boolean => getTextContent(node).includes(PLACEHOLDER_DELIMITER);
     if (/^(?:script|style|head|title|rp)$/.test(node.name) || (node.name === 'button' && !hasField())) return [];
     path.push(getSelectorKeys(node));
-    const isCovered = node.name === 'template' || isInvisible(computeElementStyle(node, path, styling.sheets));
-    const isFold = isClosedDetails(node);
-    // A summary with a field asks something, and any other only labels its fold.
-    const isAsking = node.name === 'summary' && around?.isCollapsible === true && hasField();
-    const cover = isAsking ? undefined : (around ?? (isCovered || isFold ? { isCollapsible: !isCovered } : undefined));
+    const isHiddenByStyle = node.name === 'template' || isInvisible(computeElementStyle(node, path, styling.sheets));
+    const isCollapsed = isClosedDetails(node);
+    // A summary that contains a field is part of the question. Any other summary is just a label for its `<details>`.
+    const isQuestionSummary = node.name === 'summary' && outerCover?.isCollapsible === true && hasField();
+    const cover = isQuestionSummary
+      ? undefined
+      : (outerCover ?? (isHiddenByStyle || isCollapsed ? { isCollapsible: !isHiddenByStyle } : undefined));
     const name = /^(?:button|template|textarea)$/.test(node.name) ? 'div' : node.name;
-    const open = piecesIn(openingTag(name, node));
+    const open = resolvePlaceholders(buildOpeningTag(name, node));
     const close = `</${name}>`;
-    const part = VOID.test(name)
-      ? leafOf(name === 'br' ? open : [...open, close], cover, name === 'hr' && node.attributes['id'] === 'answer')
+    const part = LEAF_TAG_PATTERN.test(name)
+      ? addLeaf(name === 'br' ? open : [...open, close], cover, name === 'hr' && node.attributes['id'] === 'answer')
       : { open, close, parts: node.children.flatMap((child) => visit(child, cover)) };
     path.pop();
     return [part];
@@ -72,22 +96,24 @@ export function parseTemplateParts(pieces: readonly TemplateSegment[], outer: St
   return { parts: nodes.flatMap((node) => visit(node)), leaves, styling };
 }
 
-function openingTag(name: string, { attributes }: HtmlElement): string {
-  const kept = Object.entries(attributes).filter(
+function buildOpeningTag(name: string, { attributes }: HtmlElement): string {
+  const keptAttributes = Object.entries(attributes).filter(
     ([key]) => /^(?!on)[\w-]+$/.test(key) && !(name === 'hr' && key === 'id'),
   );
-  const written = kept.map(([key, value]) => ` ${key}="${escaped(value).replaceAll('"', '&quot;')}"`);
-  return `<${name} ${TEMPLATE_ATTRIBUTE}=""${written.join('')}>`;
+  const attributeStrings = keptAttributes.map(
+    ([key, value]) => ` ${key}="${escapeHtml(value).replaceAll('"', '&quot;')}"`,
+  );
+  return `<${name} ${TEMPLATE_ATTRIBUTE}=""${attributeStrings.join('')}>`;
 }
 
-/** The pieces of these leaves, within the elements around them. An element that has lost all its leaves goes too. */
+/** Serialises `keptLeaves` inside their enclosing elements. An element is dropped if none of its leaves are kept. */
 export function serialiseTemplateParts(
-  parts: readonly Part[],
-  kept: ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]>,
+  parts: readonly TemplatePart[],
+  keptLeaves: ReadonlyMap<TemplateLeaf, readonly TemplateSegment[]>,
 ): readonly TemplateSegment[] {
   return parts.flatMap((part) => {
-    if ('pieces' in part) return kept.get(part) ?? [];
-    const within = serialiseTemplateParts(part.parts, kept);
-    return within.length === 0 && part.parts.length > 0 ? [] : [...part.open, ...within, part.close];
+    if ('pieces' in part) return keptLeaves.get(part) ?? [];
+    const childSegments = serialiseTemplateParts(part.parts, keptLeaves);
+    return childSegments.length === 0 && part.parts.length > 0 ? [] : [...part.open, ...childSegments, part.close];
   });
 }

@@ -1,67 +1,72 @@
-/** Reads Anki's card templates: `{{Field}}`, `{{filter:Field}}`, and the conditions `{{#Field}}` and `{{^Field}}`. */
+/** Parses Anki's card templates: `{{Field}}`, `{{filter:Field}}`, and conditionals (`{{#Field}}`, `{{^Field}}`). */
 
 export interface FieldReplacement {
   readonly field: string;
-  /** In the order in which they apply. */
+  /** In the order that they're applied. */
   readonly filters: readonly string[];
 }
 
-/** Text of the template itself, or the place of a field. */
+/** Either literal text from the template, or a placeholder for a field. */
 export type TemplateSegment = string | FieldReplacement;
 
+/** In a conditional, `#` means "if not empty", `^` means "if empty", and `/` closes it. */
 type Token = TemplateSegment | { readonly condition: string; readonly sign: '#' | '^' | '/' };
 
 export type ParsedTemplate = readonly Token[];
 
-/** A script shows none of its fields here, and some are so long that reading them again for each note would take minutes. */
+/**
+ * Replaces each script. Fields inside a script are never shown here, and some scripts are so long that parsing them
+ * again for every note would take minutes.
+ */
 const EMPTY_SCRIPT = '<script></script>';
 
 export function parseTemplate(template: string): ParsedTemplate {
-  const OTHER_BRACES = '{{=<% %>=}}';
-  const text = template.trimStart().startsWith(OTHER_BRACES)
-    ? template.replace(OTHER_BRACES, '').replaceAll('<%', '{{').replaceAll('%>', '}}')
+  // A template that starts with this directive uses `<%` and `%>` instead of braces.
+  const ALT_DELIMITER_DIRECTIVE = '{{=<% %>=}}';
+  const text = template.trimStart().startsWith(ALT_DELIMITER_DIRECTIVE)
+    ? template.replace(ALT_DELIMITER_DIRECTIVE, '').replaceAll('<%', '{{').replaceAll('%>', '}}')
     : template;
   return text
     .replaceAll(/<!--[^]*?(?:-->|$)|(<script)\b[^]*?(?:<\/script>|$)/gi, (_, script?: string) =>
       script ? EMPTY_SCRIPT : '',
     )
     .split(/\{\{\{?([^{}]*)\}\}/)
-    .map((part, index) => (index % 2 === 0 ? part : tokenOf(part.trim())));
+    .map((part, index) => (index % 2 === 0 ? part : parseTag(part.trim())));
 }
 
-function tokenOf(tag: string): Token {
+function parseTag(tag: string): Token {
   const sign = tag[0];
   if (sign === '#' || sign === '^' || sign === '/') return { sign, condition: tag.slice(1).trim() };
   const [field = '', ...filters] = tag.split(':').reverse();
   return { field, filters: [...new Set(filters)] };
 }
 
-/** A field that a side has shown so often is not repeated any more, because a small file could else give huge cards. */
-const MOST_REPEATS = 20;
+/** A side shows each field at most this many times. Otherwise a small file could produce huge cards. */
+const MAX_FIELD_REPEATS = 20;
 
-/** The pieces whose conditions hold. Unlike Anki, this forgives a condition that is not closed. */
+/** Returns the segments whose conditions are true. Unlike Anki, this tolerates an unclosed conditional. */
 export function resolveConditionals(
   template: ParsedTemplate,
   isFilled: (field: string) => boolean,
 ): readonly TemplateSegment[] {
-  const pieces: TemplateSegment[] = [];
-  const open: boolean[] = [];
-  const counts = new Map<string, number>();
+  const segments: TemplateSegment[] = [];
+  const conditionStack: boolean[] = [];
+  const countsByField = new Map<string, number>();
   for (const token of template) {
-    const isShown = open.at(-1) ?? true;
+    const isShown = conditionStack.at(-1) ?? true;
     if (typeof token === 'string') {
-      if (isShown && token !== '') pieces.push(token);
+      if (isShown && token !== '') segments.push(token);
     } else if ('field' in token) {
-      const count = (counts.get(token.field) ?? 0) + Number(isShown);
-      counts.set(token.field, count);
-      if (isShown && count <= MOST_REPEATS) pieces.push(token);
-    } else if (token.sign === '/') open.pop();
-    else open.push(isShown && isFilled(token.condition) === (token.sign === '#'));
+      const count = (countsByField.get(token.field) ?? 0) + Number(isShown);
+      countsByField.set(token.field, count);
+      if (isShown && count <= MAX_FIELD_REPEATS) segments.push(token);
+    } else if (token.sign === '/') conditionStack.pop();
+    else conditionStack.push(isShown && isFilled(token.condition) === (token.sign === '#'));
   }
-  return pieces;
+  return segments;
 }
 
-/** The numbers of the gaps that have a condition of their own, like `{{#c1}}`. */
+/** Returns the cloze numbers that have their own conditional, such as `{{#c1}}`. */
 export const findConditionalClozes = (template: ParsedTemplate): readonly number[] =>
   template.flatMap((token) =>
     typeof token !== 'string' && 'condition' in token && /^c\d+$/.test(token.condition)
@@ -69,7 +74,7 @@ export const findConditionalClozes = (template: ParsedTemplate): readonly number
       : [],
   );
 
-/** Whether these templates ask only if the field is filled, as they do for "Add Reverse", and never show it. */
+/** Whether these templates only use the field in conditionals and never show it, as with "Add Reverse". */
 export const isConditionOnlyField = (templates: readonly ParsedTemplate[], name: string): boolean => {
   const tokens = templates.flat().filter((token) => typeof token !== 'string');
   return (

@@ -7,9 +7,9 @@ import { isJsonContainer, type JsonContainer, type JsonValue, getJsonValue } fro
 import { type JsonField, flattenJsonFields } from './json-fields.ts';
 
 export interface JsonCardList {
-  /** The key that holds the list, or else the name of the deck around it. */
+  /** The key that holds the list or, if that's a generic one such as "cards", the name of the enclosing deck. */
   readonly name: string;
-  /** The titles of the objects around it, outermost first. */
+  /** The titles of the enclosing objects, outermost first. */
   readonly titles: readonly string[];
   readonly items: readonly JsonValue[];
   readonly line: number;
@@ -17,99 +17,116 @@ export interface JsonCardList {
 
 export interface JsonCardLists {
   readonly cards: readonly JsonCardList[];
-  /** The lists of objects beside them, which don't seem to hold cards. */
+  /** Other lists at the same depth, which don't seem to hold cards. */
   readonly others: readonly JsonCardList[];
 }
 
-interface Candidate extends JsonCardList {
+interface CandidateList extends JsonCardList {
   readonly depth: number;
-  /** The field names of its first items, and none if those are arrays. */
+  /** The field names of the list's first few items. Empty if the items are arrays. */
   readonly names: readonly string[];
+  /** The higher the score, the more the list looks like cards. */
   readonly score: number;
 }
 
-const CARD_KEY = /^(?:(?:flash_?)?cards|questions|notes|items|terms|words|entries|vocabulary|data)$/i;
-const TITLE_KEY = /^(?:deck|(?:(?:deck|set|quiz)[ _-]?)?(?:name|title))$/i;
-const SAMPLE_ITEMS = 20;
+const CARDS_KEY_PATTERN = /^(?:(?:flash_?)?cards|questions|notes|items|terms|words|entries|vocabulary|data)$/i;
+const TITLE_KEY_PATTERN = /^(?:deck|(?:(?:deck|set|quiz)[ _-]?)?(?:name|title))$/i;
+const MAX_SAMPLE_ITEMS = 20;
 
-export function findCardLists(top: JsonContainer): JsonCardLists {
-  const [only, second] = top.values;
-  const root = isJsonContainer(only) && second === undefined ? only : top;
-  const candidates = [...candidatesIn(root, 'cards', '', [], 0)];
-  const best = candidates.reduce<Candidate | undefined>(
-    (one, other) => (one && !isBetter(other, one) ? one : other),
+export function findCardLists(topLevel: JsonContainer): JsonCardLists {
+  const [firstValue, secondValue] = topLevel.values;
+  const root = isJsonContainer(firstValue) && secondValue === undefined ? firstValue : topLevel;
+  const candidates = [...findCandidates(root, 'cards', '', [], 0)];
+  const bestList = candidates.reduce<CandidateList | undefined>(
+    (bestSoFar, candidate) => (bestSoFar && !isBetter(candidate, bestSoFar) ? bestSoFar : candidate),
     undefined,
   );
-  if (!best) return { cards: [], others: [] };
-  const names = new Set(best.names);
-  const isAlike = (list: Candidate): boolean =>
-    list === best ||
-    (hasBothSideNames(list.names) && list.score >= best.score - 1) ||
-    (names.size === 0 ? list.names.length === 0 : list.names.filter((name) => names.has(name)).length > names.size / 2);
-  const isCards = (list: Candidate): boolean =>
-    list.depth === best.depth ? isAlike(list) : list.score >= STRONG && best.score >= STRONG;
-  const groups = groupBy(candidates, isCards);
+  if (!bestList) return { cards: [], others: [] };
+  const bestNames = new Set(bestList.names);
+  const resemblesBest = (list: CandidateList): boolean =>
+    list === bestList ||
+    (hasBothSideNames(list.names) && list.score >= bestList.score - 1) ||
+    (bestNames.size === 0
+      ? list.names.length === 0
+      : list.names.filter((name) => bestNames.has(name)).length > bestNames.size / 2);
+  const isCardList = (list: CandidateList): boolean =>
+    list.depth === bestList.depth ? resemblesBest(list) : list.score >= STRONG_SCORE && bestList.score >= STRONG_SCORE;
+  const groups = groupBy(candidates, isCardList);
   return {
     cards: groups.get(true) ?? [],
-    others: (groups.get(false) ?? []).filter(({ depth }) => depth === best.depth),
+    others: (groups.get(false) ?? []).filter(({ depth }) => depth === bestList.depth),
   };
 }
 
-const isBetter = (one: Candidate, other: Candidate): boolean =>
-  (one.score - other.score || other.depth - one.depth || one.items.length - other.items.length) > 0;
+/** Prefers the higher score, then the shallower list, then the longer one. */
+const isBetter = (a: CandidateList, b: CandidateList): boolean =>
+  (a.score - b.score || b.depth - a.depth || a.items.length - b.items.length) > 0;
 
-/** The score of a list whose items have a question and an answer by name. */
-const STRONG = 4;
+/** The score of a list whose items have fields named as a question and an answer. */
+const STRONG_SCORE = 4;
 
-function* candidatesIn(
+function* findCandidates(
   container: JsonContainer,
   key: string,
-  deck: string,
+  deckName: string,
   titles: readonly string[],
   depth: number,
-): Generator<Candidate> {
-  const items = itemsOf(container, key);
-  const records = items.filter(isJsonContainer).slice(0, SAMPLE_ITEMS);
-  if (records.some((record) => hasSides(flattenJsonFields(record)))) {
+): Generator<CandidateList> {
+  const items = getListItems(container, key);
+  const records = items.filter(isJsonContainer).slice(0, MAX_SAMPLE_ITEMS);
+  if (records.some((record) => canFormCard(flattenJsonFields(record)))) {
     const names = [
       ...new Set(records.flatMap((record) => (record.keys ? flattenJsonFields(record).map(([name]) => name) : []))),
     ];
     const isStrong =
       names.some((name) => findColumnRole(name) === 'question') &&
       (hasBothSideNames(names) || records.some(parseQuizItem));
-    // The root has no key to vouch for it, because it may just as well list decks.
-    const score = (isStrong ? STRONG : 2 * Number(hasBothSideNames(names))) + Number(depth > 0 && CARD_KEY.test(key));
-    yield { name: CARD_KEY.test(key) ? deck : key, titles, items, line: container.line, depth, names, score };
+    // The root gets no bonus for its key, because it could just as well be a list of decks.
+    const score =
+      (isStrong ? STRONG_SCORE : 2 * Number(hasBothSideNames(names))) +
+      Number(depth > 0 && CARDS_KEY_PATTERN.test(key));
+    yield {
+      name: CARDS_KEY_PATTERN.test(key) ? deckName : key,
+      titles,
+      items,
+      line: container.line,
+      depth,
+      names,
+      score,
+    };
     if (isStrong) return;
   }
-  const title = ['name', 'title', 'deck', 'category', 'topic'].map((each) => getJsonValue(container, each));
-  const ownDeck = title.find((value) => typeof value === 'string') ?? (CARD_KEY.test(key) || key === '' ? deck : key);
-  const declared = container.values.find(
-    (value, at) => typeof value === 'string' && TITLE_KEY.test(container.keys?.[at] ?? ''),
+  const nameValues = ['name', 'title', 'deck', 'category', 'topic'].map((nameKey) => getJsonValue(container, nameKey));
+  const childDeckName =
+    nameValues.find((value) => typeof value === 'string') ??
+    (CARDS_KEY_PATTERN.test(key) || key === '' ? deckName : key);
+  const declaredTitle = container.values.find(
+    (value, index) => typeof value === 'string' && TITLE_KEY_PATTERN.test(container.keys?.[index] ?? ''),
   );
-  const ownTitles = typeof declared === 'string' ? [...titles, declared] : titles;
-  for (const [at, value] of container.values.entries()) {
+  const childTitles = typeof declaredTitle === 'string' ? [...titles, declaredTitle] : titles;
+  for (const [index, value] of container.values.entries()) {
     if (isJsonContainer(value) && (container.keys || value.values.some(isJsonContainer))) {
-      yield* candidatesIn(value, container.keys?.[at] ?? '', ownDeck, ownTitles, depth + 1);
+      yield* findCandidates(value, container.keys?.[index] ?? '', childDeckName, childTitles, depth + 1);
     }
   }
 }
 
-const hasSides = (fields: readonly JsonField[]): boolean =>
+const canFormCard = (fields: readonly JsonField[]): boolean =>
   fields.length > 1 || fields.some(([, text]) => containsCloze(text));
 
-/** Besides an array, a list can be a single card, cards by their ids, or answers by their questions. */
-function itemsOf(container: JsonContainer, key: string): readonly JsonValue[] {
+/** Besides an array, a list can be a single card, an object of cards by ID, or an object of answers by question. */
+function getListItems(container: JsonContainer, key: string): readonly JsonValue[] {
   const { keys, values, line } = container;
   const holdsLists = (value: JsonValue): boolean =>
     isJsonContainer(value) && !value.keys && value.values.some(isJsonContainer);
   if (keys === null) return values.some(holdsLists) ? [] : values;
-  if (!CARD_KEY.test(key)) return [];
-  if (keys.some((each) => findColumnRole(each) === 'question') && parseQuizItem(container)) return [container];
+  if (!CARDS_KEY_PATTERN.test(key)) return [];
+  if (keys.some((fieldName) => findColumnRole(fieldName) === 'question') && parseQuizItem(container))
+    return [container];
   if (values.every((value) => isJsonContainer(value) && value.keys)) return values;
   if (values.some(holdsLists)) return [];
-  if (hasBothSideNames(keys) && keys.filter((each) => findColumnRole(each)).length >= keys.length / 2)
+  if (hasBothSideNames(keys) && keys.filter((fieldName) => findColumnRole(fieldName)).length >= keys.length / 2)
     return [container];
   if (values.some(isJsonContainer)) return [];
-  return keys.map((question, at) => ({ keys: null, values: [question, values[at] ?? ''], line }));
+  return keys.map((question, index) => ({ keys: null, values: [question, values[index] ?? ''], line }));
 }

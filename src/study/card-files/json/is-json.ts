@@ -1,31 +1,37 @@
-/** Tells JSON from the rows of a table, whose first question may itself be a piece of JSON. */
+/** Distinguishes JSON from a table whose first question may itself be a JSON snippet. */
 import type { TextFile } from '#study/card-files/markdown/is-markdown.ts';
 import { findFencedCards } from '../fenced-cards.ts';
 
 const SAMPLE_CHARACTERS = 5000;
-const COMMENTS = /^(?:\s|\/\/.*\n|\/\*[^]*?\*\/)*/;
-const START = /^(?:\{\s*"|\[\s*(?:\{(?!\{)|\[\s*(?:"|-?\d+\s*,)|"|\/\/))/;
-const CELL_BEFORE_TAB = /^[^\t\r\n]{0,80}[^\s:,[{]\t+ *[^\s\]}]/;
+const LEADING_COMMENTS_PATTERN = /^(?:\s|\/\/.*\n|\/\*[^]*?\*\/)*/;
+const JSON_START_PATTERN = /^(?:\{\s*"|\[\s*(?:\{(?!\{)|\[\s*(?:"|-?\d+\s*,)|"|\/\/))/;
+/** Matches a first line that looks like tab-separated cells rather than JSON indented with tabs. */
+const TAB_SEPARATED_ROW_PATTERN = /^[^\t\r\n]{0,80}[^\s:,[{]\t+ *[^\s\]}]/;
 
 export function isJson({ name, text }: TextFile): boolean {
-  const start = stripCodeFence((findFencedCards(text)?.text ?? text).slice(0, SAMPLE_CHARACTERS)).replace(COMMENTS, '');
-  if (/\.(?:json[cl]?|ndjson)$/i.test(name) && /^(?:\[|\{(?!\{))/.test(start)) return true;
-  return START.test(start) && !CELL_BEFORE_TAB.test(start) && !hasTextAfterValue(start);
+  const sample = stripCodeFence((findFencedCards(text)?.text ?? text).slice(0, SAMPLE_CHARACTERS)).replace(
+    LEADING_COMMENTS_PATTERN,
+    '',
+  );
+  if (/\.(?:json[cl]?|ndjson)$/i.test(name) && /^(?:\[|\{(?!\{))/.test(sample)) return true;
+  return JSON_START_PATTERN.test(sample) && !TAB_SEPARATED_ROW_PATTERN.test(sample) && !hasTextAfterValue(sample);
 }
 
-/** JSON that was copied from a chat still has its code fence. The line breaks stay, so errors name the right line. */
+/**
+ * JSON copied from a chat may still have its code fence. Line breaks are kept, so that errors report the right line.
+ */
 export function stripCodeFence(text: string): string {
-  const unfenced = text.replace(/^(\s*)```\w*(?=\r?\n)/, '$1');
-  return unfenced.length === text.length ? text : unfenced.trimEnd().replace(/```$/, '');
+  const textAfterFence = text.replace(/^(\s*)```\w*(?=\r?\n)/, '$1');
+  return textAfterFence.length === text.length ? text : textAfterFence.trimEnd().replace(/```$/, '');
 }
 
-/** Whether a value ends in the first line and ordinary text follows, as in `{"a": 1},An object`. */
-function hasTextAfterValue(start: string): boolean {
-  const [line = ''] = start.split(/[\r\n]/, 1);
+/** Whether a JSON value ends on the first line and is followed by ordinary text, as in `{"a": 1},An object`. */
+function hasTextAfterValue(sample: string): boolean {
+  const [line = ''] = sample.split(/[\r\n]/, 1);
   let depth = 0;
   for (const { 0: token, index } of line.matchAll(/"(?:[^"\\]|\\.)*"?|[[\]{}]/g)) {
     if (token === '[' || token === '{') depth++;
-    else if (token.length === 1 && --depth === 0) return !/^[\s,]*(?:[[\]{}]|\/\/|$)/.test(start.slice(index + 1));
+    else if (token.length === 1 && --depth === 0) return !/^[\s,]*(?:[[\]{}]|\/\/|$)/.test(sample.slice(index + 1));
   }
   return false;
 }

@@ -1,4 +1,4 @@
-/** Flattens one card of a JSON file into named cells. */
+/** Flattens one card from a JSON file into named cells. */
 import { findColumnRole } from '../column-names.ts';
 import { isOptionListName } from '#study/card-files/quiz/quiz-names.ts';
 import { dropBlankCells } from '../source-rows.ts';
@@ -6,36 +6,36 @@ import { isJsonContainer, type JsonContainer, type JsonValue, collectJsonStrings
 
 export type JsonField = readonly [name: string, text: string];
 
-/** The values of an array have their positions as names. */
+/** An array's values are named by their position, counting from 1. */
 export function flattenJsonFields({ keys, values }: JsonContainer): readonly JsonField[] {
-  const own = keys?.map(nameOf);
-  return values.flatMap((value, at): readonly JsonField[] => {
-    const name = own?.[at] ?? String(at + 1);
-    // Anki's tools put the sides of a note into `fields`.
-    const isNested = own && isJsonContainer(value) && (value.keys !== null || name === 'fields');
-    if (!isNested) return [[name, textOf(value, name)]];
-    return flattenJsonFields(value).map(([inner, text]) => {
-      const namesSide =
+  const names = keys?.map(normaliseKey);
+  return values.flatMap((value, index): readonly JsonField[] => {
+    const name = names?.[index] ?? String(index + 1);
+    // Anki's tools put a note's sides in `fields`.
+    const isNested = names && isJsonContainer(value) && (value.keys !== null || name === 'fields');
+    if (!isNested) return [[name, toCellText(value, name)]];
+    return flattenJsonFields(value).map(([innerName, text]) => {
+      const shouldUseInnerName =
         !findColumnRole(name) &&
-        findColumnRole(inner) &&
-        !own.includes(inner) &&
-        !(isOptionListName(name) && inner === 'label');
-      return [namesSide ? inner : `${name} ${inner}`, text];
+        findColumnRole(innerName) &&
+        !names.includes(innerName) &&
+        !(isOptionListName(name) && innerName === 'label');
+      return [shouldUseInnerName ? innerName : `${name} ${innerName}`, text];
     });
   });
 }
 
-/** "correctAnswer" and "Correct-Answer" are the same name. */
-const nameOf = (key: string): string =>
+/** Gives "correctAnswer" and "Correct-Answer" the same name. */
+const normaliseKey = (key: string): string =>
   key
     .slice(0, 200)
     .replaceAll(/(\p{Ll})(\p{Lu})|-/gu, '$1 $2')
     .toLowerCase();
 
-function textOf(value: JsonValue, name: string): string {
+function toCellText(value: JsonValue, name: string): string {
   if (!isJsonContainer(value)) return value.replaceAll(/\r\n?/g, '\n').replaceAll('\0', '');
   const items = dropBlankCells(value.values.map((item) => dropBlankCells(collectJsonStrings(item)).join(', ')));
   const role = findColumnRole(name);
-  if (role !== 'tags' && role !== 'topic') return textOf(items.join('\n'), name);
+  if (role !== 'tags' && role !== 'topic') return toCellText(items.join('\n'), name);
   return items.map((tag) => tag.trim().replaceAll(/\s+/g, '-')).join(',');
 }

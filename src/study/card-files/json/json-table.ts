@@ -1,4 +1,4 @@
-/** Turns the cards of a JSON file into a table, so that they go the same way as the rows of a sheet. */
+/** Converts the cards in a JSON file to a table, so that they go through the same steps as a spreadsheet's rows. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { findColumnRole } from '../column-names.ts';
 import { findCommonDeckName } from '../declared-name.ts';
@@ -28,80 +28,93 @@ export async function readJsonTable(
 ): Promise<Result<CardTable, JsonError>> {
   const parsed = parseJson(text);
   if (!parsed.ok) return parsed;
-  const [first] = parsed.value.values;
-  if (isBackupLine(first) || (isJsonContainer(first) && isBackupLine(first.values[0]))) return failed('backup');
-  const { cards, others } = findCardLists(parsed.value);
-  const items = cards.flatMap((list) => list.items.map((item) => ({ item, list })));
+  const [firstValue] = parsed.value.values;
+  if (isBackupLine(firstValue) || (isJsonContainer(firstValue) && isBackupLine(firstValue.values[0])))
+    return failed('backup');
+  const { cards: cardLists, others: otherLists } = findCardLists(parsed.value);
+  const items = cardLists.flatMap((list) => list.items.map((item) => ({ item, list })));
   if (items.length === 0) return failed('noJsonCards');
   if (items.length > MAX_IMPORT_ROWS) return failed('tooManyRows');
   const hasKeys = items.some(({ item }) => isJsonContainer(item) && item.keys);
-  const hasDecks = hasKeys && cards.length > 1;
-  const names: string[] = [];
-  const all: SourceRow[] = [];
-  const remarks: ImportWarning[] = others.map(otherListRemark);
-  for (const [at, { item, list }] of items.entries()) {
-    if (at % 100 === 0) await pause(at / items.length);
+  const hasDecks = hasKeys && cardLists.length > 1;
+  const columnNames: string[] = [];
+  const allRows: SourceRow[] = [];
+  const warnings: ImportWarning[] = otherLists.map(createOtherListWarning);
+  for (const [index, { item, list }] of items.entries()) {
+    if (index % 100 === 0) await pause(index / items.length);
     const fields = isJsonContainer(item) ? flattenJsonFields(item) : [['1', item] as const];
-    const row = { number: at + 1, line: isJsonContainer(item) ? item.line : list.line };
+    const row = { number: index + 1, line: isJsonContainer(item) ? item.line : list.line };
     const texts = fields.map(([, cell]) => cell);
     if (dropBlankCells(texts).length === 0) continue;
     if (!isJsonContainer(item) || hasKeys !== (item.keys !== null)) {
-      remarks.push({ row: { ...row, cells: texts }, kind: 'notCard' });
+      warnings.push({ row: { ...row, cells: texts }, kind: 'notCard' });
     } else {
-      all.push({
+      allRows.push({
         ...row,
-        cells: cellsOf(hasDecks ? withDeck(fields, list) : fields, names),
+        cells: fieldsToCells(hasDecks ? addDeckField(fields, list) : fields, columnNames),
         quiz: parseQuizItem(item),
       });
     }
   }
-  const source = { all, remarks, headers: readHeaders([]), separator: '', separators: [], isMarkdown: false };
-  const rows = hasKeys ? { ...source, keys: names } : { ...source, all: all.map((row) => padded(row, names.length)) };
+  const source = {
+    all: allRows,
+    remarks: warnings,
+    headers: readHeaders([]),
+    separator: '',
+    separators: [],
+    isMarkdown: false,
+  };
+  const parsedRows = hasKeys
+    ? { ...source, keys: columnNames }
+    : { ...source, all: allRows.map((row) => padRow(row, columnNames.length)) };
   return ok({
-    ...buildCardTable(rows, choices),
-    title: findCommonDeckName(cards.map(({ titles }) => titles.join('::'))),
+    ...buildCardTable(parsedRows, choices),
+    title: findCommonDeckName(cardLists.map(({ titles }) => titles.join('::'))),
   });
 }
 
-/** The header or an event of a backup, which an editor may have reformatted. */
+/** Whether a value is the header or an event from a backup, which an editor may have reformatted. */
 function isBackupLine(value: JsonValue | undefined): boolean {
   if (!isJsonContainer(value)) return false;
   const isEvent = ['device', 'seq', 'kind'].every((key) => value.keys?.includes(key));
   return isEvent || getJsonValue(value, 'format') === 'quorum-backup';
 }
 
-const otherListRemark = ({ name, items, line }: JsonCardList): ImportWarning => ({
+const createOtherListWarning = ({ name, items, line }: JsonCardList): ImportWarning => ({
   row: { number: 0, line, cells: items.slice(0, 3).flatMap(collectJsonStrings).slice(0, 10) },
   kind: 'otherList',
   detail: name,
 });
 
-const withDeck = (fields: readonly JsonField[], list: JsonCardList): readonly JsonField[] =>
+const addDeckField = (fields: readonly JsonField[], list: JsonCardList): readonly JsonField[] =>
   fields.some(([name]) => name === 'deck') ? fields : [...fields, ['deck', list.name]];
 
-/** Adds the names that it meets for the first time to `names`. */
-function cellsOf(fields: readonly JsonField[], names: string[]): readonly string[] {
+/** Appends any field name that it hasn't seen before to `columnNames`. */
+function fieldsToCells(fields: readonly JsonField[], columnNames: string[]): readonly string[] {
   const cells: (string | undefined)[] = [];
   for (const [name, text] of fields) {
-    const column = columnOf(name, fields, names);
+    const column = findOrAddColumn(name, fields, columnNames);
     cells[column] = cells[column] ? `${cells[column]}\n${text}` : text;
   }
   return Array.from(cells, (cell) => cell ?? '');
 }
 
-/** One card may call its side "front" and the next one "question". All names beyond the limit share one unread column. */
-function columnOf(name: string, fields: readonly JsonField[], names: string[]): number {
-  const known = names.indexOf(name);
-  if (known >= 0) return known;
-  if (names.length > MAX_IMPORT_COLUMNS) return MAX_IMPORT_COLUMNS;
+/**
+ * Synonyms share a column, because one card may call a side "front" and the next one "question". All names beyond the
+ * column limit share one extra column, which is never read.
+ */
+function findOrAddColumn(name: string, fields: readonly JsonField[], columnNames: string[]): number {
+  const existingColumn = columnNames.indexOf(name);
+  if (existingColumn >= 0) return existingColumn;
+  if (columnNames.length > MAX_IMPORT_COLUMNS) return MAX_IMPORT_COLUMNS;
   const role = findColumnRole(name);
-  const isSynonym = (other: string): boolean =>
-    findColumnRole(other) === role && !fields.some(([own]) => own === other);
-  const synonym = role === 'question' || role === 'answer' ? names.findIndex(isSynonym) : -1;
-  return synonym >= 0 ? synonym : names.push(name) - 1;
+  const isSynonym = (columnName: string): boolean =>
+    findColumnRole(columnName) === role && !fields.some(([fieldName]) => fieldName === columnName);
+  const synonymColumn = role === 'question' || role === 'answer' ? columnNames.findIndex(isSynonym) : -1;
+  return synonymColumn >= 0 ? synonymColumn : columnNames.push(name) - 1;
 }
 
-const padded = (row: SourceRow, width: number): SourceRow => ({
+const padRow = (row: SourceRow, width: number): SourceRow => ({
   ...row,
   cells: Array.from({ length: width }, (_, column) => row.cells[column] ?? ''),
 });

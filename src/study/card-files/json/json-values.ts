@@ -1,85 +1,90 @@
-/** Parses JSON or JSON Lines as people write it, with comments and trailing commas, and keeps every number as it was typed. */
+/**
+ * Parses JSON or JSON Lines leniently, allowing comments and trailing commas. Numbers are kept exactly as they were
+ * typed.
+ */
 import { type ParseErrorCode, printParseErrorCode, visit } from 'jsonc-parser';
 import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_IMPORT_ROWS } from '../limits.ts';
 import { stripCodeFence } from './is-json.ts';
 
-/** A number or a boolean is its text, and `null` is empty. */
+/** Numbers and booleans are represented by their text, and `null` by ''. */
 export type JsonValue = string | JsonContainer;
 
 export interface JsonContainer {
   /** The key of each value, or `null` for an array. */
   readonly keys: string[] | null;
   readonly values: JsonValue[];
-  /** The index of its first line. */
+  /** The index of the line where it starts. */
   readonly line: number;
 }
 
 export interface JsonSyntaxError {
   readonly kind: 'invalidJson';
-  /** Both count from 1. */
+  /** The line and column both count from 1. */
   readonly line: number;
   readonly column: number;
+  /** Whether the error is at the very end of the text, which suggests that it was truncated. */
   readonly isCutOff: boolean;
 }
 
 export type JsonParseError = JsonSyntaxError | 'tooManyRows' | 'noJsonCards';
 
-/** The parser is recursive, and no file of cards comes close to this. */
-const MOST_DEPTH = 50;
-const MOST_VALUES = 20 * MAX_IMPORT_ROWS;
+/** The parser is recursive, so we limit the nesting. No real card file comes close to this. */
+const MAX_DEPTH = 50;
+const MAX_VALUES = 20 * MAX_IMPORT_ROWS;
 
-/** Returns an array of the values at the top level, of which JSON Lines has several. */
+/** Returns an array of the top-level values. JSON Lines has more than one. */
 export function parseJson(text: string): Result<JsonContainer, JsonParseError> {
-  const top: JsonContainer = { keys: null, values: [], line: 0 };
-  const open: JsonContainer[] = [];
+  const root: JsonContainer = { keys: null, values: [], line: 0 };
+  const containerStack: JsonContainer[] = [];
   const source = `[${stripCodeFence(text).replace(/^\uFEFF+/, '')}\n]`;
-  let count = 0;
-  let problem: JsonParseError | undefined;
+  let valueCount = 0;
+  let parseError: JsonParseError | undefined;
   // Throwing is the only way to stop the parser.
   const stop = (error: JsonParseError): never => {
-    problem = error;
+    parseError = error;
     throw new Error('stopped parsing');
   };
-  const add = (value: JsonValue): void =>
-    void (++count > MOST_VALUES ? stop('tooManyRows') : open.at(-1)?.values.push(value));
-  const begin = (keys: JsonContainer['keys'], line: number): void => {
-    const container = count === 0 ? top : { keys, values: [], line };
-    add(container);
-    if (open.push(container) > MOST_DEPTH) stop('noJsonCards');
+  const addValue = (value: JsonValue): void =>
+    void (++valueCount > MAX_VALUES ? stop('tooManyRows') : containerStack.at(-1)?.values.push(value));
+  const openContainer = (keys: JsonContainer['keys'], line: number): void => {
+    const container = valueCount === 0 ? root : { keys, values: [], line };
+    addValue(container);
+    if (containerStack.push(container) > MAX_DEPTH) stop('noJsonCards');
   };
   const onError = (code: ParseErrorCode, offset: number, length: number, line: number, column: number): void => {
-    if (printParseErrorCode(code) === 'CommaExpected' && open.length === 1) return;
-    stop(syntaxError(line, column, offset + length >= source.length - 2));
+    // JSON Lines has no commas between its top-level values.
+    if (printParseErrorCode(code) === 'CommaExpected' && containerStack.length === 1) return;
+    stop(createSyntaxError(line, column, offset + length >= source.length - 2));
   };
   const onArrayEnd = (offset: number, _length: number, line: number, column: number): void => {
-    // A bracket too many would close the array that we have put around the text.
-    if (open.pop() === top && offset < source.length - 1) stop(syntaxError(line, column, false));
+    // An extra closing bracket would close the array that we wrapped around the text.
+    if (containerStack.pop() === root && offset < source.length - 1) stop(createSyntaxError(line, column, false));
   };
   try {
     visit(
       source,
       {
-        onObjectBegin: (_offset, _length, line) => begin([], line),
-        onArrayBegin: (_offset, _length, line) => begin(null, line),
-        onObjectEnd: () => void open.pop(),
+        onObjectBegin: (_offset, _length, line) => openContainer([], line),
+        onArrayBegin: (_offset, _length, line) => openContainer(null, line),
+        onObjectEnd: () => void containerStack.pop(),
         onArrayEnd,
-        onObjectProperty: (key) => void open.at(-1)?.keys?.push(key),
+        onObjectProperty: (key) => void containerStack.at(-1)?.keys?.push(key),
         onLiteralValue: (value: string | number | boolean | null, offset, length) =>
-          add(typeof value === 'number' ? source.slice(offset, offset + length) : String(value ?? '')),
+          addValue(typeof value === 'number' ? source.slice(offset, offset + length) : String(value ?? '')),
         onError,
       },
       { allowTrailingComma: true },
     );
   } catch (error) {
-    if (problem === undefined) throw error;
-    return failed(problem);
+    if (parseError === undefined) throw error;
+    return failed(parseError);
   }
-  return ok(top);
+  return ok(root);
 }
 
-/** The parser counts from 0, and its first line begins with our own bracket. */
-const syntaxError = (line: number, column: number, isCutOff: boolean): JsonSyntaxError => ({
+/** The parser counts from 0, and its first line starts with the bracket that we added. */
+const createSyntaxError = (line: number, column: number, isCutOff: boolean): JsonSyntaxError => ({
   kind: 'invalidJson',
   line: line + 1,
   column: line === 0 ? column : column + 1,
@@ -91,6 +96,6 @@ export const isJsonContainer = (value: JsonValue | undefined): value is JsonCont
 export const getJsonValue = ({ keys, values }: JsonContainer, key: string): JsonValue | undefined =>
   values[keys?.indexOf(key) ?? -1];
 
-/** All the text in a value, in order. */
+/** Returns all the strings in a value, in order. */
 export const collectJsonStrings = (value: JsonValue): readonly string[] =>
   isJsonContainer(value) ? value.values.flatMap(collectJsonStrings) : [value];

@@ -1,49 +1,56 @@
-/** The blocks of a Markdown file, and the cards that a style finds in them. */
+/** Types for the blocks of a Markdown file, and for the cards that each style finds in them. */
 
-/** A leaf of the file's tree. Each line of a paragraph or table is a block, because cards begin and end between lines. */
+/**
+ * A leaf of the file's syntax tree. Each line of a paragraph or table is its own block, because cards can start and end
+ * at any line.
+ */
 export interface MarkdownBlock {
+  /** `head` is a table's header row, `row` is any other table row, and `rule` is a horizontal rule. */
   readonly kind: 'text' | 'heading' | 'code' | 'rule' | 'head' | 'row';
-  /** The number of its first line, counted from 1. */
+  /** The line number of its first line, counting from 1. */
   readonly number: number;
-  /** Its lines as they were typed, without comments. */
+  /** Its source lines, without comments. */
   readonly source: string;
-  /** What it says, without the signs of headings, list items and quotations. Empty for code. */
+  /** Its text, without heading, list or quotation markers. Empty for code. */
   readonly words: string;
-  /** The words with their code and formulas blanked out, so that no sign in them is taken for one of a card. */
+  /** `words` with code and formulas blanked out, so that nothing inside them is mistaken for card syntax. */
   readonly maskedText: string;
-  /** From 1 to 6 for a heading, and otherwise 0. */
+  /** The heading level, from 1 to 6, or 0 if it isn't a heading. */
   readonly level: number;
-  /** How many list items it lies in. */
+  /** The number of list items that it's nested in. */
   readonly depth: number;
-  /** The bullet or number of the item that it begins, or empty. */
+  /** The bullet or number of the list item that it starts, or ''. */
   readonly marker: string;
   readonly isQuoted: boolean;
   readonly emptyLinesAbove: number;
-  /** For the head or a row of a table. */
+  /** The cells, if it's a table row or header row. */
   readonly cells: readonly string[];
 }
 
-/** A card as its file has it, before its pictures are found. */
+/** A card as it appears in its file, before its images are resolved. */
 export interface RawCard {
-  /** All blocks that it is made of, with its labels. */
+  /** All the blocks that make up the card, including its labels. */
   readonly blocks: readonly MarkdownBlock[];
-  /** The names of its fields. */
+  /** Any labels that were removed from its sides, such as "Q:" or a field name. */
   readonly labels?: readonly string[];
   readonly question: string;
-  /** What an earlier release took for the question, if that was something else. */
+  /** The question as an earlier release parsed it, if that was different. */
   readonly formerQuestion?: string;
-  /** The question that its identity comes from, if it must keep the key that an earlier release gave it. */
+  /** The question to derive the card's identity from, if it has to keep the key that an earlier release gave it. */
   readonly keyQuestion?: string;
   readonly answer: string;
-  /** What an earlier release took for the answer, if that had a label or ran on into the next cards. */
+  /** The answer as an earlier release parsed it, if that included a label or ran on into the following cards. */
   readonly formerAnswer?: string;
-  /** Those of its lines that could be either a question or part of an answer. */
+  /** Any of the card's lines that could be either a question or part of an answer. */
   readonly doubtfulLines?: readonly MarkdownBlock[];
   readonly isReversed?: boolean;
-  /** Whether its row has more cells than the head of its table, so that the last ones were joined. */
+  /** Whether its table row has more cells than the header, so that the last ones were joined. */
   readonly isJoined?: boolean;
   readonly tags?: readonly string[];
-  /** The headings above it, in a style where they tell two cards called "Example" apart. They are then its tag too. */
+  /**
+   * The headings above the card, in styles where they distinguish two cards that are both called "Example". They also
+   * become its tag.
+   */
   readonly topic?: string;
 }
 
@@ -54,24 +61,24 @@ export const hasBlankLineAbove = ({ emptyLinesAbove }: MarkdownBlock): boolean =
 export const isTagLine = ({ maskedText }: MarkdownBlock): boolean =>
   maskedText !== '' && maskedText.split(/\s+/).every((word) => /^#[^\s#]/.test(word));
 
-/** The parts of a file, each of which begins with a block that `starts` it. What comes before the first is left out. */
+/** Splits the blocks into groups that each begin where `isStart` is true. Blocks before the first group are dropped. */
 export function splitBlocksAt(
   blocks: readonly MarkdownBlock[],
-  starts: (block: MarkdownBlock, index: number) => boolean,
+  isStart: (block: MarkdownBlock, index: number) => boolean,
 ): readonly (readonly [MarkdownBlock, ...MarkdownBlock[]])[] {
-  const parts: [MarkdownBlock, ...MarkdownBlock[]][] = [];
+  const groups: [MarkdownBlock, ...MarkdownBlock[]][] = [];
   for (const [index, block] of blocks.entries()) {
-    if (starts(block, index)) parts.push([block]);
-    else parts.at(-1)?.push(block);
+    if (isStart(block, index)) groups.push([block]);
+    else groups.at(-1)?.push(block);
   }
-  return parts;
+  return groups;
 }
 
-/** The blocks before the first one that `ends` them. */
+/** Returns the blocks before the first one for which `isEnd` is true. */
 export function takeBlocksUntil(
   blocks: readonly MarkdownBlock[],
-  ends: (block: MarkdownBlock, index: number) => boolean,
+  isEnd: (block: MarkdownBlock, index: number) => boolean,
 ): readonly MarkdownBlock[] {
-  const end = blocks.findIndex(ends);
+  const end = blocks.findIndex(isEnd);
   return end < 0 ? blocks : blocks.slice(0, end);
 }

@@ -1,4 +1,4 @@
-/** The styles in which people write cards in Markdown, and our guess which of them a file has. */
+/** Lists the styles that people use to write cards in Markdown, and guesses which one a file uses. */
 import { listPromptVariants } from '#content/own-cards/own-card.ts';
 import { containsCloze } from '../source-rows.ts';
 import type { MarkdownBlock, RawCard } from './block.ts';
@@ -33,9 +33,9 @@ export type MarkdownStyle = (typeof markdownStyles)[number];
 export type RawCardsByStyle = Readonly<Record<MarkdownStyle, readonly RawCard[]>>;
 
 export const cardFindersByStyle: Readonly<
-  Record<MarkdownStyle, (blocks: readonly MarkdownBlock[], name: string) => readonly RawCard[]>
+  Record<MarkdownStyle, (blocks: readonly MarkdownBlock[], fileName: string) => readonly RawCard[]>
 > = {
-  headings: (blocks, name) => dropBoilerplateSections(name, findHeadingCards(blocks)),
+  headings: (blocks, fileName) => dropBoilerplateSections(fileName, findHeadingCards(blocks)),
   lines: findLineCards,
   labels: (blocks) => (hasObsidianAnkiNotes(blocks) ? findObsidianAnkiCards(blocks) : findLabelledCards(blocks)),
   obsidian: findObsidianCards,
@@ -48,87 +48,119 @@ export const cardFindersByStyle: Readonly<
 };
 
 const isAnswered = ({ question, answer }: RawCard): boolean => answer !== '' || containsCloze(question);
-const answered = (drafts: readonly RawCard[]): number => drafts.filter(isAnswered).length;
+const countAnswered = (rawCards: readonly RawCard[]): number => rawCards.filter(isAnswered).length;
 
-function cardsIn({ question, isReversed }: RawCard): number {
+function countVariants({ question, isReversed }: RawCard): number {
   if (containsCloze(question)) return listPromptVariants(question).length;
   return isReversed ? 2 : 1;
 }
 
-/** How many cards these drafts give, which takes far less time than making them. */
-export const countResultingCards = (drafts: readonly RawCard[]): number =>
-  drafts.filter((draft) => draft.question !== '' && isAnswered(draft)).reduce((sum, draft) => sum + cardsIn(draft), 0);
+/** Counts the cards that these raw cards will produce, which is much faster than building them. */
+export const countResultingCards = (rawCards: readonly RawCard[]): number =>
+  rawCards
+    .filter((rawCard) => rawCard.question !== '' && isAnswered(rawCard))
+    .reduce((sum, rawCard) => sum + countVariants(rawCard), 0);
 
 export const getFrontMatterTags = (frontMatter: string): string =>
   /^tags? ?[:=](.*(?:\n *- .*)*)/im.exec(frontMatter)?.[1]?.slice(0, 1000) ?? '';
 
-/** Whether `==` and `[[` are marks in this file, because it shows other signs of Obsidian or Logseq. */
+/** Whether the file shows other signs of coming from Obsidian or Logseq, in which case `==` and `[[` are markup. */
 export function isFromVault({ blocks, comments, frontMatter }: MarkdownFile, style: MarkdownStyle | null): boolean {
   if (style === 'obsidian' || style === 'tagged' || hasObsidianAnkiNotes(blocks)) return true;
   if (/^(?:aliases|cssclass(?:es)?|sr-due|cards-deck):/m.test(frontMatter)) return true;
   if (/\bflashcards?\b/i.test(getFrontMatterTags(frontMatter))) return true;
   if ([...comments.values()].flat().some((comment) => /^(?:SR:|ID: ?\d)/.test(comment))) return true;
-  return blocks.some((block) => hasDeckTag(block) || VAULT_SIGN.test(block.maskedText));
+  return blocks.some((block) => hasDeckTag(block) || VAULT_SYNTAX_PATTERN.test(block.maskedText));
 }
 
-/** An embedded file, a callout in lower case (GitHub's are in capitals), or a line for the plug-in Obsidian to Anki. */
-const VAULT_SIGN = /!\[\[[^[\]]+\.\w{3,4}(?:\|[^[\]]*)?\]\]|^\[![a-z]+\]|^TARGET DECK\b/;
+/**
+ * Matches an embedded file, a lowercase callout (GitHub's are uppercase), or a line for the Obsidian to Anki plug-in.
+ */
+const VAULT_SYNTAX_PATTERN = /!\[\[[^[\]]+\.\w{3,4}(?:\|[^[\]]*)?\]\]|^\[![a-z]+\]|^TARGET DECK\b/;
 
-/** Returns `null` if no style fits, because half a sentence makes a worse card than none. */
-export function guessMarkdownStyle(name: string, file: MarkdownFile, drafts: RawCardsByStyle): MarkdownStyle | null {
+/** Returns `null` if no style fits, because a card made from half a sentence is worse than no card. */
+export function guessMarkdownStyle(
+  fileName: string,
+  file: MarkdownFile,
+  cardsByStyle: RawCardsByStyle,
+): MarkdownStyle | null {
   const { blocks } = file;
-  const marked = markedStyle(file, drafts);
-  if (marked) return marked;
-  if (isWordList(blocks, drafts.pairs)) return 'pairs';
-  const style = linesAreQuestions(drafts) ? 'lines' : 'headings';
-  const asked = drafts[style];
-  if (drafts.folds.length > answered(asked) / 2) return 'folds';
-  if (askingIn(asked) === 0 && drafts.tables.length >= answered(asked) && hasTableOfCards(blocks)) return 'tables';
-  const sections = style === 'lines' ? asked : findHeadingCards(blocks);
-  return answered(asked) === 0 || isDocument(name, blocks, sections) ? null : style;
+  const explicitStyle = findExplicitStyle(file, cardsByStyle);
+  if (explicitStyle) return explicitStyle;
+  if (isWordList(blocks, cardsByStyle.pairs)) return 'pairs';
+  const style = shouldPreferLineCards(cardsByStyle) ? 'lines' : 'headings';
+  const styleCards = cardsByStyle[style];
+  if (cardsByStyle.folds.length > countAnswered(styleCards) / 2) return 'folds';
+  if (
+    countQuestionsIfMajority(styleCards) === 0 &&
+    cardsByStyle.tables.length >= countAnswered(styleCards) &&
+    hasTableOfCards(blocks)
+  )
+    return 'tables';
+  const sections = style === 'lines' ? styleCards : findHeadingCards(blocks);
+  return countAnswered(styleCards) === 0 || isDocument(fileName, blocks, sections) ? null : style;
 }
 
-/** Answers have lists and bold lines too, so these only win if more of them ask, or if the file has no more than a title. */
-function linesAreQuestions({ headings, lines }: RawCardsByStyle): boolean {
-  if (askingIn(headings) > 0) return headings.length === 1 && askingIn(lines) > 2;
-  return askingIn(lines) > headings.length || (headings.length <= 1 && answered(lines) > 2);
+/**
+ * Answers contain lists and bold lines too, so the `lines` style only beats `headings` if it finds more questions, or
+ * if the file's only heading is a title.
+ */
+function shouldPreferLineCards({ headings, lines }: RawCardsByStyle): boolean {
+  if (countQuestionsIfMajority(headings) > 0) return headings.length === 1 && countQuestionsIfMajority(lines) > 2;
+  return countQuestionsIfMajority(lines) > headings.length || (headings.length <= 1 && countAnswered(lines) > 2);
 }
 
-/** How many of these cards ask, or 0 if they are less than half. */
-function askingIn(drafts: readonly RawCard[]): number {
-  const asking = answered(drafts.filter(({ question }) => isMarkdownQuestion(question)));
-  return asking >= answered(drafts) / 2 ? asking : 0;
+/**
+ * Counts the answered cards that are phrased as questions. Returns 0 if that's less than half of the answered cards.
+ */
+function countQuestionsIfMajority(rawCards: readonly RawCard[]): number {
+  const questionCount = countAnswered(rawCards.filter(({ question }) => isMarkdownQuestion(question)));
+  return questionCount >= countAnswered(rawCards) / 2 ? questionCount : 0;
 }
 
-/** The best of the styles whose signs have no other use than to mark a card, if it finds enough cards. */
-function markedStyle({ blocks, frontMatter }: MarkdownFile, drafts: RawCardsByStyle): MarkdownStyle | undefined {
-  const { labels } = drafts;
-  const headings = linesAreQuestions(drafts) && askingIn(drafts.lines) > 0 ? drafts.lines : drafts.headings;
-  const isDeclared =
+/** Returns the best of the styles whose syntax is only ever used for cards, provided that it finds enough cards. */
+function findExplicitStyle(
+  { blocks, frontMatter }: MarkdownFile,
+  cardsByStyle: RawCardsByStyle,
+): MarkdownStyle | undefined {
+  const { labels } = cardsByStyle;
+  const baselineCards =
+    shouldPreferLineCards(cardsByStyle) && countQuestionsIfMajority(cardsByStyle.lines) > 0
+      ? cardsByStyle.lines
+      : cardsByStyle.headings;
+  const isDeclaredObsidian =
     /\bflashcards?\b/i.test(getFrontMatterTags(frontMatter)) ||
     blocks.some((block) => isObsidianDivider(block) || hasDeckTag(block));
   const styles: readonly MarkdownStyle[] = [
-    ...(answered(labels) >= labels.length / 2 ? (['labels'] as const) : []),
+    ...(countAnswered(labels) >= labels.length / 2 ? (['labels'] as const) : []),
     'slides',
     'tagged',
-    ...(isDeclared || isMostlyObsidian(blocks, drafts) ? (['obsidian'] as const) : []),
+    ...(isDeclaredObsidian || isMostlyObsidian(blocks, cardsByStyle) ? (['obsidian'] as const) : []),
   ];
-  const [best = 'slides'] = styles.toSorted((one, other) => answered(drafts[other]) - answered(drafts[one]));
-  return answered(drafts[best]) > (isDeclared ? 0 : answered(headings) / 4) ? best : undefined;
+  const [bestStyle = 'slides'] = styles.toSorted(
+    (a, b) => countAnswered(cardsByStyle[b]) - countAnswered(cardsByStyle[a]),
+  );
+  return countAnswered(cardsByStyle[bestStyle]) > (isDeclaredObsidian ? 0 : countAnswered(baselineCards) / 4)
+    ? bestStyle
+    : undefined;
 }
 
-/** Prose has colons and highlights too, so without the plug-in's tag or question marks, most of a file must be cards. */
-function isMostlyObsidian(blocks: readonly MarkdownBlock[], drafts: RawCardsByStyle): boolean {
-  const { obsidian, headings } = drafts;
-  const marked = answered(obsidian.filter((draft) => !isProse(draft)));
+/**
+ * Prose has colons and highlights too, so without the plug-in's tag or `?` dividers, most of the file must be cards.
+ */
+function isMostlyObsidian(blocks: readonly MarkdownBlock[], cardsByStyle: RawCardsByStyle): boolean {
+  const { obsidian, headings } = cardsByStyle;
+  const obsidianCardCount = countAnswered(obsidian.filter((rawCard) => !isProse(rawCard)));
   return (
-    marked >= splitIntoPassages(blocks).length / 2 &&
-    marked > 3 * askingIn(headings) &&
-    marked > askingIn(drafts.lines) &&
-    (answered(headings) < 2 || marked > answered(headings) || obsidian.some(({ question }) => question.endsWith('?')))
+    obsidianCardCount >= splitIntoPassages(blocks).length / 2 &&
+    obsidianCardCount > 3 * countQuestionsIfMajority(headings) &&
+    obsidianCardCount > countQuestionsIfMajority(cardsByStyle.lines) &&
+    (countAnswered(headings) < 2 ||
+      obsidianCardCount > countAnswered(headings) ||
+      obsidian.some(({ question }) => question.endsWith('?')))
   );
 }
 
-/** In "Use std::move to cast.", the colons join a name. */
+/** In "Use std::move to cast.", the colons are part of a name rather than a card separator. */
 const isProse = ({ blocks: [block], answer }: RawCard): boolean =>
   /(?:^|\s)[a-z_]+::[a-z_]/.test(block?.maskedText ?? '') && /\s/.test(answer) && answer.endsWith('.');
