@@ -1,6 +1,6 @@
 /**
- * The words of a protocol say what a node has decided in one move, and why. They come from the state of the node
- * and from what it sent, so they stay true when a rule is switched off.
+ * A protocol's narration explains what a node decided in one move, and why. It's derived from the node's state and the
+ * messages the node sent, so it stays true when a rule is disabled.
  */
 import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import type {
@@ -16,32 +16,44 @@ import type {
 import type { World } from '#simulation/simulator/world.ts';
 
 export interface ProtocolNarration<P extends AnyProtocol = AnyProtocol> {
+  /** Explains how the node handled a message. */
   readonly message: (step: NodeMove<P>, message: MessageOf<P>) => MoveNarration;
-  /** These two return `null` if the sentence of the move says all that there is to say. */
+  /** `timer` and `request` return `null` if there's nothing to add to the move's own sentence. */
   readonly timer?: (step: NodeMove<P>, timer: TimerOf<P>) => MoveNarration | null;
   readonly request?: (step: NodeMove<P>, request: RequestOf<P>) => MoveNarration | null;
 }
 
-/** A move in which one node has handled a message, a timer or a request. All names are as within a sentence: "the shop". */
+/**
+ * A move in which one node handled a message, a timer or a request. Node names are in their mid-sentence form, such as
+ * "the shop".
+ */
 export interface NodeMove<P extends AnyProtocol = AnyProtocol> {
+  /** The node that handled the move. */
   readonly self: NodeId;
   readonly name: string;
-  /** Whose message the node has handled. After a timer or a request, it is the node itself. */
+  /** The node that sent the message. For a timer or a request, this is `self`. */
   readonly from: NodeId;
+  /** The name of the node `from`. */
   readonly sender: string;
+  /** Every node's name, indexed by node ID. */
   readonly names: readonly string[];
-  /** The message, as in "A’s request for a vote in term 1". Empty after a timer or a request. */
+  /** The message as a noun phrase, such as "A’s request for a vote in term 1". Empty for a timer or a request. */
   readonly messageNoun: string;
-  /** The sentence of the move, as in "A proposes x". */
+  /** The sentence that describes the move itself, such as "A proposes x". */
   readonly sentence: string;
+  /** The node's state before the move. */
   readonly was: RunningNode<P>;
+  /** The node's state after the move. */
   readonly is: RunningNode<P>;
+  /** The messages that the node sent during the move. */
   readonly sent: readonly MessageOf<P>[];
-  /** What the node has answered its client in this step, if anything. */
+  /** The response that the node gave its client during the move, if any. */
   readonly response: ResponseOf<P> | undefined;
+  /** The whole world after the move. */
   readonly after: World<P>;
-  /** The rule that is switched off, and the options that differ from the protocol’s defaults. */
+  /** The name of the disabled rule, if there is one. */
   readonly broken: string | undefined;
+  /** The options that override the protocol's defaults. */
   readonly options: ExampleOptions;
 }
 
@@ -51,14 +63,14 @@ export interface RunningNode<P extends AnyProtocol> {
   readonly clock: number;
 }
 
-/** A sentence without its full stop. One that is given as plain text is news. */
+/** A sentence without its full stop. A plain string is neither routine nor recurring, so the lab always shows it. */
 export type MoveNarration = string | NarrationSentence;
 
 export interface NarrationSentence {
   readonly text: string;
-  /** The lab leaves it out, unless the reader has made the move. */
+  /** The lab hides a routine sentence, unless the learner made the move by hand or the node's `isInCharge` changed. */
   readonly isRoutine?: boolean;
-  /** Set for what tends to happen again and again, such as a vote or a retry. The lab does not tell it again right away. */
+  /** Groups events that tend to recur, such as votes or retries. The lab skips a topic that it has shown recently. */
   readonly topic?: string;
 }
 
@@ -71,6 +83,6 @@ export const describeIgnoredMessage = (
   reason: string,
 ): NarrationSentence => markRoutine(`${name} ignores ${messageNoun}, because ${reason}`);
 
-/** For an answer that comes too late, or for a second time. */
+/** Describes a reply that the node ignores because it's late or a duplicate. */
 export const describeLateReply = (step: Pick<NodeMove, 'name' | 'messageNoun'>): NarrationSentence =>
   describeIgnoredMessage(step, 'it’s no longer needed');

@@ -1,4 +1,6 @@
-/** The one narrator of the lab and the puzzles. It knows single moves, and nothing about time or screens. */
+/**
+ * The narrator shared by the lab and the puzzles. It describes one move at a time, and is independent of timing and UI.
+ */
 import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import { computeTransition } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
@@ -14,7 +16,7 @@ type AnyConfig = RunConfig<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
 type AnyMove = Move<AnyProtocol>;
 
-/** Which protocol of the catalog runs, and how it is varied. */
+/** Identifies a protocol in the catalog, along with its disabled rule (`broken`) and its option overrides. */
 export interface ProtocolVariant {
   readonly protocol: string;
   readonly broken?: string | undefined;
@@ -22,11 +24,11 @@ export interface ProtocolVariant {
 }
 
 export interface Narrator {
-  /** The nodes as they are called within a sentence. */
+  /** The nodes' names in their mid-sentence form, such as "the shop". */
   readonly names: readonly string[];
-  /** The move itself, as in "The customer pays 20". */
+  /** Describes the move itself, such as "The customer pays 20". */
   readonly sentence: (before: AnyWorld, move: AnyMove) => string;
-  /** What the node that handles the move decides, and why. `null` if `sentence` says all. */
+  /** Explains what the node that handles the move decides, and why. Returns `null` if `sentence` says it all. */
   readonly decision: (before: AnyWorld, move: AnyMove) => NarrationSentence | null;
 }
 
@@ -34,42 +36,52 @@ export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant):
   const { labels } = config.protocol;
   const { size } = config;
   const names = Array.from({ length: size }, (_, node) => labels.nodeNoun?.(node, size) ?? nodeName(config, node));
-  const node = (self: NodeId): string => names[self] ?? '';
-  const named: AnyConfig = { ...config, protocol: { ...config.protocol, labels: { ...labels, node } } };
-  const words = protocolNarrations[variant.protocol];
+  const getNodeName = (self: NodeId): string => names[self] ?? '';
+  const configWithNouns: AnyConfig = {
+    ...config,
+    protocol: { ...config.protocol, labels: { ...labels, node: getNodeName } },
+  };
+  const protocolNarration = protocolNarrations[variant.protocol];
   return {
     names,
-    sentence: (before, move) => capitaliseLeadingThe(moveSentence(named, before, move)),
+    sentence: (before, move) => capitaliseLeadingThe(moveSentence(configWithNouns, before, move)),
     decision: (before, move) => {
       if (move.kind === 'crash' || move.kind === 'restart' || move.kind === 'pause' || move.kind === 'resume') {
         const { verbs, meanings } = nodeFaultPhrases[move.kind];
-        return { text: capitaliseLeadingThe(`${node(move.node)} ${verbs[0]}${meanings[0]}`) };
+        return { text: capitaliseLeadingThe(`${getNodeName(move.node)} ${verbs[0]}${meanings[0]}`) };
       }
-      const step = words && stepOf(named, variant, names, before, move);
-      const telling =
-        step && tell(words, step, move, config.requests[step.self]?.[before.requestsMade[step.self] ?? 0]);
-      if (!telling) return null;
-      const told = typeof telling === 'string' ? { text: telling } : telling;
-      return { ...told, text: capitaliseLeadingThe(told.text) };
+      const step = protocolNarration && buildNodeMove(configWithNouns, variant, names, before, move);
+      const narration =
+        step &&
+        narrateDecision(
+          protocolNarration,
+          step,
+          move,
+          config.requests[step.self]?.[before.requestsMade[step.self] ?? 0],
+        );
+      if (!narration) return null;
+      const sentence = typeof narration === 'string' ? { text: narration } : narration;
+      return { ...sentence, text: capitaliseLeadingThe(sentence.text) };
     },
   };
 }
 
-/** Only an article gets a capital letter at the start of a sentence, because "etcd" keeps its small one. */
+/** Capitalises only a leading "the", because a name such as "etcd" stays lower case at the start of a sentence. */
 export const capitaliseLeadingThe = (text: string): string => text.replace(/^the /, 'The ');
 
-function tell(
-  words: ProtocolNarration,
+function narrateDecision(
+  protocolNarration: ProtocolNarration,
   step: NodeMove,
   move: AnyMove,
   request: unknown,
 ): MoveNarration | null | undefined {
-  if ('packet' in move) return words.message(step, move.packet.message);
-  if (move.kind === 'fire') return words.timer?.(step, move.timer);
-  return move.kind === 'request' ? words.request?.(step, request) : null;
+  if ('packet' in move) return protocolNarration.message(step, move.packet.message);
+  if (move.kind === 'fire') return protocolNarration.timer?.(step, move.timer);
+  return move.kind === 'request' ? protocolNarration.request?.(step, request) : null;
 }
 
-function stepOf(
+/** Applies the move and collects the details that a narration needs. Returns `null` if no node handles the move. */
+function buildNodeMove(
   config: AnyConfig,
   { broken, options = {} }: ProtocolVariant,
   names: readonly string[],

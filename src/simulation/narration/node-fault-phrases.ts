@@ -1,4 +1,7 @@
-/** A fault of nodes and what it means, which is the same in all protocols: first for one node, and then for several. */
+/**
+ * Phrases for node faults, shared by all protocols. `verbs` names the fault, and `meanings` continues the sentence with
+ * its consequence. Each pair is `[singular, plural]`.
+ */
 export const nodeFaultPhrases = {
   crash: {
     verbs: ['crashes', 'crash'],

@@ -31,7 +31,9 @@ import { twoVersionsNarration } from './protocols/two-versions.ts';
 import { versionVectorsNarration } from './protocols/version-vectors.ts';
 import { zooKeeperNarration } from './protocols/zookeeper.ts';
 
-/** The words of each protocol, by its id in the catalog. A protocol without any is told by the sentences of its moves. */
+/**
+ * Each protocol's narration, keyed by its catalog ID. A protocol without one falls back on its moves' own sentences.
+ */
 export const protocolNarrations: Readonly<Record<string, ProtocolNarration>> = {
   'request-response': requestResponseNarration,
   outbox: outboxNarration,

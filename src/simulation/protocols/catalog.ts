@@ -1,4 +1,4 @@
-/** Every protocol in the app, by id. The code of a protocol is only loaded when somebody asks for it. */
+/** Every protocol in the app, keyed by ID. Each protocol's code is loaded on demand. */
 import type { CatalogEntry } from './kit/catalog-entry.ts';
 
 export const protocolCatalog: Readonly<Record<string, () => Promise<CatalogEntry>>> = {

@@ -1,20 +1,20 @@
 /**
- * Links hold a digest of a state. Where the form of a protocol's state has changed since a release while its moves
- * stayed the same, this gives the state as that release wrote it, so that its links still open.
+ * A shared link contains a digest of a state. If a protocol's state format has changed since a release but its moves
+ * haven't, this module converts the state back to that release's format, so that old links still open.
  */
 import type { EtcdWatchDurable } from './etcd-watch/protocol.ts';
 import { shortDigest } from '#simulation/simulator/digest.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
-/** Whether `end` is the digest of this state, in this release or an earlier one. */
+/** Whether `digest` matches this state, in either the current format or a legacy one. */
 export function matchesStateDigest<State>(
   system: Pick<System<State, never>, 'toJson'>,
   state: State,
-  end: string,
+  digest: string,
 ): boolean {
-  if (shortDigest(system, state) === end) return true;
+  if (shortDigest(system, state) === digest) return true;
   const json = system.toJson?.(state) ?? state;
-  return isEtcdWatch(json) && shortDigest({}, firstEtcdWatch(json)) === end;
+  return isEtcdWatch(json) && shortDigest({}, toLegacyEtcdWatch(json)) === digest;
 }
 
 interface EtcdWatchJson {
@@ -26,12 +26,19 @@ function isEtcdWatch(json: unknown): json is EtcdWatchJson {
   return typeof durable?.compactedTo === 'number' && Array.isArray(durable.puts);
 }
 
-/** In the first release, the key had the value 0 from revision 1 on, and the watcher's unused disk was at revision 0. */
-function firstEtcdWatch(json: EtcdWatchJson): unknown {
+/**
+ * Converts to the first release's format, where the key had the value 0 from revision 1 onwards, and the watcher's
+ * unused disk was at revision 0.
+ */
+function toLegacyEtcdWatch(json: EtcdWatchJson): unknown {
   const nodes = json.nodes.map((node, self) => {
     const { revision, compactedTo, puts } = node.durable;
-    const first = compactedTo <= 1 ? [{ revision: 1, value: 0 }] : [];
-    return { ...node, durable: { ...node.durable, revision: self === 0 ? revision : 0, puts: [...first, ...puts] } };
+    const initialPuts = compactedTo <= 1 ? [{ revision: 1, value: 0 }] : [];
+    return {
+      ...node,
+      durable: { ...node.durable, revision: self === 0 ? revision : 0, puts: [...initialPuts, ...puts] },
+    };
   });
+  // A missing key is `null` in the current format and 0 in the legacy one, both in nodes and in messages.
   return JSON.parse(JSON.stringify({ ...json, nodes }).replaceAll(/"(value|view)":null/g, '"$1":0'));
 }

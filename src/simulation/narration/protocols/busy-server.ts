@@ -2,6 +2,10 @@ import { formatCount } from '#base/plural.ts';
 import type { BusyServer } from '#simulation/protocols/busy-server/protocol.ts';
 import { markRecurring, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates the busy server. In its state, `working` is the request that the shop is processing, and `calling` is the
+ * attempt that a customer is waiting on.
+ */
 export const busyServerNarration: ProtocolNarration<BusyServer> = {
   message: ({ name, names, sender, messageNoun, was, response }, { kind, attempt }) => {
     if (kind === 'answer') {
@@ -20,9 +24,11 @@ export const busyServerNarration: ProtocolNarration<BusyServer> = {
       if (response) return `${name} gives up, because every attempt timed out`;
       return calling && markRecurring(`${name} sends try ${calling.attempt}, because no reply arrived in time`);
     }
-    const skipped = was.volatile.queue.length - queue.length - (working ? 1 : 0);
-    const skips = skipped > 0 ? `, skips ${formatCount(skipped, 'expired request')},` : '';
-    const next = working ? `starts on ${names[working.customer]}’s try ${working.attempt}` : 'has nothing left to do';
-    return `${name} replies to ${names[was.volatile.working?.customer ?? 0]}${skips} and ${next}`;
+    const skippedCount = was.volatile.queue.length - queue.length - (working ? 1 : 0);
+    const skipClause = skippedCount > 0 ? `, skips ${formatCount(skippedCount, 'expired request')},` : '';
+    const nextAction = working
+      ? `starts on ${names[working.customer]}’s try ${working.attempt}`
+      : 'has nothing left to do';
+    return `${name} replies to ${names[was.volatile.working?.customer ?? 0]}${skipClause} and ${nextAction}`;
   },
 };

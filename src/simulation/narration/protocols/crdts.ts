@@ -1,4 +1,4 @@
-/** The replicated data types: what a replica makes of the state or the increment that another one sends. */
+/** Narrations for the CRDTs, which explain how a replica handles a local update, or a peer's state or increment. */
 import { formatList } from '#base/format-list.ts';
 import { gCounter } from '#simulation/protocols/g-counter/protocol.ts';
 import type { CrdtProtocol, StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
@@ -20,10 +20,10 @@ import {
   type NarrationSentence,
 } from '#simulation/narration/move-narration.ts';
 
-const nothingNew = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): NarrationSentence =>
+const describeNoChange = ({ name, sender }: Pick<NodeMove, 'name' | 'sender'>): NarrationSentence =>
   markRoutine(`${name} keeps its value, because nothing in ${sender}’s state changes it`);
 
-function counterWords<State, Update>({
+function createCounterNarration<State, Update>({
   value,
 }: StateBasedCrdt<State, Update>): ProtocolNarration<CrdtProtocol<State, Update>> {
   return {
@@ -41,62 +41,63 @@ function counterWords<State, Update>({
   };
 }
 
-/** `whyGone` says why an element that is added stays out of the set. */
-function setWords<State extends { readonly removed: readonly string[] }>(
+/** `explainAbsence` gives the reason why an element can still be missing from the set after it's been added. */
+function createSetNarration<State extends { readonly removed: readonly string[] }>(
   { value }: StateBasedCrdt<State, SetUpdate>,
-  whyGone: (element: string) => string,
+  explainAbsence: (element: string) => string,
 ): ProtocolNarration<CrdtProtocol<State, SetUpdate>> {
-  const elements = (state: State): readonly string[] => value(state) as readonly string[];
+  const listElements = (state: State): readonly string[] => value(state) as readonly string[];
   return {
     message: (step) => {
       const { name, sender, was, is } = step;
-      const earlier = elements(was.durable.state);
-      const now = elements(is.durable.state);
-      const lost = formatList(earlier.filter((element) => !now.includes(element)));
-      const gained = formatList(now.filter((element) => !earlier.includes(element)));
-      if (lost) {
-        return `${name} drops ${lost}${gained && ` and adds ${gained}`}, because ${sender}’s state marks ${lost} as removed`;
+      const elementsBefore = listElements(was.durable.state);
+      const elementsAfter = listElements(is.durable.state);
+      const removedText = formatList(elementsBefore.filter((element) => !elementsAfter.includes(element)));
+      const addedText = formatList(elementsAfter.filter((element) => !elementsBefore.includes(element)));
+      if (removedText) {
+        return `${name} drops ${removedText}${addedText && ` and adds ${addedText}`}, because ${sender}’s state marks ${removedText} as removed`;
       }
-      if (gained) return `${name} adds ${gained}, because ${sender} has an add that ${name} knows no removal for`;
+      if (addedText) return `${name} adds ${addedText}, because ${sender} has an add that ${name} knows no removal for`;
       if (is.durable.state.removed.length > was.durable.state.removed.length) {
         return `${name} keeps its value, but adds a tombstone, because ${sender}’s state has a removal`;
       }
+      // The value and the tombstones are unchanged, so a larger state means that the replica learned of another add.
       return JSON.stringify(is.durable.state).length > JSON.stringify(was.durable.state).length
         ? markRoutine(
             `${name} shows the same as before, but now knows of another addition, because ${sender}’s state has it`,
           )
-        : nothingNew(step);
+        : describeNoChange(step);
     },
     request: ({ name, was, is }, { kind, element }) => {
-      const [had, has] = [was, is].map(({ durable }) => elements(durable.state).includes(element));
-      if (kind === 'remove') return had ? `${name} removes ${element}` : `${name} has no ${element} to remove`;
-      return has
+      const [hadElement, hasElement] = [was, is].map(({ durable }) => listElements(durable.state).includes(element));
+      if (kind === 'remove') return hadElement ? `${name} removes ${element}` : `${name} has no ${element} to remove`;
+      return hasElement
         ? `${name} adds ${element}`
-        : `${name} still shows no ${element} after adding it, because ${whyGone(element)}`;
+        : `${name} still shows no ${element} after adding it, because ${explainAbsence(element)}`;
     },
   };
 }
 
-export const gCounterNarration = counterWords(gCounter());
-export const pnCounterNarration = counterWords(pnCounter());
-export const twoPhaseSetNarration = setWords<TwoPhaseSetState>(
+export const gCounterNarration = createCounterNarration(gCounter());
+export const pnCounterNarration = createCounterNarration(pnCounter());
+export const twoPhaseSetNarration = createSetNarration<TwoPhaseSetState>(
   twoPhaseSet(),
   (element) => `${element}’s tombstone wins over every add`,
 );
-export const orSetNarration = setWords<OrSetState>(
+export const orSetNarration = createSetNarration<OrSetState>(
   orSet(),
   () => 'the add gets a tag that’s already marked as removed',
 );
 
-const textAt = ({ broken, is }: NodeMove<CrdtProtocol<TextState, TextUpdate>>): string =>
+const quoteCurrentText = ({ broken, is }: NodeMove<CrdtProtocol<TextState, TextUpdate>>): string =>
   `“${String(textCrdt(broken as SharedTextBrokenRule | undefined).value(is.durable.state))}”`;
 
 export const sharedTextNarration: ProtocolNarration<CrdtProtocol<TextState, TextUpdate>> = {
   message: (step) =>
     step.is.durable.state.length === step.was.durable.state.length
-      ? nothingNew(step)
-      : `${step.name} now shows ${textAt(step)}, because it merges ${step.sender}’s changes`,
-  request: (step) => `${step.name} now shows ${textAt(step)}, after a local edit`,
+      ? describeNoChange(step)
+      : `${step.name} now shows ${quoteCurrentText(step)}, because it merges ${step.sender}’s changes`,
+  request: (step) => `${step.name} now shows ${quoteCurrentText(step)}, after a local edit`,
 };
 
 export const operationCounterNarration: ProtocolNarration<OperationCounter> = {

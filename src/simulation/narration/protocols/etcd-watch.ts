@@ -10,8 +10,9 @@ import {
 export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
+    // `view` is the value that the watcher sees, and `next` is the revision that it watches from.
     const { view, next } = is.volatile;
-    const isNews = is.volatile !== was.volatile;
+    const hasStateChanged = is.volatile !== was.volatile;
     const [reply] = sent;
     switch (message.kind) {
       case 'watch':
@@ -30,17 +31,17 @@ export const etcdWatchNarration: ProtocolNarration<EtcdWatch> = {
           `${name} sends the current value with revision ${is.durable.revision}, because a read needs no history`,
         );
       case 'events':
-        if (isNews) {
+        if (hasStateChanged) {
           return `${name} now sees ${view}, because ${sender} reports that change, and watches from revision ${next}`;
         }
         return markRoutine(`${name} keeps its value, because ${sender}’s response has no change it’s waiting for`);
       case 'compacted':
         if (reply) return markRecurring(`${name} asks for the current value, because the changes it missed are gone`);
-        return isNews
+        return hasStateChanged
           ? `${name} skips to revision ${next} without reading the value, because the changes before it are gone`
           : describeIgnoredMessage(step, 'it has already caught up');
       case 'value':
-        return isNews
+        return hasStateChanged
           ? `${name} now sees ${view} and watches from revision ${next}, because the value includes all earlier changes`
           : describeIgnoredMessage(step, 'it has already seen that revision');
     }

@@ -1,6 +1,10 @@
 import type { Gossip } from '#simulation/protocols/gossip/protocol.ts';
 import { describeIgnoredMessage, markRoutine, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates gossip. In its state, `knows` is true once a node has heard the rumour, and `tells` is true while it's
+ * spreading the rumour.
+ */
 export const gossipNarration: ProtocolNarration<Gossip> = {
   message: (step, { kind }) => {
     const { name, sender, was } = step;

@@ -23,6 +23,7 @@ export const leaseElectionNarration: ProtocolNarration<LeaseElection> = {
       return `${name} gives the Lease to ${sender}, ${reason} since ${sender} read it`;
     }
     if (is.volatile === was.volatile) return describeIgnoredMessage(step, 'it has already seen that version');
+    // `leads` is the Lease transition that made this candidate the leader, or `null` if it isn't the leader.
     if (was.volatile.leads === null && is.volatile.leads !== null) {
       return `${name} becomes leader, because the Lease now has its name`;
     }

@@ -13,6 +13,7 @@ import {
 export const replicaSetNarration: ProtocolNarration<ReplicaSet> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
+    // `writing` is the write that the controller is waiting for the API server to confirm.
     const { cache, writing } = is.volatile;
     switch (message.kind) {
       case 'list':
@@ -25,7 +26,7 @@ export const replicaSetNarration: ProtocolNarration<ReplicaSet> = {
           : `${name} ${message.verb}s ${message.pod}, because ${sender} asked it to, and notifies the cache`;
       case 'read':
         return markRoutine(
-          `${name} returns “${podsText(cache)}”, because it only knows its own copy, which is at version ${cache?.version}`,
+          `${name} returns “${formatPodCount(cache)}”, because it only knows its own copy, which is at version ${cache?.version}`,
         );
       case 'listed':
       case 'event':
@@ -34,11 +35,11 @@ export const replicaSetNarration: ProtocolNarration<ReplicaSet> = {
         }
         if (cache === was.volatile.cache) return describeIgnoredMessage(step, 'its copy is at least as new');
         if (message.kind === 'listed') {
-          return `${name} now has ${podsText(cache)}, because ${sender}’s list is newer than its copy`;
+          return `${name} now has ${formatPodCount(cache)}, because ${sender}’s list is newer than its copy`;
         }
         return `${name} ${message.verb === 'create' ? 'adds' : 'drops'} ${message.pod}, because ${sender} reports that it was ${message.verb}d`;
       case 'cached':
-        return reconciles(step, message);
+        return describeReconciliation(step, message);
       case 'news':
         return sent.length > 0
           ? `${name} asks to create ${writing?.pod}, because it has heard that a pod was deleted`
@@ -50,21 +51,26 @@ export const replicaSetNarration: ProtocolNarration<ReplicaSet> = {
           : markRoutine(`${name} stops waiting, because ${sender} confirms that ${message.pod} was ${message.verb}d`);
     }
   },
-  request: ({ sentence, sent: [news] }) =>
-    news?.kind === 'event' ? `${sentence}, so the API server reports that ${news.pod} is gone` : null,
+  request: ({ sentence, sent: [message] }) =>
+    message?.kind === 'event' ? `${sentence}, so the API server reports that ${message.pod} is gone` : null,
 };
 
-const podsText = (list: PodList | null): string => formatCount(list?.pods.length ?? 0, 'pod');
+const formatPodCount = (list: PodList | null): string => formatCount(list?.pods.length ?? 0, 'pod');
 
-function reconciles({ name, sender, was, sent: [write], broken }: NodeMove<ReplicaSet>, list: PodList): MoveNarration {
-  const shows = `${sender} shows ${podsText(list)}`;
+/** Explains what the controller does with the list of pods that it has read from the cache. */
+function describeReconciliation(
+  { name, sender, was, sent: [write], broken }: NodeMove<ReplicaSet>,
+  list: PodList,
+): MoveNarration {
+  const cacheClause = `${sender} shows ${formatPodCount(list)}`;
   if (write?.kind === 'write') {
-    return `${name} asks to ${write.verb} ${write.pod}, because ${shows}, and it wants ${write.verb === 'create' ? 'more' : 'fewer'}`;
+    return `${name} asks to ${write.verb} ${write.pod}, because ${cacheClause}, and it wants ${write.verb === 'create' ? 'more' : 'fewer'}`;
   }
   if (was.volatile.writing)
     return markRoutine(`${name} does nothing yet, because it’s still waiting for its last write`);
+  // `wrote` is the store version that the controller's last write created.
   if (list.version < was.volatile.wrote && broken !== 'readsOldCache') {
     return markRoutine(`${name} does nothing yet, because ${sender}’s reply is older than its own last write`);
   }
-  return markRoutine(`${name} does nothing, because ${shows}, which is what it wants`);
+  return markRoutine(`${name} does nothing, because ${cacheClause}, which is what it wants`);
 }

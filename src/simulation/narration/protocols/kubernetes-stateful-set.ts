@@ -14,7 +14,7 @@ export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
     if (message.kind === 'stopped') {
       return db0 === was.durable.db0
         ? describeLateReply(step)
-        : `${name} ${creates(step)}, because ${sender} confirms that the old pod has stopped`;
+        : `${name} ${describePodCreation(step)}, because ${sender} confirms that the old pod has stopped`;
     }
     if (message.kind === 'heartbeat') {
       if (db0?.node !== from) {
@@ -30,14 +30,15 @@ export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
       );
     }
     if (is.volatile === was.volatile) return describeIgnoredMessage(step, 'that order is stale');
-    const ran = was.volatile.runs;
-    const runs = is.volatile.runs;
-    if (runs === ran) {
+    // `runs` is the UID of the pod that the kubelet is running, or `null` if there isn't one.
+    const uidBefore = was.volatile.runs;
+    const uidAfter = is.volatile.runs;
+    if (uidAfter === uidBefore) {
       return markRoutine(
-        `${name} ${runs === null ? 'stays idle' : `keeps running db-0 #${runs}`}, because ${sender} requests no change`,
+        `${name} ${uidAfter === null ? 'stays idle' : `keeps running db-0 #${uidAfter}`}, because ${sender} requests no change`,
       );
     }
-    return `${name} ${runs === null ? `stops db-0 #${ran}` : `starts db-0 #${runs}`}, because ${sender} tells it to`;
+    return `${name} ${uidAfter === null ? `stops db-0 #${uidBefore}` : `starts db-0 #${uidAfter}`}, because ${sender} tells it to`;
   },
   timer: (step, timer) => {
     const { sentence, was, is } = step;
@@ -52,11 +53,11 @@ export const statefulSetNarration: ProtocolNarration<StatefulSet> = {
     if (!db0) return null;
     return db0.uid === was.durable.db0?.uid
       ? `${sentence}, but ${name} waits until ${names[db0.node ?? 0]} confirms that the pod has stopped`
-      : `${sentence}, so ${name} ${creates(step)} without waiting for anyone`;
+      : `${sentence}, so ${name} ${describePodCreation(step)} without waiting for anyone`;
   },
 };
 
-function creates({
+function describePodCreation({
   names,
   is: {
     durable: { db0 },

@@ -6,15 +6,17 @@ import {
 import { describeIgnoredMessage, markRecurring, type ProtocolNarration } from '#simulation/narration/move-narration.ts';
 
 export const lastWriterWinsNarration: ProtocolNarration<LastWriterWins> = {
-  message: (step, { register: theirs }) => {
+  message: (step, { register: incoming }) => {
     const { name, sender, was, is } = step;
-    const own = was.durable.register;
-    if (own === null) return `${name} stores ${sender}’s ${theirs.value}, because it has no value yet`;
-    if (own.stamp.every((part, at) => part === theirs.stamp[at]))
+    const local = was.durable.register;
+    if (local === null) return `${name} stores ${sender}’s ${incoming.value}, because it has no value yet`;
+    if (local.stamp.every((component, index) => component === incoming.stamp[index]))
       return describeIgnoredMessage(step, 'it already has that write');
-    return is.durable.register === own
-      ? markRecurring(`${name} keeps ${own.value} and drops ${theirs.value}, because ${whyWins(own, theirs)}`)
-      : `${name} replaces ${own.value} with ${theirs.value}, because ${whyWins(theirs, own)}`;
+    return is.durable.register === local
+      ? markRecurring(
+          `${name} keeps ${local.value} and drops ${incoming.value}, because ${explainWinner(local, incoming)}`,
+        )
+      : `${name} replaces ${local.value} with ${incoming.value}, because ${explainWinner(incoming, local)}`;
   },
   request: ({ name, sentence, was, is, response }) => {
     const { register } = is.durable;
@@ -26,8 +28,9 @@ export const lastWriterWinsNarration: ProtocolNarration<LastWriterWins> = {
   },
 };
 
-function whyWins({ stamp }: TimestampedValue, { stamp: loser }: TimestampedValue): string {
-  return stamp[0] === loser[0] && stamp[1] === loser[1]
-    ? `both have timestamp ${formatWriteTimestamp(stamp)}, and ties go to the writer whose name sorts last`
-    : `timestamp ${formatWriteTimestamp(stamp)} is later than ${formatWriteTimestamp(loser)}`;
+function explainWinner({ stamp: winningStamp }: TimestampedValue, { stamp: losingStamp }: TimestampedValue): string {
+  // A timestamp is `[time, count, writer]`, so if the first two are equal, the writer breaks the tie.
+  return winningStamp[0] === losingStamp[0] && winningStamp[1] === losingStamp[1]
+    ? `both have timestamp ${formatWriteTimestamp(winningStamp)}, and ties go to the writer whose name sorts last`
+    : `timestamp ${formatWriteTimestamp(winningStamp)} is later than ${formatWriteTimestamp(losingStamp)}`;
 }

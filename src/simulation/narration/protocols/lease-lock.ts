@@ -14,13 +14,13 @@ export const leaseLockNarration: ProtocolNarration<LeaseLock> = {
     const { name, sender, was, is, response } = step;
     switch (message.kind) {
       case 'Acquire':
-        return askedForLock(step);
+        return describeLockRequest(step);
       case 'Release':
         return was.durable.lease !== null && is.durable.lease === null
           ? `${name} frees the lock, because ${sender} has released it`
           : describeIgnoredMessage(step, 'that lease has already ended');
       case 'Write':
-        return askedToWrite(step, message.value, message.token);
+        return describeWriteRequest(step, message.value, message.token);
       case 'Granted':
         if (is.volatile === was.volatile) return describeLateReply(step);
         return is.clock < is.volatile.ends
@@ -39,7 +39,7 @@ export const leaseLockNarration: ProtocolNarration<LeaseLock> = {
   },
 };
 
-function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): MoveNarration {
+function describeLockRequest({ name, names, sender, was, is, sent }: NodeMove<LeaseLock>): MoveNarration {
   const { lease, token } = was.durable;
   if (lease && sent.length === 0) {
     return markRoutine(
@@ -52,14 +52,15 @@ function askedForLock({ name, names, sender, was, is, sent }: NodeMove<LeaseLock
   return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
 }
 
-function askedToWrite(step: NodeMove<LeaseLock>, value: string, token: number): MoveNarration {
+function describeWriteRequest(step: NodeMove<LeaseLock>, value: string, token: number): MoveNarration {
   const { name, sender, was, sent, broken, options } = step;
-  const write = `${sender}’s write of ${value} with token ${token}`;
-  const { highest } = was.durable;
-  if (sent[0]?.kind === 'Refused') return markRecurring(`${name} rejects ${write}, because it has seen a higher token`);
+  const writeText = `${sender}’s write of ${value} with token ${token}`;
+  const { highest: highestToken } = was.durable;
+  if (sent[0]?.kind === 'Refused')
+    return markRecurring(`${name} rejects ${writeText}, because it has seen a higher token`);
   if (broken === 'noFencingToken' || options['comparesTokens'] === false) {
     return markRecurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
   }
-  const reason = token < highest ? `it has forgotten token ${highest}` : 'it hasn’t seen a higher token';
-  return markRecurring(`${name} accepts ${write}, because ${reason}`);
+  const reason = token < highestToken ? `it has forgotten token ${highestToken}` : 'it hasn’t seen a higher token';
+  return markRecurring(`${name} accepts ${writeText}, because ${reason}`);
 }

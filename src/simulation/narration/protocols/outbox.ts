@@ -21,6 +21,7 @@ export const outboxNarration: ProtocolNarration<Outbox> = {
           ? `${name} doesn’t pack ${message.order} again, because it recognises the order`
           : `${name} packs ${message.order} again, because it doesn’t check for duplicates`;
       case 'done':
+        // `place` is the event's zero-based index in the queue.
         return is.durable === was.durable
           ? describeLateReply(step)
           : `${name} is done with event ${message.place + 1}, because ${sender} acknowledges it`;

@@ -19,10 +19,10 @@ export const paxosNarration: ProtocolNarration<Paxos> = {
     switch (message.kind) {
       case 'Prepare':
       case 'Accept':
-        return asAcceptor(step, message);
+        return describeAcceptorStep(step, message);
       case 'Promise':
       case 'Accepted':
-        return asProposer(step, message);
+        return describeProposerStep(step, message);
       case 'Reject':
         return message.ballot === was.durable.ballot
           ? `${name} abandons ballot ${message.ballot}, because ${sender} has promised the higher ballot ${message.promised}`
@@ -31,6 +31,7 @@ export const paxosNarration: ProtocolNarration<Paxos> = {
         if (was.volatile.chosen !== null) {
           return `${name} rejects ${sender}’s ${message.value}, because ${was.volatile.chosen} is already chosen`;
         }
+        // `wants` holds the value that the node is already trying to propose.
         return was.durable.wants
           ? markRecurring(
               `${name} doesn’t act on ${sender}’s request, because it’s already working on ${was.durable.wants.value}`,
@@ -42,13 +43,15 @@ export const paxosNarration: ProtocolNarration<Paxos> = {
           : `${name} learns that ${message.value} is chosen, because ${sender} announces it`;
     }
   },
-  request: (step) => proposes(step),
-  timer: (step, timer) => (timer === 'retry' ? proposes(step) : null),
+  request: (step) => describeProposal(step),
+  timer: (step, timer) => (timer === 'retry' ? describeProposal(step) : null),
 };
 
-const promisedBy = ({ durable, volatile }: RunningNode<Paxos>): number => volatile.promised ?? durable.promised;
+/** An acceptor that doesn't persist its promises keeps them in memory instead. */
+const getPromisedBallot = ({ durable, volatile }: RunningNode<Paxos>): number => volatile.promised ?? durable.promised;
 
-function proposes({ name, sentence, was, is, sent }: NodeMove<Paxos>): MoveNarration | null {
+function describeProposal({ name, sentence, was, is, sent }: NodeMove<Paxos>): MoveNarration | null {
+  // `begun` counts the ballots that this proposer has started.
   if (is.durable.begun > was.durable.begun) {
     return is.volatile.chosen === null
       ? `${sentence}, and asks the others for promises in ballot ${is.durable.ballot}`
@@ -59,27 +62,27 @@ function proposes({ name, sentence, was, is, sent }: NodeMove<Paxos>): MoveNarra
     : null;
 }
 
-function asAcceptor(
+function describeAcceptorStep(
   step: NodeMove<Paxos>,
   message: Extract<PaxosMessage, { kind: 'Prepare' | 'Accept' }>,
 ): MoveNarration {
   const { name, sender, was, sent } = step;
-  const promised = promisedBy(was);
-  const ballot = `${sender}’s ballot ${message.ballot}`;
+  const promised = getPromisedBallot(was);
+  const ballotText = `${sender}’s ballot ${message.ballot}`;
   if (sent[0]?.kind === 'Reject') {
-    return markRecurring(`${name} rejects ${ballot}, because it has promised the higher ballot ${promised}`);
+    return markRecurring(`${name} rejects ${ballotText}, because it has promised the higher ballot ${promised}`);
   }
   const reason =
     message.ballot < promised
       ? `although it has promised ballot ${promised}`
       : `because it ${was.volatile.promised === undefined && step.broken === undefined ? 'has made' : 'remembers'} no promise to a higher ballot`;
-  if (message.kind === 'Accept') return markRecurring(`${name} accepts ${message.value} in ${ballot}, ${reason}`);
+  if (message.kind === 'Accept') return markRecurring(`${name} accepts ${message.value} in ${ballotText}, ${reason}`);
   const { accepted } = was.durable;
-  const report = accepted ? `, and reports that it accepted ${accepted.value}` : '';
-  return markRecurring(`${name} gives ${sender} its promise for ballot ${message.ballot}, ${reason}${report}`);
+  const reportClause = accepted ? `, and reports that it accepted ${accepted.value}` : '';
+  return markRecurring(`${name} gives ${sender} its promise for ballot ${message.ballot}, ${reason}${reportClause}`);
 }
 
-function asProposer(
+function describeProposerStep(
   step: NodeMove<Paxos>,
   message: Extract<PaxosMessage, { kind: 'Promise' | 'Accepted' }>,
 ): MoveNarration {
@@ -92,16 +95,16 @@ function asProposer(
   if (is.volatile.phase === phase) {
     return markRoutine(`${name} keeps waiting, because no majority has ${isPromise ? 'promised' : 'accepted'} yet`);
   }
-  const who = formatList([...answers, from].toSorted((one, other) => one - other).map((node) => names[node] ?? ''));
-  const request = sent.find((each) => each.kind === 'Accept');
-  if (!isPromise || !request) {
-    return `${name} knows that ${is.volatile.chosen} is chosen, because ${who} accepted it, and they’re a majority`;
+  const quorumNames = formatList([...answers, from].toSorted((a, b) => a - b).map((node) => names[node] ?? ''));
+  const acceptRequest = sent.find((sentMessage) => sentMessage.kind === 'Accept');
+  if (!isPromise || !acceptRequest) {
+    return `${name} knows that ${is.volatile.chosen} is chosen, because ${quorumNames} accepted it, and they’re a majority`;
   }
-  const asks = `${who} have promised, so ${name} asks everyone to accept ${request.value}`;
+  const requestClause = `${quorumNames} have promised, so ${name} asks everyone to accept ${acceptRequest.value}`;
   if (!message.accepted && !was.volatile.proposal) {
-    return `${asks}, its own value, because no promise has reported another`;
+    return `${requestClause}, its own value, because no promise has reported another`;
   }
-  return request.value === was.durable.wants?.value && step.broken === 'proposersIgnorePromisedValues'
-    ? `${asks}, whatever they accepted before`
-    : `${asks}, the highest-ballot value they reported`;
+  return acceptRequest.value === was.durable.wants?.value && step.broken === 'proposersIgnorePromisedValues'
+    ? `${requestClause}, whatever they accepted before`
+    : `${requestClause}, the highest-ballot value they reported`;
 }

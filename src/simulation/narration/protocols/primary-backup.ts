@@ -10,6 +10,11 @@ import {
   type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates primary-backup replication. While a backup is trying to become primary, `shown` holds the logs that it has
+ * collected. Otherwise it's `null`. `open` is a client's pending write, and `unanswered` lists the writes that the
+ * primary hasn't acknowledged yet.
+ */
 export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
   message: (step, message) => {
     const { name, sender, was, is, sent } = step;
@@ -29,8 +34,8 @@ export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
           : describeLateReply(step);
       case 'replicate':
         return sent.length === 0
-          ? describeIgnoredMessage(step, `it’s already in epoch ${epochOf(step)}`)
-          : follows(step, message.epoch);
+          ? describeIgnoredMessage(step, `it’s already in epoch ${getEpochBeforeMove(step)}`)
+          : describeLogAdoption(step, message.epoch);
       case 'replicated':
         if (isAcknowledged) return `${name} acknowledges the write, because with ${sender}, enough replicas have it`;
         if (!was.durable.isPrimary || message.epoch !== was.durable.epoch) {
@@ -41,40 +46,41 @@ export const primaryBackupNarration: ProtocolNarration<PrimaryBackup> = {
         );
       case 'propose':
         return sent.length === 0
-          ? describeIgnoredMessage(step, `it’s already in epoch ${epochOf(step)}`)
+          ? describeIgnoredMessage(step, `it’s already in epoch ${getEpochBeforeMove(step)}`)
           : `${name} promises to follow ${sender} and sends its log, because epoch ${message.epoch} is the newest it knows`;
       case 'promise':
-        if (was.volatile.shown === null || message.epoch !== epochOf(step)) return describeLateReply(step);
+        if (was.volatile.shown === null || message.epoch !== getEpochBeforeMove(step)) return describeLateReply(step);
         return is.durable.isPrimary
-          ? `${name} becomes the primary with ${logText(is.durable.log)}, because a majority has promised to follow it`
+          ? `${name} becomes the primary with ${describeLog(is.durable.log)}, because a majority has promised to follow it`
           : markRoutine(`${name} keeps waiting, because no majority has promised to follow it yet`);
     }
   },
   timer: ({ name, is }, timer) => {
     if (timer !== 'promote') return null;
     return is.volatile.shown === null
-      ? `${name} makes itself the primary of epoch ${is.durable.epoch} with ${logText(is.durable.log)}, because it needs nobody’s consent`
+      ? `${name} makes itself the primary of epoch ${is.durable.epoch} with ${describeLog(is.durable.log)}, because it needs nobody’s consent`
       : markRecurring(`${name} asks the others to follow it, because a new primary needs a majority`);
   },
 };
 
-const epochOf = ({ was }: NodeMove<PrimaryBackup>): number => was.volatile.promised ?? was.durable.epoch;
-const values = (log: readonly LoggedWrite[]): string =>
+/** A replica that doesn't persist its promises keeps the promised epoch in memory. */
+const getEpochBeforeMove = ({ was }: NodeMove<PrimaryBackup>): number => was.volatile.promised ?? was.durable.epoch;
+const formatValues = (log: readonly LoggedWrite[]): string =>
   log.length > 3 ? `${log.length} entries` : formatList(log.map(({ value }) => value));
-const logText = (log: readonly LoggedWrite[]): string =>
-  log.length === 0 ? 'an empty log' : `${values(log)} in its log`;
-const without = (log: readonly LoggedWrite[], other: readonly LoggedWrite[]): readonly LoggedWrite[] =>
-  log.filter(({ operation }) => !other.some((entry) => entry.operation === operation));
+const describeLog = (log: readonly LoggedWrite[]): string =>
+  log.length === 0 ? 'an empty log' : `${formatValues(log)} in its log`;
+const subtractEntries = (log: readonly LoggedWrite[], otherLog: readonly LoggedWrite[]): readonly LoggedWrite[] =>
+  log.filter(({ operation }) => !otherLog.some((entry) => entry.operation === operation));
 
-/** A replica has accepted the log of a primary. */
-function follows({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): MoveNarration {
-  const lost = without(was.durable.log, is.durable.log);
-  const gained = without(is.durable.log, was.durable.log);
-  const effects = [
+/** Describes how a replica changes when it adopts the primary's log. */
+function describeLogAdoption({ name, sender, was, is }: NodeMove<PrimaryBackup>, epoch: number): MoveNarration {
+  const lostEntries = subtractEntries(was.durable.log, is.durable.log);
+  const newEntries = subtractEntries(is.durable.log, was.durable.log);
+  const changes = [
     ...(was.durable.isPrimary ? ['steps down'] : []),
-    ...(lost.length > 0 ? [`loses ${values(lost)}`] : []),
-    ...(gained.length > 0 ? [`stores ${values(gained)}`] : []),
+    ...(lostEntries.length > 0 ? [`loses ${formatValues(lostEntries)}`] : []),
+    ...(newEntries.length > 0 ? [`stores ${formatValues(newEntries)}`] : []),
   ];
-  if (effects.length === 0) return markRoutine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
-  return `${name} ${formatList(effects)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
+  if (changes.length === 0) return markRoutine(`${name} just acknowledges ${sender}’s log, because none of it is new`);
+  return `${name} ${formatList(changes)}, because it copies the log of ${sender}, the primary of epoch ${epoch}`;
 }

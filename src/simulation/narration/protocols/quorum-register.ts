@@ -14,6 +14,11 @@ import {
   type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
+/**
+ * Narrates the quorum register. In its state, `held` is a value with its version, and `open` is the client's pending
+ * operation. A write's `home` is only set when it's sent to a fallback node, and names the replica that the write is
+ * meant for.
+ */
 export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
   message: (step, message) => {
     const { name, names, sender, was, is } = step;
@@ -42,41 +47,46 @@ export const quorumRegisterNarration: ProtocolNarration<QuorumRegister> = {
           : describeIgnoredMessage(step, 'it no longer has that hint');
       default: {
         const { open } = was.volatile;
-        return open === null || open === is.volatile.open ? describeLateReply(step) : counts(step, open);
+        return open === null || open === is.volatile.open
+          ? describeLateReply(step)
+          : describeQuorumProgress(step, open);
       }
     }
   },
   timer: ({ name, is, sent }, timer) => {
     if (timer !== 'retry' || !is.volatile.open) return null;
-    const hasStandIn = sent.some((message) => message.kind === 'write' && message.home !== null);
-    return hasStandIn ? `${name} retries and also asks a fallback node, because too few replicas acknowledged` : null;
+    const usesFallbackNode = sent.some((message) => message.kind === 'write' && message.home !== null);
+    return usesFallbackNode
+      ? `${name} retries and also asks a fallback node, because too few replicas acknowledged`
+      : null;
   },
 };
 
-/** A client has got an answer that it was waiting for. */
-function counts(
+/** Describes a client receiving a reply that it was waiting for. `heard` lists the replicas that have replied. */
+function describeQuorumProgress(
   { name, names, from, is, response }: NodeMove<QuorumRegister>,
-  open: PendingQuorumOperation,
+  pendingBefore: PendingQuorumOperation,
 ): MoveNarration {
-  const now = is.volatile.open;
-  if (now?.phase === open.phase) {
-    const got = formatCount(now.heard.length, open.phase === 'ask' ? 'response' : 'ack');
-    return markRoutine(`${name} keeps waiting, because it has only ${got} and needs more for a quorum`);
+  const pendingAfter = is.volatile.open;
+  if (pendingAfter?.phase === pendingBefore.phase) {
+    const repliesText = formatCount(pendingAfter.heard.length, pendingBefore.phase === 'ask' ? 'response' : 'ack');
+    return markRoutine(`${name} keeps waiting, because it has only ${repliesText} and needs more for a quorum`);
   }
-  if (now !== null) {
-    return open.request.kind === 'read'
-      ? `${name} has enough replies, but writes “${now.held.value ?? 'nothing'}” back to the replicas, because a read only returns what a quorum has stored`
-      : `${name} has seen enough versions, so it writes ${now.held.value} with a higher one`;
+  if (pendingAfter !== null) {
+    return pendingBefore.request.kind === 'read'
+      ? `${name} has enough replies, but writes “${pendingAfter.held.value ?? 'nothing'}” back to the replicas, because a read only returns what a quorum has stored`
+      : `${name} has seen enough versions, so it writes ${pendingAfter.held.value} with a higher one`;
   }
-  const enough = `${formatCount(open.heard.length + 1, 'ack is', 'acks are')} enough`;
-  if (response?.kind !== 'read') return `${name} reports ${open.held.value} as written, because ${enough} for a quorum`;
-  if (open.phase === 'store') {
-    return `${name} reads ${response.value ?? 'nothing'}, because ${enough} for its write-back`;
+  const enoughAcksText = `${formatCount(pendingBefore.heard.length + 1, 'ack is', 'acks are')} enough`;
+  if (response?.kind !== 'read')
+    return `${name} reports ${pendingBefore.held.value} as written, because ${enoughAcksText} for a quorum`;
+  if (pendingBefore.phase === 'store') {
+    return `${name} reads ${response.value ?? 'nothing'}, because ${enoughAcksText} for its write-back`;
   }
-  const quorum = formatList(
-    [...open.heard, from].toSorted((one, other) => one - other).map((node) => names[node] ?? ''),
+  const quorumNames = formatList(
+    [...pendingBefore.heard, from].toSorted((a, b) => a - b).map((node) => names[node] ?? ''),
   );
   return response.value === null
-    ? `${name} reads nothing, because its quorum, ${quorum}, returned no value`
-    : `${name} reads ${response.value}, because that’s the newest value it got from its quorum, ${quorum}`;
+    ? `${name} reads nothing, because its quorum, ${quorumNames}, returned no value`
+    : `${name} reads ${response.value}, because that’s the newest value it got from its quorum, ${quorumNames}`;
 }

@@ -1,4 +1,4 @@
-/** Tells Raft in its own terms, with the rule behind each step. */
+/** Narrates Raft in the paper's terminology, and gives the rule behind each step. */
 import { formatList } from '#base/format-list.ts';
 import type {
   RaftLogEntry,
@@ -17,61 +17,68 @@ import {
   type MoveNarration,
 } from '#simulation/narration/move-narration.ts';
 
-type Server = RaftDurable & ServerMemory;
+type ServerState = RaftDurable & ServerMemory;
 
-/** A step of a server, with its disk and its memory as one. */
+/** A server's step, with its durable and volatile state merged into one object. */
 interface ServerStep extends Omit<NodeMove<Raft>, 'was' | 'is'> {
-  readonly was: Server;
-  readonly is: Server;
+  readonly was: ServerState;
+  readonly is: ServerState;
 }
 
 export const raftNarration: ProtocolNarration<Raft> = {
   message: (step, message) => {
-    const own = serverStep(step);
-    if (own) return changedRole(own) ?? received(own, message);
+    const serverStep = toServerStep(step);
+    if (serverStep) return describeLeadershipChange(serverStep) ?? describeReceivedMessage(serverStep, message);
     return step.response
       ? markRoutine(`${step.name} counts its write as done, because ${step.sender} reports it as committed`)
       : describeLateReply(step);
   },
   timer: (step, timer) => {
-    const own = serverStep(step);
-    return (own && (changedRole(own) ?? (timer === 'election' ? timedOut(own) : null))) ?? markRoutine(step.sentence);
+    const serverStep = toServerStep(step);
+    return (
+      (serverStep &&
+        (describeLeadershipChange(serverStep) ??
+          (timer === 'election' ? describeElectionTimeout(serverStep) : null))) ??
+      markRoutine(step.sentence)
+    );
   },
   request: ({ sentence }) => markRoutine(sentence),
 };
 
-function serverStep(step: NodeMove<Raft>): ServerStep | null {
+/** Returns `null` if the node is a client. */
+function toServerStep(step: NodeMove<Raft>): ServerStep | null {
   const { was, is } = step;
   if (was.volatile.role === 'client' || is.volatile.role === 'client') return null;
   return { ...step, was: { ...was.durable, ...was.volatile }, is: { ...is.durable, ...is.volatile } };
 }
 
-function changedRole(step: ServerStep): string | null {
-  const led = step.was.role === 'leader';
-  const leads = step.is.role === 'leader';
-  if (led === leads) return null;
-  return leads ? elected(step) : steppedDown(step);
+/** Returns `null` unless the server has just become leader or stepped down. */
+function describeLeadershipChange(step: ServerStep): string | null {
+  const wasLeader = step.was.role === 'leader';
+  const isLeader = step.is.role === 'leader';
+  if (wasLeader === isLeader) return null;
+  return isLeader ? describeElectionWin(step) : describeStepDown(step);
 }
 
-function received(step: ServerStep, message: RaftMessage): MoveNarration {
+function describeReceivedMessage(step: ServerStep, message: RaftMessage): MoveNarration {
   switch (message.kind) {
     case 'RequestVote':
     case 'PreVote':
-      return askedForVote(step, message);
+      return describeVoteRequest(step, message);
     case 'AppendEntries':
-      return askedToAppend(step, message);
+      return describeAppendRequest(step, message);
     case 'ClientRequest':
-      return askedToWrite(step, message);
+      return describeWriteRequest(step, message);
     case 'ClientReply':
       return describeLateReply(step);
     default:
-      return answered(step, message);
+      return describeReply(step, message);
   }
 }
 
-function answered(
+function describeReply(
   step: ServerStep,
-  answer: RaftMessageOfKind<'Vote' | 'PreVoteReply' | 'AppendEntriesReply'>,
+  reply: RaftMessageOfKind<'Vote' | 'PreVoteReply' | 'AppendEntriesReply'>,
 ): MoveNarration {
   const { name, sender, messageNoun, was, is } = step;
   if (was.role === 'pre-candidate' && is.role === 'candidate') {
@@ -82,61 +89,64 @@ function answered(
       `${name} becomes a follower in term ${is.currentTerm}, because ${sender}’s reply has that higher term`,
     );
   }
-  if (is.commitIndex > was.commitIndex) return committed(step);
-  const awaiting = { Vote: 'candidate', PreVoteReply: 'pre-candidate', AppendEntriesReply: 'leader' }[answer.kind];
-  if (is.role !== awaiting || answer.term < is.currentTerm) return describeLateReply(step);
-  if (answer.kind !== 'AppendEntriesReply') {
+  if (is.commitIndex > was.commitIndex) return describeCommit(step);
+  const expectedRole = { Vote: 'candidate', PreVoteReply: 'pre-candidate', AppendEntriesReply: 'leader' }[reply.kind];
+  if (is.role !== expectedRole || reply.term < is.currentTerm) return describeLateReply(step);
+  if (reply.kind !== 'AppendEntriesReply') {
     return markRoutine(
-      answer.voteGranted
+      reply.voteGranted
         ? `${name} counts ${messageNoun} and keeps waiting, because it needs more votes`
         : `${name} is no closer to a majority, because ${sender} voted no`,
     );
   }
   return markRoutine(
-    answer.success
+    reply.success
       ? `${name} notes how far ${sender}’s log matches, but can’t commit anything new`
       : `${name} will send ${sender} earlier entries, because their logs don’t match yet`,
   );
 }
 
-const values = (entries: readonly RaftLogEntry[]): string =>
+const formatValues = (entries: readonly RaftLogEntry[]): string =>
   entries.length > 3 ? `${entries.length} entries` : formatList(entries.map(({ value }) => value));
 
-/** "3 of 5 are a majority". If a rule is switched off, fewer may do. */
-function share({ is, broken }: ServerStep, count: number): string {
-  const servers = is.matchIndex.length;
-  return `${count} of ${servers} ${broken !== undefined && 2 * count <= servers ? 'count as enough here' : 'are a majority'}`;
+/** Returns a clause such as "3 of 5 are a majority". With a rule disabled, less than a majority may be enough. */
+function describeMajority({ is, broken }: ServerStep, count: number): string {
+  const serverCount = is.matchIndex.length;
+  return `${count} of ${serverCount} ${broken !== undefined && 2 * count <= serverCount ? 'count as enough here' : 'are a majority'}`;
 }
 
-function elected(step: ServerStep): string {
+function describeElectionWin(step: ServerStep): string {
   const { name, names, was, is, from } = step;
-  const voters = [...new Set([...was.votes, from])].toSorted((one, other) => one - other);
-  const who = formatList(voters.map((voter) => names[voter] ?? ''));
-  return `${name} becomes leader in term ${is.currentTerm}, because ${who} voted for it, and ${share(step, voters.length)}`;
+  const voters = [...new Set([...was.votes, from])].toSorted((a, b) => a - b);
+  const voterNames = formatList(voters.map((voter) => names[voter] ?? ''));
+  return `${name} becomes leader in term ${is.currentTerm}, because ${voterNames} voted for it, and ${describeMajority(step, voters.length)}`;
 }
 
-function steppedDown(step: ServerStep): string {
+function describeStepDown(step: ServerStep): string {
   const { name, sender, was, is } = step;
-  const lost = overwritten(was, is);
-  const rest = lost.length > 0 ? `. ${sender} overwrites ${name}’s ${values(lost)} from term ${lost[0]?.term}` : '';
-  return `${name} steps down, because ${whySteppedDown(step)}${rest}`;
+  const lostEntries = findOverwrittenEntries(was, is);
+  const overwriteSentence =
+    lostEntries.length > 0
+      ? `. ${sender} overwrites ${name}’s ${formatValues(lostEntries)} from term ${lostEntries[0]?.term}`
+      : '';
+  return `${name} steps down, because ${explainStepDown(step)}${overwriteSentence}`;
 }
 
-function whySteppedDown({ self, names, from, sender, was, is, after }: ServerStep): string {
+function explainStepDown({ self, names, from, sender, was, is, after }: ServerStep): string {
   if (from === self) return 'it hasn’t heard from a majority for a whole election timeout (CheckQuorum)';
   if (is.currentTerm <= was.currentTerm) return `${sender} leads the same term`;
-  // The sender may only pass on a term that another server has begun.
-  const origin = after.nodes.findIndex(
+  // The sender might just be relaying a term that another server started, so look for a server that voted for itself.
+  const termStarter = after.nodes.findIndex(
     ({ durable }, node) => durable.currentTerm === is.currentTerm && durable.votedFor === node,
   );
-  const isPassedOn = origin >= 0 && origin !== from && after.nodes[from]?.durable.votedFor !== from;
-  const higher = isPassedOn
-    ? ` ${is.currentTerm}, from an election that ${names[origin]} started`
+  const isPassedOn = termStarter >= 0 && termStarter !== from && after.nodes[from]?.durable.votedFor !== from;
+  const termDetail = isPassedOn
+    ? ` ${is.currentTerm}, from an election that ${names[termStarter]} started`
     : `: ${is.currentTerm} against its own ${was.currentTerm}`;
-  return `it sees ${sender}’s higher term${higher}`;
+  return `it sees ${sender}’s higher term${termDetail}`;
 }
 
-function timedOut({ name, was, is }: ServerStep): MoveNarration {
+function describeElectionTimeout({ name, was, is }: ServerStep): MoveNarration {
   if (is.role === 'pre-candidate') {
     return markRecurring(
       `${name}’s election timer runs out. With Pre-Vote, it stays in term ${is.currentTerm} and first asks whether it could win`,
@@ -152,13 +162,16 @@ function timedOut({ name, was, is }: ServerStep): MoveNarration {
   return `${name} times out without hearing from a leader, so it starts an election in term ${is.currentTerm}`;
 }
 
-function askedForVote(step: ServerStep, request: RaftMessageOfKind<'RequestVote' | 'PreVote'>): MoveNarration {
+function describeVoteRequest(step: ServerStep, request: RaftMessageOfKind<'RequestVote' | 'PreVote'>): MoveNarration {
   const { name, from, sender, was, is, sent } = step;
   const isPreVote = request.kind === 'PreVote';
   const [reply] = sent;
   if (reply === undefined) {
-    const why = was.role === 'leader' ? 'it’s the leader itself' : 'it has just heard from the leader';
-    return markRecurring(`${name} ignores ${sender}’s vote request, because ${why} (CheckQuorum)`, `ignores ${from}`);
+    const reason = was.role === 'leader' ? 'it’s the leader itself' : 'it has just heard from the leader';
+    return markRecurring(
+      `${name} ignores ${sender}’s vote request, because ${reason} (CheckQuorum)`,
+      `ignores ${from}`,
+    );
   }
   if ('voteGranted' in reply && reply.voteGranted) {
     if (isPreVote)
@@ -166,20 +179,20 @@ function askedForVote(step: ServerStep, request: RaftMessageOfKind<'RequestVote'
     if (was.votedFor === from && was.currentTerm === request.term) {
       return markRoutine(`${name} repeats its vote, because it already voted for ${sender} in term ${request.term}`);
     }
-    const why = step.broken
+    const reason = step.broken
       ? `it remembers no other vote in term ${request.term}`
       : `it has cast no other vote in term ${request.term}, and ${sender}’s log is not behind its own`;
-    return markRecurring(`${name} votes for ${sender}, because ${why}`, `votes for ${from} in ${request.term}`);
+    return markRecurring(`${name} votes for ${sender}, because ${reason}`, `votes for ${from} in ${request.term}`);
   }
-  const why = whyRefused(step, request.term, isPreVote);
-  const term = is.currentTerm > was.currentTerm ? `. It still moves on to term ${is.currentTerm}` : '';
+  const reason = explainRejectedVote(step, request.term, isPreVote);
+  const newTermSentence = is.currentTerm > was.currentTerm ? `. It still moves on to term ${is.currentTerm}` : '';
   return markRecurring(
-    `${name} ${isPreVote ? 'wouldn’t vote for' : 'doesn’t vote for'} ${sender}, because ${why}${term}`,
+    `${name} ${isPreVote ? 'wouldn’t vote for' : 'doesn’t vote for'} ${sender}, because ${reason}${newTermSentence}`,
     `refuses ${from} in ${request.term}`,
   );
 }
 
-function whyRefused({ names, self, from, sender, is }: ServerStep, term: number, isPreVote: boolean): string {
+function explainRejectedVote({ names, self, from, sender, is }: ServerStep, term: number, isPreVote: boolean): string {
   if (term < is.currentTerm) return `it’s already in term ${is.currentTerm}`;
   const isSameTerm = term === is.currentTerm;
   if (isSameTerm && is.votedFor !== null && is.votedFor !== from) {
@@ -191,12 +204,12 @@ function whyRefused({ names, self, from, sender, is }: ServerStep, term: number,
   return `${sender}’s log is behind its own`;
 }
 
-function overwritten(was: Server, is: Server): readonly RaftLogEntry[] {
-  const first = was.log.findIndex(({ term }, index) => term !== is.log[index]?.term);
-  return first < 0 ? [] : was.log.slice(first);
+function findOverwrittenEntries(was: ServerState, is: ServerState): readonly RaftLogEntry[] {
+  const firstChangedIndex = was.log.findIndex(({ term }, index) => term !== is.log[index]?.term);
+  return firstChangedIndex < 0 ? [] : was.log.slice(firstChangedIndex);
 }
 
-function askedToAppend(
+function describeAppendRequest(
   step: ServerStep,
   { term, prevLogIndex, prevLogTerm }: RaftMessageOfKind<'AppendEntries'>,
 ): MoveNarration {
@@ -207,12 +220,12 @@ function askedToAppend(
       `rejects ${sender}`,
     );
   }
-  const lost = overwritten(was, is);
-  if (lost.length > 0) {
-    const why = broken
+  const lostEntries = findOverwrittenEntries(was, is);
+  if (lostEntries.length > 0) {
+    const reason = broken
       ? 'The leader’s log always wins'
-      : `Raft allows that, because ${lost.length === 1 ? 'it was' : 'they were'} never committed`;
-    return `${sender} overwrites ${name}’s ${values(lost)} from term ${lost[0]?.term}. ${why}`;
+      : `Raft allows that, because ${lostEntries.length === 1 ? 'it was' : 'they were'} never committed`;
+    return `${sender} overwrites ${name}’s ${formatValues(lostEntries)} from term ${lostEntries[0]?.term}. ${reason}`;
   }
   if ((is.log[prevLogIndex - 1]?.term ?? 0) !== prevLogTerm) {
     return markRecurring(
@@ -220,27 +233,28 @@ function askedToAppend(
       `${name} doesn’t match`,
     );
   }
-  const added = is.log.slice(was.log.length);
-  if (added.length > 1) return `${name} catches up, because ${sender} sends it the missing ${values(added)}`;
-  const leader = `${sender}, the leader of term ${term}`;
-  if (was.role !== 'follower') return `${name} abandons its election, because it hears from ${leader}`;
+  const addedEntries = is.log.slice(was.log.length);
+  if (addedEntries.length > 1)
+    return `${name} catches up, because ${sender} sends it the missing ${formatValues(addedEntries)}`;
+  const leaderText = `${sender}, the leader of term ${term}`;
+  if (was.role !== 'follower') return `${name} abandons its election, because it hears from ${leaderText}`;
   return markRoutine(
-    added.length > 0
-      ? `${name} stores and acknowledges ${values(added)}, because it’s from ${leader}`
-      : `${name} restarts its election timer, because it hears from ${leader}`,
+    addedEntries.length > 0
+      ? `${name} stores and acknowledges ${formatValues(addedEntries)}, because it’s from ${leaderText}`
+      : `${name} restarts its election timer, because it hears from ${leaderText}`,
   );
 }
 
-function committed(step: ServerStep): MoveNarration {
+function describeCommit(step: ServerStep): MoveNarration {
   const { name, names, self, was, is } = step;
-  const holders = names.filter((_, node) => node === self || (is.matchIndex[node] ?? 0) >= is.commitIndex);
+  const replicaNames = names.filter((_, node) => node === self || (is.matchIndex[node] ?? 0) >= is.commitIndex);
   const entries = is.log.slice(was.commitIndex, is.commitIndex);
-  const [last] = entries.slice(-1);
-  const what = entries.length === 1 ? last?.value : `everything up to ${last?.value}`;
-  return `${name} commits ${what}, because ${formatList(holders)} have stored it, and ${share(step, holders.length)}`;
+  const [lastEntry] = entries.slice(-1);
+  const committedText = entries.length === 1 ? lastEntry?.value : `everything up to ${lastEntry?.value}`;
+  return `${name} commits ${committedText}, because ${formatList(replicaNames)} have stored it, and ${describeMajority(step, replicaNames.length)}`;
 }
 
-function askedToWrite(
+function describeWriteRequest(
   { name, sender, was, is }: ServerStep,
   { value }: RaftMessageOfKind<'ClientRequest'>,
 ): MoveNarration {

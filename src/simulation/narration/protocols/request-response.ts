@@ -10,18 +10,18 @@ export const requestResponseNarration: ProtocolNarration<RequestResponse> = {
         ? `${name} stops waiting, because ${sender} confirms the charge`
         : `${name} gives up, because ${sender} rejects the request as too old`;
     }
-    const attempt = `try ${message.attempt}`;
+    const attemptText = `try ${message.attempt}`;
     if (sent[0]?.kind === 'tooOld') {
-      return `${name} rejects ${attempt}, because it has deleted keys that old and can’t tell whether it already charged`;
+      return `${name} rejects ${attemptText}, because it has deleted keys that old and can’t tell whether it already charged`;
     }
     if (is.durable.charges.length === was.durable.charges.length) {
-      return `${name} doesn’t charge again for ${attempt}, because it recognises the payment by its key`;
+      return `${name} doesn’t charge again for ${attemptText}, because it recognises the payment by its key`;
     }
     if (!was.durable.charges.some(({ operation }) => operation === message.operation)) {
-      return `${name} charges ${message.amount} for ${attempt}, because this payment is new to it`;
+      return `${name} charges ${message.amount} for ${attemptText}, because this payment is new to it`;
     }
     const reason = message.key === null ? 'nothing shows that it’s the same payment' : 'it has no record of this key';
-    return `${name} charges ${message.amount} again for ${attempt}, because ${reason}`;
+    return `${name} charges ${message.amount} again for ${attemptText}, because ${reason}`;
   },
   timer: ({ name, names, is, response }, timer) => {
     if (response === 'unknown') {

@@ -9,38 +9,42 @@ import {
   type ProtocolNarration,
 } from '#simulation/narration/move-narration.ts';
 
-const few = (posts: readonly string[]): string =>
+const formatPosts = (posts: readonly string[]): string =>
   posts.length > 3 ? `${posts.length} posts` : formatList(posts) || 'nothing';
 
+/**
+ * Narrates session reads. A session's `token` is the number of posts that a replica must have before it can serve that
+ * session's reads.
+ */
 export const sessionReadsNarration: ProtocolNarration<SessionReads> = {
   message: (step, message) => {
     const { name, sender, was, is, sent, response } = step;
     const { posts } = is.durable;
-    const added = posts.slice(was.durable.posts.length);
+    const newPosts = posts.slice(was.durable.posts.length);
     switch (message.kind) {
       case 'post':
-        return added.length === 0
+        return newPosts.length === 0
           ? markRoutine(`${name} just acknowledges ${sender}’s post ${message.value}, because it’s already stored`)
           : `${name} stores and acknowledges ${sender}’s post ${message.value}, because it doesn’t wait for followers`;
       case 'log':
-        return added.length === 0
+        return newPosts.length === 0
           ? describeIgnoredMessage(step, 'it has all of these posts')
-          : `${name} stores ${few(added)}, because ${sender}’s log is longer than its own`;
+          : `${name} stores ${formatPosts(newPosts)}, because ${sender}’s log is longer than its own`;
       case 'read': {
-        const token = `${sender}’s token requires ${formatCount(message.token, 'post')}`;
+        const tokenClause = `${sender}’s token requires ${formatCount(message.token, 'post')}`;
         return sent.length === 0
-          ? markRecurring(`${name} doesn’t respond, because ${token}, and it has ${posts.length || 'none'}`)
+          ? markRecurring(`${name} doesn’t respond, because ${tokenClause}, and it has ${posts.length || 'none'}`)
           : markRoutine(
-              `${name} returns “${few(posts)}”, because that’s all it has, and ${sender}’s token of ${message.token} is satisfied`,
+              `${name} returns “${formatPosts(posts)}”, because that’s all it has, and ${sender}’s token of ${message.token} is satisfied`,
             );
       }
       case 'answer': {
         if (response === undefined) return describeLateReply(step);
         const { token } = is.volatile;
-        const change = token === was.volatile.token ? `stays at ${token}` : `rises to ${token}`;
+        const tokenChange = token === was.volatile.token ? `stays at ${token}` : `rises to ${token}`;
         return response.kind === 'posted'
-          ? `${name} counts the post as done, because ${sender} acknowledges it, and the token ${change}`
-          : `${name} sees ${few(response.posts)}, because ${sender} responds first, and the token ${change}`;
+          ? `${name} counts the post as done, because ${sender} acknowledges it, and the token ${tokenChange}`
+          : `${name} sees ${formatPosts(response.posts)}, because ${sender} responds first, and the token ${tokenChange}`;
       }
     }
   },

@@ -16,19 +16,20 @@ export const splitLinkNarration: ProtocolNarration<SplitLink> = {
         : `${name} now holds ${is.durable.value}, because ${sender}’s value is newer than its own`;
     }
     if (message.kind === 'answer') {
-      if (response) return `${name} ${outcomeOf(response, sender)}`;
+      if (response) return `${name} ${describeOutcome(response, sender)}`;
       return sent.length === 0
         ? describeLateReply(step)
         : markRoutine(`${name} forwards ${messageNoun}, because its client is waiting for it`);
     }
     const { request } = message;
-    const what = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;
-    if (sent[0]?.kind === 'forward') return `${name} forwards ${what}, because ${names[0]} is the primary`;
+    const requestText = request.kind === 'read' ? 'the read' : `the write of ${request.value}`;
+    if (sent[0]?.kind === 'forward') return `${name} forwards ${requestText}, because ${names[0]} is the primary`;
     return request.kind === 'read'
       ? markRoutine(`${name} immediately returns “${is.durable.value ?? 'nothing'}”, because it is the primary`)
       : `${name} stores and acknowledges ${request.value} right away, because it is the primary`;
   },
   timer: ({ name, names, was, is }, timer) => {
+    // `open` is the client request that this node is still waiting to answer.
     const { open } = was.volatile;
     if (timer === 'copy' || open === null) return null;
     const reason = `because it hasn’t heard from ${names[0]}`;
@@ -39,9 +40,10 @@ export const splitLinkNarration: ProtocolNarration<SplitLink> = {
   },
 };
 
-function outcomeOf(response: RegisterResponse, replica: string): string {
-  if (response.kind === 'read') return `reads ${response.value ?? 'nothing'}, because that’s what ${replica} returns`;
+function describeOutcome(response: RegisterResponse, replicaName: string): string {
+  if (response.kind === 'read')
+    return `reads ${response.value ?? 'nothing'}, because that’s what ${replicaName} returns`;
   return response.kind === 'written'
-    ? `counts its write as done, because ${replica} acknowledges it`
-    : `gets no result, because ${replica} rejected the request`;
+    ? `counts its write as done, because ${replicaName} acknowledges it`
+    : `gets no result, because ${replicaName} rejected the request`;
 }

@@ -18,21 +18,21 @@ export const twoVersionsNarration: ProtocolNarration<TwoVersions> = {
           `${name} rejects ${sender}’s write, because the order has changed since revision ${message.revision}`,
         );
       }
-      const stores = `${name} stores ${sender}’s order as revision ${is.durable.revision}`;
+      const storeClause = `${name} stores ${sender}’s order as revision ${is.durable.revision}`;
       if (was.durable.order.note !== undefined && message.order.note === undefined) {
-        return `${stores} and loses the note, because a write replaces the whole document`;
+        return `${storeClause} and loses the note, because a write replaces the whole document`;
       }
       return message.revision === was.durable.revision
-        ? `${stores}, because nobody else has changed it meanwhile`
-        : `${stores}, although someone else has changed it meanwhile`;
+        ? `${storeClause}, because nobody else has changed it meanwhile`
+        : `${storeClause}, although someone else has changed it meanwhile`;
     }
     if (response !== undefined) return `${name} reports “saved”, because ${sender} has the change`;
-    const [next] = sent;
-    if (next === undefined) return describeLateReply(step);
-    if (message.kind !== 'order' || next.kind !== 'write') {
+    const [nextRequest] = sent;
+    if (nextRequest === undefined) return describeLateReply(step);
+    if (message.kind !== 'order' || nextRequest.kind !== 'write') {
       return markRoutine(`${name} reads the order again, because its write was rejected`);
     }
-    return message.order.note !== undefined && next.order.note === undefined
+    return message.order.note !== undefined && nextRequest.order.note === undefined
       ? `${name} writes the order back without the note, because it doesn’t know that field`
       : markRoutine(`${name} makes its change and writes the whole order back`);
   },

@@ -4,41 +4,48 @@ import { markRoutine, type ProtocolNarration } from '#simulation/narration/move-
 
 export const versionVectorsNarration: ProtocolNarration<VersionVectors> = {
   message: ({ name, sender, was, is }) => {
-    const earlier = was.durable.siblings;
-    const now = is.durable.siblings;
-    const gained = without(now, earlier);
-    const lost = without(earlier, now);
-    const kept = without(now, without(now, earlier));
-    if (lost.length > 0) {
-      const drops = gained.length > 0 ? `replaces ${values(lost)} with ${values(gained)}` : `drops ${values(lost)}`;
-      return `${name} ${drops}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${values(lost)}`;
+    const siblingsBefore = was.durable.siblings;
+    const siblingsAfter = is.durable.siblings;
+    const newSiblings = subtractSiblings(siblingsAfter, siblingsBefore);
+    const droppedSiblings = subtractSiblings(siblingsBefore, siblingsAfter);
+    const survivingSiblings = subtractSiblings(siblingsAfter, subtractSiblings(siblingsAfter, siblingsBefore));
+    if (droppedSiblings.length > 0) {
+      const action =
+        newSiblings.length > 0
+          ? `replaces ${formatValues(droppedSiblings)} with ${formatValues(newSiblings)}`
+          : `drops ${formatValues(droppedSiblings)}`;
+      return `${name} ${action}, because ${sender}’s vector shows that ${sender} has seen and overwritten ${formatValues(droppedSiblings)}`;
     }
-    if (gained.length === 0) {
-      return markRoutine(`${name} keeps ${values(now)}, because its vector covers every value that ${sender} sends`);
+    if (newSiblings.length === 0) {
+      return markRoutine(
+        `${name} keeps ${formatValues(siblingsAfter)}, because its vector covers every value that ${sender} sends`,
+      );
     }
-    return kept.length === 0
-      ? `${name} stores ${values(gained)}, because its vector doesn’t cover that write yet`
-      : `${name} stores ${values(gained)} next to ${values(kept)}, because neither write has replaced the other`;
+    return survivingSiblings.length === 0
+      ? `${name} stores ${formatValues(newSiblings)}, because its vector doesn’t cover that write yet`
+      : `${name} stores ${formatValues(newSiblings)} next to ${formatValues(survivingSiblings)}, because neither write has replaced the other`;
   },
   request: ({ name, sentence, was, is, response }, request) => {
-    if (request.kind === 'read') return `${sentence} and sees ${values(is.durable.siblings)}`;
+    if (request.kind === 'read') return `${sentence} and sees ${formatValues(is.durable.siblings)}`;
     const { client } = request;
-    const lost = without(was.durable.siblings, is.durable.siblings);
-    const kept = without(was.durable.siblings, lost);
-    if (lost.length > (response?.values.length ?? 0)) {
-      return `${sentence}, and ${name} drops ${values(lost)}, because the new vector claims more than ${client} has read`;
+    const droppedSiblings = subtractSiblings(was.durable.siblings, is.durable.siblings);
+    const survivingSiblings = subtractSiblings(was.durable.siblings, droppedSiblings);
+    if (droppedSiblings.length > (response?.values.length ?? 0)) {
+      return `${sentence}, and ${name} drops ${formatValues(droppedSiblings)}, because the new vector claims more than ${client} has read`;
     }
-    if (lost.length > 0) {
-      return `${sentence}, which replaces ${values(lost)}, because ${client} has read ${lost.length > 1 ? 'them' : 'it'}`;
+    if (droppedSiblings.length > 0) {
+      return `${sentence}, which replaces ${formatValues(droppedSiblings)}, because ${client} has read ${droppedSiblings.length > 1 ? 'them' : 'it'}`;
     }
-    return kept.length > 0
-      ? `${sentence}, and ${name} keeps ${values(kept)} too, because ${client} hasn’t read ${kept.length > 1 ? 'them' : 'it'}`
+    return survivingSiblings.length > 0
+      ? `${sentence}, and ${name} keeps ${formatValues(survivingSiblings)} too, because ${client} hasn’t read ${survivingSiblings.length > 1 ? 'them' : 'it'}`
       : null;
   },
 };
 
-const values = (siblings: readonly Sibling[]): string =>
+const formatValues = (siblings: readonly Sibling[]): string =>
   siblings.length > 3 ? `${siblings.length} values` : formatList(siblings.map(({ value }) => value)) || 'nothing';
 
-const without = (siblings: readonly Sibling[], others: readonly Sibling[]): readonly Sibling[] =>
-  siblings.filter(({ id, count }) => !others.some((other) => other.id === id && other.count === count));
+const subtractSiblings = (siblings: readonly Sibling[], excludedSiblings: readonly Sibling[]): readonly Sibling[] =>
+  siblings.filter(
+    ({ id, count }) => !excludedSiblings.some((excluded) => excluded.id === id && excluded.count === count),
+  );

@@ -3,7 +3,7 @@ import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { busyServer, busyShopNode, customerName, type BusyServer, type BusyServerBrokenRule } from './protocol.ts';
 
-const worksForNobody: Invariant<World<BusyServer>> = {
+const noWorkAfterDeadline: Invariant<World<BusyServer>> = {
   name: 'No work for those who have left',
   violation: ({ nodes }) => {
     const working = nodes[busyShopNode]?.volatile?.working;
@@ -13,49 +13,50 @@ const worksForNobody: Invariant<World<BusyServer>> = {
   },
 };
 
-const answersOf = ({ history }: World<BusyServer>, wanted: 'served' | 'gave up'): number =>
-  history.filter((event) => event.kind === 'returned' && event.response === wanted).length;
+const countResponses = ({ history }: World<BusyServer>, outcome: 'served' | 'gave up'): number =>
+  history.filter((event) => event.kind === 'returned' && event.response === outcome).length;
 
-const options = { work: 4, patience: 7, retries: 2 };
+const defaultOptions = { work: 4, patience: 7, retries: 2 };
 
 export const busyServerEntry: CatalogEntry<BusyServer> = {
   id: 'busy-server',
   name: 'Busy server',
   source: 'gRPC documentation, Deadlines',
   brokenRules: { ignoresDeadlines: 'The shop works on every request, however long ago it came.' },
-  options,
+  options: defaultOptions,
   optionFields: {
     work: { label: 'Seconds of work for a request' },
     patience: { label: 'Seconds that a customer waits' },
     retries: { label: 'Retries of a customer' },
   },
   observations: {
-    customersServed: (world) => answersOf(world, 'served'),
-    customersWhoGaveUp: (world) => answersOf(world, 'gave up'),
+    customersServed: (world) => countResponses(world, 'served'),
+    customersWhoGaveUp: (world) => countResponses(world, 'gave up'),
     requestsWaiting: ({ nodes }) => nodes[busyShopNode]?.volatile?.queue.length ?? 0,
   },
   sizes: [3, 4],
   sizeLabel: 'Shop and customers',
   timeUnit: 's',
   example: (broken, size = 3, overrides) => {
-    const chosen = { ...options, ...overrides };
+    const options = { ...defaultOptions, ...overrides };
     const customers = Array.from({ length: size - 1 }, (_, index) => index + 1);
     return {
       config: {
-        protocol: busyServer({ ...chosen, broken: broken as BusyServerBrokenRule | undefined }),
+        protocol: busyServer({ ...options, broken: broken as BusyServerBrokenRule | undefined }),
         size,
-        budget: { ...noFaults, ticks: chosen.patience, fires: 2 },
+        budget: { ...noFaults, ticks: options.patience, fires: 2 },
         requests: [[], ...customers.map(() => ['the sale'])],
         sheltered: customers,
         comparesHistory: false,
       },
       within: ({ nodes, network, requestsMade }) => {
-        const haveAsked = customers.every((customer) => requestsMade[customer] === 1);
+        const haveAllSentRequests = customers.every((customer) => requestsMade[customer] === 1);
         const hasTimePassed = nodes.some(({ clock }) => clock > 0);
-        // Only the shop reads its clock.
-        const isOnlyAtShop = customers.every((customer) => nodes[customer]?.clock === 0);
+        // Only the shop reads its clock, so there's no need to explore ticks of the customers' clocks.
+        const areCustomerClocksZero = customers.every((customer) => nodes[customer]?.clock === 0);
         return (
-          isOnlyAtShop && (!hasTimePassed || (haveAsked && !network.some(({ message }) => message.kind === 'ask')))
+          areCustomerClocksZero &&
+          (!hasTimePassed || (haveAllSentRequests && !network.some(({ message }) => message.kind === 'ask')))
         );
       },
       bounds: ['all requests arrive before the first second has passed'],
@@ -64,7 +65,7 @@ export const busyServerEntry: CatalogEntry<BusyServer> = {
         thinkTime: [0, 0.5],
         clockRates: Array.from({ length: size }, () => 1),
       },
-      invariants: [worksForNobody],
+      invariants: [noWorkAfterDeadline],
       hasSettled: ({ requestsMade, waiting }) =>
         customers.every((customer) => requestsMade[customer] === 1) && waiting.every((operation) => operation === null),
     };

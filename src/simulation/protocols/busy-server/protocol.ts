@@ -1,46 +1,46 @@
 /**
- * A shop that serves one customer at a time, while the others wait in a queue. Customers only wait for so long, and then
- * ask again. Each request says how much time its customer has left, so the shop can skip those who have given up. The
- * model leaves out waits between attempts, several servers, and a limit on the length of the queue.
+ * A shop that serves one customer at a time, while the others wait in a queue. Customers time out and retry. Each
+ * request carries the time left until its deadline, so the shop can skip requests that have expired. The model leaves
+ * out backoff between attempts, multiple servers and a limit on the queue's length.
  */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface BusyServerOptions {
-  /** How long the shop works for one request, in seconds. */
+  /** How long the shop takes to process one request, in seconds. */
   readonly work: number;
-  /** How many seconds a customer waits for an answer. */
+  /** A customer's timeout for each attempt, in seconds. */
   readonly patience: number;
-  /** How often a customer asks again before giving up for good. */
+  /** How many times a customer retries before giving up. */
   readonly retries: number;
   readonly broken?: BusyServerBrokenRule | undefined;
 }
 export type BusyServerBrokenRule = 'ignoresDeadlines';
 
-interface Call {
+interface CallAttempt {
   readonly operation: OperationId;
   readonly attempt: number;
 }
 /**
- * A request carries a duration and not a time of day, because the clocks of two machines may differ. An answer counts
- * only for the attempt that the customer is still waiting for.
+ * A request (`ask`) carries a duration rather than an absolute time, because two machines' clocks may differ. A
+ * response (`answer`) only counts if it's for the attempt that the customer is still waiting on.
  */
 type BusyServerMessage =
-  | (Call & { readonly kind: 'ask'; readonly timeLeft: number })
-  | (Call & { readonly kind: 'answer' });
+  | (CallAttempt & { readonly kind: 'ask'; readonly timeLeft: number })
+  | (CallAttempt & { readonly kind: 'answer' });
 
-/** A request at the shop. `expires` is a time on the shop's own clock. */
-export interface BusyServerJob extends Call {
+/** A request that has reached the shop. `expires` is its deadline on the shop's clock. */
+export interface BusyServerJob extends CallAttempt {
   readonly customer: NodeId;
   readonly expires: number;
 }
 export interface BusyServerVolatile {
-  /** At a customer: the attempt that they are waiting for. */
-  readonly calling: Call | null;
-  /** At the shop: the request that it works on, and when it began, by its own clock. */
+  /** Customer only: the attempt that's waiting for a response. */
+  readonly calling: CallAttempt | null;
+  /** Shop only: the request being processed. `begun` is when work on it started, on the shop's clock. */
   readonly working: (BusyServerJob & { readonly begun: number }) | null;
-  /** At the shop: the requests that wait, the oldest first. */
+  /** Shop only: the waiting requests, oldest first. */
   readonly queue: readonly BusyServerJob[];
 }
 export type BusyServer = Protocol<
@@ -55,15 +55,15 @@ type Reaction = ReturnType<BusyServer['step']>;
 
 export const busyShopNode: NodeId = 0;
 
-/** Node 0 is the shop, and the others are customers. Deadlines that travel with a request are those of gRPC. */
+/** Node 0 is the shop, and the others are customers. Sending the deadline with each request follows gRPC. */
 export function busyServer({ work, patience, retries, broken }: BusyServerOptions): BusyServer {
-  const ask = (volatile: BusyServerVolatile, calling: Call): Reaction => ({
+  const ask = (volatile: BusyServerVolatile, calling: CallAttempt): Reaction => ({
     durable: null,
     volatile: { ...volatile, calling },
     effects: [send(busyShopNode, { kind: 'ask', ...calling, timeLeft: patience }), setTimer('patience', patience)],
   });
 
-  const giveUp = (volatile: BusyServerVolatile): Reaction => {
+  const retryOrGiveUp = (volatile: BusyServerVolatile): Reaction => {
     const { calling } = volatile;
     if (calling === null) return { durable: null, volatile, effects: [] };
     return calling.attempt > retries
@@ -71,25 +71,25 @@ export function busyServer({ work, patience, retries, broken }: BusyServerOption
       : ask(volatile, { ...calling, attempt: calling.attempt + 1 });
   };
 
-  /** Takes the oldest request, unless its customer has already given up. */
+  /** Discards expired requests, unless `ignoresDeadlines` is set, and starts on the oldest remaining one. */
   const workOnNext = (volatile: BusyServerVolatile, clock: number): Reaction => {
     const queue = volatile.queue.filter(({ expires }) => clock < expires || broken === 'ignoresDeadlines');
-    const [next, ...rest] = queue;
-    return next === undefined
+    const [nextJob, ...remainingJobs] = queue;
+    return nextJob === undefined
       ? { durable: null, volatile: { ...volatile, working: null, queue }, effects: [] }
       : {
           durable: null,
-          volatile: { ...volatile, working: { ...next, begun: clock }, queue: rest },
+          volatile: { ...volatile, working: { ...nextJob, begun: clock }, queue: remainingJobs },
           effects: [setTimer('work', work)],
         };
   };
 
-  const finish = (volatile: BusyServerVolatile, clock: number): Reaction => {
+  const finishJob = (volatile: BusyServerVolatile, clock: number): Reaction => {
     const { working } = volatile;
     if (working === null) return { durable: null, volatile, effects: [] };
     const { customer, operation, attempt } = working;
-    const next = workOnNext(volatile, clock);
-    return { ...next, effects: [send(customer, { kind: 'answer', operation, attempt }), ...next.effects] };
+    const reaction = workOnNext(volatile, clock);
+    return { ...reaction, effects: [send(customer, { kind: 'answer', operation, attempt }), ...reaction.effects] };
   };
 
   const receive = (
@@ -101,8 +101,10 @@ export function busyServer({ work, patience, retries, broken }: BusyServerOption
     const { operation, attempt } = message;
     if (message.kind === 'ask') {
       const job = { customer, operation, attempt, expires: clock + message.timeLeft };
-      const waiting = { ...volatile, queue: [...volatile.queue, job] };
-      return waiting.working === null ? workOnNext(waiting, clock) : { durable: null, volatile: waiting, effects: [] };
+      const withJobQueued = { ...volatile, queue: [...volatile.queue, job] };
+      return withJobQueued.working === null
+        ? workOnNext(withJobQueued, clock)
+        : { durable: null, volatile: withJobQueued, effects: [] };
     }
     const { calling } = volatile;
     return calling?.operation === operation && calling.attempt === attempt
@@ -121,7 +123,7 @@ export function busyServer({ work, patience, retries, broken }: BusyServerOption
     step: (_, volatile, event, { clock }) => {
       if (event.kind === 'request') return ask(volatile, { operation: event.operation, attempt: 1 });
       if (event.kind === 'message') return receive(volatile, event.from, event.message, clock);
-      return event.timer === 'work' ? finish(volatile, clock) : giveUp(volatile);
+      return event.timer === 'work' ? finishJob(volatile, clock) : retryOrGiveUp(volatile);
     },
     labels,
   };
@@ -143,18 +145,18 @@ const labels: BusyServer['labels'] = {
   role: (_, { working }) => (working ? `for ${customerName(working.customer)}, try ${working.attempt}` : null),
   summary: (_, volatile, self) => {
     if (volatile === null) return {};
-    return self === busyShopNode ? serverSummary(volatile) : customerSummary(volatile);
+    return self === busyShopNode ? summariseShop(volatile) : summariseCustomer(volatile);
   },
   nodeNoun: (self) => (self === busyShopNode ? 'the shop' : undefined),
   node: (self) => (self === busyShopNode ? 'Shop' : customerName(self)),
 };
 
-const jobCell = ({ customer, attempt }: BusyServerJob) => ({ text: customerName(customer), tag: `try ${attempt}` });
+const toJobCell = ({ customer, attempt }: BusyServerJob) => ({ text: customerName(customer), tag: `try ${attempt}` });
 
-const serverSummary = ({ working, queue }: BusyServerVolatile): NodeSummary => ({
+const summariseShop = ({ working, queue }: BusyServerVolatile): NodeSummary => ({
   facts: [{ name: 'works for', value: working ? customerName(working.customer) : 'nobody' }],
-  row: { name: 'queue', cells: queue.map(jobCell) },
+  row: { name: 'queue', cells: queue.map(toJobCell) },
 });
 
-const customerSummary = ({ calling }: BusyServerVolatile): NodeSummary =>
+const summariseCustomer = ({ calling }: BusyServerVolatile): NodeSummary =>
   calling ? { facts: [{ name: 'waits for try', value: `${calling.attempt}` }] } : {};

@@ -4,13 +4,16 @@ import { noFaults, type RunConfig, type World } from '#simulation/simulator/worl
 import { clocks, type Clocks, type ClocksBrokenRule } from './protocol.ts';
 import { compareTimestamps, type ClockKind, type CausalOrder } from './timestamps.ts';
 
-/** Every pair of events, with their true causal relation and the relation that their timestamps claim. */
+/**
+ * Yields every pair of events, with their true causal order (`truth`) and the order that their timestamps imply
+ * (`claim`). If one event caused the other, `first` is the cause.
+ */
 export function* compareEventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
   const events = nodes.flatMap(({ durable }) => durable.events);
-  for (const [index, one] of events.entries()) {
-    for (const other of events.slice(index + 1)) {
-      const truth = compareTimestamps('vector', one.past, other.past);
-      const [first, second] = truth === 'after' ? [other, one] : [one, other];
+  for (const [index, eventA] of events.entries()) {
+    for (const eventB of events.slice(index + 1)) {
+      const truth = compareTimestamps('vector', eventA.past, eventB.past);
+      const [first, second] = truth === 'after' ? [eventB, eventA] : [eventA, eventB];
       yield {
         first,
         second,
@@ -21,27 +24,30 @@ export function* compareEventPairs(kind: ClockKind, { nodes }: World<Clocks>) {
   }
 }
 
-/** Whether the timestamp of some effect is earlier than that of its cause. */
+/** Whether any effect has an earlier timestamp than its cause. */
 export const isEffectBeforeCause = (kind: ClockKind, world: World<Clocks>): boolean =>
   [...compareEventPairs(kind, world)].some(({ truth, claim }) => truth === 'before' && claim === 'after');
 
-/** Whether the timestamps put two concurrent events in order. */
+/** Whether the timestamps impose an order on two events that are really concurrent. */
 export const hasOrderedConcurrentEvents = (kind: ClockKind, world: World<Clocks>): boolean =>
   [...compareEventPairs(kind, world)].some(
     ({ truth, claim }) => truth === 'concurrent' && (claim === 'before' || claim === 'after'),
   );
 
-/** The world itself shows which kind of timestamps it uses, because only a vector has an entry for each node. */
-function pairsIn(world: World<Clocks>) {
+/**
+ * Compares all pairs of events, inferring the kind of clock from the world: only a vector has an entry for each node.
+ * All other kinds compare the same way as Lamport timestamps.
+ */
+function listEventPairs(world: World<Clocks>) {
   const isVector = world.nodes.some(({ durable }) => durable.stamp.length === world.nodes.length);
   return [...compareEventPairs(isVector ? 'vector' : 'lamport', world)];
 }
 
-/** Counts the pairs of events for which `isCounted` returns true. */
-const countPairs =
+/** Returns an observation that counts the pairs of events that satisfy `isCounted`. */
+const createPairCounter =
   (isCounted: (truth: CausalOrder, claim: CausalOrder) => boolean) =>
   (world: World<Clocks>): number =>
-    pairsIn(world).filter(({ truth, claim }) => isCounted(truth, claim)).length;
+    listEventPairs(world).filter(({ truth, claim }) => isCounted(truth, claim)).length;
 
 /** Lamport 1978, the Clock Condition: if a happened before b, then C(a) < C(b). */
 export const clockCondition = (kind: ClockKind): Invariant<World<Clocks>> => ({
@@ -56,14 +62,14 @@ export const clockCondition = (kind: ClockKind): Invariant<World<Clocks>> => ({
   },
 });
 
-/** The least that one would expect of physical clocks. */
+/** A weaker form of the Clock Condition that allows ties. It's the least you'd expect of physical clocks. */
 const noEffectBeforeItsCause: Invariant<World<Clocks>> = {
   name: 'No effect before its cause',
   violation: (world) =>
     isEffectBeforeCause('physical', world) ? 'an effect bears an earlier time than its cause' : null,
 };
 
-const options = { kind: 'lamport' as ClockKind, catchesUp: true, isSaved: true };
+const defaultOptions = { kind: 'lamport' as ClockKind, catchesUp: true, isSaved: true };
 
 export const clocksEntry: CatalogEntry<Clocks> = {
   id: 'clocks',
@@ -75,30 +81,34 @@ export const clocksEntry: CatalogEntry<Clocks> = {
     eventsDoNotAdvance: 'The clock does not move between two events of one process (IR1).',
     clockIsNotSaved: 'The clock is kept in memory only: a restarted process begins anew.',
   },
-  options,
+  options: defaultOptions,
   notes: (world) => {
-    const pairs = pairsIn(world);
-    const reversed = pairs.find(({ truth, claim }) => truth === 'before' && claim === 'after');
-    if (reversed) return [`“${reversed.second.name}” is stamped before its cause “${reversed.first.name}”`];
-    const ordered = pairs.find(
+    const pairs = listEventPairs(world);
+    const reversedPair = pairs.find(({ truth, claim }) => truth === 'before' && claim === 'after');
+    if (reversedPair) return [`“${reversedPair.second.name}” is stamped before its cause “${reversedPair.first.name}”`];
+    const falselyOrderedPair = pairs.find(
       ({ truth, claim }) => truth === 'concurrent' && (claim === 'before' || claim === 'after'),
     );
-    return ordered ? [`“${ordered.first.name}” and “${ordered.second.name}” are concurrent`] : [];
+    return falselyOrderedPair
+      ? [`“${falselyOrderedPair.first.name}” and “${falselyOrderedPair.second.name}” are concurrent`]
+      : [];
   },
   observations: {
-    /** Pairs of a cause and its effect whose timestamps are in the wrong order. */
-    effectsBeforeCauses: countPairs((truth, claim) => truth === 'before' && claim === 'after'),
-    /** Pairs of a cause and its effect whose timestamps are in the wrong order or in none. */
-    effectsNotAfterCauses: countPairs((truth, claim) => truth === 'before' && claim !== 'before'),
-    /** Concurrent pairs that the timestamps nevertheless put in order. */
-    ordersInvented: countPairs((truth, claim) => truth === 'concurrent' && (claim === 'before' || claim === 'after')),
-    /** Pairs for which the timestamps claim anything but the truth. */
-    lies: countPairs((truth, claim) => truth !== claim),
+    /** Cause-and-effect pairs whose timestamps are in the wrong order. */
+    effectsBeforeCauses: createPairCounter((truth, claim) => truth === 'before' && claim === 'after'),
+    /** Cause-and-effect pairs whose timestamps are in the wrong order, equal or incomparable. */
+    effectsNotAfterCauses: createPairCounter((truth, claim) => truth === 'before' && claim !== 'before'),
+    /** Concurrent pairs that the timestamps put in order anyway. */
+    ordersInvented: createPairCounter(
+      (truth, claim) => truth === 'concurrent' && (claim === 'before' || claim === 'after'),
+    ),
+    /** Pairs whose timestamp order differs in any way from their true causal order. */
+    lies: createPairCounter((truth, claim) => truth !== claim),
     events: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.events.length, 0),
   },
   example: (broken, _size, overrides) => {
     const { kind, catchesUp, isSaved } = {
-      ...options,
+      ...defaultOptions,
       ...(broken === 'physicalClocks' && { kind: 'physical' as const }),
       ...overrides,
     };

@@ -1,7 +1,7 @@
 /**
- * Processes that timestamp their events with a clock of the chosen kind, and send the timestamp along with each
- * message. The model leaves out clock synchronisation, and nothing uses the timestamps: we only compare them with the
- * order in which events really caused each other.
+ * Processes that timestamp their events with the chosen kind of clock, and attach the timestamp to each message. The
+ * model leaves out clock synchronisation. Nothing acts on the timestamps: we only compare them with the events' true
+ * causal order.
  */
 import { assert } from '#base/assert.ts';
 import { respond, send } from '#simulation/simulator/effects.ts';
@@ -18,19 +18,23 @@ import {
 
 export interface ClocksOptions {
   readonly kind: ClockKind;
-  /** The rules behind `receiptDoesNotAdvance` and `clockIsNotSaved`, for a system that lacks both. */
+  /**
+   * Whether receiving a message advances the clock past the message's timestamp. This and `isSaved` control the same
+   * rules as `receiptDoesNotAdvance` and `clockIsNotSaved`, but let a system disable both at once.
+   */
   readonly catchesUp?: boolean;
+  /** Whether the clock is persisted, so that it survives a restart. */
   readonly isSaved?: boolean;
   readonly broken?: ClocksBrokenRule | undefined;
 }
 export type ClocksBrokenRule = 'receiptDoesNotAdvance' | 'eventsDoNotAdvance' | 'clockIsNotSaved';
 
-/** A local event, or a message to another process. */
+/** Sends a message to the process `to`, or triggers a local event if `to` is `null`. */
 export interface ClockRequest {
   readonly name: string;
   readonly to: NodeId | null;
 }
-/** `past` records the true causes of the event as a vector. It serves as the answer key, and no clock reads it. */
+/** `past` is a vector timestamp of the event's true causes. It's the ground truth for checks, and no clock reads it. */
 export interface StampedEvent {
   readonly name: string;
   readonly stamp: Timestamp;
@@ -44,13 +48,13 @@ export interface ClocksDurable {
   readonly events: readonly StampedEvent[];
 }
 export interface ClocksVolatile {
-  /** The clock's current value, of which the disk has a copy. */
+  /** The clock's current value. It's also persisted, unless `isSaved` is false. */
   readonly stamp: Timestamp;
 }
 export type Clocks = Protocol<ClocksDurable, ClocksVolatile, ClockMessage, 'none', ClockRequest, Timestamp>;
 
 /**
- * Each request is an event at its process, and so is each receipt of a message. The answer to a request is the event's
+ * Each request is an event on its process, and so is each message received. The response to a request is the event's
  * timestamp.
  */
 export function clocks({
@@ -59,21 +63,23 @@ export function clocks({
   catchesUp = broken !== 'receiptDoesNotAdvance',
   isSaved = broken !== 'clockIsNotSaved',
 }: ClocksOptions): Clocks {
-  /** Gives an event its timestamp. `past` is always right, even if a broken rule makes the timestamp wrong. */
+  /** Timestamps and records an event. `past` is always correct, even if a disabled rule makes the timestamp wrong. */
   const stampEvent = (
     name: string,
     durable: ClocksDurable,
-    known: Timestamp,
+    currentStamp: Timestamp,
     past: Timestamp,
     self: NodeId,
     clock: number,
   ) => {
     const stamp =
-      broken === 'eventsDoNotAdvance' && kind !== 'physical' ? known : nextTimestamp(kind, known, self, clock);
-    const happened: StampedEvent = { name, stamp, past: nextTimestamp('vector', past, self, clock) };
+      broken === 'eventsDoNotAdvance' && kind !== 'physical'
+        ? currentStamp
+        : nextTimestamp(kind, currentStamp, self, clock);
+    const stampedEvent: StampedEvent = { name, stamp, past: nextTimestamp('vector', past, self, clock) };
     return {
-      happened,
-      durable: { stamp: isSaved ? stamp : durable.stamp, events: [...durable.events, happened] },
+      happened: stampedEvent,
+      durable: { stamp: isSaved ? stamp : durable.stamp, events: [...durable.events, stampedEvent] },
       volatile: { stamp },
     };
   };
@@ -87,19 +93,19 @@ export function clocks({
       if (event.kind === 'request') {
         const { name, to } = event.request;
         const { happened, ...states } = stampEvent(name, durable, stamp, past, self, clock);
-        const answer = respond(event.operation, happened.stamp);
+        const response = respond(event.operation, happened.stamp);
         return {
           ...states,
-          effects: to === null ? [answer] : [send(to, { kind: 'note', ...happened }), answer],
+          effects: to === null ? [response] : [send(to, { kind: 'note', ...happened }), response],
         };
       }
       assert(event.kind === 'message', 'clocks set no timers');
       const { message } = event;
-      const known = catchesUp ? mergeTimestamps(kind, stamp, message.stamp) : stamp;
+      const mergedStamp = catchesUp ? mergeTimestamps(kind, stamp, message.stamp) : stamp;
       const { happened: _, ...states } = stampEvent(
         `got ${message.name}`,
         durable,
-        known,
+        mergedStamp,
         mergeTimestamps('vector', past, message.past),
         self,
         clock,
@@ -120,17 +126,20 @@ export function clocks({
       response: (stamp) => `stamped ${formatClockTimestamp(kind, stamp)}`,
       role: () => null,
       change: (before, after) => {
-        const [news] = after.durable.events.slice(before.durable.events.length);
-        return news === undefined ? null : `${news.name} @ ${formatClockTimestamp(kind, news.stamp)}`;
+        const [newEvent] = after.durable.events.slice(before.durable.events.length);
+        return newEvent === undefined ? null : `${newEvent.name} @ ${formatClockTimestamp(kind, newEvent.stamp)}`;
       },
-      summary: ({ stamp: saved, events }, volatile) => {
-        const value = formatClockTimestamp(kind, (volatile ?? { stamp: saved }).stamp);
+      summary: ({ stamp: savedStamp, events }, volatile) => {
+        const value = formatClockTimestamp(kind, (volatile ?? { stamp: savedStamp }).stamp);
         return {
-          facts: [{ name: 'last timestamp', value, isOnDisk: value === formatClockTimestamp(kind, saved) }],
+          facts: [{ name: 'last timestamp', value, isOnDisk: value === formatClockTimestamp(kind, savedStamp) }],
           row: {
             name: 'events',
             isHistory: true,
-            cells: events.map(({ name, stamp }) => ({ text: name, tag: formatClockTimestamp(kind, stamp) })),
+            cells: events.map(({ name, stamp: eventStamp }) => ({
+              text: name,
+              tag: formatClockTimestamp(kind, eventStamp),
+            })),
             isOnDisk: true,
           },
         };

@@ -1,6 +1,6 @@
 /**
- * Four kinds of timestamps as pure functions: what an event gets, what a node learns from a message, and how two
- * timestamps compare.
+ * Pure functions for four kinds of clock: how to timestamp an event, merge in a message's timestamp, and compare two
+ * timestamps.
  */
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 
@@ -16,56 +16,56 @@ export function initialTimestamp(kind: ClockKind, size: number): Timestamp {
   return kind === 'hybrid' ? [0, 0] : [0];
 }
 
-/** The timestamp of a node's next event. */
+/** Returns the timestamp for a node's next event. `clock` is the node's physical clock. */
 export function nextTimestamp(kind: ClockKind, stamp: Timestamp, self: NodeId, clock: number): Timestamp {
   switch (kind) {
     case 'physical':
       return [clock];
     // Rule IR1 of Lamport 1978.
     case 'lamport':
-      return [at(stamp, 0) + 1];
+      return [getComponent(stamp, 0) + 1];
     // Fidge 1988 and Mattern 1989.
     case 'vector':
-      return stamp.with(self, at(stamp, self) + 1);
+      return stamp.with(self, getComponent(stamp, self) + 1);
     // Figure 5 of Kulkarni et al. 2014.
     case 'hybrid':
-      return clock > at(stamp, 0) ? [clock, 0] : [at(stamp, 0), at(stamp, 1) + 1];
+      return clock > getComponent(stamp, 0) ? [clock, 0] : [getComponent(stamp, 0), getComponent(stamp, 1) + 1];
   }
 }
 
 /**
- * A node's clock after it has received the timestamp `heard`, but before the receipt itself gets a timestamp. This is
- * rule IR2(b) of Lamport 1978, and its equivalents for the other clocks.
+ * Returns a node's clock after merging in the `received` timestamp, but before the receive event gets its own
+ * timestamp. This is rule IR2(b) of Lamport 1978, and its equivalents for the other clocks.
  */
-export function mergeTimestamps(kind: ClockKind, stamp: Timestamp, heard: Timestamp): Timestamp {
+export function mergeTimestamps(kind: ClockKind, stamp: Timestamp, received: Timestamp): Timestamp {
   switch (kind) {
     case 'physical':
       return stamp;
     case 'lamport':
-      return [Math.max(at(stamp, 0), at(heard, 0))];
+      return [Math.max(getComponent(stamp, 0), getComponent(received, 0))];
     case 'vector':
-      return stamp.map((count, node) => Math.max(count, at(heard, node)));
+      return stamp.map((count, node) => Math.max(count, getComponent(received, node)));
     case 'hybrid':
-      return compareTimestamps(kind, stamp, heard) === 'before' ? heard : stamp;
+      return compareTimestamps(kind, stamp, received) === 'before' ? received : stamp;
   }
 }
 
-/** How `one` relates to `other`. Only vectors can show that two events are concurrent. */
-export function compareTimestamps(kind: ClockKind, one: Timestamp, other: Timestamp): CausalOrder {
+/** Returns the order of `a` relative to `b`. Only vector timestamps can show that two events are concurrent. */
+export function compareTimestamps(kind: ClockKind, a: Timestamp, b: Timestamp): CausalOrder {
   if (kind !== 'vector') {
-    const difference = one.map((count, index) => count - at(other, index)).find((gap) => gap !== 0) ?? 0;
+    const difference = a.map((count, index) => count - getComponent(b, index)).find((delta) => delta !== 0) ?? 0;
     if (difference === 0) return 'equal';
     return difference < 0 ? 'before' : 'after';
   }
-  const isLess = one.some((count, node) => count < at(other, node));
-  const isMore = one.some((count, node) => count > at(other, node));
-  if (isLess && isMore) return 'concurrent';
-  if (isLess) return 'before';
-  return isMore ? 'after' : 'equal';
+  const isBehindSomewhere = a.some((count, node) => count < getComponent(b, node));
+  const isAheadSomewhere = a.some((count, node) => count > getComponent(b, node));
+  if (isBehindSomewhere && isAheadSomewhere) return 'concurrent';
+  if (isBehindSomewhere) return 'before';
+  return isAheadSomewhere ? 'after' : 'equal';
 }
 
-/** A timestamp as text, such as "7", "[2 0 1]" or "7.1". */
+/** Formats a timestamp as, for example, "7", "[2 0 1]" (vector) or "7.1" (hybrid). */
 export const formatClockTimestamp = (kind: ClockKind, stamp: Timestamp): string =>
   kind === 'vector' ? `[${stamp.join(' ')}]` : stamp.join('.');
 
-const at = (stamp: Timestamp, index: number): number => stamp[index] ?? 0;
+const getComponent = (stamp: Timestamp, index: number): number => stamp[index] ?? 0;

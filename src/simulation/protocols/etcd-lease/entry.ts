@@ -4,7 +4,7 @@ import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { etcdLeaseNode, etcdLease, type EtcdLease, type EtcdLeaseBrokenRule } from './protocol.ts';
 
-/** Clients that keep working although the key they rely on is gone. */
+/** Returns the clients that still believe they hold the lock, although their key has been deleted. */
 export const findStaleLockHolders = ({ nodes }: World<EtcdLease>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) =>
     volatile && volatile.holds !== null && volatile.holds !== nodes[etcdLeaseNode]?.durable.lock?.revision
@@ -12,13 +12,13 @@ export const findStaleLockHolders = ({ nodes }: World<EtcdLease>): readonly Node
       : [],
   );
 
-/** Whether the result of an older owner was written after that of a newer one. */
+/** Whether an old owner's result was written after a newer owner's. */
 export const isOverwrittenByOldOwner = ({ nodes }: World<EtcdLease>): boolean => {
   const results = nodes[etcdLeaseNode]?.durable.results ?? [];
   return results.some((revision, index) => revision < (results[index - 1] ?? 0));
 };
 
-const inOrder: Invariant<World<EtcdLease>> = {
+const resultsLandInOrder: Invariant<World<EtcdLease>> = {
   name: 'No result of an old owner lands after a newer one',
   violation: (world) =>
     isOverwrittenByOldOwner(world)
@@ -43,14 +43,14 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
       .map((node) => `${names[node]} relies on a lock that is gone`);
   },
   observations: {
-    /** Clients that keep working although their key is gone. */
+    /** How many clients still believe they hold the lock, although their key has been deleted. */
     ownersOfNothing: (world) => findStaleLockHolders(world).length,
     believedHolders: ({ nodes }) => nodes.filter(({ volatile }) => volatile && volatile.holds !== null).length,
     keyExists: ({ nodes }) => nodes[etcdLeaseNode]?.durable.lock != null,
     resultsWritten: ({ nodes }) => nodes[etcdLeaseNode]?.durable.results.length ?? 0,
-    /** Whether the result of an older owner was written after that of a newer one. */
+    /** Whether an old owner's result was written after a newer owner's. */
     oldResultAfterNew: isOverwrittenByOldOwner,
-    /** How many times etcd has refused a result, because its client no longer held the lock. */
+    /** How many clients have learned that etcd rejected their result because they no longer held the lock. */
     resultsRefused: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response === 'lost the lock').length,
   },
@@ -74,7 +74,7 @@ export const etcdLeaseEntry: CatalogEntry<EtcdLease> = {
         { at: 70, move: { kind: 'resume', node: 1 } },
       ],
     },
-    invariants: [inOrder],
+    invariants: [resultsLandInOrder],
     hasSettled: ({ waiting, requestsMade }) =>
       requestsMade[1] === 1 && requestsMade[2] === 1 && waiting.every((operation) => operation === null),
   }),

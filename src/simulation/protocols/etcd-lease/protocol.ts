@@ -1,8 +1,10 @@
 /**
- * A lock in etcd: a key that exists as long as its owner keeps its lease alive, and a transaction that writes the
- * result of the work. The lease alone does not guarantee mutual exclusion. But if the result is written to etcd too,
- * the transaction can compare the lock's revision, and this does guarantee it. The model leaves out the members behind
- * the store and keep-alives for several leases. Clients do not queue for the lock, but simply try again.
+ * A lock in etcd: a key that exists for as long as its owner keeps the lease alive, and a transaction that writes the
+ * result of the work. The lease alone doesn't guarantee mutual exclusion. But if the result is written to etcd too, the
+ * transaction can compare the lock's revision, which does guarantee it.
+ *
+ * The model leaves out etcd's individual members, and keep-alives for multiple leases. Clients retry instead of
+ * queueing for the lock.
  */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
@@ -19,11 +21,11 @@ interface Lock {
   readonly revision: number;
 }
 type EtcdLeaseMessage =
-  /** A transaction: if the key does not exist, create it and attach it to a lease. */
+  /** A transaction: if the key doesn't exist, create it and attach it to a lease. */
   | { readonly kind: 'lock' }
   | { readonly kind: 'locked'; readonly revision: number }
   | { readonly kind: 'keep-alive'; readonly revision: number }
-  /** A transaction: if the key's create revision is this one, write the result. */
+  /** A transaction: if the key's create revision equals `revision`, write the result. */
   | { readonly kind: 'write'; readonly revision: number }
   | { readonly kind: 'wrote'; readonly revision: number; readonly succeeded: boolean };
 type EtcdLeaseTimer = 'ttl' | 'keepAlive' | 'retry' | 'work';
@@ -31,13 +33,13 @@ type EtcdLeaseTimer = 'ttl' | 'keepAlive' | 'retry' | 'work';
 export interface EtcdLeaseDurable {
   readonly revision: number;
   readonly lock: Lock | null;
-  /** The lock revision of each result, in the order in which the results were written. A repeated write counts once. */
+  /** The lock revision under which each result was written, in write order. A duplicate write counts once. */
   readonly results: readonly number[];
 }
 export interface EtcdLeaseVolatile {
-  /** At a client: its open request. */
+  /** Client only: the ID of the pending operation. */
   readonly operation: number | null;
-  /** The revision of the lock that this client believes it holds, or `null` if it believes that it holds none. */
+  /** Client only: the revision of the lock that it believes it holds, or `null` if there isn't one. */
   readonly holds: number | null;
 }
 export type EtcdLease = Protocol<
@@ -52,15 +54,15 @@ type Reaction = ReturnType<EtcdLease['step']>;
 
 export const etcdLeaseNode: NodeId = 0;
 
-const idle: EtcdLeaseVolatile = { operation: null, holds: null };
-/** The time to live of a lease. */
+const idleState: EtcdLeaseVolatile = { operation: null, holds: null };
+/** Fires when the lease's time to live (TTL), in seconds, runs out. */
 const ttlTimer = setTimer('ttl', 30);
-/** Sends a request to etcd, and repeats it if no answer comes. */
-const ask = (question: EtcdLeaseMessage) => [send(etcdLeaseNode, question), setTimer('retry', 15)];
+/** Sends a request to etcd, and sets a timer to retry it if there's no response. */
+const ask = (request: EtcdLeaseMessage) => [send(etcdLeaseNode, request), setTimer('retry', 15)];
 
 /**
- * Node 0 is etcd. Each of the other nodes wants the lock once (etcd API: Lease, Txn; Kingsbury 2020, etcd 3.4.3, on its
- * locks).
+ * Node 0 is etcd, and each of the other nodes acquires the lock once. Sources: etcd API (Lease, Txn), and Kingsbury
+ * 2020 on the locks in etcd 3.4.3.
  */
 export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
   const receiveAtEtcd = (
@@ -74,31 +76,31 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     switch (message.kind) {
       case 'lock': {
         if (lock) {
-          const isOwn = lock.owner === from;
-          return isOwn
+          const isOwner = lock.owner === from;
+          return isOwner
             ? { ...unchanged, effects: [send(from, { kind: 'locked', revision: lock.revision })] }
             : unchanged;
         }
-        const created = { revision: revision + 1, lock: { owner: from, revision: revision + 1 }, results };
+        const lockedState = { revision: revision + 1, lock: { owner: from, revision: revision + 1 }, results };
         return {
-          durable: created,
+          durable: lockedState,
           volatile,
-          effects: [send(from, { kind: 'locked', revision: created.revision }), ttlTimer],
+          effects: [send(from, { kind: 'locked', revision: lockedState.revision }), ttlTimer],
         };
       }
       case 'keep-alive':
         return lock?.revision === message.revision ? { ...unchanged, effects: [ttlTimer] } : unchanged;
       case 'write': {
-        const isOwn = lock?.revision === message.revision;
-        const isRepeated = results.includes(message.revision);
-        const succeeded = isOwn || isRepeated || broken === 'noRevisionCompare';
-        const wrote = send(from, { kind: 'wrote', revision: message.revision, succeeded });
-        if (!succeeded || isRepeated) return { ...unchanged, effects: [wrote] };
+        const isOwner = lock?.revision === message.revision;
+        const isDuplicate = results.includes(message.revision);
+        const succeeded = isOwner || isDuplicate || broken === 'noRevisionCompare';
+        const reply = send(from, { kind: 'wrote', revision: message.revision, succeeded });
+        if (!succeeded || isDuplicate) return { ...unchanged, effects: [reply] };
         // The client has finished its work, so one transaction writes the result and frees the lock.
         return {
-          durable: { revision: revision + 1, lock: isOwn ? null : lock, results: [...results, message.revision] },
+          durable: { revision: revision + 1, lock: isOwner ? null : lock, results: [...results, message.revision] },
           volatile,
-          effects: isOwn ? [wrote, clearTimer('ttl')] : [wrote],
+          effects: isOwner ? [reply, clearTimer('ttl')] : [reply],
         };
       }
       default:
@@ -122,7 +124,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
     if (operation !== null && message.kind === 'wrote' && message.revision === holds) {
       return {
         durable,
-        volatile: idle,
+        volatile: idleState,
         effects: [
           respond(operation, message.succeeded ? 'done' : 'lost the lock'),
           clearTimer('keepAlive'),
@@ -135,7 +137,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
 
   const onTimer = (durable: EtcdLeaseDurable, volatile: EtcdLeaseVolatile, timer: EtcdLeaseTimer): Reaction => {
     const { operation, holds } = volatile;
-    // The lease has expired, and the store cannot ask the owner whether it is still working, so it deletes the key.
+    // The lease has expired. etcd can't ask the owner whether it's still working, so it deletes the key.
     if (timer === 'ttl') {
       return { durable: { ...durable, revision: durable.revision + 1, lock: null }, volatile, effects: [] };
     }
@@ -151,7 +153,7 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
   return {
     name: 'etcd lease',
     newDisk: () => ({ revision: 1, lock: null, results: [] }),
-    boot: ({ lock }) => ({ volatile: idle, effects: lock ? [ttlTimer] : [] }),
+    boot: ({ lock }) => ({ volatile: idleState, effects: lock ? [ttlTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') {
         return { durable, volatile: { operation: event.operation, holds: null }, effects: ask({ kind: 'lock' }) };
@@ -240,17 +242,17 @@ export function etcdLease({ broken }: EtcdLeaseOptions = {}): EtcdLease {
               ],
               row: {
                 name: 'results',
-                cells: results.map((revision) => ({ text: `by lock ${revision}` })),
+                cells: results.map((lockRevision) => ({ text: `by lock ${lockRevision}` })),
                 isOnDisk: true,
               },
             }
-          : clientSummary(volatile),
+          : summariseClient(volatile),
       node: (self) => (self === etcdLeaseNode ? 'etcd' : `Client ${self}`),
     },
   };
 }
 
-const clientSummary = (client: EtcdLeaseVolatile | null): NodeSummary => {
+const summariseClient = (client: EtcdLeaseVolatile | null): NodeSummary => {
   if (client === null || client.operation === null) return {};
   return client.holds === null
     ? { facts: [{ name: 'waits for', value: 'the lock' }] }

@@ -4,16 +4,16 @@ import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { etcdWatch, etcdNode, watcherNode, type EtcdWatch, type EtcdWatchBrokenRule } from './protocol.ts';
 
 /**
- * Whether the client relies on a value that has been replaced and will never find out, because it watches from a later
- * revision.
+ * Whether the watcher has a stale value and will never find out, because it's watching from a later revision than the
+ * change.
  */
 export const hasMissedChange = ({ nodes }: World<EtcdWatch>): boolean => {
-  const held = nodes[etcdNode]?.durable;
-  const seen = nodes[watcherNode]?.volatile;
-  return held !== undefined && !!seen && seen.next > held.revision && seen.view !== held.value;
+  const store = nodes[etcdNode]?.durable;
+  const watcher = nodes[watcherNode]?.volatile;
+  return store !== undefined && !!watcher && watcher.next > store.revision && watcher.view !== store.value;
 };
 
-const missesNothing: Invariant<World<EtcdWatch>> = {
+const noMissedChange: Invariant<World<EtcdWatch>> = {
   name: 'A client that is up to date sees the latest value',
   violation: (world) =>
     hasMissedChange(world) ? 'it watches from the next revision on, and has missed the last one' : null,
@@ -30,11 +30,13 @@ export const etcdWatchEntry: CatalogEntry<EtcdWatch> = {
   brokenRules,
   notes: (world) => (hasMissedChange(world) ? ['the watcher has skipped the latest change'] : []),
   observations: {
-    /** Whether the watcher relies on an old value, and will never hear of the change. */
+    /** Whether the watcher has a stale value, and will never be told about the change. */
     changeMissed: hasMissedChange,
     /** Whether the watcher has the same value as the store. */
     upToDate: ({ nodes }) => nodes[watcherNode]?.volatile?.view === nodes[etcdNode]?.durable.value,
+    /** The watcher's value, or 0 if it hasn't seen the key. */
     seen: ({ nodes }) => nodes[watcherNode]?.volatile?.view ?? 0,
+    /** The value in etcd, or 0 if the key doesn't exist yet. */
     stored: ({ nodes }) => nodes[etcdNode]?.durable.value ?? 0,
     revision: ({ nodes }) => nodes[etcdNode]?.durable.revision ?? 0,
     /** The oldest revision that can still be watched from, or 0 before the first compaction. */
@@ -55,7 +57,7 @@ export const etcdWatchEntry: CatalogEntry<EtcdWatch> = {
     within: ({ network }) => network.length <= 2,
     bounds: ['at most two messages under way at once'],
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [4, 12] },
-    invariants: [missesNothing],
+    invariants: [noMissedChange],
     hasSettled: ({ nodes, requestsMade }) => requestsMade[etcdNode] === 4 && nodes[watcherNode]?.volatile?.view === 3,
   }),
 };

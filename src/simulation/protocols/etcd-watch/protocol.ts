@@ -1,7 +1,7 @@
 /**
- * A client that follows a key in etcd. It watches from a revision. If that revision has been compacted, it reads the
- * current value and watches from there. The model has a single key, and one node answers for all members of the store.
- * Instead of long-lived streams, each watch returns what has happened since a revision, and ends.
+ * A client that watches a key in etcd, starting from a given revision. If that revision has been compacted, the client
+ * reads the current value and watches from there. The model has a single key, and one node represents the whole etcd
+ * cluster. There are no long-lived streams: each watch returns the changes since a revision, and then ends.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -21,15 +21,16 @@ interface Put {
   readonly value: number;
 }
 type EtcdWatchMessage =
+  /** In `watch` and `events`, `from` is the revision that the watch starts at. */
   | { readonly kind: 'watch'; readonly from: number }
   | { readonly kind: 'events'; readonly from: number; readonly puts: readonly Put[] }
-  /** `revision` is the store's current revision, which the header of every answer contains. */
+  /** `revision` is the store's current revision, which etcd includes in the header of every response. */
   | { readonly kind: 'compacted'; readonly compactedTo: number; readonly revision: number }
   | { readonly kind: 'get' }
   | { readonly kind: 'value'; readonly revision: number; readonly value: KeyValue };
 export type EtcdWatchRequest = { readonly kind: 'put'; readonly value: number } | { readonly kind: 'compact' };
 
-/** Only the store uses its disk. An empty store is at revision 1, so the first put creates revision 2. */
+/** Only etcd uses its disk. An empty store is at revision 1, so the first put creates revision 2. */
 export interface EtcdWatchDurable {
   readonly revision: number;
   readonly value: KeyValue;
@@ -41,9 +42,9 @@ export interface EtcdWatchDurable {
   readonly puts: readonly Put[];
 }
 export interface EtcdWatchVolatile {
-  /** At the client: the value it currently relies on. */
+  /** Watcher only: the value that it currently sees. */
   readonly view: KeyValue;
-  /** At the client: the first revision that it has not seen. */
+  /** Watcher only: the first revision that it hasn't seen. */
   readonly next: number;
 }
 export type EtcdWatch = Protocol<
@@ -62,7 +63,7 @@ export const watcherNode: NodeId = 1;
 const pollTimer = setTimer('poll', 10, 12);
 
 /**
- * Node 0 is etcd, and node 1 follows a key (etcd documentation, "KV API guarantees: Watch" and "Interacting with
+ * Node 0 is etcd, and node 1 watches a key (etcd documentation, "KV API guarantees: Watch" and "Interacting with
  * etcd").
  */
 export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
@@ -70,17 +71,17 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
     durable: EtcdWatchDurable,
     volatile: EtcdWatchVolatile,
     operation: OperationId,
-    wanted: EtcdWatchRequest,
+    request: EtcdWatchRequest,
   ): Reaction => {
     const { revision, puts } = durable;
-    if (wanted.kind === 'compact') {
+    if (request.kind === 'compact') {
       return {
         durable: { ...durable, compactedTo: revision, puts: puts.slice(-1) },
         volatile,
         effects: [respond(operation, revision)],
       };
     }
-    const put = { revision: revision + 1, value: wanted.value };
+    const put = { revision: revision + 1, value: request.value };
     return {
       durable: { ...durable, ...put, puts: [...puts, put] },
       volatile,
@@ -94,12 +95,12 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
     from: NodeId,
     message: EtcdWatchMessage,
   ): Reaction => {
-    const answer = (reply: EtcdWatchMessage): Reaction => ({ durable, volatile, effects: [send(from, reply)] });
+    const replyWith = (reply: EtcdWatchMessage): Reaction => ({ durable, volatile, effects: [send(from, reply)] });
     const { revision, value, compactedTo, puts } = durable;
-    if (message.kind === 'get') return answer({ kind: 'value', revision, value });
+    if (message.kind === 'get') return replyWith({ kind: 'value', revision, value });
     if (message.kind !== 'watch') return { durable, volatile, effects: [] };
-    if (message.from < compactedTo) return answer({ kind: 'compacted', compactedTo, revision });
-    return answer({ kind: 'events', from: message.from, puts: puts.filter((put) => put.revision >= message.from) });
+    if (message.from < compactedTo) return replyWith({ kind: 'compacted', compactedTo, revision });
+    return replyWith({ kind: 'events', from: message.from, puts: puts.filter((put) => put.revision >= message.from) });
   };
 
   const receiveAtWatcher = (
@@ -108,22 +109,25 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
     message: EtcdWatchMessage,
   ): Reaction => {
     const unchanged: Reaction = { durable, volatile, effects: [] };
-    const see = (view: KeyValue, next: number): Reaction => ({ durable, volatile: { view, next }, effects: [] });
+    const updateView = (newView: KeyValue, nextRevision: number): Reaction => ({
+      durable,
+      volatile: { view: newView, next: nextRevision },
+      effects: [],
+    });
     const { view, next } = volatile;
     switch (message.kind) {
       case 'events': {
-        const last = message.puts.at(-1);
-        return message.from === next && last ? see(last.value, last.revision + 1) : unchanged;
+        const lastPut = message.puts.at(-1);
+        return message.from === next && lastPut ? updateView(lastPut.value, lastPut.revision + 1) : unchanged;
       }
       case 'compacted':
         if (message.compactedTo <= next) return unchanged;
-        // The changes in between are gone from the history, but the current value includes them, so the client must
-        // read it.
+        // The missed changes have been compacted away. The current value includes them, so the watcher has to read it.
         return broken === 'restartsFromNow'
-          ? see(view, message.revision + 1)
+          ? updateView(view, message.revision + 1)
           : { ...unchanged, effects: [send(etcdNode, { kind: 'get' })] };
       case 'value':
-        return message.revision >= next ? see(message.value, message.revision + 1) : unchanged;
+        return message.revision >= next ? updateView(message.value, message.revision + 1) : unchanged;
       default:
         return unchanged;
     }
@@ -156,7 +160,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
           case 'get':
             return 'get';
           case 'value':
-            return `${valueText(message.value)} at ${message.revision}`;
+            return `${formatValue(message.value)} at ${message.revision}`;
         }
       },
       describeMessage: (message) => {
@@ -176,7 +180,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
           case 'value':
             return {
               brief: message.value === null ? 'no key' : `value ${message.value}`,
-              noun: `answer “${valueText(message.value)} at revision ${message.revision}”`,
+              noun: `answer “${formatValue(message.value)} at revision ${message.revision}”`,
             };
         }
       },
@@ -189,7 +193,7 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
       messageOnBoard: (message) => {
         if (message.kind === 'watch') return `changes from ${message.from}?`;
         if (message.kind === 'compacted') return `compacted to ${message.compactedTo}, now ${message.revision}`;
-        if (message.kind === 'value') return `${valueText(message.value)} at revision ${message.revision}`;
+        if (message.kind === 'value') return `${formatValue(message.value)} at revision ${message.revision}`;
         if (message.kind === 'get') return undefined;
         return `from ${message.from}: ${message.puts.map(({ value }) => value).join(', ') || 'nothing'}`;
       },
@@ -200,17 +204,17 @@ export function etcdWatch({ broken }: EtcdWatchOptions = {}): EtcdWatch {
         request.kind === 'put' ? `A client writes ${request.value} to ${node}` : `${node} compacts its history`,
       response: (revision) => `revision ${revision}`,
       role: ({ revision, value }, { view }, self) =>
-        self === etcdNode ? `${valueText(value)} at ${revision}` : `sees ${valueText(view)}`,
-      summary: (durable, volatile, self) => (self === etcdNode ? storeSummary(durable) : watcherSummary(volatile)),
+        self === etcdNode ? `${formatValue(value)} at ${revision}` : `sees ${formatValue(view)}`,
+      summary: (durable, volatile, self) => (self === etcdNode ? summariseStore(durable) : summariseWatcher(volatile)),
       nodeNoun: (self) => (self === watcherNode ? 'the watcher' : undefined),
       node: (self) => (self === etcdNode ? 'etcd' : 'Watcher'),
     },
   };
 }
 
-const valueText = (value: KeyValue): string => (value === null ? 'no key' : `${value}`);
+const formatValue = (value: KeyValue): string => (value === null ? 'no key' : `${value}`);
 
-const storeSummary = ({ compactedTo, puts }: EtcdWatchDurable): NodeSummary => ({
+const summariseStore = ({ compactedTo, puts }: EtcdWatchDurable): NodeSummary => ({
   facts: compactedTo === 0 ? [] : [{ name: 'compacted to', value: `${compactedTo}`, isOnDisk: true }],
   row: {
     name: 'history',
@@ -223,12 +227,12 @@ const storeSummary = ({ compactedTo, puts }: EtcdWatchDurable): NodeSummary => (
   },
 });
 
-const watcherSummary = (memory: EtcdWatchVolatile | null): NodeSummary =>
-  memory === null
+const summariseWatcher = (volatile: EtcdWatchVolatile | null): NodeSummary =>
+  volatile === null
     ? {}
     : {
         facts: [
-          { name: 'sees', value: valueText(memory.view) },
-          { name: 'watches from', value: `${memory.next}` },
+          { name: 'sees', value: formatValue(volatile.view) },
+          { name: 'watches from', value: `${volatile.next}` },
         ],
       };

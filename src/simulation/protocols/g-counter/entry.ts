@@ -12,10 +12,10 @@ export const gCounterEntry: CatalogEntry<CrdtProtocol<GCounterState, 'increment'
   crdt: (broken) => gCounter(broken as GCounterBrokenRule | undefined),
   requests: [['increment', 'increment'], ['increment']],
   invariants: [
-    perReplicaInvariant('A replica counts each update it has seen once', (state, seen, node) =>
-      sumCounts(state) === sumCounts(seen)
+    perReplicaInvariant('A replica counts each update it has seen once', (state, seenCounts, node) =>
+      sumCounts(state) === sumCounts(seenCounts)
         ? null
-        : `node ${nodeLetter(node)} has seen ${sumCounts(seen)} updates and counts ${sumCounts(state)}`,
+        : `node ${nodeLetter(node)} has seen ${sumCounts(seenCounts)} updates and counts ${sumCounts(state)}`,
     ),
   ],
 });

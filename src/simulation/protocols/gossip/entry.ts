@@ -3,12 +3,11 @@ import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { gossip, type Gossip, type GossipBrokenRule } from './protocol.ts';
 
-/** How many nodes have heard the rumour. */
 export const countInformedNodes = ({ nodes }: World<Gossip>): number =>
   nodes.filter(({ durable }) => durable.knows).length;
 
-/** Fails as soon as it is too late: somebody has not heard the rumour, and nobody will tell it again. */
-const doesNotDie: Invariant<World<Gossip>> = {
+/** Fails as soon as the rumour has died out: some node hasn't heard it, and no node will spread it again. */
+const rumourDoesNotDieOut: Invariant<World<Gossip>> = {
   name: 'The rumour does not die before all have heard it',
   violation: (world) => {
     const isAlive = world.network.length > 0 || world.nodes.some(({ volatile }) => volatile?.tells);
@@ -30,10 +29,11 @@ export const gossipEntry: CatalogEntry<Gossip> = {
   sizes: [3, 2, 4, 5, 6, 7, 8],
   sizeLabel: 'Nodes',
   observations: {
+    /** How many nodes have heard the rumour. */
     informed: countInformedNodes,
     /** How many nodes know the rumour and still spread it. */
     tellers: ({ nodes }) => nodes.filter(({ volatile }) => volatile?.tells).length,
-    /** The largest number of rounds in which a single node has told somebody. */
+    /** The most rounds in which any one node has sent the rumour. */
     rounds: ({ nodes }) => Math.max(...nodes.map(({ volatile }) => volatile?.rounds ?? 0)),
   },
   example: (broken, size = 3) => ({
@@ -47,7 +47,7 @@ export const gossipEntry: CatalogEntry<Gossip> = {
     within: ({ nodes, network }) => network.length <= 2 && nodes.every(({ volatile }) => (volatile?.rounds ?? 0) <= 2),
     bounds: ['at most two messages under way at once', 'two rounds of telling for each node'],
     timed: { link: { latency: [1, 3], loss: 0.2, duplication: 0.1 } },
-    invariants: [doesNotDie],
+    invariants: [rumourDoesNotDieOut],
     hasSettled: (world) => countInformedNodes(world) === world.nodes.length,
   }),
 };

@@ -1,7 +1,7 @@
 /**
- * A rumour that spreads by push gossip: in each round, every node that knows it tells one randomly chosen node. A
- * protocol has no randomness of its own, so the node sets a timer for every target and tells the one whose timer fires
- * first. The model leaves out pulling, and anti-entropy over many updates.
+ * A rumour that spreads by push gossip: in each round, every node that knows the rumour sends it to one random peer.
+ * Protocols can't generate random numbers, so the node sets a timer for every peer and picks the peer whose timer fires
+ * first. The model leaves out pull gossip, and anti-entropy over many updates.
  */
 import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
 import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -13,28 +13,31 @@ export interface GossipOptions {
 }
 export type GossipBrokenRule = 'losesInterest';
 
+/** `known` is the reply from a node that had already heard the rumour. It's only sent with `losesInterest`. */
 type GossipMessage = { readonly kind: 'rumour' } | { readonly kind: 'known' };
+/** `round` starts the node's next round, and `tell 2` sends the rumour to node 2. */
 type GossipTimer = 'round' | `tell ${NodeId}`;
 export interface GossipDurable {
+  /** Whether the node has heard the rumour. */
   readonly knows: boolean;
 }
 export interface GossipVolatile {
-  /** In how many rounds the node has told somebody. Counting stops at 9, so that there are finitely many states. */
+  /** The number of rounds in which the node has sent the rumour. It's capped at 9 to keep the state space finite. */
   readonly rounds: number;
-  /** Whether the node still spreads the rumour. */
+  /** Whether the node is still spreading the rumour. */
   readonly tells: boolean;
 }
 export type Gossip = Protocol<GossipDurable, GossipVolatile, GossipMessage, GossipTimer, string, string>;
 
-const PERIOD = 10;
+const ROUND_INTERVAL_TICKS = 10;
 
 /**
  * Node 0 knows the rumour at the start. Nodes spread it forever, as in anti-entropy. With `losesInterest`, a node stops
- * when it meets one that already knows the rumour, as in rumour mongering (Demers et al. 1987, §1.3–1.4).
+ * when it contacts a peer that already knows the rumour, as in rumour mongering (Demers et al. 1987, §1.3–1.4).
  */
 export function gossip({ broken }: GossipOptions = {}): Gossip {
   const setTargetTimers = (self: NodeId, size: number) =>
-    otherNodes(self, size).map((node) => setTimer(`tell ${node}`, 0, PERIOD / 2));
+    otherNodes(self, size).map((node) => setTimer(`tell ${node}`, 0, ROUND_INTERVAL_TICKS / 2));
 
   return {
     name: 'Gossip',
@@ -48,13 +51,13 @@ export function gossip({ broken }: GossipOptions = {}): Gossip {
       if (event.kind === 'timer') {
         if (!volatile.tells) return { durable, volatile, effects: [] };
         if (event.timer === 'round') return { durable, volatile, effects: setTargetTimers(self, size) };
-        // A node tells one target per round, so clear the timers for the others.
-        const cleared = otherNodes(self, size).map((node) => clearTimer(`tell ${node}`));
+        // A node contacts one peer per round, so cancel the timers for the other peers.
+        const clearTimerEffects = otherNodes(self, size).map((node) => clearTimer(`tell ${node}`));
         const to = Number(event.timer.slice('tell '.length));
         return {
           durable,
           volatile: { ...volatile, rounds: Math.min(9, volatile.rounds + 1) },
-          effects: [...cleared, send(to, { kind: 'rumour' }), setTimer('round', PERIOD)],
+          effects: [...clearTimerEffects, send(to, { kind: 'rumour' }), setTimer('round', ROUND_INTERVAL_TICKS)],
         };
       }
       if (event.message.kind === 'known') return { durable, volatile: { ...volatile, tells: false }, effects: [] };
@@ -62,7 +65,7 @@ export function gossip({ broken }: GossipOptions = {}): Gossip {
         return {
           durable: { knows: true },
           volatile: { ...volatile, tells: true },
-          effects: [setTimer('round', PERIOD / 2, PERIOD)],
+          effects: [setTimer('round', ROUND_INTERVAL_TICKS / 2, ROUND_INTERVAL_TICKS)],
         };
       }
       return {
@@ -79,7 +82,7 @@ export function gossip({ broken }: GossipOptions = {}): Gossip {
           : { brief: 'I know it', noun: 'answer “I know it”' },
       timer: (timer) =>
         timer === 'round' ? 'round timer' : `timer to tell ${nodeLetter(Number(timer.slice('tell '.length)))}`,
-      // A node that has stopped spreading the rumour does nothing when the timer fires, so do not say that it tells.
+      // A node that has stopped spreading the rumour ignores this timer, so the sentence can't claim that it sends.
       timerSentence: (timer, node) =>
         timer === 'round'
           ? `${node}’s next round begins`

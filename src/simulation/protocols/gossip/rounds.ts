@@ -1,19 +1,19 @@
 /**
- * Gossip in synchronous rounds, as a hand-written system. In each round, every node that knew the rumour when the round
- * began tells one other node. So at best, the number of nodes that know the rumour doubles in each round.
+ * Gossip in synchronous rounds, written directly as a `System` rather than as a protocol. In each round, every node
+ * that knew the rumour at the start of the round tells one other node. So at best, the number of informed nodes doubles
+ * each round.
  */
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
 export interface GossipRounds {
   readonly round: number;
-  /** The nodes that knew the rumour when the round began, with one bit for each node. */
+  /** A bitmask of the nodes that knew the rumour at the start of this round. Bit n represents node n. */
   readonly knew: number;
-  /** The nodes that have been told since, in the same form. */
+  /** A bitmask of the nodes that first heard the rumour during this round. */
   readonly told: number;
   /**
-   * The node that chooses its target next. Nodes choose in a fixed order, because the order within a round makes no
-   * difference.
+   * The next node to choose a target. Nodes choose in a fixed order, because the order within a round doesn't matter.
    */
   readonly chooser: NodeId;
 }
@@ -22,23 +22,23 @@ export interface GossipMove {
   readonly to: NodeId;
 }
 
-/** The system for `size` nodes, at most 30. Node 0 knows the rumour at the start. */
+/** Creates the system for `size` nodes. The bitmasks limit `size` to 30. Node 0 knows the rumour at the start. */
 export function gossipRounds(size: number): System<GossipRounds, GossipMove> {
   const nodes = Array.from({ length: size }, (_, node) => node);
-  const has = (set: number, node: NodeId): boolean => ((set >> node) & 1) === 1;
+  const hasNode = (bitmask: number, node: NodeId): boolean => ((bitmask >> node) & 1) === 1;
   return {
     init: () => ({ round: 0, knew: 1, told: 0, chooser: 0 }),
     key: ({ round, knew, told, chooser }) => `${round} ${knew} ${told} ${chooser}`,
     moves: ({ chooser }) => nodes.filter((node) => node !== chooser).map((to) => ({ from: chooser, to })),
-    apply: ({ round, knew, told: before, chooser }, { to }) => {
-      const told = has(knew, to) ? before : before | (1 << to);
-      const next = nodes.find((node) => node > chooser && has(knew, node));
-      return next === undefined
+    apply: ({ round, knew, told: toldBefore, chooser }, { to }) => {
+      const told = hasNode(knew, to) ? toldBefore : toldBefore | (1 << to);
+      const nextChooser = nodes.find((node) => node > chooser && hasNode(knew, node));
+      return nextChooser === undefined
         ? { round: round + 1, knew: knew | told, told: 0, chooser: 0 }
-        : { round, knew, told, chooser: next };
+        : { round, knew, told, chooser: nextChooser };
     },
   };
 }
 
-/** Whether all nodes had heard the rumour when the last round ended. */
+/** Whether every node had heard the rumour by the end of the last completed round. */
 export const isEveryoneInformed = (size: number, { knew }: GossipRounds): boolean => knew === 2 ** size - 1;

@@ -1,4 +1,7 @@
-/** Whether the timeout outlasts every silence of a healthy node, and if not, the run in which A suspects B wrongly. */
+/**
+ * Checks whether the timeout is longer than any gap between a healthy node's heartbeats. If it isn't, or if heartbeats
+ * can be lost, the result includes a run in which A wrongly suspects B.
+ */
 import type { ConfigAssessment, AssessmentInput } from '#simulation/protocols/kit/catalog-entry.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
@@ -7,21 +10,21 @@ import type { Heartbeats } from './protocol.ts';
 
 export function assessHeartbeats({ options, latency, loss }: AssessmentInput): ConfigAssessment<Heartbeats> {
   const timeout = Number(options['timeout']);
-  const slowest = Math.ceil(latency[1]);
-  // A second passes between two heartbeats, and A's clock can be a second ahead of B's.
-  const longestSilence = slowest + 2;
-  if (timeout <= longestSilence) {
+  const maxLatencySeconds = Math.ceil(latency[1]);
+  // Heartbeats are sent one second apart, and A's clock can be another second ahead of B's.
+  const maxSilenceSeconds = maxLatencySeconds + 2;
+  if (timeout <= maxSilenceSeconds) {
     return {
       kind: 'unsafe',
-      text: `A heartbeat takes up to ${slowest} s, so A’s clock can count ${longestSilence} s between two of them. With a timeout of ${timeout} s, A can suspect B although B is well.`,
-      breakingRun: (config) => silenceOf(config, timeout, false),
+      text: `A heartbeat takes up to ${maxLatencySeconds} s, so A’s clock can count ${maxSilenceSeconds} s between two of them. With a timeout of ${timeout} s, A can suspect B although B is well.`,
+      breakingRun: (config) => buildWrongSuspicionRun(config, timeout, false),
     };
   }
   if (loss > 0) {
     return {
       kind: 'unsafe',
       text: 'If enough heartbeats in a row get lost, A suspects B although B is well. A longer timeout only makes that rarer.',
-      breakingRun: (config) => silenceOf(config, timeout, true),
+      breakingRun: (config) => buildWrongSuspicionRun(config, timeout, true),
     };
   }
   return {
@@ -30,25 +33,29 @@ export function assessHeartbeats({ options, latency, loss }: AssessmentInput): C
   };
 }
 
-const A = 0;
-const B = 1;
+const WATCHER_A = 0;
+const SENDER_B = 1;
 
-/** B's first heartbeat arrives at once, and the later ones are late or lost until A's timeout expires. */
-function silenceOf(config: RunConfig<Heartbeats>, timeout: number, areLost: boolean): readonly Move<Heartbeats>[] {
-  const made: Move<Heartbeats>[] = [];
+/** Builds a run where B's first heartbeat arrives immediately, and the rest are delayed or lost until A times out. */
+function buildWrongSuspicionRun(
+  config: RunConfig<Heartbeats>,
+  timeout: number,
+  dropsHeartbeats: boolean,
+): readonly Move<Heartbeats>[] {
+  const moves: Move<Heartbeats>[] = [];
   let world = initialWorld(config);
-  const make = (move: Move<Heartbeats>): void => {
-    made.push(move);
+  const makeMove = (move: Move<Heartbeats>): void => {
+    moves.push(move);
     world = applyMove(config, world, move);
   };
-  for (const packet of world.network) make({ kind: 'deliver', packet });
+  for (const packet of world.network) makeMove({ kind: 'deliver', packet });
   for (let second = 1; second <= timeout; second++) {
-    make({ kind: 'tick', node: A });
+    makeMove({ kind: 'tick', node: WATCHER_A });
     if (second === timeout) break;
-    make({ kind: 'tick', node: B });
-    make({ kind: 'fire', node: B, timer: 'heartbeat' });
-    if (areLost) for (const packet of world.network) make({ kind: 'drop', packet });
+    makeMove({ kind: 'tick', node: SENDER_B });
+    makeMove({ kind: 'fire', node: SENDER_B, timer: 'heartbeat' });
+    if (dropsHeartbeats) for (const packet of world.network) makeMove({ kind: 'drop', packet });
   }
-  make({ kind: 'fire', node: A, timer: 'watch' });
-  return made;
+  makeMove({ kind: 'fire', node: WATCHER_A, timer: 'watch' });
+  return moves;
 }

@@ -7,8 +7,8 @@ import { assessHeartbeats } from './assess.ts';
 import { heartbeats, type Heartbeats, type HeartbeatsBrokenRule } from './protocol.ts';
 
 /**
- * Pairs of a watcher and a node that it suspects although the node is not down. The node may be paused, cut off or
- * slow, or only its messages are slow.
+ * Returns each watcher that suspects a node that isn't down, paired with that node. The node may be paused, partitioned
+ * or slow, or its messages may just be delayed.
  */
 export const findWrongSuspicions = ({
   nodes,
@@ -19,7 +19,7 @@ export const findWrongSuspicions = ({
       .map(({ peer }) => [watcher, peer] as const),
   );
 
-/** Pairs of a watcher and a dead node that it does not suspect yet. */
+/** Returns each watcher that doesn't suspect a crashed node yet, paired with that node. */
 export const findUndetectedCrashes = ({
   nodes,
 }: World<Heartbeats>): readonly (readonly [watcher: NodeId, dead: NodeId])[] =>
@@ -30,15 +30,19 @@ export const findUndetectedCrashes = ({
   );
 
 /**
- * Limits that make timeouts meaningful. Clocks tick in turn, starting with A's, and none goes past `horizon`. No
- * heartbeat travels for more than `delay` ticks of its sender's clock, and no running node sends its heartbeat more
- * than a tick late.
+ * Returns a search bound with the timing assumptions that make timeouts meaningful:
+ * - Clocks tick in turn, starting with A's, and none goes past `horizon`.
+ * - No heartbeat is in flight for more than `delay` ticks of its sender's clock.
+ * - No running node sends its heartbeat more than one tick late.
  */
 export function boundedDelays({ delay, horizon }: { readonly delay: number; readonly horizon: number }) {
   return ({ nodes, network }: World<Heartbeats>): boolean => {
     const clocks = nodes.map(({ clock }) => clock);
-    const latest = Math.max(...clocks);
-    if (latest > horizon || clocks.some((clock, node) => clock > (clocks[node - 1] ?? latest) || clock < latest - 1)) {
+    const maxClock = Math.max(...clocks);
+    if (
+      maxClock > horizon ||
+      clocks.some((clock, node) => clock > (clocks[node - 1] ?? maxClock) || clock < maxClock - 1)
+    ) {
       return false;
     }
     if (network.some(({ from, message }) => (clocks[from] ?? 0) - message.sentAt > delay)) return false;
@@ -57,22 +61,26 @@ const strongAccuracy: Invariant<World<Heartbeats>> = {
   },
 };
 
-/** A suspicion must end when the suspected node is heard from again. */
+/** A watcher must stop suspecting a node once it hears from that node again. */
 const suspectsAreSilent: Invariant<World<Heartbeats>> = {
   name: 'Suspects are silent',
   violation: ({ nodes }) => {
     for (const [watcher, { volatile, clock }] of nodes.entries()) {
-      const heard = volatile?.watched.find(
+      const recentlyHeardSuspect = volatile?.watched.find(
         ({ isSuspected, heardAt, timeout }) => isSuspected && clock - heardAt < timeout,
       );
-      if (heard) return `${nodeLetter(watcher)} suspects ${nodeLetter(heard.peer)}, which it has just heard from`;
+      if (recentlyHeardSuspect)
+        return `${nodeLetter(watcher)} suspects ${nodeLetter(recentlyHeardSuspect.peer)}, which it has just heard from`;
     }
     return null;
   },
 };
 
-/** How much silence leads to a suspicion, how long a heartbeat may travel, and when the clocks stop, all in ticks. */
-const options = { timeout: 5, delay: 2, horizon: 8 };
+/**
+ * All in ticks: `timeout` is the silence that triggers a suspicion, `delay` is the longest that a heartbeat can be in
+ * flight, and `horizon` is the time at which the clocks stop.
+ */
+const defaultOptions = { timeout: 5, delay: 2, horizon: 8 };
 
 export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
   id: 'heartbeats',
@@ -82,13 +90,13 @@ export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
     heartbeatDoesNotRestartTheWait: 'A heartbeat does not start the wait for the next one anew.',
     suspicionIsForever: 'A suspicion is not taken back when the suspect is heard from.',
   },
-  options,
+  options: defaultOptions,
   optionFields: { timeout: { label: 'Silence before a node is suspected', isTime: true } },
   assess: assessHeartbeats,
   observations: {
-    /** How often a node is suspected although it is not down. */
+    /** How many (watcher, peer) pairs there are in which the peer is suspected but isn't down. */
     wrongSuspicions: (world) => findWrongSuspicions(world).length,
-    /** How often a watcher does not suspect a dead node yet. */
+    /** How many (watcher, peer) pairs there are in which the peer is down but isn't suspected yet. */
     missedDeaths: (world) => findUndetectedCrashes(world).length,
     /** The longest time in ticks since any watcher last heard from a node that it watches. */
     silence: ({ nodes }) =>
@@ -96,15 +104,15 @@ export const heartbeatsEntry: CatalogEntry<Heartbeats> = {
         0,
         ...nodes.flatMap(({ volatile, clock }) => (volatile?.watched ?? []).map(({ heardAt }) => clock - heardAt)),
       ),
-    /** The reading of the clock that is furthest ahead. */
+    /** The time on the clock that's furthest ahead. */
     time: ({ nodes }) => Math.max(...nodes.map(({ clock }) => clock)),
   },
   timeUnit: 's',
   example: (broken, _size, overrides) => {
-    // To show a suspicion that is never withdrawn, we first need a wrong one, and that takes a heartbeat delayed beyond
-    // the usual limit.
+    // To show a suspicion that's never withdrawn, we first need a wrong one, which takes a heartbeat that's delayed
+    // beyond the default limit.
     const allowsLateHeartbeat = broken === 'suspicionIsForever';
-    const { timeout, delay, horizon } = { ...options, ...(allowsLateHeartbeat && { delay: 8 }), ...overrides };
+    const { timeout, delay, horizon } = { ...defaultOptions, ...(allowsLateHeartbeat && { delay: 8 }), ...overrides };
     const config: RunConfig<Heartbeats> = {
       protocol: heartbeats({ timeout, silentNodes: [0], broken: broken as HeartbeatsBrokenRule | undefined }),
       size: 2,

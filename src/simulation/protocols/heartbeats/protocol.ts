@@ -1,6 +1,6 @@
 /**
- * A failure detector. Every node sends heartbeats, and suspects a node that it has not heard from for a whole timeout
- * on its own clock. It cannot tell a slow node from a dead one. The model leaves out membership, gossip, and detectors
+ * A failure detector. Every node sends heartbeats, and suspects any peer that it hasn't heard from for a full timeout
+ * on its own clock. It can't tell a slow node from a dead one. The model leaves out membership, gossip, and detectors
  * that compute a degree of suspicion (phi-accrual).
  */
 import { assert } from '#base/assert.ts';
@@ -11,7 +11,7 @@ import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface HeartbeatsOptions {
-  /** After how many ticks of silence a node suspects another. */
+  /** How many ticks of silence it takes for a node to suspect a peer. */
   readonly timeout: number;
   /** Nodes that only watch others, and send no heartbeats. */
   readonly silentNodes?: readonly NodeId[];
@@ -27,7 +27,7 @@ type HeartbeatsTimer = 'heartbeat' | 'watch';
 
 export interface WatchedNode {
   readonly peer: NodeId;
-  /** A time on the watcher's own clock. */
+  /** When the last heartbeat arrived, on the watcher's clock. It starts as the time at which the watcher booted. */
   readonly heardAt: number;
   readonly timeout: number;
   readonly isSuspected: boolean;
@@ -55,8 +55,8 @@ export function heartbeats({
     setTimer('heartbeat', 1),
   ];
 
-  /** What a node knows about a watched node after its heartbeat: the wait starts again, and a suspicion ends. */
-  const heard = (node: WatchedNode, clock: number): WatchedNode => ({
+  /** Updates a watched node after its heartbeat arrives, which restarts the timeout and withdraws any suspicion. */
+  const recordHeartbeat = (node: WatchedNode, clock: number): WatchedNode => ({
     peer: node.peer,
     heardAt: broken === 'heartbeatDoesNotRestartTheWait' ? node.heardAt : clock,
     timeout: adaptsTimeout && node.isSuspected ? node.timeout + 1 : node.timeout,
@@ -67,12 +67,12 @@ export function heartbeats({
     name: 'Heartbeats',
     newDisk: () => null,
     boot: (_, { self, size, clock }) => {
-      const sends = !silentNodes.includes(self);
+      const isSender = !silentNodes.includes(self);
       const peers = otherNodes(self, size).filter((peer) => !silentNodes.includes(peer));
       const watched = peers.map((peer) => ({ peer, heardAt: clock, timeout, isSuspected: false }));
       return {
-        volatile: { sentAt: sends ? clock : null, watched },
-        effects: [...(sends ? sendHeartbeats(self, size, clock) : []), watchTimer],
+        volatile: { sentAt: isSender ? clock : null, watched },
+        effects: [...(isSender ? sendHeartbeats(self, size, clock) : []), watchTimer],
       };
     },
     step: (durable, volatile, event, { self, size, clock }) => {
@@ -87,7 +87,7 @@ export function heartbeats({
         return { durable, volatile: { ...volatile, watched }, effects: [watchTimer] };
       }
       assert(event.kind === 'message', 'nobody asks a failure detector');
-      const watched = volatile.watched.map((node) => (node.peer === event.from ? heard(node, clock) : node));
+      const watched = volatile.watched.map((node) => (node.peer === event.from ? recordHeartbeat(node, clock) : node));
       return { durable, volatile: { ...volatile, watched }, effects: [] };
     },
     labels: {
@@ -104,24 +104,24 @@ export function heartbeats({
         const suspects = watched.filter(({ isSuspected }) => isSuspected).map(({ peer }) => nodeLetter(peer));
         return suspects.length === 0 ? null : `suspects ${suspects.join(', ')}`;
       },
-      summary: (_, volatile) => (volatile === null ? {} : summaryOf(volatile)),
+      summary: (_, volatile) => (volatile === null ? {} : summariseNode(volatile)),
     },
   };
 }
 
-function summaryOf({ sentAt, watched }: HeartbeatsVolatile): NodeSummary {
+function summariseNode({ sentAt, watched }: HeartbeatsVolatile): NodeSummary {
   const suspects = watched.filter(({ isSuspected }) => isSuspected).map(({ peer }) => nodeLetter(peer));
-  const awaited = watched.filter(({ isSuspected }) => !isSuspected);
+  const trustedNodes = watched.filter(({ isSuspected }) => !isSuspected);
   return {
     facts: [
       ...(sentAt === null ? [] : [{ name: 'last sent at', value: `${sentAt}` }]),
       ...(watched.length === 0 ? [] : [{ name: 'suspects', value: suspects.join(' ') || 'nobody' }]),
     ],
-    ...(awaited.length > 0 && {
+    ...(trustedNodes.length > 0 && {
       row: {
-        // What the watcher's own clock must show before it suspects the node, unless it hears from it again.
+        // Each cell shows when, on the watcher's clock, it will suspect that peer unless another heartbeat arrives.
         name: 'waits for',
-        cells: awaited.map(({ peer, heardAt, timeout }) => ({
+        cells: trustedNodes.map(({ peer, heardAt, timeout }) => ({
           text: `${nodeLetter(peer)} until ${heardAt + timeout}`,
         })),
       },

@@ -8,44 +8,47 @@ import { moveSentence } from '#simulation/simulator/sentence.ts';
 import { describeSearchBounds } from './bounds.ts';
 import type { ProtocolExample } from './catalog-entry.ts';
 
-/** Whether an example can break one of its invariants. */
+/** The result of searching an example for an invariant violation: either a counterexample, or a bounded proof. */
 export type SearchAnswer =
   | {
       readonly kind: 'found';
-      /** The invariant that was broken. `why` says how. */
+      /** The name of the violated invariant. `why` explains the violation. */
       readonly invariant: string;
       readonly why: string;
-      /** The moves of the shortest run that breaks it, as sentences. */
+      /** The moves of the shortest counterexample, as sentences. */
       readonly moves: readonly string[];
-      /** The same moves for the lab. A sentence would not do, because two messages can have the same one. */
+      /** The same moves as data, for the lab to replay. Sentences won't do, because two messages can share one. */
       readonly path: readonly Move<AnyProtocol>[];
-      /** What is missing without the rule that was removed from the protocol, if one was. */
+      /** The description of the disabled rule, if there is one. */
       readonly missing?: string;
+      /** How many states the search explored. */
       readonly states: number;
     }
   | {
       readonly kind: 'holds';
       /**
-       * Whether the search allowed fewer faults than the run that the learner has just seen. With all of those faults,
-       * there would be too many worlds.
+       * Whether the search allowed fewer faults than the run that the learner has just seen, because allowing them all
+       * would have produced too many worlds.
        */
       readonly hasFewerFaults: boolean;
+      /** The names of the invariants that hold. */
       readonly invariants: readonly string[];
       readonly states: number;
       readonly depth: number;
       readonly digest: string;
+      /** The search bounds, as phrases for the learner. */
       readonly bounds: readonly string[];
-      /** How often timers may fire within those bounds. Absent if there is no limit. */
+      /** The maximum number of timer firings within those bounds. Omitted if there's no limit. */
       readonly firings?: number;
     };
 
-/** Puts the result of a search into words. */
+/** Converts a raw search result to the answer that the learner sees. */
 export function toSearchAnswer(
   example: ProtocolExample<AnyProtocol>,
   result: FoundResult<Move<AnyProtocol>> | ImpossibleResult,
 ): SearchAnswer {
   const { states } = result;
-  if (result.kind === 'found') return { kind: 'found', ...counterexampleOf(example, result.path), states };
+  if (result.kind === 'found') return { kind: 'found', ...describeCounterexample(example, result.path), states };
   const { depth, digest = '' } = result;
   const invariants = example.invariants.map(({ name }) => name);
   const { fires } = example.config.budget;
@@ -53,8 +56,11 @@ export function toSearchAnswer(
   return { kind: 'holds', hasFewerFaults: false, invariants, states, depth, digest, ...limits };
 }
 
-/** The moves of a path as sentences, and the invariant that is broken at its end. */
-function counterexampleOf({ config, invariants }: ProtocolExample<AnyProtocol>, path: readonly Move<AnyProtocol>[]) {
+/** Replays a path, and returns its moves as sentences along with the invariant that's violated at the end. */
+function describeCounterexample(
+  { config, invariants }: ProtocolExample<AnyProtocol>,
+  path: readonly Move<AnyProtocol>[],
+) {
   let world = initialWorld(config);
   const moves: string[] = [];
   for (const move of path) {

@@ -4,30 +4,31 @@ import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { FaultBudget, RunConfig } from '#simulation/simulator/world.ts';
 import type { CatalogEntry, ProtocolExample, ExampleOptions } from './catalog-entry.ts';
 
-/** How a caller can change the example cluster of a catalog entry. */
+/** The changes that a caller can make to a catalog entry's example cluster. */
 export interface ExampleVariation<P extends AnyProtocol = AnyProtocol> {
-  /** The flag of the rule to switch off. */
+  /** The name of the rule to disable, which must be a key of the entry's `brokenRules`. */
   readonly broken?: string | undefined;
   /** The number of nodes, which must be one of the entry's `sizes`. */
   readonly size?: number | undefined;
-  /** Some of the entry's `options`. */
+  /** Overrides for some of the entry's `options`. */
   readonly options?: ExampleOptions | undefined;
-  /** For each node, the requests of its client. */
+  /** For each node, the requests that its client makes. */
   readonly requests?: readonly (readonly RequestOf<P>[])[] | undefined;
-  /** How often each kind of fault may happen. Kinds that are not listed keep their default. */
+  /** How many times each kind of fault can happen. Unlisted kinds keep their defaults. */
   readonly budget?: { readonly [Kind in keyof FaultBudget]?: number | undefined } | undefined;
   /** Nodes that never crash or pause. */
   readonly sheltered?: readonly NodeId[] | undefined;
-  /** Names that replace those of the nodes, in order. */
+  /** Replacement names for the nodes, indexed by node ID. */
   readonly names?: readonly string[] | undefined;
 }
 
+/** `wanted` is the number that the variation asked for, and `known` lists what the entry supports. */
 export type VariationError =
   | { readonly kind: 'unknownRule'; readonly broken: string; readonly known: readonly string[] }
   | { readonly kind: 'unknownSize'; readonly wanted: number; readonly known: readonly number[] }
-  /** There is no option with this name, or its value has the wrong type. */
+  /** There's no option with this name, or its value has the wrong type. */
   | { readonly kind: 'unknownOption'; readonly option: string; readonly known: ExampleOptions }
-  /** The variation names requests or sheltered nodes beyond the size of the cluster. */
+  /** The variation has requests or sheltered nodes beyond the cluster's size. `of` names the offending field. */
   | {
       readonly kind: 'tooManyNodes';
       readonly of: 'requests' | 'sheltered';
@@ -35,7 +36,7 @@ export type VariationError =
       readonly size: number;
     };
 
-/** The example cluster of an entry with a variation applied. */
+/** Builds an entry's example cluster with the variation applied, or returns an error if the variation is invalid. */
 export function buildExample<P extends AnyProtocol>(
   entry: CatalogEntry<P>,
   variation: ExampleVariation<P>,
@@ -43,39 +44,40 @@ export function buildExample<P extends AnyProtocol>(
   const error = findVariationError(entry, variation);
   if (error) return failed(error);
   const example = entry.example(variation.broken, variation.size, variation.options);
-  const config = variedConfig(example.config, variation);
-  const tooManyNodes = nodeCountError(config);
-  return tooManyNodes ? failed(tooManyNodes) : ok({ ...example, config });
+  const config = applyVariation(example.config, variation);
+  const nodeCountError = findNodeCountError(config);
+  return nodeCountError ? failed(nodeCountError) : ok({ ...example, config });
 }
 
 /**
- * Checks whether an entry supports the rule, size and options of a variation. Puzzle games that are written by hand
- * use this check too.
+ * Returns an error if the entry doesn't support the variation's rule, size or options. Hand-written puzzle games use
+ * this check too.
  */
 export function findVariationError(
-  { brokenRules, sizes = [], options: known = {} }: Pick<CatalogEntry, 'brokenRules' | 'sizes' | 'options'>,
+  { brokenRules, sizes = [], options: defaultOptions = {} }: Pick<CatalogEntry, 'brokenRules' | 'sizes' | 'options'>,
   { broken, size, options = {} }: Pick<ExampleVariation, 'broken' | 'size' | 'options'>,
 ): VariationError | null {
   if (broken !== undefined && !Object.hasOwn(brokenRules, broken)) {
     return { kind: 'unknownRule', broken, known: Object.keys(brokenRules) };
   }
   if (size !== undefined && !sizes.includes(size)) return { kind: 'unknownSize', wanted: size, known: sizes };
-  const option = Object.keys(options).find(
-    (name) => !Object.hasOwn(known, name) || shapeOf(known[name]) !== shapeOf(options[name]),
+  const invalidOption = Object.keys(options).find(
+    (name) =>
+      !Object.hasOwn(defaultOptions, name) || getValueType(defaultOptions[name]) !== getValueType(options[name]),
   );
-  return option === undefined ? null : { kind: 'unknownOption', option, known };
+  return invalidOption === undefined ? null : { kind: 'unknownOption', option: invalidOption, known: defaultOptions };
 }
 
-const shapeOf = (value: unknown): string => (Array.isArray(value) ? 'list' : typeof value);
+const getValueType = (value: unknown): string => (Array.isArray(value) ? 'list' : typeof value);
 
-function variedConfig<P extends AnyProtocol>(
+function applyVariation<P extends AnyProtocol>(
   config: RunConfig<P>,
   { requests, budget = {}, sheltered, names }: ExampleVariation<P>,
 ): RunConfig<P> {
-  const given = Object.fromEntries(Object.entries(budget).filter(([, count]) => count !== undefined));
+  const budgetOverrides = Object.fromEntries(Object.entries(budget).filter(([, count]) => count !== undefined));
   return {
     ...config,
-    budget: { ...config.budget, ...given },
+    budget: { ...config.budget, ...budgetOverrides },
     ...(requests && { requests }),
     ...(sheltered && { sheltered }),
     ...(names && { protocol: withNodeNames(config.protocol, names) }),
@@ -83,27 +85,28 @@ function variedConfig<P extends AnyProtocol>(
 }
 
 function withNodeNames<P extends AnyProtocol>(protocol: P, names: readonly string[]): P {
-  const node = (self: NodeId, size: number): string => names[self] ?? nodeName({ protocol, size }, self);
-  const nodeNoun = (self: NodeId, size: number): string | undefined =>
-    node(self, size) === nodeName({ protocol, size }, self) ? protocol.labels.nodeNoun?.(self, size) : undefined;
-  return { ...protocol, labels: { ...protocol.labels, node, nodeNoun } };
+  const getName = (self: NodeId, size: number): string => names[self] ?? nodeName({ protocol, size }, self);
+  // A renamed node loses its mid-sentence form (such as "the shop"), so that sentences use its new name.
+  const getNoun = (self: NodeId, size: number): string | undefined =>
+    getName(self, size) === nodeName({ protocol, size }, self) ? protocol.labels.nodeNoun?.(self, size) : undefined;
+  return { ...protocol, labels: { ...protocol.labels, node: getName, nodeNoun: getNoun } };
 }
 
-function nodeCountError({ size, requests, sheltered = [] }: RunConfig<AnyProtocol>): VariationError | null {
+function findNodeCountError({ size, requests, sheltered = [] }: RunConfig<AnyProtocol>): VariationError | null {
   if (requests.length > size) return { kind: 'tooManyNodes', of: 'requests', wanted: requests.length, size };
-  const last = Math.max(-1, ...sheltered);
-  return last < size ? null : { kind: 'tooManyNodes', of: 'sheltered', wanted: last + 1, size };
+  const maxShelteredNode = Math.max(-1, ...sheltered);
+  return maxShelteredNode < size ? null : { kind: 'tooManyNodes', of: 'sheltered', wanted: maxShelteredNode + 1, size };
 }
 
 /** Describes the error in a sentence without its full stop. */
 export function describeVariationError(error: VariationError): string {
   switch (error.kind) {
     case 'unknownRule':
-      return `there is no rule ${error.broken}; ${among(error.known)}`;
+      return `there is no rule ${error.broken}; ${describeChoices(error.known)}`;
     case 'unknownSize':
-      return `there is no cluster of ${error.wanted}; ${among(error.known)}`;
+      return `there is no cluster of ${error.wanted}; ${describeChoices(error.known)}`;
     case 'unknownOption':
-      return `there is no option ${error.option} of this kind; ${among(
+      return `there is no option ${error.option} of this kind; ${describeChoices(
         Object.entries(error.known).map(([name, value]) => `${name} (${JSON.stringify(value)})`),
       )}`;
     case 'tooManyNodes':
@@ -111,10 +114,10 @@ export function describeVariationError(error: VariationError): string {
   }
 }
 
-const among = (known: readonly (string | number)[]): string =>
-  known.length === 0 ? 'there are none' : `there are ${known.join(', ')}`;
+const describeChoices = (choices: readonly (string | number)[]): string =>
+  choices.length === 0 ? 'there are none' : `there are ${choices.join(', ')}`;
 
-/** The field of the variation that the error is in. */
+/** Returns the name of the variation's field that caused the error. */
 export const variationErrorPath = (error: VariationError): string =>
   error.kind === 'tooManyNodes'
     ? error.of

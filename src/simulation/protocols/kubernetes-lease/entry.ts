@@ -5,20 +5,20 @@ import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { leaseElection, type LeaseElection, type LeaseElectionBrokenRule } from './protocol.ts';
 
-/** The candidates that currently act as leader. There can be two, because a Lease does not fence off the old leader. */
+/** Returns the candidates that are acting as leader. There can be two, because a Lease doesn't fence the old leader. */
 export const findActingLeaders = ({ nodes }: World<LeaseElection>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) => (volatile && volatile.leads !== null ? [node] : []));
 
 /**
- * Two candidates may act as leader at the same time, but each transition of the Lease has only one winner, because a
- * put that names an old version gets a 409.
+ * Two candidates can act as leader at the same time, but each Lease transition has only one winner, because a put with
+ * a stale version gets a 409.
  */
-const oneWinner: Invariant<World<LeaseElection>> = {
+const oneWinnerPerTransition: Invariant<World<LeaseElection>> = {
   name: 'Each transition of the Lease has one winner',
   violation: (world) => {
-    const won = findActingLeaders(world).map((node) => world.nodes[node]?.volatile?.leads);
-    const twice = won.find((transition, index) => won.indexOf(transition) < index);
-    return twice === undefined ? null : `transition ${twice} was won twice`;
+    const wonTransitions = findActingLeaders(world).map((node) => world.nodes[node]?.volatile?.leads);
+    const duplicateTransition = wonTransitions.find((transition, index) => wonTransitions.indexOf(transition) < index);
+    return duplicateTransition === undefined ? null : `transition ${duplicateTransition} was won twice`;
   },
 };
 
@@ -33,9 +33,9 @@ export const leaseElectionEntry: CatalogEntry<LeaseElection> = {
   brokenRules,
   observations: {
     actingLeaders: (world) => findActingLeaders(world).length,
-    /** The number of the candidate that the Lease names as its holder, or 0 if it is free. */
+    /** The node ID of the candidate that the Lease names as its holder, or 0 if the Lease is free. */
     holder: ({ nodes }) => nodes[apiServerNode]?.durable.store?.objects[0]?.value.holder ?? 0,
-    /** How often the Lease has changed hands. */
+    /** How many times the Lease has changed hands. */
     transitions: ({ nodes }) => nodes[apiServerNode]?.durable.store?.objects[0]?.value.transitions ?? 0,
   },
   timeUnit: 's',
@@ -57,7 +57,7 @@ export const leaseElectionEntry: CatalogEntry<LeaseElection> = {
         { at: 60, move: { kind: 'resume', node: 1 } },
       ],
     },
-    invariants: [oneWinner],
+    invariants: [oneWinnerPerTransition],
     hasSettled: (world) => findActingLeaders(world).length === 1,
   }),
 };

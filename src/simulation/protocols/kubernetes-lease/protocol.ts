@@ -1,9 +1,11 @@
 /**
- * Replicas of a controller, here called candidates, that elect a leader through a Lease object, as client-go's
- * leaderelection does. Two candidates can never win the same transition of the Lease, but they can act as leader at the
- * same time, because nothing fences off the old leader's writes. Even a leader that reads another name in the Lease only
- * stops when its renewal deadline is over. The model leaves out releasing the Lease on shutdown, the leader's actual
- * work, and that a leader whose own Lease looks expired reads it before it writes.
+ * Replicas of a controller (the candidates) elect a leader through a Lease object, as in client-go's leaderelection
+ * package. Two candidates can never win the same Lease transition, but they can act as leader at the same time, because
+ * nothing fences the old leader's writes. Even a leader that sees another holder in the Lease only stops when its
+ * renewal deadline passes.
+ *
+ * The model leaves out releasing the Lease on shutdown, the leader's actual work, and the read that a leader does
+ * before writing if its own Lease looks expired.
  */
 import { apiServerNode } from '#simulation/protocols/kit/families/api-server.ts';
 import { updateObject, type ObjectStore } from '#simulation/protocols/kit/families/object-store.ts';
@@ -18,7 +20,7 @@ export type LeaseElectionBrokenRule = 'versionIsNotCompared';
 
 export interface LeaseRecord {
   readonly holder: NodeId | null;
-  /** Called leaseTransitions in Kubernetes: how often the Lease has changed hands. */
+  /** How many times the Lease has changed hands (leaseTransitions in Kubernetes). */
   readonly transitions: number;
 }
 interface ObservedLease {
@@ -29,6 +31,7 @@ type LeaseElectionMessage =
   | { readonly kind: 'get' }
   | ({ readonly kind: 'lease' } & ObservedLease)
   | { readonly kind: 'put'; readonly version: number; readonly record: LeaseRecord }
+  /** `now` is the Lease as it is after the put, whether or not the put succeeded. */
   | { readonly kind: 'put-done'; readonly status: 200 | 404 | 409; readonly now: ObservedLease };
 type LeaseElectionTimer = 'retry' | 'expired' | 'deadline';
 
@@ -39,14 +42,16 @@ export interface LeaseElectionDurable {
 export interface LeaseElectionVolatile {
   /** The Lease as this candidate last saw it. */
   readonly observed: ObservedLease | null;
-  /** Whether the candidate has seen no change of the Lease for a whole leaseDuration on its own clock. */
+  /** Whether the candidate has seen no change to the Lease for a full leaseDuration on its own clock. */
   readonly isExpired: boolean;
-  /** The transition that made this candidate the leader, or `null` if it does not lead. */
+  /** The number of the transition that made this candidate the leader, or `null` if it isn't the leader. */
   readonly leads: number | null;
-  /** Whether a leader has tried to renew the Lease and not succeeded yet. Only then does its deadline run. */
+  /**
+   * Whether the leader has tried to renew the Lease and hasn't succeeded yet. Its deadline only runs during this time.
+   */
   readonly isRenewing: boolean;
 }
-/** Clients make no requests here, so the types of request and response are only placeholders. */
+/** This protocol has no client requests, so the request and response types are just placeholders. */
 export type LeaseElection = Protocol<
   LeaseElectionDurable,
   LeaseElectionVolatile,
@@ -57,31 +62,31 @@ export type LeaseElection = Protocol<
 >;
 type Reaction = ReturnType<LeaseElection['step']>;
 
-/** The defaults of client-go are 15, 10 and 2 seconds for leaseDuration, renewDeadline and retryPeriod. */
-const leaseDuration = 15;
-const expiryTimer = setTimer('expired', leaseDuration);
+/** client-go's defaults are 15 seconds for leaseDuration, 10 for renewDeadline and 2 for retryPeriod. */
+const LEASE_DURATION_SECONDS = 15;
+const expiryTimer = setTimer('expired', LEASE_DURATION_SECONDS);
 const renewDeadlineTimer = setTimer('deadline', 10);
 const retryTimer = setTimer('retry', 2, 3);
 
 /** Node 0 is the API server, and the others are candidates (client-go, tools/leaderelection; Kubernetes: Leases). */
 export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElection {
   /**
-   * Runs every retryPeriod. A leader renews its Lease, a candidate takes a Lease that is free or expired, and otherwise
-   * it only reads the Lease. The deadline begins with a leader's first attempt after a success.
+   * Runs every retryPeriod. A leader renews its Lease, and a candidate takes a Lease that's free or expired. Otherwise,
+   * the node just reads the Lease. The renewal deadline starts with the leader's first attempt after a success.
    */
   const acquireOrRenew = (durable: LeaseElectionDurable, volatile: LeaseElectionVolatile, self: NodeId): Reaction => {
     const { observed, isExpired, leads, isRenewing } = volatile;
     const isLeading = leads !== null;
-    const tried = isLeading && !isRenewing ? { ...volatile, isRenewing: true } : volatile;
+    const nextVolatile = isLeading && !isRenewing ? { ...volatile, isRenewing: true } : volatile;
     const timers = isLeading && !isRenewing ? [retryTimer, renewDeadlineTimer] : [retryTimer];
     const isHolder = isLeading && observed?.record.holder === self;
     const isFree = observed !== null && (observed.record.holder === null || isExpired);
     if (!observed || (!isHolder && !isFree)) {
-      return { durable, volatile: tried, effects: [send(apiServerNode, { kind: 'get' }), ...timers] };
+      return { durable, volatile: nextVolatile, effects: [send(apiServerNode, { kind: 'get' }), ...timers] };
     }
     const record = { holder: self, transitions: observed.record.transitions + (isHolder ? 0 : 1) };
     const put = send(apiServerNode, { kind: 'put', version: observed.version, record });
-    return { durable, volatile: tried, effects: [put, ...timers] };
+    return { durable, volatile: nextVolatile, effects: [put, ...timers] };
   };
 
   const receiveAtApiServer = (
@@ -92,20 +97,20 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
   ): Reaction => {
     const store = durable.store as ObjectStore<LeaseRecord>;
     if (message.kind === 'get') {
-      return { durable, volatile, effects: [send(from, { kind: 'lease', ...observedIn(store) })] };
+      return { durable, volatile, effects: [send(from, { kind: 'lease', ...readLease(store) })] };
     }
     if (message.kind !== 'put') return { durable, volatile, effects: [] };
-    const expected = broken === 'versionIsNotCompared' ? null : message.version;
-    const written = updateObject(store, 'lease', message.record, expected);
-    const done = { kind: 'put-done', status: written.status, now: observedIn(written.store) } as const;
-    return { durable: { store: written.store }, volatile, effects: [send(from, done)] };
+    const expectedVersion = broken === 'versionIsNotCompared' ? null : message.version;
+    const result = updateObject(store, 'lease', message.record, expectedVersion);
+    const reply = { kind: 'put-done', status: result.status, now: readLease(result.store) } as const;
+    return { durable: { store: result.store }, volatile, effects: [send(from, reply)] };
   };
 
   /**
-   * Whenever the Lease changes, the wait for its expiry starts again. Candidates compare versions, and never the clocks
-   * of two machines.
+   * Records a newer version of the Lease, which restarts the wait for it to expire. Candidates only compare versions,
+   * and never two machines' clocks.
    */
-  const observe = (
+  const observeLease = (
     durable: LeaseElectionDurable,
     volatile: LeaseElectionVolatile,
     { version, record }: ObservedLease,
@@ -135,8 +140,8 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
       case 'expired':
         return { durable, volatile: { ...volatile, isExpired: true }, effects: [] };
       case 'deadline':
-        // The leader could not renew the Lease in time, so it steps down and waits like the others. If it has seen
-        // another holder, that wait has begun already.
+        // The leader couldn't renew the Lease in time, so it steps down and waits for it to expire, like any candidate.
+        // If it has seen another holder, its expiry timer has already been started.
         return {
           durable,
           volatile: { ...volatile, leads: null, isRenewing: false },
@@ -162,9 +167,9 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
       if (event.kind === 'timer') return onTimer(durable, volatile, event.timer, self);
       const { from, message } = event;
       if (self === apiServerNode) return receiveAtApiServer(durable, volatile, from, message);
-      if (message.kind === 'lease') return observe(durable, volatile, message, self);
+      if (message.kind === 'lease') return observeLease(durable, volatile, message, self);
       return message.kind === 'put-done'
-        ? observe(durable, volatile, message.now, self)
+        ? observeLease(durable, volatile, message.now, self)
         : { durable, volatile, effects: [] };
     },
     labels: {
@@ -173,7 +178,7 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
           case 'get':
             return 'get Lease';
           case 'lease':
-            return `Lease: ${leaseText(message.record)}`;
+            return `Lease: ${formatLeaseStatus(message.record)}`;
           case 'put':
             return `put Lease if ${message.version}`;
           default:
@@ -187,7 +192,7 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
           case 'lease':
             return {
               brief: message.record.holder === null ? 'it is free' : 'it is taken',
-              noun: `answer “held by ${holderText(message.record)}, version ${message.version}”`,
+              noun: `answer “held by ${formatHolder(message.record)}, version ${message.version}”`,
             };
           case 'put':
             return { brief: 'update Lease', noun: `update of the Lease (based on version ${message.version})` };
@@ -208,41 +213,41 @@ export function leaseElection({ broken }: LeaseElectionOptions = {}): LeaseElect
       requestSentence: (request) => request,
       response: (response) => response,
       role: ({ store }, { leads }) => {
-        if (store) return `Lease: ${leaseText(observedIn(store).record)}`;
+        if (store) return `Lease: ${formatLeaseStatus(readLease(store).record)}`;
         return leads === null ? null : 'leads';
       },
-      summary: ({ store }, volatile) => (store ? apiServerSummary(store) : candidateSummary(volatile)),
+      summary: ({ store }, volatile) => (store ? summariseApiServer(store) : summariseCandidate(volatile)),
       nodeNoun: (self) => (self === apiServerNode ? 'the API server' : undefined),
       node: (self) => (self === apiServerNode ? 'API server' : `Copy ${self}`),
     },
   };
 }
 
-const observedIn = ({ objects }: ObjectStore<LeaseRecord>): ObservedLease => {
+const readLease = ({ objects }: ObjectStore<LeaseRecord>): ObservedLease => {
   const lease = objects[0];
   return { version: lease?.version ?? 0, record: lease?.value ?? { holder: null, transitions: 0 } };
 };
 
-const leaseText = ({ holder }: LeaseRecord): string => (holder === null ? 'free' : `copy ${holder}`);
+const formatLeaseStatus = ({ holder }: LeaseRecord): string => (holder === null ? 'free' : `copy ${holder}`);
 
-const holderText = ({ holder }: LeaseRecord): string => (holder === null ? 'nobody' : `copy ${holder}`);
+const formatHolder = ({ holder }: LeaseRecord): string => (holder === null ? 'nobody' : `copy ${holder}`);
 
-const apiServerSummary = (store: ObjectStore<LeaseRecord>): NodeSummary => ({
+const summariseApiServer = (store: ObjectStore<LeaseRecord>): NodeSummary => ({
   facts: [
-    { name: 'held by', value: holderText(observedIn(store).record), isOnDisk: true },
+    { name: 'held by', value: formatHolder(readLease(store).record), isOnDisk: true },
     { name: 'version', value: `${store.version}`, isOnDisk: true },
   ],
 });
 
-function candidateSummary(candidate: LeaseElectionVolatile | null): NodeSummary {
+function summariseCandidate(candidate: LeaseElectionVolatile | null): NodeSummary {
   if (!candidate?.observed) return {};
   const { observed, isExpired, leads } = candidate;
   return {
     isInCharge: leads !== null,
     facts: [
-      { name: 'saw it held by', value: holderText(observed.record) },
+      { name: 'saw it held by', value: formatHolder(observed.record) },
       { name: 'in version', value: `${observed.version}` },
-      ...(isExpired ? [{ name: 'no change for', value: `${leaseDuration} s` }] : []),
+      ...(isExpired ? [{ name: 'no change for', value: `${LEASE_DURATION_SECONDS} s` }] : []),
     ],
   };
 }

@@ -11,7 +11,7 @@ import {
   type ReplicaSetOptions,
 } from './protocol.ts';
 
-/** How many pods really exist, according to the API server. */
+/** Counts the pods that really exist, according to the API server. */
 export const countPods = ({ nodes }: World<ReplicaSet>): number =>
   nodes[apiServerNode]?.durable.store?.objects.length ?? 0;
 
@@ -20,8 +20,8 @@ export const isCacheStale = ({ nodes }: World<ReplicaSet>): boolean =>
   (nodes[cacheNode]?.volatile?.cache?.version ?? -1) < (nodes[apiServerNode]?.durable.store?.version ?? 0);
 
 /**
- * Whether the controller will never look or write again: no message is in flight, it is waiting for no write, and no
- * timer will wake it.
+ * Whether the controller will never read or write again: no message is in flight, it has no pending write, and its
+ * control loop's timer (`look`) isn't set.
  */
 export function isControllerAsleep({ nodes, network }: World<ReplicaSet>): boolean {
   const node = nodes[controllerNode];
@@ -29,18 +29,21 @@ export function isControllerAsleep({ nodes, network }: World<ReplicaSet>): boole
   return node.volatile.writing === null && !node.timers.some(({ timer }) => timer === 'look');
 }
 
-const wanted = 3;
+const DESIRED_POD_COUNT = 3;
 
-const noPodTooMany: Invariant<World<ReplicaSet>> = {
+const noExtraPods: Invariant<World<ReplicaSet>> = {
   name: 'No pod too many',
-  violation: (world) => (countPods(world) > wanted ? `${countPods(world)} pods exist, ${wanted} are wanted` : null),
+  violation: (world) =>
+    countPods(world) > DESIRED_POD_COUNT ? `${countPods(world)} pods exist, ${DESIRED_POD_COUNT} are wanted` : null,
 };
 
-/** Fails as soon as it is too late: a pod is missing, and the controller will never look again. */
-const somebodyWillLook: Invariant<World<ReplicaSet>> = {
+/** Fails as soon as recovery is impossible: a pod is missing, and the controller will never check again. */
+const missingPodIsNoticed: Invariant<World<ReplicaSet>> = {
   name: 'A missing pod is looked for',
   violation: (world) =>
-    countPods(world) < wanted && isControllerAsleep(world) ? 'a pod is missing, and nobody will look again' : null,
+    countPods(world) < DESIRED_POD_COUNT && isControllerAsleep(world)
+      ? 'a pod is missing, and nobody will look again'
+      : null,
 };
 
 const brokenRules: Record<ReplicaSetBrokenRule, string> = {
@@ -58,29 +61,29 @@ export const replicaSetEntry: CatalogEntry<ReplicaSet> = {
   optionFields: { pods: { label: 'Pods at the start' } },
   observations: {
     pods: countPods,
-    missingPods: (world) => Math.max(0, wanted - countPods(world)),
-    /** Whether the API server has changes that the cache has not seen. */
+    missingPods: (world) => Math.max(0, DESIRED_POD_COUNT - countPods(world)),
+    /** Whether the API server has changes that the cache hasn't seen. */
     cacheIsBehind: isCacheStale,
-    /** Whether exactly the wanted number of pods exists, and the cache knows it. */
-    converged: (world) => countPods(world) === wanted && !isCacheStale(world),
-    /** Whether the controller will never look or write again. */
+    /** Whether exactly the desired number of pods exists, and the cache is up to date. */
+    converged: (world) => countPods(world) === DESIRED_POD_COUNT && !isCacheStale(world),
+    /** Whether the controller will never read or write again. */
     controllerAsleep: isControllerAsleep,
   },
   example: (broken, _size, overrides) => {
     const isEdgeTriggered = broken === 'edgeTriggered';
     return {
       config: {
-        // Start with two of the three wanted pods. The edge-triggered controller starts with all three, because it only
-        // reacts to the news that one is lost.
+        // Start with two of the three desired pods. The edge-triggered controller starts with all three, because it
+        // only reacts when it's notified that a pod was lost.
         protocol: replicaSet({
-          wanted,
+          wanted: DESIRED_POD_COUNT,
           pods: isEdgeTriggered ? 3 : 2,
           ...(overrides as Partial<ReplicaSetOptions>),
           broken: broken as ReplicaSetBrokenRule | undefined,
         }),
         size: 3,
-        // If a rule is switched off, allow one lost message but no duplicate, because a message that arrives twice
-        // could hide what goes wrong without the rule.
+        // If a rule is disabled, allow one lost message but no duplicates, because a message that arrives twice could
+        // hide what goes wrong without the rule.
         budget: { ...noFaults, drops: 1, duplicates: broken === undefined ? 1 : 0 },
         requests: [['lose a pod']],
         comparesHistory: false,
@@ -88,9 +91,9 @@ export const replicaSetEntry: CatalogEntry<ReplicaSet> = {
       within: (world) => world.network.length <= 3,
       bounds: ['at most three messages under way at once'],
       timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [40, 60] },
-      invariants: [noPodTooMany, somebodyWillLook],
+      invariants: [noExtraPods, missingPodIsNoticed],
       hasSettled: (world) =>
-        countPods(world) === wanted && !isCacheStale(world) && world.requestsMade[apiServerNode] === 1,
+        countPods(world) === DESIRED_POD_COUNT && !isCacheStale(world) && world.requestsMade[apiServerNode] === 1,
     };
   },
 };

@@ -1,19 +1,20 @@
-/** What the API server, its cache and the controller send each other, and what the diagram and the board call it. */
+/** The messages between the API server, its cache and the controller, and their labels on the diagram and the board. */
 import { formatCount } from '#base/plural.ts';
 import { formatPodWrite, type PodList, type PodWrite } from './pod-list.ts';
 
 export type ReplicaSetMessage =
-  /** From the API server to its cache: what has changed, and which version the change has created. */
+  /** A watch event from the API server to the cache: the change, and the version that it created. */
   | ({ readonly kind: 'event'; readonly version: number } & PodWrite)
+  /** The cache asks the API server for all pods, and gets `listed` in reply. */
   | { readonly kind: 'list' }
   | ({ readonly kind: 'listed' } & PodList)
-  /** From the controller to the cache. */
+  /** The controller reads the cache, and gets `cached` in reply. */
   | { readonly kind: 'read' }
   | ({ readonly kind: 'cached' } & PodList)
-  /** From the controller to the API server. */
+  /** The controller asks the API server to create or delete a pod, and gets `written` in reply. */
   | ({ readonly kind: 'write' } & PodWrite)
   | ({ readonly kind: 'written'; readonly version: number } & PodWrite)
-  /** From the cache to an edge-triggered controller. */
+  /** The cache notifies an edge-triggered controller that a pod was deleted. */
   | { readonly kind: 'news'; readonly version: number };
 
 export function formatReplicaSetMessage(message: ReplicaSetMessage): string {
@@ -44,27 +45,30 @@ export function describeReplicaSetMessage(message: ReplicaSetMessage): {
     case 'event':
       return {
         brief: `${message.pod} ${message.verb === 'create' ? 'new' : 'gone'}`,
-        noun: `news that ${writtenText(message)}`,
+        noun: `news that ${describeCompletedWrite(message)}`,
       };
     case 'list':
       return { brief: 'list pods', noun: 'request for the full list of pods' };
     case 'listed':
-      return { brief: podCountText(message), noun: `list of ${podCountText(message)} (version ${message.version})` };
+      return {
+        brief: formatPodCount(message),
+        noun: `list of ${formatPodCount(message)} (version ${message.version})`,
+      };
     case 'read':
       return { brief: 'how many?', noun: 'question “how many pods are there?”' };
     case 'cached':
       return {
-        brief: podCountText(message),
-        noun: `answer “${podCountText(message)}, as of version ${message.version}”`,
+        brief: formatPodCount(message),
+        noun: `answer “${formatPodCount(message)}, as of version ${message.version}”`,
       };
     case 'write':
       return { brief: `${message.verb} pod`, noun: `request to ${formatPodWrite(message)}` };
     case 'written':
-      return { brief: `${message.verb}d`, noun: `confirmation that ${writtenText(message)}` };
+      return { brief: `${message.verb}d`, noun: `confirmation that ${describeCompletedWrite(message)}` };
     case 'news':
       return { brief: 'pod deleted', noun: 'news that a pod was deleted' };
   }
 }
 
-const podCountText = ({ pods }: PodList): string => formatCount(pods.length, 'pod');
-const writtenText = ({ verb, pod }: PodWrite): string => `${pod} was ${verb}d`;
+const formatPodCount = ({ pods }: PodList): string => formatCount(pods.length, 'pod');
+const describeCompletedWrite = ({ verb, pod }: PodWrite): string => `${pod} was ${verb}d`;

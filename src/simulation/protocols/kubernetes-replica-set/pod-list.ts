@@ -1,4 +1,4 @@
-/** The list of pods, as the API server stores it and the cache copies it. */
+/** The versioned list of pods that the API server stores and the cache copies. */
 import type { ObjectStore } from '#simulation/protocols/kit/families/object-store.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 
@@ -16,7 +16,7 @@ export const toPodList = ({ version, objects }: ObjectStore<null>): PodList => (
   pods: objects.map(({ name }) => name),
 });
 
-/** The list after a write that has created `version`. */
+/** Returns the list after a write. `version` is the store version that the write created. */
 export const applyPodWrite = ({ pods }: PodList, { verb, pod }: PodWrite, version: number): PodList => ({
   version,
   pods: verb === 'create' ? [...pods, pod] : pods.filter((name) => name !== pod),
@@ -26,5 +26,5 @@ export const formatPodWrite = ({ verb, pod }: PodWrite): string => `${verb} ${po
 
 export const summarisePodList = ({ version, pods }: PodList, isOnDisk: boolean): NodeSummary => ({
   facts: [{ name: 'version', value: `${version}`, isOnDisk }],
-  row: { name: 'pods', cells: pods.map((text) => ({ text })), isOnDisk },
+  row: { name: 'pods', cells: pods.map((pod) => ({ text: pod })), isOnDisk },
 });

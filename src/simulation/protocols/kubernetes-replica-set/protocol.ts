@@ -1,8 +1,10 @@
 /**
- * A controller that keeps a number of pods alive. It reads them from a cache, which a watch keeps up to date. The cache
- * is a node of its own, so that the diagram shows each read, and it has already listed the pods when a run begins. The
- * model leaves out schedulers, kubelets, owner references and long-lived watch streams. Instead, the cache lists all
- * pods again when it notices a gap in the news, or when a timer fires.
+ * A controller that keeps a given number of pods running. It reads the pods from a cache, which a watch keeps up to
+ * date. The cache is a separate node so that each read appears on the diagram, and it has already listed the pods when
+ * a run starts.
+ *
+ * The model leaves out schedulers, kubelets, owner references and long-lived watch streams. Instead, the cache relists
+ * all pods when it notices a gap in the events' versions, or when a timer fires.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { apiServerNode } from '#simulation/protocols/kit/families/api-server.ts';
@@ -19,33 +21,34 @@ import { formatReplicaSetMessage, describeReplicaSetMessage, type ReplicaSetMess
 import { summarisePodList, applyPodWrite, toPodList, formatPodWrite, type PodList, type PodWrite } from './pod-list.ts';
 
 export interface ReplicaSetOptions {
-  /** How many pods there should be. */
+  /** The desired number of pods. */
   readonly wanted: number;
-  /** How many there are at the start. */
+  /** The number of pods at the start. */
   readonly pods: number;
   readonly broken?: ReplicaSetBrokenRule | undefined;
 }
 export type ReplicaSetBrokenRule = 'readsOldCache' | 'edgeTriggered';
 
+/** `look` runs the control loop, `relist` refreshes the cache, and `retry` resends the controller's pending write. */
 type ReplicaSetTimer = 'look' | 'relist' | 'retry';
 
 export interface ReplicaSetDurable {
   /** Only used by the API server. */
   readonly store: ObjectStore<null> | null;
   /**
-   * At the controller: how many pod names it has generated. We count on disk, where real Kubernetes adds a random
-   * suffix to the name.
+   * Controller only: how many pod names it has generated. The model uses a counter on disk, whereas real Kubernetes
+   * adds a random suffix to the name.
    */
   readonly named: number;
 }
 export interface ReplicaSetVolatile {
   /** Only used by the cache. */
   readonly cache: PodList | null;
-  /** At the controller: the write that it is waiting for. */
+  /** Controller only: the write that it's waiting for the API server to confirm. */
   readonly writing: PodWrite | null;
-  /** At the controller: the version that its last write created. */
+  /** Controller only: the store version that its last write created. */
   readonly wrote: number;
-  /** At the edge-triggered controller: how many lost pods it has heard of but not yet replaced. */
+  /** Edge-triggered controller only: how many lost pods it has been notified of but hasn't started replacing. */
   readonly owed: number;
 }
 export type ReplicaSet = Protocol<
@@ -61,29 +64,29 @@ type Reaction = ReturnType<ReplicaSet['step']>;
 export const cacheNode: NodeId = 1;
 export const controllerNode: NodeId = 2;
 
-const lookTimer = setTimer('look', 8, 10);
+const controlLoopTimer = setTimer('look', 8, 10);
 const relistTimer = setTimer('relist', 60, 80);
 
 /** Three nodes: the API server, an informer's cache, and a controller (Kubernetes: Controllers; client-go: informers). */
-export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): ReplicaSet {
-  const firstStore: ObjectStore<null> = {
-    version: pods,
-    objects: Array.from({ length: pods }, (_, index) => ({
+export function replicaSet({ wanted: desiredPodCount, pods: initialPodCount, broken }: ReplicaSetOptions): ReplicaSet {
+  const initialStore: ObjectStore<null> = {
+    version: initialPodCount,
+    objects: Array.from({ length: initialPodCount }, (_, index) => ({
       name: `web-${index + 1}`,
       version: index + 1,
       value: null,
     })),
   };
 
-  /** The request "lose a pod", which deletes the oldest one. */
+  /** Handles the "lose a pod" request by deleting the oldest pod. */
   const losePod = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile, operation: OperationId): Reaction => {
     const store = durable.store as ObjectStore<null>;
     const pod = store.objects[0]?.name ?? '';
-    const after = deleteObject(store, pod).store;
+    const nextStore = deleteObject(store, pod).store;
     return {
-      durable: { ...durable, store: after },
+      durable: { ...durable, store: nextStore },
       volatile,
-      effects: [...newsOf(store, after, { verb: 'delete', pod }), respond(operation, 'lost')],
+      effects: [...notifyCache(store, nextStore, { verb: 'delete', pod }), respond(operation, 'lost')],
     };
   };
 
@@ -98,19 +101,19 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
       return { durable, volatile, effects: [send(from, { kind: 'listed', ...toPodList(store) })] };
     }
     const { verb, pod } = message;
-    const { store: after } = verb === 'create' ? createObject(store, pod, null) : deleteObject(store, pod);
-    // A repeated create finds that its pod already exists. Answer with that pod's version, because that is the version
-    // which the controller must wait to see in the cache.
-    const version = findStoredObject(after, pod)?.version ?? after.version;
+    const { store: nextStore } = verb === 'create' ? createObject(store, pod, null) : deleteObject(store, pod);
+    // A duplicate create finds that its pod already exists. Reply with that pod's version, because that's the version
+    // the controller has to wait for in the cache.
+    const version = findStoredObject(nextStore, pod)?.version ?? nextStore.version;
     return {
-      durable: { ...durable, store: after },
+      durable: { ...durable, store: nextStore },
       volatile,
-      effects: [send(from, { kind: 'written', version, verb, pod }), ...newsOf(store, after, { verb, pod })],
+      effects: [send(from, { kind: 'written', version, verb, pod }), ...notifyCache(store, nextStore, { verb, pod })],
     };
   };
 
-  /** Tells the cache about a write, if the write has changed anything. */
-  const newsOf = (before: ObjectStore<null>, after: ObjectStore<null>, { verb, pod }: PodWrite) =>
+  /** Sends the cache a watch event for a write, unless the write changed nothing. */
+  const notifyCache = (before: ObjectStore<null>, after: ObjectStore<null>, { verb, pod }: PodWrite) =>
     after.version === before.version ? [] : [send(cacheNode, { kind: 'event', version: after.version, verb, pod })];
 
   const receiveAtCache = (
@@ -127,12 +130,13 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
     if (message.kind === 'listed') {
       return { ...unchanged, volatile: { ...volatile, cache: { version, pods: message.pods } } };
     }
+    // A gap in the versions means that the cache has missed an event, so it relists.
     if (version > cache.version + 1) return { ...unchanged, effects: [send(apiServerNode, { kind: 'list' })] };
-    const tells = broken === 'edgeTriggered' && message.verb === 'delete';
+    const shouldNotifyController = broken === 'edgeTriggered' && message.verb === 'delete';
     return {
       durable,
       volatile: { ...volatile, cache: applyPodWrite(cache, message, version) },
-      effects: tells ? [send(controllerNode, { kind: 'news', version })] : [],
+      effects: shouldNotifyController ? [send(controllerNode, { kind: 'news', version })] : [],
     };
   };
 
@@ -144,17 +148,19 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
     const { writing, wrote, owed } = volatile;
     if (message.kind === 'cached') return reconcile(durable, volatile, message);
     if (message.kind === 'news') {
-      return writing ? { durable, volatile: { ...volatile, owed: owed + 1 }, effects: [] } : create(durable, volatile);
+      return writing
+        ? { durable, volatile: { ...volatile, owed: owed + 1 }, effects: [] }
+        : createPod(durable, volatile);
     }
     if (message.kind !== 'written' || writing?.pod !== message.pod || writing.verb !== message.verb) {
       return { durable, volatile, effects: [] };
     }
-    const rested = { ...volatile, writing: null, wrote: Math.max(wrote, message.version) };
-    if (owed > 0) return create(durable, { ...rested, owed: owed - 1 });
-    return { durable, volatile: rested, effects: [clearTimer('retry')] };
+    const idleState = { ...volatile, writing: null, wrote: Math.max(wrote, message.version) };
+    if (owed > 0) return createPod(durable, { ...idleState, owed: owed - 1 });
+    return { durable, volatile: idleState, effects: [clearTimer('retry')] };
   };
 
-  /** The control loop: compares the existing pods with the wanted number, and makes one write to close the gap. */
+  /** The control loop: compares the existing pods with the desired number, and makes one write to close the gap. */
   const reconcile = (
     durable: ReplicaSetDurable,
     volatile: ReplicaSetVolatile,
@@ -162,54 +168,54 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
   ): Reaction => {
     const unchanged: Reaction = { durable, volatile, effects: [] };
     if (volatile.writing) return unchanged;
-    // Until the cache has seen our own last write, its list does not tell us what to do next.
+    // Until the cache has seen the controller's last write, its list is too stale to act on.
     if (broken !== 'readsOldCache' && version < volatile.wrote) return unchanged;
-    if (pods.length < wanted) return create(durable, volatile);
-    const last = pods.at(-1);
-    return last !== undefined && pods.length > wanted
-      ? write(durable, volatile, { verb: 'delete', pod: last })
+    if (pods.length < desiredPodCount) return createPod(durable, volatile);
+    const newestPod = pods.at(-1);
+    return newestPod !== undefined && pods.length > desiredPodCount
+      ? sendWrite(durable, volatile, { verb: 'delete', pod: newestPod })
       : unchanged;
   };
 
-  const create = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile): Reaction => {
-    const named = durable.named + 1;
-    return write({ ...durable, named }, volatile, { verb: 'create', pod: `web-${named}` });
+  const createPod = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile): Reaction => {
+    const nameCount = durable.named + 1;
+    return sendWrite({ ...durable, named: nameCount }, volatile, { verb: 'create', pod: `web-${nameCount}` });
   };
 
-  /** Sends a write to the API server, and repeats it if no answer comes. */
-  const write = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile, writing: PodWrite): Reaction => ({
+  /** Sends a write to the API server, and sets a timer to retry it if there's no response. */
+  const sendWrite = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile, podWrite: PodWrite): Reaction => ({
     durable,
-    volatile: { ...volatile, writing },
-    effects: [send(apiServerNode, { kind: 'write', ...writing }), setTimer('retry', 30, 40)],
+    volatile: { ...volatile, writing: podWrite },
+    effects: [send(apiServerNode, { kind: 'write', ...podWrite }), setTimer('retry', 30, 40)],
   });
 
   const onTimer = (durable: ReplicaSetDurable, volatile: ReplicaSetVolatile, timer: ReplicaSetTimer): Reaction => {
     const { writing } = volatile;
     switch (timer) {
       case 'look': {
-        const reads = writing ? [] : [send(cacheNode, { kind: 'read' })];
-        return { durable, volatile, effects: [...reads, lookTimer] };
+        const readEffects = writing ? [] : [send(cacheNode, { kind: 'read' })];
+        return { durable, volatile, effects: [...readEffects, controlLoopTimer] };
       }
       case 'relist':
         return { durable, volatile, effects: [send(apiServerNode, { kind: 'list' }), relistTimer] };
       case 'retry':
-        return writing ? write(durable, volatile, writing) : { durable, volatile, effects: [] };
+        return writing ? sendWrite(durable, volatile, writing) : { durable, volatile, effects: [] };
     }
   };
 
   return {
     name: 'Kubernetes controller',
     newDisk: (self) => ({
-      store: self === apiServerNode ? firstStore : null,
-      named: pods,
+      store: self === apiServerNode ? initialStore : null,
+      named: initialPodCount,
     }),
     boot: (_, { self }) => {
-      const cache = self === cacheNode ? toPodList(firstStore) : null;
-      // A level-triggered controller looks again regularly, even if it has heard no news.
-      const looks = self === controllerNode && broken !== 'edgeTriggered' ? [lookTimer] : [];
+      const cache = self === cacheNode ? toPodList(initialStore) : null;
+      // A level-triggered controller checks the state periodically, even if it hasn't been notified of a change.
+      const controlLoopEffects = self === controllerNode && broken !== 'edgeTriggered' ? [controlLoopTimer] : [];
       return {
         volatile: { cache, writing: null, wrote: 0, owed: 0 },
-        effects: self === cacheNode ? [relistTimer] : looks,
+        effects: self === cacheNode ? [relistTimer] : controlLoopEffects,
       };
     },
     step: (durable, volatile, event, { self }) => {
@@ -244,13 +250,13 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
       requestSentence: () => 'A pod is lost',
       response: (response) => response,
       role: ({ store }, { cache, writing }) => {
-        if (store) return `${store.objects.length} of ${wanted} pods`;
+        if (store) return `${store.objects.length} of ${desiredPodCount} pods`;
         return writing ? `waits: ${formatPodWrite(writing)}` : cache && `holds version ${cache.version}`;
       },
       summary: ({ store }, volatile) => {
         if (store) return summarisePodList(toPodList(store), true);
         if (volatile === null) return {};
-        return volatile.cache ? summarisePodList(volatile.cache, false) : controllerSummary(volatile);
+        return volatile.cache ? summarisePodList(volatile.cache, false) : summariseController(volatile);
       },
       nodeNoun: (self) => ['the API server', 'the cache', 'the controller'][self],
       node: (self) => ['API server', 'Cache', 'Controller'][self] ?? '',
@@ -258,7 +264,7 @@ export function replicaSet({ wanted, pods, broken }: ReplicaSetOptions): Replica
   };
 }
 
-const controllerSummary = ({ writing, wrote, owed }: ReplicaSetVolatile): NodeSummary => ({
+const summariseController = ({ writing, wrote, owed }: ReplicaSetVolatile): NodeSummary => ({
   facts: [
     ...(writing ? [{ name: 'asked to', value: formatPodWrite(writing) }] : []),
     ...(wrote > 0 ? [{ name: 'last wrote version', value: `${wrote}` }] : []),

@@ -3,18 +3,18 @@ import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { controlPlaneNode, statefulSet, type StatefulSet, type StatefulSetBrokenRule } from './protocol.ts';
 
-/** The uid of every `db-0` that is running now, one for each node that runs one. */
+/** Returns the UID of each running `db-0`, with one entry per machine that's running one. */
 export const listRunningDb0Uids = ({ nodes }: World<StatefulSet>): readonly number[] =>
   nodes.flatMap(({ volatile }) => (volatile && volatile.runs !== null ? [volatile.runs] : []));
 
 /**
- * Whether `db-0` is marked for deletion, and the control plane is still waiting for its kubelet to confirm that it has
- * stopped.
+ * Whether `db-0` is marked for deletion, and the control plane is still waiting for the kubelet to confirm that the pod
+ * has stopped.
  */
 export const isDb0Stuck = ({ nodes }: World<StatefulSet>): boolean =>
   nodes[controlPlaneNode]?.durable.db0?.isDeleting === true;
 
-const atMostOne: Invariant<World<StatefulSet>> = {
+const atMostOneDb0: Invariant<World<StatefulSet>> = {
   name: 'At most one db-0 runs',
   violation: (world) => {
     const uids = listRunningDb0Uids(world);
@@ -33,11 +33,11 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
   source: 'Kubernetes documentation, Nodes; Force Delete StatefulSet Pods; kubernetes/kubernetes #59848',
   brokenRules,
   observations: {
-    /** How many nodes run a `db-0`. */
+    /** How many machines are running a `db-0`. */
     runningCopies: (world) => listRunningDb0Uids(world).length,
-    /** Whether `db-0` is marked for deletion, but its kubelet has not confirmed that it has stopped. */
+    /** Whether `db-0` is marked for deletion, but its kubelet hasn't confirmed that the pod has stopped. */
     deletionStuck: isDb0Stuck,
-    /** How many objects with the name `db-0` have existed so far. */
+    /** How many objects named `db-0` have existed so far. */
     lives: ({ nodes }) => nodes[controlPlaneNode]?.durable.db0?.uid ?? 0,
   },
   timeUnit: 's',
@@ -51,9 +51,11 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
       comparesHistory: false,
     },
     within: ({ nodes, network }) => {
-      const plane = nodes[controlPlaneNode];
+      const controlPlane = nodes[controlPlaneNode];
       return (
-        (plane?.durable.db0?.uid ?? 0) <= 2 && network.length <= 2 && plane?.volatile?.silent.includes(2) === false
+        (controlPlane?.durable.db0?.uid ?? 0) <= 2 &&
+        network.length <= 2 &&
+        controlPlane?.volatile?.silent.includes(2) === false
       );
     },
     bounds: ['at most two messages under way at once', 'two lives of db-0', 'node B never called silent'],
@@ -67,7 +69,7 @@ export const statefulSetEntry: CatalogEntry<StatefulSet> = {
         { at: 250, move: { kind: 'restart', node: 2 } },
       ],
     },
-    invariants: [atMostOne],
+    invariants: [atMostOneDb0],
     hasSettled: (world) =>
       listRunningDb0Uids(world).length === 1 && !isDb0Stuck(world) && world.requestsMade[controlPlaneNode] === 1,
   }),

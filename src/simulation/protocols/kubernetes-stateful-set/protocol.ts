@@ -1,8 +1,10 @@
 /**
  * A StatefulSet with a single pod, `db-0`, on machines that may become unreachable. Each machine has a kubelet, the
- * program that starts and stops its pods. Normally the control plane waits until the kubelet confirms that the pod has
- * stopped. Two copies can run at once if a forced delete skips this confirmation. The model has one node for the API
- * server and the controllers, which share its store, and leaves out toleration times and volumes.
+ * agent that starts and stops its pods. The control plane normally waits for the kubelet to confirm that the pod has
+ * stopped before replacing it. If a forced delete skips this confirmation, two instances can run at once.
+ *
+ * The model uses one node for the API server and the controllers, which share its store. It leaves out toleration times
+ * and volumes.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -17,9 +19,11 @@ export interface StatefulSetOptions {
 export type StatefulSetBrokenRule = 'forceDelete' | 'readsOldCache';
 
 type StatefulSetMessage =
-  /** A kubelet's heartbeat: the uid of the pod that it runs (or `null`), and how often the kubelet has started. */
+  /**
+   * `runs` is the UID of the pod that the kubelet is running, if any. `boot` counts how often the kubelet has started.
+   */
   | { readonly kind: 'heartbeat'; readonly runs: number | null; readonly boot: number }
-  /** What the kubelet should run, according to a version of the store. */
+  /** The reply to a heartbeat: which pod the kubelet should run as of this store version. It echoes `boot`. */
   | {
       readonly kind: 'pods';
       readonly version: number;
@@ -28,24 +32,26 @@ type StatefulSetMessage =
       readonly boot: number;
     }
   | { readonly kind: 'stopped'; readonly uid: number };
+/** `silence 2` is the control plane's heartbeat timeout for node 2. */
 type StatefulSetTimer = 'heartbeat' | `silence ${NodeId}`;
 export type StatefulSetRequest = 'delete' | 'force-delete';
 
 export interface StatefulSetDurable {
-  /** The control plane's store. */
+  /** Control plane only: `db0` and `version` make up its store. */
   readonly db0: Db0 | null;
   readonly version: number;
-  /** At a kubelet: how often it has started. */
+  /** Kubelet only: how many times it has started. */
   readonly boots: number;
 }
 export interface StatefulSetVolatile {
-  /** At the control plane: the kubelets that have been silent for too long. */
+  /** Control plane only: the machines whose heartbeats have timed out. */
   readonly silent: readonly NodeId[];
   /**
-   * The uid of the `db-0` that this kubelet runs, or `null` if it runs none. Containers stop when the machine crashes.
+   * Kubelet only: the UID of the `db-0` that it's running, or `null` if there isn't one. This is volatile because
+   * containers stop when the machine crashes.
    */
   readonly runs: number | null;
-  /** At a kubelet: the newest version it has seen since it started, or `null` before its first heartbeat. */
+  /** Kubelet only: the newest store version that it has seen since starting, or `null` before its first heartbeat. */
   readonly seen: number | null;
 }
 export type StatefulSet = Protocol<
@@ -60,12 +66,12 @@ type Reaction = ReturnType<StatefulSet['step']>;
 
 export const controlPlaneNode: NodeId = 0;
 
-const machinesOf = (size: number): NodeId[] => Array.from({ length: size - 1 }, (_, index) => index + 1);
-const reachable = (silent: readonly NodeId[], size: number): NodeId[] =>
-  machinesOf(size).filter((machine) => !silent.includes(machine));
+const listMachines = (size: number): NodeId[] => Array.from({ length: size - 1 }, (_, index) => index + 1);
+const listReachableMachines = (silent: readonly NodeId[], size: number): NodeId[] =>
+  listMachines(size).filter((machine) => !silent.includes(machine));
 const heartbeatTimer = setTimer('heartbeat', 10);
-const silenceTimer = (machine: NodeId) => setTimer(`silence ${machine}`, 40);
-const machineOf = (timer: `silence ${NodeId}`): NodeId => Number(timer.slice('silence '.length));
+const setSilenceTimer = (machine: NodeId) => setTimer(`silence ${machine}`, 40);
+const parseSilenceTimer = (timer: `silence ${NodeId}`): NodeId => Number(timer.slice('silence '.length));
 
 /**
  * Node 0 is the control plane, and the others are machines that run pods (Kubernetes: Nodes; StatefulSet; Force Delete
@@ -76,12 +82,12 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     durable: StatefulSetDurable,
     volatile: StatefulSetVolatile,
     operation: OperationId,
-    wanted: StatefulSetRequest,
+    request: StatefulSetRequest,
     size: number,
   ): Reaction => {
-    const isForced = wanted === 'force-delete' || broken === 'forceDelete';
+    const isForced = request === 'force-delete' || broken === 'forceDelete';
     return {
-      durable: deleteDb0(durable, isForced, reachable(volatile.silent, size)),
+      durable: deleteDb0(durable, isForced, listReachableMachines(volatile.silent, size)),
       volatile,
       effects: [respond(operation, 'deleted')],
     };
@@ -96,25 +102,29 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
   ): Reaction => {
     const { db0 } = durable;
     if (message.kind === 'stopped') {
-      const isOver = db0?.uid === message.uid && db0.isDeleting;
-      const after = isOver ? scheduleDb0(durable, message.uid + 1, reachable(volatile.silent, size)) : durable;
-      return { durable: after, volatile, effects: [] };
+      const isDeletionConfirmed = db0?.uid === message.uid && db0.isDeleting;
+      const nextDurable = isDeletionConfirmed
+        ? scheduleDb0(durable, message.uid + 1, listReachableMachines(volatile.silent, size))
+        : durable;
+      return { durable: nextDurable, volatile, effects: [] };
     }
     if (message.kind !== 'heartbeat') return { durable, volatile, effects: [] };
     const silent = volatile.silent.filter((machine) => machine !== from);
-    const bound = db0?.node === null ? scheduleDb0(durable, db0.uid, reachable(silent, size)) : durable;
-    const own = bound.db0?.node === from ? bound.db0 : null;
-    const pods = {
+    // If the pod is still pending, it can be scheduled now that a machine is reachable.
+    const nextDurable =
+      db0?.node === null ? scheduleDb0(durable, db0.uid, listReachableMachines(silent, size)) : durable;
+    const assignedPod = nextDurable.db0?.node === from ? nextDurable.db0 : null;
+    const reply = {
       kind: 'pods',
-      version: bound.version,
-      uid: own?.uid ?? null,
-      isDeleting: own?.isDeleting ?? false,
+      version: nextDurable.version,
+      uid: assignedPod?.uid ?? null,
+      isDeleting: assignedPod?.isDeleting ?? false,
       boot: message.boot,
     } as const;
     return {
-      durable: bound,
+      durable: nextDurable,
       volatile: { ...volatile, silent },
-      effects: [send(from, pods), silenceTimer(from)],
+      effects: [send(from, reply), setSilenceTimer(from)],
     };
   };
 
@@ -125,10 +135,9 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
   ): Reaction => {
     const unchanged: Reaction = { durable, volatile, effects: [] };
     if (message.kind !== 'pods') return unchanged;
-    // Ignore a message that was meant for an earlier start of this kubelet, or that is older than what it has already
-    // seen.
-    const isOld = volatile.seen === null || message.boot !== durable.boots || message.version < volatile.seen;
-    if (isOld && broken !== 'readsOldCache') return unchanged;
+    // Ignore a message that was sent to this kubelet before it restarted, or that's older than one it has already seen.
+    const isStale = volatile.seen === null || message.boot !== durable.boots || message.version < volatile.seen;
+    if (isStale && broken !== 'readsOldCache') return unchanged;
     const { version, uid, isDeleting } = message;
     return {
       durable,
@@ -138,10 +147,10 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
   };
 
   /**
-   * Sends a kubelet's heartbeat. The first one after a start also raises the count of starts, because `boot` cannot
-   * write to the disk.
+   * Sends a kubelet's heartbeat. The first heartbeat after a start also increments `boots`, because the protocol's
+   * `boot` function can't write to disk.
    */
-  const beat = (durable: StatefulSetDurable, volatile: StatefulSetVolatile): Reaction => {
+  const sendHeartbeat = (durable: StatefulSetDurable, volatile: StatefulSetVolatile): Reaction => {
     const { runs, seen } = volatile;
     const boots = durable.boots + (seen === null ? 1 : 0);
     return {
@@ -151,17 +160,19 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     };
   };
 
-  /** A machine has been silent for too long, so the control plane deletes the pod that is bound to it. */
+  /**
+   * Marks a machine as unreachable after its heartbeat timeout, and requests deletion of the pod if it's bound there.
+   */
   const evict = (
     durable: StatefulSetDurable,
     volatile: StatefulSetVolatile,
     machine: NodeId,
     size: number,
   ): Reaction => {
-    const silent = [...volatile.silent.filter((other) => other !== machine), machine].sort((one, other) => one - other);
+    const silent = [...volatile.silent.filter((node) => node !== machine), machine].sort((a, b) => a - b);
     const isBound = durable.db0?.node === machine;
     return {
-      durable: isBound ? deleteDb0(durable, false, reachable(silent, size)) : durable,
+      durable: isBound ? deleteDb0(durable, false, listReachableMachines(silent, size)) : durable,
       volatile: { ...volatile, silent },
       effects: [],
     };
@@ -169,7 +180,7 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
 
   return {
     name: 'Kubernetes StatefulSet',
-    // At first, `db-0` is bound to the first machine, which is node 1.
+    // `db-0` starts out bound to the first machine, which is node 1.
     newDisk: (self) => ({
       db0: self === controlPlaneNode ? { uid: 1, node: 1, isDeleting: false } : null,
       version: 1,
@@ -177,14 +188,14 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
     }),
     boot: (_, { self, size }) => ({
       volatile: { silent: [], runs: null, seen: null },
-      effects: self === controlPlaneNode ? machinesOf(size).map(silenceTimer) : [heartbeatTimer],
+      effects: self === controlPlaneNode ? listMachines(size).map(setSilenceTimer) : [heartbeatTimer],
     }),
     step: (durable, volatile, event, { self, size }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request, size);
       if (event.kind === 'timer') {
         return event.timer === 'heartbeat'
-          ? beat(durable, volatile)
-          : evict(durable, volatile, machineOf(event.timer), size);
+          ? sendHeartbeat(durable, volatile)
+          : evict(durable, volatile, parseSilenceTimer(event.timer), size);
       }
       return self === controlPlaneNode
         ? receiveAtControlPlane(durable, volatile, event.from, event.message, size)
@@ -203,34 +214,34 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
         if (message.kind === 'stopped') {
           return { brief: 'stopped', noun: `confirmation that db-0 #${message.uid} has stopped` };
         }
-        // A kubelet ignores an order that answers a heartbeat from before its restart, so tell the two apart.
-        const boot = message.boot > 1 ? `boot ${message.boot}` : '';
+        // A kubelet ignores replies to heartbeats from before its restart, so the label shows the boot number.
+        const bootLabel = message.boot > 1 ? `boot ${message.boot}` : '';
         if (message.kind === 'heartbeat') {
-          const runs = message.runs === null ? 'nothing' : `db-0 #${message.runs}`;
-          return { brief: 'heartbeat', noun: `heartbeat (${boot && `${boot}, `}running ${runs})` };
+          const podLabel = message.runs === null ? 'nothing' : `db-0 #${message.runs}`;
+          return { brief: 'heartbeat', noun: `heartbeat (${bootLabel && `${bootLabel}, `}running ${podLabel})` };
         }
         const verb = message.isDeleting ? 'stop' : 'run';
         return message.uid === null
-          ? { brief: 'run nothing', noun: `order to run nothing${boot && ` (${boot})`}` }
-          : { brief: `${verb} db-0`, noun: `order to ${verb} db-0 #${message.uid}${boot && ` (${boot})`}` };
+          ? { brief: 'run nothing', noun: `order to run nothing${bootLabel && ` (${bootLabel})`}` }
+          : { brief: `${verb} db-0`, noun: `order to ${verb} db-0 #${message.uid}${bootLabel && ` (${bootLabel})`}` };
       },
       messageKind: createMessageKindLookup({ heartbeat: 'question', stopped: 'answer' }),
       messageOnBoard: (message) => {
         if (message.kind === 'stopped') return `stopped #${message.uid}`;
-        const boot = message.boot > 1 ? `, boot ${message.boot}` : '';
+        const bootSuffix = message.boot > 1 ? `, boot ${message.boot}` : '';
         if (message.kind === 'heartbeat') {
-          return `${message.runs === null ? 'heartbeat' : `I run #${message.runs}`}${boot}`;
+          return `${message.runs === null ? 'heartbeat' : `I run #${message.runs}`}${bootSuffix}`;
         }
         return message.uid === null
-          ? `run nothing, v${message.version}${boot}`
-          : `${message.isDeleting ? 'stop' : 'run'} #${message.uid}, v${message.version}${boot}`;
+          ? `run nothing, v${message.version}${bootSuffix}`
+          : `${message.isDeleting ? 'stop' : 'run'} #${message.uid}, v${message.version}${bootSuffix}`;
       },
       timer: (timer) =>
-        timer === 'heartbeat' ? 'heartbeat timer' : `timer for node ${nodeLetter(machineOf(timer) - 1)}`,
+        timer === 'heartbeat' ? 'heartbeat timer' : `timer for node ${nodeLetter(parseSilenceTimer(timer) - 1)}`,
       timerSentence: (timer, node) =>
         timer === 'heartbeat'
           ? `${node} sends a heartbeat`
-          : `${node} declares ${machineName(machineOf(timer))} unreachable`,
+          : `${node} declares ${getMachineName(parseSilenceTimer(timer))} unreachable`,
       request: (request) => `${request} db-0`,
       requestSentence: (request) => `An operator ${request}s db-0`,
       response: (response) => response,
@@ -241,37 +252,40 @@ export function statefulSet({ broken }: StatefulSetOptions = {}): StatefulSet {
         return `db-0 #${db0.uid} ${db0.node === null ? 'pending' : `on ${nodeLetter(db0.node - 1)}`}`;
       },
       summary: (durable, volatile, self) =>
-        self === controlPlaneNode ? controlPlaneSummary(durable, volatile) : kubeletSummary(durable, volatile),
+        self === controlPlaneNode ? summariseControlPlane(durable, volatile) : summariseKubelet(durable, volatile),
       nodeNoun: (self) => (self === controlPlaneNode ? 'the control plane' : undefined),
-      node: (self) => (self === controlPlaneNode ? 'Control plane' : machineName(self)),
+      node: (self) => (self === controlPlaneNode ? 'Control plane' : getMachineName(self)),
     },
   };
 }
 
-const machineName = (machine: NodeId): string => `Node ${nodeLetter(machine - 1)}`;
+const getMachineName = (machine: NodeId): string => `Node ${nodeLetter(machine - 1)}`;
 
-function controlPlaneSummary({ db0, version }: StatefulSetDurable, memory: StatefulSetVolatile | null): NodeSummary {
-  const silent = memory?.silent ?? [];
-  const machine = db0?.node == null ? null : machineName(db0.node);
+function summariseControlPlane(
+  { db0, version }: StatefulSetDurable,
+  volatile: StatefulSetVolatile | null,
+): NodeSummary {
+  const silent = volatile?.silent ?? [];
+  const machineName = db0?.node == null ? null : getMachineName(db0.node);
   return {
     role: `at v${version}`,
     facts: [
-      { name: `db-0 #${db0?.uid}`, value: machine ? `on ${machine}` : 'pending', isOnDisk: true },
-      ...(db0?.isDeleting && machine ? [{ name: 'deletion awaits', value: machine, isOnDisk: true }] : []),
-      ...(silent.length > 0 ? [{ name: 'silent', value: silent.map(machineName).join(', ') }] : []),
+      { name: `db-0 #${db0?.uid}`, value: machineName ? `on ${machineName}` : 'pending', isOnDisk: true },
+      ...(db0?.isDeleting && machineName ? [{ name: 'deletion awaits', value: machineName, isOnDisk: true }] : []),
+      ...(silent.length > 0 ? [{ name: 'silent', value: silent.map(getMachineName).join(', ') }] : []),
     ],
   };
 }
 
-function kubeletSummary({ boots }: StatefulSetDurable, kubelet: StatefulSetVolatile | null): NodeSummary {
-  const saved = boots === 0 ? [] : [{ name: 'boot', value: `${boots}`, isOnDisk: true }];
-  if (kubelet === null) return { facts: saved };
+function summariseKubelet({ boots }: StatefulSetDurable, kubelet: StatefulSetVolatile | null): NodeSummary {
+  const durableFacts = boots === 0 ? [] : [{ name: 'boot', value: `${boots}`, isOnDisk: true }];
+  if (kubelet === null) return { facts: durableFacts };
   const { runs, seen } = kubelet;
   return {
     facts: [
       { name: 'runs', value: runs === null ? 'nothing' : `db-0 #${runs}` },
       ...(seen === null ? [] : [{ name: 'knows', value: `v${seen}` }]),
-      ...saved,
+      ...durableFacts,
     ],
   };
 }

@@ -8,33 +8,33 @@ import {
   type LastWriterWinsDurable,
 } from './protocol.ts';
 
-/** What each node's client would read now. */
+/** Returns the value that each node's client would read right now. */
 export const listRegisterValues = ({ nodes }: World<LastWriterWins>): readonly (string | null)[] =>
   nodes.map(({ durable }) => durable.register?.value ?? null);
 
-/** Whether the value was written and acknowledged, but is now neither on any node nor in any message. */
+/** Whether the value was written and acknowledged, but is no longer on any node or in any message. */
 export const isLostEverywhere = ({ nodes, network }: World<LastWriterWins>, value: string): boolean =>
   nodes.some(({ durable }) => durable.wrote === value) &&
   nodes.every(({ durable }) => durable.register?.value !== value) &&
   network.every(({ message }) => message.register.value !== value);
 
 /**
- * The nodes whose last write has vanished, although every value that still exists was written before it. Searches need
- * `comparesHistory` for this.
+ * Returns the durable state of each node whose last write has been lost, even though every surviving value was written
+ * before it. A search that uses this needs `comparesHistory`.
  */
-function laterWritesLost({ nodes, network, history }: World<LastWriterWins>): readonly LastWriterWinsDurable[] {
-  const held = new Set(
+function findLostLaterWrites({ nodes, network, history }: World<LastWriterWins>): readonly LastWriterWinsDurable[] {
+  const survivingValues = new Set(
     [...nodes.map(({ durable }) => durable.register), ...network.map(({ message }) => message.register)].map(
       (register) => register?.value,
     ),
   );
-  const written = history.flatMap((event) =>
+  const writes = history.flatMap((event) =>
     event.kind === 'invoked' && event.request.kind === 'write'
       ? [{ node: event.node, value: event.request.value }]
       : [],
   );
-  const lastHeld = written.findLastIndex(({ value }) => held.has(value));
-  return written.slice(lastHeld + 1).flatMap(({ node, value }) => {
+  const lastSurvivingIndex = writes.findLastIndex(({ value }) => survivingValues.has(value));
+  return writes.slice(lastSurvivingIndex + 1).flatMap(({ node, value }) => {
     const writer = nodes[node]?.durable;
     return writer?.wrote === value ? [writer] : [];
   });
@@ -43,10 +43,13 @@ function laterWritesLost({ nodes, network, history }: World<LastWriterWins>): re
 const writeBeatsWhatItReplaced: Invariant<World<LastWriterWins>> = {
   name: 'A write wins over what its writer had read',
   violation: ({ nodes }) => {
-    const loser = nodes.find(
+    // `wrote` is the node's last write, and `over` is the value that it overwrote.
+    const revertedNode = nodes.find(
       ({ durable: { register, over, wrote } }) => over !== null && wrote !== over && register?.value === over,
     )?.durable;
-    return loser ? `${loser.wrote} was written over ${loser.over}, and ${loser.over} is back` : null;
+    return revertedNode
+      ? `${revertedNode.wrote} was written over ${revertedNode.over}, and ${revertedNode.over} is back`
+      : null;
   },
 };
 
@@ -59,14 +62,14 @@ export const lastWriterWinsEntry: CatalogEntry<LastWriterWins> = {
   name: 'Last writer wins',
   source: 'Johnson & Thomas 1975, RFC 677; Kulkarni et al. 2014, Logical Physical Clocks',
   brokenRules,
-  notes: (world) => laterWritesLost(world).map(({ wrote }) => `${wrote} was written later, and is on no copy`),
+  notes: (world) => findLostLaterWrites(world).map(({ wrote }) => `${wrote} was written later, and is on no copy`),
   observations: {
-    /** Acknowledged writes that no node has any more, although every value that still exists was written earlier. */
-    laterWritesLost: (world) => laterWritesLost(world).length,
-    /** The same, but only if the writer had already seen another value when it wrote. */
-    laterWritesLostThoughSeen: (world) => laterWritesLost(world).filter(({ over }) => over !== null).length,
+    /** How many acknowledged writes have been lost, even though every surviving value was written earlier. */
+    laterWritesLost: (world) => findLostLaterWrites(world).length,
+    /** Like `laterWritesLost`, but only counts writes whose writer had already seen another value. */
+    laterWritesLostThoughSeen: (world) => findLostLaterWrites(world).filter(({ over }) => over !== null).length,
     replicasAgree: (world) => new Set(listRegisterValues(world)).size === 1,
-    /** The value at each node, such as "x, nothing, y". */
+    /** The value on each node, such as "x, nothing, y". */
     held: (world) =>
       listRegisterValues(world)
         .map((value) => value ?? 'nothing')

@@ -1,8 +1,7 @@
 /**
- * A register that every node keeps a copy of, in which the write with the largest timestamp wins. With hybrid logical
- * clocks, a new timestamp is larger than any that the writer has seen. But if two writers have not seen each other's
- * writes, one write is still lost, and nobody is told. The model leaves out tombstones, several keys, and limits on how
- * far a clock may be off.
+ * A register that's replicated on every node, where the write with the highest timestamp wins. With hybrid logical
+ * clocks, a new timestamp is higher than any that the writer has seen. But if two writers haven't seen each other's
+ * writes, one write is still silently lost. The model leaves out tombstones, multiple keys and bounds on clock skew.
  */
 import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
 import {
@@ -17,10 +16,10 @@ import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 export interface LastWriterWinsOptions {
   readonly broken?: LastWriterWinsBrokenRule | undefined;
 }
-/** With `ignoresSeenStamps`, the timestamps are plain readings of physical clocks. */
+/** With `ignoresSeenStamps`, timestamps are plain physical clock readings. */
 export type LastWriterWinsBrokenRule = 'ignoresSeenStamps';
 
-/** Stamps are compared from left to right: first by time, then by the count within that time, then by writer. */
+/** Timestamps are compared from left to right: by time, then by the counter within that time, then by writer. */
 export type WriteTimestamp = readonly [time: number, count: number, writer: NodeId];
 export interface TimestampedValue {
   readonly value: string;
@@ -28,9 +27,12 @@ export interface TimestampedValue {
 }
 export interface LastWriterWinsDurable {
   readonly register: TimestampedValue | null;
-  /** What this node's client last wrote. The protocol never reads this or `over`, which are there for the checks. */
+  /**
+   * The value that this node's client last wrote. This and `over` are only for checks, and the protocol never reads
+   * them.
+   */
   readonly wrote: string | null;
-  /** The value that the node held just before that write. */
+  /** The value that the node held just before that write (the value it was written over). */
   readonly over: string | null;
 }
 type LastWriterWinsMessage = { readonly kind: 'copy'; readonly register: TimestampedValue };
@@ -50,10 +52,12 @@ const syncTimer = setTimer('sync', 10, 15);
  * hybrid logical clocks).
  */
 export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWriterWins {
-  /** Kulkarni et al., figure 5: larger than every stamp seen so far, but as close to the physical clock as possible. */
-  const stampAfter = (seen: WriteTimestamp | undefined, clock: number, self: NodeId): WriteTimestamp => {
-    if (broken === 'ignoresSeenStamps' || !seen || clock > seen[0]) return [clock, 0, self];
-    return [seen[0], seen[1] + 1, self];
+  /**
+   * Kulkarni et al., figure 5: higher than every timestamp seen so far, but as close to the physical clock as possible.
+   */
+  const createTimestamp = (latestStamp: WriteTimestamp | undefined, clock: number, self: NodeId): WriteTimestamp => {
+    if (broken === 'ignoresSeenStamps' || !latestStamp || clock > latestStamp[0]) return [clock, 0, self];
+    return [latestStamp[0], latestStamp[1] + 1, self];
   };
 
   return {
@@ -63,11 +67,15 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
     step: (durable, volatile, event, { self, size, clock }) => {
       const { register } = durable;
       if (event.kind === 'message') {
-        return { durable: { ...durable, register: newer(register, event.message.register) }, volatile, effects: [] };
+        return {
+          durable: { ...durable, register: pickNewer(register, event.message.register) },
+          volatile,
+          effects: [],
+        };
       }
       if (event.kind === 'timer') {
-        const copies = register ? otherNodes(self, size).map((to) => send(to, { kind: 'copy', register })) : [];
-        return { durable, volatile, effects: [...copies, syncTimer] };
+        const broadcast = register ? otherNodes(self, size).map((to) => send(to, { kind: 'copy', register })) : [];
+        return { durable, volatile, effects: [...broadcast, syncTimer] };
       }
       const { operation, request } = event;
       if (request.kind === 'read') {
@@ -78,9 +86,9 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
         };
       }
       const { value } = request;
-      const written = newer(register, { value, stamp: stampAfter(register?.stamp, clock, self) });
+      const nextRegister = pickNewer(register, { value, stamp: createTimestamp(register?.stamp, clock, self) });
       return {
-        durable: { register: written, wrote: value, over: register?.value ?? null },
+        durable: { register: nextRegister, wrote: value, over: register?.value ?? null },
         volatile,
         effects: [respond(operation, { kind: 'written' })],
       };
@@ -108,7 +116,7 @@ export function lastWriterWins({ broken }: LastWriterWinsOptions = {}): LastWrit
                 {
                   name: 'timestamp',
                   column: 'detail' as const,
-                  // Of two equal times, the writer decides which one is later.
+                  // Show the writer too, because it breaks ties between equal times.
                   value: `${formatWriteTimestamp(register.stamp)} by ${nodeLetter(register.stamp[2])}`,
                   isOnDisk: true,
                 },
@@ -128,5 +136,5 @@ const isLater = (
   [otherTime, otherCount, otherWriter]: WriteTimestamp,
 ): boolean =>
   time > otherTime || (time === otherTime && (count > otherCount || (count === otherCount && writer > otherWriter)));
-const newer = (one: TimestampedValue | null, other: TimestampedValue): TimestampedValue =>
-  one && !isLater(other.stamp, one.stamp) ? one : other;
+const pickNewer = (local: TimestampedValue | null, incoming: TimestampedValue): TimestampedValue =>
+  local && !isLater(incoming.stamp, local.stamp) ? local : incoming;

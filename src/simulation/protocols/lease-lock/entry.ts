@@ -13,22 +13,22 @@ import {
 } from './protocol.ts';
 
 /**
- * Clients that believe they hold the lock: because the lease has not ended by their own clock, or because they have
- * just checked the clock.
+ * Returns the clients that believe they hold the lock, either because the lease hasn't expired on their own clock, or
+ * because they've already checked the clock and started writing.
  */
 export const findBelievedLockHolders = ({ nodes }: World<LeaseLock>): readonly NodeId[] =>
   nodes.flatMap(({ volatile, clock }, node) =>
     volatile?.phase === 'writing' || (volatile?.phase === 'holding' && clock < volatile.ends) ? [node] : [],
   );
 
-function clocksApart({ nodes }: World<LeaseLock>): number {
+function measureClockSkew({ nodes }: World<LeaseLock>): number {
   const clocks = nodes.filter((_, node) => node !== storeNode).map(({ clock }) => clock);
   return Math.max(...clocks) - Math.min(...clocks);
 }
 
 /**
- * The world without answers that come too late to matter. This is safe because each token is given out only once, and
- * each operation is done only once.
+ * Removes replies and releases that are too late to have any effect. This is safe because each token is issued only
+ * once, and each operation runs only once.
  */
 function withoutIdlePackets(world: World<LeaseLock>): World<LeaseLock> {
   return filterPackets(world, ({ to, message }) => {
@@ -58,7 +58,7 @@ const mutualExclusion: Invariant<World<LeaseLock>> = {
   },
 };
 
-/** A lock service, a store, and one client for each value to write. */
+/** Builds a cluster with a lock service, a store, and one client for each value to write. */
 export const leaseLockConfig = (
   options: LeaseLockOptions,
   values: readonly string[],
@@ -72,15 +72,15 @@ export const leaseLockConfig = (
   comparesHistory: false,
 });
 
-/** `LeaseLockOptions` says what each of them means. */
-const options = { duration: 2, comparesTokens: true, savesToken: true };
+/** These are documented in `LeaseLockOptions`. */
+const defaultOptions = { duration: 2, comparesTokens: true, savesToken: true };
 
 export const leaseLockEntry: CatalogEntry<LeaseLock> = {
   id: 'lease-lock',
   name: 'Lock with a lease',
   source: 'Kleppmann 2016, How to do distributed locking',
   brokenRules: { noFencingToken: 'The store takes every write, also one whose token is older than one it has seen.' },
-  options,
+  options: defaultOptions,
   optionFields: { duration: { label: 'Length of a lease', isTime: true } },
   notes: ({ nodes }) => {
     const { written, highest = 0 } = nodes[storeNode]?.durable ?? {};
@@ -94,25 +94,25 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
     /** How many clients hold the lock according to the service, which is never more than one. */
     holders: ({ nodes }) => nodes.filter(({ durable, clock }) => durable.lease && clock < durable.lease.ends).length,
     /**
-     * By how many ticks the clocks of the service and the clients differ. It stays 0 if the clocks are not to blame for
-     * what goes wrong.
+     * The largest clock skew between the lock service and the clients, in ticks. If it stays at 0, the clocks aren't to
+     * blame for a failure.
      */
-    clocksApart,
+    clocksApart: measureClockSkew,
     /**
-     * Clients that checked the clock in time and are still writing, although their own clock now also says that the
-     * lease has ended.
+     * How many clients passed their clock check and are still writing, although the lease has since expired even on
+     * their own clock.
      */
     overstayers: ({ nodes }) =>
       nodes.filter(({ volatile, clock }) => volatile?.phase === 'writing' && clock >= volatile.ends).length,
-    /** How many tokens the service has given out, which is also the newest token. */
+    /** How many tokens the service has issued, which is also the newest token. */
     tokensLent: ({ nodes }) => nodes[lockServiceNode]?.durable.token ?? 0,
     /** The value in the store, or "nothing". */
     stored: ({ nodes }) => nodes[storeNode]?.durable.written?.value ?? 'nothing',
     /** The token under which that value was written, or 0. */
     storedToken: ({ nodes }) => nodes[storeNode]?.durable.written?.token ?? 0,
-    /** Writes that the store has refused, although their clients don't know it yet. */
+    /** How many writes the store has rejected without their clients knowing yet. */
     refusalsInFlight: ({ network }) => network.filter(({ message }) => message.kind === 'Refused').length,
-    /** Writes whose clients have learned that their token was too old. */
+    /** How many writes have failed, with the client learning that its token was stale. */
     writesRefused: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response === 'refused').length,
     /** Whether the last write at the store has an older token than an earlier write. */
@@ -121,7 +121,7 @@ export const leaseLockEntry: CatalogEntry<LeaseLock> = {
   timeUnit: 's',
   example: (broken, _size, overrides) => ({
     config: leaseLockConfig(
-      { ...options, ...overrides, broken: broken as LeaseLockBrokenRule | undefined },
+      { ...defaultOptions, ...overrides, broken: broken as LeaseLockBrokenRule | undefined },
       ['x', 'y'],
       {
         ticks: 2,

@@ -1,8 +1,8 @@
 /**
- * A lock with a lease, and the store that it is meant to protect (Kleppmann 2016, How to do distributed locking;
- * leases: Gray & Cheriton 1989; tokens: Burrows 2006, §2.4). Node 0 is the lock service, node 1 the store, and the rest
- * are clients. The lock service is not replicated, and a lease cannot be renewed: a client that works longer than its
- * lease must ask for the lock again.
+ * A lock with a lease, and the store that it's meant to protect (Kleppmann 2016, How to do distributed locking; leases:
+ * Gray & Cheriton 1989; tokens: Burrows 2006, §2.4). Node 0 is the lock service, node 1 is the store, and the rest are
+ * clients. The lock service isn't replicated, and there's no renewal: a client that outlasts its lease has to acquire
+ * the lock again.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -11,48 +11,54 @@ import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protoc
 
 export interface LeaseLockOptions {
   /**
-   * How many ticks (think of seconds) a lease lasts. The service counts from when it grants the lock, and the client
-   * from when it asked.
+   * How long a lease lasts, in ticks (think of them as seconds). The service counts from when it grants the lock, and
+   * the client counts from when it sent its request.
    */
   readonly duration: number;
-  /** Whether the store rejects a token that is lower than one it has seen. By default it does. */
+  /** Whether the store rejects a token that's lower than one it has seen. Defaults to true. */
   readonly comparesTokens?: boolean;
-  /** Whether the store keeps the highest token on its disk, and not only in memory. By default it does. */
+  /** Whether the store persists the highest token, rather than keeping it only in memory. Defaults to true. */
   readonly savesToken?: boolean;
   readonly broken?: LeaseLockBrokenRule | undefined;
 }
 export type LeaseLockBrokenRule = 'noFencingToken';
 
 export type LeaseLockMessage =
-  /** `asked` is the client's clock when it sent the request. The answer brings it back. */
+  /** `asked` is the time on the client's clock when it sent the request. `Granted` echoes it. */
   | { readonly kind: 'Acquire'; readonly operation: OperationId; readonly asked: number }
   | { readonly kind: 'Granted'; readonly operation: OperationId; readonly asked: number; readonly token: number }
   | { readonly kind: 'Write'; readonly token: number; readonly value: string }
   | { readonly kind: 'Written' | 'Refused' | 'Release'; readonly token: number };
 
 export interface LeaseLockDurable {
-  /** At the service: the last token that it gave out. */
+  /** Lock service only: the last fencing token that it issued. */
   readonly token: number;
-  /** At the service: the current lease, or `null` if the lock was released. */
+  /**
+   * Lock service only: the latest lease, or `null` if there's none or it was released. `ends` is on the service's
+   * clock.
+   */
   readonly lease: { readonly client: NodeId; readonly operation: OperationId; readonly ends: number } | null;
-  /** At the store: the last write. */
+  /** Store only: the last write that it accepted. */
   readonly written: { readonly token: number; readonly value: string } | null;
-  /** At the store: the highest token that it has seen. If the store does not save tokens, only checks read this. */
+  /** Store only: the highest token that it has seen. If `savesToken` is false, this is only used by checks. */
   readonly highest: number;
 }
-interface Job {
+interface PendingWrite {
   readonly operation: OperationId;
   readonly value: string;
 }
 /**
- * What a client remembers. Checking the clock and writing are two separate steps, so that a pause can come between
- * them.
+ * A client's in-memory state. Checking the clock and writing are separate steps, so that the client can be paused
+ * between them.
  */
 export interface LeaseLockVolatile {
   readonly phase: 'idle' | 'asking' | 'holding' | 'writing';
-  readonly job: Job | null;
-  /** A store that does not save tokens keeps the highest one here. */
+  readonly job: PendingWrite | null;
+  /**
+   * The client's fencing token. If `savesToken` is false, the store uses this field for the highest token it has seen.
+   */
   readonly token: number;
+  /** When the lease expires, on the client's clock. */
   readonly ends: number;
 }
 type LeaseLockTimer = 'retry' | 'check' | 'write';
@@ -69,13 +75,13 @@ type Reaction = ReturnType<LeaseLock['step']>;
 export const lockServiceNode: NodeId = 0;
 export const storeNode: NodeId = 1;
 
-const idle: LeaseLockVolatile = { phase: 'idle', job: null, token: 0, ends: 0 };
+const idleState: LeaseLockVolatile = { phase: 'idle', job: null, token: 0, ends: 0 };
 
 export function leaseLock({ duration, comparesTokens = true, savesToken = true, broken }: LeaseLockOptions): LeaseLock {
-  /** Asks for the lock, again and again until it is granted. */
-  const acquire = (durable: LeaseLockDurable, job: Job, clock: number): Reaction => ({
+  /** Requests the lock, and sets a timer to keep retrying until it's granted. */
+  const acquire = (durable: LeaseLockDurable, job: PendingWrite, clock: number): Reaction => ({
     durable,
-    volatile: { ...idle, phase: 'asking', job },
+    volatile: { ...idleState, phase: 'asking', job },
     effects: [
       send(lockServiceNode, { kind: 'Acquire', operation: job.operation, asked: clock }),
       setTimer('retry', 1, 2),
@@ -92,10 +98,10 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
     const { lease } = durable;
     if (message.kind === 'Acquire') {
       const { operation, asked } = message;
-      const isOwn = lease?.operation === operation;
-      // A client that repeats its request keeps its token and gets more time. Any other client must wait and ask again.
-      if (lease !== null && clock < lease.ends && !isOwn) return { durable, volatile, effects: [] };
-      const token = isOwn ? durable.token : durable.token + 1;
+      const isDuplicate = lease?.operation === operation;
+      // A client that repeats its request keeps its token and gets more time. Any other client has to wait and retry.
+      if (lease !== null && clock < lease.ends && !isDuplicate) return { durable, volatile, effects: [] };
+      const token = isDuplicate ? durable.token : durable.token + 1;
       return {
         durable: { ...durable, token, lease: { client: from, operation, ends: clock + duration } },
         volatile,
@@ -114,13 +120,13 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
   ): Reaction => {
     if (message.kind !== 'Write') return { durable, volatile, effects: [] };
     const { token, value } = message;
-    const highest = savesToken ? durable.highest : volatile.token;
-    if (token < highest && comparesTokens && broken !== 'noFencingToken') {
+    const highestToken = savesToken ? durable.highest : volatile.token;
+    if (token < highestToken && comparesTokens && broken !== 'noFencingToken') {
       return { durable, volatile, effects: [send(from, { kind: 'Refused', token })] };
     }
     return {
       durable: { ...durable, written: { token, value }, highest: Math.max(durable.highest, token) },
-      volatile: savesToken ? volatile : { ...volatile, token: Math.max(highest, token) },
+      volatile: savesToken ? volatile : { ...volatile, token: Math.max(highestToken, token) },
       effects: [send(from, { kind: 'Written', token })],
     };
   };
@@ -132,8 +138,8 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
   ): Reaction => {
     const { phase, job, token } = volatile;
     if (message.kind === 'Granted' && phase === 'asking' && job?.operation === message.operation) {
-      // The client counts from before it sent the request. So if the clocks agree, its view of the lease never ends
-      // later than the service's.
+      // The client counts from before it sent the request. So if the clocks agree, the lease never expires later for
+      // the client than it does for the service.
       const ends = message.asked + duration;
       return {
         durable,
@@ -141,13 +147,13 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
         effects: [clearTimer('retry'), setTimer('check', 0.2, 0.4)],
       };
     }
-    const isAnswer = message.kind === 'Written' || message.kind === 'Refused';
-    if (!isAnswer || phase !== 'writing' || job === null || message.token !== token) {
+    const isWriteReply = message.kind === 'Written' || message.kind === 'Refused';
+    if (!isWriteReply || phase !== 'writing' || job === null || message.token !== token) {
       return { durable, volatile, effects: [] };
     }
     return {
       durable,
-      volatile: idle,
+      volatile: idleState,
       effects: [
         clearTimer('retry'),
         send(lockServiceNode, { kind: 'Release', token }),
@@ -175,7 +181,7 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
   return {
     name: 'Lock with a lease',
     newDisk: () => ({ token: 0, lease: null, written: null, highest: 0 }),
-    boot: () => ({ volatile: idle, effects: [] }),
+    boot: () => ({ volatile: idleState, effects: [] }),
     step: (durable, volatile, event, { self, clock }) => {
       if (event.kind === 'request') {
         return acquire(durable, { operation: event.operation, value: event.request }, clock);
@@ -209,8 +215,8 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
           case 'Release':
             return { brief: 'release', noun: `release of token ${message.token}` };
           default: {
-            const answer = message.kind === 'Written' ? 'written' : 'refused';
-            return { brief: answer, noun: `answer “${answer}” to token ${message.token}` };
+            const outcome = message.kind === 'Written' ? 'written' : 'refused';
+            return { brief: outcome, noun: `answer “${outcome}” to token ${message.token}` };
           }
         }
       },
@@ -241,34 +247,34 @@ export function leaseLock({ duration, comparesTokens = true, savesToken = true, 
         const { lease, token } = after.durable;
         if (lease === before.durable.lease) return null;
         return lease
-          ? `lends the lock to ${clientName(lease.client)}, token ${token}, until ${lease.ends}`
+          ? `lends the lock to ${getClientName(lease.client)}, token ${token}, until ${lease.ends}`
           : 'the lock is free';
       },
       summary: (durable, volatile, self, clock) => {
-        if (self === lockServiceNode) return lockServiceSummary(durable);
-        if (self !== storeNode) return clientSummary(volatile, clock);
-        return savesToken ? storeSummary(durable) : forgetfulStoreSummary(durable, volatile);
+        if (self === lockServiceNode) return summariseLockService(durable);
+        if (self !== storeNode) return summariseClient(volatile, clock);
+        return savesToken ? summariseStore(durable) : summariseForgetfulStore(durable, volatile);
       },
       nodeNoun: (self) => ['the lock service', 'the store'][self],
       node: (self) => {
         if (self === lockServiceNode) return 'Lock service';
-        return self === storeNode ? 'Store' : clientName(self);
+        return self === storeNode ? 'Store' : getClientName(self);
       },
     },
   };
 }
 
-const clientName = (self: NodeId): string => `Client ${self - storeNode}`;
+const getClientName = (self: NodeId): string => `Client ${self - storeNode}`;
 
-const lockServiceSummary = ({ lease, token }: LeaseLockDurable): NodeSummary => ({
+const summariseLockService = ({ lease, token }: LeaseLockDurable): NodeSummary => ({
   facts: [
-    { name: 'lent to', value: lease ? clientName(lease.client) : 'nobody', isOnDisk: true },
+    { name: 'lent to', value: lease ? getClientName(lease.client) : 'nobody', isOnDisk: true },
     ...(lease ? [{ name: 'lease ends at', value: `${lease.ends}`, isOnDisk: true }] : []),
     { name: 'newest token', value: `${token}`, isOnDisk: true },
   ],
 });
 
-const storeSummary = ({ written, highest }: LeaseLockDurable): NodeSummary => ({
+const summariseStore = ({ written, highest }: LeaseLockDurable): NodeSummary => ({
   facts: written
     ? [
         { name: 'holds', value: written.value, isOnDisk: true },
@@ -278,15 +284,16 @@ const storeSummary = ({ written, highest }: LeaseLockDurable): NodeSummary => ({
     : [{ name: 'holds', value: 'nothing', isOnDisk: true }],
 });
 
-const forgetfulStoreSummary = ({ written }: LeaseLockDurable, memory: LeaseLockVolatile | null): NodeSummary => ({
+/** Summarises a store that keeps its highest token only in memory. */
+const summariseForgetfulStore = ({ written }: LeaseLockDurable, volatile: LeaseLockVolatile | null): NodeSummary => ({
   facts: [
     { name: 'holds', value: written?.value ?? 'nothing', isOnDisk: true },
-    ...(memory ? [{ name: 'highest token seen', value: `${memory.token}` }] : []),
+    ...(volatile ? [{ name: 'highest token seen', value: `${volatile.token}` }] : []),
   ],
 });
 
-/** A client believes that it holds the lock until its clock says that the lease has ended, or while it writes. */
-function clientSummary(client: LeaseLockVolatile | null, clock: number): NodeSummary {
+/** A client believes it holds the lock until the lease expires on its own clock, or for as long as it's writing. */
+function summariseClient(client: LeaseLockVolatile | null, clock: number): NodeSummary {
   if (client === null || client.job === null) return {};
   const { phase, job, token, ends } = client;
   if (phase === 'asking') return { facts: [{ name: 'wants to write', value: job.value }] };

@@ -6,30 +6,30 @@ import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { operationCounter, type OperationCounter, type OperationCounterBrokenRule } from './protocol.ts';
 
-/** What a client of each replica would read now. */
+/** Returns the value that a client would read from each replica right now. */
 export const listCounterValues = ({ nodes }: World<OperationCounter>): readonly number[] =>
   nodes.map(({ durable }) => durable.value);
 
-const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
+const sum = (numbers: readonly number[]): number => numbers.reduce((subtotal, number) => subtotal + number, 0);
 
-const countedOnce: Invariant<World<OperationCounter>> = {
+const incrementsCountOnce: Invariant<World<OperationCounter>> = {
   name: 'Each increment counts once',
   violation: ({ nodes }) => {
-    const node = nodes.findIndex(({ durable }) => durable.value !== total(durable.delivered));
-    const wrong = nodes[node]?.durable;
-    return wrong
-      ? `node ${nodeLetter(node)} has heard of ${formatCount(total(wrong.delivered), 'increment')} and counts ${wrong.value}`
+    const node = nodes.findIndex(({ durable }) => durable.value !== sum(durable.delivered));
+    const miscountedState = nodes[node]?.durable;
+    return miscountedState
+      ? `node ${nodeLetter(node)} has heard of ${formatCount(sum(miscountedState.delivered), 'increment')} and counts ${miscountedState.value}`
       : null;
   },
 };
 
-/** Fails as soon as it is too late: an increment is missing somewhere, and nothing will ever be sent again. */
-const lossIsMended: Invariant<World<OperationCounter>> = {
+/** Fails as soon as recovery is impossible: a replica is missing an increment, and nothing more will ever be sent. */
+const lostIncrementsAreResent: Invariant<World<OperationCounter>> = {
   name: 'A lost increment is sent again',
   violation: ({ nodes, network }) => {
     if (network.length > 0 || nodes.some(({ timers }) => timers.length > 0)) return null;
-    const differs = nodes.some(({ durable }) => durable.value !== nodes[0]?.durable.value);
-    return differs ? 'the counters differ, and nothing more will be sent' : null;
+    const doValuesDiffer = nodes.some(({ durable }) => durable.value !== nodes[0]?.durable.value);
+    return doValuesDiffer ? 'the counters differ, and nothing more will be sent' : null;
   },
 };
 
@@ -45,7 +45,7 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
   brokenRules,
   options: { skipsSeen: true, savesSeen: true },
   observations: {
-    /** Replicas that have counted the same increments as another replica, but show a different value. */
+    /** How many replicas have counted the same increments as another replica, but show a different value. */
     disagreeingReplicas: ({ nodes }) =>
       countDisagreeingReplicas(
         nodes,
@@ -53,12 +53,13 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
         ({ durable }) => `${durable.value}`,
       ),
     differentValues: (world) => new Set(listCounterValues(world)).size,
+    /** Each replica's value, such as "2, 3". */
     shown: (world) => listCounterValues(world).join(', '),
     highestCount: (world) => Math.max(...listCounterValues(world)),
     lowestCount: (world) => Math.min(...listCounterValues(world)),
-    /** Increments that a replica still resends, because another replica has not confirmed them. */
+    /** How many increments are still waiting for a peer's acknowledgement, counted once per peer. */
     unconfirmed: ({ nodes }) =>
-      total(
+      sum(
         nodes.flatMap(({ durable: { delivered, acknowledged } }, self) =>
           acknowledged.map((count, peer) => (peer === self ? 0 : (delivered[self] ?? 0) - count)),
         ),
@@ -73,7 +74,7 @@ export const operationCounterEntry: CatalogEntry<OperationCounter> = {
       comparesHistory: false,
     },
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [2, 20] },
-    invariants: [countedOnce, lossIsMended],
+    invariants: [incrementsCountOnce, lostIncrementsAreResent],
     hasSettled: ({ nodes }) => nodes.every(({ durable }) => durable.value === 3),
   }),
 };

@@ -1,7 +1,7 @@
 /**
- * An operation-based counter: replicas send each increment instead of their state. Each increment must therefore take
- * effect exactly once, so a replica resends it until it is acknowledged, and the receiver uses its number to count it
- * only once. The model leaves out causal order, which a counter does not need.
+ * An operation-based counter: replicas send each increment rather than their state. Each increment must take effect
+ * exactly once, so the sender resends it until it's acknowledged, and the receiver deduplicates it by its sequence
+ * number. The model leaves out causal ordering, which a counter doesn't need.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -9,15 +9,15 @@ import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface OperationCounterOptions {
-  /** Whether a replica skips an increment whose number it has seen. By default it does. */
+  /** Whether a replica skips an increment whose sequence number it has already seen. Defaults to true. */
   readonly skipsSeen?: boolean;
-  /** Whether it saves those numbers together with the count, and not only in memory. By default it does. */
+  /** Whether those numbers are persisted with the count, rather than kept only in memory. Defaults to true. */
   readonly savesSeen?: boolean;
   readonly broken?: OperationCounterBrokenRule | undefined;
 }
 export type OperationCounterBrokenRule = 'duplicatesCount' | 'lossesAreNotMended';
 
-/** Each replica numbers its own increments, starting at 1. */
+/** `number` is the increment's sequence number. Each replica numbers its own increments, starting at 1. */
 type OperationCounterMessage = { readonly kind: 'increment' | 'acknowledge'; readonly number: number };
 export interface OperationCounterDurable {
   readonly value: number;
@@ -28,7 +28,8 @@ export interface OperationCounterDurable {
 }
 export type OperationCounter = Protocol<
   OperationCounterDurable,
-  // A replica that does not save the numbers it has seen keeps them here, and only checks read `delivered` for its peers.
+  // The volatile state. If `savesSeen` is false, it holds the highest sequence number seen from each peer, and is used
+  // for deduplication instead of `delivered`. Otherwise it's `null`.
   readonly number[] | null,
   OperationCounterMessage,
   'resend',
@@ -44,11 +45,8 @@ export function operationCounter({
   skipsSeen = true,
   savesSeen = true,
 }: OperationCounterOptions = {}): OperationCounter {
-  /**
-   * Sends each peer the first increment that it has not acknowledged, so that increments are counted in the order of
-   * their numbers.
-   */
-  const sendNext = ({ delivered, acknowledged }: OperationCounterDurable, self: NodeId) =>
+  /** Sends each peer the first increment that it hasn't acknowledged, so that increments are counted in sequence. */
+  const sendNextIncrements = ({ delivered, acknowledged }: OperationCounterDurable, self: NodeId) =>
     acknowledged.flatMap((count, to) =>
       to !== self && count < (delivered[self] ?? 0) ? [send(to, { kind: 'increment', number: count + 1 })] : [],
     );
@@ -56,8 +54,8 @@ export function operationCounter({
   return {
     name: 'Operation-based counter',
     newDisk: (_, size) => {
-      const none = Array.from({ length: size }, () => 0);
-      return { value: 0, delivered: none, acknowledged: none };
+      const zeros = Array.from({ length: size }, () => 0);
+      return { value: 0, delivered: zeros, acknowledged: zeros };
     },
     boot: ({ delivered }) => ({
       volatile: savesSeen ? null : delivered.map(() => 0),
@@ -65,38 +63,45 @@ export function operationCounter({
     }),
     step: (durable, volatile, event, { self }) => {
       const { value, delivered, acknowledged } = durable;
-      if (event.kind === 'timer') return { durable, volatile, effects: [...sendNext(durable, self), resendTimer] };
+      if (event.kind === 'timer')
+        return { durable, volatile, effects: [...sendNextIncrements(durable, self), resendTimer] };
       if (event.kind === 'request') {
-        const after = { value: value + 1, delivered: delivered.with(self, (delivered[self] ?? 0) + 1), acknowledged };
+        const nextDurable = {
+          value: value + 1,
+          delivered: delivered.with(self, (delivered[self] ?? 0) + 1),
+          acknowledged,
+        };
         return {
-          durable: after,
+          durable: nextDurable,
           volatile,
-          effects: [...sendNext(after, self), respond(event.operation, null)],
+          effects: [...sendNextIncrements(nextDurable, self), respond(event.operation, null)],
         };
       }
       const { from, message } = event;
       const { number } = message;
       if (message.kind === 'acknowledge') {
         if (number <= (acknowledged[from] ?? 0)) return { durable, volatile, effects: [] };
-        const after = { value, delivered, acknowledged: acknowledged.with(from, number) };
+        const nextDurable = { value, delivered, acknowledged: acknowledged.with(from, number) };
         return {
-          durable: after,
+          durable: nextDurable,
           volatile,
-          effects: sendNext(after, self).filter(({ to }) => to === from),
+          effects: sendNextIncrements(nextDurable, self).filter(({ to }) => to === from),
         };
       }
-      const known = delivered[from] ?? 0;
-      const isRecognised = skipsSeen && broken !== 'duplicatesCount' && number <= (volatile?.[from] ?? known);
-      const isCounted = number <= known + 1 && !isRecognised;
-      const after = {
-        value: value + (isCounted ? 1 : 0),
-        delivered: delivered.with(from, isCounted ? Math.max(known, number) : known),
+      const deliveredCount = delivered[from] ?? 0;
+      const isKnownDuplicate =
+        skipsSeen && broken !== 'duplicatesCount' && number <= (volatile?.[from] ?? deliveredCount);
+      // An increment that arrives out of order is neither counted nor acknowledged.
+      const shouldCount = number <= deliveredCount + 1 && !isKnownDuplicate;
+      const nextDurable = {
+        value: value + (shouldCount ? 1 : 0),
+        delivered: delivered.with(from, shouldCount ? Math.max(deliveredCount, number) : deliveredCount),
         acknowledged,
       };
       return {
-        durable: after,
-        volatile: volatile && isCounted ? volatile.with(from, Math.max(volatile[from] ?? 0, number)) : volatile,
-        effects: number > known + 1 ? [] : [send(from, { kind: 'acknowledge', number })],
+        durable: nextDurable,
+        volatile: volatile && shouldCount ? volatile.with(from, Math.max(volatile[from] ?? 0, number)) : volatile,
+        effects: number > deliveredCount + 1 ? [] : [send(from, { kind: 'acknowledge', number })],
       };
     },
     labels: {
@@ -112,10 +117,11 @@ export function operationCounter({
       requestSentence: (_, node) => `Add 1 on ${node}`,
       response: () => 'done',
       role: ({ value }) => `${value}`,
-      summary: ({ value, delivered, acknowledged }, seen, self) => ({
+      summary: ({ value, delivered, acknowledged }, seenInMemory, self) => ({
         facts: [
           { name: 'value', column: 'value', value: `${value}`, isOnDisk: true },
-          // The replica resends its own increments to these peers until they have acknowledged all of them.
+          // The replica resends its own increments to these peers until they've acknowledged them all. Only two peers
+          // are shown, because a summary holds at most three facts.
           ...acknowledged
             .flatMap((count, peer) =>
               peer === self
@@ -124,10 +130,10 @@ export function operationCounter({
             )
             .slice(0, 2),
         ],
-        ...((savesSeen || seen) && {
+        ...((savesSeen || seenInMemory) && {
           row: {
             name: 'increments heard of',
-            cells: (seen?.with(self, delivered[self] ?? 0) ?? delivered).map((count, node) => ({
+            cells: (seenInMemory?.with(self, delivered[self] ?? 0) ?? delivered).map((count, node) => ({
               text: `${count}`,
               tag: nodeLetter(node),
             })),

@@ -24,8 +24,8 @@ export const orSetEntry: CatalogEntry<CrdtProtocol<OrSetState, SetUpdate>> = cre
   invariants: [
     {
       name: 'An element that was added back is there',
-      // Node A makes three requests, and is the only one that removes. After its last add, nobody removes the element
-      // again.
+      // Node A makes three requests, and is the only node that removes the element. Its last request is an add, so the
+      // element must be present after that.
       violation: ({ nodes, requestsMade }) => {
         const state = nodes[0]?.durable.state;
         return requestsMade[0] === 3 && state && listOrSetElements(state).length === 0

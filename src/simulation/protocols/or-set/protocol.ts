@@ -1,14 +1,14 @@
 /**
- * An observed-remove set, in which an add wins over a remove that had not seen it. Each add gets a tag of its own, and
- * a remove only removes the tags that it sees. The model keeps the tags of removed elements forever, although dotted
- * version vectors would let it forget them.
+ * An observed-remove set, where an add wins over a remove that hadn't seen it. Each add gets a unique tag, and a remove
+ * only affects the tags that it can see. The model keeps removed elements' tags forever, although dotted version
+ * vectors would let it discard them.
  */
 import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import { describeSetUpdate, type SetUpdate, sortedUnion } from '#simulation/protocols/two-phase-set/protocol.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 
 export interface OrSetState {
-  /** All tags that were ever added, sorted. They have the form "element#node.number". */
+  /** Every tag that was ever added, sorted. A tag has the form "element#node.number". */
   readonly added: readonly string[];
   /** The tags that were removed, sorted. */
   readonly removed: readonly string[];
@@ -17,9 +17,9 @@ export interface OrSetState {
 }
 export type OrSetBrokenRule = 'tagsAreNotUnique';
 
-const elementOf = (tag: string): string => tag.slice(0, tag.indexOf('#'));
-/** The second tag that A has created is shown as A2. */
-function tagText(tag: string): string {
+const getTagElement = (tag: string): string => tag.slice(0, tag.indexOf('#'));
+/** Formats node A's second tag as "A2". With `tagsAreNotUnique`, tags have no node or number, and show as "same". */
+function formatTag(tag: string): string {
   const [node = '', count] = tag.slice(tag.indexOf('#') + 1).split('.');
   return count === undefined ? 'same' : `${nodeLetter(Number(node))}${count}`;
 }
@@ -35,7 +35,7 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
           added,
           removed: sortedUnion(
             removed,
-            added.filter((tag) => elementOf(tag) === element),
+            added.filter((tag) => getTagElement(tag) === element),
           ),
           counts,
         };
@@ -44,10 +44,10 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
       const tag = broken === 'tagsAreNotUnique' ? `${element}#` : `${element}#${self}.${count}`;
       return { added: sortedUnion(added, [tag]), removed, counts: counts.with(self, count) };
     },
-    merge: (one, other) => ({
-      added: sortedUnion(one.added, other.added),
-      removed: sortedUnion(one.removed, other.removed),
-      counts: one.counts.map((count, node) => Math.max(count, other.counts[node] ?? 0)),
+    merge: (a, b) => ({
+      added: sortedUnion(a.added, b.added),
+      removed: sortedUnion(a.removed, b.removed),
+      counts: a.counts.map((count, node) => Math.max(count, b.counts[node] ?? 0)),
     }),
     value: listOrSetElements,
     updateText: ({ kind, element }) => `${kind} ${element}`,
@@ -55,8 +55,8 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
     parts: ({ added, removed }) => ({
       name: 'elements',
       cells: added.map((tag) => ({
-        text: elementOf(tag),
-        tag: tagText(tag),
+        text: getTagElement(tag),
+        tag: formatTag(tag),
         ...(removed.includes(tag) && { mark: 'removed' }),
       })),
     }),
@@ -64,4 +64,4 @@ export function orSet(broken?: OrSetBrokenRule): StateBasedCrdt<OrSetState, SetU
 }
 
 export const listOrSetElements = ({ added, removed }: OrSetState): readonly string[] =>
-  sortedUnion(added.filter((tag) => !removed.includes(tag)).map(elementOf), []);
+  sortedUnion(added.filter((tag) => !removed.includes(tag)).map(getTagElement), []);

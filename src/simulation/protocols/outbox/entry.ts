@@ -3,42 +3,45 @@ import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { outbox, queueNode, shopNode, warehouseNode, type Outbox, type OutboxBrokenRule } from './protocol.ts';
 
-const ordersOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[shopNode]?.durable.orders ?? [];
-const eventsOf = ({ nodes }: World<Outbox>): readonly string[] => nodes[queueNode]?.durable.events ?? [];
-const packedIn = ({ nodes }: World<Outbox>): readonly string[] => nodes[warehouseNode]?.durable.packed ?? [];
+const getStoredOrders = ({ nodes }: World<Outbox>): readonly string[] => nodes[shopNode]?.durable.orders ?? [];
+const getQueuedEvents = ({ nodes }: World<Outbox>): readonly string[] => nodes[queueNode]?.durable.events ?? [];
+const getPackedOrders = ({ nodes }: World<Outbox>): readonly string[] => nodes[warehouseNode]?.durable.packed ?? [];
 
-/** Orders whose events are neither in the queue, nor on their way there, nor known to the shop any more. */
-const forgottenOrders = (world: World<Outbox>): readonly string[] => {
+/** Returns the stored orders whose event has been lost: it isn't in the queue, in flight or pending at the shop. */
+const findForgottenOrders = (world: World<Outbox>): readonly string[] => {
   const { durable, volatile } = world.nodes[shopNode] ?? {};
-  const underWay = world.network.flatMap(({ message }) => (message.kind === 'publish' ? [message.order] : []));
-  const known = new Set([
-    ...eventsOf(world),
-    ...underWay,
+  const inFlightOrders = world.network.flatMap(({ message }) => (message.kind === 'publish' ? [message.order] : []));
+  const trackedOrders = new Set([
+    ...getQueuedEvents(world),
+    ...inFlightOrders,
     ...(durable?.outbox ?? []),
     ...(volatile?.unpublished ?? []),
     ...(volatile?.uncommitted ?? []).map(({ order }) => order),
   ]);
-  return ordersOf(world).filter((order) => !known.has(order));
+  return getStoredOrders(world).filter((order) => !trackedOrders.has(order));
 };
 
-/** Events in the queue about orders that are not in the database, and that the shop is not about to store. */
-const inventedEvents = (world: World<Outbox>): readonly string[] => {
-  const committing = world.nodes[shopNode]?.volatile?.uncommitted.map(({ order }) => order) ?? [];
-  return eventsOf(world).filter((order) => !ordersOf(world).includes(order) && !committing.includes(order));
+/** Returns the queued events for orders that aren't in the database, and that the shop isn't about to commit. */
+const findPhantomEvents = (world: World<Outbox>): readonly string[] => {
+  const uncommittedOrders = world.nodes[shopNode]?.volatile?.uncommitted.map(({ order }) => order) ?? [];
+  return getQueuedEvents(world).filter(
+    (order) => !getStoredOrders(world).includes(order) && !uncommittedOrders.includes(order),
+  );
 };
 
-const packedTwice = (world: World<Outbox>): readonly string[] =>
-  packedIn(world).filter((order, index, packed) => packed.indexOf(order) < index);
+const findOrdersPackedTwice = (world: World<Outbox>): readonly string[] =>
+  getPackedOrders(world).filter((order, index, packedOrders) => packedOrders.indexOf(order) < index);
 
-const forbids = (
+/** Builds an invariant that fails if `findBadOrders` returns any order. `problem` ends the violation message. */
+const createOrderInvariant = (
   name: string,
-  found: (world: World<Outbox>) => readonly string[],
-  words: string,
+  findBadOrders: (world: World<Outbox>) => readonly string[],
+  problem: string,
 ): Invariant<World<Outbox>> => ({
   name,
   violation: (world) => {
-    const [order] = found(world);
-    return order === undefined ? null : `the order of ${order} ${words}`;
+    const [order] = findBadOrders(world);
+    return order === undefined ? null : `the order of ${order} ${problem}`;
   },
 });
 
@@ -54,11 +57,11 @@ export const outboxEntry: CatalogEntry<Outbox> = {
   source: 'Debezium documentation, Outbox Event Router',
   brokenRules,
   observations: {
-    ordersStored: (world) => ordersOf(world).length,
-    ordersForgotten: (world) => forgottenOrders(world).length,
-    eventsInvented: (world) => inventedEvents(world).length,
-    /** How many parcels the warehouse has packed, including those that it has packed twice. */
-    parcelsPacked: (world) => packedIn(world).length,
+    ordersStored: (world) => getStoredOrders(world).length,
+    ordersForgotten: (world) => findForgottenOrders(world).length,
+    eventsInvented: (world) => findPhantomEvents(world).length,
+    /** How many parcels the warehouse has packed, including duplicates. */
+    parcelsPacked: (world) => getPackedOrders(world).length,
   },
   example: (broken) => ({
     config: {
@@ -76,10 +79,18 @@ export const outboxEntry: CatalogEntry<Outbox> = {
       ],
     },
     invariants: [
-      forbids('Every order reaches the queue', forgottenOrders, 'is stored, and nobody will ever hear of it'),
-      forbids('Every event has its order', inventedEvents, 'was published, but it is not in the database'),
-      forbids('Each order is packed once', packedTwice, 'was packed twice'),
+      createOrderInvariant(
+        'Every order reaches the queue',
+        findForgottenOrders,
+        'is stored, and nobody will ever hear of it',
+      ),
+      createOrderInvariant(
+        'Every event has its order',
+        findPhantomEvents,
+        'was published, but it is not in the database',
+      ),
+      createOrderInvariant('Each order is packed once', findOrdersPackedTwice, 'was packed twice'),
     ],
-    hasSettled: (world) => ordersOf(world).length === 1 && packedIn(world).length === 1,
+    hasSettled: (world) => getStoredOrders(world).length === 1 && getPackedOrders(world).length === 1,
   }),
 };

@@ -1,7 +1,7 @@
 /**
- * A shop stores orders in its database, and tells a warehouse about them through a queue. The event about an order waits
- * in an outbox, which is a table of the same database, until the queue has stored it. The model leaves out several
- * publishers at work at once, and a queue that loses what it has stored.
+ * A shop stores orders in its database, and notifies a warehouse through a queue. Each order's event waits in an
+ * outbox, which is a table in the same database, until the queue has stored it. The model leaves out concurrent
+ * publishers, and a queue that loses stored events.
  */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { CellRow, NodeSummary } from '#simulation/simulator/node-summary.ts';
@@ -9,27 +9,34 @@ import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protoc
 
 export type OutboxBrokenRule = 'publishesFromMemory' | 'publishesBeforeCommit' | 'packsEveryCopy';
 
-/** `index` is the position of an event in the queue, from 0. */
+/**
+ * The shop sends `publish` to the queue, which acknowledges it with `stored`. The queue sends `deliver` to the
+ * warehouse, which acknowledges it with `done`. `place` is the event's zero-based index in the queue.
+ */
 type OutboxMessage =
   | { readonly kind: 'publish' | 'stored'; readonly order: string }
   | { readonly kind: 'deliver'; readonly place: number; readonly order: string }
   | { readonly kind: 'done'; readonly place: number };
 type OutboxTimer = 'publish' | 'commit' | 'deliver';
 
-/** What each kind of node has on its disk. An order and the event about it have the same name. */
+/** The durable state of all three nodes. An order and its event are identified by the same string. */
 export interface OutboxDurable {
-  /** At the shop: all orders, and the events that are not known to be in the queue. */
+  /** Shop only: every order. */
   readonly orders: readonly string[];
+  /** Shop only: the events that the queue hasn't acknowledged yet. */
   readonly outbox: readonly string[];
-  /** At the queue: all events that it has ever stored, and how many of them the warehouse has confirmed. */
+  /** Queue only: every event that it has ever stored. */
   readonly events: readonly string[];
+  /** Queue only: how many of those events the warehouse has acknowledged. */
   readonly confirmed: number;
-  /** At the warehouse: what it has packed. */
+  /** Warehouse only: the orders that it has packed. */
   readonly packed: readonly string[];
 }
-/** What the shop only has in its memory. Both lists stay empty unless a rule is broken. */
+/** The shop's in-memory state. Both lists stay empty unless a rule is disabled. */
 export interface OutboxVolatile {
+  /** With `publishesFromMemory`: the events that the queue hasn't acknowledged yet. */
   readonly unpublished: readonly string[];
+  /** With `publishesBeforeCommit`: the orders that have been published but not committed yet. */
   readonly uncommitted: readonly { readonly operation: OperationId; readonly order: string }[];
 }
 export type Outbox = Protocol<OutboxDurable, OutboxVolatile, OutboxMessage, OutboxTimer, string, 'ordered'>;
@@ -39,11 +46,13 @@ export const shopNode: NodeId = 0;
 export const queueNode: NodeId = 1;
 export const warehouseNode: NodeId = 2;
 
-const publishSoon = setTimer('publish', 1, 3);
+const publishTimer = setTimer('publish', 1, 3);
 
-/** Microservices call this a transactional outbox. Debezium’s documentation describes the same table. */
+/**
+ * In microservices, this pattern is called a transactional outbox. Debezium’s documentation describes the same table.
+ */
 export function outbox(broken?: OutboxBrokenRule): Outbox {
-  /** The order and its event get onto the disk in one transaction, so a crash cannot leave one without the other. */
+  /** The order and its event are persisted in one transaction, so a crash can't leave one without the other. */
   const takeOrder = (
     durable: OutboxDurable,
     volatile: OutboxVolatile,
@@ -56,7 +65,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
       return { durable, volatile: { ...volatile, uncommitted }, effects };
     }
     const orders = [...durable.orders, order];
-    const effects = [respond(operation, 'ordered'), publishSoon];
+    const effects = [respond(operation, 'ordered'), publishTimer];
     return broken === 'publishesFromMemory'
       ? {
           durable: { ...durable, orders },
@@ -72,23 +81,23 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
     effects: volatile.uncommitted.map(({ operation }) => respond(operation, 'ordered')),
   });
 
-  /** Sends the oldest event, and sends it again if the queue does not confirm it. */
+  /** Publishes the oldest pending event, and sets a timer to resend it if the queue doesn't acknowledge it. */
   const publish = (durable: OutboxDurable, volatile: OutboxVolatile): Reaction => {
     const [order] = [...durable.outbox, ...volatile.unpublished];
     const effects = order === undefined ? [] : [send(queueNode, { kind: 'publish', order }), setTimer('publish', 30)];
     return { durable, volatile, effects };
   };
 
-  const forget = (durable: OutboxDurable, volatile: OutboxVolatile, stored: string): Reaction => {
-    const isOther = (order: string): boolean => order !== stored;
-    const after = { ...durable, outbox: durable.outbox.filter(isOther) };
-    const unpublished = volatile.unpublished.filter(isOther);
-    const isEmpty = after.outbox.length + unpublished.length === 0;
-    const effects = [isEmpty ? clearTimer('publish') : publishSoon];
-    return { durable: after, volatile: { ...volatile, unpublished }, effects };
+  const removePendingEvent = (durable: OutboxDurable, volatile: OutboxVolatile, storedOrder: string): Reaction => {
+    const isStillPending = (order: string): boolean => order !== storedOrder;
+    const nextDurable = { ...durable, outbox: durable.outbox.filter(isStillPending) };
+    const unpublished = volatile.unpublished.filter(isStillPending);
+    const isEmpty = nextDurable.outbox.length + unpublished.length === 0;
+    const effects = [isEmpty ? clearTimer('publish') : publishTimer];
+    return { durable: nextDurable, volatile: { ...volatile, unpublished }, effects };
   };
 
-  /** Delivers the oldest event that the warehouse has not confirmed, and delivers it again if no answer comes. */
+  /** Delivers the oldest event that the warehouse hasn't acknowledged, and sets a timer to redeliver it. */
   const deliver = (durable: OutboxDurable, volatile: OutboxVolatile): Reaction => {
     const { events, confirmed: index } = durable;
     const order = events[index];
@@ -100,9 +109,9 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
   };
 
   const pack = (durable: OutboxDurable, volatile: OutboxVolatile, index: number, order: string): Reaction => {
-    const isKnown = durable.packed.includes(order) && broken !== 'packsEveryCopy';
+    const isKnownDuplicate = durable.packed.includes(order) && broken !== 'packsEveryCopy';
     return {
-      durable: isKnown ? durable : { ...durable, packed: [...durable.packed, order] },
+      durable: isKnownDuplicate ? durable : { ...durable, packed: [...durable.packed, order] },
       volatile,
       effects: [send(queueNode, { kind: 'done', place: index })],
     };
@@ -113,12 +122,12 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
       case 'publish': {
         const { order } = message;
         const isIdle = durable.confirmed === durable.events.length;
-        const after = { ...durable, events: [...durable.events, order] };
-        const next = isIdle ? deliver(after, volatile) : { durable: after, volatile, effects: [] };
-        return { ...next, effects: [send(shopNode, { kind: 'stored', order }), ...next.effects] };
+        const nextDurable = { ...durable, events: [...durable.events, order] };
+        const reaction = isIdle ? deliver(nextDurable, volatile) : { durable: nextDurable, volatile, effects: [] };
+        return { ...reaction, effects: [send(shopNode, { kind: 'stored', order }), ...reaction.effects] };
       }
       case 'stored':
-        return forget(durable, volatile, message.order);
+        return removePendingEvent(durable, volatile, message.order);
       case 'deliver':
         return pack(durable, volatile, message.place, message.order);
       case 'done':
@@ -131,10 +140,10 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
   return {
     name: 'Database and queue',
     newDisk: () => ({ orders: [], outbox: [], events: [], confirmed: 0, packed: [] }),
-    boot: ({ outbox: waiting, events, confirmed }) => ({
+    boot: ({ outbox: pendingEvents, events, confirmed }) => ({
       volatile: { unpublished: [], uncommitted: [] },
       effects: [
-        ...(waiting.length > 0 ? [publishSoon] : []),
+        ...(pendingEvents.length > 0 ? [publishTimer] : []),
         ...(confirmed < events.length ? [setTimer('deliver', 1, 3)] : []),
       ],
     }),
@@ -147,7 +156,7 @@ export function outbox(broken?: OutboxBrokenRule): Outbox {
   };
 }
 
-const nouns = { publish: 'event', stored: 'confirmation', deliver: 'event', done: 'confirmation' } as const;
+const messageNouns = { publish: 'event', stored: 'confirmation', deliver: 'event', done: 'confirmation' } as const;
 
 const labels: Outbox['labels'] = {
   message: (message) => {
@@ -159,7 +168,7 @@ const labels: Outbox['labels'] = {
     noun:
       message.kind === 'done'
         ? `confirmation of event ${message.place + 1}`
-        : `${nouns[message.kind]}${message.kind === 'deliver' ? ` ${message.place + 1}` : ''} “${message.order} ordered”`,
+        : `${messageNouns[message.kind]}${message.kind === 'deliver' ? ` ${message.place + 1}` : ''} “${message.order} ordered”`,
   }),
   timer: (timer) => `timer to ${timer}`,
   timerSentence: (timer, node) =>
@@ -174,30 +183,31 @@ const labels: Outbox['labels'] = {
     }
     return after.packed.length > before.packed.length ? `packs ${after.packed.at(-1)}` : null;
   },
-  summary: (durable, volatile, self) => summaries[self]?.(durable, volatile) ?? {},
+  summary: (durable, volatile, self) => summarisersByNode[self]?.(durable, volatile) ?? {},
   nodeNoun: (self) => ['the shop', 'the queue', 'the warehouse'][self],
   node: (self) => ['Shop', 'Queue', 'Warehouse'][self] ?? '',
 };
 
-const onDisk = (name: string, texts: readonly string[]): CellRow => ({
+const toDurableRow = (name: string, texts: readonly string[]): CellRow => ({
   name,
   cells: texts.map((text) => ({ text })),
   isOnDisk: true,
 });
 
-const summaries: readonly ((durable: OutboxDurable, volatile: OutboxVolatile | null) => NodeSummary)[] = [
-  ({ orders, outbox: waiting }, volatile) => ({
+/** Indexed by node ID: the shop, the queue and the warehouse. */
+const summarisersByNode: readonly ((durable: OutboxDurable, volatile: OutboxVolatile | null) => NodeSummary)[] = [
+  ({ orders, outbox: pendingEvents }, volatile) => ({
     facts: [
-      { name: 'in the outbox', value: `${waiting.length}`, isOnDisk: true },
+      { name: 'in the outbox', value: `${pendingEvents.length}`, isOnDisk: true },
       ...(volatile && volatile.unpublished.length > 0
         ? [{ name: 'only in memory', value: `${volatile.unpublished.length}` }]
         : []),
     ],
-    row: onDisk('orders', orders),
+    row: toDurableRow('orders', orders),
   }),
   ({ events, confirmed }) => ({
     facts: [{ name: 'confirmed', value: `${confirmed}`, isOnDisk: true }],
-    row: onDisk('events', events),
+    row: toDurableRow('events', events),
   }),
-  ({ packed }) => ({ row: onDisk('packed', packed) }),
+  ({ packed }) => ({ row: toDurableRow('packed', packed) }),
 ];

@@ -1,4 +1,4 @@
-/** The catalog entry of Paxos, with its invariants and observations. */
+/** The catalog entry for Paxos, with its invariants and observations. Section numbers refer to Paxos Made Simple. */
 import { formatList } from '#base/format-list.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
@@ -8,7 +8,9 @@ import { withLostDisk } from './lost-disk.ts';
 import type { Paxos } from './messages.ts';
 import { paxos, type PaxosOptions, type PaxosBrokenRule } from './protocol.ts';
 
-/** Creates one node for each list of values. The list holds what that node's client proposes. */
+/**
+ * Builds a cluster with one node for each list in `requests`. A list holds the values that the node's client proposes.
+ */
 export const paxosConfig = (
   options: PaxosOptions & { readonly losesDisk?: boolean; readonly sitsOut?: boolean },
   requests: readonly (readonly string[])[],
@@ -22,28 +24,31 @@ export const paxosConfig = (
 });
 
 /**
- * Every value that was ever chosen: a majority accepted it in the same ballot, whatever they have accepted since
- * (§2.1). It also includes every value that some node believes to be chosen. Agreement allows only one value.
+ * Returns every value that was ever chosen, meaning that a majority accepted it in the same ballot, regardless of what
+ * they've accepted since (§2.1). Also includes any value that a node believes is chosen. Agreement allows only one.
  */
 export function findChosenValues({ nodes }: World<Paxos>): readonly string[] {
   const values: string[] = [];
-  const add = (value: string): void => void (values.includes(value) || values.push(value));
+  const addUnique = (value: string): void => void (values.includes(value) || values.push(value));
   for (const { volatile, durable } of nodes) {
-    if (volatile && volatile.chosen !== null) add(volatile.chosen);
+    if (volatile && volatile.chosen !== null) addUnique(volatile.chosen);
     for (const { ballot, value } of durable.votes) {
       if (2 * nodes.filter((node) => node.durable.votes.some((vote) => vote.ballot === ballot)).length > nodes.length) {
-        add(value);
+        addUnique(value);
       }
     }
   }
   return values;
 }
 
-/** The first ballot in which a majority accepted the value, or its first one if there is none, with its acceptors. */
-function decidingBallot({ nodes }: World<Paxos>, value: string): { ballot: number; acceptors: readonly number[] } {
+/**
+ * Returns the first ballot in which a majority accepted the value, along with its acceptors. If there isn't one, it
+ * falls back on the first ballot in which any node accepted the value.
+ */
+function findDecidingBallot({ nodes }: World<Paxos>, value: string): { ballot: number; acceptors: readonly number[] } {
   const votes = nodes.flatMap(({ durable }) => durable.votes.filter((vote) => vote.value === value));
   const ballots = votes
-    .toSorted((one, other) => one.ballot - other.ballot)
+    .toSorted((a, b) => a.ballot - b.ballot)
     .map(({ ballot }) => ({
       ballot,
       acceptors: nodes.flatMap(({ durable }, node) =>
@@ -55,23 +60,28 @@ function decidingBallot({ nodes }: World<Paxos>, value: string): { ballot: numbe
   );
 }
 
-/** Which values are chosen. A node shows only its latest acceptance, so the notes also name an earlier one that counts. */
-function notesOf(world: World<Paxos>, names: readonly string[]): readonly string[] {
-  const chosen = findChosenValues(world);
-  const accepted = world.nodes.flatMap(({ durable }) => durable.votes.map(({ value }) => value));
-  return [...new Set([...chosen, ...accepted])].flatMap((value) => {
-    const { ballot, acceptors } = decidingBallot(world, value);
-    const who = formatList(acceptors.map((node) => names[node] ?? ''));
+/**
+ * Returns notes on which values are chosen. A node only displays its latest accepted value, so the notes also mention
+ * earlier acceptances that have since been replaced.
+ */
+function describeChosenValues(world: World<Paxos>, names: readonly string[]): readonly string[] {
+  const chosenValues = findChosenValues(world);
+  const acceptedValues = world.nodes.flatMap(({ durable }) => durable.votes.map(({ value }) => value));
+  return [...new Set([...chosenValues, ...acceptedValues])].flatMap((value) => {
+    const { ballot, acceptors } = findDecidingBallot(world, value);
+    const acceptorNames = formatList(acceptors.map((node) => names[node] ?? ''));
     const isReplaced = acceptors.some((node) => world.nodes[node]?.durable.accepted?.value !== value);
-    if (chosen.includes(value)) return `${value} chosen by ${who}${isReplaced ? ` in ballot ${ballot}` : ''}`;
-    return isReplaced ? `earlier, ${who} accepted ${value} in ballot ${ballot}` : [];
+    if (chosenValues.includes(value))
+      return `${value} chosen by ${acceptorNames}${isReplaced ? ` in ballot ${ballot}` : ''}`;
+    return isReplaced ? `earlier, ${acceptorNames} accepted ${value} in ballot ${ballot}` : [];
   });
 }
 
 /**
- * The world without packets that the correct protocol will ignore whenever they arrive: questions and answers of
- * ballots that their proposer has abandoned (a proposer's ballots only grow), and the news of the chosen value to a
- * node that knows it and cannot forget it.
+ * Removes packets that can no longer affect the correct protocol, whenever they arrive:
+ * - requests that would be rejected, if the proposer has abandoned their ballot (its ballots only increase);
+ * - replies for an abandoned ballot, or for a phase that's over;
+ * - `Chosen` messages to a node that already knows the value, if no crash can make it forget.
  */
 function withoutIdlePackets(world: World<Paxos>): World<Paxos> {
   const { nodes, budget } = world;
@@ -101,20 +111,20 @@ const agreement: Invariant<World<Paxos>> = {
 };
 
 /**
- * The highest ballot that any proposer has begun. If it keeps growing while no value is chosen, the proposers are
- * duelling (§2.4).
+ * Returns the highest ballot that any proposer has started. If it keeps rising while no value is chosen, the proposers
+ * are duelling (§2.4).
  */
 export const highestBallot = ({ nodes }: World<Paxos>): number =>
   Math.max(...nodes.map(({ durable }) => durable.ballot));
 
 /**
- * With `hasLeader`, only A proposes, on behalf of all nodes. With `losesDisk`, B’s disk can be replaced by an empty one,
- * and `sitsOut` says whether B then stops voting.
+ * With `hasLeader`, only A proposes, on behalf of all nodes. With `losesDisk`, B’s disk can be replaced by an empty
+ * one, and `sitsOut` controls whether B then stops voting.
  */
-const options = { hasLeader: false, savesPromises: true, losesDisk: false, sitsOut: false };
+const defaultOptions = { hasLeader: false, savesPromises: true, losesDisk: false, sitsOut: false };
 
-/** The clients of A and C each propose a value. */
-const requestsOf = (size: number): string[][] =>
+/** A's client proposes x, and C's client proposes z. */
+const buildRequests = (size: number): string[][] =>
   Array.from({ length: size }, (_, node) => [['x'], [], ['z']][node] ?? []);
 
 export const paxosEntry: CatalogEntry<Paxos> = {
@@ -128,13 +138,13 @@ export const paxosEntry: CatalogEntry<Paxos> = {
     proposersIgnorePromisedValues: 'A proposer insists on its own value, whatever the promises tell it.',
   },
   sizes: [3, 5],
-  options,
+  options: defaultOptions,
   optionFields: { hasLeader: { label: 'Only A proposes, on behalf of all nodes' } },
-  notes: notesOf,
+  notes: describeChosenValues,
   observations: {
     /** How many different values were ever chosen. */
     valuesChosen: (world) => findChosenValues(world).length,
-    /** Which values these are, as in "x and z". */
+    /** The chosen values, such as "x and z". */
     chosen: (world) => findChosenValues(world).join(' and ') || 'nothing',
     ballotsBegun: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.begun, 0),
     highestBallot,
@@ -144,12 +154,12 @@ export const paxosEntry: CatalogEntry<Paxos> = {
   example: (broken, size = 3, overrides) => ({
     config: paxosConfig(
       {
-        ...options,
+        ...defaultOptions,
         ...overrides,
-        leader: { ...options, ...overrides }.hasLeader ? 0 : undefined,
+        leader: { ...defaultOptions, ...overrides }.hasLeader ? 0 : undefined,
         broken: broken as PaxosBrokenRule | undefined,
       },
-      requestsOf(size),
+      buildRequests(size),
       { crashes: broken === 'acceptorsForgetPromises' ? 1 : 0 },
     ),
     ...(broken === undefined &&

@@ -1,4 +1,4 @@
-/** The words for what happens among Paxos nodes, and what each node holds. */
+/** The labels for Paxos messages, timers and requests, and the summary of each node's state. */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeFact } from '#simulation/simulator/node-summary.ts';
@@ -27,9 +27,12 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
       case 'Prepare':
         return { brief: `prepare ${message.ballot}`, noun: `prepare request for ballot ${message.ballot}` };
       case 'Promise': {
-        const accepted = message.accepted ? ` with accepted value ${message.accepted.value}` : '';
-        const has = message.accepted ? `, accepted ${message.accepted.value}` : '';
-        return { brief: `promise ${message.ballot}${has}`, noun: `promise for ballot ${message.ballot}${accepted}` };
+        const nounSuffix = message.accepted ? ` with accepted value ${message.accepted.value}` : '';
+        const briefSuffix = message.accepted ? `, accepted ${message.accepted.value}` : '';
+        return {
+          brief: `promise ${message.ballot}${briefSuffix}`,
+          noun: `promise for ballot ${message.ballot}${nounSuffix}`,
+        };
       }
       case 'Accept':
         return {
@@ -63,9 +66,9 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
     if (phase === 'idle') return null;
     return phase === 'rejected' ? `rejected by ${ballot}` : `${phase} ${ballot}`;
   },
-  summary: (durable, memory, self) => ({
-    isInCharge: memory !== null && self === leader,
-    facts: [...acceptorFacts(durable, memory), ...proposerFacts(durable, memory)],
+  summary: (durable, volatile, self) => ({
+    isInCharge: volatile !== null && self === leader,
+    facts: [...listAcceptorFacts(durable, volatile), ...listProposerFacts(durable, volatile)],
   }),
   change: (before, after) => {
     const { accepted } = after.durable;
@@ -77,9 +80,9 @@ export const paxosLabels = (leader: NodeId | undefined): Paxos['labels'] => ({
   },
 });
 
-/** What the acceptor has promised and accepted. An acceptor that may forget its promises keeps them in memory. */
-function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolatile | null): readonly NodeFact[] {
-  const ballot = memory?.promised ?? promised;
+/** Lists what the acceptor has promised and accepted. If it doesn't persist its promises, they're in `volatile`. */
+function listAcceptorFacts({ promised, accepted }: PaxosDurable, volatile: PaxosVolatile | null): readonly NodeFact[] {
+  const ballot = volatile?.promised ?? promised;
   const facts: NodeFact[] = [];
   if (ballot > 0) {
     facts.push({
@@ -102,12 +105,16 @@ function acceptorFacts({ promised, accepted }: PaxosDurable, memory: PaxosVolati
   return facts;
 }
 
-/** Who has answered the proposer in the phase that it is in, or else the value that it will propose. */
-function proposerFacts({ wants, accepted, ballot }: PaxosDurable, memory: PaxosVolatile | null): readonly NodeFact[] {
-  const answers = { heading: 'answered by', value: `${memory?.answers.map(nodeLetter).join(', ')}` };
-  const wish = wants ? [{ name: 'wants', value: wants.value, isOnDisk: true }] : [];
+/** Lists the acceptors that have replied in the proposer's current phase, and the value that it wants to propose. */
+function listProposerFacts(
+  { wants, accepted, ballot }: PaxosDurable,
+  volatile: PaxosVolatile | null,
+): readonly NodeFact[] {
+  const repliesFact = { heading: 'answered by', value: `${volatile?.answers.map(nodeLetter).join(', ')}` };
+  const ownValueFacts = wants ? [{ name: 'wants', value: wants.value, isOnDisk: true }] : [];
   // A proposer that has accepted a value no longer proposes its own.
-  if (memory?.phase === 'preparing') return [{ name: 'promised by', ...answers }, ...(accepted ? [] : wish)];
-  if (memory?.phase === 'accepting') return [{ name: `ballot ${ballot} accepted by`, ...answers }];
-  return wish;
+  if (volatile?.phase === 'preparing')
+    return [{ name: 'promised by', ...repliesFact }, ...(accepted ? [] : ownValueFacts)];
+  if (volatile?.phase === 'accepting') return [{ name: `ballot ${ballot} accepted by`, ...repliesFact }];
+  return ownValueFacts;
 }

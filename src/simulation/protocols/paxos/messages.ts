@@ -1,4 +1,4 @@
-/** What Paxos nodes send to each other, and what each of them keeps on its disk and in its memory. */
+/** The messages that Paxos nodes exchange, and each node's durable and volatile state. */
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface Proposal {
@@ -6,8 +6,8 @@ export interface Proposal {
   readonly value: string;
 }
 /**
- * In a rejection, `promised` is the higher ballot that the acceptor has promised. Lamport calls sending it an
- * optimization (§2.2).
+ * In `Reject`, `promised` is the higher ballot that the acceptor has promised. Lamport describes sending a rejection as
+ * an optimisation (§2.2).
  */
 export type PaxosMessage =
   | { readonly kind: 'Prepare'; readonly ballot: number }
@@ -18,32 +18,35 @@ export type PaxosMessage =
   | { readonly kind: 'Propose' | 'Chosen'; readonly value: string };
 
 export interface PaxosDurable {
-  /** At the acceptor: the highest ballot it has promised, or 0 for none. */
+  /** As acceptor: the highest ballot that it has promised, or 0 if there isn't one. */
   readonly promised: number;
-  /** At the acceptor: the last proposal that it has accepted. */
+  /** As acceptor: the last proposal that it accepted. */
   readonly accepted: Proposal | null;
   /**
-   * Every proposal that it has accepted, by ballot. The protocol never reads this; it is there for checks and diagrams.
+   * Every proposal that the node has accepted, sorted by ballot. It's only for checks and diagrams, and never affects
+   * the protocol's behaviour.
    */
   readonly votes: readonly Proposal[];
-  /** At the proposer: its last ballot. */
+  /** As proposer: its latest ballot or, after a rejection, the higher ballot that the acceptor had promised. */
   readonly ballot: number;
-  /** How many ballots the proposer has begun. The protocol never reads this. */
+  /** How many ballots the proposer has started. This never affects the protocol's behaviour. */
   readonly begun: number;
-  /** At the proposer: the value that it wants to propose. `operation` is `null` if another node forwarded the value. */
+  /** As proposer: the value that it wants to propose. `operation` is `null` if another node forwarded the value. */
   readonly wants: { readonly operation: OperationId | null; readonly value: string } | null;
   /** Whether the node knows that it has lost its disk, and therefore neither promises nor accepts. */
   readonly isSittingOut?: true;
 }
 export interface PaxosVolatile {
   readonly phase: 'idle' | 'preparing' | 'accepting' | 'rejected';
-  /** At the proposer: the acceptors that have promised or accepted in this phase, sorted. */
+  /** As proposer: the acceptors that have promised or accepted in the current phase, sorted. */
   readonly answers: readonly NodeId[];
-  /** At the proposer: while it is preparing, the newest proposal that any promise reported, and later its own one. */
+  /**
+   * As proposer: while preparing, the highest-ballot proposal reported in any promise. After that, its own proposal.
+   */
   readonly proposal: Proposal | null;
-  /** At the learner: the chosen value, if it knows it. */
+  /** As learner: the chosen value, or `null` if the node doesn't know it yet. */
   readonly chosen: string | null;
-  /** If acceptors forget their promises in a crash, the promise is kept here instead of on the disk. */
+  /** If acceptors forget their promises in a crash, the promised ballot is kept here instead of on disk. */
   readonly promised?: number;
 }
 export type Paxos = Protocol<PaxosDurable, PaxosVolatile, PaxosMessage, 'retry' | 'disk', string, string>;

@@ -1,7 +1,7 @@
 /**
- * Single-decree Paxos (Lamport, Paxos Made Simple, 2001, §2). Every node is proposer, acceptor and learner at once, and
- * is the first acceptor of its own proposals. The model leaves out multiple instances and the election of a leader, but
- * `leader` can name one.
+ * Single-decree Paxos (Lamport, Paxos Made Simple, 2001, §2). Every node is a proposer, an acceptor and a learner, and
+ * is the first acceptor of its own proposals. The model leaves out multiple instances and leader election, although the
+ * `leader` option can name a fixed leader.
  */
 import { otherNodes, addNodeSorted } from '#simulation/protocols/kit/families/node-lists.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -34,33 +34,33 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     broken === 'quorumOfOne' ? nodes.length >= 1 : 2 * nodes.length > size;
 
   /**
-   * Works towards the value that the node wants, now and after each timeout. An open ballot repeats its messages, but a
-   * ballot that was rejected, or lost in a crash, is followed by a higher one.
+   * Tries to get the node's value chosen. Runs when the node receives a value, and again after each timeout. A ballot
+   * in progress resends its messages, but one that was rejected or lost in a crash is followed by a higher ballot.
    */
   function propose(durable: PaxosDurable, volatile: PaxosVolatile, context: NodeContext): Reaction {
     const { wants, ballot } = durable;
     const { phase, proposal, chosen } = volatile;
     if (chosen !== null || wants === null) return { durable, volatile, effects: [] };
-    const repeat = (effects: Reaction['effects']): Reaction => ({
+    const sendWithRetry = (effects: Reaction['effects']): Reaction => ({
       durable,
       volatile,
       effects: [retryTimer, ...effects],
     });
     if (leader !== undefined && leader !== context.self) {
-      return repeat([send(leader, { kind: 'Propose', value: wants.value })]);
+      return sendWithRetry([send(leader, { kind: 'Propose', value: wants.value })]);
     }
-    if (phase === 'preparing') return repeat(toOthers(context, { kind: 'Prepare', ballot }));
+    if (phase === 'preparing') return sendWithRetry(broadcast(context, { kind: 'Prepare', ballot }));
     if (phase === 'accepting' && proposal) {
-      return repeat(toOthers(context, { kind: 'Accept', ballot, value: proposal.value }));
+      return sendWithRetry(broadcast(context, { kind: 'Accept', ballot, value: proposal.value }));
     }
     return prepare(durable, volatile, context);
   }
 
-  /** Phase 1 (a): begin a ballot that is higher than any the node has heard of. Its own acceptor promises at once. */
+  /** Phase 1 (a): starts a ballot that's higher than any the node has seen. Its own acceptor promises immediately. */
   function prepare(durable: PaxosDurable, volatile: PaxosVolatile, context: NodeContext): Reaction {
     const ballot = nextBallot(durable, context);
     return withEffectsFirst(
-      [retryTimer, ...toOthers(context, { kind: 'Prepare', ballot })],
+      [retryTimer, ...broadcast(context, { kind: 'Prepare', ballot })],
       receivePromise(
         { ...durable, promised: ballot, ballot, begun: durable.begun + 1 },
         { ...volatile, phase: 'preparing', answers: [], proposal: null },
@@ -72,8 +72,8 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
   }
 
   /**
-   * Phase 2 (a): once a majority has promised, propose the value of the newest proposal that they reported. Only if
-   * there is none may the proposer use its own value.
+   * Phase 2 (a): once a majority has promised, proposes the value of the highest-ballot proposal that they reported.
+   * The proposer can only use its own value if they reported none.
    */
   function receivePromise(
     durable: PaxosDurable,
@@ -86,28 +86,30 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     const { phase, proposal } = volatile;
     if (phase !== 'preparing' || ballot !== durable.ballot || wants === null) return { durable, volatile, effects: [] };
     const answers = addNodeSorted(volatile.answers, from);
-    const newest = accepted && accepted.ballot > (proposal?.ballot ?? 0) ? accepted : proposal;
+    const highestProposal = accepted && accepted.ballot > (proposal?.ballot ?? 0) ? accepted : proposal;
     if (!isQuorum(answers, context)) {
-      return { durable, volatile: { ...volatile, answers, proposal: newest }, effects: [] };
+      return { durable, volatile: { ...volatile, answers, proposal: highestProposal }, effects: [] };
     }
-    const value = newest && broken !== 'proposersIgnorePromisedValues' ? newest.value : wants.value;
-    const accepting: PaxosVolatile = { ...volatile, phase: 'accepting', answers: [], proposal: { ballot, value } };
-    const own = accept(durable, { ballot, value });
+    const value = highestProposal && broken !== 'proposersIgnorePromisedValues' ? highestProposal.value : wants.value;
+    const acceptingState: PaxosVolatile = { ...volatile, phase: 'accepting', answers: [], proposal: { ballot, value } };
+    const durableAfterAccept = accept(durable, { ballot, value });
     return withEffectsFirst(
-      toOthers(context, { kind: 'Accept', ballot, value }),
-      own
-        ? receiveAccepted(own, accepting, context.self, ballot, context)
-        : { durable, volatile: accepting, effects: [] },
+      broadcast(context, { kind: 'Accept', ballot, value }),
+      durableAfterAccept
+        ? receiveAccepted(durableAfterAccept, acceptingState, context.self, ballot, context)
+        : { durable, volatile: acceptingState, effects: [] },
     );
   }
 
-  /** Phase 2 (b): an acceptor accepts a proposal. Returns `null` if it has promised a higher ballot. */
+  /**
+   * Phase 2 (b): returns the acceptor's state after accepting a proposal, or `null` if it has promised a higher ballot.
+   */
   function accept(durable: PaxosDurable, { ballot, value }: Proposal): PaxosDurable | null {
     if (ballot < durable.promised && broken !== 'acceptorsIgnorePromises') return null;
     const accepted = { ballot, value };
     const votes = durable.votes.some((vote) => vote.ballot === ballot)
       ? durable.votes
-      : [...durable.votes, accepted].sort((one, other) => one.ballot - other.ballot);
+      : [...durable.votes, accepted].sort((a, b) => a.ballot - b.ballot);
     return { ...durable, promised: Math.max(durable.promised, ballot), accepted, votes };
   }
 
@@ -126,7 +128,7 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     const answers = addNodeSorted(volatile.answers, from);
     if (!isQuorum(answers, context)) return { durable, volatile: { ...volatile, answers }, effects: [] };
     const { value } = proposal;
-    return withEffectsFirst(toOthers(context, { kind: 'Chosen', value }), learn(durable, value));
+    return withEffectsFirst(broadcast(context, { kind: 'Chosen', value }), learn(durable, value));
   }
 
   function receive(
@@ -136,8 +138,8 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     message: PaxosMessage,
     context: NodeContext,
   ): Reaction {
-    const answer = (reply: PaxosMessage, disk = durable): Reaction => ({
-      durable: disk,
+    const replyWith = (reply: PaxosMessage, nextDurable = durable): Reaction => ({
+      durable: nextDurable,
       volatile,
       effects: [send(from, reply)],
     });
@@ -145,15 +147,17 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
     switch (message.kind) {
       case 'Prepare': {
         const { ballot } = message;
-        if (ballot < promised) return answer({ kind: 'Reject', ballot, promised });
-        return answer({ kind: 'Promise', ballot, accepted: durable.accepted }, { ...durable, promised: ballot });
+        if (ballot < promised) return replyWith({ kind: 'Reject', ballot, promised });
+        return replyWith({ kind: 'Promise', ballot, accepted: durable.accepted }, { ...durable, promised: ballot });
       }
       case 'Promise':
         return receivePromise(durable, volatile, from, message, context);
       case 'Accept': {
         const { ballot } = message;
-        const accepted = accept(durable, message);
-        return accepted ? answer({ kind: 'Accepted', ballot }, accepted) : answer({ kind: 'Reject', ballot, promised });
+        const durableAfterAccept = accept(durable, message);
+        return durableAfterAccept
+          ? replyWith({ kind: 'Accepted', ballot }, durableAfterAccept)
+          : replyWith({ kind: 'Reject', ballot, promised });
       }
       case 'Accepted':
         return receiveAccepted(durable, volatile, from, message.ballot, context);
@@ -165,19 +169,19 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
           effects: [],
         };
       case 'Propose':
-        if (volatile.chosen !== null) return answer({ kind: 'Chosen', value: volatile.chosen });
-        return propose(withWish(durable, null, message.value), volatile, context);
+        if (volatile.chosen !== null) return replyWith({ kind: 'Chosen', value: volatile.chosen });
+        return propose(withProposedValue(durable, null, message.value), volatile, context);
       case 'Chosen':
         return learn(durable, message.value);
     }
   }
 
-  const react: Paxos['step'] = (durable, volatile, event, context) => {
+  const handleEvent: Paxos['step'] = (durable, volatile, event, context) => {
     if (event.kind === 'message') return receive(durable, volatile, event.from, event.message, context);
     if (event.kind === 'timer') return propose(durable, volatile, context);
     const { operation, request } = event;
     if (volatile.chosen !== null) return { durable, volatile, effects: [respond(operation, volatile.chosen)] };
-    return propose(withWish(durable, operation, request), volatile, context);
+    return propose(withProposedValue(durable, operation, request), volatile, context);
   };
 
   return {
@@ -187,25 +191,29 @@ export function paxos({ leader, savesPromises = true, broken }: PaxosOptions = {
       volatile: { phase: 'idle', answers: [], proposal: null, chosen: null },
       effects: wants ? [retryTimer] : [],
     }),
-    step: broken === 'acceptorsForgetPromises' || !savesPromises ? withPromisesInMemory(react) : react,
+    step: broken === 'acceptorsForgetPromises' || !savesPromises ? withPromisesInMemory(handleEvent) : handleEvent,
     labels: paxosLabels(leader),
   };
 }
 
-/** Two proposers never use the same ballot: with three nodes, A uses 1, 4, 7 and B uses 2, 5, 8. */
+/**
+ * Returns the node's next ballot. Proposers never share a ballot: with three nodes, A uses 1, 4, 7 and B uses 2, 5, 8.
+ */
 function nextBallot({ promised, ballot }: PaxosDurable, { self, size }: NodeContext): number {
-  let next = Math.max(promised, ballot) + 1;
-  while ((next - 1) % size !== self) next++;
-  return next;
+  let candidate = Math.max(promised, ballot) + 1;
+  while ((candidate - 1) % size !== self) candidate++;
+  return candidate;
 }
 
-/** A proposer wants one value at a time, and the first one counts. */
-const withWish = (durable: PaxosDurable, operation: OperationId | null, value: string): PaxosDurable => ({
+/**
+ * Records the value to propose. A proposer handles one value at a time, so it keeps an existing value if it has one.
+ */
+const withProposedValue = (durable: PaxosDurable, operation: OperationId | null, value: string): PaxosDurable => ({
   ...durable,
   wants: durable.wants ?? { operation, value },
 });
 
-/** The proposer's work is done, and its client gets the chosen value, even if it had asked for another one. */
+/** Records the chosen value and stops proposing. The client gets the chosen value, even if it proposed another one. */
 function learn(durable: PaxosDurable, value: string): Reaction {
   const { wants } = durable;
   return {
@@ -218,23 +226,25 @@ function learn(durable: PaxosDurable, value: string): Reaction {
   };
 }
 
-/** Moves the acceptor's promise from the disk to the memory, where a crash deletes it. */
+/**
+ * Wraps a step function so that the acceptor's promise is kept in memory instead of on disk, and is lost in a crash.
+ */
 const withPromisesInMemory =
-  (react: Paxos['step']): Paxos['step'] =>
+  (handleEvent: Paxos['step']): Paxos['step'] =>
   (durable, { promised = 0, ...volatile }, event, context) => {
-    const after = react({ ...durable, promised }, volatile, event, context);
+    const reaction = handleEvent({ ...durable, promised }, volatile, event, context);
     return {
-      durable: { ...after.durable, promised: 0 },
-      volatile: { ...after.volatile, promised: after.durable.promised },
-      effects: after.effects,
+      durable: { ...reaction.durable, promised: 0 },
+      volatile: { ...reaction.volatile, promised: reaction.durable.promised },
+      effects: reaction.effects,
     };
   };
 
-/** The same step, with further effects before its own. */
-const withEffectsFirst = (effects: Reaction['effects'], step: Reaction): Reaction => ({
-  ...step,
-  effects: [...effects, ...step.effects],
+/** Prepends `effects` to the reaction's own effects. */
+const withEffectsFirst = (effects: Reaction['effects'], reaction: Reaction): Reaction => ({
+  ...reaction,
+  effects: [...effects, ...reaction.effects],
 });
 
-const toOthers = ({ self, size }: NodeContext, message: PaxosMessage) =>
+const broadcast = ({ self, size }: NodeContext, message: PaxosMessage) =>
   otherNodes(self, size).map((to) => send(to, message));

@@ -1,4 +1,6 @@
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 
-/** The node that keeps the objects of Kubernetes in an `ObjectStore`. All other nodes read and write them through it. */
+/**
+ * The node that holds the Kubernetes objects in an `ObjectStore`. Other nodes read and write the objects through it.
+ */
 export const apiServerNode: NodeId = 0;

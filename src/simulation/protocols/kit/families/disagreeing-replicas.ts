@@ -1,13 +1,17 @@
 /**
- * How many of `replicas` know the same as an earlier replica, but show something else. Exchanging more messages would
- * not make them agree.
+ * Counts the replicas that have seen the same updates as a replica earlier in the list, but show a different value.
+ * Exchanging more messages wouldn't make them agree.
  */
 export function countDisagreeingReplicas<Replica>(
   replicas: readonly Replica[],
-  knows: (replica: Replica) => string,
-  shows: (replica: Replica) => string,
+  getSeenUpdates: (replica: Replica) => string,
+  getValue: (replica: Replica) => string,
 ): number {
   return replicas.filter((replica, index) =>
-    replicas.slice(0, index).some((other) => knows(other) === knows(replica) && shows(other) !== shows(replica)),
+    replicas
+      .slice(0, index)
+      .some(
+        (previous) => getSeenUpdates(previous) === getSeenUpdates(replica) && getValue(previous) !== getValue(replica),
+      ),
   ).length;
 }

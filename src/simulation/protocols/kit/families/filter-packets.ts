@@ -1,7 +1,7 @@
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { Packet, World } from '#simulation/simulator/world.ts';
 
-/** The world with only the packets that can still matter. If that is all of them, it is the same object as before. */
+/** Returns the world with only the packets that pass `canMatter`, or the same object if they all do. */
 export function filterPackets<P extends AnyProtocol>(
   world: World<P>,
   canMatter: (packet: Packet<P>) => boolean,

@@ -1,19 +1,22 @@
-/** What a step has done to a log, such as "stores z" or "replaces q with z". Entries at one index are equal if `keyOf` is. */
+/**
+ * Describes how a step changed a log, such as "stores z" or "replaces q with z". Two entries at the same index count as
+ * equal if they have the same key.
+ */
 export function describeLogChange<Entry extends { readonly value: string }>(
   before: readonly Entry[],
   after: readonly Entry[],
   keyOf: (entry: Entry) => unknown,
 ): string {
-  const differs = before.findIndex((entry, index) => !after[index] || keyOf(entry) !== keyOf(after[index]));
-  const kept = differs < 0 ? before.length : differs;
-  const [gone, added] = [before, after].map((log) =>
-    log.length - kept > 3
-      ? `${log.length - kept} entries`
+  const firstChangedIndex = before.findIndex((entry, index) => !after[index] || keyOf(entry) !== keyOf(after[index]));
+  const commonPrefixLength = firstChangedIndex < 0 ? before.length : firstChangedIndex;
+  const [removedText, addedText] = [before, after].map((log) =>
+    log.length - commonPrefixLength > 3
+      ? `${log.length - commonPrefixLength} entries`
       : log
-          .slice(kept)
+          .slice(commonPrefixLength)
           .map(({ value }) => value)
           .join(', '),
   );
-  if (!gone) return `stores ${added}`;
-  return added ? `replaces ${gone} with ${added}` : `drops ${gone}`;
+  if (!removedText) return `stores ${addedText}`;
+  return addedText ? `replaces ${removedText} with ${addedText}` : `drops ${removedText}`;
 }

@@ -1,6 +1,6 @@
 import type { MessageKind } from '#simulation/simulator/protocol.ts';
 
-/** Makes a protocol's `messageKind` from the names of its messages. Those that are not named carry data. */
+/** Builds a protocol's `messageKind` label from a table keyed by message name. Unlisted messages default to `data`. */
 export const createMessageKindLookup =
   <Message extends { readonly kind: string }>(kinds: { readonly [Name in NoInfer<Message>['kind']]?: MessageKind }) =>
   ({ kind }: Message): MessageKind =>

@@ -1,11 +1,11 @@
 /**
- * Objects by name, as the API server stores them for all its clients (Kubernetes API concepts, "Resource versions").
- * The model leaves out namespaces, kinds, finalizers, and the etcd cluster behind the server.
+ * The named objects that the API server stores for all its clients (Kubernetes API concepts, "Resource versions"). The
+ * model leaves out namespaces, kinds, finalizers and the etcd cluster behind the server.
  */
 
 export interface StoredObject<Value> {
   readonly name: string;
-  /** The object's resourceVersion, which is the version of the store when the object was last written. */
+  /** The object's resourceVersion: the store's version when the object was last written. */
   readonly version: number;
   readonly value: Value;
 }
@@ -18,8 +18,8 @@ export interface ObjectStore<Value> {
 }
 
 /**
- * The HTTP status of a write. 409 means a conflict: the name already exists, or the expected version is not the
- * object's current one.
+ * A write's HTTP status, and the store after it. 409 means a conflict: either the name already exists, or the expected
+ * version isn't the object's current version.
  */
 export interface ObjectWriteResult<Value> {
   readonly status: 200 | 404 | 409;
@@ -37,18 +37,18 @@ export function createObject<Value>(store: ObjectStore<Value>, name: string, val
   return { status: 200, store: { version, objects: [...store.objects, { name, version, value }] } };
 }
 
-/** `expected` is the version that the client has read, or `null` to overwrite the object whatever its version. */
+/** `expectedVersion` is the version that the client read, or `null` to overwrite the object unconditionally. */
 export function updateObject<Value>(
   store: ObjectStore<Value>,
   name: string,
   value: Value,
-  expected: number | null,
+  expectedVersion: number | null,
 ): ObjectWriteResult<Value> {
-  const found = findStoredObject(store, name);
-  if (!found) return { status: 404, store };
-  if (expected !== null && expected !== found.version) return { status: 409, store };
+  const existingObject = findStoredObject(store, name);
+  if (!existingObject) return { status: 404, store };
+  if (expectedVersion !== null && expectedVersion !== existingObject.version) return { status: 409, store };
   const version = store.version + 1;
-  const objects = store.objects.map((object) => (object === found ? { name, version, value } : object));
+  const objects = store.objects.map((object) => (object === existingObject ? { name, version, value } : object));
   return { status: 200, store: { version, objects } };
 }
 

@@ -1,4 +1,4 @@
-/** What the clients of a replicated register request and are told, and what their history shows. */
+/** The requests and responses of a replicated register, and consistency checks on its clients' history. */
 import {
   toRecordedEvents,
   toRecordedOperations,
@@ -11,7 +11,7 @@ import type { Protocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
 export type RegisterRequest = { readonly kind: 'read' } | { readonly kind: 'write'; readonly value: string };
-/** After `refused`, the client has no result, and the operation may still take effect. */
+/** After `refused`, the client has no result, but the operation may still take effect. */
 export type RegisterResponse =
   | { readonly kind: 'read'; readonly value: string | null }
   | { readonly kind: 'written' }
@@ -23,7 +23,7 @@ export const describeRegisterRequest = (request: RegisterRequest, client: string
 export type RegisterProtocol = Protocol<any, any, any, any, RegisterRequest, RegisterResponse>;
 type History = Pick<World<RegisterProtocol>, 'history'>;
 
-/** The log of a register's clients, for the checkers. */
+/** Converts the clients' history to the event log that the consistency checkers take. */
 export const toRegisterEvents = (world: History): RecordedEvent<RegisterOp>[] =>
   toRecordedEvents<RegisterProtocol, RegisterOp>(
     world,
@@ -34,81 +34,96 @@ export const toRegisterEvents = (world: History): RecordedEvent<RegisterOp>[] =>
     },
   );
 
-const knownViolations = new WeakMap<object, string | null>();
+const violationCache = new WeakMap<object, string | null>();
 
 /**
- * Says why no order of the operations explains what the clients saw, or `null` if there is such an order. Many worlds
- * share a history, so the result is remembered for each history.
+ * Explains why no ordering of the operations matches what the clients saw, or returns `null` if the history is
+ * linearizable. Many worlds share a history, so the result is cached per history.
  */
 export function findLinearizabilityViolation({ history }: History): string | null {
-  const known = knownViolations.get(history);
-  if (known !== undefined) return known;
+  const cachedViolation = violationCache.get(history);
+  if (cachedViolation !== undefined) return cachedViolation;
   const result = linearizable(register, toRegisterEvents({ history }));
-  const violation = result.kind === 'violation' ? contradictionIn(result.operations, result.cannotPlace) : null;
-  knownViolations.set(history, violation);
+  const violation = result.kind === 'violation' ? explainViolation(result.operations, result.cannotPlace) : null;
+  violationCache.set(history, violation);
   return violation;
 }
 
-/** Names the answer that is out of date, and what the clients had been told before it. */
-function contradictionIn(operations: readonly RegisterOperation[], cannotPlace: RegisterOperation): string {
-  const reads = readsOf(operations);
+/**
+ * Names a stale read, and the earlier write or read that it contradicts. If there isn't one, it names the operation
+ * that the checker couldn't fit into any order.
+ */
+function explainViolation(operations: readonly RegisterOperation[], unplacedOperation: RegisterOperation): string {
+  const reads = listCompletedReads(operations);
   for (const read of reads) {
-    const returned = `a read returned ${valueOf(read)}`;
-    const missed = operations.findLast(
-      (write) => write.op.kind === 'write' && isBefore(write, read) && isOlder(operations, read, write),
+    const readClause = `a read returned ${formatValue(read)}`;
+    const missedWrite = operations.findLast(
+      (write) => write.op.kind === 'write' && finishedBefore(write, read) && isReadOlderThan(operations, read, write),
     );
-    if (missed) return `${returned}, although the write of ${valueOf(missed)} had finished before the read began`;
-    const earlier = reads.findLast(
-      (other) => isBefore(other, read) && valueOf(other) !== valueOf(read) && replaces(operations, other, read),
+    if (missedWrite)
+      return `${readClause}, although the write of ${formatValue(missedWrite)} had finished before the read began`;
+    const earlierRead = reads.findLast(
+      (otherRead) =>
+        finishedBefore(otherRead, read) &&
+        formatValue(otherRead) !== formatValue(read) &&
+        hasSupersededValue(operations, otherRead, read),
     );
-    if (earlier) return `${returned}, although an earlier read had already returned ${valueOf(earlier)}`;
+    if (earlierRead) return `${readClause}, although an earlier read had already returned ${formatValue(earlierRead)}`;
   }
-  return `no order of the reads and writes explains ${describeRegisterOperation(cannotPlace)}`;
+  return `no order of the reads and writes explains ${describeRegisterOperation(unplacedOperation)}`;
 }
 
-/** Whether the value that `newer` has read had certainly replaced the value of `read` by then. */
-function replaces(
+/** Whether the value that `earlierRead` returned had definitely replaced the value that `read` returned. */
+function hasSupersededValue(
   operations: readonly RegisterOperation[],
-  newer: RegisterOperation,
+  earlierRead: RegisterOperation,
   read: RegisterOperation,
 ): boolean {
-  const write = writeOf(operations, newer);
-  return write !== undefined && (isOlder(operations, read, write) || isOlder(operations, read, newer));
+  const write = findSourceWrite(operations, earlierRead);
+  return (
+    write !== undefined && (isReadOlderThan(operations, read, write) || isReadOlderThan(operations, read, earlierRead))
+  );
 }
 
-const valueOf = ({ op }: RegisterOperation): string => String(('value' in op ? op.value : null) ?? 'nothing');
+const formatValue = ({ op }: RegisterOperation): string => String(('value' in op ? op.value : null) ?? 'nothing');
 
 export function describeRegisterOperation(operation: RecordedOperation<RegisterOp>): string {
-  if (operation.op.kind === 'read') return `the read that returned ${valueOf(operation)}`;
-  if (operation.op.kind === 'write') return `the write of ${valueOf(operation)}`;
+  if (operation.op.kind === 'read') return `the read that returned ${formatValue(operation)}`;
+  if (operation.op.kind === 'write') return `the write of ${formatValue(operation)}`;
   return 'the exchange';
 }
 
 type RegisterOperation = RecordedOperation<RegisterOp>;
-const isBefore = (one: RegisterOperation, other: RegisterOperation): boolean =>
-  one.returnedAt !== null && one.returnedAt < other.invokedAt;
+/** Whether `a` returned before `b` was invoked. */
+const finishedBefore = (a: RegisterOperation, b: RegisterOperation): boolean =>
+  a.returnedAt !== null && a.returnedAt < b.invokedAt;
 
 /**
- * Reads that returned a value older than a write that was acknowledged before they began. All written values must be
- * different.
+ * Returns the reads whose value is older than a write that was acknowledged before they started. Assumes that every
+ * written value is unique.
  */
 export function findStaleReads(world: History): readonly RegisterOperation[] {
   const operations = toRecordedOperations(toRegisterEvents(world));
-  return readsOf(operations).filter((read) =>
-    operations.some((write) => write.op.kind === 'write' && isBefore(write, read) && isOlder(operations, read, write)),
+  return listCompletedReads(operations).filter((read) =>
+    operations.some(
+      (write) => write.op.kind === 'write' && finishedBefore(write, read) && isReadOlderThan(operations, read, write),
+    ),
   );
 }
 
-/** What can be observed of any register through its clients. Searches need `comparesHistory` for this. */
+/** Observations for any register, based on its clients' history. A search that uses them needs `comparesHistory`. */
 export const registerObservations = {
   linearizable: (world: History) => findLinearizabilityViolation(world) === null,
   staleReads: (world: History) => findStaleReads(world).length,
+  /** The number of pairs of reads in which the later read returned an older value. */
   readsGoneBack: (world: History) => findNonMonotonicReads(world).length,
-  writesAcknowledged: (world: History) => countOf(world, ({ op }) => op.kind === 'write'),
-  readsAnswered: (world: History) => countOf(world, ({ op }) => op.kind === 'read'),
+  writesAcknowledged: (world: History) => countCompletedOperations(world, ({ op }) => op.kind === 'write'),
+  readsAnswered: (world: History) => countCompletedOperations(world, ({ op }) => op.kind === 'read'),
 };
 
-/** What the order of the requests shows, which no client and no replica knows. */
+/**
+ * Describes a non-monotonic or stale read. These only show in the overall history, which no client or replica can see.
+ */
 export function describeRegisterAnomalies(world: History): readonly string[] {
   const [pair] = findNonMonotonicReads(world);
   const values = pair?.map(({ op }) => (op.kind === 'read' ? op.value : null) ?? 'nothing');
@@ -116,40 +131,50 @@ export function describeRegisterAnomalies(world: History): readonly string[] {
   return findStaleReads(world).length > 0 ? ['a later read missed the acknowledged write'] : [];
 }
 
-const countOf = (world: History, isMeant: (operation: RegisterOperation) => boolean): number =>
+const countCompletedOperations = (world: History, shouldCount: (operation: RegisterOperation) => boolean): number =>
   toRecordedOperations(toRegisterEvents(world)).filter(
-    (operation) => operation.returnedAt !== null && isMeant(operation),
+    (operation) => operation.returnedAt !== null && shouldCount(operation),
   ).length;
 
-/** Pairs of successive reads in which the later one returned the older value. */
+/** Returns the pairs of non-overlapping reads in which the later read returned an older value. */
 export function findNonMonotonicReads(world: History): readonly (readonly [RegisterOperation, RegisterOperation])[] {
   const operations = toRecordedOperations(toRegisterEvents(world));
-  const reads = readsOf(operations);
-  return reads.flatMap((first) => {
-    const write = writeOf(operations, first);
+  const reads = listCompletedReads(operations);
+  return reads.flatMap((earlierRead) => {
+    const write = findSourceWrite(operations, earlierRead);
     if (write === undefined) return [];
     return reads
-      .filter((second) => isBefore(first, second) && isOlder(operations, second, write))
-      .map((second) => [first, second] as const);
+      .filter((laterRead) => finishedBefore(earlierRead, laterRead) && isReadOlderThan(operations, laterRead, write))
+      .map((laterRead) => [earlierRead, laterRead] as const);
   });
 }
 
-/** Answered reads that began after another client's write was acknowledged. */
+/** Returns the completed reads that started after another client's write was acknowledged. */
 export function findReadsAfterWrites(world: History): readonly RegisterOperation[] {
   const operations = toRecordedOperations(toRegisterEvents(world));
-  return readsOf(operations).filter((read) =>
-    operations.some((write) => write.op.kind === 'write' && write.process !== read.process && isBefore(write, read)),
+  return listCompletedReads(operations).filter((read) =>
+    operations.some(
+      (write) => write.op.kind === 'write' && write.process !== read.process && finishedBefore(write, read),
+    ),
   );
 }
 
-const readsOf = (operations: readonly RegisterOperation[]) =>
+const listCompletedReads = (operations: readonly RegisterOperation[]) =>
   operations.filter(({ op, returnedAt }) => op.kind === 'read' && returnedAt !== null);
 
-const writeOf = (operations: readonly RegisterOperation[], read: RegisterOperation): RegisterOperation | undefined =>
+/** Finds the write whose value `read` returned. There isn't one if the read returned the register's initial value. */
+const findSourceWrite = (
+  operations: readonly RegisterOperation[],
+  read: RegisterOperation,
+): RegisterOperation | undefined =>
   operations.find(({ op }) => op.kind === 'write' && read.op.kind === 'read' && op.value === read.op.value);
 
-/** Whether the value that was read is certainly older than the value of `write`. */
-function isOlder(operations: readonly RegisterOperation[], read: RegisterOperation, write: RegisterOperation): boolean {
-  const source = writeOf(operations, read);
-  return source === undefined || isBefore(source, write);
+/** Whether `read` returned the initial value, or a value whose write finished before `operation` started. */
+function isReadOlderThan(
+  operations: readonly RegisterOperation[],
+  read: RegisterOperation,
+  operation: RegisterOperation,
+): boolean {
+  const sourceWrite = findSourceWrite(operations, read);
+  return sourceWrite === undefined || finishedBefore(sourceWrite, operation);
 }

@@ -13,12 +13,13 @@ import {
   formatReplicaValues,
 } from './state-based-crdt.ts';
 
-interface EntryParts<State, Update> {
+interface CrdtEntryDefinition<State, Update> {
   readonly id: string;
   readonly name: string;
   readonly source: string;
   readonly brokenRules: Readonly<Record<string, string>>;
   readonly crdt: (broken?: string) => StateBasedCrdt<State, Update>;
+  /** For each client, the updates that it makes, in order. */
   readonly requests: readonly (readonly Update[])[];
   readonly invariants: readonly Invariant<World<CrdtProtocol<State, Update>>>[];
   readonly observations?: Observations<World<CrdtProtocol<State, Update>>>;
@@ -27,60 +28,61 @@ interface EntryParts<State, Update> {
 }
 
 /**
- * The catalog entry of a state-based CRDT. It has a replica for each client, and optionally one more. A search allows
- * three syncs, one duplicated message and one lost message.
+ * Creates the catalog entry for a state-based CRDT. The cluster has one replica per client, and optionally one extra. A
+ * search allows three syncs, one duplicated message and one lost message.
  */
 export function createCrdtEntry<State, Update>({
-  crdt,
-  requests: updates,
+  crdt: createCrdt,
+  requests: updatesByClient,
   invariants,
   comparesHistory = false,
-  ...rest
-}: EntryParts<State, Update>): CatalogEntry<CrdtProtocol<State, Update>> {
-  const value = (state: State) => crdt().value(state);
+  ...entryFields
+}: CrdtEntryDefinition<State, Update>): CatalogEntry<CrdtProtocol<State, Update>> {
+  const readValue = (state: State) => createCrdt().value(state);
   return {
-    ...rest,
+    ...entryFields,
     observations: {
-      /** Replicas that have seen the same updates as another replica, but show something else. */
+      /** How many replicas have seen the same updates as another replica, but show a different value. */
       disagreeingReplicas: ({ nodes }) =>
         countDisagreeingReplicas(
           nodes,
           ({ durable }) => durable.seen.join(),
-          ({ durable }) => canonicalJson(value(durable.state)),
+          ({ durable }) => canonicalJson(readValue(durable.state)),
         ),
       /** How many different values the replicas show. */
-      differentValues: ({ nodes }) => new Set(nodes.map(({ durable }) => canonicalJson(value(durable.state)))).size,
-      /** What each replica shows, such as "2, 3" or "{milk}, {}". */
-      shown: (world) => formatReplicaValues(crdt(), world).join(', '),
-      ...rest.observations,
+      differentValues: ({ nodes }) => new Set(nodes.map(({ durable }) => canonicalJson(readValue(durable.state)))).size,
+      /** Each replica's value, such as "2, 3" or "{milk}, {}". */
+      shown: (world) => formatReplicaValues(createCrdt(), world).join(', '),
+      ...entryFields.observations,
     },
-    sizes: [updates.length, updates.length + 1],
-    example: (broken, size = updates.length) => {
-      const own = crdt(broken);
-      const requests = Array.from({ length: size }, (_, node) => updates[node] ?? []);
+    sizes: [updatesByClient.length, updatesByClient.length + 1],
+    example: (broken, size = updatesByClient.length) => {
+      const crdt = createCrdt(broken);
+      const requests = Array.from({ length: size }, (_, node) => updatesByClient[node] ?? []);
       return {
         config: {
-          protocol: crdtProtocol(own),
+          protocol: crdtProtocol(crdt),
           size,
           budget: { ...noFaults, fires: 3, duplicates: 1, drops: 1 },
           requests,
           comparesHistory,
         },
         timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [2, 20] },
-        invariants: [strongConvergence(own), ...invariants],
-        hasSettled: (world) => hasConverged(own, requests, world),
+        invariants: [strongConvergence(crdt), ...invariants],
+        hasSettled: (world) => hasConverged(crdt, requests, world),
       };
     },
   };
 }
 
-/** An invariant that each replica's state must satisfy on its own. */
+/** Builds an invariant that checks each replica separately. `seen` counts the updates it has seen from each node. */
 export const perReplicaInvariant = <State, Update>(
   name: string,
   violation: (state: State, seen: readonly number[], node: NodeId) => string | null,
 ): Invariant<World<CrdtProtocol<State, Update>>> => ({
   name,
   violation: ({ nodes }) =>
-    nodes.map(({ durable }, node) => violation(durable.state, durable.seen, node)).find((found) => found !== null) ??
-    null,
+    nodes
+      .map(({ durable }, node) => violation(durable.state, durable.seen, node))
+      .find((message) => message !== null) ?? null,
 });

@@ -1,6 +1,6 @@
 /**
- * Replicas that update their own copy and send the whole copy to the others, which merge it into theirs. Every
- * state-based CRDT here runs on this protocol. The model leaves out deltas, and replicas that join or leave.
+ * Replicas that update their local state and send all of it to their peers, which merge it into their own. Every
+ * state-based CRDT in the catalog runs on this protocol. The model leaves out deltas, and replicas joining or leaving.
  */
 import { formatCount } from '#base/plural.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
@@ -19,27 +19,30 @@ export interface StateBasedCrdt<State, Update> {
   readonly name: string;
   readonly empty: (size: number) => State;
   readonly update: (state: State, update: Update, self: NodeId) => State;
-  readonly merge: (one: State, other: State) => State;
-  /** What a client reads: a number, a text, or the sorted elements of a set. */
-  readonly value: (state: State) => Value;
+  readonly merge: (a: State, b: State) => State;
+  /** Returns the value that a client reads: a number, a string or a set's sorted elements. */
+  readonly value: (state: State) => CrdtValue;
+  /** The update's label on the diagram, such as "add milk". */
   readonly updateText: (update: Update) => string;
-  /** Tells a client to make the update, such as "Add milk". */
+  /** Phrases the update as an instruction, such as "Add milk". */
   readonly updateSentence: (update: Update) => string;
-  /** What a message with this state says, in at most 12 characters, if that is more telling than the value. */
+  /**
+   * Labels a message that carries this state, in at most 12 characters. Define it if the value would be less useful.
+   */
   readonly messageText?: (state: State) => string;
-  /** Says in at most 12 characters what is special about a state whose value does not show it. */
+  /** Replaces the label "empty set" with something that the value hides, such as "milk gone". At most 12 characters. */
   readonly remark?: (state: State) => string | undefined;
-  /** What the state consists of. */
+  /** Returns the state's internal components, such as per-replica counts or tagged elements, as a row of cells. */
   readonly parts: (state: State) => Omit<CellRow, 'isOnDisk'>;
 }
 
-type Value = number | string | readonly string[];
+type CrdtValue = number | string | readonly string[];
 
 export interface CrdtDurable<State> {
   readonly state: State;
   /**
-   * How many updates of each node this state includes. The protocol never reads this; it is there for checks and
-   * diagrams.
+   * How many of each node's updates this state includes. It's only for checks and diagrams, and never affects the
+   * protocol's behaviour.
    */
   readonly seen: readonly number[];
 }
@@ -55,47 +58,55 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
     boot: () => ({ volatile: null, effects: [syncTimer] }),
     step: ({ state, seen }, _, event, { self, size }) => {
       if (event.kind === 'timer') {
-        const copies = otherNodes(self, size).map((to) => send(to, { kind: 'state', state, seen }));
-        return { durable: { state, seen }, volatile: null, effects: [...copies, syncTimer] };
+        const broadcast = otherNodes(self, size).map((to) => send(to, { kind: 'state', state, seen }));
+        return { durable: { state, seen }, volatile: null, effects: [...broadcast, syncTimer] };
       }
       if (event.kind === 'message') {
         const { message } = event;
-        const all = seen.map((count, node) => Math.max(count, message.seen[node] ?? 0));
-        return { durable: { state: crdt.merge(state, message.state), seen: all }, volatile: null, effects: [] };
+        const mergedSeen = seen.map((count, node) => Math.max(count, message.seen[node] ?? 0));
+        return { durable: { state: crdt.merge(state, message.state), seen: mergedSeen }, volatile: null, effects: [] };
       }
-      const after = { state: crdt.update(state, event.request, self), seen: seen.with(self, (seen[self] ?? 0) + 1) };
-      return { durable: after, volatile: null, effects: [respond(event.operation, null)] };
+      const nextDurable = {
+        state: crdt.update(state, event.request, self),
+        seen: seen.with(self, (seen[self] ?? 0) + 1),
+      };
+      return { durable: nextDurable, volatile: null, effects: [respond(event.operation, null)] };
     },
     labels: {
-      message: ({ state }) => crdt.messageText?.(state) ?? `state: ${valueText(crdt.value(state))}`,
+      message: ({ state }) => crdt.messageText?.(state) ?? `state: ${formatValue(crdt.value(state))}`,
       describeMessage: ({ state, seen }) => {
         const value = crdt.value(state);
-        const text = valueText(value);
-        const updates = seen.reduce((sum, count) => sum + count, 0);
-        // Different states can have the same value, but then they include different numbers of updates.
-        const after = `after ${formatCount(updates, 'update')}`;
+        const text = formatValue(value);
+        const updateCount = seen.reduce((sum, count) => sum + count, 0);
+        // Different states can have the same value, so the number of updates tells them apart.
+        const updatesSuffix = `after ${formatCount(updateCount, 'update')}`;
+        // Each branch aims to keep `brief` within 12 characters.
         if (typeof value === 'number') {
-          return { brief: text.length > 6 ? text : `count ${text}`, noun: `count of ${text} ${after}` };
+          return { brief: text.length > 6 ? text : `count ${text}`, noun: `count of ${text} ${updatesSuffix}` };
         }
         if (typeof value === 'string') {
-          return { brief: formatCount(value.split(' ').length, 'word'), noun: `text “${value}” ${after}` };
+          return { brief: formatCount(value.split(' ').length, 'word'), noun: `text “${value}” ${updatesSuffix}` };
         }
-        if (value.length === 0) return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${after}` };
-        return { brief: text.length > 12 ? formatCount(value.length, 'element') : text, noun: `set ${text} ${after}` };
+        if (value.length === 0)
+          return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${updatesSuffix}` };
+        return {
+          brief: text.length > 12 ? formatCount(value.length, 'element') : text,
+          noun: `set ${text} ${updatesSuffix}`,
+        };
       },
-      messageOnBoard: ({ state, seen }) => partsText(crdt.parts(state), seen),
+      messageOnBoard: ({ state, seen }) => formatStateCells(crdt.parts(state), seen),
       timer: () => 'sync timer',
       firings: ['send', 'sends'],
       timerSentence: (_, node) => `${node} sends its state`,
       request: crdt.updateText,
       requestSentence: (update, node) => `${crdt.updateSentence(update)} on ${node}`,
       response: () => 'done',
-      role: ({ state }) => valueText(crdt.value(state)),
+      role: ({ state }) => formatValue(crdt.value(state)),
       summary: ({ state, seen }) => {
         const value = crdt.value(state);
         return {
           facts: [
-            // The elements of a set and the words of a text are already in the row.
+            // A set's elements and a text's words already appear in the row, so only a counter needs this fact.
             ...(typeof value === 'number'
               ? [{ name: 'value', column: 'value' as const, value: `${value}`, isOnDisk: true }]
               : []),
@@ -112,27 +123,31 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
   };
 }
 
-/** So many characters fit on a message. */
-const LONGEST_ON_BOARD = 28;
+/** The most characters of state that fit in a message's label on the board. */
+const MAX_BOARD_LABEL_LENGTH = 28;
 
-/** A merge works on the parts of a state, so two states with the same value can have different effects. The numbers at the end say how many updates of each node it includes. */
-function partsText({ cells }: Pick<CellRow, 'cells'>, seen: readonly number[]): string | undefined {
-  const text = cells
+/**
+ * Labels a message with the state's components, because those are what gets merged: two states with the same value can
+ * have different effects. The numbers in brackets count the updates included from each node. Returns `undefined` if the
+ * state is empty or too long.
+ */
+function formatStateCells({ cells }: Pick<CellRow, 'cells'>, seen: readonly number[]): string | undefined {
+  const label = cells
     .map(({ text, tag, mark }) => `${tag === undefined ? '' : `${tag}·`}${text}${mark === 'removed' ? ' gone' : ''}`)
     .join(', ');
-  return text === '' || text.length > LONGEST_ON_BOARD ? undefined : `${text} (${seen.join('+')})`;
+  return label === '' || label.length > MAX_BOARD_LABEL_LENGTH ? undefined : `${label} (${seen.join('+')})`;
 }
 
-const valueText = (value: Value): string => (typeof value === 'object' ? `{${value.join(', ')}}` : `${value}`);
+const formatValue = (value: CrdtValue): string => (typeof value === 'object' ? `{${value.join(', ')}}` : `${value}`);
 
-/** What a client of each replica would read now. */
+/** Formats the value that a client would read from each replica right now. */
 export const formatReplicaValues = <State, Update>(
   { value }: StateBasedCrdt<State, Update>,
   { nodes }: World<CrdtProtocol<State, Update>>,
-): readonly string[] => nodes.map(({ durable }) => valueText(value(durable.state)));
+): readonly string[] => nodes.map(({ durable }) => formatValue(value(durable.state)));
 
 /**
- * Shapiro et al. 2011, definition 2.2: replicas that have seen the same updates agree at once, without having to
+ * Shapiro et al. 2011, definition 2.2: replicas that have seen the same updates agree immediately, without having to
  * resolve conflicts.
  */
 export const strongConvergence = <State, Update>(
@@ -141,22 +156,24 @@ export const strongConvergence = <State, Update>(
   name: 'Replicas that saw the same updates agree',
   violation: (world) => {
     const values = formatReplicaValues(crdt, world);
-    const seen = world.nodes.map(({ durable }) => durable.seen.join());
-    const other = values.findIndex((value, node) =>
-      seen.some((same, earlier) => earlier < node && same === seen[node] && values[earlier] !== value),
+    const seenKeys = world.nodes.map(({ durable }) => durable.seen.join());
+    const divergentNode = values.findIndex((value, node) =>
+      seenKeys.some(
+        (seenKey, previousNode) => previousNode < node && seenKey === seenKeys[node] && values[previousNode] !== value,
+      ),
     );
-    return other < 0
+    return divergentNode < 0
       ? null
-      : `node ${nodeLetter(other)} reads ${values[other]}, and another that saw the same does not`;
+      : `node ${nodeLetter(divergentNode)} reads ${values[divergentNode]}, and another that saw the same does not`;
   },
 });
 
-/** Whether all clients have their answers, and all replicas have seen every update and agree. */
+/** Whether the clients have made all their requests, and the replicas have all seen every update and agree. */
 export const hasConverged = <State, Update>(
   crdt: StateBasedCrdt<State, Update>,
   requests: readonly (readonly Update[])[],
   world: World<CrdtProtocol<State, Update>>,
 ): boolean =>
-  requests.every((asks, node) => world.requestsMade[node] === asks.length) &&
+  requests.every((nodeRequests, node) => world.requestsMade[node] === nodeRequests.length) &&
   new Set(formatReplicaValues(crdt, world)).size === 1 &&
   new Set(world.nodes.map(({ durable }) => durable.seen.join())).size === 1;
