@@ -1,7 +1,7 @@
 import type { RecordPage } from '#content/compiled.ts';
 import { Prose } from './prose.tsx';
 
-/** What newer versions of the server do differently. Shows nothing if the record names no difference. */
+/** Lists what newer versions of the server do differently. Renders nothing if the record has no differences. */
 export const VersionChanges = ({ record: { system, since = [] } }: { readonly record: RecordPage }) => (
   <>
     {since.map(({ version, text }) => (

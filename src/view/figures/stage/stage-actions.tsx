@@ -20,36 +20,42 @@ interface StageActionsProps {
   readonly grid: StageGrid;
   readonly controls: BoardControls;
   readonly caption: ComponentChildren;
+  /** Whether taps are ignored, which they are while a mistake is being explained. */
   readonly isFrozen: boolean;
-  /** If it's given, only this node's moves get a button. */
+  /** If set, only this node's moves get buttons. */
   readonly actor: number | undefined;
 }
 
-/** Why a tap made no move. It only counts in its own position, and until a hint. */
-interface Refusal {
+/** The reason a tap on a disabled button was rejected. It's shown until the position or the hinted move changes. */
+interface RejectedTap {
   readonly state: BoardState;
+  /** The index of the move that was hinted at the time of the tap. */
   readonly shown: number | undefined;
   readonly words: string | undefined;
 }
 
-/** The same buttons and caption as below a timeline. */
+/** The action buttons and caption below the stage. It uses the same components as the timeline board. */
 export function StageActions({ state, grid, controls, caption, isFrozen, actor }: StageActionsProps): VNode {
   const { moves, forbidden, shown, open } = controls;
-  const [refused, setRefused] = useState<Refusal>();
-  const slots = useRef<readonly SlottedButton<StageButton>[]>([]);
-  const offered = [...buildStageButtons({ state, moves, forbidden }), ...(grid.canDrop ? [dropButton(controls)] : [])];
-  slots.current = assignButtonSlots(offered, slots.current);
+  const [rejectedTap, setRejectedTap] = useState<RejectedTap>();
+  const slottedButtons = useRef<readonly SlottedButton<StageButton>[]>([]);
+  const availableButtons = [
+    ...buildStageButtons({ state, moves, forbidden }),
+    ...(grid.canDrop ? [createDropButton(controls)] : []),
+  ];
+  slottedButtons.current = assignButtonSlots(availableButtons, slottedButtons.current);
   const buttons =
     actor === undefined
-      ? placeButtonsOnGrid(slots.current, grid)
-      : slots.current.filter(({ group }) => group === actor);
-  const press = ({ index, isDisabled, refusal }: ActionButton): void => {
+      ? placeButtonsOnGrid(slottedButtons.current, grid)
+      : slottedButtons.current.filter(({ group }) => group === actor);
+  const handlePress = ({ index, isDisabled, refusal }: ActionButton): void => {
     if (isFrozen) return;
-    if (isDisabled) setRefused({ state, shown, words: refusal });
+    if (isDisabled) setRejectedTap({ state, shown, words: refusal });
+    // Only the drop button has no move of its own. It opens a menu of the messages that can be dropped.
     else if (index === undefined) controls.toggle(DROP_MENU_KEY);
     else controls.makeMove(index);
   };
-  const words = refused?.state === state && refused.shown === shown ? refused.words : caption;
+  const captionContent = rejectedTap?.state === state && rejectedTap.shown === shown ? rejectedTap.words : caption;
   return (
     <>
       <ActionGrid
@@ -58,14 +64,14 @@ export function StageActions({ state, grid, controls, caption, isFrozen, actor }
         rows={Math.max(grid.rows + Number(grid.hasSharedRow), countSlotRows(buttons, grid.columns))}
         chosen={open === DROP_MENU_KEY ? 'drop' : undefined}
         isShown={({ index }) => shown !== undefined && index === shown}
-        onPress={press}
+        onPress={handlePress}
       />
-      <BoardCaption>{words}</BoardCaption>
+      <BoardCaption>{captionContent}</BoardCaption>
     </>
   );
 }
 
-const dropButton = ({ moves }: BoardControls): StageButton => ({
+const createDropButton = ({ moves }: BoardControls): StageButton => ({
   key: DROP_MENU_KEY,
   group: SHARED_GROUP,
   fault: 'drop',

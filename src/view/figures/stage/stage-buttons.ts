@@ -1,4 +1,4 @@
-/** The buttons below the stage: one for each move that isn't made on a message. */
+/** Builds and positions the buttons below the stage. Every move that doesn't act on a message gets one. */
 import { maxOrZero } from '#view/figures/pictures/sketch.ts';
 import type { ActionButton } from '#view/figures/timeline/action-buttons.ts';
 import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
@@ -6,54 +6,62 @@ import { countSlotRows, type SlottedButton } from '#view/figures/timeline/slots.
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 
-/** The room for the buttons of a whole game. */
+/** The grid that's reserved for the buttons. Its size is computed once per game. */
 export interface StageGrid {
   readonly columns: number;
-  /** For the moves of the nodes. Any others get a row below these. */
+  /** The number of rows for the nodes' moves. All other moves go in a shared row below them. */
   readonly rows: number;
   readonly hasSharedRow: boolean;
-  /** Whether each node has its buttons in the column below it. */
+  /** Whether each node's buttons go in the column below that node. */
   readonly isByNode: boolean;
+  /** Whether the game lets the player drop messages, and so needs a drop button. */
   readonly canDrop: boolean;
 }
 
 export interface StageButton extends ActionButton {
-  /** The node that it belongs to, or `SHARED`. */
+  /** The index of the node that the button belongs to, or `SHARED_GROUP`. */
   readonly group: number;
 }
 
 export const SHARED_GROUP = -1;
-/** A phone has no room to reserve more. */
-const MOST_ROWS = 4;
+/** A phone doesn't have the space to reserve more rows than this. */
+const MAX_RESERVED_ROWS = 4;
 
-/** The `samples` are the moves of positions that a game passes through. */
+/** Sizes the button grid. Each sample lists the moves available in one position that the game passes through. */
 export function computeStageGrid(
-  nodes: number,
+  nodeCount: number,
   samples: readonly (readonly BoardMove[])[],
   isByNode: boolean,
 ): StageGrid {
-  const handles = samples.map((moves) => moves.flatMap((move) => move.handles.slice(-1)));
-  const owners = handles.map((all) => all.flatMap((handle) => (handle.on === 'node' ? handle.node : [])));
-  const busiest = maxOrZero(owners.flatMap((all) => all.map((node) => all.filter((other) => other === node).length)));
-  const columns = isByNode ? nodes : Math.max(2, Math.ceil(nodes / 2));
+  const handlesBySample = samples.map((moves) => moves.flatMap((move) => move.handles.slice(-1)));
+  const ownersBySample = handlesBySample.map((handles) =>
+    handles.flatMap((handle) => (handle.on === 'node' ? handle.node : [])),
+  );
+  const maxMovesPerNode = maxOrZero(
+    ownersBySample.flatMap((owners) => owners.map((node) => owners.filter((owner) => owner === node).length)),
+  );
+  const columns = isByNode ? nodeCount : Math.max(2, Math.ceil(nodeCount / 2));
   return {
     columns,
-    rows: isByNode ? Math.min(MOST_ROWS, busiest) : Math.ceil(nodes / columns),
-    hasSharedRow: handles.flat().some(({ on }) => on !== 'node'),
+    rows: isByNode ? Math.min(MAX_RESERVED_ROWS, maxMovesPerNode) : Math.ceil(nodeCount / columns),
+    hasSharedRow: handlesBySample.flat().some(({ on }) => on !== 'node'),
     isByNode,
-    canDrop: handles.flat().some((handle) => handle.on === 'message' && handle.kind === 'drop'),
+    canDrop: handlesBySample.flat().some((handle) => handle.on === 'message' && handle.kind === 'drop'),
   };
 }
 
-/** A move between two nodes has a handle on each, and the last one names both. */
+/**
+ * Builds a button for each allowed or forbidden move. A move between two nodes has a handle on each node. The button
+ * uses the last handle, whose label names both.
+ */
 export function buildStageButtons({ state, moves, forbidden = [] }: MoveOffer): readonly StageButton[] {
   return [
     ...moves.map(({ index, handles }) => ({ handle: handles.at(-1), index, isDisabled: false })),
     ...forbidden.map(({ handle, rule }) => ({ handle, refusal: rule, isDisabled: true })),
   ].flatMap(({ handle, ...button }): StageButton | [] => {
     if (!handle || handle.on === 'message' || (state.distances && isPlacement(handle))) return [];
-    const label = labelOf(handle, state);
-    // An election keeps its place when its term rises.
+    const label = formatButtonLabel(handle, state);
+    // Leave the term out of the key, so that an election button keeps its slot when the term increases.
     return {
       ...button,
       label,
@@ -63,10 +71,10 @@ export function buildStageButtons({ state, moves, forbidden = [] }: MoveOffer): 
   });
 }
 
-/** On a map, such a move is made by tapping its site. */
+/** Whether the move places something on the site map. The player makes these moves by tapping the site. */
 const isPlacement = ({ verb }: MoveHandle): boolean => verb.endsWith(' here');
 
-/** On a map, says what the player chooses next once there's a leader. */
+/** Returns the site map's prompt for the player's next choice, once the leader has been placed. */
 export function describeNextChoice(moves: readonly BoardMove[]): string | undefined {
   const handles = moves.flatMap((move) => move.handles);
   if (handles.some(isPlacement)) return 'Tap a site to add a replica.';
@@ -78,43 +86,51 @@ export function describeNextChoice(moves: readonly BoardMove[]): string | undefi
 export const findPlacementMove = (site: number, moves: readonly BoardMove[]): number | undefined =>
   moves.find(({ handles: [handle] }) => handle?.on === 'node' && handle.node === site && isPlacement(handle))?.index;
 
-/** Away from its node, a verb has to name it. On a map, the nodes are places, which don't act. */
-function labelOf(handle: MoveHandle, { nodes, distances }: BoardState): string {
+/**
+ * Adds the node's name to the verb if it's missing, because the button isn't next to its node. The site map doesn't
+ * need this, because its nodes are locations rather than actors.
+ */
+function formatButtonLabel(handle: MoveHandle, { nodes, distances }: BoardState): string {
   const { verb } = handle;
   const name = (handle.on === 'node' && nodes[handle.node]?.name) || '';
   if (distances) return verb;
   return verb.includes(name) ? verb : `${name}: ${verb.charAt(0).toLowerCase()}${verb.slice(1)}`;
 }
 
-/** A button that its column has no room for takes the lowest free place in another. */
-function withinRows(
+/**
+ * Moves each button that overflows its column to the free slot that's nearest the bottom of the grid. If the grid is
+ * full, the button goes in an extra row.
+ */
+function moveOverflowToFreeSlots(
   buttons: readonly SlottedButton<StageButton>[],
   { columns, rows }: StageGrid,
 ): readonly SlottedButton<StageButton>[] {
-  const size = rows * columns;
-  const upwards = Array.from(
-    { length: size },
-    (_, place) => (rows - 1 - Math.floor(place / columns)) * columns + (place % columns),
+  const slotCount = rows * columns;
+  const slotsBottomUp = Array.from(
+    { length: slotCount },
+    (_, index) => (rows - 1 - Math.floor(index / columns)) * columns + (index % columns),
   );
-  const free = upwards.filter((place) => buttons.every(({ slot }) => slot !== place));
-  let beyond = size;
-  return buttons.map((button) => (button.slot < size ? button : { ...button, slot: free.shift() ?? beyond++ }));
+  const freeSlots = slotsBottomUp.filter((candidate) => buttons.every(({ slot }) => slot !== candidate));
+  let nextExtraSlot = slotCount;
+  return buttons.map((button) =>
+    button.slot < slotCount ? button : { ...button, slot: freeSlots.shift() ?? nextExtraSlot++ },
+  );
 }
 
-/** Turns each button's slot within its group into one in the grid, which mirrors the stage where it can. */
+/** Converts each button's slot within its group to a slot in the grid, mirroring the stage's layout where possible. */
 export function placeButtonsOnGrid(
   buttons: readonly SlottedButton<StageButton>[],
   grid: StageGrid,
 ): readonly SlottedButton<StageButton>[] {
   const { columns, rows, isByNode } = grid;
-  const own = buttons.filter(({ group }) => group !== SHARED_GROUP);
-  const hasOneEach = new Set(own.map(({ group }) => group)).size === own.length;
-  const wanted = own.map((button, place) => {
+  const nodeButtons = buttons.filter(({ group }) => group !== SHARED_GROUP);
+  const hasOneButtonPerNode = new Set(nodeButtons.map(({ group }) => group)).size === nodeButtons.length;
+  const preferredPlacements = nodeButtons.map((button, index) => {
     if (isByNode) return { ...button, slot: button.slot * columns + button.group };
-    return { ...button, slot: hasOneEach ? button.group : place };
+    return { ...button, slot: hasOneButtonPerNode ? button.group : index };
   });
-  const placed = withinRows(wanted, grid);
-  const start = Math.max(rows, countSlotRows(placed, columns)) * columns;
-  const shared = buttons.filter(({ group }) => group === SHARED_GROUP);
-  return [...placed, ...shared.map((button) => ({ ...button, slot: start + button.slot }))];
+  const placedButtons = moveOverflowToFreeSlots(preferredPlacements, grid);
+  const firstSharedSlot = Math.max(rows, countSlotRows(placedButtons, columns)) * columns;
+  const sharedButtons = buttons.filter(({ group }) => group === SHARED_GROUP);
+  return [...placedButtons, ...sharedButtons.map((button) => ({ ...button, slot: firstSharedSlot + button.slot }))];
 }

@@ -1,6 +1,6 @@
 /**
- * Draws every running system: round nodes in fixed places, with at most one straight wire for each pair. It knows nothing of
- * moves or time. The lab adds messages that fly, and the board adds chips that wait for a tap.
+ * Draws a running system as round nodes in fixed positions, with at most one straight wire between each pair. The stage
+ * knows nothing about moves or time: the lab adds animated messages, and the board adds tappable message chips.
  */
 import type { ComponentChildren } from 'preact';
 import type { DrawingNode, Point } from '#content/figures/drawing.ts';
@@ -14,43 +14,45 @@ import styles from './stage.module.css';
 export interface StageNode {
   readonly place: NodePlacement;
   readonly status: 'up' | 'paused' | 'down';
-  /** What is written in the node. `null` draws a person. */
+  /** The text inside the node. `null` draws a person icon instead. */
   readonly label: string | null;
   readonly isInCharge: boolean;
+  /** The position of the crown that marks a leader, or `null` for no crown. */
   readonly crown: Point | null;
   readonly hue?: string | undefined;
   /** Whether the sentence below the stage is about this node. */
   readonly isSubject: boolean;
-  /** Whether this is where a run went wrong, or what prevented that. */
+  /** Highlights the node where the run went wrong (`broken`), or the node that prevented a failure (`safe`). */
   readonly mark?: 'broken' | 'safe' | undefined;
 }
 
 interface StageProps {
   readonly nodes: readonly StageNode[];
   readonly wires: readonly StageLink[];
+  /** The links that are cut. */
   readonly cuts: readonly StageLink[];
-  /** Drawn below the wires. */
+  /** Drawn behind the wires. */
   readonly background: ComponentChildren;
-  /** Drawn above the nodes. */
+  /** Drawn on top of the nodes. */
   readonly children?: ComponentChildren;
 }
 
-/** It fills the positioned element around it. */
+/** Fills its nearest positioned ancestor. */
 export function Stage({ nodes, wires, cuts, background, children }: StageProps) {
-  const at = ([one, other]: StageLink, share: number): Point =>
-    getPointBetweenNodes((nodes[one] as StageNode).place, (nodes[other] as StageNode).place, share);
+  const pointOnLink = ([from, to]: StageLink, progress: number): Point =>
+    getPointBetweenNodes((nodes[from] as StageNode).place, (nodes[to] as StageNode).place, progress);
   return (
     <svg class={classNames(svgCanvasClass, styles.stage)} aria-hidden="true">
       {background}
       <g class={styles.wires}>
         {wires.map((link) => (
-          <Wire key={link.join()} from={at(link, 0)} tip={at(link, 1)} />
+          <Wire key={link.join()} from={pointOnLink(link, 0)} tip={pointOnLink(link, 1)} />
         ))}
       </g>
       {cuts.map((link) => (
         <g key={link.join()} class={styles.cut} data-cut>
-          <Wire from={at(link, 0)} tip={at(link, 1)} state="cut" />
-          <Cross at={at(link, 0.5)} />
+          <Wire from={pointOnLink(link, 0)} tip={pointOnLink(link, 1)} state="cut" />
+          <Cross at={pointOnLink(link, 0.5)} />
         </g>
       ))}
       {nodes.map((node, index) => (
@@ -69,9 +71,9 @@ function NodeOnStage(node: StageNode) {
       <NodeShape
         at={[x, y]}
         size="large"
-        // A node without a label would have its cross in the middle, where the person stands.
+        // Without a label, a crashed node's cross would be drawn in the centre, on top of the person icon.
         label={label ?? ' '}
-        state={stateOf(node)}
+        state={getNodeShapeState(node)}
         hasGlow={mark !== undefined || (isSubject && status === 'up')}
       />
       {label === null && (
@@ -82,7 +84,7 @@ function NodeOnStage(node: StageNode) {
   );
 }
 
-function stateOf({ status, isInCharge }: StageNode): DrawingNode['state'] {
+function getNodeShapeState({ status, isInCharge }: StageNode): DrawingNode['state'] {
   if (status === 'down') return 'down';
   if (status === 'paused') return 'faint';
   return isInCharge ? 'filled' : undefined;

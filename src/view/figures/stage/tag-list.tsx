@@ -7,15 +7,15 @@ import { formatCellPrefix, formatTagWithOwner, type NodeTag } from '#view/figure
 
 interface TagListProps {
   readonly tags: readonly NodeTag[];
-  /** Whether it matters what is on disk, because a node can crash. */
+  /** Whether to mark the facts that are on disk. That only matters if a node can crash. */
   readonly showsDisk: boolean;
-  /** Of a longer row, only the end is shown, because that is where something happens. */
+  /** Longer rows are cut to their last cells, because the changes happen at the end. */
   readonly maxCells: number;
-  /** The name of their node. Only tags that have one can be targets. */
+  /** The name of the node that the tags belong to. Without it, the player can't point at the tags. */
   readonly owner?: string;
 }
 
-/** What is new is underlined too, so that the mark does not depend on colour. */
+/** Shows a node's facts as tags. Changed facts are also underlined, so that the highlight doesn't rely on colour. */
 export function TagList({ tags, showsDisk, maxCells, owner }: TagListProps) {
   return (
     <>
@@ -41,6 +41,7 @@ export const DiskIcon = () => (
   </svg>
 );
 
+/** Shows a row of cells, such as a log. If there are too many, it shows the last ones after an ellipsis. */
 export function TagCells({
   row: { cells, removedCount, tagName },
   most,

@@ -1,4 +1,7 @@
-/** The words of everything on a board at which a player can point. Screen readers say them, and authors quote them. */
+/**
+ * Builds the label of everything on a board that a player can point at. Screen readers announce these labels, and
+ * course authors quote them.
+ */
 import type { BoardNode, BoardState, CustomerLatencies } from '#simulation/simulator/board.ts';
 import { buildMessageChips, type MessageChip } from '#view/figures/board/chips.ts';
 import { formatCellRow, buildNodeTags, formatTagWithOwner, type HiddenFacts } from '#view/figures/board/node-tags.ts';
@@ -19,7 +22,7 @@ export function formatChipTarget({ nodes }: BoardState, { from, messages, label 
 export const formatWaitsTarget = ({ name, times, median }: CustomerLatencies, unit: string): string =>
   `${name}: median ${times[median]} ${unit}`;
 
-/** `hides` are those of the board's scenery. */
+/** Lists the labels of all targets on a board. Pass the `hides` from the board's `Scenery`. */
 export function listBoardTargets(state: BoardState, hides: HiddenFacts): readonly string[] {
   const { nodes, notes = [], distances, comparesLogs } = state;
   return [

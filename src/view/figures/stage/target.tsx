@@ -1,26 +1,26 @@
-/** Turns a part of the board into a button while the player is asked to point at something. */
+/** Turns part of the board into a button while the player is being asked to point at something. */
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import styles from './target.module.css';
 
 export interface PointingState {
-  /** The words of the target that was wrong. After it, no other one can be tapped. */
+  /** The label of the target that the player wrongly picked. Once it's set, no target can be tapped. */
   readonly missed: string | undefined;
-  readonly onPoint: (words: string) => void;
+  readonly onPoint: (label: string) => void;
 }
 
 export const PointingContext = createContext<PointingState | null>(null);
 
 export const useIsPointing = (): boolean => useContext(PointingContext) !== null;
 
-interface TargetProps {
-  /** What the target says, which is also its name for screen readers. Without them it is no target. */
+interface BoardTargetProps {
+  /** The target's label, which is also its accessible name. Without a label, the children aren't tappable. */
   readonly words: string | undefined;
-  /** Without children, the target covers the row of the table or the positioned element in which it stands. */
+  /** Without children, the target covers its table row or its nearest positioned ancestor. */
   readonly children?: ComponentChildren;
 }
 
-export function BoardTarget({ words, children }: TargetProps) {
+export function BoardTarget({ words, children }: BoardTargetProps) {
   const pointing = useContext(PointingContext);
   if (!pointing || words === undefined) return <>{children}</>;
   const { missed, onPoint } = pointing;
@@ -32,7 +32,7 @@ export function BoardTarget({ words, children }: TargetProps) {
       aria-disabled={missed === undefined ? undefined : true}
       data-target={children === undefined ? 'cover' : 'frame'}
       data-missed={missed === words}
-      // The second half of a double tap must leave the focus on the verdict.
+      // Stop the second tap of a double tap from taking the focus away from the verdict.
       onMouseDown={(event) => missed !== undefined && event.preventDefault()}
       onClick={() => missed === undefined && onPoint(words)}
     >

@@ -1,4 +1,4 @@
-/** Remembers what the player has tapped on the board, and makes the moves. */
+/** Tracks the selected chip and the open menu on the board, and passes on the player's moves. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
@@ -6,73 +6,78 @@ import { buildMessageChips, selectChipAfterMove, type MessageChip } from '#view/
 import { findDeliveryMove } from '#view/figures/board/move-choices.ts';
 import { selectRecentChips } from './recent-chips.ts';
 
-/** A node by its number, a chip by its key, or the fold. */
+/** Identifies a menu: a node's index, a chip's key, `COLLAPSED_MESSAGES_KEY` or `DROP_MENU_KEY`. */
 export type BoardMenuKey = number | string;
 
-/** What every part of the board needs to know about the play. */
+/** The interaction state and callbacks that all parts of the board share. */
 export interface BoardControls {
-  /** False while the board can only be looked at. */
+  /** False while the board is read-only. */
   readonly isInteractive: boolean;
   readonly moves: readonly BoardMove[];
   readonly forbidden: readonly ForbiddenMove[];
+  /** The index of the move that a hint points at. */
   readonly shown: number | undefined;
-  /** Without those that are folded because they are old. */
+  /** The visible chips. On an interactive board, older chips are collapsed and left out. */
   readonly chips: readonly MessageChip[];
-  /** The key of the chip that draws its routes. */
+  /** The key of the selected chip, whose routes are drawn. */
   readonly selected: string | undefined;
-  /** Whose menu is open. */
+  /** The menu that's open, if any. */
   readonly open: BoardMenuKey | null;
   readonly makeMove: (index: number) => void;
-  readonly select: (chip: string) => void;
-  /** Opens a menu, or closes it if it is open. `null` closes any menu. */
-  readonly toggle: (opened: BoardMenuKey | null) => void;
+  readonly select: (chipKey: string) => void;
+  /** Opens a menu, or closes it if it's already open. Pass `null` to close any menu. */
+  readonly toggle: (menuKey: BoardMenuKey | null) => void;
 }
 
 export interface PlayableBoardProps {
   readonly state: BoardState;
   readonly moves?: readonly BoardMove[];
   readonly forbidden?: readonly ForbiddenMove[] | undefined;
-  /** Absent while the board can only be looked at. */
+  /** Omit this to make the board read-only. */
   readonly onMove?: (index: number) => void;
-  /** The index of a move to point at. Its button stands out, and if that is in a menu, the menu opens. */
+  /** The index of the move that a hint points at. Its button is highlighted, and if it's in a menu, the menu opens. */
   readonly shown?: number | undefined;
 }
 
-/** The key of the count that stands for all messages without a chip of their own. */
+/** The key of the counter that represents all messages without a chip of their own. */
 export const COLLAPSED_MESSAGES_KEY = 'fold';
 
-/** The key of the menu that lists the messages which can be dropped. */
+/** The key of the menu that lists the messages that can be dropped. */
 export const DROP_MENU_KEY = 'drops';
 
-const none = [] as const;
+/** A shared empty array, so that the default values keep their identity between renders. */
+const EMPTY = [] as const;
 
 export function useBoardControls({
   state,
-  moves = none,
-  forbidden = none,
+  moves = EMPTY,
+  forbidden = EMPTY,
   onMove,
   shown,
 }: PlayableBoardProps): BoardControls {
+  // `of` is the menu's key and `in` is the position it was opened in, so that a new position closes the menu.
   const [menu, setMenu] = useState<{ readonly of: BoardMenuKey; readonly in: BoardState } | null>(null);
-  const isPlayed = onMove !== undefined;
+  const isInteractive = onMove !== undefined;
   const chips = useMemo(
-    () => (isPlayed ? selectRecentChips(buildMessageChips(state), moves) : buildMessageChips(state)),
+    () => (isInteractive ? selectRecentChips(buildMessageChips(state), moves) : buildMessageChips(state)),
     [state, moves.length],
   );
-  const { selected, select } = useSelection(chips, moves);
-  const handlesOf = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
+  const { selected, select } = useChipSelection(chips, moves);
+  const getMoveHandles = (index: number | undefined) => moves.find((move) => move.index === index)?.handles ?? [];
   const open = menu?.in === state ? menu.of : null;
-  const show = (opened: BoardMenuKey | null): void => setMenu(opened === null ? null : { of: opened, in: state });
+  const setOpenMenu = (menuKey: BoardMenuKey | null): void =>
+    setMenu(menuKey === null ? null : { of: menuKey, in: state });
+  // Reveal the hinted move's button, by selecting its chip and opening the menu that contains it, if any.
   useLayoutEffect(() => {
-    const [handle] = handlesOf(shown);
+    const [handle] = getMoveHandles(shown);
     if (handle?.on === 'message') {
       const chip = chips.find(({ messages }) => messages.some(({ key }) => key === handle.key));
       if (chip) select(chip.key);
-      show(chip && handle.kind === 'deliver' ? null : (chip?.key ?? COLLAPSED_MESSAGES_KEY));
-    } else if (handle) show(null);
+      setOpenMenu(chip && handle.kind === 'deliver' ? null : (chip?.key ?? COLLAPSED_MESSAGES_KEY));
+    } else if (handle) setOpenMenu(null);
   }, [shown]);
   return {
-    isInteractive: isPlayed,
+    isInteractive,
     moves,
     forbidden,
     shown,
@@ -80,30 +85,35 @@ export function useBoardControls({
     selected,
     open,
     makeMove: (index) => {
-      show(null);
+      setOpenMenu(null);
       onMove?.(index);
     },
-    select: (chip) => {
-      select(chip);
-      show(null);
+    select: (chipKey) => {
+      select(chipKey);
+      setOpenMenu(null);
     },
-    toggle: (opened) => show(opened === open ? null : opened),
+    toggle: (menuKey) => setOpenMenu(menuKey === open ? null : menuKey),
   };
 }
 
-/** A tap selects a chip until the next move, which may select a newer one that can arrive. */
-function useSelection(
+/** A tapped chip stays selected until the next move, which may select a newer chip that can be delivered. */
+function useChipSelection(
   chips: readonly MessageChip[],
   moves: readonly BoardMove[],
 ): Pick<BoardControls, 'selected' | 'select'> {
-  const [tapped, setTapped] = useState<{ readonly key: string; readonly among: readonly MessageChip[] } | null>(null);
-  const last = useRef<Pick<BoardControls, 'chips' | 'selected'>>({ chips: [], selected: undefined });
-  let { selected } = last.current;
-  if (last.current.chips !== chips) {
-    const free = chips.filter(({ messages }) => messages.some(({ key }) => findDeliveryMove(moves, key)));
-    selected = selectChipAfterMove(free.length > 0 ? free : chips, last.current.chips, selected);
+  // `among` is the list of chips at the time of the tap. The tap no longer applies once that list changes.
+  const [lastTap, setLastTap] = useState<{ readonly key: string; readonly among: readonly MessageChip[] } | null>(null);
+  const previous = useRef<Pick<BoardControls, 'chips' | 'selected'>>({ chips: [], selected: undefined });
+  let { selected } = previous.current;
+  if (previous.current.chips !== chips) {
+    const deliverableChips = chips.filter(({ messages }) => messages.some(({ key }) => findDeliveryMove(moves, key)));
+    selected = selectChipAfterMove(
+      deliverableChips.length > 0 ? deliverableChips : chips,
+      previous.current.chips,
+      selected,
+    );
   }
-  if (tapped?.among === chips) selected = tapped.key;
-  last.current = { chips, selected };
-  return { selected, select: (key) => setTapped({ key, among: chips }) };
+  if (lastTap?.among === chips) selected = lastTap.key;
+  previous.current = { chips, selected };
+  return { selected, select: (key) => setLastTap({ key, among: chips }) };
 }

@@ -9,43 +9,50 @@ import { TAP_TARGET_SIZE, type StageBox, type StageSize } from './stage-geometry
 import { measureTextWidth, type PageFont } from './measure-text.ts';
 import type { BoardControls } from './use-board-controls.ts';
 
-/** These match `messages.module.css`. */
-const LABEL_SIZE = 12.5;
-const ROUTE_SIZE = 11;
-const PADDING = 26;
-const HEIGHT = 38;
-const FOLD_WIDTH = 76;
-const CROWN_SIZE: Point = [18, 12];
+/** These sizes must match `messages.module.css`. */
+const LABEL_FONT_SIZE_PX = 12.5;
+const ROUTE_FONT_SIZE_PX = 11;
+const CHIP_PADDING_PX = 26;
+const CHIP_HEIGHT_PX = 38;
+const COLLAPSED_COUNTER_WIDTH_PX = 76;
+const CROWN_SIZE_PX: Point = [18, 12];
 
-/** Places the chips, and remembers where they were, so that none moves away from the finger. */
+/**
+ * Returns each chip's box by key. Chips keep their previous positions where possible, so that they don't move just as
+ * the player is about to tap.
+ */
 export function useChipLayout(
   room: StageSize,
   seats: readonly NodeSeat[],
   { chips, selected, moves }: BoardControls,
   state: BoardState,
-  lettering: PageFont,
+  font: PageFont,
 ): ReadonlyMap<string, StageBox> {
-  const last = useRef<{ readonly room: StageSize; readonly places: ReadonlyMap<string, StageBox> } | null>(null);
+  const previous = useRef<{ readonly room: StageSize; readonly places: ReadonlyMap<string, StageBox> } | null>(null);
   return useMemo(() => {
-    const height = Math.max(TAP_TARGET_SIZE, Math.ceil(HEIGHT * lettering.scale));
+    const height = Math.max(TAP_TARGET_SIZE, Math.ceil(CHIP_HEIGHT_PX * font.scale));
+    // Without a chip, this returns the size of the counter for collapsed messages.
     const sizeOf = (chip?: MessageChip): Point => {
-      if (!chip) return [Math.ceil(FOLD_WIDTH * lettering.scale), height];
-      const label = measureTextWidth(chip.label, 600, LABEL_SIZE, lettering);
+      if (!chip) return [Math.ceil(COLLAPSED_COUNTER_WIDTH_PX * font.scale), height];
+      const labelWidth = measureTextWidth(chip.label, 600, LABEL_FONT_SIZE_PX, font);
       return [
-        Math.min(room.width, PADDING + Math.max(label, measureTextWidth(chip.route, 400, ROUTE_SIZE, lettering))),
+        Math.min(
+          room.width,
+          CHIP_PADDING_PX + Math.max(labelWidth, measureTextWidth(chip.route, 400, ROUTE_FONT_SIZE_PX, font)),
+        ),
         height,
       ];
     };
-    const earlier = last.current?.room === room ? last.current.places : new Map<string, StageBox>();
+    const earlier = previous.current?.room === room ? previous.current.places : new Map<string, StageBox>();
     const hasFolded = chips.flatMap(({ messages }) => messages).length < state.messages.length;
-    const obstacles = seats.flatMap((seat, self): StageBox[] =>
-      state.nodes[self]?.summary.isInCharge ? [[getCrownPosition(seat), CROWN_SIZE]] : [],
+    const obstacles = seats.flatMap((seat, nodeIndex): StageBox[] =>
+      state.nodes[nodeIndex]?.summary.isInCharge ? [[getCrownPosition(seat), CROWN_SIZE_PX]] : [],
     );
     const stuck = chips
       .filter(({ messages }) => !messages.some(({ key }) => findDeliveryMove(moves, key)))
       .map(({ key }) => key);
     const places = layOutChips({ room, seats, chips, selected, stuck, hasFolded, obstacles, sizeOf, earlier });
-    last.current = { room, places };
+    previous.current = { room, places };
     return places;
   }, [room, seats, chips, selected]);
 }

@@ -7,37 +7,42 @@ import type { Scenery } from './scenery.ts';
 import { buildNodeTags, type NodeTag } from '#view/figures/board/node-tags.ts';
 import type { PageFont } from './measure-text.ts';
 
-interface Shown {
+interface FactTableInput {
   readonly state: BoardState;
   readonly before?: BoardState | undefined;
   readonly scenery: Scenery;
   readonly marks?: BoardMarking | undefined;
 }
 
-interface TablePlan {
-  /** What each server of the table holds now. */
+interface FactTableLayout {
+  /** The current tags of each server in the table. */
   readonly held: readonly (readonly NodeTag[])[];
   readonly rows: readonly FactRow[];
-  /** Where the servers' columns begin, in pixels. `undefined` if no servers share a table. */
+  /** The x position of the first server column, in pixels. `undefined` if the board has no fact table. */
   readonly start: number | undefined;
 }
 
-export function useFactTable({ state, before, scenery, marks }: Shown, width: number, lettering: PageFont): TablePlan {
-  const { servers, rows: foreseen } = scenery.table;
-  const held = servers.map((self) =>
+/** Computes the contents and the heading width of the table in which servers' facts are shown side by side. */
+export function useFactTable(
+  { state, before, scenery, marks }: FactTableInput,
+  width: number,
+  font: PageFont,
+): FactTableLayout {
+  const { servers, rows: reservedRows } = scenery.table;
+  const held = servers.map((nodeIndex) =>
     buildNodeTags(
-      state.nodes[self] as BoardNode,
-      before?.nodes[self],
+      state.nodes[nodeIndex] as BoardNode,
+      before?.nodes[nodeIndex],
       scenery.hides,
-      marks ? getNodeMarks(self, marks) : [],
+      marks ? getNodeMarks(nodeIndex, marks) : [],
     ),
   );
-  const rows = buildFactRows(held, foreseen);
-  // Only a row that nobody has foreseen may move the columns.
+  const rows = buildFactRows(held, reservedRows);
+  // Depend on the row count rather than the rows, so that only a row that wasn't reserved can shift the columns.
   const start = useMemo(
     () =>
-      servers.length === 0 ? undefined : computeHeadingWidth(rows, servers.length, width, scenery.showsDisk, lettering),
-    [scenery, rows.length, width, lettering],
+      servers.length === 0 ? undefined : computeHeadingWidth(rows, servers.length, width, scenery.showsDisk, font),
+    [scenery, rows.length, width, font],
   );
   return { held, rows, start };
 }

@@ -2,15 +2,16 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
 import type { StageSize } from './stage-geometry.ts';
 
-/** What a phone would measure. It is replaced before anything is painted. */
-const GUESSED: StageSize = { width: 324, height: 240 };
+/** A typical size on a phone. The measured size replaces it before the first paint. */
+const INITIAL_SIZE: StageSize = { width: 324, height: 240 };
 
-/** The size of the element that holds a stage. */
-export function useStageSize(frame: { readonly current: HTMLElement | null }): StageSize {
-  const [room, setRoom] = useState(GUESSED);
+/** Tracks the size of the element that contains a stage. */
+export function useStageSize(container: { readonly current: HTMLElement | null }): StageSize {
+  const [size, setSize] = useState(INITIAL_SIZE);
   const measure = ({ clientWidth: width, clientHeight: height }: Element): void => {
-    if (width > 0) setRoom((known) => (known.width === width && known.height === height ? known : { width, height }));
+    if (width > 0)
+      setSize((previous) => (previous.width === width && previous.height === height ? previous : { width, height }));
   };
-  useLayoutEffect(() => observeSize(frame.current, measure), []);
-  return room;
+  useLayoutEffect(() => observeSize(container.current, measure), []);
+  return size;
 }

@@ -8,7 +8,7 @@ interface WaitsTableProps {
   readonly nodes: readonly BoardNode[];
 }
 
-/** How long the customer at each site waits. */
+/** Shows how long the customer at each site waits for each kind of request. */
 export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes }: WaitsTableProps): VNode {
   if (waits.length === 0) return <p>Once there’s a leader, you’ll see how long the customer at each site waits.</p>;
   const longest = Math.max(1, ...waits.flatMap(({ times }) => times));
@@ -26,8 +26,8 @@ export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes 
         </tr>
       </thead>
       <tbody>
-        {waits.map((each) => (
-          <WaitsRow key={each.name} waits={each} unit={unit} longest={longest} />
+        {waits.map((latencies) => (
+          <WaitsRow key={latencies.name} waits={latencies} unit={unit} longest={longest} />
         ))}
       </tbody>
     </table>
@@ -37,11 +37,11 @@ export function WaitsTable({ distances: { unit, shortNames, waits = [] }, nodes 
 interface WaitsRowProps {
   readonly waits: CustomerLatencies;
   readonly unit: string;
-  /** The time that fills a cell with its bar. */
+  /** The longest time in the table, which gets a full-width bar. */
   readonly longest: number;
 }
 
-/** The time of each customer over a small bar, with the median marked. */
+/** Shows each customer's waiting time above a small bar, and marks the median. */
 function WaitsRow({ waits, unit, longest }: WaitsRowProps) {
   const { name, times, median, isLowerBound } = waits;
   return (

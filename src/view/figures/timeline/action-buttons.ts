@@ -1,11 +1,11 @@
-/** The buttons below the strip: the named actions, one for each other move of a machine, and the faults. */
+/** Builds the buttons below the state strip: the named actions, the machines' other moves, and the faults. */
 import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import type { FaultBudget } from '#simulation/simulator/world.ts';
 import { FAULT_BUTTONS, listHandleFaults, isBoardFault, type BoardFault } from './faults.ts';
 import type { BoardButton, MoveOffer } from './move-offer.ts';
 
 export interface ActionButton extends BoardButton {
-  /** A fault makes no move until its target is tapped. */
+  /** Set on fault buttons. Tapping one doesn't make a move until the player also taps a target. */
   readonly fault?: BoardFault;
   readonly isDisabled: boolean;
 }
@@ -13,44 +13,51 @@ export interface ActionButton extends BoardButton {
 export interface ActionButtonConfig {
   /** The labels of the named actions, in order. */
   readonly actions: readonly string[];
-  /** The faults that have a button even while they aren't possible, until they're used up. */
+  /** The faults that keep a button even when they aren't currently possible, until their budget runs out. */
   readonly faults: readonly BoardFault[];
 }
 
-/** With a `budget`, each fault says how many are left. */
+/** If `budget` is given, each fault button shows how many uses are left. */
 export function buildActionButtons(
   offer: MoveOffer,
   { actions, faults }: ActionButtonConfig,
   budget?: FaultBudget,
 ): readonly ActionButton[] {
   const { state, moves, forbidden = [] } = offer;
-  const all = [
+  const moveButtons = [
     ...moves.map(({ index, handles: [handle] }) => ({
-      label: handle && labelFor(handle, state),
+      label: handle && getActionLabel(handle, state),
       index,
       isDisabled: false,
     })),
-    ...forbidden.map(({ handle, rule }) => ({ label: labelFor(handle, state), refusal: rule, isDisabled: true })),
-  ].flatMap(({ label, ...button }, place, options): ActionButton | [] => {
-    const twins = options.slice(0, place).filter((other) => other.label === label).length;
-    return label === undefined ? [] : { ...button, label, key: `${label} ${twins}` };
+    ...forbidden.map(({ handle, rule }) => ({ label: getActionLabel(handle, state), refusal: rule, isDisabled: true })),
+  ].flatMap(({ label, ...button }, position, candidates): ActionButton | [] => {
+    const duplicateCount = candidates.slice(0, position).filter((candidate) => candidate.label === label).length;
+    return label === undefined ? [] : { ...button, label, key: `${label} ${duplicateCount}` };
   });
-  const possible = listHandleFaults(moves.flatMap(({ handles }) => handles));
-  const left = faults.filter((fault) => budget?.[FAULT_BUTTONS[fault].budget] !== 0);
+  const possibleFaults = listHandleFaults(moves.flatMap(({ handles }) => handles));
+  const faultsWithBudget = faults.filter((fault) => budget?.[FAULT_BUTTONS[fault].budget] !== 0);
   return [
-    ...actions.flatMap((label) => all.filter((button) => button.label === label)),
-    ...all.filter(({ label }) => !actions.includes(label)),
-    ...[...new Set([...left, ...possible])].map((fault): ActionButton => {
-      const count = budget?.[FAULT_BUTTONS[fault].budget] ?? Infinity;
+    ...actions.flatMap((label) => moveButtons.filter((button) => button.label === label)),
+    ...moveButtons.filter(({ label }) => !actions.includes(label)),
+    ...[...new Set([...faultsWithBudget, ...possibleFaults])].map((fault): ActionButton => {
+      const usesLeft = budget?.[FAULT_BUTTONS[fault].budget] ?? Infinity;
       const label = FAULT_BUTTONS[fault].label;
-      const detail = count === Infinity ? undefined : `${count} left`;
-      return { key: fault, label, detail, fault, isDisabled: !possible.includes(fault), refusal: whyNot(fault, offer) };
+      const detail = usesLeft === Infinity ? undefined : `${usesLeft} left`;
+      return {
+        key: fault,
+        label,
+        detail,
+        fault,
+        isDisabled: !possibleFaults.includes(fault),
+        refusal: explainUnavailableFault(fault, offer),
+      };
     }),
   ];
 }
 
-/** Messages and the targets of faults have their buttons in the lanes. */
-function labelFor(handle: MoveHandle, { nodes }: BoardState): string | undefined {
+/** Returns `undefined` for message moves and fault targets, because their buttons are in the lanes instead. */
+function getActionLabel(handle: MoveHandle, { nodes }: BoardState): string | undefined {
   if (handle.on === 'board') return handle.verb;
   if (handle.on === 'message' || isBoardFault(handle.kind)) return undefined;
   const name = nodes[handle.node]?.name;
@@ -60,7 +67,7 @@ function labelFor(handle: MoveHandle, { nodes }: BoardState): string | undefined
   return handle.kind === 'heal' ? handle.verb.replace(' to ', ` from ${name} to `) : handle.verb;
 }
 
-function whyNot(fault: BoardFault, { state, forbidden }: MoveOffer): string {
+function explainUnavailableFault(fault: BoardFault, { state, forbidden }: MoveOffer): string {
   const refusal = `You can’t ${FAULT_BUTTONS[fault].label.toLowerCase()} now`;
   if ((fault === 'drop' || fault === 'duplicate') && state.messages.length === 0) {
     return `${refusal}, because nothing is in flight.`;

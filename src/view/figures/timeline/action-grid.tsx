@@ -10,11 +10,14 @@ interface ActionGridProps {
   readonly buttons: readonly SlottedButton<ActionButton>[];
   readonly columns: number;
   readonly rows: number;
+  /** The fault that's waiting for the player to tap a target. */
   readonly chosen: BoardFault | undefined;
+  /** Whether a hint points at the button. */
   readonly isShown: (button: ActionButton) => boolean;
   readonly onPress: (button: ActionButton) => void;
 }
 
+/** The grid of action buttons. It's for touch and mouse only, so screen readers just get details such as "2 left". */
 export function ActionGrid({ buttons, columns, rows, chosen, isShown, onPress }: ActionGridProps): VNode {
   return (
     <>

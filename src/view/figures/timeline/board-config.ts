@@ -1,4 +1,6 @@
-/** What stays the same during a game, including the room that keeps its buttons in place. */
+/**
+ * The timeline board's settings that are fixed for a whole game, including the space reserved to stop buttons moving.
+ */
 import { maxOrZero } from '#view/figures/pictures/sketch.ts';
 import type { FaultBudget } from '#simulation/simulator/world.ts';
 import { buildActionButtons, type ActionButtonConfig } from './action-buttons.ts';
@@ -6,33 +8,38 @@ import type { MoveOffer } from './move-offer.ts';
 import { buildStripLines, type StripConfig } from './strip-lines.ts';
 
 export interface TimelineBoardConfig extends ActionButtonConfig, StripConfig {
-  /** For each machine, the longest texts that the strip is expected to show. */
+  /** For each machine, the texts that the state strip is expected to show. The strip reserves space for the longest. */
   readonly longestFacts: readonly (readonly string[])[];
   readonly actionColumns: number;
   readonly actionRows: number;
 }
 
-/** So many letters fit a button that has a quarter of a phone's width. */
-const NARROW_LABEL = 27;
+/** The number of characters that fit on a button a quarter of a phone's width. */
+const MAX_NARROW_LABEL_LENGTH = 27;
 
-/** The `samples` are positions that a game typically passes through. */
+/** Works out how much space to reserve from `samples`, which are positions that the game typically passes through. */
 export function buildTimelineBoardConfig(
-  setting: ActionButtonConfig & StripConfig,
+  baseConfig: ActionButtonConfig & StripConfig,
   samples: readonly (MoveOffer & { readonly budget?: FaultBudget })[],
 ): TimelineBoardConfig {
-  const buttons = samples.map((offer) => buildActionButtons(offer, setting, offer.budget));
-  const count = maxOrZero(buttons.map(({ length }) => length));
-  const isNarrow = buttons.flat().every(({ label }) => label.length <= NARROW_LABEL);
-  const actionRows = Math.ceil(count / (isNarrow ? 4 : 3));
-  const longestFacts = (samples[0]?.state.nodes ?? []).map((_, self) => [
+  const buttonsBySample = samples.map((offer) => buildActionButtons(offer, baseConfig, offer.budget));
+  const maxButtonCount = maxOrZero(buttonsBySample.map(({ length }) => length));
+  const fitsFourColumns = buttonsBySample.flat().every(({ label }) => label.length <= MAX_NARROW_LABEL_LENGTH);
+  const actionRows = Math.ceil(maxButtonCount / (fitsFourColumns ? 4 : 3));
+  const longestFacts = (samples[0]?.state.nodes ?? []).map((_, nodeIndex) => [
     ...new Set(
       samples.map(({ state }) =>
         state.nodes
-          .slice(self, self + 1)
-          .flatMap((node) => buildStripLines(node, undefined, setting).map(({ text }) => text))
+          .slice(nodeIndex, nodeIndex + 1)
+          .flatMap((node) => buildStripLines(node, undefined, baseConfig).map(({ text }) => text))
           .join('\n'),
       ),
     ),
   ]);
-  return { ...setting, longestFacts, actionRows, actionColumns: count === 0 ? 2 : Math.ceil(count / actionRows) };
+  return {
+    ...baseConfig,
+    longestFacts,
+    actionRows,
+    actionColumns: maxButtonCount === 0 ? 2 : Math.ceil(maxButtonCount / actionRows),
+  };
 }

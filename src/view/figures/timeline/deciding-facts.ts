@@ -1,4 +1,4 @@
-/** Chooses what a timeline says about the state of one machine. */
+/** Selects the facts about a machine's state that a timeline shows. */
 import type { ComposedFact, RunTimeline } from '#content/simulations/run-timeline.ts';
 import type { MarkPhrases } from '#view/figures/play/marks.ts';
 import {
@@ -11,29 +11,31 @@ import {
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { fillPhrase, matchPhrase, type PhraseValues } from '#simulation/puzzles/phrases.ts';
 
-/** What a puzzle or a step says about its timeline. `hides` only counts if it names no facts. */
+/** A puzzle's or step's options for its timeline. `hides` only applies where `facts` or `strip` isn't given. */
 export interface TimelineOptions extends RunTimeline {
   readonly hides?: HiddenFacts | undefined;
 }
 
+/** A fact about a machine that matters to the run's outcome, such as "leads term 2". */
 export interface DecidingFact {
   readonly label: string;
-  /** The tags of the machine from which it is made. */
+  /** The machine's tags that the fact was built from. */
   readonly tags: readonly NodeTag[];
-  /** Whether the last move calls for it, even if it has not changed. */
+  /** Whether the last move matches the fact's `after` phrase, so that the fact is drawn even if it hasn't changed. */
   readonly isCalledFor?: boolean;
 }
 
-interface Occasion {
-  /** The action that the machine has just taken, or the message that has just reached it. */
+interface FactContext {
+  /** The label of the action that the machine has just taken, or of the message that it has just received. */
   readonly happened?: string;
   readonly marks?: MarkPhrases;
 }
 
+/** Returns the configured `facts` that hold for a machine. By default, returns its visible role, facts and rows. */
 export function selectDecidingFacts(
   node: BoardNode,
   { facts, hides = [] }: TimelineOptions,
-  { happened = '', marks = [] }: Occasion = {},
+  { happened = '', marks = [] }: FactContext = {},
 ): readonly DecidingFact[] {
   if (!facts) {
     return buildNodeTags(node, undefined, hides, marks)
@@ -46,40 +48,42 @@ export function selectDecidingFacts(
     const { at, after } = composed;
     if (at !== undefined && !matchPhrase(node.name, at)) return [];
     const values = after === undefined ? {} : matchPhrase(happened, after);
-    return (values && factAmong(tags, composed, values, tags)) ?? [];
+    return (values && matchComposedFact(tags, composed, values, tags)) ?? [];
   });
 }
 
 /**
- * The facts of a `strip` that hold. Each tag is used once, so a later entry can be the fallback for an earlier one.
- * An entry without phrases only counts if nothing else has been found.
+ * Returns the `strip` entries that hold for a machine. Each tag is used only once, so a later entry can be the fallback
+ * for an earlier one. An entry with an empty `when` only applies if no earlier entry has used a tag.
  */
 export function selectStripFacts(
   { name }: BoardNode,
   tags: readonly NodeTag[],
   strip: NonNullable<RunTimeline['strip']>,
 ): readonly DecidingFact[] {
-  let unused = tags;
+  let unusedTags = tags;
   return strip.flatMap((entry) => {
     const composed: ComposedFact = typeof entry === 'string' ? { when: [entry], says: entry } : entry;
-    if (composed.when.length === 0 && unused.length < tags.length) return [];
-    const fact = matchPhrase(name, composed.at ?? name) && factAmong(unused, composed, {}, tags);
-    unused = unused.filter((tag) => !fact?.tags.includes(tag));
+    if (composed.when.length === 0 && unusedTags.length < tags.length) return [];
+    const fact = matchPhrase(name, composed.at ?? name) && matchComposedFact(unusedTags, composed, {}, tags);
+    unusedTags = unusedTags.filter((tag) => !fact?.tags.includes(tag));
     return fact ?? [];
   });
 }
 
-function factAmong(
-  unused: readonly NodeTag[],
+/** Returns the fact if every phrase in `when` matches a tag, with consistent placeholder values. */
+function matchComposedFact(
+  candidateTags: readonly NodeTag[],
   { when, says, after }: ComposedFact,
-  known: PhraseValues,
-  all: readonly NodeTag[],
+  initialValues: PhraseValues,
+  allTags: readonly NodeTag[],
 ): DecidingFact | undefined {
   const tags: NodeTag[] = [];
-  const values = { ...known };
+  const values = { ...initialValues };
   for (const phrase of when) {
-    const tag = unused.findLast(
-      (each) => canMean(phrase, each, all) && matchPhrase(formatNodeTag(each), phrase, values),
+    const tag = candidateTags.findLast(
+      (candidate) =>
+        canPhraseReferTo(phrase, candidate, allTags) && matchPhrase(formatNodeTag(candidate), phrase, values),
     );
     if (!tag) return undefined;
     tags.push(tag);
@@ -88,13 +92,18 @@ function factAmong(
   return { label: fillPhrase(says, values), tags, isCalledFor: after !== undefined };
 }
 
-/** If a machine has a "log", the phrase "log {v}" only means that, although the fact "log from term 0" fits it too. */
-function canMean(phrase: string, { name }: NodeTag, all: readonly NodeTag[]): boolean {
+/**
+ * Prefers exact names. If a machine has a tag called "log", the phrase "log {v}" only refers to that tag, even though
+ * it also matches the fact "log from term 0".
+ */
+function canPhraseReferTo(phrase: string, { name }: NodeTag, allTags: readonly NodeTag[]): boolean {
   const [subject = ''] = phrase.split(' {');
-  return !name.startsWith(`${subject} `) || all.every((tag) => tag.name !== subject);
+  return !name.startsWith(`${subject} `) || allTags.every((tag) => tag.name !== subject);
 }
 
-/** The label without the earlier entries of a history, because those are already drawn further up the lane. */
+/**
+ * Returns the label with a history row cut to its last entry, because earlier entries are drawn further up the lane.
+ */
 export function getDrawnFactLabel({ label, tags }: DecidingFact): string {
   const entries = tags.find(({ row }) => row?.isHistory)?.row?.cells.map(formatRowCell) ?? [];
   return label.replace(entries.join(', '), () => entries.at(-1) ?? '');
@@ -102,5 +111,5 @@ export function getDrawnFactLabel({ label, tags }: DecidingFact): string {
 
 export const isRoleFact = ({ tags }: DecidingFact): boolean => tags.some(({ kind }) => kind === 'role');
 
-/** Whether a fact only says that nothing has happened yet. */
+/** Whether a fact only reports an initial or empty value, such as "voted for nobody". */
 export const isEmptyFact = ({ label }: DecidingFact): boolean => /\b(nothing|nobody|none|empty|0)$/.test(label);

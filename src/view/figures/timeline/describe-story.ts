@@ -1,24 +1,29 @@
 import type { Story, StoryEvent } from './story.ts';
 
-/** What a timeline shows, for those who cannot see it: how the run begins, and then each move with its effects. */
+/**
+ * Describes a timeline for screen readers, with one sentence for the initial state and one for each move and its
+ * effects.
+ */
 export function describeStory({ names, zones = [], events, moves }: Story): readonly string[] {
-  const places = zones.flatMap((zone, node) => (zone ? `${names[node]} is in ${zone}` : []));
-  return [['At the start', ...places].join('; '), ...moves].flatMap((sentence, move) => {
-    const effects = events.filter((event) => event.move === move).flatMap((event) => effectWords(event, names) ?? []);
-    return move === 0 && effects.length + places.length === 0 ? [] : `${[sentence, ...effects].join('; ')}.`;
+  const zonePhrases = zones.flatMap((zone, node) => (zone ? `${names[node]} is in ${zone}` : []));
+  return [['At the start', ...zonePhrases].join('; '), ...moves].flatMap((sentence, move) => {
+    const effects = events
+      .filter((event) => event.move === move)
+      .flatMap((event) => describeEffect(event, names) ?? []);
+    return move === 0 && effects.length + zonePhrases.length === 0 ? [] : `${[sentence, ...effects].join('; ')}.`;
   });
 }
 
-const MARK_WORDS = {
+const TONE_SUFFIXES = {
   bad: ' (this is what went wrong)',
   good: ' (this decides the outcome)',
   strong: ' (this was the goal)',
 };
 
-function effectWords(event: StoryEvent, names: readonly string[]): string | undefined {
+function describeEffect(event: StoryEvent, names: readonly string[]): string | undefined {
   if (event.kind === 'note') return event.label;
   const name = names[event.node];
-  if (event.kind === 'fact') return `${name}: ${event.label}${event.tone ? MARK_WORDS[event.tone] : ''}`;
+  if (event.kind === 'fact') return `${name}: ${event.label}${event.tone ? TONE_SUFFIXES[event.tone] : ''}`;
   if (event.kind === 'lapse') return `${name}: ${event.label}`;
   if (event.kind === 'erasure') return `${name} ${event.label}`;
   if (event.kind !== 'sending' || event.waiting.length === 0) return undefined;
@@ -27,14 +32,17 @@ function effectWords(event: StoryEvent, names: readonly string[]): string | unde
 
 export interface TurningPoint {
   readonly words: string;
-  /** Its height on the canvas. */
+  /** The event's vertical position on the canvas. */
   readonly y: number;
 }
 
-/** The highlighted events, and those that no machine's state shows, which a reader would lose once they scroll away. Oldest first. */
-export const findTurningPoints = ({ events, names }: Story, heights: readonly number[]): readonly TurningPoint[] =>
+/**
+ * Finds the events that a reader would lose track of once they scroll out of view, oldest first. These are the
+ * highlighted facts, and the erasures and notes, which no machine's state shows.
+ */
+export const findTurningPoints = ({ events, names }: Story, eventYs: readonly number[]): readonly TurningPoint[] =>
   events.flatMap((event, index) => {
-    const y = heights[index] ?? 0;
+    const y = eventYs[index] ?? 0;
     if (event.kind === 'erasure' || (event.kind === 'fact' && event.tone)) {
       return { words: `${names[event.node]}: ${event.label}`, y };
     }

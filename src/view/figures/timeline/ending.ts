@@ -1,4 +1,4 @@
-/** Edits the story of a run that is over, so that its cause and its outcome stand out. */
+/** Adjusts the story of a finished run to highlight its cause and outcome. */
 import { formatList } from '#base/format-list.ts';
 import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import { isCutBetween } from '#view/figures/board/describe-messages.ts';
@@ -8,75 +8,88 @@ import { matchPhrase } from '#simulation/puzzles/phrases.ts';
 import { createFactEvent, type StoryEventOf, type Story, type StoryEvent } from './story.ts';
 
 export interface StoryEnding {
-  /** The last board, with only those messages that explain the ending. */
+  /** The final board, with only the messages that explain the ending. */
   readonly state: BoardState;
   readonly marks: BoardMarking;
-  /** Phrases for the events that stand out instead of the marked facts, if the run has any of them. */
+  /** Phrases that select the events to highlight. If any of them match, they're used instead of `marks`. */
   readonly highlights?: readonly string[] | undefined;
 }
 
 export function applyStoryEnding(
   story: Story,
   { state, marks, highlights = [] }: StoryEnding,
-  telling: TimelineOptions,
+  options: TimelineOptions,
 ): Story {
   const events = story.events.map((event) =>
-    event.kind === 'sending' ? withoutLeftovers(event, story, state, telling) : event,
+    event.kind === 'sending' ? finaliseSending(event, story, state, options) : event,
   );
   const tone = marks.meaning === 'broken' ? 'bad' : 'good';
-  const places = highlights.map((phrase) =>
+  const highlightedIndexes = highlights.map((phrase) =>
     events.findLastIndex((event) => matchesHighlightPhrase(event, story.names, phrase)),
   );
-  if (places.some((place) => place >= 0)) {
-    return { ...story, events: events.map((event, place) => (places.includes(place) ? asPill(event, tone) : event)) };
+  if (highlightedIndexes.some((index) => index >= 0)) {
+    return {
+      ...story,
+      events: events.map((event, index) =>
+        highlightedIndexes.includes(index) ? toHighlightedPill(event, tone) : event,
+      ),
+    };
   }
-  for (const [self, node] of state.nodes.entries()) {
-    for (const fact of selectDecidingFacts(node, telling, { marks: getNodeMarks(self, marks) })) {
+  // Highlight each marked fact where it was last drawn, or insert it if it was never drawn.
+  for (const [nodeIndex, node] of state.nodes.entries()) {
+    for (const fact of selectDecidingFacts(node, options, { marks: getNodeMarks(nodeIndex, marks) })) {
       if (!fact.tags.some(({ isMarked }) => isMarked)) continue;
-      const drawn = events.findLastIndex(
-        (event) => event.kind === 'fact' && event.node === self && event.label === getDrawnFactLabel(fact),
+      const existingIndex = events.findLastIndex(
+        (event) => event.kind === 'fact' && event.node === nodeIndex && event.label === getDrawnFactLabel(fact),
       );
-      const place = drawn < 0 ? whereItMatters(events, self) : drawn;
-      const move = events[place]?.move ?? story.moves.length;
-      events.splice(place, drawn < 0 ? 0 : 1, { ...createFactEvent(fact, node, self, move), tone });
+      const index = existingIndex < 0 ? findFactInsertionIndex(events, nodeIndex) : existingIndex;
+      const move = events[index]?.move ?? story.moves.length;
+      events.splice(index, existingIndex < 0 ? 0 : 1, { ...createFactEvent(fact, node, nodeIndex, move), tone });
     }
   }
   return { ...story, events };
 }
 
-const PILL_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['fact', 'lapse', 'erasure', 'action']);
+const HIGHLIGHTABLE_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['fact', 'lapse', 'erasure', 'action']);
 
 export const matchesHighlightPhrase = (event: StoryEvent, names: readonly string[], phrase: string): boolean =>
-  PILL_KINDS.has(event.kind) &&
+  HIGHLIGHTABLE_KINDS.has(event.kind) &&
   'node' in event &&
   matchPhrase(`${names[event.node]}: ${event.label}`, phrase) !== undefined;
 
-const asPill = (event: StoryEvent, tone: 'good' | 'bad'): StoryEvent =>
+const toHighlightedPill = (event: StoryEvent, tone: 'good' | 'bad'): StoryEvent =>
   'node' in event ? { hasCrown: false, ...event, kind: 'fact', tone } : event;
 
-/** A fact that no move has changed stands before the last message of its node, which it explains, or else at the end. */
-function whereItMatters(events: readonly StoryEvent[], node: number): number {
-  const sending = events.findLastIndex((event) => event.kind === 'sending' && event.node === node);
-  return sending < 0 ? events.findLastIndex(({ kind }) => kind !== 'note') + 1 : sending;
+/**
+ * Finds where to insert a fact that no move has changed. It goes before the last message its node sent, which it
+ * explains. If the node sent nothing, it goes at the end, before any closing notes.
+ */
+function findFactInsertionIndex(events: readonly StoryEvent[], node: number): number {
+  const lastSendingIndex = events.findLastIndex((event) => event.kind === 'sending' && event.node === node);
+  return lastSendingIndex < 0 ? events.findLastIndex(({ kind }) => kind !== 'note') + 1 : lastSendingIndex;
 }
 
+/** Whether the course lists this message under `missed`, which means that it matters because it never arrives. */
 export const isMissedMessage = ({ label }: StoryEvent, { missed = [] }: TimelineOptions): boolean =>
   missed.some((phrase) => matchPhrase(label, phrase));
 
-function withoutLeftovers(
+/** Removes the in-flight messages that are irrelevant to the ending, and adds the status of the rest to the label. */
+function finaliseSending(
   sending: StoryEventOf<'sending'>,
   story: Story,
   state: BoardState,
-  telling: TimelineOptions,
+  options: TimelineOptions,
 ): StoryEvent {
-  const matters = isMissedMessage(sending, telling) && sending.move < story.moves.length;
-  const waiting = sending.waiting.filter(({ key }) => matters || state.messages.some((kept) => kept.key === key));
+  const isMissed = isMissedMessage(sending, options) && sending.move < story.moves.length;
+  const waiting = sending.waiting.filter(
+    ({ key }) => isMissed || state.messages.some((message) => message.key === key),
+  );
   const receivers = formatList(waiting.map(({ to }) => story.names[to] ?? ''));
   const destination = story.lanes.length > 2 ? ` to ${receivers}` : '';
-  const saying = (label: string): StoryEvent => ({ ...sending, waiting, label });
+  const withLabel = (label: string): StoryEvent => ({ ...sending, waiting, label });
   if (waiting.every(({ from, to }) => isCutBetween(state, from, to))) {
-    return saying(`“${sending.label}” can’t reach ${receivers}`);
+    return withLabel(`“${sending.label}” can’t reach ${receivers}`);
   }
-  if (sending.move === story.moves.length) return saying(`sends “${sending.label}”${destination}`);
-  return saying(`“${sending.label}” still in flight${destination}`);
+  if (sending.move === story.moves.length) return withLabel(`sends “${sending.label}”${destination}`);
+  return withLabel(`“${sending.label}” still in flight${destination}`);
 }

@@ -9,41 +9,46 @@ export interface NodeFactsSnapshot {
 
 export const UNCHANGED_SUFFIX = ', as before';
 
-/** The facts that have become true, followed by the unchanged ones that the move calls for. */
+/** Returns the facts that have become true, followed by the unchanged facts that the move should repeat. */
 export function findNewFacts(before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly DecidingFact[] {
-  const changed = without(after.facts, before.facts);
-  const repeated = without(after.facts, changed).filter(({ isCalledFor }) => isCalledFor);
+  const changedFacts = subtractFacts(after.facts, before.facts);
+  const repeatedFacts = subtractFacts(after.facts, changedFacts).filter(({ isCalledFor }) => isCalledFor);
   return [
-    ...new Map(changed.map((fact) => [fact.label, fact])).values(),
-    ...repeated.map((fact) => ({ ...fact, label: fact.label + UNCHANGED_SUFFIX })),
+    ...new Map(changedFacts.map((fact) => [fact.label, fact])).values(),
+    ...repeatedFacts.map((fact) => ({ ...fact, label: fact.label + UNCHANGED_SUFFIX })),
   ];
 }
 
-/** The labels for what a crash has erased. They leave out the role, because the crash itself shows that it has ended. */
+/**
+ * Returns labels for the facts that a crash erased. The role is left out, because the crash already shows it has ended.
+ */
 export const describeErasedFacts = (before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly string[] =>
-  endedFacts(before, after).flatMap((fact) => (isRoleFact(fact) ? [] : `forgets “${fact.label}”`));
+  findEndedFacts(before, after).flatMap((fact) => (isRoleFact(fact) ? [] : `forgets “${fact.label}”`));
 
 /**
- * The labels for what has stopped being true without a crash. A reader takes the last facts on a lane for the current
- * ones, so a fact needs a label unless a new fact replaces it. Losing the crown always needs one.
+ * Returns labels for the facts that stopped being true without a crash. Readers assume that the last facts on a lane
+ * are still current, so an ended fact needs a label unless a new fact replaces it. Losing leadership or a lock always
+ * gets a label.
  */
 export function describeLapsedFacts(before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly string[] {
   const { isClient, summary } = after.machine;
   if (before.machine.summary.isInCharge && !summary.isInCharge) {
     return [isClient ? 'stops using its lock' : 'steps down'];
   }
-  if (without(after.facts, before.facts).length > 0) return [];
-  return endedFacts(before, after).flatMap((fact) =>
-    isOccurrence(fact, after.machine) ? [] : `no longer true: “${fact.label}”`,
+  if (subtractFacts(after.facts, before.facts).length > 0) return [];
+  return findEndedFacts(before, after).flatMap((fact) =>
+    isPastEvent(fact, after.machine) ? [] : `no longer true: “${fact.label}”`,
   );
 }
 
-/** A clock reaching a deadline and the result of a client's request are things that happened, so they stay true. */
-const isOccurrence = (fact: DecidingFact, { isClient = false }: BoardNode): boolean =>
+/** A clock reaching a deadline or a client getting a result is an event, not a state, so it stays true. */
+const isPastEvent = (fact: DecidingFact, { isClient = false }: BoardNode): boolean =>
   fact.tags.some(({ kind }) => kind === 'clock') || (isClient && isRoleFact(fact));
 
-const endedFacts = (before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly DecidingFact[] =>
-  without(before.facts, after.facts).filter((fact) => !isEmptyFact(fact));
+const findEndedFacts = (before: NodeFactsSnapshot, after: NodeFactsSnapshot): readonly DecidingFact[] =>
+  subtractFacts(before.facts, after.facts).filter((fact) => !isEmptyFact(fact));
 
-const without = (facts: readonly DecidingFact[], others: readonly DecidingFact[]): readonly DecidingFact[] =>
-  facts.filter(({ label }) => others.every((other) => other.label !== label));
+const subtractFacts = (
+  facts: readonly DecidingFact[],
+  factsToRemove: readonly DecidingFact[],
+): readonly DecidingFact[] => facts.filter(({ label }) => factsToRemove.every((removed) => removed.label !== label));

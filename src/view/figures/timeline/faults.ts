@@ -1,4 +1,6 @@
-/** A fault has one button, because it could hit many targets. The player taps a fault and then its target. */
+/**
+ * Each kind of fault has a single button, because it can have many targets. The player taps the fault, then the target.
+ */
 import type { MoveHandle } from '#simulation/simulator/board.ts';
 
 export const FAULT_BUTTONS = {
@@ -16,5 +18,6 @@ export const isBoardFault = (kind: string | undefined): kind is BoardFault =>
 
 export const ALL_BOARD_FAULTS = Object.keys(FAULT_BUTTONS) as readonly BoardFault[];
 
+/** Lists the kinds of fault that occur among the handles. */
 export const listHandleFaults = (handles: readonly MoveHandle[]): readonly BoardFault[] =>
   ALL_BOARD_FAULTS.filter((fault) => handles.some((handle) => handle.on !== 'board' && handle.kind === fault));

@@ -1,64 +1,77 @@
-/** Wraps and places the words of a timeline. A reader gives words to the nearest lane, so they must stay with their own. */
+/**
+ * Wraps and positions a timeline's labels. Readers associate a label with the nearest lane, so each label has to stay
+ * closest to its own. Lengths are in canvas units.
+ */
 import type { SceneNote } from '#content/figures/scene.ts';
 import { pillSize } from '#view/figures/pictures/pill-size.ts';
 import { wrapLabel, clampToCanvas, estimateLabelWidth, drawTextLines } from '#view/figures/pictures/sketch.ts';
 import type { EventBox, TimelineSheet } from './timeline-sheet.ts';
 
 export interface TimelineLabel extends EventBox {
+  /** Draws the label for an event at the vertical position `y`. */
   readonly writeAt: (y: number, tone?: SceneNote['tone']) => void;
 }
 
-interface LabelPlace {
-  /** The centre of the words, unless they would leave their span. */
+interface LabelPlacement {
+  /** The preferred centre. The label is shifted if it would extend beyond `span`. */
   readonly x: number;
   readonly span: HorizontalSpan;
-  /** The width at which the words wrap, if that is less than their span. */
+  /** The width at which the text wraps, if that's narrower than `span`. */
   readonly room?: number;
-  /** Whether they stand on a line. */
+  /** Whether the label sits above its event's y position, as on an arrow, rather than being centred on it. */
   readonly isAbove?: boolean;
 }
 
 export type HorizontalSpan = readonly [left: number, right: number];
 
-const LINE = 13;
-/** The space that stays free beside another machine's lane, and at the edge of the canvas. */
-const CLEARANCE = 8;
-const MARGIN = 2;
+const LINE_HEIGHT = 13;
+/** The space to leave between a label and another machine's lane. */
+const LANE_CLEARANCE = 8;
+/** The space to leave at the edge of the canvas. */
+const CANVAS_MARGIN = 2;
 
-/** Where the words of these neighbouring nodes may stand, which is anywhere short of the next lane on either side. */
+/**
+ * Returns the range that a label for these adjacent nodes can use. It stops just short of the next lane on each side.
+ */
 export function getLaneSpan({ xOf, pitch, width, gutter }: TimelineSheet, ...nodes: readonly number[]): HorizontalSpan {
-  const lanes = nodes.map(xOf);
-  const reach = pitch - CLEARANCE;
-  return [Math.max(gutter + MARGIN, Math.min(...lanes) - reach), Math.min(width - MARGIN, Math.max(...lanes) + reach)];
+  const laneXs = nodes.map(xOf);
+  const maxOverhang = pitch - LANE_CLEARANCE;
+  return [
+    Math.max(gutter + CANVAS_MARGIN, Math.min(...laneXs) - maxOverhang),
+    Math.min(width - CANVAS_MARGIN, Math.max(...laneXs) + maxOverhang),
+  ];
 }
 
-export const getFullSpan = ({ width, gutter }: TimelineSheet): HorizontalSpan => [gutter + MARGIN, width - MARGIN];
+export const getFullSpan = ({ width, gutter }: TimelineSheet): HorizontalSpan => [
+  gutter + CANVAS_MARGIN,
+  width - CANVAS_MARGIN,
+];
 
 export function layOutLabel(
   sheet: TimelineSheet,
   text: string,
-  { x, span, room = Infinity, isAbove }: LabelPlace,
+  { x, span, room = Infinity, isAbove }: LabelPlacement,
 ): TimelineLabel {
-  const lines = wrapped(text, Math.min(room, span[1] - span[0]));
-  const across = estimateLabelWidth(...lines);
-  const high = lines.length * LINE + 1;
-  const centre = centreIn(sheet, span, x, across);
-  const up = isAbove ? high + 3 : high / 2;
+  const lines = wrapKeepingNumbers(text, Math.min(room, span[1] - span[0]));
+  const width = estimateLabelWidth(...lines);
+  const height = lines.length * LINE_HEIGHT + 1;
+  const centre = clampCentreToSpan(sheet, span, x, width);
+  const up = isAbove ? height + 3 : height / 2;
   return {
-    left: centre - across / 2,
-    right: centre + across / 2,
+    left: centre - width / 2,
+    right: centre + width / 2,
     up,
-    down: high - up,
+    down: height - up,
     writeAt: (y, tone) => {
       for (const [index, line] of lines.entries())
-        drawTextLines(sheet.sketch, [line], [centre, y - up + index * LINE], tone);
+        drawTextLines(sheet.sketch, [line], [centre, y - up + index * LINE_HEIGHT], tone);
     },
   };
 }
 
 /**
- * One line that begins `offset` away from the lane of `node`, to the left if that is negative. Returns `undefined` if the
- * words would then leave the canvas or stand nearer to another lane.
+ * Lays out a one-line label that starts `offset` from the lane of `node`, on the left if `offset` is negative. Returns
+ * `undefined` if the label would leave the canvas or be closer to another lane.
  */
 export function layOutSideLabel(
   sheet: TimelineSheet,
@@ -66,49 +79,58 @@ export function layOutSideLabel(
   node: number,
   offset: number,
 ): TimelineLabel | undefined {
-  const across = estimateLabelWidth(text);
+  const width = estimateLabelWidth(text);
   const side = Math.sign(offset);
   const span = getLaneSpan(sheet, node);
   const start = sheet.xOf(node) + offset;
-  const [left, right] = side > 0 ? [start, start + across] : [start - across, start];
-  if (left < span[0] || right > span[1] || Math.abs(offset) + across / 2 >= sheet.pitch / 2) return undefined;
-  const half = (LINE + 1) / 2;
+  const [left, right] = side > 0 ? [start, start + width] : [start - width, start];
+  if (left < span[0] || right > span[1] || Math.abs(offset) + width / 2 >= sheet.pitch / 2) return undefined;
+  const halfHeight = (LINE_HEIGHT + 1) / 2;
   const writeAt: TimelineLabel['writeAt'] = (y, tone) =>
-    drawTextLines(sheet.sketch, [text], [start, y - half], tone, side > 0 ? 'start' : 'end');
-  return { left, right, up: half, down: half, writeAt };
+    drawTextLines(sheet.sketch, [text], [start, y - halfHeight], tone, side > 0 ? 'start' : 'end');
+  return { left, right, up: halfHeight, down: halfHeight, writeAt };
 }
 
-/** A long fact wraps inside one pill, because two pills would read as two facts. */
+/** Lays out a fact as a pill. A long fact wraps inside one pill, because two pills would look like two facts. */
 export function layOutPill(sheet: TimelineSheet, label: string, node: number, span: HorizontalSpan): TimelineLabel {
-  const text = pillText(label, Math.min(span[1] - span[0], sheet.width * 0.75));
-  const [across, high] = pillSize(text);
-  const x = centreIn(sheet, span, sheet.xOf(node), across);
+  const text = wrapToFitPill(label, Math.min(span[1] - span[0], sheet.width * 0.75));
+  const [width, height] = pillSize(text);
+  const x = clampCentreToSpan(sheet, span, sheet.xOf(node), width);
   return {
-    left: x - across / 2,
-    right: x + across / 2,
-    up: high / 2 + 1.5,
-    down: high / 2 + 1.5,
+    left: x - width / 2,
+    right: x + width / 2,
+    up: height / 2 + 1.5,
+    down: height / 2 + 1.5,
     writeAt: (y, tone) => sheet.sketch.notes.push({ at: [x, y], text, tone, isPill: true }),
   };
 }
 
-/** A pill is wider than its words by an amount that depends on the letters, so this narrows them until the pill fits. */
-function pillText(label: string, room: number): string {
+/** How much wider a pill is than its text depends on the text, so this reduces the wrap width until the pill fits. */
+function wrapToFitPill(label: string, maxWidth: number): string {
   let text = label;
-  for (let across = room; across > 0 && pillSize(text)[0] > room; across -= 6) text = wrapped(label, across).join('\n');
+  for (let wrapWidth = maxWidth; wrapWidth > 0 && pillSize(text)[0] > maxWidth; wrapWidth -= 6)
+    text = wrapKeepingNumbers(label, wrapWidth).join('\n');
   return text;
 }
 
-/** A number stays with its noun, as in "token 2", if the two fit on a line. */
-function wrapped(text: string, room: number): readonly string[] {
-  const joined = text.replaceAll(/\S+(?: \d\S*)+/g, (words) =>
-    estimateLabelWidth(words) < room - 1 ? words.replaceAll(' ', '\u00A0') : words,
+/** Wraps text, keeping a number with its noun (as in "token 2") if they fit on one line together. */
+function wrapKeepingNumbers(text: string, maxWidth: number): readonly string[] {
+  const protectedText = text.replaceAll(/\S+(?: \d\S*)+/g, (phrase) =>
+    estimateLabelWidth(phrase) < maxWidth - 1 ? phrase.replaceAll(' ', '\u00A0') : phrase,
   );
-  return wrapLabel(joined, room).map((line) => line.replaceAll('\u00A0', ' '));
+  return wrapLabel(protectedText, maxWidth).map((line) => line.replaceAll('\u00A0', ' '));
 }
 
-/** A single word that is wider than the span sticks out on both sides, as far as the canvas allows. */
-function centreIn({ width }: TimelineSheet, [left, right]: HorizontalSpan, x: number, across: number): number {
-  const half = Math.min(across, right - left) / 2;
-  return clampToCanvas(Math.max(left + half, Math.min(right - half, x)), across, width);
+/**
+ * Returns the centre nearest to `x` that keeps a label inside the span. A single word that's wider than the span
+ * overflows on both sides, as far as the canvas allows.
+ */
+function clampCentreToSpan(
+  { width }: TimelineSheet,
+  [left, right]: HorizontalSpan,
+  x: number,
+  labelWidth: number,
+): number {
+  const halfWidth = Math.min(labelWidth, right - left) / 2;
+  return clampToCanvas(Math.max(left + halfWidth, Math.min(right - halfWidth, x)), labelWidth, width);
 }

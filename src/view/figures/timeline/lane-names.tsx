@@ -4,7 +4,7 @@ import { Crown } from '#view/ui/drawing/shapes.tsx';
 import type { Story } from './story.ts';
 import styles from './timeline.module.css';
 
-/** The names stand outside the canvas, so that they stay visible while it scrolls. */
+/** The lanes' headings. They're outside the canvas, so that they stay visible while it scrolls. */
 export function LaneNames({ story }: { readonly story: Story }): VNode {
   const { lanes, names, crowned, timeAxis } = story;
   return (
@@ -19,44 +19,48 @@ export function LaneNames({ story }: { readonly story: Story }): VNode {
           )}
         </b>
       ))}
-      {zoneBrackets(story)}
+      {renderZoneBrackets(story)}
     </div>
   );
 }
 
-/** Neighbours in the same zone share a bracket. */
-function zoneBrackets({ lanes, zones = [] }: Story): readonly VNode[] {
-  const byLane = [...lanes.map((node) => zones[node]), undefined];
-  return byLane.flatMap((zone, first) => {
-    if (zone === undefined || zone === byLane[first - 1]) return [];
-    const end = byLane.findIndex((other, lane) => lane > first && other !== zone);
+/** Draws one bracket below each run of adjacent lanes that are in the same zone. */
+function renderZoneBrackets({ lanes, zones = [] }: Story): readonly VNode[] {
+  const zoneByLane = [...lanes.map((node) => zones[node]), undefined];
+  return zoneByLane.flatMap((zone, start) => {
+    if (zone === undefined || zone === zoneByLane[start - 1]) return [];
+    const end = zoneByLane.findIndex((laneZone, lane) => lane > start && laneZone !== zone);
     return (
-      <small key={first} style={{ gridColumn: `${first + 1} / ${end + 1}` }}>
+      <small key={start} style={{ gridColumn: `${start + 1} / ${end + 1}` }}>
         {zone}
       </small>
     );
   });
 }
 
-/** Letters are 11 units high, so this makes them 12 px on a phone. */
-const UNIT_PX = 1.1;
-const NARROWEST = 240;
-const WIDEST = 400;
-const LEAST_LANE = 38;
-const NARROW_LANE = 54;
-const ROOMY_LANE = 79;
-/** Many lanes get by with so many units together, because their letters would otherwise be too small. */
-const MANY_LANES = 276;
+/** Text is 11 canvas units high, so this scale makes it 12 px on a phone. The widths below are in canvas units. */
+const PX_PER_UNIT = 1.1;
+const MIN_CANVAS_WIDTH = 240;
+const MAX_CANVAS_WIDTH = 400;
+const MIN_LANE_WIDTH = 38;
+const PREFERRED_MIN_LANE_WIDTH = 54;
+const UNCROWDED_LANE_WIDTH = 79;
+/** Caps the total of the lanes' preferred minimum widths, because a wider canvas would make the text too small. */
+const MAX_PREFERRED_MIN_WIDTH = 276;
 
-export const areLanesCrowded = ({ lanes }: Story, width: number): boolean => width / lanes.length < ROOMY_LANE;
+export const areLanesCrowded = ({ lanes }: Story, width: number): boolean =>
+  width / lanes.length < UNCROWDED_LANE_WIDTH;
 
-/** In units. A narrower canvas is scaled up more, so the words grow with the reader's text as far as the lanes allow. */
-export const computeTimelineWidth = ({ widthPx, scale }: PictureSpace, lanes: number): number =>
+/**
+ * Returns the canvas width in units. A narrower canvas is scaled up more, so the labels follow the reader's text size
+ * as far as the lanes allow.
+ */
+export const computeTimelineWidth = ({ widthPx, scale }: PictureSpace, laneCount: number): number =>
   Math.floor(
     Math.max(
-      NARROWEST,
-      lanes * LEAST_LANE,
-      Math.min(MANY_LANES, lanes * NARROW_LANE),
-      Math.min(WIDEST, widthPx / scale / UNIT_PX),
+      MIN_CANVAS_WIDTH,
+      laneCount * MIN_LANE_WIDTH,
+      Math.min(MAX_PREFERRED_MIN_WIDTH, laneCount * PREFERRED_MIN_LANE_WIDTH),
+      Math.min(MAX_CANVAS_WIDTH, widthPx / scale / PX_PER_UNIT),
     ),
   );

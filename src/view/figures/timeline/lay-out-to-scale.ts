@@ -1,4 +1,7 @@
-/** Lays out a story that has a time axis. Every event is drawn at its exact time, and only its words move aside. */
+/**
+ * Lays out a story that has a time axis. Every event is drawn at its exact time, and only labels move to avoid
+ * overlaps. Lengths are in canvas units.
+ */
 import { maxOrZero, drawTextLines } from '#view/figures/pictures/sketch.ts';
 import { getFullSpan, layOutLabel, type TimelineLabel } from './label-layout.ts';
 import { drawEventRow, finishStoryLayout, type StoryLayout } from './lay-out-story.ts';
@@ -14,92 +17,121 @@ import {
 import { drawSlantedMessage } from './story-messages.ts';
 import type { TransitEvent, Story, StoryEvent } from './story.ts';
 
-/** The share of the width that the times take. The names above the lanes leave the same share free. */
-const GUTTER = 0.12;
-const TOP = 24;
-const PER_MOMENT = 17;
-const LEAST_TICK_GAP = 34;
-/** A crowded story is made taller by these factors, until no label is further than `NEAR` from its event. */
-const STRETCHES = [1, 1.2, 1.4, 1.6, 1.8, 2, 2.4];
-const MOST_STRETCH = 3;
-const NEAR = 16;
+/**
+ * The fraction of the width that the time labels use. The lane names have the same padding in `timeline.module.css`.
+ */
+const GUTTER_FRACTION = 0.12;
+const TOP_MARGIN = 24;
+/** The average height for each distinct event time, before any stretching. */
+const HEIGHT_PER_INSTANT = 17;
+const MIN_TICK_SPACING = 34;
+/**
+ * A crowded story is stretched by each factor in turn, until every label is within `MAX_LABEL_DISTANCE` of its event.
+ */
+const STRETCH_FACTORS = [1, 1.2, 1.4, 1.6, 1.8, 2, 2.4];
+const MAX_STRETCH_FACTOR = 3;
+const MAX_LABEL_DISTANCE = 16;
 
-/** Returns a function that lays out the top of the story, always at the scale of the whole. */
-export function createScaledLayout(story: Story, width: number): (shown: readonly StoryEvent[]) => StoryLayout {
+/** Returns a function that lays out the first events of the story. It always uses the scale of the full story. */
+export function createScaledLayout(story: Story, width: number): (visibleEvents: readonly StoryEvent[]) => StoryLayout {
   const times = [...new Set(story.events.map(({ at = 0 }) => at))];
-  const first = times[0] ?? 0;
-  const even = (PER_MOMENT * times.length) / Math.max(1, maxOrZero(times) - first);
-  const scaleOf =
-    (stretch: number): Scale =>
-    (at = 0) =>
-      TOP + (at - first) * even * stretch;
-  const yOf =
-    STRETCHES.map(scaleOf).find((scale) => isReadable(drawToScale(story, story.events, width, scale), scale)) ??
-    scaleOf(MOST_STRETCH);
-  return (shown) => {
-    const sheet = drawToScale(story, shown, width, yOf);
-    drawTicks(sheet, story, yOf);
+  const startTime = times[0] ?? 0;
+  const heightPerTimeUnit = (HEIGHT_PER_INSTANT * times.length) / Math.max(1, maxOrZero(times) - startTime);
+  const createScale =
+    (stretch: number): TimeScale =>
+    (time = 0) =>
+      TOP_MARGIN + (time - startTime) * heightPerTimeUnit * stretch;
+  const timeToY =
+    STRETCH_FACTORS.map(createScale).find((scale) =>
+      isReadable(drawToScale(story, story.events, width, scale), scale),
+    ) ?? createScale(MAX_STRETCH_FACTOR);
+  return (visibleEvents) => {
+    const sheet = drawToScale(story, visibleEvents, width, timeToY);
+    drawTicks(sheet, story, timeToY);
     return finishStoryLayout(
       sheet,
-      { ...story, events: shown },
-      shown.map(({ at }) => yOf(at)),
+      { ...story, events: visibleEvents },
+      visibleEvents.map(({ at }) => timeToY(at)),
       0,
     );
   };
 }
 
-type Scale = (at: number | undefined) => number;
+/** Converts a time to a y position. */
+type TimeScale = (time: number | undefined) => number;
 
-/** The label of a bar may stand anywhere along it, as long as it ends before the bar does. */
-function isReadable({ areas }: TimelineSheet, yOf: Scale): boolean {
+/**
+ * Whether every label is close to its event. An interval's label can be anywhere along its bar, but not past the end.
+ */
+function isReadable({ areas }: TimelineSheet, timeToY: TimeScale): boolean {
   const events = [...areas.keys()];
   return [...areas].every(([event, { y, up, down }]) => {
     const end = events.findLast(({ move }) => move === event.move) ?? event;
-    if ('lasts' in event) return end === event || y + down <= yOf(end.at);
-    return y + down >= yOf(event.at) - NEAR && y - up <= yOf(end.at) + NEAR;
+    if ('lasts' in event) return end === event || y + down <= timeToY(end.at);
+    return y + down >= timeToY(event.at) - MAX_LABEL_DISTANCE && y - up <= timeToY(end.at) + MAX_LABEL_DISTANCE;
   });
 }
 
-function drawToScale(story: Story, shown: readonly StoryEvent[], width: number, yOf: Scale): TimelineSheet {
-  const sheet = createTimelineSheet(story.lanes, width, { gutter: GUTTER * width });
-  const lines = linesOfMessages(sheet, story, yOf);
-  const taken = lines.flatMap(areasAlong);
-  // The labels of messages choose first, because only their nearness says which arrow they belong to.
+function drawToScale(
+  story: Story,
+  visibleEvents: readonly StoryEvent[],
+  width: number,
+  timeToY: TimeScale,
+): TimelineSheet {
+  const sheet = createTimelineSheet(story.lanes, width, { gutter: GUTTER_FRACTION * width });
+  const lines = buildMessageLines(sheet, story, timeToY);
+  const occupiedAreas = lines.flatMap(getAreasAlongLine);
+  // Place the message labels first, because only their position shows which arrow they belong to.
   for (const event of story.events) {
     if (event.kind !== 'sending') continue;
-    const { y, ...words } = labelAlong(sheet, lines.find(({ passage }) => passage.sending === event.id) as Line, taken);
-    taken.push({ ...words, y });
-    if (!shown.includes(event)) continue;
-    words.writeAt(y, 'strong');
-    recordEventArea(sheet, event, y, [words]);
+    const { y, ...label } = placeMessageLabel(
+      sheet,
+      lines.find(({ passage }) => passage.sending === event.id) as MessageLine,
+      occupiedAreas,
+    );
+    occupiedAreas.push({ ...label, y });
+    if (!visibleEvents.includes(event)) continue;
+    label.writeAt(y, 'strong');
+    recordEventArea(sheet, event, y, [label]);
   }
-  for (const row of groupStoryRows(shown).flatMap((each) =>
-    'other' in each[0] ? [each] : each.map((event): StoryRow => [event]),
+  // Only link events still share a row. Every other event is placed on its own.
+  for (const row of groupStoryRows(visibleEvents).flatMap((sharedRow) =>
+    'other' in sharedRow[0] ? [sharedRow] : sharedRow.map((event): StoryRow => [event]),
   )) {
     const [event] = row;
-    const y = yOf(event.at);
+    const y = timeToY(event.at);
     if ('sending' in event) {
       drawSlantedMessage(sheet, event, lines.find(({ passage }) => passage.move === event.move)?.top ?? y, y);
     } else if (event.kind === 'end') recordEventArea(sheet, event, y, [createBoxBetween(0, 0, 0)]);
-    else if (event.kind !== 'sending') drawNear(sheet, row, story, y, taken);
+    else if (event.kind !== 'sending') drawRowNearTime(sheet, row, story, y, occupiedAreas);
   }
   return { ...sheet, bottom: () => maxOrZero([...sheet.areas.values()].map(({ y, down }) => y + down)) + 6 };
 }
 
-/** If the words have to move, a dot marks the time of their event. They move away from the message that is in their way. */
-function drawNear(sheet: TimelineSheet, row: StoryRow, story: Story, y: number, taken: EventArea[]): void {
+/**
+ * Draws a row as close to `y` as possible. If its label has to move, a dot marks the event's exact time. The label of
+ * an event that causes a message moves up, out of that message's way, and other labels move down.
+ */
+function drawRowNearTime(
+  sheet: TimelineSheet,
+  row: StoryRow,
+  story: Story,
+  y: number,
+  occupiedAreas: EventArea[],
+): void {
   const [event] = row;
   const lasts = event.kind === 'fact' && event.lasts;
-  const lane = story.events.filter(
-    (other) => 'node' in other && 'node' in event && other.node === event.node && other.at === event.at,
+  const simultaneousEvents = story.events.filter(
+    (candidate) => 'node' in candidate && 'node' in event && candidate.node === event.node && candidate.at === event.at,
   );
-  const isCause = !lasts && lane[0] === event && lane.some(({ kind }) => kind === 'sending');
+  const isCause =
+    !lasts && simultaneousEvents[0] === event && simultaneousEvents.some(({ kind }) => kind === 'sending');
   const place = (boxes: readonly EventBox[]): number => {
-    const above = isCause ? freeHeight(boxes, y, -1, taken) : -Infinity;
-    const top = lasts && lasts !== 'box' ? y + maxOrZero(boxes.map(({ up }) => up)) + 5 : y;
-    const found = above > y - 3 * NEAR ? above : freeHeight(boxes, top, 1, taken);
-    taken.push(...boxes.map((box) => ({ ...box, y: found })));
-    return found;
+    const yAbove = isCause ? findFreeY(boxes, y, -1, occupiedAreas) : -Infinity;
+    const minY = lasts && lasts !== 'box' ? y + maxOrZero(boxes.map(({ up }) => up)) + 5 : y;
+    const freeY = yAbove > y - 3 * MAX_LABEL_DISTANCE ? yAbove : findFreeY(boxes, minY, 1, occupiedAreas);
+    occupiedAreas.push(...boxes.map((box) => ({ ...box, y: freeY })));
+    return freeY;
   };
   drawEventRow({ ...sheet, place }, row, story);
   if (!lasts && (event.kind === 'tick' || event.kind === 'fact') && sheet.areas.get(event)?.y !== y) {
@@ -107,74 +139,98 @@ function drawNear(sheet: TimelineSheet, row: StoryRow, story: Story, y: number, 
   }
 }
 
-interface Line {
+interface MessageLine {
+  /** The event at the end of the line. */
   readonly passage: TransitEvent;
+  /** The y position at which the message was sent. */
   readonly top: number;
-  /** The point at a share of the way. */
-  readonly pointAt: (share: number) => readonly [x: number, y: number];
+  /** Returns the point at `progress` (0 to 1) along the line. */
+  readonly pointAt: (progress: number) => readonly [x: number, y: number];
 }
 
-const linesOfMessages = ({ xOf }: TimelineSheet, { events }: Story, yOf: Scale): readonly Line[] =>
-  events.flatMap((passage): Line[] => {
+const buildMessageLines = ({ xOf }: TimelineSheet, { events }: Story, timeToY: TimeScale): readonly MessageLine[] =>
+  events.flatMap((passage): MessageLine[] => {
     if (!('sending' in passage)) return [];
     const x = xOf(passage.from);
-    const top = yOf(events.find((event) => event.kind === 'sending' && event.id === passage.sending)?.at);
+    const top = timeToY(events.find((event) => event.kind === 'sending' && event.id === passage.sending)?.at);
     return [
       {
         passage,
         top,
-        pointAt: (share) => [x + share * (xOf(passage.node) - x), top + share * (yOf(passage.at) - top)],
+        pointAt: (progress) => [x + progress * (xOf(passage.node) - x), top + progress * (timeToY(passage.at) - top)],
       },
     ];
   });
 
-const PIECES = 8;
+const SEGMENTS_PER_LINE = 8;
 
-const areasAlong = ({ pointAt }: Line): EventArea[] =>
-  Array.from({ length: PIECES }, (_, piece) => {
-    const [x, top] = pointAt(piece / PIECES);
-    const [nextX, bottom] = pointAt((piece + 1) / PIECES);
+/** Approximates a slanted line with a chain of boxes, which labels then have to avoid. */
+const getAreasAlongLine = ({ pointAt }: MessageLine): EventArea[] =>
+  Array.from({ length: SEGMENTS_PER_LINE }, (_, segment) => {
+    const [x, top] = pointAt(segment / SEGMENTS_PER_LINE);
+    const [nextX, bottom] = pointAt((segment + 1) / SEGMENTS_PER_LINE);
     return { ...createBoxBetween(x, nextX, (bottom - top) / 2 + 2), y: (top + bottom) / 2 };
   });
 
-/** The nearest height at which the boxes cover nothing, looking downwards (1) or upwards (-1). */
-function freeHeight(boxes: readonly EventBox[], y: number, way: 1 | -1, taken: readonly EventArea[]): number {
+/**
+ * Finds the nearest y position at which the boxes overlap nothing, searching down (1) or up (-1). Returns `-Infinity`
+ * if an upward search reaches the top of the canvas.
+ */
+function findFreeY(
+  boxes: readonly EventBox[],
+  y: number,
+  direction: 1 | -1,
+  occupiedAreas: readonly EventArea[],
+): number {
   for (const { left, right, up, down } of boxes) {
-    if (y < up) return way > 0 ? freeHeight(boxes, up, way, taken) : -Infinity;
-    const hit = taken.find(
+    if (y < up) return direction > 0 ? findFreeY(boxes, up, direction, occupiedAreas) : -Infinity;
+    const obstacle = occupiedAreas.find(
       (area) => area.left < right && left < area.right && area.y - area.up < y + down && y - up < area.y + area.down,
     );
-    if (hit) return freeHeight(boxes, hit.y + way * (way > 0 ? hit.down + up + 0.1 : hit.up + down + 0.1), way, taken);
+    if (obstacle)
+      return findFreeY(
+        boxes,
+        obstacle.y + direction * (direction > 0 ? obstacle.down + up + 0.1 : obstacle.up + down + 0.1),
+        direction,
+        occupiedAreas,
+      );
   }
   return y;
 }
 
-/** Tries above and below the line, in each gap that it crosses, and takes the nearest place. */
-function labelAlong(
+/** Tries the label above and below the line, in each gap between lanes that the line crosses, and picks the closest. */
+function placeMessageLabel(
   sheet: TimelineSheet,
-  { passage, pointAt }: Line,
-  taken: readonly EventArea[],
+  { passage, pointAt }: MessageLine,
+  occupiedAreas: readonly EventArea[],
 ): TimelineLabel & EventArea {
-  const gaps = Math.max(1, Math.abs(passage.node - passage.from));
-  const places = Array.from({ length: gaps }, (_, gap) => pointAt((gap + 0.5) / gaps)).flatMap(([x, onLine], gap) => {
-    const words = layOutLabel(sheet, passage.label, { x, span: getFullSpan(sheet), room: sheet.pitch });
-    return ([-1, 1] as const).map((way) => {
-      const y = freeHeight([words], onLine, way, taken);
-      return { words, y, cost: Math.abs(y - onLine) + way + gap };
-    });
-  });
-  const { words, y } = places.reduce((best, other) => (other.cost < best.cost ? other : best));
-  return { ...words, y };
+  const gapCount = Math.max(1, Math.abs(passage.node - passage.from));
+  const candidates = Array.from({ length: gapCount }, (_, gap) => pointAt((gap + 0.5) / gapCount)).flatMap(
+    ([x, lineY], gap) => {
+      const label = layOutLabel(sheet, passage.label, { x, span: getFullSpan(sheet), room: sheet.pitch });
+      return ([-1, 1] as const).map((direction) => {
+        const y = findFreeY([label], lineY, direction, occupiedAreas);
+        // Adding the direction and the gap favours positions above the line and near the sender.
+        return { words: label, y, cost: Math.abs(y - lineY) + direction + gap };
+      });
+    },
+  );
+  const { words: label, y } = candidates.reduce((best, candidate) => (candidate.cost < best.cost ? candidate : best));
+  return { ...label, y };
 }
 
-/** Marks round times, as closely as they can be read. */
-function drawTicks({ sketch, shapes, gutter, width, bottom }: TimelineSheet, { timeAxis }: Story, yOf: Scale): void {
+/** Draws the time axis, with ticks at round times that are as close together as is still legible. */
+function drawTicks(
+  { sketch, shapes, gutter, width, bottom }: TimelineSheet,
+  { timeAxis }: Story,
+  timeToY: TimeScale,
+): void {
   const { unit = 'units', perStep = 1 } = timeAxis ?? {};
-  const least = Math.max((LEAST_TICK_GAP * perStep) / (yOf(1) - yOf(0)), unit === 'units' ? 1 : 0);
-  const power = 10 ** Math.floor(Math.log10(least));
-  const gap = ([1, 2, 5].find((digit) => digit * power >= least) ?? 10) * power;
-  for (let time = 0; yOf(time / perStep) <= bottom() - 2; time += gap) {
-    const y = yOf(time / perStep);
+  const minInterval = Math.max((MIN_TICK_SPACING * perStep) / (timeToY(1) - timeToY(0)), unit === 'units' ? 1 : 0);
+  const powerOfTen = 10 ** Math.floor(Math.log10(minInterval));
+  const interval = ([1, 2, 5].find((digit) => digit * powerOfTen >= minInterval) ?? 10) * powerOfTen;
+  for (let time = 0; timeToY(time / perStep) <= bottom() - 2; time += interval) {
+    const y = timeToY(time / perStep);
     if (y < 7) continue;
     drawTextLines(
       sketch,

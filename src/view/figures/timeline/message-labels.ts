@@ -1,4 +1,4 @@
-/** Labels the buttons of the messages in flight, so that no two read the same. */
+/** Labels the buttons of in-flight messages so that no two are the same. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 import { getDistinctMessageLabel } from '#view/figures/board/chips.ts';
 import { rewordLabel } from '#simulation/puzzles/phrases.ts';
@@ -7,42 +7,50 @@ import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 export interface LabelledMessage {
   readonly message: BoardMessage;
   readonly label: string;
-  /** As much of its route as it takes to tell the message from the others. */
+  /** As much of the route, and the order, as is needed to tell this message from the others. */
   readonly detail: string | undefined;
 }
 
-/** Two names with this many letters in total fit on one line of a button. */
-const SHORT_NAMES = 6;
+/** The sender's and receiver's names fit on one line of a button if they have at most this many characters in total. */
+const MAX_COMBINED_NAME_LENGTH = 6;
 
 export function labelMessages(state: BoardState, timeline: RunTimeline): readonly LabelledMessage[] {
-  const labelled = state.messages.map((message) => {
-    const full = getDistinctMessageLabel([message], state.messages);
-    return { message, label: (full === message.brief && rewordLabel(full, timeline)) || full };
+  const labelledMessages = state.messages.map((message) => {
+    const distinctLabel = getDistinctMessageLabel([message], state.messages);
+    return {
+      message,
+      label: (distinctLabel === message.brief && rewordLabel(distinctLabel, timeline)) || distinctLabel,
+    };
   });
-  return labelled.map(({ message, label }) => {
-    const alike = labelled.filter((other) => other.label === label).map((other) => other.message);
-    const parts = [describeRoute(message, alike, state), describeOrder(message, alike)];
-    return { message, label, detail: parts.filter(Boolean).join(', ') || undefined };
+  return labelledMessages.map(({ message, label }) => {
+    const sameLabelMessages = labelledMessages.filter((entry) => entry.label === label).map((entry) => entry.message);
+    const details = [describeRoute(message, sameLabelMessages, state), describeOrder(message, sameLabelMessages)];
+    return { message, label, detail: details.filter(Boolean).join(', ') || undefined };
   });
 }
 
 /**
- * With two lanes, the route is obvious. With long names, a phone only has room for one end, which is the sender unless that
- * has sent the same to several receivers. `alike` has all messages with this label, including this one.
+ * Describes a message's route, unless there are only two lanes and it's obvious. With long names, a phone only has
+ * space for one end. That's the sender, unless it sent the same message to several receivers. `sameLabelMessages`
+ * includes the message itself.
  */
-function describeRoute({ from, to }: BoardMessage, alike: readonly BoardMessage[], { nodes }: BoardState): string {
+function describeRoute(
+  { from, to }: BoardMessage,
+  sameLabelMessages: readonly BoardMessage[],
+  { nodes }: BoardState,
+): string {
   const sender = nodes[from]?.name ?? '';
   const receiver = nodes[to]?.name ?? '';
-  const hasOtherSender = alike.some((other) => other.from !== from);
-  const hasOtherReceiver = alike.some((other) => other.from === from && other.to !== to);
+  const hasOtherSender = sameLabelMessages.some((message) => message.from !== from);
+  const hasOtherReceiver = sameLabelMessages.some((message) => message.from === from && message.to !== to);
   if (nodes.length <= 2 && !hasOtherSender && !hasOtherReceiver) return '';
-  const isShort = sender.length + receiver.length <= SHORT_NAMES;
-  if (isShort || (hasOtherSender && hasOtherReceiver)) return `${sender} to ${receiver}`;
+  const bothNamesFit = sender.length + receiver.length <= MAX_COMBINED_NAME_LENGTH;
+  if (bothNamesFit || (hasOtherSender && hasOtherReceiver)) return `${sender} to ${receiver}`;
   return hasOtherReceiver ? `to ${receiver}` : `from ${sender}`;
 }
 
-/** Messages that also share their route are numbered. */
-function describeOrder(message: BoardMessage, alike: readonly BoardMessage[]): string {
-  const twins = alike.filter(({ from, to }) => from === message.from && to === message.to);
-  return twins.length > 1 ? `${twins.indexOf(message) + 1} of ${twins.length}` : '';
+/** Numbers the messages that have both the same label and the same route, as in "1 of 2". */
+function describeOrder(message: BoardMessage, sameLabelMessages: readonly BoardMessage[]): string {
+  const duplicates = sameLabelMessages.filter(({ from, to }) => from === message.from && to === message.to);
+  return duplicates.length > 1 ? `${duplicates.indexOf(message) + 1} of ${duplicates.length}` : '';
 }

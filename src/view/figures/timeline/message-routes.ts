@@ -1,73 +1,90 @@
 /**
- * Decides how each message of a run gets from its sender to its receiver. A level arrow is the easiest to read, and is
- * drawn where the message was sent, so it's only used if nothing that matters happens while the message is in flight.
+ * Chooses how each message in a run is drawn:
+ *
+ * - `level`: a horizontal arrow at the point where the message was sent. It's the easiest to read, but it's only used
+ * if nothing relevant happens while the message is in flight.
+ * - `held`: a line that runs down beside the sender's lane and crosses over later.
+ * - `slanted`: a straight line from the send time to the arrival time.
  */
 import type { TransitEvent, StoryEvent } from './story.ts';
 
 export type TimedEvent = StoryEvent & { readonly at: number };
 
-type TimedPassage = TransitEvent & TimedEvent;
+type TimedTransit = TransitEvent & TimedEvent;
 
-/** Takes the events in order of time. The messages of a broadcast end up with a single sending. */
-export function assignMessageRoutes(timed: readonly TimedEvent[], isToScale: boolean): readonly StoryEvent[] {
-  const routed: TimedEvent[] = [];
-  for (const event of timed) {
-    if (event.kind === 'sending' && sendingIn(routed, event.id) >= 0) continue;
-    if (!('sending' in event)) routed.push(event);
-    else if (isToScale || crossesOneOther(event, timed)) routed.push({ ...event, route: 'slanted' });
-    else if (isHeld(event, routed)) routed.push({ ...event, route: 'held' });
-    else routed.splice(placeInBroadcast(event, routed), 0, { ...event, route: 'level' });
+/** Expects the events in time order. The messages of a broadcast are merged into a single `sending` event. */
+export function assignMessageRoutes(events: readonly TimedEvent[], isToScale: boolean): readonly StoryEvent[] {
+  const routedEvents: TimedEvent[] = [];
+  for (const event of events) {
+    if (event.kind === 'sending' && findSendingIndex(routedEvents, event.id) >= 0) continue;
+    if (!('sending' in event)) routedEvents.push(event);
+    else if (isToScale || isCrossingPair(event, events)) routedEvents.push({ ...event, route: 'slanted' });
+    else if (needsHeldRoute(event, routedEvents)) routedEvents.push({ ...event, route: 'held' });
+    else routedEvents.splice(findBroadcastInsertionIndex(event, routedEvents), 0, { ...event, route: 'level' });
   }
-  return routed;
+  return routedEvents;
 }
 
-const sendingIn = (events: readonly StoryEvent[], id: string): number =>
+const findSendingIndex = (events: readonly StoryEvent[], id: string): number =>
   events.findIndex((event) => event.kind === 'sending' && event.id === id);
 
-const FAULTS: ReadonlySet<StoryEvent['kind']> = new Set(['crash', 'pause', 'recovery', 'cut', 'heal']);
+const FAULT_KINDS: ReadonlySet<StoryEvent['kind']> = new Set(['crash', 'pause', 'recovery', 'cut', 'heal']);
 
-function isHeld({ kind, sending, from, node }: TimedPassage, earlier: readonly TimedEvent[]): boolean {
+/**
+ * Whether something relevant happens while the message is in flight, so that a `level` arrow would show the wrong
+ * order.
+ */
+function needsHeldRoute({ kind, sending, from, node }: TimedTransit, earlierEvents: readonly TimedEvent[]): boolean {
   if (kind === 'flight') return false;
-  const [sent, ...meanwhile] = earlier.slice(sendingIn(earlier, sending)) as [TimedEvent, ...TimedEvent[]];
-  const isAt = (event: StoryEvent, lane: number): boolean =>
+  const [sendEvent, ...eventsInBetween] = earlierEvents.slice(findSendingIndex(earlierEvents, sending)) as [
+    TimedEvent,
+    ...TimedEvent[],
+  ];
+  const involvesLane = (event: StoryEvent, lane: number): boolean =>
     ('node' in event && event.node === lane) || ('other' in event && event.other === lane);
-  const overtakes = (other: TransitEvent): boolean => (earlier[sendingIn(earlier, other.sending)]?.at ?? 0) > sent.at;
-  return meanwhile.some((event) => {
-    if (FAULTS.has(event.kind)) return isAt(event, node) || isAt(event, from);
+  const wasSentLater = (transit: TransitEvent): boolean =>
+    (earlierEvents[findSendingIndex(earlierEvents, transit.sending)]?.at ?? 0) > sendEvent.at;
+  return eventsInBetween.some((event) => {
+    if (FAULT_KINDS.has(event.kind)) return involvesLane(event, node) || involvesLane(event, from);
     if (kind === 'loss' || event.kind === 'loss' || event.kind === 'flight') return false;
-    if (event.kind === 'arrival') return event.node === node || (event.node !== from && overtakes(event));
-    return isAt(event, node) || (event.kind !== 'sending' && isAt(event, from) && event.at > sent.at);
+    if (event.kind === 'arrival') return event.node === node || (event.node !== from && wasSentLater(event));
+    return (
+      involvesLane(event, node) || (event.kind !== 'sending' && involvesLane(event, from) && event.at > sendEvent.at)
+    );
   });
 }
 
-/** Those that arrive come first, so that the shared label only says "lost" if all of them are. */
-function placeInBroadcast(passage: TransitEvent, events: readonly StoryEvent[]): number {
+/** Delivered messages are sorted first, so that a broadcast's shared label only says "lost" if all its messages are. */
+function findBroadcastInsertionIndex(transit: TransitEvent, events: readonly StoryEvent[]): number {
   const rank = ({ kind }: TransitEvent): number => ['arrival', 'flight', 'loss'].indexOf(kind);
-  const before = events.filter(
+  const precedingTransits = events.filter(
     (event) =>
       'sending' in event &&
-      event.sending === passage.sending &&
+      event.sending === transit.sending &&
       event.route === 'level' &&
-      rank(event) <= rank(passage),
+      rank(event) <= rank(transit),
   );
-  return sendingIn(events, passage.sending) + 1 + before.length;
+  return findSendingIndex(events, transit.sending) + 1 + precedingTransits.length;
 }
 
-/** Two messages that pass each other between neighbouring lanes, with no third one around, are drawn as an X. */
-function crossesOneOther(passage: TimedPassage, events: readonly TimedEvent[]): boolean {
-  const sentAt = ({ sending }: TransitEvent): number => events[sendingIn(events, sending)]?.at ?? 0;
-  const overlapping = (one: TimedPassage): readonly TimedPassage[] =>
+/** Whether this message and one other cross between adjacent lanes, with no third in flight. They're drawn as an X. */
+function isCrossingPair(transit: TimedTransit, events: readonly TimedEvent[]): boolean {
+  const sentAt = ({ sending }: TransitEvent): number => events[findSendingIndex(events, sending)]?.at ?? 0;
+  const findOverlapping = (subject: TimedTransit): readonly TimedTransit[] =>
     events.filter(
-      (other): other is TimedPassage =>
-        'sending' in other && other !== one && sentAt(one) < other.at && sentAt(other) < one.at,
+      (candidate): candidate is TimedTransit =>
+        'sending' in candidate &&
+        candidate !== subject &&
+        sentAt(subject) < candidate.at &&
+        sentAt(candidate) < subject.at,
     );
-  if (passage.kind !== 'arrival' || Math.abs(passage.from - passage.node) !== 1) return false;
-  const [other, third] = overlapping(passage);
+  if (transit.kind !== 'arrival' || Math.abs(transit.from - transit.node) !== 1) return false;
+  const [second, third] = findOverlapping(transit);
   return (
     !third &&
-    other?.kind === 'arrival' &&
-    other.from === passage.node &&
-    other.node === passage.from &&
-    overlapping(other).length === 1
+    second?.kind === 'arrival' &&
+    second.from === transit.node &&
+    second.node === transit.from &&
+    findOverlapping(second).length === 1
   );
 }

@@ -11,12 +11,14 @@ interface MessageTrayProps {
   readonly buttons: readonly SlottedButton<TrayButton>[];
   readonly rows: number;
   readonly lanes: readonly number[];
+  /** The fault that's waiting for a target, if any. */
   readonly fault: BoardFault | undefined;
+  /** The index of the move that a hint points at. */
   readonly shown: number | undefined;
   readonly onPress: (button: TrayButton) => void;
 }
 
-/** More rows scroll. */
+/** If there are more rows than this, the tray scrolls. */
 export const MAX_VISIBLE_TRAY_ROWS = 4;
 
 const Envelope = (): VNode => (
@@ -25,7 +27,9 @@ const Envelope = (): VNode => (
   </svg>
 );
 
-/** Slots count from the bottom, so that a further row moves no button. */
+/**
+ * The buttons at the bottom of the lanes. Slots are numbered from the bottom, so adding a row doesn't move any button.
+ */
 export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: MessageTrayProps): VNode {
   return (
     <div
@@ -53,7 +57,7 @@ export function MessageTray({ buttons, rows, lanes, fault, shown, onPress }: Mes
             data-shown={shown !== undefined && button.index === shown}
             data-makes={button.index}
             data-off={button.index === undefined}
-            // The app's guard against double taps only loads with the first tap on a page, which may be this one.
+            // Ignore double taps here, because the app's guard only loads on a page's first tap, which may be this one.
             onClick={({ detail }) => detail < 2 && onPress(button)}
           >
             {fault === 'drop' ? '✕ ' : button.kind === 'message' && <Envelope />}

@@ -4,16 +4,19 @@ import { useEffect, useState } from 'preact/hooks';
 import type { TurningPoint } from './describe-story.ts';
 import styles from './timeline.module.css';
 
-interface MarkerProps {
+interface ScrollMarkersProps {
   readonly markers: RefObject<HTMLElement | null>;
   readonly turningPoints: readonly TurningPoint[];
 }
 
-/** Invisible markers for the top of the canvas and for each turning point. They must be the last child of the past. */
-export function ScrollMarkers({ markers, turningPoints }: MarkerProps) {
+/**
+ * Invisible markers at the top of the canvas and at each turning point. This must be the last child of the timeline's
+ * scroll container.
+ */
+export function ScrollMarkers({ markers, turningPoints }: ScrollMarkersProps) {
   return (
     <span class={styles.markers} ref={markers}>
-      {markerHeights(turningPoints).map((y, index) => (
+      {getMarkerYs(turningPoints).map((y, index) => (
         <span key={index} style={{ '--y': `${y}` }} />
       ))}
     </span>
@@ -21,45 +24,45 @@ export function ScrollMarkers({ markers, turningPoints }: MarkerProps) {
 }
 
 /**
- * Covers the top edge of the past while its beginning is out of view. It only names a turning point that has scrolled
- * away too, because it would otherwise stand above events that came before it.
+ * Overlays the top edge of the scroll container while the start of the story is out of view. It only names a turning
+ * point that has also scrolled out of view, because the name would otherwise appear above earlier events.
  */
-export function MoreAboveHint({ markers, turningPoints }: MarkerProps) {
-  const scrolledAway = useScrolledAway(markers, markerHeights(turningPoints));
-  const latest = turningPoints.findLast(({ y }) => scrolledAway.includes(y));
+export function MoreAboveHint({ markers, turningPoints }: ScrollMarkersProps) {
+  const hiddenYs = useYsAboveView(markers, getMarkerYs(turningPoints));
+  const latestHiddenPoint = turningPoints.findLast(({ y }) => hiddenYs.includes(y));
   return (
-    scrolledAway.length > 0 && (
+    hiddenYs.length > 0 && (
       <small class={styles.more} aria-hidden="true">
-        ↑ {latest ? <b>{latest.words}</b> : 'scroll for earlier moves'}
+        ↑ {latestHiddenPoint ? <b>{latestHiddenPoint.words}</b> : 'scroll for earlier moves'}
       </small>
     )
   );
 }
 
-const markerHeights = (turningPoints: readonly TurningPoint[]): readonly number[] => [
+const getMarkerYs = (turningPoints: readonly TurningPoint[]): readonly number[] => [
   0,
   ...turningPoints.map(({ y }) => y),
 ];
 
-/** The margin reaches far below the past, so that only a marker above it counts as out of view. */
+/** The huge bottom margin means that only markers above the scroll container count as out of view. */
 const ROOT_MARGIN = '4px 4px 100000px';
 
-/** Those of the `heights` whose markers are above the visible part of the past. */
-function useScrolledAway(markers: MarkerProps['markers'], heights: readonly number[]): readonly number[] {
-  const [scrolledAway, setScrolledAway] = useState<readonly number[]>([]);
+/** Returns the entries of `markerYs` whose markers have scrolled out of the top of the container. */
+function useYsAboveView(markers: ScrollMarkersProps['markers'], markerYs: readonly number[]): readonly number[] {
+  const [hiddenYs, setHiddenYs] = useState<readonly number[]>([]);
   useEffect(() => {
     if (!markers.current) return undefined;
     const elements = [...markers.current.children];
-    const isAbove = new Map<Element | undefined, boolean>();
+    const isAboveByElement = new Map<Element | undefined, boolean>();
     const observer = new IntersectionObserver(
       (entries) => {
-        for (const { target, isIntersecting } of entries) isAbove.set(target, !isIntersecting);
-        setScrolledAway(heights.filter((_, index) => isAbove.get(elements[index])));
+        for (const { target, isIntersecting } of entries) isAboveByElement.set(target, !isIntersecting);
+        setHiddenYs(markerYs.filter((_, index) => isAboveByElement.get(elements[index])));
       },
       { root: markers.current.parentElement, rootMargin: ROOT_MARGIN },
     );
     for (const element of elements) observer.observe(element);
     return () => observer.disconnect();
-  }, [heights.join()]);
-  return scrolledAway;
+  }, [markerYs.join()]);
+  return hiddenYs;
 }

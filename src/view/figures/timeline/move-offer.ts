@@ -1,7 +1,7 @@
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { BoardState, ForbiddenMove } from '#simulation/simulator/board.ts';
 
-/** A position, and what can and can't be done in it. A named action is a move whose handle is on the board. */
+/** A position with its allowed and forbidden moves. A "named action" is a move whose handle has `on: 'board'`. */
 export interface MoveOffer {
   readonly state: BoardState;
   readonly moves: readonly BoardMove[];
@@ -9,17 +9,17 @@ export interface MoveOffer {
 }
 
 export interface BoardButton {
-  /** It stays the same from one position to the next, unlike the index of a move. */
+  /** Stable from one position to the next, unlike the move's index. */
   readonly key: string;
   readonly label: string;
   readonly detail?: string | undefined;
-  /** The move that a tap makes, if there is one. */
+  /** The index of the move that a tap makes, if any. */
   readonly index?: number | undefined;
-  /** What a tap says if it makes no move. */
+  /** The explanation to show if a tap doesn't make a move. */
   readonly refusal?: string | undefined;
 }
 
-/** The controls in one sentence. */
+/** Returns one sentence that explains the controls. */
 export function getTapHint({ state, moves }: MoveOffer): string {
   if (state.comparesLogs) return 'Tap a server to see its moves.';
   if (state.distances) return 'Tap a site to put the leader there.';
@@ -28,5 +28,5 @@ export function getTapHint({ state, moves }: MoveOffer): string {
   return `Tap a message to deliver it${hasActions ? ', or tap an action' : ''}.`;
 }
 
-/** A button that screen readers can't see must not take the focus. */
+/** A `mousedown` handler for buttons that are hidden from screen readers, which mustn't take the focus. */
 export const preventFocusChange = (event: Event): void => event.preventDefault();

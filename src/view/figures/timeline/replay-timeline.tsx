@@ -9,16 +9,17 @@ import { Timeline, type TimelineProps } from './timeline.tsx';
 export interface ReplayTimelineProps extends Omit<TimelineProps, 'story'> {
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
+  /** The course's options for what the timeline shows and how it's worded. */
   readonly telling: TimelineOptions;
-  /** Present once the run is over. */
+  /** Only set once the run is over. */
   readonly ending?: StoryEnding | undefined;
 }
 
-/** A run that can only be looked at. It is drawn anew when its replay changes. */
-export function ReplayTimeline({ game, replay, telling, ending, ...frame }: ReplayTimelineProps) {
+/** A read-only timeline of a run. The story is only rebuilt when `replay` changes. */
+export function ReplayTimeline({ game, replay, telling, ending, ...timelineProps }: ReplayTimelineProps) {
   const story = useMemo(() => {
-    const whole = buildStory(game, replay, telling);
-    return ending ? applyStoryEnding(whole, ending, telling) : addReceiversToLabels(whole);
+    const fullStory = buildStory(game, replay, telling);
+    return ending ? applyStoryEnding(fullStory, ending, telling) : addReceiversToLabels(fullStory);
   }, [replay]);
-  return <Timeline story={story} {...frame} />;
+  return <Timeline story={story} {...timelineProps} />;
 }

@@ -1,4 +1,4 @@
-/** Turns a run, whose events have times, into a story. The event at index `i` of the run becomes move `i + 1`. */
+/** Converts a run with timed events to a story. The run's event at index `i` becomes move `i + 1`. */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { assignMessageRoutes, type TimedEvent } from './message-routes.ts';
 import type { Story } from './story.ts';
@@ -13,25 +13,31 @@ export interface Spot {
 type Interval = Extract<RunEvent, { until: number }>;
 type Message = Extract<RunEvent, { kind: 'message' }>;
 
-/** A run doesn't say why a node goes down, so these words also have to fit a planned shutdown and a restore. */
-const STATUS = {
+/** A run doesn't say why a node goes down, so these labels also have to suit a planned shutdown or a restore. */
+const STATUS_EVENTS = {
   crash: { kind: 'crash', label: 'down' },
   restart: { kind: 'recovery', label: 'up again' },
   pause: { kind: 'pause', label: 'paused' },
   resume: { kind: 'recovery', label: 'continues' },
 } as const;
 
-/** The story of the first `known` events. Later ones only decide which messages are still in flight. */
-export function runToStory(whole: Run, known = whole.events.length, spots: readonly Spot[] = []): Story {
-  const now = known < whole.events.length ? (whole.events[known - 1]?.at ?? 0) : Infinity;
-  const run = { ...whole, events: knownEvents(whole, known, now) };
-  const ranked = [
-    ...run.events.flatMap((event, index) => eventsOf(event, index + 1, run, now)),
-    ...spots.map(({ id, node, at }): TimedEvent => ({ kind: 'spot', move: 0, at, node: laneOf(run, node), label: id })),
-  ].map((event) => ({ event, rank: rankOf(event, run) }));
-  const events = ranked
-    .toSorted((one, other) => one.event.at - other.event.at || one.rank - other.rank)
-    .map(({ event }) => event);
+/**
+ * Builds the story of the first `visibleCount` events. Later events only determine which messages are still in flight.
+ */
+export function runToStory(fullRun: Run, visibleCount = fullRun.events.length, spots: readonly Spot[] = []): Story {
+  const now = visibleCount < fullRun.events.length ? (fullRun.events[visibleCount - 1]?.at ?? 0) : Infinity;
+  const run = { ...fullRun, events: getVisibleEvents(fullRun, visibleCount, now) };
+  const rankedEvents = [
+    ...run.events.flatMap((event, index) => toStoryEvents(event, index + 1, run, now)),
+    ...spots.map(({ id, node, at }): TimedEvent => ({
+      kind: 'spot',
+      move: 0,
+      at,
+      node: getLaneIndex(run, node),
+      label: id,
+    })),
+  ].map((event) => ({ event, rank: getTieBreakRank(event, run) }));
+  const events = rankedEvents.toSorted((a, b) => a.event.at - b.event.at || a.rank - b.rank).map(({ event }) => event);
   return {
     names: run.nodes.map(({ name }) => name),
     lanes: run.nodes.map((_, lane) => lane),
@@ -41,90 +47,96 @@ export function runToStory(whole: Run, known = whole.events.length, spots: reado
   };
 }
 
-/** A message is still in flight if something hidden comes before its arrival, because that may change its effect. */
-function knownEvents({ events }: Run, known: number, now: number): RunEvent[] {
-  const shown = events.slice(0, known);
-  const hidden = events.slice(known);
-  const open = shown.filter((event): event is Interval => 'until' in event && event.until > now);
-  return shown.map((message) => {
+/**
+ * Marks a message as still in flight if a hidden event comes before its arrival, because that may change its effect.
+ */
+function getVisibleEvents({ events }: Run, visibleCount: number, now: number): RunEvent[] {
+  const visibleEvents = events.slice(0, visibleCount);
+  const hiddenEvents = events.slice(visibleCount);
+  const openIntervals = visibleEvents.filter((event): event is Interval => 'until' in event && event.until > now);
+  return visibleEvents.map((message) => {
     if (message.kind !== 'message' || message.isLost) return message;
     const isUnderWay =
-      hidden.some((event) => startsBefore(event, message)) || open.some((event) => endsBefore(event, message));
+      hiddenEvents.some((event) => startsBeforeArrival(event, message)) ||
+      openIntervals.some((event) => endsBeforeArrival(event, message));
     return isUnderWay ? { ...message, isUnderWay } : message;
   });
 }
 
-const startsBefore = ({ kind, at }: RunEvent, { arrives }: Message): boolean =>
+const startsBeforeArrival = ({ kind, at }: RunEvent, { arrives }: Message): boolean =>
   kind === 'restart' || kind === 'resume' ? at <= arrives : at < arrives;
 
-const endsBefore = (interval: Interval, { to, arrives }: Message): boolean =>
+const endsBeforeArrival = (interval: Interval, { to, arrives }: Message): boolean =>
   interval.kind === 'cut'
     ? interval.between.includes(to) && interval.until <= arrives
     : interval.node === to && interval.until < arrives;
 
-const laneOf = ({ nodes }: Run, id: string): number => nodes.findIndex((node) => node.id === id);
+const getLaneIndex = ({ nodes }: Run, id: string): number => nodes.findIndex((node) => node.id === id);
 
-/** The order within one instant: what lets a message in, the message, and then its effects. An operation starts before its request. */
-function rankOf(event: TimedEvent, run: Run): number {
+/**
+ * Orders events that happen at the same time, lowest rank first: a recovery or heal that lets a message through, then
+ * the message's arrival, then its effects. An operation starts before its request is sent.
+ */
+function getTieBreakRank(event: TimedEvent, run: Run): number {
   const { events } = run;
   const { kind, move, at } = event;
-  if (kind === 'recovery' || kind === 'heal') return events.some((other) => isFaultAt(other, at)) ? move : -2;
+  if (kind === 'recovery' || kind === 'heal') return events.some((runEvent) => isFaultAt(runEvent, at)) ? move : -2;
   if ('sending' in event) return -1;
   if (kind === 'spot') return events.length + 2;
-  const firstSending =
-    events.findIndex((other) => other.kind === 'message' && other.at === at) + 1 || events.length + 1;
-  if (kind === 'end') return isHistory(run) ? 0 : firstSending - 0.25;
-  return event.kind === 'fact' && event.lasts ? Math.min(move, firstSending - 0.5) : move;
+  const firstSendingMove =
+    events.findIndex((runEvent) => runEvent.kind === 'message' && runEvent.at === at) + 1 || events.length + 1;
+  if (kind === 'end') return isOperationHistory(run) ? 0 : firstSendingMove - 0.25;
+  return event.kind === 'fact' && event.lasts ? Math.min(move, firstSendingMove - 0.5) : move;
 }
 
 const isFaultAt = ({ kind, at }: RunEvent, time: number): boolean =>
   at === time && ['crash', 'pause', 'cut'].includes(kind);
 
-function eventsOf(event: RunEvent, move: number, run: Run, now: number): readonly TimedEvent[] {
+function toStoryEvents(event: RunEvent, move: number, run: Run, now: number): readonly TimedEvent[] {
   const { at } = event;
-  if (event.kind === 'message') return messageEvents(event, move, run);
+  if (event.kind === 'message') return toMessageEvents(event, move, run);
   if (event.kind === 'cut') {
-    const link = { move, node: laneOf(run, event.between[0]), other: laneOf(run, event.between[1]) };
+    const link = { move, node: getLaneIndex(run, event.between[0]), other: getLaneIndex(run, event.between[1]) };
     const cut: TimedEvent = { ...link, kind: 'cut', at, label: 'link cut' };
     return hasEnded(event, run, now)
       ? [cut, { ...link, kind: 'heal', at: event.until, label: 'link restored' }]
       : [cut];
   }
-  const own = { move, at, node: laneOf(run, event.node) };
-  if (event.kind === 'clock') return [{ ...own, kind: 'tick', label: `clock: ${event.shows}` }];
+  const commonFields = { move, at, node: getLaneIndex(run, event.node) };
+  if (event.kind === 'clock') return [{ ...commonFields, kind: 'tick', label: `clock: ${event.shows}` }];
   if (event.kind === 'span') {
     const { label, isInCharge, until } = event;
-    const bar = isInCharge === false ? 'line' : 'bar';
+    const barStyle = isInCharge === false ? 'line' : 'bar';
     const start: TimedEvent = {
-      ...own,
+      ...commonFields,
       kind: 'fact',
       label,
       hasCrown: isInCharge === true,
-      lasts: isHistory(run) ? 'box' : bar,
+      lasts: isOperationHistory(run) ? 'box' : barStyle,
     };
-    return hasEnded(event, run, now) ? [start, { ...own, kind: 'end', at: until, label: '' }] : [start];
+    return hasEnded(event, run, now) ? [start, { ...commonFields, kind: 'end', at: until, label: '' }] : [start];
   }
-  if (event.kind !== 'local') return [{ ...own, ...STATUS[event.kind] }];
+  if (event.kind !== 'local') return [{ ...commonFields, ...STATUS_EVENTS[event.kind] }];
   const { label, tone = 'plain', cells } = event;
-  return [{ ...own, kind: 'fact', label, hasCrown: false, cells, ...(tone !== 'plain' && { tone }) }];
+  return [{ ...commonFields, kind: 'fact', label, hasCrown: false, cells, ...(tone !== 'plain' && { tone }) }];
 }
 
-function messageEvents(message: Message, move: number, run: Run): readonly TimedEvent[] {
+function toMessageEvents(message: Message, move: number, run: Run): readonly TimedEvent[] {
   const { at, arrives, label, isLost, isUnderWay } = message;
-  const from = laneOf(run, message.from);
-  const node = laneOf(run, message.to);
+  const from = getLaneIndex(run, message.from);
+  const node = getLaneIndex(run, message.to);
   const id = `${at} ${from} ${label}`;
-  const fate = isUnderWay ? 'flight' : 'arrival';
+  const kindUnlessLost = isUnderWay ? 'flight' : 'arrival';
   return [
     { kind: 'sending', move, at, node: from, id, label, waiting: [] },
-    { kind: isLost ? 'loss' : fate, move, at: arrives, node, from, sending: id, label },
+    { kind: isLost ? 'loss' : kindUnlessLost, move, at: arrives, node, from, sending: id, label },
   ];
 }
 
-/** Every interval has an `until`, even one that outlasts its run. So it has only ended if the run goes on that long. */
+/** Every interval has an `until`, even if it outlasts the run, so it has only ended if the run continues that long. */
 function hasEnded({ kind, until }: Interval, run: Run, now: number): boolean {
   if (until > now) return false;
-  if (kind === 'span' && (isHistory(run) || run.timeAxis)) return true;
+  if (kind === 'span' && (isOperationHistory(run) || run.timeAxis)) return true;
   return run.events.some((event) => {
     if ('until' in event && event.until > until) return true;
     const time = event.kind === 'message' && !event.isUnderWay ? event.arrives : event.at;
@@ -132,11 +144,18 @@ function hasEnded({ kind, until }: Interval, run: Run, now: number): boolean {
   });
 }
 
-/** Whether the run has no messages, and nothing else happens on a lane during an operation. These are then drawn as boxes. */
-const isHistory = ({ events }: Run): boolean =>
-  events.every((one) => {
-    if (one.kind !== 'span') return one.kind === 'local';
-    const isInside = (other: RunEvent): boolean =>
-      other !== one && 'node' in other && other.node === one.node && one.at <= other.at && other.at < one.until;
-    return one.isInCharge === undefined && !events.some(isInside);
+/**
+ * Whether the run is a plain history of operations: it has no messages, and nothing else happens on a lane during an
+ * operation. The operations are then drawn as boxes.
+ */
+const isOperationHistory = ({ events }: Run): boolean =>
+  events.every((event) => {
+    if (event.kind !== 'span') return event.kind === 'local';
+    const isInside = (candidate: RunEvent): boolean =>
+      candidate !== event &&
+      'node' in candidate &&
+      candidate.node === event.node &&
+      event.at <= candidate.at &&
+      candidate.at < event.until;
+    return event.isInCharge === undefined && !events.some(isInside);
   });

@@ -1,23 +1,23 @@
 export type SlottedButton<Button> = Button & { readonly slot: number };
 
 /**
- * Keeps buttons from moving. Each keeps the slot that it had among the `earlier` ones, and a new one takes the first that
- * is free in its group.
+ * Assigns slots so that buttons don't move between renders. Each button keeps its slot from `previousButtons`, and a
+ * new button takes the first free slot in its group.
  */
 export function assignButtonSlots<Button extends { readonly key: string; readonly group?: number }>(
   buttons: readonly Button[],
-  earlier: readonly SlottedButton<Pick<Button, 'key'>>[],
+  previousButtons: readonly SlottedButton<Pick<Button, 'key'>>[],
 ): readonly SlottedButton<Button>[] {
-  const slots = new Map<string, number>(earlier.map(({ key, slot }) => [key, slot]));
+  const slotByKey = new Map<string, number>(previousButtons.map(({ key, slot }) => [key, slot]));
   return buttons.map((button) => {
-    const neighbours = buttons.filter((other) => other !== button && other.group === button.group);
-    const taken = new Set(neighbours.map(({ key }) => slots.get(key)));
-    let slot = slots.get(button.key) ?? 0;
-    while (taken.has(slot)) slot++;
-    slots.set(button.key, slot);
+    const neighbours = buttons.filter((candidate) => candidate !== button && candidate.group === button.group);
+    const takenSlots = new Set(neighbours.map(({ key }) => slotByKey.get(key)));
+    let slot = slotByKey.get(button.key) ?? 0;
+    while (takenSlots.has(slot)) slot++;
+    slotByKey.set(button.key, slot);
     return { ...button, slot };
   });
 }
 
-export const countSlotRows = (buttons: readonly SlottedButton<object>[], across: number): number =>
-  Math.max(0, ...buttons.map(({ slot }) => 1 + Math.floor(slot / across)));
+export const countSlotRows = (buttons: readonly SlottedButton<object>[], columns: number): number =>
+  Math.max(0, ...buttons.map(({ slot }) => 1 + Math.floor(slot / columns)));

@@ -5,36 +5,37 @@ import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { buildStripLines, type StripLine, type StripConfig } from './strip-lines.ts';
 import styles from './timeline-board.module.css';
 
-interface PresentProps {
+interface StateStripProps {
   readonly state: BoardState;
+  /** The state one move earlier, which is used to highlight changes. */
   readonly before?: BoardState | undefined;
   readonly lanes: readonly number[];
-  /** The strip is as tall as the `longestFacts` need, so that the messages above it don't move. */
+  /** The strip reserves enough height for `longestFacts`, so that the messages above it don't move. */
   readonly setting: StripConfig & { readonly longestFacts?: readonly (readonly string[])[] };
 }
 
-/** The strip below the lanes, which says what each machine holds now. A screen reader gets all its facts. */
-export function StateStrip({ state, before, lanes, setting }: PresentProps): VNode {
+/** The strip below the lanes that shows each machine's current state. Screen readers get all of the machine's facts. */
+export function StateStrip({ state, before, lanes, setting }: StateStripProps): VNode {
   return (
     <div class={styles.present} role="group" aria-label="Now">
-      {lanes.map((self) => {
-        const node = state.nodes[self] as BoardNode;
-        const view = buildNodeView(node, before?.nodes[self]);
+      {lanes.map((nodeIndex) => {
+        const node = state.nodes[nodeIndex] as BoardNode;
+        const view = buildNodeView(node, before?.nodes[nodeIndex]);
         return (
-          <div key={self} data-machine={self} data-name={node.name} data-status={node.status}>
+          <div key={nodeIndex} data-machine={nodeIndex} data-name={node.name} data-status={node.status}>
             <p class="hidden-text">
               {describeNodeView(view)} {describeLongRow(view)}{' '}
               {node.timing !== undefined && `Its request ${node.timing}.`}
             </p>
             <strong aria-hidden="true">{node.name}</strong>
             <div aria-hidden="true">
-              {buildStripLines(node, before?.nodes[self], setting).map(({ text, kind, isNew }, index) => (
+              {buildStripLines(node, before?.nodes[nodeIndex], setting).map(({ text, kind, isNew }, index) => (
                 <p key={index} data-tag={kind} data-new={isNew}>
                   {text}
                 </p>
               ))}
             </div>
-            {setting.longestFacts?.[self]?.map((text) => (
+            {setting.longestFacts?.[nodeIndex]?.map((text) => (
               <i key={text} aria-hidden="true" data-room={text} />
             ))}
           </div>
@@ -44,12 +45,12 @@ export function StateStrip({ state, before, lanes, setting }: PresentProps): VNo
   );
 }
 
-/** The same for more machines than fit side by side. Those that are in the same state share a row. */
-export function StateStripRows({ state, before, lanes, setting }: PresentProps): VNode {
-  const linesOf = (self: number): readonly StripLine[] =>
-    buildStripLines(state.nodes[self] as BoardNode, before?.nodes[self], setting);
-  const rows = groupBy(lanes, (self) =>
-    linesOf(self)
+/** A variant of `StateStrip` for when the machines don't fit side by side. Machines in the same state share a row. */
+export function StateStripRows({ state, before, lanes, setting }: StateStripProps): VNode {
+  const getLines = (nodeIndex: number): readonly StripLine[] =>
+    buildStripLines(state.nodes[nodeIndex] as BoardNode, before?.nodes[nodeIndex], setting);
+  const rows = groupBy(lanes, (nodeIndex) =>
+    getLines(nodeIndex)
       .map(({ text }) => text)
       .join(),
   );
@@ -59,11 +60,11 @@ export function StateStripRows({ state, before, lanes, setting }: PresentProps):
         ([key, machines]) =>
           key && (
             <p key={key}>
-              <strong>{machines.map((self) => state.nodes[self]?.name).join(', ')}</strong>{' '}
-              {linesOf(machines[0] as number).map(({ text, kind }, index, lines) => (
+              <strong>{machines.map((nodeIndex) => state.nodes[nodeIndex]?.name).join(', ')}</strong>{' '}
+              {getLines(machines[0] as number).map(({ text, kind }, index, lines) => (
                 <Fragment key={index}>
                   {index > 0 && (lines[index - 1]?.kind === 'heading' ? ' ' : ' · ')}
-                  <span data-tag={kind} data-new={machines.some((self) => linesOf(self)[index]?.isNew)}>
+                  <span data-tag={kind} data-new={machines.some((nodeIndex) => getLines(nodeIndex)[index]?.isNew)}>
                     {text}
                   </span>
                 </Fragment>

@@ -1,4 +1,4 @@
-/** Works out what the board of a lesson shows. */
+/** Builds the config and the story for the timeline board in a lesson step. */
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { replayStepMoves, buildStepBoard, type StepPlay } from '#view/figures/play/step-play.ts';
@@ -11,8 +11,8 @@ import { listHandleFaults } from './faults.ts';
 import { buildStory, filterWaitingMessages, addReceiversToLabels, type Story, type StoryEvent } from './story.ts';
 import { buildTimelineBoardConfig, type TimelineBoardConfig } from './board-config.ts';
 
-/** A node lists its most important facts first. */
-const MAIN_FACTS = 2;
+/** A node lists its most important facts first, so only this many are checked for changes. */
+const MAIN_FACT_COUNT = 2;
 
 export interface TimelineStepPlay extends StepPlay {
   readonly setting: TimelineBoardConfig;
@@ -25,71 +25,85 @@ export function buildStepBoardConfig(play: StepPlay): TimelineBoardConfig {
   const handles = states.flatMap((state) => game.system.moves(state).flatMap((move) => game.handles(state, move)));
   return buildTimelineBoardConfig(
     {
-      telling: { ...ask.timeline, hides: hiddenIn(game, ask, states) },
+      telling: { ...ask.timeline, hides: getHiddenFacts(game, ask, states) },
       showsDisk: handles.some((handle) => handle.on === 'node' && handle.kind === 'restart'),
       actions: [],
       faults: listHandleFaults(handles),
     },
-    solution.map((_, made) => buildStepBoard(play, solution.slice(0, made))),
+    solution.map((_, moveCount) => buildStepBoard(play, solution.slice(0, moveCount))),
   );
 }
 
-/** The story after the reader has `made` these moves. Only the messages that are on the board `state` wait in it. */
-export function buildStepStory(play: TimelineStepPlay, made: MovePath, state: BoardState): Story {
+/**
+ * Builds the story after the learner's moves. Only messages on the board (`state`) and `missed` messages are drawn as
+ * in flight.
+ */
+export function buildStepStory(play: TimelineStepPlay, learnerMoves: MovePath, state: BoardState): Story {
   const { game, start, setting, isGoal } = play;
   const { telling } = setting;
-  const replay = replayStepMoves(play, made);
-  const whole = buildStory(game, replay, telling);
-  // An opening loses messages to clear the board, which is no part of what the step tells.
-  const events = whole.events.filter(
+  const replay = replayStepMoves(play, learnerMoves);
+  const fullStory = buildStory(game, replay, telling);
+  // The opening moves drop messages to clear the board. Those losses aren't part of the lesson, so hide them.
+  const events = fullStory.events.filter(
     (event) => event.kind !== 'loss' || event.move > start.length || isMissedMessage(event, telling),
   );
   if (!isGoal(replay.states.at(-1))) {
-    const shown = events.map((event) =>
+    const visibleEvents = events.map((event) =>
       isMissedMessage(event, telling) ? event : filterWaitingMessages(event, state),
     );
-    const all = game.board(replay.states.at(-1));
+    const fullBoard = game.board(replay.states.at(-1));
     return {
-      ...whole,
-      events: addReceiversToLabels({ ...whole, events: shown }).events.map((event) => withReason(event, state, all)),
+      ...fullStory,
+      events: addReceiversToLabels({ ...fullStory, events: visibleEvents }).events.map((event) =>
+        addUnavailableReason(event, state, fullBoard),
+      ),
     };
   }
-  const stressed = events.map((event): StoryEvent =>
-    event.kind === 'fact' && event.move === whole.moves.length ? { ...event, tone: 'strong' } : event,
+  const highlightedEvents = events.map((event): StoryEvent =>
+    event.kind === 'fact' && event.move === fullStory.moves.length ? { ...event, tone: 'strong' } : event,
   );
   return applyStoryEnding(
-    { ...whole, events: stressed },
+    { ...fullStory, events: highlightedEvents },
     { state: { ...state, messages: [] }, marks: { pieces: [], meaning: 'safe' } },
     telling,
   );
 }
 
-/** A message that is drawn as waiting says why it has no button. */
-function withReason(event: StoryEvent, offered: BoardState, all: BoardState): StoryEvent {
+/** If an in-flight message has no button, adds the reason to its label. */
+function addUnavailableReason(event: StoryEvent, visibleBoard: BoardState, fullBoard: BoardState): StoryEvent {
   if (event.kind !== 'sending' || event.waiting.length === 0) return event;
-  const ownOn = ({ messages }: BoardState) =>
-    messages.filter(({ key }) => event.waiting.some((own) => own.key === key));
-  if (ownOn(offered).length > 0) return event;
-  const reason = ownOn(all).every(({ isIdle }) => isIdle) ? 'no longer matters' : 'held back';
+  const findMessagesOn = ({ messages }: BoardState) =>
+    messages.filter(({ key }) => event.waiting.some((message) => message.key === key));
+  if (findMessagesOn(visibleBoard).length > 0) return event;
+  const reason = findMessagesOn(fullBoard).every(({ isIdle }) => isIdle) ? 'no longer matters' : 'held back';
   return { ...event, label: `${event.label} (${reason})` };
 }
 
-function hiddenIn(game: Game, { shows, hides }: StepActionOf<'move'>, states: readonly unknown[]): HiddenFacts {
+/**
+ * Uses the step's `shows` or `hides` if it has one. Otherwise, hides everything except the facts that the solution
+ * changes, or except the roles if it changes none.
+ */
+function getHiddenFacts(game: Game, { shows, hides }: StepActionOf<'move'>, states: readonly unknown[]): HiddenFacts {
   if (shows) return { allBut: shows };
   if (hides) return hides;
-  const first = game.board(states[0]).nodes;
-  const changed = game.board(states.at(-1)).nodes.flatMap((node, self) => changedFacts(first[self] ?? node, node));
-  return { allBut: changed.length > 0 ? changed : [ROLE_FACT] };
+  const initialNodes = game.board(states[0]).nodes;
+  const changedNames = game
+    .board(states.at(-1))
+    .nodes.flatMap((node, nodeIndex) => listChangedFactNames(initialNodes[nodeIndex] ?? node, node));
+  return { allBut: changedNames.length > 0 ? changedNames : [ROLE_FACT] };
 }
 
-function changedFacts(before: BoardNode, after: BoardNode): readonly string[] {
+function listChangedFactNames(before: BoardNode, after: BoardNode): readonly string[] {
   const { facts = [], row } = after.summary;
-  const changed = facts
-    .slice(0, MAIN_FACTS)
-    .filter(({ name, value }) => !before.summary.facts?.some((old) => old.name === name && old.value === value));
+  const changedMainFacts = facts
+    .slice(0, MAIN_FACT_COUNT)
+    .filter(
+      ({ name, value }) =>
+        !before.summary.facts?.some((previous) => previous.name === name && previous.value === value),
+    );
   return [
     ...(before.clock === after.clock ? [] : [CLOCK_FACT]),
-    ...changed.map(({ name, heading = name }) => heading),
+    ...changedMainFacts.map(({ name, heading = name }) => heading),
     ...(row && JSON.stringify(row.cells) !== JSON.stringify(before.summary.row?.cells ?? []) ? [row.name] : []),
   ];
 }

@@ -1,6 +1,6 @@
 /**
- * Draws a story that has been laid out. Every tap changes it, so it needs far fewer elements than `SceneCanvas` would use:
- * all wires of one kind are a single path, and a label keeps its element when it moves.
+ * Draws a story's layout. Every tap changes the story, so this uses far fewer DOM elements than `SceneCanvas` would:
+ * all wires of one kind share a single path, and a label keeps its element when it moves.
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { groupBy } from '#base/group-by.ts';
@@ -8,7 +8,7 @@ import type { Point } from '#content/figures/drawing.ts';
 import type { Scene } from '#content/figures/scene.ts';
 import { PILL_LINE_HEIGHT } from '#view/figures/pictures/pill-size.ts';
 import { BarShape, NoteShape } from '#view/figures/pictures/scene-shapes.tsx';
-import sceneCss from '#view/figures/pictures/scene.module.css';
+import sceneStyles from '#view/figures/pictures/scene.module.css';
 import { svgCanvasClass as canvasClass } from '#view/ui/drawing/canvas.ts';
 import { Cross, NodeShape } from '#view/ui/drawing/shapes.tsx';
 import { envelopePath } from './envelope.ts';
@@ -18,9 +18,9 @@ import styles from './timeline.module.css';
 
 interface StoryCanvasProps {
   readonly layout: StoryLayout;
-  /** Drawn below everything else. */
+  /** Drawn behind the story's events. */
   readonly background?: ComponentChildren;
-  /** Drawn above everything else. */
+  /** Drawn on top of everything else. */
   readonly children?: ComponentChildren;
 }
 
@@ -30,22 +30,24 @@ export function StoryCanvas({
   children,
 }: StoryCanvasProps): VNode {
   const { meaning, wires = [], bars = [], nodes = [], crosses = [], notes = [] } = scene;
-  const kinds = groupBy(wires, ({ state, tone }) => `${state} ${tone}`);
-  const seen = new Map<string, number>();
-  const keyOf = (text: string): string => `${text} ${seen.set(text, (seen.get(text) ?? 0) + 1).get(text)}`;
+  const wiresByKind = groupBy(wires, ({ state, tone }) => `${state} ${tone}`);
+  const countByText = new Map<string, number>();
+  // A label's key is its text plus an occurrence number, so the key stays the same when the label moves.
+  const nextNoteKey = (text: string): string =>
+    `${text} ${countByText.set(text, (countByText.get(text) ?? 0) + 1).get(text)}`;
   return (
-    <div class={`${sceneCss.scene} ${styles.story}`}>
+    <div class={`${sceneStyles.scene} ${styles.story}`}>
       <svg class={canvasClass} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={meaning}>
         {bars.map((bar, index) => bar.tone === 'frame' && <BarShape key={index} {...bar} />)}
         {background}
         {shapes.map((shape, index) => !shape.lines && <Rectangle key={index} {...shape} />)}
-        {[...kinds].map(([kind, all]) => (
+        {[...wiresByKind].map(([kind, group]) => (
           <path
             key={kind}
             class={styles.wires}
-            data-state={all[0]?.state}
-            data-tone={all[0]?.tone}
-            d={all.map(lineOf).join('')}
+            data-state={group[0]?.state}
+            data-tone={group[0]?.tone}
+            d={group.map(toWirePath).join('')}
           />
         ))}
         {bars.map((bar, index) => bar.tone !== 'frame' && <BarShape key={index} {...bar} />)}
@@ -58,7 +60,7 @@ export function StoryCanvas({
         ))}
         {shapes.map((shape, index) => shape.lines && <Rectangle key={index} {...shape} />)}
         {notes.map((note) => (
-          <NoteShape key={keyOf(note.text)} {...note} />
+          <NoteShape key={nextNoteKey(note.text)} {...note} />
         ))}
         {children}
       </svg>
@@ -83,13 +85,17 @@ function Rectangle({ kind, at: [x, y], size: [width, height], lines, tone }: Tim
   );
 }
 
-/** A story's wires run between points. */
-function lineOf({ from, to, hasArrow }: NonNullable<Scene['wires']>[number]): string {
+/**
+ * Returns the SVG path of a wire and its arrowhead. The casts are safe because a story's wires never refer to node IDs.
+ */
+function toWirePath({ from, to, hasArrow }: NonNullable<Scene['wires']>[number]): string {
   const [fromX, fromY] = from as Point;
   const [x, y] = to as Point;
   const angle = Math.atan2(y - fromY, x - fromX);
-  const barb = (turn: number): string => rounded(x - 6.4 * Math.cos(angle + turn), y - 6.4 * Math.sin(angle + turn));
-  return `M${rounded(fromX, fromY)}L${rounded(x, y)}${hasArrow ? `M${barb(0.67)}L${rounded(x, y)}L${barb(-0.67)}` : ''}`;
+  // Each side of the arrowhead is 6.4 units long, and is turned `angleOffset` radians from the wire.
+  const arrowheadPoint = (angleOffset: number): string =>
+    formatPoint(x - 6.4 * Math.cos(angle + angleOffset), y - 6.4 * Math.sin(angle + angleOffset));
+  return `M${formatPoint(fromX, fromY)}L${formatPoint(x, y)}${hasArrow ? `M${arrowheadPoint(0.67)}L${formatPoint(x, y)}L${arrowheadPoint(-0.67)}` : ''}`;
 }
 
-const rounded = (x: number, y: number): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
+const formatPoint = (x: number, y: number): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;

@@ -1,4 +1,4 @@
-/** Draws what the machines know and hold: pills, log cells and the boxes of operations. */
+/** Draws the machines' facts as pills, log cells and operation boxes. Lengths are in canvas units. */
 import type { RunCell } from '#content/figures/figure.ts';
 import { wrapLabel, maxOrZero, clampToCanvas, sum, estimateLabelWidth } from '#view/figures/pictures/sketch.ts';
 import { PILL_LINE_HEIGHT, pillSize } from '#view/figures/pictures/pill-size.ts';
@@ -8,41 +8,42 @@ import type { StoryEventOf } from './story.ts';
 
 type Fact = StoryEventOf<'fact'>;
 
-/** One label, which can stand for the same fact on neighbouring lanes. */
-interface Part {
+/** One label and the facts that it represents. Adjacent lanes with the same fact can share a label. */
+interface FactGroup {
   readonly facts: readonly Fact[];
   readonly label: TimelineLabel;
   readonly boxes: readonly EventBox[];
 }
 
 const CROWN = { halfWidth: 9, height: 14 };
-const LEAST_REACH = 80;
+/** In a timed run, the limit on how far a fact's label extends from its lane is never less than this. */
+const MIN_LABEL_REACH = 80;
 const CELL = { height: 18, padding: 10, gap: 2 };
 
-/** Draws simultaneous facts side by side. One that doesn't fit beside its neighbour goes directly below. */
-export function drawFacts(sheet: TimelineSheet, facts: readonly Fact[], step?: number): void {
-  const tiers: Part[][] = [];
-  for (const part of partsOf(sheet, facts)) {
-    const tier = tiers.find((others) => others.every(({ label }) => label.right <= part.label.left));
-    if (tier) tier.push(part);
-    else tiers.push([part]);
+/** Draws simultaneous facts side by side. A fact that doesn't fit beside its neighbour goes directly below it. */
+export function drawFacts(sheet: TimelineSheet, facts: readonly Fact[], minStep?: number): void {
+  const tiers: FactGroup[][] = [];
+  for (const group of layOutFactGroups(sheet, facts)) {
+    const tier = tiers.find((placedGroups) => placedGroups.every(({ label }) => label.right <= group.label.left));
+    if (tier) tier.push(group);
+    else tiers.push([group]);
   }
   for (const [index, tier] of tiers.entries()) {
     const y = sheet.place(
       tier.flatMap(({ boxes }) => boxes),
-      index > 0 ? 0 : step,
+      index > 0 ? 0 : minStep,
     );
-    for (const part of tier) drawPart(sheet, part, y);
+    for (const group of tier) drawFactGroup(sheet, group, y);
   }
 }
 
-function drawPart(sheet: TimelineSheet, { facts, label, boxes }: Part, y: number): void {
+function drawFactGroup(sheet: TimelineSheet, { facts, label, boxes }: FactGroup, y: number): void {
   label.writeAt(y, facts[0]?.tone);
   for (const fact of facts) {
     recordEventArea(sheet, fact, y, boxes);
     const x = sheet.xOf(fact.node);
     const { hasCrown } = fact;
-    // Only a node wears a crown, so a faint dot stands below it, which the timeline does not paint.
+    // Only a node can have a crown, so add a faint dot to carry it. The timeline's CSS hides the dot.
     if (hasCrown) {
       sheet.sketch.nodes.push({
         id: `crown ${x} ${y}`,
@@ -55,13 +56,16 @@ function drawPart(sheet: TimelineSheet, { facts, label, boxes }: Part, y: number
   }
 }
 
-function partsOf(sheet: TimelineSheet, row: readonly Fact[]): readonly Part[] {
+/** Lays out a row's labels. Identical facts on adjacent lanes share one pill if each would be wider than a lane. */
+function layOutFactGroups(sheet: TimelineSheet, row: readonly Fact[]): readonly FactGroup[] {
   const { xOf, pitch } = sheet;
   const groups: Fact[][] = [];
-  for (const fact of row.toSorted((one, other) => xOf(one.node) - xOf(other.node))) {
-    const last = groups.at(-1)?.at(-1);
+  for (const fact of row.toSorted((a, b) => xOf(a.node) - xOf(b.node))) {
+    const previous = groups.at(-1)?.at(-1);
     const isRepeat =
-      last?.label === fact.label && last.tone === fact.tone && xOf(fact.node) - xOf(last.node) < 1.5 * pitch;
+      previous?.label === fact.label &&
+      previous.tone === fact.tone &&
+      xOf(fact.node) - xOf(previous.node) < 1.5 * pitch;
     const isPlain = !fact.cells && !fact.hasCrown && fact.lasts !== 'box';
     if (isRepeat && isPlain && pillSize(fact.label)[0] > pitch) groups.at(-1)?.push(fact);
     else groups.push([fact]);
@@ -71,94 +75,104 @@ function partsOf(sheet: TimelineSheet, row: readonly Fact[]): readonly Part[] {
     const x = xOf(fact.node);
     const label =
       facts.length > 1
-        ? pillOfWidth(sheet, fact.label, x + ((facts.length - 1) * pitch) / 2, facts.length * pitch - 6)
-        : labelOfFact(sheet, fact, spanInRow(sheet, fact, row));
-    const crown = { left: x - CROWN.halfWidth, right: x + CROWN.halfWidth, up: label.up + CROWN.height, down: 0 };
-    return { facts, label, boxes: fact.hasCrown ? [label, crown] : [label] };
+        ? layOutFixedWidthPill(sheet, fact.label, x + ((facts.length - 1) * pitch) / 2, facts.length * pitch - 6)
+        : layOutFactLabel(sheet, fact, getSpanInRow(sheet, fact, row));
+    const crownBox = { left: x - CROWN.halfWidth, right: x + CROWN.halfWidth, up: label.up + CROWN.height, down: 0 };
+    return { facts, label, boxes: fact.hasCrown ? [label, crownBox] : [label] };
   });
 }
 
 /**
- * A fact gets half of the way to the others in its row. In a run with times, it also stays clear of the next lanes, where
- * it would look like a pill that they share.
+ * A fact can extend halfway to the other facts in its row. In a timed run it also stays clear of the adjacent lanes,
+ * where it would look like a shared pill.
  */
-function spanInRow(sheet: TimelineSheet, { node, at }: Fact, row: readonly Fact[]): HorizontalSpan {
+function getSpanInRow(sheet: TimelineSheet, { node, at }: Fact, row: readonly Fact[]): HorizontalSpan {
   const { xOf, pitch } = sheet;
   const x = xOf(node);
-  const reach = at === undefined ? Infinity : Math.max(LEAST_REACH, 0.8 * pitch);
-  const borders = row.map((other) => (x + xOf(other.node)) / 2);
+  const reach = at === undefined ? Infinity : Math.max(MIN_LABEL_REACH, 0.8 * pitch);
+  const midpoints = row.map((fact) => (x + xOf(fact.node)) / 2);
   const [left, right] = getLaneSpan(sheet, node);
   return [
-    Math.max(left, x - reach, ...borders.flatMap((border) => (border < x ? border + 1 : []))),
-    Math.min(right, x + reach, ...borders.flatMap((border) => (border > x ? border - 1 : []))),
+    Math.max(left, x - reach, ...midpoints.flatMap((midpoint) => (midpoint < x ? midpoint + 1 : []))),
+    Math.min(right, x + reach, ...midpoints.flatMap((midpoint) => (midpoint > x ? midpoint - 1 : []))),
   ];
 }
 
-function labelOfFact(
+function layOutFactLabel(
   sheet: TimelineSheet,
   { label, node, cells = [], lasts }: Fact,
   span: HorizontalSpan,
 ): TimelineLabel {
-  if (cells.length > 0) return cellsOn(sheet, cells, sheet.xOf(node), span);
-  // On a time axis, the next lane may have a label at the same height.
+  if (cells.length > 0) return layOutCells(sheet, cells, sheet.xOf(node), span);
+  // With a time axis, the next lane may have a label at the same height, so keep the pill within one lane's width.
   if (sheet.gutter > 0 && lasts !== 'box') {
-    return pillOfWidth(sheet, label, sheet.xOf(node), estimateLabelWidth(...wrapLabel(label, sheet.pitch - 8)) + 8);
+    return layOutFixedWidthPill(
+      sheet,
+      label,
+      sheet.xOf(node),
+      estimateLabelWidth(...wrapLabel(label, sheet.pitch - 8)) + 8,
+    );
   }
   if (lasts !== 'box') return layOutPill(sheet, label, node, span);
-  // A box begins at its event, and is drawn once its end is known.
+  // A box starts at its event. Only reserve its space here, because `drawIntervals` draws it once the end is known.
   const x = sheet.xOf(node);
-  const half = Math.min(sheet.pitch / 2 - 2.5, 60);
+  const halfWidth = Math.min(sheet.pitch / 2 - 2.5, 60);
   return {
-    left: x - half,
-    right: x + half,
+    left: x - halfWidth,
+    right: x + halfWidth,
     up: 0,
-    down: wrapBoxLabel(label, 2 * half).length * PILL_LINE_HEIGHT + 9,
+    down: wrapBoxLabel(label, 2 * halfWidth).length * PILL_LINE_HEIGHT + 9,
     writeAt: () => {},
   };
 }
 
-/** Breaks between the operations of a transaction before it breaks within one. */
+/** Wraps a box's label, preferring breaks between a transaction's operations to breaks within an operation. */
 export const wrapBoxLabel = (label: string, width: number): readonly string[] =>
-  estimateLabelWidth(label) <= width - 4 ? [label] : label.split(/ · |, /).flatMap((part) => wrapLabel(part, width));
+  estimateLabelWidth(label) <= width - 4
+    ? [label]
+    : label.split(/ · |, /).flatMap((operation) => wrapLabel(operation, width));
 
-function pillOfWidth(sheet: TimelineSheet, label: string, x: number, width: number): TimelineLabel {
+function layOutFixedWidthPill(sheet: TimelineSheet, label: string, x: number, width: number): TimelineLabel {
   const left = clampToCanvas(x, width, sheet.width) - width / 2;
   const lines = wrapLabel(label, width - 7);
-  const half = pillSize(lines.join('\n'))[1] / 2;
+  const halfHeight = pillSize(lines.join('\n'))[1] / 2;
   const writeAt: TimelineLabel['writeAt'] = (y, tone) =>
-    sheet.shapes.push({ kind: 'pill', at: [left, y - half], size: [width, 2 * half], lines, tone });
-  return { left, right: left + width, up: half + 1.5, down: half + 1.5, writeAt };
+    sheet.shapes.push({ kind: 'pill', at: [left, y - halfHeight], size: [width, 2 * halfHeight], lines, tone });
+  return { left, right: left + width, up: halfHeight + 1.5, down: halfHeight + 1.5, writeAt };
 }
 
-const cellPitch = ({ text }: RunCell): number => estimateLabelWidth(text) + CELL.padding + CELL.gap;
+const getCellWidthWithGap = ({ text }: RunCell): number => estimateLabelWidth(text) + CELL.padding + CELL.gap;
 
-/** A log that is too long for its span continues on the next line. */
-function cellsOn(
+/** Lays out a log's cells, wrapping onto another line if they don't fit in the span. */
+function layOutCells(
   sheet: TimelineSheet,
   cells: readonly RunCell[],
   x: number,
-  [from, to]: HorizontalSpan,
+  [spanLeft, spanRight]: HorizontalSpan,
 ): TimelineLabel {
   const lines: RunCell[][] = [];
   for (const cell of cells) {
     const line = lines.at(-1);
-    if (line && sum([...line, cell].map(cellPitch)) <= to - from) line.push(cell);
+    if (line && sum([...line, cell].map(getCellWidthWithGap)) <= spanRight - spanLeft) line.push(cell);
     else lines.push([cell]);
   }
-  const width = maxOrZero(lines.map((line) => sum(line.map(cellPitch)))) - CELL.gap;
+  const width = maxOrZero(lines.map((line) => sum(line.map(getCellWidthWithGap)))) - CELL.gap;
   const left = clampToCanvas(x, width + 2, sheet.width) - width / 2;
-  const half = (lines.length * (CELL.height + CELL.gap)) / 2;
+  const halfHeight = (lines.length * (CELL.height + CELL.gap)) / 2;
   const writeAt = (y: number): void => {
     for (const [row, line] of lines.entries()) {
       for (const [index, cell] of line.entries()) {
         sheet.shapes.push({
           kind: cell.isCommitted ? 'committed' : 'box',
-          at: [left + sum(line.slice(0, index).map(cellPitch)), y - half + 1 + row * (CELL.height + CELL.gap)],
-          size: [cellPitch(cell) - CELL.gap, CELL.height],
+          at: [
+            left + sum(line.slice(0, index).map(getCellWidthWithGap)),
+            y - halfHeight + 1 + row * (CELL.height + CELL.gap),
+          ],
+          size: [getCellWidthWithGap(cell) - CELL.gap, CELL.height],
           lines: [cell.text],
         });
       }
     }
   };
-  return { left, right: left + width, up: half + 2, down: half + 2, writeAt };
+  return { left, right: left + width, up: halfHeight + 2, down: halfHeight + 2, writeAt };
 }

@@ -1,68 +1,74 @@
-/** Draws whatever lasts, from the event that begins it to the one that ends it: roles, operations, outages and partitions. */
+/**
+ * Draws everything that has a duration, from its start event to its end event: roles, operations, outages and
+ * partitions. Lengths are in canvas units.
+ */
 import { wrapBoxLabel } from './story-facts.ts';
 import type { EventArea, TimelineSheet } from './timeline-sheet.ts';
 import type { StoryEventOf, StoryEvent } from './story.ts';
 
-interface Stretch<Event = StoryEvent> {
+interface Interval<Event = StoryEvent> {
   readonly event: Event;
   readonly top: number;
   readonly bottom: number;
 }
 
 const BAR_WIDTHS = { bar: 7, line: 4 };
-const NESTED = 8.5;
-const STRIP = 9;
+const OVERLAPPING_BAR_OFFSET = 8.5;
+const CUT_STRIP_WIDTH = 9;
 
-/** What hasn't ended reaches down to `bottom`. */
+/** Intervals that haven't ended extend down to `bottom`. */
 export function drawIntervals(
   sheet: TimelineSheet,
   events: readonly StoryEvent[],
-  heights: readonly number[],
+  eventYs: readonly number[],
   bottom: number,
 ): void {
-  const stretchesOf = <Event extends StoryEvent>(
-    isWanted: (event: StoryEvent) => event is Event,
-  ): readonly Stretch<Event>[] =>
+  const findIntervals = <Event extends StoryEvent>(
+    isStartEvent: (event: StoryEvent) => event is Event,
+  ): readonly Interval<Event>[] =>
     events.flatMap((event, index) => {
-      if (!isWanted(event)) return [];
-      const end = events.findIndex((later, place) => place > index && ends(later, event));
-      return { event, top: heights[index] ?? 0, bottom: heights[end] ?? bottom };
+      if (!isStartEvent(event)) return [];
+      const endIndex = events.findIndex(
+        (laterEvent, laterIndex) => laterIndex > index && isEndOfInterval(laterEvent, event),
+      );
+      return { event, top: eventYs[index] ?? 0, bottom: eventYs[endIndex] ?? bottom };
     });
   drawPartitions(
     sheet,
-    stretchesOf((event): event is StoryEventOf<'cut'> => event.kind === 'cut'),
+    findIntervals((event): event is StoryEventOf<'cut'> => event.kind === 'cut'),
   );
   drawBars(
     sheet,
-    stretchesOf((event): event is StoryEventOf<'fact'> => event.kind === 'fact' && event.lasts !== undefined),
+    findIntervals((event): event is StoryEventOf<'fact'> => event.kind === 'fact' && event.lasts !== undefined),
   );
-  for (const outage of stretchesOf(
+  for (const outage of findIntervals(
     (event): event is StoryEventOf<'crash' | 'pause'> => event.kind === 'crash' || event.kind === 'pause',
   )) {
     drawOutage(sheet, outage);
   }
 }
 
-function ends(later: StoryEvent, event: StoryEvent): boolean {
-  const isRestated = later.kind === 'fact' && later.lasts && 'untilMove' in event && later.node === event.node;
-  if (isRestated) return true;
-  if (event.kind === 'fact') {
-    return event.untilMove === undefined
-      ? later.kind === 'end' && later.move === event.move
-      : later.move >= event.untilMove && later.kind !== 'sending';
+function isEndOfInterval(laterEvent: StoryEvent, startEvent: StoryEvent): boolean {
+  const isReplacedByNewRole =
+    laterEvent.kind === 'fact' && laterEvent.lasts && 'untilMove' in startEvent && laterEvent.node === startEvent.node;
+  if (isReplacedByNewRole) return true;
+  if (startEvent.kind === 'fact') {
+    return startEvent.untilMove === undefined
+      ? laterEvent.kind === 'end' && laterEvent.move === startEvent.move
+      : laterEvent.move >= startEvent.untilMove && laterEvent.kind !== 'sending';
   }
-  if (event.kind === 'note' || later.kind === 'note' || later.node !== event.node) return false;
-  return event.kind === 'cut'
-    ? later.kind === 'heal' && later.other === event.other
-    : later.kind === 'recovery' || later.kind === 'crash';
+  if (startEvent.kind === 'note' || laterEvent.kind === 'note' || laterEvent.node !== startEvent.node) return false;
+  return startEvent.kind === 'cut'
+    ? laterEvent.kind === 'heal' && laterEvent.other === startEvent.other
+    : laterEvent.kind === 'recovery' || laterEvent.kind === 'crash';
 }
 
 function drawOutage(
   { sketch, shapes, xOf }: TimelineSheet,
-  { event, top, bottom }: Stretch<StoryEventOf<'crash' | 'pause'>>,
+  { event, top, bottom }: Interval<StoryEventOf<'crash' | 'pause'>>,
 ): void {
   const x = xOf(event.node);
-  // A paused machine keeps its role, so the edges of its bar stay visible.
+  // A paused machine keeps its role, so the gap is narrow enough to leave the edges of the role's bar visible.
   shapes.push({ kind: 'gap', at: [x - 1.5, top], size: [3, bottom - top] });
   sketch.wires.push({
     from: [x, top],
@@ -73,10 +79,10 @@ function drawOutage(
   if (event.kind === 'crash') sketch.crosses.push({ at: [x, top] });
 }
 
-/** Bars that overlap on one lane stand side by side. */
-function drawBars({ shapes, areas, xOf }: TimelineSheet, stretches: readonly Stretch<StoryEventOf<'fact'>>[]): void {
-  const takenUntil = new Map<number, number>();
-  for (const { event, top, bottom } of stretches) {
+/** Draws role bars and operation boxes. Bars that overlap on one lane are placed side by side. */
+function drawBars({ shapes, areas, xOf }: TimelineSheet, intervals: readonly Interval<StoryEventOf<'fact'>>[]): void {
+  const barBottomByX = new Map<number, number>();
+  for (const { event, top, bottom } of intervals) {
     const { lasts = 'bar', label, node } = event;
     if (lasts === 'box') {
       const { left, right } = areas.get(event) as EventArea;
@@ -89,9 +95,9 @@ function drawBars({ shapes, areas, xOf }: TimelineSheet, stretches: readonly Str
       continue;
     }
     let x = xOf(node);
-    while ((takenUntil.get(x) ?? 0) > top) x += NESTED;
-    takenUntil.set(x, bottom);
-    // It stops a little early, so that two bars in a row don't look like one.
+    while ((barBottomByX.get(x) ?? 0) > top) x += OVERLAPPING_BAR_OFFSET;
+    barBottomByX.set(x, bottom);
+    // Stop slightly early, so that two consecutive bars don't look like one.
     shapes.push({
       kind: 'bar',
       at: [x - BAR_WIDTHS[lasts] / 2, top],
@@ -101,14 +107,14 @@ function drawBars({ shapes, areas, xOf }: TimelineSheet, stretches: readonly Str
 }
 
 /**
- * Shades only the gaps between neighbours, so that two machines on the same side never look separated. Any other cut gets
- * a strip beside each of its ends, unless it crosses a shaded gap anyway.
+ * Only shades the gaps between adjacent lanes, so that two machines on the same side never look separated. Any other
+ * cut gets a strip next to each end, unless it already crosses a shaded gap.
  */
 function drawPartitions(
   { shapes, xOf, pitch }: TimelineSheet,
-  stretches: readonly Stretch<StoryEventOf<'cut'>>[],
+  intervals: readonly Interval<StoryEventOf<'cut'>>[],
 ): void {
-  const cuts = stretches.map(({ event: { node, other }, top, bottom }) => {
+  const cuts = intervals.map(({ event: { node, other }, top, bottom }) => {
     const left = Math.min(xOf(node), xOf(other)) + 5;
     const right = Math.max(xOf(node), xOf(other)) - 5;
     return { left, right, top, bottom, isGap: right - left < pitch };
@@ -120,7 +126,7 @@ function drawPartitions(
     else if (
       !cuts.some((gap) => gap.isGap && gap.left >= left && gap.right <= right && gap.top <= top && gap.bottom >= bottom)
     ) {
-      for (const x of [left, right - STRIP]) shade(x, STRIP);
+      for (const x of [left, right - CUT_STRIP_WIDTH]) shade(x, CUT_STRIP_WIDTH);
     }
   }
 }

@@ -1,51 +1,55 @@
-/** Groups the events of a story into rows, and says how far down playback has come. */
+/** Groups a story's events into rows, and works out which events are visible during playback. */
 import type { TransitEvent, Story, StoryEvent } from './story.ts';
 
 export type StoryRow<Event = StoryEvent> = readonly [Event, ...Event[]];
 
-/** Simultaneous things share a row, because a staircase would suggest an order. */
+/** Simultaneous events share a row, because staggering them would suggest an order. */
 export function groupStoryRows(events: readonly StoryEvent[]): readonly StoryRow[] {
   const rows: [StoryEvent, ...StoryEvent[]][] = [];
   for (const event of events) {
     const row = rows.at(-1);
-    if (row?.every((other) => sharesRow(other, event))) row.push(event);
+    if (row?.every((rowEvent) => canShareRow(rowEvent, event))) row.push(event);
     else rows.push([event]);
   }
   return rows;
 }
 
-export const isSimultaneous = (one: StoryEvent, other: StoryEvent): boolean =>
-  one.at === undefined ? one.move === other.move : one.at === other.at;
+export const isSimultaneous = (a: StoryEvent, b: StoryEvent): boolean =>
+  a.at === undefined ? a.move === b.move : a.at === b.at;
 
-function sharesRow(one: StoryEvent, other: StoryEvent): boolean {
-  if (one.kind === 'fact' && other.kind === 'fact') return one.node !== other.node && isSimultaneous(one, other);
-  if ('sending' in one && 'sending' in other) {
+function canShareRow(a: StoryEvent, b: StoryEvent): boolean {
+  if (a.kind === 'fact' && b.kind === 'fact') return a.node !== b.node && isSimultaneous(a, b);
+  if ('sending' in a && 'sending' in b) {
     return (
-      one.sending === other.sending &&
-      one.route === other.route &&
-      (one.route === 'level' || (one.kind === 'flight' && other.kind === 'flight'))
+      a.sending === b.sending &&
+      a.route === b.route &&
+      (a.route === 'level' || (a.kind === 'flight' && b.kind === 'flight'))
     );
   }
-  // The simulator cuts one link at a time, so the cuts of a partition can be a moment apart.
-  return 'other' in one && one.kind === other.kind && Math.abs((one.at ?? NaN) - (other.at ?? NaN)) <= 2;
+  // The simulator cuts one link at a time, so a partition's cuts can have slightly different times.
+  return 'other' in a && a.kind === b.kind && Math.abs((a.at ?? NaN) - (b.at ?? NaN)) <= 2;
 }
 
 /**
- * What is drawn once `until` moves have been played. It's always the top of the whole story, so playback never jumps
- * upwards. A message that arrives further down is still in flight.
+ * Returns the events to draw after `moveCount` moves. They're always the top part of the full story, so playback never
+ * jumps upwards. A message that arrives further down is shown as still in flight.
  */
-export function getEventsUpToMove({ events, moves }: Story, until: number): readonly StoryEvent[] {
-  if (until >= moves.length) return events;
+export function getEventsUpToMove({ events, moves }: Story, moveCount: number): readonly StoryEvent[] {
+  if (moveCount >= moves.length) return events;
   const rows = groupStoryRows(events);
-  const begins = (event: StoryEvent): boolean =>
+  const isStartOfMove = (event: StoryEvent): boolean =>
     'sending' in event ? event.route === 'level' : !['end', 'heal', 'spot'].includes(event.kind);
-  const last = rows.findLastIndex((row) => row.some((event) => event.move <= until && begins(event)));
-  const next = rows.findIndex((row, index) => index > last && row.every(({ move }) => move > until));
-  const shown = rows.slice(0, next < 0 ? undefined : next).flat();
+  const lastPlayedRow = rows.findLastIndex((row) =>
+    row.some((event) => event.move <= moveCount && isStartOfMove(event)),
+  );
+  const firstHiddenRow = rows.findIndex(
+    (row, index) => index > lastPlayedRow && row.every(({ move }) => move > moveCount),
+  );
+  const visibleEvents = rows.slice(0, firstHiddenRow < 0 ? undefined : firstHiddenRow).flat();
   const isSent = ({ sending }: TransitEvent): boolean =>
-    shown.some((event) => event.kind === 'sending' && event.id === sending);
+    visibleEvents.some((event) => event.kind === 'sending' && event.id === sending);
   const inFlight = events
-    .slice(shown.length)
+    .slice(visibleEvents.length)
     .flatMap((event): StoryEvent[] => ('sending' in event && isSent(event) ? [{ ...event, kind: 'flight' }] : []));
-  return [...shown, ...inFlight];
+  return [...visibleEvents, ...inFlight];
 }

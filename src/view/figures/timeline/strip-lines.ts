@@ -1,58 +1,60 @@
-/** Chooses the few facts that the strip shows for a machine. */
+/** Selects the few facts that the state strip shows for a machine. */
 import { formatRowCell, formatNodeTag, buildNodeTags, type NodeTag } from '#view/figures/board/node-tags.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import { selectStripFacts, type TimelineOptions } from './deciding-facts.ts';
 import { preventNameBreaks } from './name-breaks.ts';
 
 export interface StripConfig {
+  /** The course's options for what the timeline shows and how it's worded. */
   readonly telling: TimelineOptions;
-  /** Whether a machine can restart, so that it matters what is on disk. */
+  /** Whether to list on-disk facts separately. That only matters if a machine can restart. */
   readonly showsDisk: boolean;
 }
 
 export interface StripLine {
   readonly text: string;
+  /** `trouble` is a problem such as a crash or a cut link. */
   readonly kind: 'trouble' | 'fact' | 'heading';
-  /** Whether the last tap changed it. */
+  /** Whether the last move changed this line. */
   readonly isNew: boolean;
 }
 
-interface Fact {
+interface StripFact {
   readonly text: string;
   readonly isTrouble: boolean;
   readonly isOnDisk: boolean;
 }
 
-const MOST_FACTS = 3;
+const MAX_STRIP_FACTS = 3;
 
 export function buildStripLines(
   node: BoardNode,
   before: BoardNode | undefined,
-  setting: StripConfig,
+  config: StripConfig,
 ): readonly StripLine[] {
-  const facts = factsOf(node, setting.telling);
-  const earlier = before ? factsOf(before, setting.telling) : facts;
-  const lineOf = ({ text, isTrouble }: Fact): StripLine => ({
+  const facts = getStripFacts(node, config.telling);
+  const previousFacts = before ? getStripFacts(before, config.telling) : facts;
+  const toLine = ({ text, isTrouble }: StripFact): StripLine => ({
     text: preventNameBreaks(text),
     kind: isTrouble ? 'trouble' : 'fact',
-    isNew: earlier.every((old) => old.text !== text),
+    isNew: previousFacts.every((previous) => previous.text !== text),
   });
-  const onDisk = facts.filter(({ isOnDisk }) => setting.showsDisk && isOnDisk);
+  const diskFacts = facts.filter(({ isOnDisk }) => config.showsDisk && isOnDisk);
   return [
-    ...facts.filter((fact) => !onDisk.includes(fact)).map(lineOf),
-    ...(onDisk.length > 0 ? [{ text: 'on disk:', kind: 'heading', isNew: false } as const] : []),
-    ...onDisk.map(lineOf),
+    ...facts.filter((fact) => !diskFacts.includes(fact)).map(toLine),
+    ...(diskFacts.length > 0 ? [{ text: 'on disk:', kind: 'heading', isNew: false } as const] : []),
+    ...diskFacts.map(toLine),
   ];
 }
 
-function factsOf(node: BoardNode, { strip, hides = [] }: TimelineOptions): readonly Fact[] {
-  const all = buildNodeTags(node, undefined, [], []);
+function getStripFacts(node: BoardNode, { strip, hides = [] }: TimelineOptions): readonly StripFact[] {
+  const allTags = buildNodeTags(node, undefined, [], []);
   if (strip) {
     return [
-      ...all.filter(({ kind }) => kind === 'trouble').map(factOfTag),
-      ...selectStripFacts(node, all, strip)
+      ...allTags.filter(({ kind }) => kind === 'trouble').map(tagToStripFact),
+      ...selectStripFacts(node, allTags, strip)
         .filter(({ tags }) => tags.length > 0 || node.status === 'up')
-        .slice(0, MOST_FACTS)
+        .slice(0, MAX_STRIP_FACTS)
         .map(({ label, tags }) => ({
           text: label,
           isTrouble: false,
@@ -60,13 +62,14 @@ function factsOf(node: BoardNode, { strip, hides = [] }: TimelineOptions): reado
         })),
     ];
   }
-  // The past shows how requests lie in time. A leader's role is never hidden, because its crown may have scrolled away.
-  const shown = buildNodeTags(node, undefined, hides, []).filter(({ kind }) => kind !== 'timing');
-  const needsRole = node.summary.isInCharge && shown.every(({ kind }) => kind !== 'role');
-  return [...(needsRole ? all.filter(({ kind }) => kind === 'role') : []), ...shown].map(factOfTag);
+  // Leave out request timing, which the timeline already shows. Never hide a leader's role, because its crown may have
+  // scrolled out of view.
+  const visibleTags = buildNodeTags(node, undefined, hides, []).filter(({ kind }) => kind !== 'timing');
+  const needsRole = node.summary.isInCharge && visibleTags.every(({ kind }) => kind !== 'role');
+  return [...(needsRole ? allTags.filter(({ kind }) => kind === 'role') : []), ...visibleTags].map(tagToStripFact);
 }
 
-const factOfTag = (tag: NodeTag): Fact => ({
+const tagToStripFact = (tag: NodeTag): StripFact => ({
   text: tag.row ? `${tag.name}: ${tag.row.cells.map(formatRowCell).join(', ') || 'empty'}` : formatNodeTag(tag),
   isTrouble: tag.kind === 'trouble',
   isOnDisk: tag.isOnDisk === true,

@@ -1,10 +1,10 @@
-/** The canvas of a timeline while it is filled from the top. */
+/** Tracks a timeline's canvas while it's filled from top to bottom. Lengths are in canvas units. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { SceneNote } from '#content/figures/scene.ts';
 import { createSketch, maxOrZero, type Sketch } from '#view/figures/pictures/sketch.ts';
 import type { StoryEvent } from './story.ts';
 
-/** The room that a part needs: where it begins and ends, and how far it reaches above and below its event. */
+/** The space that a shape needs: its left and right edges, and how far it extends above and below its event. */
 export interface EventBox {
   readonly left: number;
   readonly right: number;
@@ -16,51 +16,60 @@ export interface EventArea extends EventBox {
   readonly y: number;
 }
 
-/** A rectangle that pictures don't have. A `gap` hides a part of a lane, and a `rule` belongs to the time axis. */
+/** A kind of rectangle that only timelines have. A `gap` hides part of a lane, and a `rule` is a time axis gridline. */
 export interface TimelineShape {
   readonly kind: 'partition' | 'rule' | 'bar' | 'gap' | 'box' | 'committed' | 'pill' | 'highlight';
-  /** Its top left corner. */
+  /** The top left corner. */
   readonly at: Point;
   readonly size: Point;
+  /** The lines of text inside the rectangle. */
   readonly lines?: readonly string[];
   readonly tone?: SceneNote['tone'];
 }
 
 export interface TimelineSheet {
+  /** The wires, labels and other shapes that timelines share with ordinary diagrams. */
   readonly sketch: Sketch;
   readonly shapes: TimelineShape[];
   readonly envelopes: Point[];
   /** Where each event has been drawn. */
   readonly areas: Map<StoryEvent, EventArea>;
-  /** The room for a time axis, to the left of the lanes. */
+  /** The width reserved for the time axis, to the left of the lanes. */
   readonly gutter: number;
   readonly width: number;
-  /** The distance between two lanes. */
+  /** The distance between adjacent lanes. */
   readonly pitch: number;
+  /** Returns the x position of a node's lane. */
   readonly xOf: (node: number) => number;
-  /** Returns the height of the next event, which lies at least `step` below the last one and covers nothing. */
-  readonly place: (boxes: readonly EventBox[], step?: number) => number;
-  /** Keeps all later boxes below the last event. */
+  /**
+   * Reserves space for the next event and returns its y position, which is at least `minStep` below the previous event
+   * and low enough that the boxes overlap nothing.
+   */
+  readonly place: (boxes: readonly EventBox[], minStep?: number) => number;
+  /** Forces all later boxes to be entirely below the last event's y position. */
   readonly close: () => void;
+  /** Returns the y position of the lowest edge so far. */
   readonly bottom: () => number;
 }
 
-/** Enough to see which of two events came first, even across the whole canvas. */
-const STEP = 12;
-const TOP = 6;
+/** The default vertical distance between events. It's enough to show which came first, even across the whole canvas. */
+const DEFAULT_MIN_STEP = 12;
+const TOP_MARGIN = 6;
 
-/** `spacing` is added between events, where height is less scarce than on a board. */
+/** `spacing` adds extra space between events, for layouts where height is less scarce than on a board. */
 export function createTimelineSheet(
   lanes: readonly number[],
   width: number,
   { gutter = 0, spacing = 0 } = {},
 ): TimelineSheet {
   const pitch = (width - gutter) / lanes.length;
-  const taken = [{ left: 0, right: width, bottom: TOP }];
+  const occupiedAreas = [{ left: 0, right: width, bottom: TOP_MARGIN }];
   let y = 0;
-  const freeAt = ({ left, right, up }: EventBox): number =>
+  const findFirstFreeY = ({ left, right, up }: EventBox): number =>
     up +
-    maxOrZero(taken.filter((other) => other.left < right + 3 && left - 3 < other.right).map(({ bottom }) => bottom));
+    maxOrZero(
+      occupiedAreas.filter((area) => area.left < right + 3 && left - 3 < area.right).map(({ bottom }) => bottom),
+    );
   return {
     sketch: createSketch(),
     shapes: [],
@@ -70,18 +79,23 @@ export function createTimelineSheet(
     width,
     pitch,
     xOf: (node) => gutter + (lanes.indexOf(node) + 0.5) * pitch,
-    place: (boxes, step = STEP) => {
-      y = Math.max(y + (step && step + spacing), ...boxes.map((box) => freeAt(box) + spacing));
-      taken.push(...boxes.map(({ left, right, down }) => ({ left, right, bottom: y + down })));
+    place: (boxes, minStep = DEFAULT_MIN_STEP) => {
+      y = Math.max(y + (minStep && minStep + spacing), ...boxes.map((box) => findFirstFreeY(box) + spacing));
+      occupiedAreas.push(...boxes.map(({ left, right, down }) => ({ left, right, bottom: y + down })));
       return y;
     },
-    close: () => taken.push({ left: 0, right: width, bottom: y }),
-    bottom: () => maxOrZero(taken.map(({ bottom }) => bottom)),
+    close: () => occupiedAreas.push({ left: 0, right: width, bottom: y }),
+    bottom: () => maxOrZero(occupiedAreas.map(({ bottom }) => bottom)),
   };
 }
 
-export function placeEvent(sheet: TimelineSheet, event: StoryEvent, boxes: readonly EventBox[], step?: number): number {
-  const y = sheet.place(boxes, step);
+export function placeEvent(
+  sheet: TimelineSheet,
+  event: StoryEvent,
+  boxes: readonly EventBox[],
+  minStep?: number,
+): number {
+  const y = sheet.place(boxes, minStep);
   recordEventArea(sheet, event, y, boxes);
   return y;
 }
@@ -92,14 +106,14 @@ export function recordEventArea(
   y: number,
   boxes: readonly EventBox[],
 ): void {
-  const furthest = (side: keyof EventBox): number => maxOrZero(boxes.map((box) => box[side]));
+  const maxExtent = (side: keyof EventBox): number => maxOrZero(boxes.map((box) => box[side]));
   const left = Math.min(...boxes.map((box) => box.left));
-  areas.set(event, { y, left, right: furthest('right'), up: furthest('up'), down: furthest('down') });
+  areas.set(event, { y, left, right: maxExtent('right'), up: maxExtent('up'), down: maxExtent('down') });
 }
 
-export const createBoxBetween = (one: number, other: number, half: number): EventBox => ({
-  left: Math.min(one, other),
-  right: Math.max(one, other),
-  up: half,
-  down: half,
+export const createBoxBetween = (x1: number, x2: number, halfHeight: number): EventBox => ({
+  left: Math.min(x1, x2),
+  right: Math.max(x1, x2),
+  up: halfHeight,
+  down: halfHeight,
 });

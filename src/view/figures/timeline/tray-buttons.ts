@@ -1,4 +1,4 @@
-/** The buttons at the end of the lanes: the messages in flight, or the targets of a fault. */
+/** Builds the buttons at the bottom of the lanes, for the in-flight messages or for a fault's targets. */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 import { listMoveChoices, filterForbiddenMoves } from '#view/figures/board/move-choices.ts';
 import { describeMessageStatus } from '#view/figures/board/describe-messages.ts';
@@ -8,30 +8,36 @@ import { labelMessages } from './message-labels.ts';
 import type { BoardButton, MoveOffer } from './move-offer.ts';
 
 export interface TrayButton extends BoardButton {
-  /** The machine in whose lane it stands. */
+  /** The index of the machine whose lane the button is in. */
   readonly group: number;
   readonly kind: 'message' | 'machine';
+  /** Whether the message can no longer change anything. */
   readonly isIdle?: boolean | undefined;
 }
 
-/** Each message stands in its receiver's lane. Once a `fault` is chosen, the buttons are its targets. */
+/**
+ * Each message's button goes in its receiver's lane. Once a `fault` is selected, the buttons are its targets instead.
+ */
 export const buildTrayButtons = (
   offer: MoveOffer,
   timeline: RunTimeline,
   fault?: BoardFault,
-): readonly TrayButton[] => [...(fault ? machineTargets(offer, fault) : []), ...messageButtons(offer, timeline, fault)];
+): readonly TrayButton[] => [
+  ...(fault ? buildMachineTargets(offer, fault) : []),
+  ...buildMessageButtons(offer, timeline, fault),
+];
 
-function messageButtons(
+function buildMessageButtons(
   { state, moves, forbidden = [] }: MoveOffer,
   timeline: RunTimeline,
   fault?: BoardFault,
 ): readonly TrayButton[] {
-  const wanted = fault ?? 'deliver';
+  const moveKind = fault ?? 'deliver';
   return labelMessages(state, timeline).flatMap(({ message, label, detail }): TrayButton | [] => {
     const { key, to, isIdle } = message;
-    const index = listMoveChoices(moves, key).find(({ kind }) => kind === wanted)?.index;
+    const index = listMoveChoices(moves, key).find(({ kind }) => kind === moveKind)?.index;
     const rule = filterForbiddenMoves(forbidden, key).find(
-      ({ handle }) => handle.on === 'message' && handle.kind === wanted,
+      ({ handle }) => handle.on === 'message' && handle.kind === moveKind,
     )?.rule;
     if (fault && index === undefined && rule === undefined) return [];
     const refusal = rule ?? describeMessageStatus(message, state, true);
@@ -39,21 +45,27 @@ function messageButtons(
   });
 }
 
-/** Messages that were `sent` both ways have an envelope on each side of their sender. Returns the keys on the tapped side. */
+/**
+ * Messages that were sent in both directions have an envelope on each side of the sender. Returns the keys of those on
+ * the tapped side. `xFraction` is the tap's position as a fraction of the canvas width.
+ */
 export function findTappedMessageKeys(
-  sent: readonly BoardMessage[],
+  messages: readonly BoardMessage[],
   lanes: readonly number[],
-  share: number,
+  xFraction: number,
 ): readonly string[] {
-  const tapped = share * lanes.length - 0.5;
-  const near = sent.filter(
-    ({ from, to }) => (lanes.indexOf(to) - lanes.indexOf(from)) * (tapped - lanes.indexOf(from)) > 0,
+  const tappedLanePosition = xFraction * lanes.length - 0.5;
+  const messagesOnTappedSide = messages.filter(
+    ({ from, to }) => (lanes.indexOf(to) - lanes.indexOf(from)) * (tappedLanePosition - lanes.indexOf(from)) > 0,
   );
-  return (near.length > 0 ? near : sent).map(({ key }) => key);
+  return (messagesOnTappedSide.length > 0 ? messagesOnTappedSide : messages).map(({ key }) => key);
 }
 
-/** A link has two ends, but only gets a button at the first, which names both. */
-function machineTargets({ state, moves, forbidden = [] }: MoveOffer, fault: BoardFault): readonly TrayButton[] {
+/**
+ * Builds a button for each machine that the fault can hit. A link only gets one at its first end, which names both
+ * ends.
+ */
+function buildMachineTargets({ state, moves, forbidden = [] }: MoveOffer, fault: BoardFault): readonly TrayButton[] {
   const options = [
     ...moves.map(({ index, handles: [handle] }) => ({ handle, index, refusal: undefined })),
     ...forbidden.map(({ handle, rule }) => ({ handle, index: undefined, refusal: rule })),
@@ -63,7 +75,8 @@ function machineTargets({ state, moves, forbidden = [] }: MoveOffer, fault: Boar
     const { node, verb } = handle;
     const name = state.nodes[node]?.name;
     const [action = verb, otherEnd] = verb.split(' to ');
-    const words = fault === 'cut' ? { label: action, detail: `${name} to ${otherEnd}` } : { label: `${verb} ${name}` };
-    return { ...option, ...words, key: `${node} ${verb}`, group: node, kind: 'machine' };
+    const buttonText =
+      fault === 'cut' ? { label: action, detail: `${name} to ${otherEnd}` } : { label: `${verb} ${name}` };
+    return { ...option, ...buttonText, key: `${node} ${verb}`, group: node, kind: 'machine' };
   });
 }

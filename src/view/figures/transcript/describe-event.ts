@@ -1,15 +1,15 @@
 import { capitalise } from '#base/capitalise.ts';
 import type { RecordedStep } from '#content/figures/record.ts';
 
-/** What the signals do that a run sends to a process. */
-const signals: Readonly<Record<string, string>> = {
+/** Describes the effect of each signal that a recorded run can send to a process. */
+const SIGNAL_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'kill -9': 'is killed with `kill -9`',
   'kill -STOP': 'is paused with `kill -STOP`',
   'kill -CONT': 'resumes after `kill -CONT`',
 };
 
-/** Something that happened in a recorded run, as markup: "B is the new leader" */
+/** Describes an event in a recorded run as markup, such as "B is the new leader". */
 export function describeRecordedEvent({ who, event = '' }: Pick<RecordedStep, 'who' | 'event'>): string {
-  // The network has only one thing to say of itself: which of its links work.
-  return capitalise(who === 'network' ? event : `${who} ${signals[event] ?? event}`);
+  // Network events only report which links work, so they don't need a subject.
+  return capitalise(who === 'network' ? event : `${who} ${SIGNAL_DESCRIPTIONS[event] ?? event}`);
 }

@@ -1,6 +1,6 @@
 /**
- * A run on real servers, in the text of a section. If the record holds the messages between the servers, their diagram
- * takes the place of the transcript, and also shows the commands.
+ * Shows a run that was recorded on real servers, inline in a section's text. If the record includes the messages
+ * between the servers, a diagram of those messages and the commands replaces the transcript.
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
@@ -18,18 +18,18 @@ import { formatSeenOnWithDate } from './seen-on.ts';
 import { Transcript } from './transcript.tsx';
 import { TryIt } from './try-it.tsx';
 
-interface RecordInTextProps {
+interface InlineRecordProps {
   readonly block: Extract<Block, { kind: 'record' }>;
   /** The records, if they were loaded with the page. */
   readonly loaded: RecordPages | null | undefined;
-  /** Shown if the record cannot be loaded. */
+  /** Shown if the record can't be loaded. */
   readonly ifMissing: ComponentChildren;
   readonly isAnswered?: boolean;
   /** Renders the block's question, given a description of how the run ends. */
   readonly question?: (ending: string) => ComponentChildren;
 }
 
-export function InlineRecord(props: RecordInTextProps): VNode | null {
+export function InlineRecord(props: InlineRecordProps): VNode | null {
   const { content } = useServices();
   const [pages, setPages] = useState(props.loaded);
   useEffect(() => {
@@ -40,7 +40,7 @@ export function InlineRecord(props: RecordInTextProps): VNode | null {
   return record ? <RecordFigure {...props} record={record} /> : <>{props.ifMissing}</>;
 }
 
-function RecordFigure(props: RecordInTextProps & { readonly record: RecordPage }): VNode {
+function RecordFigure(props: InlineRecordProps & { readonly record: RecordPage }): VNode {
   const { record, block, isAnswered, question } = props;
   const run = useMemo(() => recordToRun(record), [record]);
   const title = block.ask?.title ?? record.title;

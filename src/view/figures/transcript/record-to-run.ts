@@ -1,59 +1,61 @@
 /**
- * Draws the Raft messages of a recorded run. A message takes a fraction of a millisecond and an election waits for a
- * second, so the diagram keeps the order of the events and gives each of them the same room.
+ * Converts a recorded run's Raft messages to a diagram. A message takes a fraction of a millisecond while an election
+ * timeout takes a second, so the diagram keeps the order of the events but spaces them evenly.
  */
 import { capitalise } from '#base/capitalise.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figures/record.ts';
 import { describeRecordedEvent } from './describe-event.ts';
 
-/** In the diagram's units of time. */
-const MESSAGE_TAKES = 5;
-const NEXT_AFTER = 6;
+/** Both are in the diagram's own time units. */
+const MESSAGE_DURATION = 5;
+const EVENT_INTERVAL = 6;
 
-/** The diagram of a record, or `undefined` if the record holds no messages. */
+/** Returns the run to draw for a record, or `undefined` if the record has no messages. */
 export function recordToRun({ steps, messages = [] }: Pick<RecordedRun, 'steps' | 'messages'>): Run | undefined {
   if (messages.length === 0) return undefined;
-  // A server that has crashed sends nothing, but the diagram needs it to show why the others do.
-  const stopped = steps.flatMap(({ who, event }) => (event !== undefined && event in signals ? [who] : []));
-  const servers = [...new Set([...stopped, ...messages.flatMap(({ from, to }) => [from, to])])].toSorted();
-  const drawn = [
+  // A crashed server sends nothing, but it needs a lane to explain why the others are sending messages.
+  const signalledServers = steps.flatMap(({ who, event }) =>
+    event !== undefined && event in EVENT_KIND_BY_SIGNAL ? [who] : [],
+  );
+  const servers = [...new Set([...signalledServers, ...messages.flatMap(({ from, to }) => [from, to])])].toSorted();
+  const entries = [
     ...steps
       .filter(({ who, at = '' }) => servers.includes(who) || servers.includes(at))
-      .map((step) => ({ atMs: step.atMs, draw: (at: number) => stepEvent(step, at) })),
-    ...messages.map((message) => ({ atMs: message.atMs, draw: (at: number) => messageEvent(message, at) })),
-  ].toSorted((one, other) => one.atMs - other.atMs);
+      .map((step) => ({ atMs: step.atMs, draw: (at: number) => stepToRunEvent(step, at) })),
+    ...messages.map((message) => ({ atMs: message.atMs, draw: (at: number) => messageToRunEvent(message, at) })),
+  ].toSorted((a, b) => a.atMs - b.atMs);
   return {
     nodes: servers.map((name) => ({ id: name, name: capitalise(name) })),
-    events: drawn.map(({ draw }, index) => draw(index * NEXT_AFTER)),
+    events: entries.map(({ draw }, index) => draw(index * EVENT_INTERVAL)),
   };
 }
 
-const signals: Readonly<Record<string, 'crash' | 'pause' | 'resume'>> = {
+const EVENT_KIND_BY_SIGNAL: Readonly<Record<string, 'crash' | 'pause' | 'resume'>> = {
   'kill -9': 'crash',
   'kill -STOP': 'pause',
   'kill -CONT': 'resume',
 };
 
-/** What a client asked a server, or what happened to the server. */
-function stepEvent({ who, at: server = who, command, event = '' }: RecordedStep, at: number): RunEvent {
+/** Converts a step, which is either a client's command to a server or something that happened to a server. */
+function stepToRunEvent({ who, at: server = who, command, event = '' }: RecordedStep, at: number): RunEvent {
   if (command !== undefined) {
     const label = command.replace(/^etcdctl /, '').replaceAll(/ --(command-timeout|print-value-only)\S*/g, '');
     return { kind: 'local', at, node: server, label, text: `${capitalise(who)} sends \`${command}\` to ${server}.` };
   }
-  const kind = signals[event];
+  const kind = EVENT_KIND_BY_SIGNAL[event];
   const text = `${describeRecordedEvent({ who, event })}.`;
   return kind ? { kind, at, node: who, text } : { kind: 'local', at, node: who, label: event, text };
 }
 
-function messageEvent(message: RecordedMessage, at: number): RunEvent {
+function messageToRunEvent(message: RecordedMessage, at: number): RunEvent {
   const { from, to } = message;
-  const [label, text] = wordsOf(message, capitalise(from), to);
-  return { kind: 'message', at, arrives: at + MESSAGE_TAKES, from, to, label, text };
+  const [label, text] = describeMessage(message, capitalise(from), to);
+  return { kind: 'message', at, arrives: at + MESSAGE_DURATION, from, to, label, text };
 }
 
-/** The label of a message, and a sentence that describes it. */
-function wordsOf(message: RecordedMessage, from: string, to: string): readonly [label: string, text: string] {
+/** Returns a message's short label and a sentence that describes it. */
+function describeMessage(message: RecordedMessage, from: string, to: string): readonly [label: string, text: string] {
   const { term } = message;
   switch (message.kind) {
     case 'PreVote':
@@ -70,7 +72,7 @@ function wordsOf(message: RecordedMessage, from: string, to: string): readonly [
         : [`no, term ${term}`, `${from} does not vote for ${to} in term ${term}.`];
     case 'AppendEntries': {
       const { prevLogIndex, entryTerms, leaderCommit } = message;
-      const last = prevLogIndex + entryTerms.length;
+      const lastIndex = prevLogIndex + entryTerms.length;
       if (entryTerms.length === 0) {
         return [
           `committed: ${leaderCommit}`,
@@ -78,8 +80,11 @@ function wordsOf(message: RecordedMessage, from: string, to: string): readonly [
         ];
       }
       return entryTerms.length === 1
-        ? [`entry ${last}`, `${from} sends ${to} entry ${last} of the log.`]
-        : [`entries ${prevLogIndex + 1}–${last}`, `${from} sends ${to} the entries ${prevLogIndex + 1} to ${last}.`];
+        ? [`entry ${lastIndex}`, `${from} sends ${to} entry ${lastIndex} of the log.`]
+        : [
+            `entries ${prevLogIndex + 1}–${lastIndex}`,
+            `${from} sends ${to} the entries ${prevLogIndex + 1} to ${lastIndex}.`,
+          ];
     }
     case 'AppendEntriesReply':
       return message.success

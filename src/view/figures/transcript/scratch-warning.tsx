@@ -2,7 +2,7 @@ import type { RecordPage } from '#content/compiled.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 import { Prose } from '../prose.tsx';
 
-/** Stands above the first line of a run that changes its servers, because readers copy commands from a transcript. */
+/** A warning shown above a run that modifies its servers, because readers copy commands from transcripts. */
 export function ScratchWarning({ record: { canDestroy } }: { readonly record: RecordPage }) {
   if (canDestroy === undefined) return null;
   return (

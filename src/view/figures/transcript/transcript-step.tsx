@@ -5,7 +5,7 @@ import styles from './transcript.module.css';
 
 interface TranscriptStepProps {
   readonly step: RecordedStep;
-  /** Whether the command has printed nothing, not even later. */
+  /** Whether the command printed nothing, either immediately or later. */
   readonly isSilent: boolean;
 }
 
@@ -16,7 +16,7 @@ export function TranscriptStep({ step, isSilent }: TranscriptStepProps) {
     <li class={styles.step}>
       <div class={styles.terminal}>
         {event === undefined ? (
-          <Who who={who} at={at} />
+          <CommandSource who={who} at={at} />
         ) : (
           <p class={styles.event}>
             <Prose text={describeRecordedEvent(step)} />
@@ -25,7 +25,7 @@ export function TranscriptStep({ step, isSilent }: TranscriptStepProps) {
         {command !== undefined && <ShellCommand text={command} />}
         {output.map((line, index) => (
           <samp key={index} class={styles.line} data-marked={marked.includes(index) || undefined}>
-            <Words text={line} />
+            <UnbrokenWords text={line} />
           </samp>
         ))}
         {isSilent && <p class={styles.silent}>no output</p>}
@@ -39,8 +39,8 @@ export function TranscriptStep({ step, isSilent }: TranscriptStepProps) {
   );
 }
 
-/** Who typed a command, and to which server it went. */
-const Who = ({ who, at }: Pick<RecordedStep, 'who' | 'at'>) => (
+/** Shows who typed a command and which server it went to. */
+const CommandSource = ({ who, at }: Pick<RecordedStep, 'who' | 'at'>) => (
   <p class={styles.who}>
     {who}
     {at !== undefined && (
@@ -53,14 +53,16 @@ const Who = ({ who, at }: Pick<RecordedStep, 'who' | 'at'>) => (
   </p>
 );
 
-/** A command after the `$` of a terminal, which is not copied with it. */
+/** Shows a command after a `$` prompt. The prompt isn't included when the command is copied. */
 export const ShellCommand = ({ text }: { readonly text: string }) => (
   <code class={styles.command}>
-    <Words text={text} />
+    <UnbrokenWords text={text} />
   </code>
 );
 
-/** Keeps each word whole, because a browser would also break a line within `--command-timeout`. */
-const Words = ({ text }: { readonly text: string }) => (
+/**
+ * Wraps each word in a span to keep it on one line, because browsers would otherwise break inside `--command-timeout`.
+ */
+const UnbrokenWords = ({ text }: { readonly text: string }) => (
   <>{text.split(/(\s+)/).map((word, index) => (index % 2 === 0 ? <span key={index}>{word}</span> : word))}</>
 );

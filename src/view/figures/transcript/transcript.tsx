@@ -14,15 +14,18 @@ interface TranscriptProps {
 export const Transcript = ({ steps, from = 0, until }: TranscriptProps): VNode => (
   <ol class={`terminal ${styles.steps}`}>
     {steps.slice(from, until).map((step, index) => (
-      <TranscriptStep key={index} step={step} isSilent={isSilent(steps, from + index)} />
+      <TranscriptStep key={index} step={step} isSilent={isSilentCommand(steps, from + index)} />
     ))}
   </ol>
 );
 
-/** Whether a step is a command that has printed nothing, neither at once nor while later steps went on. */
-function isSilent(steps: readonly RecordedStep[], index: number): boolean {
+/**
+ * Whether a step is a command that printed nothing. Delayed output would be in the same client's next step, which then
+ * has no command of its own.
+ */
+function isSilentCommand(steps: readonly RecordedStep[], index: number): boolean {
   const step = steps[index];
   if (step?.command === undefined || step.output?.length) return false;
-  const next = steps.slice(index + 1).find(({ who, event }) => who === step.who && event === undefined);
-  return next === undefined || next.command !== undefined;
+  const nextClientStep = steps.slice(index + 1).find(({ who, event }) => who === step.who && event === undefined);
+  return nextClientStep === undefined || nextClientStep.command !== undefined;
 }

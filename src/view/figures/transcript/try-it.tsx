@@ -7,10 +7,10 @@ interface TryItProps {
   readonly commands: readonly string[];
 }
 
-/** The lines before this one only start the servers, and are printed lighter. */
-const experimentBegins = '# The experiment begins here.';
+/** The lines before this marker only start the servers, so they're shown in a lighter colour. */
+const EXPERIMENT_START_MARKER = '# The experiment begins here.';
 
-/** Commands that show the same on the reader's own machine. */
+/** Lists the commands that reproduce a recorded run on the reader's own machine. */
 export const TryIt = ({ commands }: TryItProps) => (
   <Disclosure summary="Try it yourself">
     <p>
@@ -21,7 +21,7 @@ export const TryIt = ({ commands }: TryItProps) => (
     <CopyButton text={() => commands.join('\n')}>Copy commands</CopyButton>
     <ol class={`terminal ${styles.commands}`}>
       {commands.map((command, index) => (
-        <li key={index} data-preparation={index < commands.indexOf(experimentBegins) || undefined}>
+        <li key={index} data-preparation={index < commands.indexOf(EXPERIMENT_START_MARKER) || undefined}>
           <ShellCommand text={command} />
         </li>
       ))}

@@ -3,16 +3,16 @@ import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.
 import styles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 
-interface TryListProps {
+interface AnswerButtonsProps {
   readonly options: readonly AnswerOption[];
-  /** Absent once the question is closed. */
+  /** `undefined` once the question no longer accepts answers. */
   readonly onTap: ((id: string) => void) | undefined;
-  /** The ID of the question, on a page that has several. */
+  /** The ID of the question's element, for pages with several questions. */
   readonly labelledBy?: string;
 }
 
-/** Options that answer with one tap or digit. The caller decides whether a wrong answer gets another try. */
-export function AnswerButtons({ options, onTap, labelledBy }: TryListProps): VNode {
+/** Options that are submitted with a single tap or digit key. The caller decides whether to allow another try. */
+export function AnswerButtons({ options, onTap, labelledBy }: AnswerButtonsProps): VNode {
   useShortcuts(onTap ? createDigitShortcuts(options, ({ id }) => onTap(id)) : {});
   return (
     <div class={styles.rows} role="group" aria-label="Your answer" aria-labelledby={labelledBy}>

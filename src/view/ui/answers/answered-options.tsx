@@ -6,14 +6,15 @@ import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 interface AnsweredOptionsProps {
   readonly options: readonly AnswerOption[];
   readonly chosen: readonly string[];
+  /** The IDs of the correct options. */
   readonly right: readonly string[];
-  /** Opens the reason of each chosen option, where the marks alone don't show what the learner answered. */
+  /** Shown before each chosen option's explanation, for when the marks alone don't show what the learner chose. */
   readonly chosenNote?: string | undefined;
-  /** Identifies the list, if one question has several lists of options. */
+  /** The ID of the element that labels the list, if a question has several lists of options. */
   readonly labelledBy?: string;
 }
 
-/** The options after the answer. They show what was chosen, what is right, and why. */
+/** Shows the options after the question is answered: which were chosen, which are correct, and why. */
 export function AnsweredOptions({ options, chosen, right, chosenNote, labelledBy }: AnsweredOptionsProps): VNode {
   return (
     <ul class={styles.rows} aria-labelledby={labelledBy}>
@@ -30,11 +31,12 @@ export function AnsweredOptions({ options, chosen, right, chosenNote, labelledBy
 }
 
 interface AnsweredRowProps extends Omit<AnswerOption, 'id'> {
+  /** Shown in italics before the explanation. */
   readonly note: ComponentChildren;
 }
 
 export function AnsweredRow({ text, isRight, why, note }: AnsweredRowProps): VNode {
-  const reason = note ? (
+  const explanation = note ? (
     <>
       <em>{note}</em> {why}
     </>
@@ -42,7 +44,7 @@ export function AnsweredRow({ text, isRight, why, note }: AnsweredRowProps): VNo
     why
   );
   return (
-    <OptionRow as="li" isRight={isRight} why={reason}>
+    <OptionRow as="li" isRight={isRight} why={explanation}>
       <div class={styles.head}>
         <OptionText text={[text, WORD_SEPARATOR]} isRight={isRight} />
       </div>

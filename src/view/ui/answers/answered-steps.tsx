@@ -6,26 +6,27 @@ interface AnsweredStepsProps {
   readonly steps: readonly AnswerOption[];
   /** The order that the learner chose. */
   readonly order: readonly string[];
+  /** The step IDs in the correct order. */
   readonly right: readonly string[];
 }
 
 /**
- * Shows the steps in the right order, and says where the learner had put the misplaced ones. They are not marked with a
- * cross, because this list shows them in the right place.
+ * Shows the steps in the correct order, and says where the learner put the misplaced ones. Those don't get a cross,
+ * because this list shows them in their correct position.
  */
 export function AnsweredSteps({ steps, order, right }: AnsweredStepsProps) {
   return (
     <ol class={styles.rows}>
       {right.map((id, index) => {
-        const position = order.indexOf(id);
-        const isRight = position === index;
-        const step = steps.find((each) => each.id === id);
+        const chosenIndex = order.indexOf(id);
+        const isCorrect = chosenIndex === index;
+        const step = steps.find((candidate) => candidate.id === id);
         return (
           <AnsweredRow
             key={id}
             text={[`${index + 1}. `, step?.text]}
-            isRight={isRight || undefined}
-            note={!isRight && `You put it at ${position + 1}.`}
+            isRight={isCorrect || undefined}
+            note={!isCorrect && `You put it at ${chosenIndex + 1}.`}
             why={step?.why}
           />
         );

@@ -3,11 +3,11 @@ import { ChoiceGroup, type ChoiceGroupProps } from './option-list.tsx';
 interface CheckboxListProps extends ChoiceGroupProps {
   readonly chosen: readonly string[];
   readonly onChoose: (chosen: readonly string[]) => void;
-  /** How many of the options are right. */
+  /** The number of correct options. */
   readonly count: number;
 }
 
-/** A list from which several options are chosen. It says how many are right. */
+/** A multiple-choice list that allows several selections. Its hint says how many options to choose. */
 export function CheckboxList({ chosen, onChoose, count, ...rest }: CheckboxListProps) {
   const hint = rest.right === undefined && formatSelectionHint(count, chosen);
   return (
@@ -26,4 +26,4 @@ export const formatSelectionHint = (count: number, chosen: readonly string[]): s
 
 /** Adds an option to the chosen ones, or removes it. */
 export const toggleOptionId = (chosen: readonly string[], id: string): readonly string[] =>
-  chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id];
+  chosen.includes(id) ? chosen.filter((chosenId) => chosenId !== id) : [...chosen, id];

@@ -4,8 +4,8 @@ import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import styles from './grade-buttons.module.css';
 
-interface GradesProps {
-  /** When the card returns, in words: "in 9 days". */
+interface GradeButtonsProps {
+  /** When the card would next be due for each grade, such as "in 9 days". */
   readonly due: Readonly<Record<Grade, string>>;
   readonly onGrade: (grade: Grade) => void;
   readonly isDisabled?: boolean;
@@ -17,8 +17,8 @@ interface GradeButton {
   readonly key: string;
 }
 
-/** The grades are in pairs, so that a narrow screen shows two rows of two instead of three in a row and one below. */
-const pairs: readonly (readonly GradeButton[])[] = [
+/** The grades are paired so that a narrow screen wraps them into two rows of two, rather than three and one. */
+const GRADE_PAIRS: readonly (readonly GradeButton[])[] = [
   [
     { grade: 'again', word: 'Again', key: '1' },
     { grade: 'hard', word: 'Hard', key: '2' },
@@ -29,12 +29,12 @@ const pairs: readonly (readonly GradeButton[])[] = [
   ],
 ];
 
-export function GradeButtons({ due, onGrade, isDisabled = false }: GradesProps) {
-  const hasKeys = shortcutsEnabled.value;
-  useShortcuts(createDigitShortcuts(pairs.flat(), ({ grade }) => onGrade(grade)));
+export function GradeButtons({ due, onGrade, isDisabled = false }: GradeButtonsProps) {
+  const showsShortcuts = shortcutsEnabled.value;
+  useShortcuts(createDigitShortcuts(GRADE_PAIRS.flat(), ({ grade }) => onGrade(grade)));
   return (
     <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you know it?">
-      {pairs.map((pair, index) => (
+      {GRADE_PAIRS.map((pair, index) => (
         <div key={index} class={styles.pair}>
           {pair.map(({ grade, word, key }) => (
             <Button
@@ -42,7 +42,7 @@ export function GradeButtons({ due, onGrade, isDisabled = false }: GradesProps) 
               variant={grade === 'good' ? 'go' : 'plain'}
               onClick={() => onGrade(grade)}
               isDisabled={isDisabled}
-              shortcut={hasKeys ? key : undefined}
+              shortcut={showsShortcuts ? key : undefined}
             >
               <span class={styles.grade}>
                 <span>{word}</span>{' '}
@@ -50,7 +50,7 @@ export function GradeButtons({ due, onGrade, isDisabled = false }: GradesProps) 
                   {due[grade].startsWith('in ') && <span class="hidden-text">in </span>}
                   {due[grade].replace(/^in /, '')}
                 </small>
-                {hasKeys && (
+                {showsShortcuts && (
                   <kbd class={styles.key} aria-hidden="true">
                     {key}
                   </kbd>

@@ -15,17 +15,17 @@ export interface MatchPair {
 
 interface MatchListProps extends QuestionGroupProps {
   readonly pairs: readonly MatchPair[];
-  /** Right sides that match nothing. */
+  /** Distractors for the right-hand column, which don't match anything. */
   readonly spares?: readonly Omit<MatchPair, 'left'>[];
-  /** The ids of the pairs and the spares in the order in which their right sides are offered. */
+  /** The IDs of the pairs and spares, in the order of the right-hand column. */
   readonly offered: readonly string[];
-  /** Maps the id of each pair to the id of the pair or the spare whose right side the learner chose for it. */
+  /** Maps each pair's ID to the ID of the pair or spare whose right-hand side the learner chose for it. */
   readonly matches: Readonly<Record<string, string>>;
   readonly onMatch: (matches: Readonly<Record<string, string>>) => void;
   readonly isAnswered?: boolean;
 }
 
-/** Pairs to be matched. After the answer, each of them is explained. */
+/** A matching question. Once it's answered, each pair is shown with its explanation. */
 export function MatchList({
   pairs,
   spares = [],
@@ -33,20 +33,20 @@ export function MatchList({
   matches,
   onMatch,
   isAnswered = false,
-  ...group
+  ...groupProps
 }: MatchListProps) {
-  const rightOf = (chosen: string) => [...pairs, ...spares].find(({ id }) => id === chosen)?.right ?? '';
+  const rightOf = (chosenId: string) => [...pairs, ...spares].find(({ id }) => id === chosenId)?.right ?? '';
   if (!isAnswered) {
     const left = pairs.map((pair) => ({ id: pair.id, text: pair.left }));
     const right = offered.map((id) => ({ id, text: rightOf(id) }));
     return (
-      <QuestionGroup {...group} hint="Tap a card, and then its match on the other side.">
+      <QuestionGroup {...groupProps} hint="Tap a card, and then its match on the other side.">
         <MatchColumns cards={{ left, right }} matches={matches} onMatch={onMatch} />
       </QuestionGroup>
     );
   }
   return (
-    <QuestionGroup {...group}>
+    <QuestionGroup {...groupProps}>
       <ul class="stack">
         {pairs.map((pair) => (
           <AnsweredPair key={pair.id} pair={pair} chosen={matches[pair.id]} rightOf={rightOf} />
@@ -62,20 +62,21 @@ export function MatchList({
 interface AnsweredPairProps {
   readonly pair: MatchPair;
   readonly chosen: string | undefined;
-  readonly rightOf: (chosen: string) => ComponentChildren;
+  /** Returns the right-hand side of the pair or spare with this ID. */
+  readonly rightOf: (id: string) => ComponentChildren;
 }
 
-/** Shows the wrong choice, if there was one, and the right answer, with the explanation below the right answer. */
+/** Shows the learner's choice if it was wrong, followed by the correct answer and its explanation. */
 function AnsweredPair({ pair, chosen, rightOf }: AnsweredPairProps) {
   const id = useId();
-  const right = { id: pair.id, text: pair.right, why: pair.why };
-  const isMissed = chosen !== undefined && chosen !== pair.id;
+  const correctOption = { id: pair.id, text: pair.right, why: pair.why };
+  const isWrong = chosen !== undefined && chosen !== pair.id;
   return (
     <li class={classNames('stack', styles.answeredPair)}>
       <b id={id}>{pair.left}</b>
       <AnsweredOptions
         labelledBy={id}
-        options={isMissed ? [{ id: chosen, text: rightOf(chosen) }, right] : [right]}
+        options={isWrong ? [{ id: chosen, text: rightOf(chosen) }, correctOption] : [correctOption]}
         chosen={[chosen ?? '']}
         right={[pair.id]}
       />

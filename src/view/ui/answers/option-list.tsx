@@ -1,22 +1,20 @@
 import type { VNode } from 'preact';
 import { useId } from 'preact/hooks';
 import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
-import row from './option-row.module.css';
+import rowStyles from './option-row.module.css';
 import { type AnswerOption, OptionRow, OptionText } from './option-row.tsx';
 import styles from './option.module.css';
 import { CollapsibleOptions } from './other-options.tsx';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 
-/** What a list of options needs, whether one or several of them are chosen. */
+/** The props that single-choice and multiple-choice lists share. */
 export interface ChoiceGroupProps extends QuestionGroupProps {
   readonly options: readonly AnswerOption[];
-  /**
-   * The ids of the right options, once the question is answered. Every option then explains why it is right or wrong.
-   */
+  /** The IDs of the correct options, once the question is answered. Each option then shows its explanation. */
   readonly right?: readonly string[] | undefined;
-  /** Whether the digits choose an option, as they do in a question but not in a form. */
+  /** Whether the digit keys select options. They do in questions, but not in forms. */
   readonly hasDigitShortcuts?: boolean;
-  /** What Enter does, if the selection isn't submitted by the screen's primary button. */
+  /** Called when Enter is pressed. Only needed if the screen's primary button doesn't submit the selection. */
   readonly onSubmit?: (() => void) | undefined;
 }
 
@@ -25,15 +23,15 @@ export interface OptionListProps extends ChoiceGroupProps {
   readonly onChoose: (id: string) => void;
 }
 
-/** A list from which one option is chosen. It has native radio buttons, so the arrow keys work. */
+/** A single-choice list. It uses native radio buttons, so the arrow keys work. */
 export function OptionList({ chosen, ...rest }: OptionListProps) {
   return <ChoiceGroup type="radio" chosen={chosen === null ? [] : [chosen]} {...rest} />;
 }
 
-interface ListProps extends ChoiceGroupProps {
+interface ChoiceGroupInputProps extends ChoiceGroupProps {
   readonly type: 'radio' | 'checkbox';
   readonly chosen: readonly string[];
-  /** Called with the id of the option that the learner has tapped. */
+  /** Called with the ID of the option that the learner tapped. */
   readonly onChoose: (id: string) => void;
 }
 
@@ -45,26 +43,26 @@ export function ChoiceGroup({
   right,
   hasDigitShortcuts,
   onSubmit,
-  ...group
-}: ListProps): VNode {
+  ...groupProps
+}: ChoiceGroupInputProps): VNode {
   const name = useId();
-  const keys = {
+  const shortcuts = {
     ...(hasDigitShortcuts && createDigitShortcuts(options, ({ id }) => onChoose(id))),
     ...(onSubmit && { Enter: onSubmit }),
   };
-  useShortcuts(right ? {} : keys);
+  useShortcuts(right ? {} : shortcuts);
   return (
-    <QuestionGroup {...group}>
+    <QuestionGroup {...groupProps}>
       {right ? (
         <CollapsibleOptions
           {...{ options, chosen, right }}
           chosenNote={type === 'checkbox' ? 'You chose this.' : undefined}
         />
       ) : (
-        <div class={row.rows}>
+        <div class={rowStyles.rows}>
           {options.map(({ id, text, isRight }, index) => (
             <OptionRow key={id} isRight={isRight}>
-              <label class={`${row.head} ${styles.choice}`}>
+              <label class={`${rowStyles.head} ${styles.choice}`}>
                 <input type={type} name={name} value={id} checked={chosen.includes(id)} onChange={() => onChoose(id)} />
                 <OptionText text={text} isRight={isRight} digit={hasDigitShortcuts ? index + 1 : undefined} />
               </label>

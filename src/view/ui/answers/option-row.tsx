@@ -1,4 +1,4 @@
-/** The row that every option is shown in, whether it's a button, a radio button or already judged. */
+/** The row layout for every answer option, whether it's a button, a radio button or an option that's already marked. */
 import type { ComponentChildren, VNode } from 'preact';
 import { KeyHint } from '#view/ui/controls/key-hint.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
@@ -7,15 +7,15 @@ import styles from './option-row.module.css';
 export interface AnswerOption {
   readonly id: string;
   readonly text: ComponentChildren;
-  /** Absent until the option has been judged. */
+  /** `undefined` until the option has been marked as correct or wrong. */
   readonly isRight?: boolean | undefined;
-  /** Why the option is right or wrong. */
+  /** Explains why the option is correct or wrong. */
   readonly why?: ComponentChildren;
 }
 
 interface OptionRowProps extends Pick<AnswerOption, 'isRight' | 'why'> {
   readonly as?: 'div' | 'li';
-  /** One element with the class `head` around an `OptionText`: a button, a label or a plain box. */
+  /** A single element with the `head` class that wraps an `OptionText`: a button, a label or a plain `div`. */
   readonly children: VNode;
 }
 
@@ -27,7 +27,7 @@ export const OptionRow = ({ as: Row = 'div', isRight, why, children }: OptionRow
 );
 
 interface OptionTextProps extends Pick<AnswerOption, 'text' | 'isRight'> {
-  /** The key that chooses the option, which is shown until the mark takes its place. */
+  /** The option's shortcut key. It's shown until the tick or cross replaces it. */
   readonly digit?: number | undefined;
 }
 

@@ -3,75 +3,85 @@ import { AnsweredSteps } from './answered-steps.tsx';
 import type { AnswerOption } from './option-row.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import iconButton from '#view/ui/controls/icon-button.module.css';
+import iconButtonStyles from '#view/ui/controls/icon-button.module.css';
 import { announce } from '#view/ui/layout/live-region.tsx';
-import optionCss from './option-row.module.css';
+import optionStyles from './option-row.module.css';
 import styles from './order-list.module.css';
 import { QuestionGroup, type QuestionGroupProps } from './question-group.tsx';
 import { preventScrollWhileDragging, useRowDrag } from './use-row-drag.ts';
 
 interface OrderListProps extends QuestionGroupProps {
-  /** The steps in any order. `order` tells how the learner has arranged them. */
+  /** The steps in any order. `order` lists their IDs as the learner has arranged them. */
   readonly steps: readonly AnswerOption[];
   readonly order: readonly string[];
   readonly onReorder: (order: readonly string[]) => void;
-  /** The ids in the right order, once the question is answered. */
+  /** The IDs in the correct order, once the question is answered. */
   readonly right?: readonly string[] | undefined;
 }
 
-/** Steps to be put in order. They are moved by dragging, with their buttons, or with the arrow keys on those buttons. */
-export function OrderList({ steps, order, onReorder, right, ...group }: OrderListProps) {
+/**
+ * An ordering question. Steps can be moved by dragging, with their buttons, or with the arrow keys on those buttons.
+ */
+export function OrderList({ steps, order, onReorder, right, ...groupProps }: OrderListProps) {
   const id = useId();
   const list = useRef<HTMLOListElement>(null);
-  const moved = useRef<string | null>(null);
-  // A button loses the focus when its element moves in the document, so we give it back before the next paint.
+  // The `data-move` value of the button to refocus after a move.
+  const buttonToRefocus = useRef<string | null>(null);
+  // A button loses the focus when it moves in the DOM, so restore the focus before the next paint.
   useLayoutEffect(() => {
-    if (moved.current !== null) list.current?.querySelector<HTMLElement>(`[data-move="${moved.current}"]`)?.focus();
-    moved.current = null;
+    if (buttonToRefocus.current !== null)
+      list.current?.querySelector<HTMLElement>(`[data-move="${buttonToRefocus.current}"]`)?.focus();
+    buttonToRefocus.current = null;
   }, [order]);
-  const put = (from: number, to: number) => {
+  const reorder = (from: number, to: number) => {
     onReorder(order.toSpliced(from, 1).toSpliced(to, 0, ...order.slice(from, from + 1)));
     announce(`Now step ${to + 1} of ${order.length}`);
   };
-  const startDrag = useRowDrag(put);
+  const startDrag = useRowDrag(reorder);
 
   if (right !== undefined) {
     return (
-      <QuestionGroup {...group}>
+      <QuestionGroup {...groupProps}>
         <AnsweredSteps steps={steps} order={order} right={right} />
       </QuestionGroup>
     );
   }
-  const move = (step: string, direction: Direction) => {
-    const index = order.indexOf(step) + (direction === 'up' ? -1 : 1);
-    if (index < 0 || index >= order.length) return;
-    moved.current = `${direction} ${step}`;
-    put(order.indexOf(step), index);
+  const moveStep = (stepId: string, direction: Direction) => {
+    const newIndex = order.indexOf(stepId) + (direction === 'up' ? -1 : 1);
+    if (newIndex < 0 || newIndex >= order.length) return;
+    buttonToRefocus.current = `${direction} ${stepId}`;
+    reorder(order.indexOf(stepId), newIndex);
   };
   return (
-    <QuestionGroup {...group} hint="Drag the steps by their handles, or use the arrows.">
+    <QuestionGroup {...groupProps} hint="Drag the steps by their handles, or use the arrows.">
       <ol class={`stack ${styles.steps}`} ref={list}>
-        {order.map((step, index) => (
+        {order.map((stepId, index) => (
           <li
-            key={step}
-            class={classNames(optionCss.box, styles.step)}
+            key={stepId}
+            class={classNames(optionStyles.box, styles.step)}
             onPointerDown={startDrag}
             onTouchMove={preventScrollWhileDragging}
           >
             <span class={styles.handle} data-handle aria-hidden="true">
               {index + 1}
             </span>
-            <span class={styles.text} id={`${id}-${step}`}>
-              {steps.find((each) => each.id === step)?.text}
+            <span class={styles.text} id={`${id}-${stepId}`}>
+              {steps.find((step) => step.id === stepId)?.text}
             </span>
 
-            <MoveButton direction="up" step={step} textId={`${id}-${step}`} isDisabled={index === 0} onMove={move} />
+            <MoveButton
+              direction="up"
+              step={stepId}
+              textId={`${id}-${stepId}`}
+              isDisabled={index === 0}
+              onMove={moveStep}
+            />
             <MoveButton
               direction="down"
-              step={step}
-              textId={`${id}-${step}`}
+              step={stepId}
+              textId={`${id}-${stepId}`}
               isDisabled={index === order.length - 1}
-              onMove={move}
+              onMove={moveStep}
             />
           </li>
         ))}
@@ -84,7 +94,9 @@ type Direction = 'up' | 'down';
 
 interface MoveButtonProps {
   readonly direction: Direction;
+  /** The step's ID. */
   readonly step: string;
+  /** The ID of the element that contains the step's text. */
   readonly textId: string;
   readonly isDisabled: boolean;
   readonly onMove: (step: string, direction: Direction) => void;
@@ -94,7 +106,7 @@ function MoveButton({ direction, step, textId, isDisabled, onMove }: MoveButtonP
   const id = useId();
   return (
     <button
-      class={iconButton.iconButton}
+      class={iconButtonStyles.iconButton}
       type="button"
       data-move={`${direction} ${step}`}
       aria-labelledby={`${id} ${textId}`}
@@ -107,7 +119,7 @@ function MoveButton({ direction, step, textId, isDisabled, onMove }: MoveButtonP
       }}
     >
       <Icon name={direction} />
-      {/* If the button named itself, Orca would say the step twice. */}
+      {/* If the button's `aria-labelledby` referred to the button itself, Orca would read the step twice. */}
       <span class="hidden-text" id={id}>
         Move {direction}
       </span>

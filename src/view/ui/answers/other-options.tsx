@@ -6,23 +6,24 @@ import { AnsweredOptions } from './answered-options.tsx';
 import type { AnswerOption } from './option-row.tsx';
 import styles from './option.module.css';
 
-/** The chosen and the right options with their reasons, and a fold with the others. */
-export function CollapsibleOptions({ options, ...answer }: ComponentProps<typeof AnsweredOptions>): VNode {
-  const isMarked = ({ id }: AnswerOption): boolean => answer.chosen.includes(id) || answer.right.includes(id);
+/** Shows the chosen and correct options with their explanations, and the other options in a disclosure. */
+export function CollapsibleOptions({ options, ...answerProps }: ComponentProps<typeof AnsweredOptions>): VNode {
+  const isChosenOrCorrect = ({ id }: AnswerOption): boolean =>
+    answerProps.chosen.includes(id) || answerProps.right.includes(id);
   return (
     <div>
-      <AnsweredOptions options={options.filter(isMarked)} {...answer} />
-      <OtherOptions options={options.filter((option) => !isMarked(option))} />
+      <AnsweredOptions options={options.filter(isChosenOrCorrect)} {...answerProps} />
+      <OtherOptions options={options.filter((option) => !isChosenOrCorrect(option))} />
     </div>
   );
 }
 
-const OTHERS = ['one', 'two', 'three', 'four', 'five'];
+const NUMBER_WORDS = ['one', 'two', 'three', 'four', 'five'];
 
 export function OtherOptions({ options }: { readonly options: readonly AnswerOption[] }): VNode | null {
   if (options.length === 0) return null;
   return (
-    <AnswerDisclosure summary={`Why not the other ${OTHERS[options.length - 1] ?? options.length}?`}>
+    <AnswerDisclosure summary={`Why not the other ${NUMBER_WORDS[options.length - 1] ?? options.length}?`}>
       {options.map(({ id, text, why }) => (
         <div key={id}>
           <strong>{text}</strong>
@@ -33,16 +34,16 @@ export function OtherOptions({ options }: { readonly options: readonly AnswerOpt
   );
 }
 
-/** A quiet fold below an answer, which comes into view when it opens. */
+/** A low-key disclosure below an answer, which scrolls into view when it opens. */
 export function AnswerDisclosure(props: ComponentProps<typeof Disclosure>): VNode {
-  const fold = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const onToggle = (isOpen: boolean): void => {
     props.onToggle?.(isOpen);
-    // Some folds only render their content once they're open.
-    if (isOpen) requestAnimationFrame(() => bringIntoView(fold.current, 'nearest'));
+    // Wait for the next frame, because some disclosures only render their content once they're open.
+    if (isOpen) requestAnimationFrame(() => bringIntoView(container.current, 'nearest'));
   };
   return (
-    <div class={styles.others} ref={fold}>
+    <div class={styles.others} ref={container}>
       <Disclosure {...props} onToggle={onToggle} />
     </div>
   );

@@ -2,17 +2,19 @@ import type { ComponentChildren } from 'preact';
 import styles from './option.module.css';
 
 export interface QuestionGroupProps {
-  /** The question, unless a heading on the screen already asks it. */
+  /** The question, unless a heading on the screen already shows it. */
   readonly legend?: ComponentChildren;
-  /** The id of the heading that asks it. */
+  /** The ID of the heading that shows the question. */
   readonly labelledBy?: string | undefined;
-  /** Such as "Your guess", if the question has just been read and should not be heard twice. */
+  /**
+   * An accessible name such as "Your guess", for when the question has just been read out and shouldn't be repeated.
+   */
   readonly label?: string;
-  /** A quiet line between the question and the controls. */
+  /** A line of muted text between the question and the controls. */
   readonly hint?: ComponentChildren;
 }
 
-/** Groups the controls of an answer under the question, whatever kind of question it is. */
+/** Groups the answer controls under the question, for any kind of question. */
 export function QuestionGroup({
   legend,
   labelledBy,

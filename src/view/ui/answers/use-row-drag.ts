@@ -1,70 +1,79 @@
 import { useEffect, useRef } from 'preact/hooks';
 
 /**
- * Lets a finger or a mouse drag the rows of a list, and returns the `pointerdown` handler for a row. While a row is
- * dragged, the rows are only painted in other positions, so the layout of the page stays as it is until `onDrop`.
+ * Makes a list's rows draggable by touch or mouse, and returns the `pointerdown` handler for a row. During a drag the
+ * rows are only translated visually, so the page's layout doesn't change until `onDrop` is called.
  */
 export function useRowDrag(onDrop: (from: number, to: number) => void) {
-  const stop = useRef<(() => void) | null>(null);
-  useEffect(() => () => stop.current?.(), []);
+  const stopActiveDrag = useRef<(() => void) | null>(null);
+  useEffect(() => () => stopActiveDrag.current?.(), []);
 
-  return (down: PointerEvent & { readonly currentTarget: HTMLElement }) => {
-    if (stop.current || !startsDrag(down)) return;
-    const row = down.currentTarget;
+  return (downEvent: PointerEvent & { readonly currentTarget: HTMLElement }) => {
+    if (stopActiveDrag.current || !shouldStartDrag(downEvent)) return;
+    const row = downEvent.currentTarget;
     const rows = [...(row.parentElement?.children ?? [])] as HTMLElement[];
-    const boxes = rows.map((each) => each.getBoundingClientRect());
+    const rects = rows.map((listRow) => listRow.getBoundingClientRect());
     const from = rows.indexOf(row);
-    const startY = down.pageY;
-    const listening = new AbortController();
-    const options = { signal: listening.signal, passive: false };
-    const end = () => {
-      listening.abort();
-      stop.current = null;
+    const startY = downEvent.pageY;
+    const abortController = new AbortController();
+    const listenerOptions = { signal: abortController.signal, passive: false };
+    const endDrag = () => {
+      abortController.abort();
+      stopActiveDrag.current = null;
       delete row.dataset['dragged'];
-      for (const each of rows) each.style.translate = '';
+      for (const listRow of rows) listRow.style.translate = '';
     };
-    const follow = ({ type, pageY, pointerId }: PointerEvent) => {
-      if (pointerId !== down.pointerId) return;
-      const { to, shifts } = draggedBy(boxes, from, pageY - startY);
-      if (type !== 'pointermove') end();
-      else for (const [index, each] of rows.entries()) each.style.translate = `0 ${shifts[index]}px`;
+    const handlePointerEvent = ({ type, pageY, pointerId }: PointerEvent) => {
+      if (pointerId !== downEvent.pointerId) return;
+      const { to, shifts } = computeDragLayout(rects, from, pageY - startY);
+      if (type !== 'pointermove') endDrag();
+      else for (const [index, listRow] of rows.entries()) listRow.style.translate = `0 ${shifts[index]}px`;
       if (type === 'pointerup' && to !== from) onDrop(from, to);
     };
-    stop.current = end;
+    stopActiveDrag.current = endDrag;
     row.dataset['dragged'] = '';
-    for (const type of ['pointermove', 'pointerup', 'pointercancel'] as const) addEventListener(type, follow, options);
-    addEventListener('keydown', ({ key }) => key === 'Escape' && end(), options);
+    for (const type of ['pointermove', 'pointerup', 'pointercancel'] as const)
+      addEventListener(type, handlePointerEvent, listenerOptions);
+    addEventListener('keydown', ({ key }) => key === 'Escape' && endDrag(), listenerOptions);
   };
 }
 
-/** Keeps the page still while a row is dragged. A browser only waits for this if the row had it before the touch. */
+/**
+ * A `touchmove` handler that stops the page scrolling during a drag. Browsers only wait for it if it was attached to
+ * the row before the touch started.
+ */
 export function preventScrollWhileDragging(touchMove: TouchEvent & { readonly currentTarget: HTMLElement }): void {
   if ('dragged' in touchMove.currentTarget.dataset) touchMove.preventDefault();
 }
 
-/** On a page that scrolls, a finger drags a row only by its handle, so that the rest of the row scrolls the page. */
-function startsDrag({ target, button, pointerType }: PointerEvent): boolean {
+/**
+ * If the page can scroll, a touch only starts a drag on the handle, so that the rest of the row still scrolls the page.
+ */
+function shouldStartDrag({ target, button, pointerType }: PointerEvent): boolean {
   if (button !== 0 || !(target instanceof Element) || target.closest('button, a')) return false;
   const canScroll = document.documentElement.scrollHeight > (window.visualViewport?.height ?? 0) + 1;
   return pointerType === 'mouse' || !canScroll || target.closest('[data-handle]') !== null;
 }
 
-/** The position at which a row would be dropped, and how many pixels each row is painted below its own place. */
-function draggedBy(boxes: readonly DOMRect[], from: number, distancePx: number) {
-  const first = boxes[0];
-  const second = boxes[1];
-  const last = boxes.at(-1);
-  const own = boxes[from];
-  if (!first || !second || !last || !own) return { to: from, shifts: [0] };
-  const shift = Math.min(Math.max(distancePx, first.top - own.top), last.bottom - own.bottom);
-  const room = own.height + second.top - first.bottom;
-  // A row makes way when the edge of the dragged row passes its middle.
-  const directions = boxes.map(({ top, height }, index): number => {
-    if (index < from && own.top + shift < top + height / 2) return 1;
-    return index > from && own.bottom + shift > top + height / 2 ? -1 : 0;
+/** Returns the index at which the dragged row would be dropped, and each row's vertical offset in pixels. */
+function computeDragLayout(rects: readonly DOMRect[], from: number, distancePx: number) {
+  const firstRect = rects[0];
+  const secondRect = rects[1];
+  const lastRect = rects.at(-1);
+  const draggedRect = rects[from];
+  if (!firstRect || !secondRect || !lastRect || !draggedRect) return { to: from, shifts: [0] };
+  const dragOffset = Math.min(
+    Math.max(distancePx, firstRect.top - draggedRect.top),
+    lastRect.bottom - draggedRect.bottom,
+  );
+  const rowHeightWithGap = draggedRect.height + secondRect.top - firstRect.bottom;
+  // A row moves down (1) or up (-1) once the dragged row's edge passes its middle.
+  const directions = rects.map(({ top, height }, index): number => {
+    if (index < from && draggedRect.top + dragOffset < top + height / 2) return 1;
+    return index > from && draggedRect.bottom + dragOffset > top + height / 2 ? -1 : 0;
   });
   return {
     to: directions.reduce((to, direction) => to - direction, from),
-    shifts: directions.map((direction) => direction * room).with(from, shift),
+    shifts: directions.map((direction) => direction * rowHeightWithGap).with(from, dragOffset),
   };
 }

@@ -1,14 +1,14 @@
 import styles from './progress-bar.module.css';
 
-interface RailProps {
+interface ProgressBarProps {
   /** From 0 to 1. */
   readonly value: number;
-  /** What it measures: "Read of 5.2". Left out if the words beside the bar say the same. */
+  /** The accessible name, such as "Read of 5.2". Omit it if the text next to the bar says the same thing. */
   readonly label?: string;
 }
 
 /** A thin progress bar. */
-export function ProgressBar({ value, label }: RailProps) {
+export function ProgressBar({ value, label }: ProgressBarProps) {
   return (
     <progress
       class={styles.rail}

@@ -4,31 +4,31 @@ import styles from './button.module.css';
 
 export interface ButtonProps {
   readonly children: ComponentChildren;
-  /** `go` is the screen's main action; there is at most one, and Enter presses it. */
+  /** `go` is the screen's primary action. There's at most one, and Enter presses it. */
   readonly variant?: 'plain' | 'go' | 'quiet';
-  /** Turns the button into a link to this address, which must include the app's base path. */
+  /** Turns the button into a link to this URL, which must include the app's base path. */
   readonly href?: string | undefined;
-  /** The link opens its page as the learner left it, like the header's arrow. */
+  /** Makes the link reopen its page as the learner left it, like the header's back arrow. */
   readonly returns?: true;
   readonly onClick?: ((event: MouseEvent) => void) | undefined;
   readonly type?: 'button' | 'submit';
-  /** The button does nothing at present. It keeps the focus, which the attribute `disabled` would take away. */
+  /** Disables the button with `aria-disabled`, because the `disabled` attribute would make it lose the focus. */
   readonly isDisabled?: boolean;
-  /** Whether a toggle button is on. Other buttons leave this out. */
+  /** Whether a toggle button is on. Omit this for other buttons. */
   readonly isPressed?: boolean | undefined;
   readonly describedBy?: string | undefined;
-  /** The key in the format of `aria-keyshortcuts`: "1", "Control+Z". */
+  /** The shortcut in `aria-keyshortcuts` format, such as "1" or "Control+Z". */
   readonly shortcut?: string | undefined;
   readonly elementRef?: Ref<HTMLElement>;
 }
 
 export function Button({ children, variant = 'plain', href, elementRef, ...rest }: ButtonProps) {
-  const look = classNames(styles.button, styles[variant]);
+  const className = classNames(styles.button, styles[variant]);
   const isPrimary = variant === 'go' || undefined;
   if (href !== undefined) {
     return (
       <a
-        class={look}
+        class={className}
         href={href}
         data-print="no"
         data-primary={isPrimary}
@@ -43,7 +43,7 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
   }
   return (
     <button
-      class={look}
+      class={className}
       type={rest.type ?? 'button'}
       data-primary={isPrimary}
       onClick={clickUnlessDisabled(rest)}
@@ -58,7 +58,9 @@ export function Button({ children, variant = 'plain', href, elementRef, ...rest 
   );
 }
 
-/** Returns a click handler that does nothing while the button is off, and keeps it from submitting its form. */
+/**
+ * Returns a click handler that ignores clicks while the button is disabled, and stops them from submitting its form.
+ */
 export function clickUnlessDisabled({ isDisabled, onClick }: Pick<ButtonProps, 'isDisabled' | 'onClick'>) {
   return (event: MouseEvent) => {
     if (isDisabled) event.preventDefault();

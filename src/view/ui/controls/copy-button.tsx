@@ -3,19 +3,27 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Button, type ButtonProps } from './button.tsx';
 
 interface CopyButtonProps extends Pick<ButtonProps, 'children' | 'variant' | 'isDisabled'> {
-  /** Is only called when the button is pressed. */
+  /** Returns the text to copy. It's only called when the button is pressed. */
   readonly text: () => string;
-  /** What a listener is told to do if the browser refuses. */
+  /** The advice that screen readers announce if the browser blocks copying. */
   readonly failureHint?: string;
 }
 
-const COPIED_MS = 3000;
+const CONFIRMATION_DURATION_MS = 3000;
 
-/** Copies a text, and says in place of its label whether that has worked. A refusal stays until the next press. */
-export function CopyButton({ text, failureHint = 'Select the text instead.', children, ...button }: CopyButtonProps) {
+/**
+ * Copies text to the clipboard and shows the result in place of its label. A failure stays visible until the next
+ * press.
+ */
+export function CopyButton({
+  text,
+  failureHint = 'Select the text instead.',
+  children,
+  ...buttonProps
+}: CopyButtonProps) {
   const [outcome, setOutcome] = useState<{ readonly isCopied: boolean } | null>(null);
   useEffect(() => {
-    const timer = outcome?.isCopied ? setTimeout(() => setOutcome(null), COPIED_MS) : undefined;
+    const timer = outcome?.isCopied ? setTimeout(() => setOutcome(null), CONFIRMATION_DURATION_MS) : undefined;
     return () => clearTimeout(timer);
   }, [outcome]);
   const copy = async (): Promise<void> => {
@@ -24,14 +32,14 @@ export function CopyButton({ text, failureHint = 'Select the text instead.', chi
     announce(isCopied ? 'Copied.' : `This browser doesn’t allow copying. ${failureHint}`);
   };
   return (
-    <Button {...button} onClick={() => void copy()}>
+    <Button {...buttonProps} onClick={() => void copy()}>
       <span class={outcome ? 'hidden-text' : undefined}>{children}</span>
       {outcome && <span aria-hidden="true">{outcome.isCopied ? 'Copied' : 'Couldn’t copy'}</span>}
     </Button>
   );
 }
 
-/** Returns whether it worked. Old browsers have no clipboard, and neither have pages without HTTPS. */
+/** Returns whether copying succeeded. The Clipboard API isn't available in old browsers or on pages without HTTPS. */
 export async function copyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

@@ -9,45 +9,50 @@ import styles from './dialog.module.css';
 
 export interface DialogProps {
   readonly title: string;
-  /** Needed outside the app's root, where `useId` would repeat the IDs that are already on the page. */
+  /** Needed outside the app's root, where `useId` would duplicate IDs that are already on the page. */
   readonly titleId?: string;
   readonly isOpen: boolean;
-  /** Also called for Escape. */
+  /** Also called when Escape is pressed. */
   readonly onClose: () => void;
   readonly children: ComponentChildren;
   /** The buttons below the content. */
   readonly actions?: ComponentChildren;
-  /** Whether a tap beside it closes it, which suits a dialog in which nothing is typed. */
+  /** Whether clicking the backdrop closes the dialog. This suits dialogs without text input. */
   readonly closesOnBackdropClick?: boolean;
-  /** Makes room for a diagram and its text side by side. */
+  /** Makes the dialog wide enough for a diagram and its text side by side. */
   readonly isWide?: boolean;
-  /** Another way to open the element than as a modal dialog. It returns the function that closes it again. */
+  /** Opens the element in some other way than `showModal`. Returns a function that closes it. */
   readonly show?: (dialog: HTMLDialogElement) => () => void;
 }
 
-/** The browser's own modal dialog, which keeps the focus inside and returns it when it closes. `announce` works in it. */
+/**
+ * A native modal dialog, which traps the focus and restores it on closing. It has its own live region for `announce`.
+ */
 export function Dialog(props: DialogProps) {
   const { title, isOpen, onClose, children, actions, closesOnBackdropClick, isWide, show = showModal } = props;
   const generatedId = useId();
   const titleId = props.titleId ?? generatedId;
-  const element = useRef<HTMLDialogElement>(null);
-  const isShown = useRef(false);
+  const dialogRef = useRef<HTMLDialogElement>(null);
+  const shouldBeOpen = useRef(false);
   useLayoutEffect(() => {
-    const dialog = element.current;
+    const dialog = dialogRef.current;
     if (!dialog || !isOpen) return undefined;
     const close = show(dialog);
-    // The browser focuses Close, so a screen reader would skip the words that the dialog opens with, or say nothing.
+    // The browser focuses the Close button, so a screen reader would skip the dialog's opening text or say nothing.
+    // Focus the opening paragraph instead, or else the heading.
     const heading = dialog.querySelector('h2');
-    const first = heading?.parentElement?.nextElementSibling;
-    const words =
-      first instanceof HTMLParagraphElement ? first : first?.querySelector<HTMLElement>(':scope > p:first-child');
-    moveFocus(words ?? (heading?.nextElementSibling === document.activeElement ? heading : null));
-    const unlock = lockScrolling();
-    isShown.current = true;
-    // This also runs before an open dialog is removed from the page, which would otherwise lose the focus.
+    const firstContent = heading?.parentElement?.nextElementSibling;
+    const openingParagraph =
+      firstContent instanceof HTMLParagraphElement
+        ? firstContent
+        : firstContent?.querySelector<HTMLElement>(':scope > p:first-child');
+    moveFocus(openingParagraph ?? (heading?.nextElementSibling === document.activeElement ? heading : null));
+    const unlockScrolling = lockScrolling();
+    shouldBeOpen.current = true;
+    // This cleanup also runs before an open dialog is removed from the page, where the focus would otherwise be lost.
     return () => {
-      isShown.current = false;
-      unlock();
+      shouldBeOpen.current = false;
+      unlockScrolling();
       close();
     };
   }, [isOpen]);
@@ -55,24 +60,24 @@ export function Dialog(props: DialogProps) {
     announceClosed();
     onClose();
   };
-  // A file field sends `cancel` too, when the learner closes its chooser.
-  const cancel = ({ target }: Event) => {
-    if (target === element.current) dismiss();
+  // A file input also fires `cancel` when the learner closes its file picker, so check the target.
+  const handleCancel = ({ target }: Event) => {
+    if (target === dialogRef.current) dismiss();
   };
-  // Escape sends `cancel` at once, but `close` may arrive after the learner has opened the dialog again. So `close`
-  // counts only if the browser has closed the dialog without sending `cancel`.
-  const noticeClosing = () => {
-    if (isShown.current && element.current?.open === false) onClose();
+  // Escape fires `cancel` immediately, but `close` may arrive after the learner has reopened the dialog. So `close` is
+  // only handled if the browser closed the dialog without firing `cancel`.
+  const handleClose = () => {
+    if (shouldBeOpen.current && dialogRef.current?.open === false) onClose();
   };
   const backdropHandlers = useBackdropClick(dismiss);
   return (
     <dialog
       class={styles.dialog}
       data-wide={isWide}
-      ref={element}
+      ref={dialogRef}
       aria-labelledby={titleId}
-      onCancel={cancel}
-      onClose={noticeClosing}
+      onCancel={handleCancel}
+      onClose={handleClose}
       {...(closesOnBackdropClick && backdropHandlers)}
     >
       {isOpen && (
@@ -90,15 +95,18 @@ export function Dialog(props: DialogProps) {
   );
 }
 
-/** A drag between the content and the backdrop, as when selecting text, also ends in a click on the dialog itself. */
-function useBackdropClick(act: () => void) {
+/**
+ * Returns handlers that detect a click on the backdrop. They ignore a drag between the content and the backdrop, such
+ * as a text selection, even though that also ends in a click on the dialog element.
+ */
+function useBackdropClick(onBackdropClick: () => void) {
   const wasInside = useRef(false);
   const isInside = ({ target, currentTarget }: Event): boolean => target !== currentTarget;
   return {
     onMouseDown: (event: Event) => void (wasInside.current = isInside(event)),
     onMouseUp: (event: Event) => void (wasInside.current ||= isInside(event)),
     onClick: (event: Event) => {
-      if (!wasInside.current && !isInside(event)) act();
+      if (!wasInside.current && !isInside(event)) onBackdropClick();
     },
   };
 }

@@ -1,20 +1,23 @@
 const COMPOSITION_KEY_CODE = 229;
 
-/** The props of a one-line field in which Enter goes on. `label` is what the on-screen keyboard writes on that key. */
-export function enterKeyProps(label: 'go' | 'next' | 'done', goOn: (field: HTMLElement) => void) {
+/**
+ * Returns the props for a single-line field in which Enter calls `onEnter`. `label` is what the on-screen keyboard
+ * shows on that key.
+ */
+export function enterKeyProps(label: 'go' | 'next' | 'done', onEnter: (field: HTMLElement) => void) {
   return {
     enterkeyhint: label,
     onKeyDown: (event: KeyboardEvent): void => {
-      // An input method uses Enter to choose a word. Safari ends the composition first, and only the key code tells.
+      // An IME uses Enter to confirm a word. Safari ends the composition first, so only the key code reveals it.
       const isComposing = event.isComposing || event.keyCode === COMPOSITION_KEY_CODE;
       if (event.key !== 'Enter' || isComposing || !(event.target instanceof HTMLInputElement)) return;
       event.preventDefault();
-      if (!event.repeat) goOn(event.target);
+      if (!event.repeat) onEnter(event.target);
     },
   };
 }
 
-/** Moves the focus to the next field for longer text in the same form or fold. */
+/** Moves the focus to the first textarea in the same form or disclosure. */
 export function focusNextTextarea(field: HTMLElement): void {
   field.closest('form, details')?.querySelector('textarea')?.focus();
 }

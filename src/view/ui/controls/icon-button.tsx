@@ -4,7 +4,7 @@ import styles from './icon-button.module.css';
 
 interface IconButtonProps {
   readonly icon: IconName;
-  /** What the button does. Screen readers say it, and it appears when the mouse is over the button. */
+  /** Describes the button's action. It's used as the accessible name and the tooltip. */
   readonly label: string;
   readonly onClick?: (event: MouseEvent) => void;
   readonly isDisabled?: boolean;

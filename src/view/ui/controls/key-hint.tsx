@@ -3,7 +3,7 @@ import { useContext } from 'preact/hooks';
 import { ShortcutsActiveContext } from './shortcuts.ts';
 import { shortcutsEnabled } from './shortcuts-enabled.ts';
 
-/** Shows a control's key, unless shortcuts are off. The styles hide it on touch screens. */
+/** Shows a control's shortcut key, unless shortcuts are off. CSS hides it on touch screens. */
 export const KeyHint = ({ name }: { readonly name: string | number }): VNode | null =>
   useContext(ShortcutsActiveContext) && shortcutsEnabled.value ? (
     <kbd class="key" aria-hidden="true">

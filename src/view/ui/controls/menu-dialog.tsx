@@ -3,18 +3,18 @@ import { Button } from './button.tsx';
 import { Dialog, type DialogProps } from './dialog.tsx';
 
 interface MenuDialogProps extends Pick<DialogProps, 'title' | 'isOpen' | 'onClose'> {
-  /** The actions by their labels. One that is `null` isn't offered. */
+  /** The actions, keyed by label. `null` actions are left out of the menu. */
   readonly actions: Readonly<Record<string, (() => unknown) | null>>;
 }
 
-/** A list of actions, which closes when one is chosen. */
-export function MenuDialog({ actions, ...dialog }: MenuDialogProps): VNode {
+/** A dialog with a list of actions. It closes when one is chosen. */
+export function MenuDialog({ actions, ...dialogProps }: MenuDialogProps): VNode {
   const choose = (action: () => unknown): void => {
-    dialog.onClose();
+    dialogProps.onClose();
     action();
   };
   return (
-    <Dialog {...dialog}>
+    <Dialog {...dialogProps}>
       <div class="ways">
         {Object.entries(actions).map(
           ([label, action]) =>

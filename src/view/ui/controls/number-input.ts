@@ -1,71 +1,81 @@
-/** Reads numbers the way people type them: in any script, with any usual grouping, and with or without their unit. */
+/** Parses numbers as people type them: in any script, with any common digit grouping, and with or without a unit. */
 
-interface Reading {
+interface NumberInputOptions {
   /** The unit that may follow or precede the number. */
   readonly unit?: string | undefined;
-  /** The browser's own by default. */
+  /** Defaults to the browser's locale. */
   readonly locale?: string;
 }
 
-const PLAIN = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/;
-/** Groups of three digits, or of two before the last one as in India. Decimals follow after the other mark. */
-const GROUPED =
+const PLAIN_NUMBER_PATTERN = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/;
+/**
+ * Matches digits in groups of three, or in groups of two before the last group, as in India. `mark` is the group
+ * separator, and any decimals must follow the other separator.
+ */
+const GROUPED_NUMBER_PATTERN =
   /^(?<whole>[-+]?[1-9]\d{0,2}(?<mark>[.,])(?:\d{3}\k<mark>|\d{2}\k<mark>)*\d{3})(?:(?!\k<mark>)[.,](?<decimals>\d*))?$/;
-/** The mark in "2.000" or "2,000" can separate thousands or begin the decimals. */
-const AMBIGUOUS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}$/;
+/** In "2.000" or "2,000", the separator could mark either thousands or decimals. */
+const AMBIGUOUS_NUMBER_PATTERN = /^[-+]?[1-9]\d{0,2}[.,]\d{3}$/;
 
-const unitSpellings = [
+const UNIT_SPELLINGS = [
   ['milliseconds', 'millisecond', 'msec', 'ms'],
   ['seconds', 'second', 'secs', 'sec', 's'],
   ['minutes', 'minute', 'mins', 'min'],
   ['percent', '%'],
 ];
 
-/** Returns `undefined` if the text is not a number. Where a mark is ambiguous, the locale decides. */
-export function parseNumberInput(typed: string, reading: Reading = {}): number | undefined {
-  const text = bare(typed, reading);
-  const { whole, mark, decimals = '' } = GROUPED.exec(text)?.groups ?? {};
-  const isDecimal = AMBIGUOUS.test(text) && mark === decimalMark(reading);
-  const plain = whole && !isDecimal ? `${whole.replaceAll(/[.,]/g, '')}.${decimals}` : text.replace(',', '.');
-  return PLAIN.test(plain) && Number.isFinite(Number(plain)) ? Number(plain) : undefined;
+/** Returns `undefined` if the input isn't a number. If a separator is ambiguous, the locale decides what it means. */
+export function parseNumberInput(input: string, options: NumberInputOptions = {}): number | undefined {
+  const text = normaliseInput(input, options);
+  const { whole, mark, decimals = '' } = GROUPED_NUMBER_PATTERN.exec(text)?.groups ?? {};
+  const isDecimal = AMBIGUOUS_NUMBER_PATTERN.test(text) && mark === getDecimalSeparator(options);
+  const plainNumber = whole && !isDecimal ? `${whole.replaceAll(/[.,]/g, '')}.${decimals}` : text.replace(',', '.');
+  return PLAIN_NUMBER_PATTERN.test(plainNumber) && Number.isFinite(Number(plainNumber))
+    ? Number(plainNumber)
+    : undefined;
 }
 
-/** Says how an ambiguous number is understood and how to write the other one, or returns `undefined` for any other text. */
-export function describeAmbiguousNumber(typed: string, reading: Reading = {}): string | undefined {
-  const text = bare(typed, reading);
-  if (!AMBIGUOUS.test(text)) return undefined;
-  const mark = decimalMark(reading);
-  const [whole, rest] = text.split(/[.,]/);
-  return text.includes(mark)
-    ? `Read as ${whole} with decimals. If you mean ${whole}${rest}, leave out the ${mark === ',' ? 'comma' : 'point'}.`
-    : `Read as ${whole}${rest}. If you mean ${whole} with decimals, write ${whole}${mark}${rest}.`;
+/**
+ * Explains how an ambiguous number was read and how to enter the alternative. Returns `undefined` for any other input.
+ */
+export function describeAmbiguousNumber(input: string, options: NumberInputOptions = {}): string | undefined {
+  const text = normaliseInput(input, options);
+  if (!AMBIGUOUS_NUMBER_PATTERN.test(text)) return undefined;
+  const decimalSeparator = getDecimalSeparator(options);
+  const [leadingDigits, trailingDigits] = text.split(/[.,]/);
+  return text.includes(decimalSeparator)
+    ? `Read as ${leadingDigits} with decimals. If you mean ${leadingDigits}${trailingDigits}, leave out the ${decimalSeparator === ',' ? 'comma' : 'point'}.`
+    : `Read as ${leadingDigits}${trailingDigits}. If you mean ${leadingDigits} with decimals, write ${leadingDigits}${decimalSeparator}${trailingDigits}.`;
 }
 
-/** A text that `numberTyped` reads as this number in every locale. */
-export const formatNumberInput = (value: number): string => String(value) + (AMBIGUOUS.test(String(value)) ? '0' : '');
+/** Formats a number so that `parseNumberInput` reads it back correctly in every locale. */
+export const formatNumberInput = (value: number): string =>
+  String(value) + (AMBIGUOUS_NUMBER_PATTERN.test(String(value)) ? '0' : '');
 
-const decimalMark = ({ locale = globalThis.navigator?.language }: Reading): string =>
+const getDecimalSeparator = ({ locale = globalThis.navigator?.language }: NumberInputOptions): string =>
   new Intl.NumberFormat(locale).format(0.5).includes(',') ? ',' : '.';
 
-/** The text in ASCII, without its unit and without the marks that can only be groupings. */
-function bare(typed: string, { unit = '' }: Reading): string {
+/**
+ * Converts digits and punctuation to ASCII, and removes the unit and any characters that can only be group separators.
+ */
+function normaliseInput(input: string, { unit = '' }: NumberInputOptions): string {
   return (
-    withoutUnit(typed.toLowerCase().trim(), unit.toLowerCase())
-      .replaceAll(/\p{Nd}/gu, asciiDigit)
+    stripUnit(input.toLowerCase().trim(), unit.toLowerCase())
+      .replaceAll(/\p{Nd}/gu, toAsciiDigit)
       .replaceAll(/[\s\p{Cf}_'’‘ʼ´`＇٬]/gu, '')
       .replaceAll(/[−–－]/g, '-')
       .replaceAll(/[，،、]/g, ',')
       .replaceAll(/[．。]/g, '.')
       .replace('＋', '+')
-      // The Arabic decimal mark is never ambiguous, so the decimals are made longer than a group.
+      // The Arabic decimal separator is never ambiguous, so pad the decimals until they're too long to be a group.
       .replace(/٫(\d*)/, (_, decimals: string) => `.${decimals}0000`)
   );
 }
 
-function withoutUnit(text: string, unit: string): string {
-  const [word = ''] = unit.split(' ');
-  const singulars = [word.replace(/s$/, ''), word.replace(/es$/, '')];
-  const spellings = [unit, ...(unitSpellings.find((each) => each.includes(word)) ?? [word, ...singulars])];
+function stripUnit(text: string, unit: string): string {
+  const [firstWord = ''] = unit.split(' ');
+  const singulars = [firstWord.replace(/s$/, ''), firstWord.replace(/es$/, '')];
+  const spellings = [unit, ...(UNIT_SPELLINGS.find((group) => group.includes(firstWord)) ?? [firstWord, ...singulars])];
   for (const spelling of spellings.filter(Boolean)) {
     if (text.slice(-spelling.length).normalize('NFKC') === spelling) return text.slice(0, -spelling.length);
     if (text.startsWith(spelling)) return text.slice(spelling.length);
@@ -73,10 +83,13 @@ function withoutUnit(text: string, unit: string): string {
   return text;
 }
 
-/** Unicode keeps the digits of each script in a row from 0 to 9, and some such rows follow each other. */
-function asciiDigit(digit: string): string {
-  const code = digit.codePointAt(0) ?? 0;
-  let first = code;
-  while (/\p{Nd}/u.test(String.fromCodePoint(first - 1))) first--;
-  return String((code - first) % 10);
+/**
+ * Unicode stores each script's digits consecutively from 0 to 9. Some of these ranges are adjacent, so this finds the
+ * start of the whole run and takes the offset modulo 10.
+ */
+function toAsciiDigit(digit: string): string {
+  const codePoint = digit.codePointAt(0) ?? 0;
+  let runStart = codePoint;
+  while (/\p{Nd}/u.test(String.fromCodePoint(runStart - 1))) runStart--;
+  return String((codePoint - runStart) % 10);
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import styles from './drawing.module.css';
 
-/** A picture across the top of a page, on the wash of its hue. */
+/** A full-width illustration at the top of a page, on a background tinted with the page's hue. */
 export const Banner = ({ children }: { readonly children: ComponentChildren }) => (
   <div class={styles.banner}>{children}</div>
 );

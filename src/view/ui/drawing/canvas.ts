@@ -1,4 +1,4 @@
 import styles from './drawing.module.css';
 
-/** The class of every `svg` that holds a drawing. */
+/** The class for every `svg` element that contains a drawing. */
 export const svgCanvasClass: string | undefined = styles.canvas;

@@ -5,36 +5,37 @@ import { Cross, WireMessage, NodeShape, TextShape } from './shapes.tsx';
 import { Wire } from './wire.tsx';
 
 interface DrawingViewProps {
-  /** A course need not have drawings, and nothing stands in for one that is missing. */
+  /** Drawings are optional in a course, and there's no placeholder for a missing one. */
   readonly drawing: Drawing | undefined;
-  /** Set it if the words beside the drawing say all that a listener needs, as in a link. */
+  /** Hides the drawing from screen readers. Set it if the adjacent text says all they need, as in a link. */
   readonly isDecorative?: boolean;
 }
 
-/** Draws a drawing of the course, as wide as its container and in the container's hue. */
+/** Renders one of the course's drawings, using its container's width and hue. */
 export function DrawingView({ drawing, isDecorative = false }: DrawingViewProps) {
   if (!drawing) return null;
   const { meaning, isWide } = drawing;
-  const spoken = isDecorative || !meaning ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': meaning } as const);
+  const ariaProps =
+    isDecorative || !meaning ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': meaning } as const);
   return (
-    <svg class={styles.canvas} viewBox={`0 0 ${isWide ? 320 : 160} 100`} {...spoken}>
+    <svg class={styles.canvas} viewBox={`0 0 ${isWide ? 320 : 160} 100`} {...ariaProps}>
       <DrawingParts {...drawing} />
     </svg>
   );
 }
 
-/** The inside of a drawing, for a canvas of another size. */
+/** Renders a drawing's shapes without the `svg` element, for use on a canvas of a different size. */
 export function DrawingParts({ nodes, wires = [], notes = [] }: Pick<Drawing, 'nodes' | 'wires' | 'notes'>) {
-  const laid = wires.map((wire) => layOutWire(wire, nodes));
+  const positionedWires = wires.map((wire) => layOutWire(wire, nodes));
   return (
     <>
-      {laid.map((wire, index) => (
+      {positionedWires.map((wire, index) => (
         <Wire key={index} {...wire} />
       ))}
       {nodes.map((node) => (
         <NodeShape key={node.id} {...node} />
       ))}
-      {laid.map((wire, index) => (
+      {positionedWires.map((wire, index) => (
         <WireOverlay key={index} {...wire} />
       ))}
       {notes.map((note, index) => (
@@ -44,36 +45,37 @@ export function DrawingParts({ nodes, wires = [], notes = [] }: Pick<Drawing, 'n
   );
 }
 
-interface LaidWire extends Omit<DrawingWire, 'from' | 'to'> {
+interface PositionedWire extends Omit<DrawingWire, 'from' | 'to'> {
   readonly from: Point;
   readonly to: Point;
-  /** Where the line ends, which is before the node if it has an arrow. */
+  /** Where the line ends. With an arrowhead, this is just outside the target node. */
   readonly tip: Point;
 }
 
-export function layOutWire(wire: DrawingWire, nodes: readonly DrawingNode[]): LaidWire {
-  const nodeAt = (end: DrawingWire['to']) => nodes.find(({ id }) => id === end);
-  const pointAt = (end: DrawingWire['to']): Point => (typeof end === 'string' ? (nodeAt(end)?.at ?? [0, 0]) : end);
-  const from = pointAt(wire.from);
-  const to = pointAt(wire.to);
-  const target = nodeAt(wire.to);
-  const arrivesFrom: Point = wire.isCurved ? [from[0], to[1]] : from;
+export function layOutWire(wire: DrawingWire, nodes: readonly DrawingNode[]): PositionedWire {
+  const findNode = (end: DrawingWire['to']) => nodes.find(({ id }) => id === end);
+  const resolvePoint = (end: DrawingWire['to']): Point =>
+    typeof end === 'string' ? (findNode(end)?.at ?? [0, 0]) : end;
+  const from = resolvePoint(wire.from);
+  const to = resolvePoint(wire.to);
+  const target = findNode(wire.to);
+  const approachPoint: Point = wire.isCurved ? [from[0], to[1]] : from;
   return {
     ...wire,
     from,
     to,
-    tip: wire.hasArrow && target ? getEdgePoint(arrivesFrom, to, getNodeHalfSize(target)) : to,
+    tip: wire.hasArrow && target ? getEdgePoint(approachPoint, to, getNodeHalfSize(target)) : to,
   };
 }
 
-/** The cross and the message of a wire. If it has both, the message has not reached the cross yet. */
-export function WireOverlay({ from, to, state, hue, isCurved, message }: LaidWire) {
+/** Draws a wire's cross and message. If it has both, the message is shown on its way to the cross. */
+export function WireOverlay({ from, to, state, hue, isCurved, message }: PositionedWire) {
   const isCut = state === 'cut';
-  const at = (share: number): Point => pointAlong(from, to, share, isCurved);
+  const pointOnWire = (progress: number): Point => pointAlong(from, to, progress, isCurved);
   return (
     <g data-hue={hue}>
-      {isCut && <Cross at={at(message ? 0.64 : 0.5)} />}
-      {message && <WireMessage at={at(message.along ?? (isCut ? 0.36 : 0.5))} label={message.label} />}
+      {isCut && <Cross at={pointOnWire(message ? 0.64 : 0.5)} />}
+      {message && <WireMessage at={pointOnWire(message.along ?? (isCut ? 0.36 : 0.5))} label={message.label} />}
     </g>
   );
 }

@@ -3,30 +3,30 @@ import styles from './progress-dots.module.css';
 
 export interface ProgressDot {
   readonly isLit: boolean;
-  /** A red cross in place of the bead, for a wrong answer. */
+  /** Shows a red cross instead of the dot, for a wrong answer. */
   readonly isMissed?: boolean;
-  /** A ring in place of a lit bead, for a step that the learner can come back to. */
+  /** Shows a ring instead of a lit dot, for a step that the learner can come back to. */
   readonly isHollow?: boolean;
   readonly isSquare?: boolean;
   readonly hue?: Hue | undefined;
 }
 
-interface BeadsProps {
+interface ProgressDotsProps {
   readonly dots: readonly ProgressDot[];
-  /** The index of the bead that the learner is at. */
+  /** The index of the dot for the learner's current position. */
   readonly currentIndex?: number | undefined;
-  /** What the row shows, such as "Step 2 of 7". Left out if the words beside it say the same. */
+  /** The accessible name, such as "Step 2 of 7". Omit it if the adjacent text says the same thing. */
   readonly label?: string;
 }
 
-/** With more beads than this, they would touch on a narrow phone, so they melt into a bar. */
-const MOST_APART = 22;
+/** More dots than this would touch on a narrow phone, so they're merged into a bar. */
+const MAX_SEPARATE_DOTS = 22;
 
-/** Progress as a row of nodes on a wire. */
-export function ProgressDots({ dots, currentIndex, label }: BeadsProps) {
-  const spoken = label === undefined ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': label } as const);
+/** Shows progress as a row of dots on a line. */
+export function ProgressDots({ dots, currentIndex, label }: ProgressDotsProps) {
+  const ariaProps = label === undefined ? { 'aria-hidden': true } : ({ role: 'img', 'aria-label': label } as const);
   return (
-    <span class={dots.length > MOST_APART ? styles.bar : styles.beads} {...spoken}>
+    <span class={dots.length > MAX_SEPARATE_DOTS ? styles.bar : styles.beads} {...ariaProps}>
       {dots.map(({ isLit, isMissed, isHollow, isSquare, hue }, index) => (
         <i
           key={index}

@@ -5,29 +5,36 @@ import { MIN_NODES_FOR_CHORDS, layOutRing } from './ring-layout.ts';
 import styles from './progress-ring.module.css';
 
 export interface ProgressRingProps {
-  /** One for each card, question or section. */
+  /** One node for each card, question or section. */
   readonly nodes: readonly ProgressDot[];
-  /** A number with a word below it, or the seal of something finished, with a tick unless it has a label. */
+  /**
+   * Either a number with an optional unit below it, or a completion seal. The seal shows its label, or a tick if
+   * `true`.
+   */
   readonly centre?: { readonly count: string; readonly unit?: string } | { readonly seal: string | true } | undefined;
-  /** Lights the nodes one after another, within a second. */
+  /** Animates the nodes lighting up one after another, within a second. */
   readonly isLighting?: boolean;
 }
 
-/** The lighting has so many steps, whatever the number of nodes. */
-const STEPS = 12;
+/** The animation has this many steps, regardless of the number of nodes. */
+const ANIMATION_STEPS = 12;
 
-/** Nodes in a ring, with wires between them that light up when both ends are lit. The words beside it must say what it shows. */
+/**
+ * Shows progress as a ring of nodes, with wires that light up when both ends are lit. It's hidden from screen readers,
+ * so the adjacent text must say what it shows.
+ */
 export function ProgressRing({ nodes, centre, isLighting = false }: ProgressRingProps) {
-  // A ring without words is a thumbnail, whose nodes have to be bolder to be seen.
+  // A ring without a seal or unit is a thumbnail, so its nodes have to be bolder to be visible.
   const isBold = !centre || ('count' in centre && !centre.unit);
   const { points, radius, wires } = layOutRing(nodes.length, isBold);
-  const stepOf = (index: number): number => Math.floor((index * STEPS) / nodes.length);
-  const litWires = (index: number): string =>
+  const getAnimationStep = (index: number): number => Math.floor((index * ANIMATION_STEPS) / nodes.length);
+  // Each wire lights up together with the later of its nodes.
+  const getLitWiresPath = (index: number): string =>
     wires
       .filter(({ ends }) => Math.max(...ends) === index && ends.every((end) => nodes[end]?.isLit))
       .map(({ path }) => path)
       .join('');
-  const lit = nodes.flatMap((node, index) => (node.isLit ? [{ ...node, index }] : []));
+  const litNodes = nodes.flatMap((node, index) => (node.isLit ? [{ ...node, index }] : []));
   return (
     <svg
       class={classNames(svgCanvasClass, styles.ring, isLighting && styles.lighting)}
@@ -36,8 +43,14 @@ export function ProgressRing({ nodes, centre, isLighting = false }: ProgressRing
     >
       <path class={styles.mesh} d={wires.map(({ path }) => path).join('')} />
       <g stroke-width={Math.min(1.6, radius / 7)}>
-        {lit.map(({ hue, index }) => (
-          <path key={index} class={styles.wire} data-hue={hue} data-step={stepOf(index)} d={litWires(index)} />
+        {litNodes.map(({ hue, index }) => (
+          <path
+            key={index}
+            class={styles.wire}
+            data-hue={hue}
+            data-step={getAnimationStep(index)}
+            d={getLitWiresPath(index)}
+          />
         ))}
       </g>
       <g stroke-width={Math.min(isBold ? 4.5 : 2.5, radius / 2.6)}>
@@ -46,12 +59,12 @@ export function ProgressRing({ nodes, centre, isLighting = false }: ProgressRing
         ))}
       </g>
       <g stroke-width={Math.min(14, radius * 1.3)}>
-        {lit.map(({ hue, index }) => (
+        {litNodes.map(({ hue, index }) => (
           <circle
             key={index}
             class={styles.lit}
             data-hue={hue}
-            data-step={stepOf(index)}
+            data-step={getAnimationStep(index)}
             cx={points[index]?.[0]}
             cy={points[index]?.[1]}
             r={radius * 1.15}
@@ -71,7 +84,7 @@ const Seal = ({ label }: { readonly label: string | true }) => (
   </g>
 );
 
-/** Without a unit the number is larger, for a thumbnail. */
+/** Without a unit, the number is drawn larger to suit a thumbnail. */
 const Count = ({ count, unit }: { readonly count: string; readonly unit?: string }) => (
   <g class={styles.count}>
     <text y={unit ? -8 : 0}>{count}</text>

@@ -2,81 +2,90 @@ import type { Point } from '#content/figures/drawing.ts';
 import { pointAlong, pointsOnCircle } from './geometry.ts';
 
 interface RingWire {
-  /** The indexes of the nodes that it joins. */
+  /** The indexes of the nodes that the wire connects. */
   readonly ends: readonly number[];
   readonly path: string;
 }
 
 interface RingLayout {
-  /** Around the origin, at a distance of at most 100. */
+  /** The nodes' centres, at most `OUTER_RADIUS` from the origin. */
   readonly points: readonly Point[];
+  /** The radius of each node. */
   readonly radius: number;
   readonly wires: readonly RingWire[];
 }
 
-const OUTER = 100;
-/** No wire and no node comes nearer to the centre, which holds a number or a seal. */
-const CLEAR = 42;
-/** The width of the band that all circles share. It leaves the centre clear. */
-const ROWS_WIDTH = 48;
-/** A node is about two thirds as wide as the distance to its neighbour, so that a gap stays between them. */
-const RADIUS_PER_ROOM = 0.32;
-const MOST_IN_ONE_ROW = 40;
-const MOST_WIRED = 36;
-/** Chords between fewer nodes than this would draw a star that means something else. */
+const OUTER_RADIUS = 100;
+/** Wires and nodes stay outside this radius, because the centre shows a number or a seal. */
+const CLEAR_CENTRE_RADIUS = 42;
+/** The width of the band that the concentric circles share. It's narrow enough to leave the centre clear. */
+const BAND_WIDTH = 48;
+/** A node's diameter is about two thirds of the distance to its neighbour, which leaves a gap between them. */
+const NODE_RADIUS_PER_SPACING = 0.32;
+const MAX_NODES_ON_SINGLE_CIRCLE = 40;
+const MAX_WIRED_NODES = 36;
+/** With fewer nodes than this, the chords would form a star symbol with an unintended meaning. */
 export const MIN_NODES_FOR_CHORDS = 8;
 
-/** Up to 40 nodes stand on one circle. More of them take turns between several circles, and get smaller. */
+/** Up to 40 nodes fit on one circle. Beyond that, the nodes get smaller and alternate between concentric circles. */
 export function layOutRing(count: number, isBold = false): RingLayout {
-  const rows = Math.max(1, Math.ceil(Math.sqrt(count / MOST_IN_ONE_ROW)));
-  const spokes = Math.ceil(count / rows);
-  const rowGap = Math.min((2 * Math.PI * OUTER) / spokes, ROWS_WIDTH / rows);
-  const innermost = OUTER - (rows - 1) * rowGap;
-  const circles = Array.from({ length: rows }, (_, row) => pointsOnCircle(spokes, OUTER - row * rowGap));
+  const circleCount = Math.max(1, Math.ceil(Math.sqrt(count / MAX_NODES_ON_SINGLE_CIRCLE)));
+  const nodesPerCircle = Math.ceil(count / circleCount);
+  const circleGap = Math.min((2 * Math.PI * OUTER_RADIUS) / nodesPerCircle, BAND_WIDTH / circleCount);
+  const innerRadius = OUTER_RADIUS - (circleCount - 1) * circleGap;
+  const circles = Array.from({ length: circleCount }, (_, circleIndex) =>
+    pointsOnCircle(nodesPerCircle, OUTER_RADIUS - circleIndex * circleGap),
+  );
   const points = Array.from({ length: count }, (_, index): Point => {
-    return circles[index % rows]?.[Math.floor(index / rows)] ?? [0, 0];
+    return circles[index % circleCount]?.[Math.floor(index / circleCount)] ?? [0, 0];
   });
-  const room = Math.min((2 * Math.PI * innermost) / spokes, rows > 1 ? rowGap : Infinity);
-  const radius = Math.min(largestRadius(count, isBold), room * RADIUS_PER_ROOM);
-  if (count < MIN_NODES_FOR_CHORDS) return { points, radius, wires: wheel(points) };
-  const inner = points.map((_, index) => index).filter((index) => index % rows === rows - 1);
-  const wires = chords(inner, innermost).map((ends) => ({
+  const nodeSpacing = Math.min((2 * Math.PI * innerRadius) / nodesPerCircle, circleCount > 1 ? circleGap : Infinity);
+  const radius = Math.min(getMaxNodeRadius(count, isBold), nodeSpacing * NODE_RADIUS_PER_SPACING);
+  if (count < MIN_NODES_FOR_CHORDS) return { points, radius, wires: buildWheelWires(points) };
+  const innerNodes = points.map((_, index) => index).filter((index) => index % circleCount === circleCount - 1);
+  const wires = buildChords(innerNodes, innerRadius).map((ends) => ({
     ends,
     path: `M${ends.map((end) => points[end]?.join(' ')).join('L')}`,
   }));
   return { points, radius, wires };
 }
 
-/** Wires along the circle, and towards its centre unless so few spokes would look like a sign. */
-function wheel(points: readonly Point[]): readonly RingWire[] {
-  const arc = `A${OUTER} ${OUTER} 0 0 1 `;
+/**
+ * Builds wires around the rim, plus spokes towards the centre. Two to four nodes get no spokes, because so few would
+ * look like a symbol.
+ */
+function buildWheelWires(points: readonly Point[]): readonly RingWire[] {
+  const arc = `A${OUTER_RADIUS} ${OUTER_RADIUS} 0 0 1 `;
   if (points.length < 2) {
-    const rim = { ends: [0], path: `M0 ${-OUTER}${arc}0 ${OUTER}${arc}0 ${-OUTER}` };
-    return [rim, ...points.map(spoke)];
+    const rim = { ends: [0], path: `M0 ${-OUTER_RADIUS}${arc}0 ${OUTER_RADIUS}${arc}0 ${-OUTER_RADIUS}` };
+    return [rim, ...points.map(buildSpoke)];
   }
   return points.flatMap((point, index) => {
     const next = (index + 1) % points.length;
     const rim = { ends: [index, next], path: `M${point.join(' ')}${arc}${points[next]?.join(' ')}` };
-    return points.length > 4 ? [rim, spoke(point, index)] : [rim];
+    return points.length > 4 ? [rim, buildSpoke(point, index)] : [rim];
   });
 }
 
-const spoke = (point: Point, index: number): RingWire => ({
+const buildSpoke = (point: Point, index: number): RingWire => ({
   ends: [index],
-  path: `M${point.join(' ')}L${pointAlong([0, 0], point, CLEAR / OUTER).join(' ')}`,
+  path: `M${point.join(' ')}L${pointAlong([0, 0], point, CLEAR_CENTRE_RADIUS / OUTER_RADIUS).join(' ')}`,
 });
 
-/** Joins some nodes of a circle by the longest wires that pass its centre, and by shorter ones. */
-function chords(all: readonly number[], radius: number): readonly (readonly number[])[] {
-  const ends = all.filter((_, index) => index % Math.ceil(all.length / MOST_WIRED) === 0);
-  const longest = Math.floor((ends.length * Math.acos(CLEAR / radius)) / Math.PI);
-  const spans = new Set([longest, Math.round(longest * 0.6), ends.length <= 16 ? 1 : 0]);
+/**
+ * Returns the pairs of nodes to connect: the longest chords that stay clear of the centre, and some shorter ones. A
+ * chord's span is the number of wired nodes that it advances around the circle.
+ */
+function buildChords(nodeIndexes: readonly number[], radius: number): readonly (readonly number[])[] {
+  const wiredNodes = nodeIndexes.filter((_, index) => index % Math.ceil(nodeIndexes.length / MAX_WIRED_NODES) === 0);
+  const maxSpan = Math.floor((wiredNodes.length * Math.acos(CLEAR_CENTRE_RADIUS / radius)) / Math.PI);
+  const spans = new Set([maxSpan, Math.round(maxSpan * 0.6), wiredNodes.length <= 16 ? 1 : 0]);
   return [...spans]
-    .filter((span) => span > 0 && span <= longest)
-    .flatMap((span) => ends.map((from, index) => [from, ends[(index + span) % ends.length] ?? from]));
+    .filter((span) => span > 0 && span <= maxSpan)
+    .flatMap((span) => wiredNodes.map((from, index) => [from, wiredNodes[(index + span) % wiredNodes.length] ?? from]));
 }
 
-function largestRadius(count: number, isBold: boolean): number {
+function getMaxNodeRadius(count: number, isBold: boolean): number {
   if (isBold) return 14;
   return count < MIN_NODES_FOR_CHORDS ? 11 : 8.5;
 }

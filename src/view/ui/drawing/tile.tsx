@@ -5,17 +5,18 @@ import styles from './tile.module.css';
 interface TileProps {
   readonly href: string;
   readonly hue?: Hue | undefined;
-  /** A `Picture` or a `Ring`. If it draws nothing, the words take its room. */
+  /** Usually a `DrawingView` or a `ProgressRing`. If it renders nothing, the text takes its space. */
   readonly picture: ComponentChildren;
-  /** Whether the picture stands beside the words, which is the default, or above them. */
+  /** Whether the picture goes beside the text (the default) or above it. */
   readonly layout?: 'beside' | 'above';
+  /** A short line above the title. */
   readonly kicker?: ComponentChildren;
   readonly title: ComponentChildren;
   readonly note?: ComponentChildren;
   readonly onClick?: () => void;
 }
 
-/** A link that shows what is behind it. */
+/** A link with an illustration and a summary of its destination. */
 export function Tile({ href, hue, picture, layout = 'beside', kicker, title, note, onClick }: TileProps) {
   return (
     <a class={styles.tile} href={href} data-hue={hue} data-layout={layout} onClick={onClick}>

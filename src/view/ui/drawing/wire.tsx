@@ -8,11 +8,11 @@ interface WireProps extends Pick<DrawingWire, 'state' | 'hue' | 'isCurved' | 'ha
 }
 
 export function Wire({ from: [fromX, fromY], tip: [x, y], state, hue, isCurved, hasArrow }: WireProps) {
-  const middle = (fromX + x) / 2;
+  const middleX = (fromX + x) / 2;
   const degrees = Math.round((Math.atan2(isCurved ? 0 : y - fromY, x - fromX) * 180) / Math.PI);
   return (
     <g class={styles.wire} data-hue={hue} data-state={state}>
-      <path d={`M${fromX} ${fromY}${isCurved ? `C${middle} ${fromY} ${middle} ${y} ` : 'L'}${x} ${y}`} />
+      <path d={`M${fromX} ${fromY}${isCurved ? `C${middleX} ${fromY} ${middleX} ${y} ` : 'L'}${x} ${y}`} />
       {hasArrow && (
         <path class={styles.arrow} transform={`translate(${x} ${y}) rotate(${degrees})`} d="M-5-4L0 0-5 4" />
       )}

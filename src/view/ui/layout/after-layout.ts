@@ -1,12 +1,12 @@
 /**
- * Calls `act` in the next frame, after the browser has laid out the page and before it paints. Measuring or focusing any
- * earlier would force a layout. Returns a function that cancels the call.
+ * Calls `callback` in the next frame, after layout but before paint. Measuring or focusing any earlier would force a
+ * layout. Returns a function that cancels the call.
  */
-export function afterLayout(act: () => void): () => void {
-  // An observer reports the first size of its element at just this point of a frame.
+export function afterLayout(callback: () => void): () => void {
+  // A ResizeObserver reports its element's initial size at exactly this point in the frame.
   const observer = new ResizeObserver(() => {
     observer.disconnect();
-    act();
+    callback();
   });
   observer.observe(document.documentElement);
   return () => observer.disconnect();

@@ -5,39 +5,41 @@ import { loadAllStyles } from '#view/ui/styles/stylesheets.ts';
 interface DeferredProps<Props> {
   /** Called only once, so passing a different function later has no effect. */
   readonly load: () => Promise<ComponentType<Props>>;
+  /** The props to pass to the loaded component. */
   readonly props: Props;
-  /** Shown until the code has been loaded. */
+  /** The placeholder that's shown until the code has loaded. */
   readonly children?: ComponentChildren;
-  /** Shown if the code cannot be loaded, which is to be expected of the parts that are downloaded last. */
+  /** Shown if the code can't be loaded, which is expected for the chunks that are downloaded last. */
   readonly ifMissing?: ComponentChildren;
 }
 
-const loadedBy = new WeakMap<object, unknown>();
+/** Maps each `load` function to its preloaded component. */
+const preloadedComponents = new WeakMap<object, unknown>();
 
-/** Loads a component ahead, so that a `Deferred` with the same function shows it in its first render. */
+/** Preloads a component, so that a `Deferred` with the same `load` function shows it on its first render. */
 export async function preloadComponent<Props>(load: DeferredProps<Props>['load']): Promise<ComponentType<Props>> {
-  const loaded = await load();
-  loadedBy.set(load, loaded);
-  return loaded;
+  const component = await load();
+  preloadedComponents.set(load, component);
+  return component;
 }
 
 /**
- * Loads the code and the styles of a component only when it is first shown. This is for components that few visits need, or that the
- * first paint can do without.
+ * Lazy-loads a component's code and styles when it's first rendered. Use it for components that few visits need, or
+ * that the first paint can do without.
  */
 export function Deferred<Props extends object>({ load, props, children, ifMissing = children }: DeferredProps<Props>) {
-  const [Component, setComponent] = useState(() => loadedBy.get(load) as ComponentType<Props> | undefined);
-  const [isMissing, setMissing] = useState(false);
+  const [Component, setComponent] = useState(() => preloadedComponents.get(load) as ComponentType<Props> | undefined);
+  const [hasFailed, setHasFailed] = useState(false);
   useEffect(() => {
     if (Component) return;
     load().then(
-      async (loaded) => {
-        // Requested together with the code, the styles would be parsed while the first card is painted.
+      async (component) => {
+        // If the styles were requested with the code, they'd be parsed while the first card is being painted.
         await loadAllStyles();
-        setComponent(() => loaded);
+        setComponent(() => component);
       },
-      () => setMissing(true),
+      () => setHasFailed(true),
     );
   }, []);
-  return Component ? <Component {...props} /> : <>{isMissing ? ifMissing : children}</>;
+  return Component ? <Component {...props} /> : <>{hasFailed ? ifMissing : children}</>;
 }

@@ -9,7 +9,7 @@ interface EmptyStateProps {
   readonly action?: ComponentChildren;
 }
 
-const nothingYet: Drawing = {
+const EMPTY_STATE_DRAWING: Drawing = {
   meaning: '',
   nodes: [
     { id: 'asking', at: [30, 50], state: 'filled' },
@@ -18,11 +18,11 @@ const nothingYet: Drawing = {
   wires: [{ from: 'asking', to: 'missing', state: 'dashed' }],
 };
 
-/** Shown in place of a list that is still empty. */
+/** Shown in place of a list that's still empty. */
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div class={styles.empty}>
-      <DrawingView drawing={nothingYet} />
+      <DrawingView drawing={EMPTY_STATE_DRAWING} />
       <h2>{title}</h2>
       {children !== undefined && <p>{children}</p>}
       {action}

@@ -1,33 +1,34 @@
-/** Moves the focus to words that are new on the screen, because a screen reader says what has the focus. */
+/** Moves the focus to new text on the screen, so that screen readers read it out. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { announce } from './live-region.tsx';
 
 /**
- * Returns a ref for a heading or a paragraph, which takes the focus when it appears and whenever `key` changes, unless
- * `key` is `false` or `null`. This happens before the next paint, because a screen reader stays silent once the focus
- * has fallen to the document.
+ * Returns a ref for a heading or paragraph. The element is focused when it mounts and whenever `key` changes, unless
+ * `key` is `false` or `null`. This happens before the next paint, because screen readers go silent once the focus has
+ * fallen back to the document.
  */
-export function useFocus<Words extends HTMLElement>(key: unknown = true): RefObject<Words | null> {
-  const words = useRef<Words>(null);
+export function useFocus<TextElement extends HTMLElement>(key: unknown = true): RefObject<TextElement | null> {
+  const ref = useRef<TextElement>(null);
   useLayoutEffect(() => {
-    if (key === false || key === null || !words.current) return;
-    // A screen reader does not notice that the text of the focused element has changed.
-    if (words.current === document.activeElement) announce(words.current.textContent ?? '');
-    else moveFocus(words.current);
+    if (key === false || key === null || !ref.current) return;
+    // Screen readers don't notice when the focused element's text changes.
+    if (ref.current === document.activeElement) announce(ref.current.textContent ?? '');
+    else moveFocus(ref.current);
   }, [key]);
-  return words;
+  return ref;
 }
 
-/** Focuses any element, without making it a tab stop. The page scrolls to it only if `scrolls` is set. */
+/** Focuses any element without making it a tab stop. The page only scrolls to it if `scrolls` is set. */
 export function moveFocus(element: HTMLElement | null | undefined, { scrolls = false } = {}): void {
   if (!element) return;
   if (element.tabIndex < 0) element.tabIndex = -1;
-  // Orca reads a focused paragraph and then its first line again, but it reads a plain box only once.
+  // Orca reads a focused paragraph and then repeats its first line, but it reads a generic element only once.
   if (element.tagName === 'P') element.setAttribute('role', 'generic paragraph');
-  // It also says a heading's level and description again after each marked-up part of it.
+  // Orca also repeats a heading's level and description after each inline element inside it.
   if (element.matches('h1, h2, h3')) {
-    for (const part of element.querySelectorAll('code, em, strong')) part.setAttribute('role', 'none');
+    for (const inlineElement of element.querySelectorAll('code, em, strong'))
+      inlineElement.setAttribute('role', 'none');
   }
   element.focus({ preventScroll: !scrolls });
 }

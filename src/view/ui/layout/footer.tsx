@@ -2,31 +2,32 @@ import type { ComponentChildren } from 'preact';
 import styles from './footer.module.css';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
-interface FootProps {
+interface FooterProps {
   readonly children: ComponentChildren;
-  /** A quiet line under the actions, for example that the learner may stop here. */
+  /** A line of muted text under the actions, for example to say that the learner can stop here. */
   readonly hint?: ComponentChildren;
-  /** The keys that do the same. They are hidden on touch screens, and when shortcuts are switched off. */
+  /** A hint about the equivalent keyboard shortcuts. It's hidden on touch screens and when shortcuts are off. */
   readonly keys?: ComponentChildren;
-  /** A single row of actions is low enough to stay in view on a phone that is held sideways. */
+  /** A single row of actions is short enough to stay sticky on a phone in landscape. */
   readonly isOneRow?: boolean;
-  /** On a large screen, the actions directly follow the words instead of going to the frame's foot. */
+  /** On a large screen, puts the actions directly after the text instead of at the bottom of the frame. */
   readonly isInline?: boolean;
 }
 
 /**
- * The screen's main actions. On a phone they stay within reach of the thumb, and `StudyFrame` gives them a fixed place
- * on larger screens. A child with `data-whole` fills the row there, instead of leaving its right half to the primary button.
+ * Holds the screen's main actions. On a phone they stay within thumb reach, and on larger screens `StudyFrame` gives
+ * them a fixed position. There, a child with `data-whole` fills the row instead of leaving the right half for the
+ * primary button.
  */
-export function Footer({ children, hint, keys, isOneRow, isInline }: FootProps) {
-  const shownKeys = shortcutsEnabled.value && keys;
+export function Footer({ children, hint, keys, isOneRow, isInline }: FooterProps) {
+  const shortcutHint = shortcutsEnabled.value && keys;
   return (
     <div class={styles.foot} data-foot={isInline ? 'inline' : true} data-one-row={isOneRow || undefined}>
       {children}
-      {(hint || shownKeys) && (
+      {(hint || shortcutHint) && (
         <div class={styles.hints} data-hint>
           {hint && <p class={`quiet ${styles.hint}`}>{hint}</p>}
-          {shownKeys && <p class={`quiet ${styles.hint} ${styles.keys}`}>{shownKeys}</p>}
+          {shortcutHint && <p class={`quiet ${styles.hint} ${styles.keys}`}>{shortcutHint}</p>}
         </div>
       )}
     </div>

@@ -1,47 +1,50 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 
-/** A sentence that is this young has not been said yet, so it survives the closing of its dialog. */
-const UNSAID_MS = 150;
+/** An announcement newer than this is assumed not to have been spoken yet, so it's repeated if its dialog closes. */
+const SPEECH_DELAY_MS = 150;
 
-const spoken = signal('');
-/** The regions of the open dialogs. Everything outside the last dialog is inert, and screen readers ignore it. */
-const dialogs = signal<readonly string[]>([]);
-let unsaid: ReturnType<typeof setTimeout> | undefined;
-let handedOn: typeof unsaid;
+const announcement = signal('');
+/** The IDs of the open dialogs, topmost last. Everything outside the topmost is inert, so screen readers ignore it. */
+const openDialogIds = signal<readonly string[]>([]);
+/** Set while the latest announcement may not have been spoken yet. */
+let unspokenTimer: ReturnType<typeof setTimeout> | undefined;
+/** The timer that repeats an announcement after its dialog has closed. */
+let repeatTimer: typeof unspokenTimer;
 
-/**
- * Lets screen readers say a sentence when they have finished the current one. A newer sentence replaces an older one.
- */
+/** Has screen readers speak a sentence once they finish the current one. A newer announcement replaces an older one. */
 export function announce(sentence: string): void {
-  // A screen reader does not repeat a sentence that stays the same, so we add an invisible space to it.
-  spoken.value = sentence === spoken.peek() ? `${sentence}\u00a0` : sentence;
-  clearTimeout(unsaid);
-  clearTimeout(handedOn);
-  unsaid = setTimeout(() => (unsaid = undefined), UNSAID_MS);
+  // Screen readers don't repeat unchanged text, so add a no-break space to make it differ.
+  announcement.value = sentence === announcement.peek() ? `${sentence}\u00a0` : sentence;
+  clearTimeout(unspokenTimer);
+  clearTimeout(repeatTimer);
+  unspokenTimer = setTimeout(() => (unspokenTimer = undefined), SPEECH_DELAY_MS);
 }
 
-/** Orca may miss that the focus has returned to a button, and the learner would then hear nothing at all. */
+/** Orca can miss that the focus has returned to a button, in which case the learner would hear nothing at all. */
 export const announceClosed = (): void => announce('Dialog closed.');
 
-/** Where `announce` puts its sentences. The layout has one, and so has each open dialog, which passes its id. */
+/**
+ * The ARIA live region that `announce` writes to. The layout has one, and so does each open dialog, which passes its
+ * ID.
+ */
 export function LiveRegion({ dialog }: { readonly dialog?: string }) {
   useLayoutEffect(() => {
-    if (!dialog) return () => clearTimeout(handedOn);
-    spoken.value = '';
-    dialogs.value = [...dialogs.peek(), dialog];
+    if (!dialog) return () => clearTimeout(repeatTimer);
+    announcement.value = '';
+    openDialogIds.value = [...openDialogIds.peek(), dialog];
     return () => {
-      const sentence = unsaid && spoken.peek();
-      spoken.value = '';
-      dialogs.value = dialogs.peek().filter((id) => id !== dialog);
-      // The focus returns first, because that would interrupt the sentence.
-      if (sentence) handedOn = setTimeout(() => announce(sentence), UNSAID_MS);
+      const unspokenSentence = unspokenTimer && announcement.peek();
+      announcement.value = '';
+      openDialogIds.value = openDialogIds.peek().filter((id) => id !== dialog);
+      // Wait for the focus to return first, because the focus change would interrupt the announcement.
+      if (unspokenSentence) repeatTimer = setTimeout(() => announce(unspokenSentence), SPEECH_DELAY_MS);
     };
   }, []);
-  const isHeard = dialogs.value.at(-1) === dialog;
+  const isActive = openDialogIds.value.at(-1) === dialog;
   return (
-    <div class="hidden-text" role={isHeard ? 'status' : undefined} aria-live="polite">
-      {isHeard && spoken.value}
+    <div class="hidden-text" role={isActive ? 'status' : undefined} aria-live="polite">
+      {isActive && announcement.value}
     </div>
   );
 }

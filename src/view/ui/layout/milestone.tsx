@@ -6,11 +6,12 @@ import styles from './milestone.module.css';
 interface MilestoneProps {
   /** Screen readers skip the ring, so the title and the sentence must say what it shows. */
   readonly ring: ProgressRingProps;
+  /** A short line above the title. */
   readonly kicker?: string | undefined;
   readonly title: ComponentChildren;
   readonly heading?: 'h1' | 'h2';
   readonly headingRef?: Ref<HTMLHeadingElement>;
-  /** What has changed, computed from what the learner did. */
+  /** A sentence about what has changed as a result of the learner's work. */
   readonly children: ComponentChildren;
 }
 

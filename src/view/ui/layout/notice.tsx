@@ -12,8 +12,8 @@ interface NoticeProps {
 }
 
 /**
- * A message in the page. Screen readers do not announce it, so a component that shows it later has to call
- * `announce`.
+ * An inline message. Screen readers don't announce it, so a component that shows it after the page has loaded must also
+ * call `announce`.
  */
 export function Notice({ children, tone = 'plain', actions, onDismiss }: NoticeProps) {
   return (

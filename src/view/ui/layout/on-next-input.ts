@@ -1,11 +1,14 @@
-const INPUTS = ['pointerdown', 'click', 'keydown', 'wheel'];
+const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
 
-/** Calls `end` as soon as the learner does something. Returns a function that ends at once. */
-export function onNextInput(end: () => void): () => void {
-  const stop = (): void => {
-    end();
-    for (const input of INPUTS) removeEventListener(input, stop, true);
+/**
+ * Calls `callback` on the learner's next click, tap, key press or wheel scroll. The returned function calls it
+ * immediately and stops listening.
+ */
+export function onNextInput(callback: () => void): () => void {
+  const finish = (): void => {
+    callback();
+    for (const eventName of INPUT_EVENTS) removeEventListener(eventName, finish, true);
   };
-  for (const input of INPUTS) addEventListener(input, stop, true);
-  return stop;
+  for (const eventName of INPUT_EVENTS) addEventListener(eventName, finish, true);
+  return finish;
 }

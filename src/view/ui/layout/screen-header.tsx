@@ -4,16 +4,16 @@ import styles from './screen-header.module.css';
 
 interface ScreenHeaderProps {
   readonly title: ComponentChildren;
-  /** False if the `h1` of the screen is further down, for example because it is a question. */
+  /** Pass `false` if the screen's `h1` is further down, for example because it's a question. */
   readonly isHeading?: boolean;
   readonly back?: { readonly href: string; readonly label: string } | undefined;
   /** Shown before the title, like the logo on the Today screen. */
   readonly start?: ComponentChildren;
-  /** A few words or one icon button. */
+  /** Shown after the title: a few words or one icon button. */
   readonly end?: ComponentChildren;
 }
 
-/** The top of every screen. Its heading takes the focus after a navigation. */
+/** The header at the top of every screen. Its heading gets the focus after a navigation. */
 export function ScreenHeader({ title, isHeading = true, back, start, end }: ScreenHeaderProps) {
   return (
     <header class={styles.header}>

@@ -3,23 +3,31 @@ import { Button, type ButtonProps } from '#view/ui/controls/button.tsx';
 import { Footer } from './footer.tsx';
 import styles from './study-footer.module.css';
 
-interface StudyFootProps {
+interface StudyFooterProps {
   /** Stays in view above the row of actions. */
   readonly above?: ComponentChildren;
   readonly onBack?: (() => void) | undefined;
-  /** `FootAction`s and icon buttons. Put those that come and go last, so that the others don't move. */
+  /** `FooterAction`s and icon buttons. Put conditional ones last, so that the others don't move. */
   readonly secondary?: ComponentChildren;
-  /** One or two ways forward, with the primary button last. */
+  /** One or two buttons that move forward, with the primary button last. */
   readonly children: ComponentChildren;
   readonly hint?: ComponentChildren;
-  /** For a lone button below a centred ending, which would look lopsided in the right half. */
+  /** Centres a single button below a centred end screen, where it would look lopsided in the right half. */
   readonly isCentred?: boolean;
-  /** On a phone held sideways, the footer scrolls with the page, so that it doesn't cover the answers. */
+  /** Lets the footer scroll with the page on a phone in landscape, so that it doesn't cover the answers. */
   readonly canScroll?: boolean;
 }
 
-/** A study screen's footer is one row: Back, the secondary actions, and the way forward. */
-export function StudyFooter({ above, onBack, secondary, children, hint, isCentred, canScroll }: StudyFootProps): VNode {
+/** A study screen's footer, in one row: Back, the secondary actions, and the buttons that move forward. */
+export function StudyFooter({
+  above,
+  onBack,
+  secondary,
+  children,
+  hint,
+  isCentred,
+  canScroll,
+}: StudyFooterProps): VNode {
   return (
     <Footer isOneRow={!canScroll} hint={hint}>
       {above}

@@ -6,11 +6,13 @@ import styles from './study-frame.module.css';
 interface StudyFrameProps {
   readonly hue: Hue | undefined;
   readonly header: ComponentChildren;
-  /** The beads that show how far the learner is. */
+  /** The dots that show the learner's progress. */
   readonly progress?: ComponentChildren;
-  /** For the screen's layout on a phone. */
+  /** An extra class for the screen's layout on a phone. */
   readonly class?: string | undefined;
-  /** A page that's several screens long uses a laptop's whole height, instead of being centred. */
+  /**
+   * Set this for a page that's several screens long, so that it uses a laptop's full height instead of being centred.
+   */
   readonly isLong?: boolean;
   readonly role?: 'article';
   readonly elementRef?: Ref<HTMLDivElement>;
@@ -18,15 +20,15 @@ interface StudyFrameProps {
 }
 
 /**
- * The page of every study screen: a bar, the words, an optional diagram and a `Foot`. The children stay in reading order,
- * so the diagram is marked where it stands, with `data-diagram`. Its value is `picture`, `board` for one that fills its
- * panel, or `card` for one with its own border. On a wide screen, it gets the left half.
+ * The layout of every study screen: a top bar, the text, an optional diagram and a `Footer`. The children stay in
+ * reading order, so mark the diagram in place with `data-diagram`. The value is `picture`, `board` for a diagram that
+ * fills its panel, or `card` for one with its own border. On a wide screen, the diagram takes the left half.
  */
 export function StudyFrame(props: StudyFrameProps): VNode {
-  const { hue, header, progress, class: own, isLong, role, elementRef, children } = props;
+  const { hue, header, progress, class: className, isLong, role, elementRef, children } = props;
   return (
     <div
-      class={classNames('page', styles.frame, isLong && styles.long, own)}
+      class={classNames('page', styles.frame, isLong && styles.long, className)}
       role={role}
       data-frame
       data-hue={hue}

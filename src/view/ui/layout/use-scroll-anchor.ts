@@ -1,18 +1,19 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 /**
- * Returns a function to call just before a change that resizes something above `element`. After the next render, the page
- * scrolls so that the element stays where it was. Browsers' own scroll anchoring holds the top of the window instead.
+ * Returns a function to call just before a change that resizes something above `element`. After the next render, the
+ * page scrolls so that the element stays where it was. Native scroll anchoring would keep the top of the viewport still
+ * instead.
  */
 export function useScrollAnchor(): (element: Element | null | undefined) => void {
-  const held = useRef<{ readonly element: Element; readonly top: number }>(null);
+  const anchor = useRef<{ readonly element: Element; readonly top: number }>(null);
   useLayoutEffect(() => {
-    if (!held.current) return;
-    const { element, top } = held.current;
-    held.current = null;
+    if (!anchor.current) return;
+    const { element, top } = anchor.current;
+    anchor.current = null;
     scrollBy({ top: element.getBoundingClientRect().top - top, behavior: 'instant' });
   });
   return (element) => {
-    held.current = element ? { element, top: element.getBoundingClientRect().top } : null;
+    anchor.current = element ? { element, top: element.getBoundingClientRect().top } : null;
   };
 }

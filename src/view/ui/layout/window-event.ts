@@ -1,7 +1,7 @@
-/** The navigation service reports changes of the address, so those events are left out here. */
+/** URL changes are reported by the navigation service, so those events are excluded here. */
 type WindowEventName = Exclude<keyof WindowEventMap, 'hashchange' | 'popstate'>;
 
-/** Listens to events of the window. Returns a function that stops this. */
+/** Adds event listeners to the window. Returns a function that removes them. */
 export function onWindowEvents(listeners: Partial<Record<WindowEventName, (event: Event) => void>>): () => void {
   const entries = Object.entries(listeners);
   for (const [name, listener] of entries) addEventListener(name, listener);

@@ -1,2 +1,5 @@
-/** The name of a module's accent colour, from `tokens.css` or from the course's `hues`. Set as `data-hue` on an element, it applies to everything inside. */
+/**
+ * The name of a module's accent colour, from `tokens.css` or the course's `hues`. Setting it as an element's `data-hue`
+ * applies it to everything inside.
+ */
 export type Hue = string;

@@ -1,7 +1,7 @@
 import styles from './icon.module.css';
 
-/** Drawn on a 24 × 24 grid, as strokes. */
-const paths = {
+/** Stroked paths on a 24 × 24 grid. */
+const ICON_PATHS = {
   today:
     'M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8M12 3v2M12 19v2M3 12h2M19 12h2M5.6 5.6 7 7M17 17l1.4 1.4M18.4 5.6 17 7M7 17l-1.4 1.4',
   learn: 'M4 5.5c3-1 5.5-.6 8 1.3 2.5-1.9 5-2.3 8-1.3v13c-3-1-5.5-.6-8 1.3-2.5-1.9-5-2.3-8-1.3zM12 7v12.5',
@@ -26,17 +26,17 @@ const paths = {
   cut: 'M20 5 8.5 15.5M20 19 8.5 8.5M6.5 4.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M6.5 14.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5',
 } as const;
 
-export type IconName = keyof typeof paths;
+export type IconName = keyof typeof ICON_PATHS;
 
 interface IconProps {
   readonly name: IconName;
 }
 
-/** An icon that accompanies a text. Screen readers skip it, so it must never replace the text. */
+/** A decorative icon. It's hidden from screen readers, so it must always come with a text label. */
 export function Icon({ name }: IconProps) {
   return (
     <svg class={styles.icon} viewBox="0 0 24 24" aria-hidden="true">
-      <path d={paths[name]} />
+      <path d={ICON_PATHS[name]} />
     </svg>
   );
 }

@@ -4,10 +4,10 @@ import styles from './code-block.module.css';
 import { CopyButton } from '#view/ui/controls/copy-button.tsx';
 import { WORD_SEPARATOR } from './word-separator.ts';
 
-/** A `command` may be for a shell, for SQL or for a file of settings. */
+/** `command` covers shell commands, SQL statements and lines in a config file. */
 type Language = CodeSnippetBlock['language'] | 'command';
 
-const languages: Readonly<Record<Language, { readonly name: string; readonly comment?: string }>> = {
+const LANGUAGES: Readonly<Record<Language, { readonly name: string; readonly comment?: string }>> = {
   sql: { name: 'SQL', comment: '--' },
   go: { name: 'Go', comment: '//' },
   python: { name: 'Python', comment: '#' },
@@ -19,8 +19,8 @@ const languages: Readonly<Record<Language, { readonly name: string; readonly com
   command: { name: 'Command' },
 };
 
-/** The stylesheet has a rule for every second space up to this many. */
-const DEEPEST_INDENT = 12;
+/** The stylesheet has a rule for each even indent up to this many spaces. */
+const MAX_INDENT = 12;
 
 interface CodeBlockProps {
   readonly id?: string | undefined;
@@ -32,15 +32,15 @@ interface CodeBlockProps {
 }
 
 /**
- * Code to read and to copy. A line that is too long for the screen goes on below, further in than it began, so nobody
- * has to scroll sideways or mistakes the rest for a new line.
+ * A block of code with a copy button. Long lines wrap with a hanging indent, so that readers don't have to scroll
+ * sideways and won't mistake the continuation for a new line.
  */
 export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps) {
   return (
     <figure id={id} class={`terminal ${styles.block}`}>
       <figcaption class={styles.caption}>
         <span class={styles.language}>
-          {languages[language].name}
+          {LANGUAGES[language].name}
           {WORD_SEPARATOR}
         </span>
         {caption && <span>{caption}</span>}
@@ -51,7 +51,7 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
       <pre class={styles.code}>
         <code>
           {lines.map((line) => (
-            <Line text={line} comment={findTrailingComment(line, languages[language].comment)} />
+            <CodeLine text={line} comment={findTrailingComment(line, LANGUAGES[language].comment)} />
           ))}
         </code>
       </pre>
@@ -60,36 +60,42 @@ export function CodeBlock({ id, language, lines, caption, note }: CodeBlockProps
   );
 }
 
-function Line({ text, comment }: { readonly text: string; readonly comment: string }) {
-  const spaces = text.length - text.trimStart().length;
+function CodeLine({ text, comment }: { readonly text: string; readonly comment: string }) {
+  const indent = text.length - text.trimStart().length;
   const code = text.slice(0, text.length - comment.length);
   return (
-    <span class={styles.line} data-indent={Math.min(spaces - (spaces % 2), DEEPEST_INDENT) || undefined}>
-      {/* An empty line needs a line break, because it would have no height otherwise. */}
+    <span class={styles.line} data-indent={Math.min(indent - (indent % 2), MAX_INDENT) || undefined}>
+      {/* An empty line needs a line break, or it would have no height. */}
       {text === ''
         ? '\n'
-        : code.split(/(\S*-\S+)/).map((part, index) => (index % 2 === 0 ? withBreaks(part) : <Whole>{part}</Whole>))}
+        : code
+            .split(/(\S*-\S+)/)
+            .map((part, index) =>
+              index % 2 === 0 ? addBreakOpportunities(part) : <UnbrokenWord>{part}</UnbrokenWord>,
+            )}
       {comment && <span class={styles.comment}>{comment}</span>}
     </span>
   );
 }
 
-/** Lets a line break after an opening parenthesis, so that nested calls don't break in the middle of a name. */
-const withBreaks = (code: string): ComponentChildren =>
+/** Allows a line break after an opening parenthesis, so that nested calls don't break in the middle of a name. */
+const addBreakOpportunities = (code: string): ComponentChildren =>
   code.split(/(\((?=\w{4}))/).map((part, index) => (index % 2 === 0 ? part : [part, <wbr />]));
 
-/** A word with a dash, as in `--keys-only`. A browser would break the line after the dash, and tear the word apart. */
-const Whole = ({ children }: { readonly children: string }) => <span class={styles.whole}>{children}</span>;
+/** Keeps a hyphenated word such as `--keys-only` on one line. Browsers would otherwise break it after a hyphen. */
+const UnbrokenWord = ({ children }: { readonly children: string }) => <span class={styles.whole}>{children}</span>;
 
-/** The comment at the end of a line, with its marker. Markers inside quotes, or inside a word, begin no comment. */
+/**
+ * Returns the comment at the end of a line, including its marker, or ''. Markers inside quotes or words are ignored.
+ */
 export function findTrailingComment(line: string, marker: string | undefined): string {
   if (marker === undefined) return '';
-  let quote = '';
-  for (let at = 0; at < line.length; at++) {
-    const character = line.charAt(at);
-    if (quote !== '') quote = character === quote ? '' : quote;
-    else if (`"'\``.includes(character)) quote = character;
-    else if (line.startsWith(marker, at) && /^$| /.test(line.charAt(at - 1))) return line.slice(at);
+  let openQuote = '';
+  for (let index = 0; index < line.length; index++) {
+    const character = line.charAt(index);
+    if (openQuote !== '') openQuote = character === openQuote ? '' : openQuote;
+    else if (`"'\``.includes(character)) openQuote = character;
+    else if (line.startsWith(marker, index) && /^$| /.test(line.charAt(index - 1))) return line.slice(index);
   }
   return '';
 }

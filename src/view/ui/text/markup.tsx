@@ -9,21 +9,19 @@ import { preventUnitBreaks } from './unit-breaks.tsx';
 
 interface MarkupProps {
   readonly nodes: readonly MarkupNode[];
-  /**
-   * Draws a gap of a cloze, given the text between its braces. By default the hidden words are shown and highlighted.
-   */
+  /** Renders a cloze blank, given the text between its braces. By default, the answer is revealed and highlighted. */
   readonly blank?: ((text: string) => ComponentChildren) | undefined;
 }
 
 /** Inline text with links, terms and citations. The caller wraps it in a paragraph, heading or label. */
-export function Markup({ nodes, blank = shown }: MarkupProps) {
+export function Markup({ nodes, blank = renderRevealedBlank }: MarkupProps) {
   const references = useContext(MarkupContext);
-  return <>{renderAll(nodes, { references, blank })}</>;
+  return <>{renderNodes(nodes, { references, blank })}</>;
 }
 
-const shown = (text: string) => <b class={styles.filled}>{preventUnitBreaks(text)}</b>;
+const renderRevealedBlank = (text: string) => <b class={styles.filled}>{preventUnitBreaks(text)}</b>;
 
-/** A gap whose words are hidden. */
+/** Renders a cloze blank with its answer hidden. */
 export const renderHiddenBlank = () => (
   <span class={styles.gap}>
     <span class="hidden-text">blank</span>
@@ -35,27 +33,27 @@ interface RenderOptions {
   readonly blank: (text: string) => ComponentChildren;
 }
 
-function renderAll(nodes: readonly MarkupNode[], options: RenderOptions): VNode[] {
-  const isShown = (node: MarkupNode): boolean =>
+function renderNodes(nodes: readonly MarkupNode[], options: RenderOptions): VNode[] {
+  const isVisibleCitation = (node: MarkupNode): boolean =>
     node.kind === 'citation' && options.references.numberOf(node.source) !== undefined;
   return nodes
-    .map((node, index) => closedUp(node, nodes[index - 1], nodes[index + 1], isShown))
+    .map((node, index) => trimBeforeCitation(node, nodes[index - 1], nodes[index + 1], isVisibleCitation))
     .map((node, index) => <Fragment key={index}>{renderNode(node, options)}</Fragment>);
 }
 
 /**
- * Removes the space before a citation, so that its number directly follows the words that it supports. The space
- * between two citations stays, because their numbers would otherwise run together, but no line may end there.
+ * Removes the space before a citation, so that its number directly follows the text that it supports. Between two
+ * citations it leaves a no-break space, because their numbers would otherwise run together.
  */
-function closedUp(
+function trimBeforeCitation(
   node: MarkupNode,
-  before: MarkupNode | undefined,
-  after: MarkupNode | undefined,
-  isShown: (node: MarkupNode) => boolean,
+  previous: MarkupNode | undefined,
+  next: MarkupNode | undefined,
+  isVisibleCitation: (node: MarkupNode) => boolean,
 ): MarkupNode {
-  if (node.kind !== 'text' || after?.kind !== 'citation') return node;
+  if (node.kind !== 'text' || next?.kind !== 'citation') return node;
   const text = node.text.trimEnd();
-  return { ...node, text: text === '' && before && isShown(before) ? '\u00a0' : text };
+  return { ...node, text: text === '' && previous && isVisibleCitation(previous) ? '\u00a0' : text };
 }
 
 function renderNode(node: MarkupNode, options: RenderOptions): ComponentChildren {
@@ -67,15 +65,15 @@ function renderNode(node: MarkupNode, options: RenderOptions): ComponentChildren
         <code data-identifier={/^\S*$/.test(node.text) && /[-/]/.test(node.text) ? '' : undefined}>{node.text}</code>
       );
     case 'strong':
-      return <strong>{renderAll(node.children, options)}</strong>;
+      return <strong>{renderNodes(node.children, options)}</strong>;
     case 'emphasis':
-      return <em>{renderAll(node.children, options)}</em>;
+      return <em>{renderNodes(node.children, options)}</em>;
     case 'link':
-      return <a href={node.url}>{renderAll(node.children, options)}</a>;
+      return <a href={node.url}>{renderNodes(node.children, options)}</a>;
     case 'concept':
-      return renderConcept(node.concept, renderAll(node.children, options), options.references);
+      return renderConcept(node.concept, renderNodes(node.children, options), options.references);
     case 'section':
-      return renderSection(node.section, renderAll(node.children, options), options.references);
+      return renderSection(node.section, renderNodes(node.children, options), options.references);
     case 'citation':
       return renderCitation(node.source, options.references);
     case 'blank':
@@ -85,12 +83,12 @@ function renderNode(node: MarkupNode, options: RenderOptions): ComponentChildren
   }
 }
 
-function renderConcept(concept: string, words: VNode[], references: MarkupReferences) {
-  return references.concept ? references.concept(concept, words) : words;
+function renderConcept(concept: string, content: VNode[], references: MarkupReferences) {
+  return references.concept ? references.concept(concept, content) : content;
 }
 
-function renderSection(section: string, words: VNode[], { hrefOfSection }: MarkupReferences) {
-  return hrefOfSection ? <a href={hrefOfSection(section)}>{words}</a> : words;
+function renderSection(section: string, content: VNode[], { hrefOfSection }: MarkupReferences) {
+  return hrefOfSection ? <a href={hrefOfSection(section)}>{content}</a> : content;
 }
 
 function renderCitation(source: string, { numberOf, showSource }: MarkupReferences) {
@@ -101,7 +99,7 @@ function renderCitation(source: string, { numberOf, showSource }: MarkupReferenc
         <a
           href={`#${sourceAnchor(source)}`}
           aria-label={`Source ${number}`}
-          onClick={(click) => showSource?.(source, click)}
+          onClick={(event) => showSource?.(source, event)}
         >
           {number}
         </a>

@@ -1,2 +1,2 @@
-/** The id of the element on the same page that a citation of the source links to. */
+/** Returns the ID of the element on the same page that a source's citations link to. */
 export const sourceAnchor = (id: string) => `source-${id}`;

@@ -4,7 +4,7 @@ interface SourceLineProps {
   readonly source: Source;
 }
 
-/** The author, title and year of a source. Only the page of sources says how we checked it. */
+/** Shows a source's author, title and year. How we verified the source is only shown on the sources page. */
 export function SourceLine({ source: { author, title, url, year } }: SourceLineProps) {
   return (
     <span>

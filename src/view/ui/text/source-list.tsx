@@ -7,7 +7,7 @@ interface SourceListProps {
   readonly sources: readonly Source[];
 }
 
-/** The sources of a page, numbered like their citations. */
+/** Lists a page's sources, numbered to match their citations. */
 export function SourceList({ sources }: SourceListProps) {
   return (
     <ol class={`stack quiet ${styles.sources}`}>

@@ -6,15 +6,15 @@ interface TermProps {
   readonly children: ComponentChildren;
   /** A definition that fits on one line. */
   readonly meaning: string;
-  /** The page that says more about the term. */
+  /** The URL of the page that explains the term in more detail. */
   readonly href: string;
 }
 
-/** A key term in a text. A tap shows its meaning below the line. */
+/** An inline key term. Tapping it shows its definition below the line. */
 export function Term({ children, meaning, href }: TermProps) {
   const [isOpen, setOpen] = useState(false);
   const meaningId = useId();
-  /** Closes the meaning and moves the focus back to the term, even if it was inside the meaning. */
+  /** Closes the definition and returns the focus to the term, even if the focus was inside the definition. */
   const closeOnEscape = ({ key, currentTarget }: TargetedKeyboardEvent<HTMLElement>) => {
     if (key !== 'Escape') return;
     setOpen(false);

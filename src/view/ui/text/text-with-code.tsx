@@ -1,6 +1,6 @@
 import { preventUnitBreaks } from './unit-breaks.tsx';
 
-/** Shows words of a model, in which backticks mark code. Other markup has no meaning here, since `*` can be a value. */
+/** Renders a design model's text, in which backticks mark code. Other markup is ignored, because `*` can be a value. */
 export function TextWithCode({ text }: { readonly text: string }) {
   return (
     <>
@@ -11,5 +11,5 @@ export function TextWithCode({ text }: { readonly text: string }) {
   );
 }
 
-/** The same words as they are spoken. */
+/** Returns the plain text, for screen readers. */
 export const stripBackticks = (text: string): string => text.replaceAll('`', '');

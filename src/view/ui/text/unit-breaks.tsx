@@ -1,12 +1,13 @@
 import type { ComponentChildren } from 'preact';
 
-const QUANTITY = /(\d[\d.,]{0,20} (?:[mµn]?s|min|h|km|[kKMGT]i?B|[kMG]bit|%)(?![\p{L}\d’-]))/u;
+/** Matches a number followed by a unit symbol, such as "30 ms" or "4 GiB". The group makes `split` keep the matches. */
+const QUANTITY_PATTERN = /(\d[\d.,]{0,20} (?:[mµn]?s|min|h|km|[kKMGT]i?B|[kMG]bit|%)(?![\p{L}\d’-]))/u;
 
-/** The same text, in which no line ends between a number and the symbol of its unit. */
+/** Prevents line breaks between a number and its unit symbol. */
 export function preventUnitBreaks(text: string): ComponentChildren {
-  const parts = text.split(QUANTITY);
+  const parts = text.split(QUANTITY_PATTERN);
   if (parts.length === 1) return text;
-  // One element holds all parts, because a flex or grid container would set them apart.
+  // Wrap the parts in one element, because a flex or grid container would otherwise lay them out as separate items.
   return (
     <span>
       {parts.map((part, index) =>

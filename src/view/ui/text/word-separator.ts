@@ -1,2 +1,5 @@
-/** Browsers drop a plain space at the end of a line, and a screen reader then runs the two lines into one word. */
+/**
+ * A no-break space. Browsers drop a normal space at the end of a line, which makes screen readers join the words on
+ * either side.
+ */
 export const WORD_SEPARATOR = '\u00A0';
