@@ -1,4 +1,4 @@
-/** The single transition function: every change to a world goes through this file. */
+/** The simulator's transition function. Every change to a world goes through this file. */
 import { assert, unreachable } from '#base/assert.ts';
 import { WorldDraft } from './world-draft.ts';
 import type { Move } from './move.ts';
@@ -18,20 +18,20 @@ type EffectOf<P extends AnyProtocol> = NodeEffect<MessageOf<P>, TimerOf<P>, Resp
 type EventOf<P extends AnyProtocol> = NodeEvent<MessageOf<P>, TimerOf<P>, RequestOf<P>>;
 
 /**
- * The outcome of a move, with the effects that the affected node asked for. The timed driver plans its next moves from
- * them.
+ * The result of a move, including the effects that the affected node returned. The timed driver uses them to plan its
+ * next moves.
  */
 export interface WorldTransition<P extends AnyProtocol> {
   readonly before: World<P>;
   readonly after: World<P>;
-  /** The node whose protocol handled the move, or `null` if none had to. */
+  /** The node whose protocol code ran, or `null` if the move didn't run any. */
   readonly node: NodeId | null;
   readonly effects: readonly EffectOf<P>[];
 }
 
 /**
- * The world before the first move: each disk holds what `newDisk` returns, all nodes have booted, and only messages
- * sent while booting are in flight.
+ * Creates the world before the first move. Each node has the disk from `newDisk` and has booted, and the only messages
+ * in flight are those sent while booting.
  */
 export function initialWorld<P extends AnyProtocol>(config: RunConfig<P>): World<P> {
   const { protocol, size, budget } = config;
@@ -39,14 +39,14 @@ export function initialWorld<P extends AnyProtocol>(config: RunConfig<P>): World
     const durable = protocol.newDisk(self, size);
     return { status: 'down', durable, volatile: null, timers: [], clock: 0 };
   });
-  const none = nodes.map(() => null);
+  const waiting = nodes.map(() => null);
   const world = new WorldDraft<P>({
     nodes,
     network: [],
     cuts: [],
     budget,
     requestsMade: nodes.map(() => 0),
-    waiting: none,
+    waiting,
     history: [],
   });
   nodes.forEach((_, self) => bootNode(config, world, self));
@@ -56,24 +56,24 @@ export function initialWorld<P extends AnyProtocol>(config: RunConfig<P>): World
 export const applyMove = <P extends AnyProtocol>(config: RunConfig<P>, world: World<P>, move: Move<P>): World<P> =>
   computeTransition(config, world, move).after;
 
-/** `move` must be one of `moves(setup, world)`. */
+/** `move` must be one of `listPossibleMoves(config, before)`. */
 export function computeTransition<P extends AnyProtocol>(
   config: RunConfig<P>,
   before: World<P>,
   move: Move<P>,
 ): WorldTransition<P> {
   const after = new WorldDraft(before);
-  const effects = makeMove(config, after, move);
-  return { before, after, node: effects ? nodeOfMove(move) : null, effects: effects ?? [] };
+  const effects = applyMoveToDraft(config, after, move);
+  return { before, after, node: effects ? getAffectedNode(move) : null, effects: effects ?? [] };
 }
 
-function nodeOfMove<P extends AnyProtocol>(move: Move<P>): NodeId | null {
+function getAffectedNode<P extends AnyProtocol>(move: Move<P>): NodeId | null {
   if ('packet' in move) return move.packet.to;
   return 'node' in move ? move.node : null;
 }
 
-/** Makes the move and returns the effects that the affected node asked for, or `null` if no node took a step. */
-function makeMove<P extends AnyProtocol>(
+/** Mutates the draft, and returns the affected node's effects, or `null` if no protocol code ran. */
+function applyMoveToDraft<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: WorldDraft<P>,
   move: Move<P>,
@@ -121,7 +121,7 @@ function makeMove<P extends AnyProtocol>(
       return null;
     case 'cut':
       world.spend('cuts');
-      world.cuts = [...world.cuts, move.between].sort(([a, b], [c, d]) => a - c || b - d);
+      world.cuts = [...world.cuts, move.between].sort(([lowA, highA], [lowB, highB]) => lowA - lowB || highA - highB);
       return null;
     case 'heal':
       world.cuts = world.cuts.filter(([low, high]) => low !== move.between[0] || high !== move.between[1]);
@@ -141,7 +141,7 @@ function bootNode<P extends AnyProtocol>(
   node.status = 'up';
   node.volatile = volatile;
   node.timers = [];
-  carryOut(world, self, node, effects);
+  applyEffects(world, self, node, effects);
   return effects;
 }
 
@@ -160,31 +160,32 @@ function stepNode<P extends AnyProtocol>(
   });
   node.durable = durable;
   node.volatile = volatile;
-  carryOut(world, self, node, effects);
+  applyEffects(world, self, node, effects);
   return effects;
 }
 
 /**
- * Sends a client's next request to its node, and records it in the history. The node answers later with a `respond`
- * effect.
+ * Sends a client's next request to its node, and records it in the history. The node completes it with a `respond`
+ * effect, possibly in a later step.
  */
 function sendRequest<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: WorldDraft<P>,
   self: NodeId,
 ): readonly EffectOf<P>[] {
-  const alreadyMade = world.requestsMade[self] ?? 0;
-  const request = config.requests[self]?.[alreadyMade];
+  const requestIndex = world.requestsMade[self] ?? 0;
+  const request = config.requests[self]?.[requestIndex];
   assert(request !== undefined, `node ${self} has nothing more to ask`);
+  // The operation's ID is the number of requests that all clients have made so far.
   let operation = 0;
   for (const count of world.requestsMade) operation += count;
-  world.requestsMade = replaced(world.requestsMade, self, alreadyMade + 1);
-  world.waiting = replaced(world.waiting, self, operation);
+  world.requestsMade = replaceAt(world.requestsMade, self, requestIndex + 1);
+  world.waiting = replaceAt(world.waiting, self, operation);
   world.history = [...world.history, { kind: 'invoked', operation, node: self, request }];
   return stepNode(config, world, self, { kind: 'request', operation, request });
 }
 
-function carryOut<P extends AnyProtocol>(
+function applyEffects<P extends AnyProtocol>(
   world: WorldDraft<P>,
   self: NodeId,
   node: { timers: NodeState<P>['timers'] },
@@ -202,8 +203,9 @@ function carryOut<P extends AnyProtocol>(
         node.timers = withoutTimer(node.timers, effect.timer);
         break;
       case 'respond': {
+        // Ignore a response that the client isn't waiting for, such as a duplicate.
         if (world.waiting[self] !== effect.operation) break;
-        world.waiting = replaced(world.waiting, self, null);
+        world.waiting = replaceAt(world.waiting, self, null);
         const { operation, response } = effect;
         world.history = [...world.history, { kind: 'returned', operation, node: self, response }];
         break;
@@ -214,23 +216,24 @@ function carryOut<P extends AnyProtocol>(
   }
 }
 
-function withoutTimer<Timer>(timers: readonly ArmedTimer<Timer>[], unset: Timer): readonly ArmedTimer<Timer>[] {
-  return timers.some(({ timer }) => timer === unset) ? timers.filter(({ timer }) => timer !== unset) : timers;
+function withoutTimer<Timer>(timers: readonly ArmedTimer<Timer>[], name: Timer): readonly ArmedTimer<Timer>[] {
+  return timers.some(({ timer }) => timer === name) ? timers.filter(({ timer }) => timer !== name) : timers;
 }
 
+/** Adds a timer or replaces the one with the same name, keeping the list sorted by name. */
 function withTimer<Timer extends string>(
   timers: readonly ArmedTimer<Timer>[],
-  armed: ArmedTimer<Timer>,
+  newTimer: ArmedTimer<Timer>,
 ): readonly ArmedTimer<Timer>[] {
-  const result = timers.filter(({ timer }) => timer !== armed.timer);
+  const result = timers.filter(({ timer }) => timer !== newTimer.timer);
   let index = result.length;
-  while (index > 0 && (result[index - 1] as ArmedTimer<Timer>).timer > armed.timer) index--;
-  result.splice(index, 0, armed);
+  while (index > 0 && (result[index - 1] as ArmedTimer<Timer>).timer > newTimer.timer) index--;
+  result.splice(index, 0, newTimer);
   return result;
 }
 
 /**
- * Adds a message to the network, which is sorted by `key`. An identical message already in flight is not added again.
+ * Adds a message to the network, keeping it sorted by `key`. Does nothing if an identical packet is already in flight.
  */
 function withPacket<P extends AnyProtocol>(
   network: readonly Packet<P>[],
@@ -255,7 +258,7 @@ function withoutPacket<P extends AnyProtocol>(network: readonly Packet<P>[], pac
   return result;
 }
 
-function replaced<Value>(values: readonly Value[], index: number, value: Value): readonly Value[] {
+function replaceAt<Value>(values: readonly Value[], index: number, value: Value): readonly Value[] {
   const result = values.slice();
   result[index] = value;
   return result;

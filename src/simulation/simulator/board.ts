@@ -1,6 +1,6 @@
 /**
- * What people see and touch on the board: each node with what it holds now, the messages on their
- * way, and for each move the thing on which it is made. Games written by hand use the same terms.
+ * The board's view model: each node's current state, the messages in flight, and the element that each move's button is
+ * attached to. Hand-written games use the same types.
  */
 import type { Move } from './move.ts';
 import { nodeName } from './node-name.ts';
@@ -11,117 +11,125 @@ import { isLinkCut, type RunConfig, type World } from './world.ts';
 
 export interface BoardNode {
   readonly name: string;
-  /** What its clock shows. Absent if clocks make no difference. */
+  /** The time on the node's clock. Absent if clocks don't matter. */
   readonly clock?: number;
   readonly status: 'up' | 'paused' | 'down';
   /**
-   * Such as "leader, term 2", or for a client its last request and the answer. `null` if there is neither, for example
-   * because the node is down.
+   * For example "leader, term 2", or a client's last request and its response. `null` if there's neither, or if the
+   * node is down.
    */
   readonly role: string | null;
-  /** What is wrong with the node. Empty if it works and reaches every other node. */
+  /** The node's current problems. Empty if it's up and can reach every other node. */
   readonly troubles: readonly NodeProblem[];
   readonly summary: NodeSummary;
-  /** How a client’s request lies in time, such as "began after “write x”". No machine knows this, but a goal may ask for it. */
+  /**
+   * When the client's request started relative to another client's, such as "began after “write x”". No node knows
+   * this, but a goal may depend on it.
+   */
   readonly timing?: string;
-  /** Clients stand on the other side of the network than their servers. */
+  /** Clients are drawn on the opposite side of the network from the servers. */
   readonly isClient?: boolean;
-  /** Such as "Zone 1". Only the timeline shows it. */
+  /** For example "Zone 1". Only the timeline shows it. */
   readonly zone?: string;
 }
 
 export interface NodeProblem {
-  /** Such as "down" or "cut off from B". */
+  /** For example "down" or "cut off from B". */
   readonly text: string;
-  /** The same where there is little room. Absent if it can be left out there. */
+  /** A shorter version for tight spaces. If absent, the problem isn't shown there. */
   readonly brief?: string;
 }
 
-/** A message on its way. It sits on a wire from its sender to its receiver. */
+/** A message in flight, drawn on the wire from its sender to its receiver. */
 export interface BoardMessage {
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** What it says, with the value that matters, such as "promise 3, accepted x". */
+  /** A short label that includes the important value, such as "promise 3, accepted x". */
   readonly brief: string;
-  /** What it is, as in "A’s request for a vote in term 1". */
+  /** A noun phrase to use in sentences, such as "A’s request for a vote in term 1". */
   readonly noun: string;
-  /** The default is `data`. */
+  /** Defaults to `data`. */
   readonly kind?: MessageKind;
-  /** It can no longer change anything, so it is drawn faintly. */
+  /** True if the message can no longer change anything, so it's drawn faintly. */
   readonly isIdle?: boolean;
-  /** How many moves have been made since it was sent. Absent if that is not known. */
+  /** The number of moves since the message was sent, if known. */
   readonly age?: number;
-  /** It is only shown to explain how a round ended. */
+  /** True if the message has already been delivered, and is only shown to explain how a round ended. */
   readonly hasArrived?: boolean;
 }
 
 export interface BoardState {
   readonly nodes: readonly BoardNode[];
   readonly messages: readonly BoardMessage[];
-  /** The pairs of nodes that get a wire although no message ever waits between them. */
+  /** Pairs of nodes to connect with a wire, even though no message is ever in flight between them. */
   readonly links?: readonly (readonly [NodeId, NodeId])[];
   /** The links that are cut. */
   readonly cuts?: readonly (readonly [NodeId, NodeId])[];
-  /** Who has told whom so far, in a game where a message arrives in the move that sends it. */
+  /** The messages sent so far, in a game where a message is sent and delivered in the same move. */
   readonly trails?: readonly (readonly [from: NodeId, to: NodeId])[];
-  /** Whether the game is about the logs of the nodes, which then stand in one table below them. */
+  /** Whether the game is about the nodes' logs, in which case they're drawn together for comparison. */
   readonly comparesLogs?: boolean;
-  /** What is true of the whole system, but no node knows, such as "x chosen by A and B". */
+  /** Facts about the whole system that no single node knows, such as "x chosen by A and B". */
   readonly notes?: readonly string[];
-  /** Absent if it makes no difference how far the nodes are from each other. */
+  /** Absent if the distances between nodes don't matter. */
   readonly distances?: NodeDistances;
 }
 
-/** How far each node is from every other one. */
+/** The distance between each pair of nodes. */
 export interface NodeDistances {
-  /** What the numbers are, for screen readers. */
+  /** Describes the numbers for screen readers. */
   readonly title: string;
   readonly unit: string;
-  /** The names of the nodes above the columns, where a phone has room for about six letters. */
+  /** The nodes' names for column headers, which fit about six letters on a phone. */
   readonly shortNames: readonly string[];
-  /** A row for each node, with a number for each node. */
+  /** A matrix of distances, with a row and a column for each node. */
   readonly rows: readonly (readonly number[])[];
-  /** What follows from the distances for the customers. It stands below them. */
+  /** The latencies that these distances cause for customers, shown below the distances. */
   readonly waits?: readonly CustomerLatencies[];
 }
 
 /** How long the customer at each node waits for one kind of request. */
 export interface CustomerLatencies {
+  /** The kind of request. */
   readonly name: string;
+  /** The latencies, indexed by node. */
   readonly times: readonly number[];
-  /** The node whose customer has the median time. */
+  /** The index of the node whose customer has the median latency. */
   readonly median: number;
-  /** Whether a choice that is still to be made can add to the times. */
+  /** True if a choice that the player hasn't made yet could increase the latencies. */
   readonly isLowerBound: boolean;
 }
 
-/** The thing on the board on which a move is made, and the word on its button there. */
+/** The board element that a move's button is attached to. `verb` is the button's label. */
 export type MoveHandle =
   | { readonly on: 'message'; readonly key: string; readonly verb: string; readonly kind: keyof typeof messageVerbs }
-  /** In a game that is written by hand, the move of a node has no kind. */
+  /** Moves in hand-written games have no `kind`. */
   | { readonly on: 'node'; readonly node: NodeId; readonly verb: string; readonly kind?: Move<AnyProtocol>['kind'] }
-  /** The move belongs to no single thing, such as waiting. */
+  /** For a move that doesn't belong to a particular message or node, such as waiting. */
   | { readonly on: 'board'; readonly verb: string };
 
-/** A move that a rule forbids at the moment. The board shows it with that rule, because the refusal is often the lesson. */
+/**
+ * A move that a rule currently forbids. The board shows it with the rule, because the reason that it's forbidden is
+ * often the point of the lesson.
+ */
 export interface ForbiddenMove {
   readonly handle: MoveHandle;
-  /** A whole sentence with its full stop. */
+  /** A complete sentence, including its full stop. */
   readonly rule: string;
 }
 
-/** `showsClocks` says whether the clocks of the nodes matter. */
+/** Pass `shouldShowClocks` if the nodes' clocks matter. */
 export function buildBoardState<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: World<P>,
-  showsClocks: boolean,
+  shouldShowClocks: boolean,
 ): BoardState {
   const { labels } = config.protocol;
   return {
     nodes: world.nodes.map(({ clock }, node) => ({
-      ...boardNode(config, world, node),
-      ...(showsClocks && { clock }),
+      ...buildBoardNode(config, world, node),
+      ...(shouldShowClocks && { clock }),
       isClient: isClientNode(config, node),
     })),
     cuts: world.cuts,
@@ -136,34 +144,38 @@ export function buildBoardState<P extends AnyProtocol>(
   };
 }
 
-/** Where all nodes are peers that take requests themselves, such as proposers, the protocol gives them no names. */
+/**
+ * A client is a node that makes requests, in a protocol that names its nodes. If all the nodes are peers that take
+ * requests themselves, such as proposers, the protocol doesn't name them, so none counts as a client.
+ */
 export const isClientNode = ({ protocol, requests }: RunConfig<AnyProtocol>, node: NodeId): boolean =>
   protocol.labels.node !== undefined && (requests[node]?.length ?? 0) > 0;
 
-function boardNode<P extends AnyProtocol>(
+function buildBoardNode<P extends AnyProtocol>(
   config: Pick<RunConfig<P>, 'protocol' | 'size'>,
   world: World<P>,
   node: NodeId,
 ): BoardNode {
   const { status, durable, volatile, clock } = world.nodes[node] as World<P>['nodes'][number];
   const { labels } = config.protocol;
-  const others = world.nodes.flatMap((_, other) => (other === node ? [] : [other]));
-  const unreachable = others.filter((other) => isLinkCut(world, node, other));
+  const otherNodes = world.nodes.flatMap((_, otherNode) => (otherNode === node ? [] : [otherNode]));
+  const unreachableNodes = otherNodes.filter((otherNode) => isLinkCut(world, node, otherNode));
   return {
     name: nodeName(config, node),
     status,
-    role: status === 'down' ? null : (labels.role(durable, volatile, node) ?? lastOperation(config, world, node)),
+    role:
+      status === 'down' ? null : (labels.role(durable, volatile, node) ?? describeLastOperation(config, world, node)),
     troubles: [
       ...(status === 'up' ? [] : [statusToNodeProblem(status)]),
-      ...(unreachable.length === 0
+      ...(unreachableNodes.length === 0
         ? []
         : [
-            cutTrouble(
+            describePartition(
               config,
-              others.filter((other) => !unreachable.includes(other)),
-              unreachable,
-              unreachable.filter((other) =>
-                world.nodes.some((_, third) => third !== other && !isLinkCut(world, other, third)),
+              otherNodes.filter((otherNode) => !unreachableNodes.includes(otherNode)),
+              unreachableNodes,
+              unreachableNodes.filter((otherNode) =>
+                world.nodes.some((_, thirdNode) => thirdNode !== otherNode && !isLinkCut(world, otherNode, thirdNode)),
               ),
             ),
           ]),
@@ -178,41 +190,49 @@ export const statusToNodeProblem = (status: 'paused' | 'down'): NodeProblem => (
 });
 
 /**
- * Names whichever there are fewer of: those that the node reaches, or those that it does not. `single` are those at
- * the other end of a cut link that still reach others. If there is just one, the cut is named beside no other node.
+ * Describes a node's cut links by listing the nodes that it can reach or the nodes that it can't, whichever list is
+ * shorter.
+ *
+ * `connectedElsewhere` holds the unreachable nodes that can still reach some other node. A fully isolated node is
+ * already labelled "cut off", so it doesn't count towards the brief label, which is only added if it names exactly one
+ * node.
  */
-function cutTrouble<P extends AnyProtocol>(
+function describePartition<P extends AnyProtocol>(
   config: Pick<RunConfig<P>, 'protocol' | 'size'>,
-  reached: readonly NodeId[],
-  unreachable: readonly NodeId[],
-  single: readonly NodeId[],
+  reachableNodes: readonly NodeId[],
+  unreachableNodes: readonly NodeId[],
+  connectedElsewhere: readonly NodeId[],
 ): NodeProblem {
-  const named = (nodes: readonly NodeId[]): string => nodes.map((node) => nodeName(config, node)).join(' and ');
-  if (reached.length === 0) return { text: 'cut off', brief: 'cut off' };
-  if (unreachable.length <= reached.length) {
+  const formatNames = (nodes: readonly NodeId[]): string => nodes.map((node) => nodeName(config, node)).join(' and ');
+  if (reachableNodes.length === 0) return { text: 'cut off', brief: 'cut off' };
+  if (unreachableNodes.length <= reachableNodes.length) {
     return {
-      text: `cut off from ${named(unreachable)}`,
-      ...(single.length === 1 && { brief: `cut from ${named(single)}` }),
+      text: `cut off from ${formatNames(unreachableNodes)}`,
+      ...(connectedElsewhere.length === 1 && { brief: `cut from ${formatNames(connectedElsewhere)}` }),
     };
   }
-  return { text: `cut off from all but ${named(reached)}` };
+  return { text: `cut off from all but ${formatNames(reachableNodes)}` };
 }
 
-/** What the node’s client asked for last, and what it was told: "write x → written". `null` if it has not asked yet. */
-function lastOperation<P extends AnyProtocol>(
+/**
+ * Describes the client's last request and its response, such as "write x → written". Returns `null` if it hasn't made a
+ * request yet.
+ */
+function describeLastOperation<P extends AnyProtocol>(
   { protocol: { labels } }: Pick<RunConfig<P>, 'protocol'>,
   { history }: World<P>,
   node: NodeId,
 ): string | null {
-  const last = history.findLast((event) => event.node === node);
-  if (last === undefined) return null;
-  const asked = history.findLast((event) => event.kind === 'invoked' && event.operation === last.operation);
-  const request = asked?.kind === 'invoked' ? labels.request(asked.request) : '';
-  const answer = last.kind === 'returned' ? (labels.result ?? labels.response)(last.response) : 'no answer yet';
-  return `${request} → ${answer}`;
+  const lastEvent = history.findLast((event) => event.node === node);
+  if (lastEvent === undefined) return null;
+  const invocation = history.findLast((event) => event.kind === 'invoked' && event.operation === lastEvent.operation);
+  const requestText = invocation?.kind === 'invoked' ? labels.request(invocation.request) : '';
+  const responseText =
+    lastEvent.kind === 'returned' ? (labels.result ?? labels.response)(lastEvent.response) : 'no answer yet';
+  return `${requestText} → ${responseText}`;
 }
 
-/** Where the move is made. A link has two ends, so cutting or healing it can be done at either of them. */
+/** Returns the places on the board that offer this move. A link can be cut or healed from either end, so it has two. */
 export function listMoveHandles<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: World<P>,
@@ -225,12 +245,12 @@ export function listMoveHandles<P extends AnyProtocol>(
       return [{ on: 'message', key: move.packet.key, verb: messageVerbs[move.kind], kind: move.kind }];
     case 'cut':
     case 'heal': {
-      const [one, other] = move.between;
-      const verb = (end: NodeId): string =>
-        `${move.kind === 'cut' ? 'Cut' : 'Restore'} the link to ${nodeName(config, end)}`;
+      const [nodeA, nodeB] = move.between;
+      const getLabel = (peer: NodeId): string =>
+        `${move.kind === 'cut' ? 'Cut' : 'Restore'} the link to ${nodeName(config, peer)}`;
       return [
-        { on: 'node', node: one, verb: verb(other), kind: move.kind },
-        { on: 'node', node: other, verb: verb(one), kind: move.kind },
+        { on: 'node', node: nodeA, verb: getLabel(nodeB), kind: move.kind },
+        { on: 'node', node: nodeB, verb: getLabel(nodeA), kind: move.kind },
       ];
     }
     case 'fire':

@@ -1,10 +1,10 @@
 /**
- * Digests of states, which we store in proofs and shared links. They do not depend on the order of an object's fields,
- * or on the order in which a search finds the states. But they do depend on the names of the fields, so renaming a
- * field of a protocol's state or message changes them.
+ * Digests of states, which we store in proofs and share links. They don't depend on the order of an object's fields, or
+ * on the order in which a search finds the states. They do depend on field names, so renaming a field in a protocol's
+ * state or messages changes them.
  */
 
-/** A 64-bit number in two 32-bit halves, because 64-bit arithmetic on BigInt is slow. */
+/** A 64-bit number stored as two 32-bit halves, because BigInt arithmetic is slow. */
 export interface Digest {
   readonly high: number;
   readonly low: number;
@@ -12,70 +12,71 @@ export interface Digest {
 
 export const zeroDigest: Digest = { high: 0, low: 0 };
 
-/** JSON in which the keys of every object are sorted. */
-export const canonicalJson = (value: unknown): string => writeJson(value, canonicalJson);
+/** Serialises a value as JSON, with every object's keys sorted. */
+export const canonicalJson = (value: unknown): string => toSortedJson(value, canonicalJson);
 
 /**
- * Returns a function like `canonicalJson` that remembers the text of every object, so that parts which several values
- * share are written only once. The values must never change.
+ * Returns a version of `canonicalJson` that caches the JSON for every object, so that objects shared between values are
+ * only serialised once. The values must never be mutated.
  */
 export function createCachedCanonicalJson(): (value: unknown) => string {
-  const texts = new WeakMap<object, string>();
-  const textOf = (value: unknown): string => {
-    if (value === null || typeof value !== 'object') return writeJson(value, textOf);
-    const known = texts.get(value);
-    if (known !== undefined) return known;
-    const text = writeJson(value, textOf);
-    texts.set(value, text);
-    return text;
+  const cache = new WeakMap<object, string>();
+  const serialise = (value: unknown): string => {
+    if (value === null || typeof value !== 'object') return toSortedJson(value, serialise);
+    const cachedJson = cache.get(value);
+    if (cachedJson !== undefined) return cachedJson;
+    const json = toSortedJson(value, serialise);
+    cache.set(value, json);
+    return json;
   };
-  return textOf;
+  return serialise;
 }
 
-function writeJson(value: unknown, textOf: (part: unknown) => string): string {
+function toSortedJson(value: unknown, serialiseChild: (child: unknown) => string): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value) ?? 'null';
-  if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`;
+  if (Array.isArray(value)) return `[${value.map(serialiseChild).join(',')}]`;
   const entries = Object.entries(value).filter(([, field]) => field !== undefined);
   return `{${entries
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([key, field]) => `${JSON.stringify(key)}:${textOf(field)}`)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, field]) => `${JSON.stringify(key)}:${serialiseChild(field)}`)
     .join(',')}}`;
 }
 
 /**
- * Two 32-bit hashes of a text, the first of which is FNV-1a. Their bits are then mixed, so that similar texts get very
- * different digests.
+ * Computes two 32-bit hashes of a string, the first of which is FNV-1a. It then mixes their bits, so that similar
+ * strings get very different digests.
  */
 export function hash64(text: string): Digest {
   let high = 0x811c9dc5;
   let low = 0x01000193;
   for (let index = 0; index < text.length; index++) {
-    const unit = text.charCodeAt(index);
-    high = Math.imul(high ^ unit, 0x01000193);
-    low = Math.imul(low ^ unit, 0x5bd1e995);
+    const codeUnit = text.charCodeAt(index);
+    high = Math.imul(high ^ codeUnit, 0x01000193);
+    low = Math.imul(low ^ codeUnit, 0x5bd1e995);
     low ^= low >>> 15;
   }
   return { high: mixBits(high ^ low), low: mixBits(low + high) };
 }
 
+/** MurmurHash3's 32-bit finaliser. */
 function mixBits(value: number): number {
-  let mixing = value >>> 0;
-  mixing = Math.imul(mixing ^ (mixing >>> 16), 0x85ebca6b);
-  mixing = Math.imul(mixing ^ (mixing >>> 13), 0xc2b2ae35);
-  return (mixing ^ (mixing >>> 16)) >>> 0;
+  let bits = value >>> 0;
+  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+  return (bits ^ (bits >>> 16)) >>> 0;
 }
 
-/** The sum modulo 2^64, which does not depend on the order of the digests. */
-export function addDigests(one: Digest, other: Digest): Digest {
-  const low = one.low + other.low;
+/** Adds modulo 2^64, so a sum of digests doesn't depend on their order. */
+export function addDigests(a: Digest, b: Digest): Digest {
+  const low = a.low + b.low;
   const carry = low > 0xffffffff ? 1 : 0;
-  return { high: (one.high + other.high + carry) >>> 0, low: low >>> 0 };
+  return { high: (a.high + b.high + carry) >>> 0, low: low >>> 0 };
 }
 
 export const formatDigest = ({ high, low }: Digest): string =>
   high.toString(16).padStart(8, '0') + low.toString(16).padStart(8, '0');
 
-/** Eight digits that change with the state. */
+/** Returns the first eight hex digits of the state's digest. */
 export const shortDigest = <State>(
   system: { readonly toJson?: ((state: State) => unknown) | undefined },
   state: State,

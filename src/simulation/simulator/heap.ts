@@ -1,23 +1,24 @@
-/** A binary heap in an array. `pop` takes out the value that comes before all others. */
+/** A binary min-heap stored in an array. `pop` removes the first value according to `isBefore`. */
 export class Heap<Value> {
   readonly #values: Value[] = [];
-  readonly #isBefore: (one: Value, other: Value) => boolean;
+  readonly #isBefore: (a: Value, b: Value) => boolean;
 
-  constructor(isBefore: (one: Value, other: Value) => boolean) {
+  constructor(isBefore: (a: Value, b: Value) => boolean) {
     this.#isBefore = isBefore;
   }
 
-  /** The value that `pop` would take out. */
+  /** The value that `pop` would return. */
   get first(): Value | undefined {
     return this.#values[0];
   }
 
-  some(test: (value: Value) => boolean): boolean {
-    return this.#values.some(test);
+  some(predicate: (value: Value) => boolean): boolean {
+    return this.#values.some(predicate);
   }
 
   push(value: Value): void {
     const values = this.#values;
+    // Sift up: move parents down until the new value fits.
     let index = values.length;
     while (index > 0) {
       const parentIndex = (index - 1) >> 1;
@@ -31,9 +32,10 @@ export class Heap<Value> {
 
   pop(): Value | undefined {
     const values = this.#values;
-    const first = values[0];
-    const last = values.pop();
-    if (last === undefined || values.length === 0) return first;
+    const firstValue = values[0];
+    const lastValue = values.pop();
+    if (lastValue === undefined || values.length === 0) return firstValue;
+    // Sift down: move children up until the last value fits.
     let index = 0;
     for (;;) {
       let childIndex = 2 * index + 1;
@@ -45,11 +47,11 @@ export class Heap<Value> {
         childIndex++;
       }
       const child = values[childIndex] as Value;
-      if (!this.#isBefore(child, last)) break;
+      if (!this.#isBefore(child, lastValue)) break;
       values[index] = child;
       index = childIndex;
     }
-    values[index] = last;
-    return first;
+    values[index] = lastValue;
+    return firstValue;
   }
 }

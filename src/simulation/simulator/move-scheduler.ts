@@ -1,6 +1,6 @@
 /**
- * The schedule of the timed driver: when packets arrive, timers fire, clients send their next requests, and faults
- * happen.
+ * The timed driver's event queue. It decides when packets arrive, timers fire, clients send their next requests and
+ * faults happen.
  */
 import type { Random } from '#base/random.ts';
 import type { WorldTransition } from './apply.ts';
@@ -11,32 +11,37 @@ import type { RandomDraw, LinkConfig, NetworkFault, ScheduleOptions } from './sc
 import { type ArmedTimer, isLinkCut, type Packet, type RunConfig, type World } from './world.ts';
 
 export interface PlannedMove<P extends AnyProtocol> {
+  /** The virtual time at which the move happens. */
   readonly at: number;
-  /** Breaks ties: of two moves at the same time, the one planned first happens first. */
+  /** Breaks ties: if two moves have the same time, the one that was planned first happens first. */
   readonly order: number;
   readonly move: Move<P>;
   /**
-   * For a timer that fires, the timer as it was set when this move was planned. If it has been set again since, the
+   * For a `fire` move, the timer object that the move was planned for. If the timer has been set again since then, the
    * move is obsolete.
    */
   readonly armed: ArmedTimer<TimerOf<P>> | null;
 }
 
 export interface MoveScheduler<P extends AnyProtocol> {
-  /** Plans the faults, and what the first world leads to. */
+  /** Plans the scheduled faults, and the initial world's packets, timers, requests and clock ticks. */
   readonly planFirstMoves: (world: World<P>) => void;
   /**
-   * Takes the next planned move that is still possible and happens until the given time. If there is none, the plan
-   * stays as it is, because somebody may make a move before time goes on. So a run does not depend on how often it stops.
+   * Removes and returns the next move that's still possible and is due by `until`. If there isn't one, the queue is
+   * left unchanged, because the caller may make a manual move before time advances. This way, a run doesn't depend on
+   * how often it's stopped.
    */
   readonly next: (world: World<P>, until: number) => PlannedMove<P> | undefined;
-  /** Whether a move that can still happen is planned until the given time, and of the given kind if there is one. */
+  /** Whether a move that isn't obsolete is due by `until`. If `kind` is given, only moves of that kind count. */
   readonly isDue: (world: World<P>, until: number, kind?: Move<P>['kind']) => boolean;
-  /** Whether nothing is planned any more that can still happen. */
+  /** Whether there are no moves left that could still happen. */
   readonly isEmpty: (world: World<P>) => boolean;
-  /** Plans what a move leads to, such as the arrival of a packet that was sent. */
-  readonly planConsequences: (done: Pick<PlannedMove<P>, 'move' | 'at'>, transition: WorldTransition<P>) => void;
-  /** Ends a fault of the network for all packets that are sent from now on. */
+  /** Plans the moves that follow from a completed move, such as delivering the packets that it sent. */
+  readonly planConsequences: (
+    completedMove: Pick<PlannedMove<P>, 'move' | 'at'>,
+    transition: WorldTransition<P>,
+  ) => void;
+  /** Stops loss or duplication for every packet sent from now on. */
   readonly repairNetwork: (fault: NetworkFault) => void;
 }
 
@@ -45,44 +50,48 @@ export function createMoveScheduler<P extends AnyProtocol>(
   random: Random,
   options: ScheduleOptions<P>,
 ): MoveScheduler<P> {
-  const heap = new Heap<PlannedMove<P>>(isBefore);
-  let order = 0;
+  const queue = new Heap<PlannedMove<P>>(isBefore);
+  let nextOrder = 0;
   let now = 0;
 
-  const add = (at: number, move: Move<P>, armed: PlannedMove<P>['armed'] = null): void => {
-    heap.push({ at, order: order++, move, armed });
-    options.onPlanned?.('packet' in move ? move.packet : armed, now, at);
+  const enqueue = (time: number, move: Move<P>, armed: PlannedMove<P>['armed'] = null): void => {
+    queue.push({ at: time, order: nextOrder++, move, armed });
+    options.onPlanned?.('packet' in move ? move.packet : armed, now, time);
   };
-  const drawFor = (move: Move<P>, least: number): RandomDraw =>
-    options.chance?.({ move, at: now, least }, random) ?? random;
-  const rateOf = (node: NodeId): number => options.clockRates?.[node] ?? 1;
+  const getRandomDraw = (move: Move<P>, minDelay: number): RandomDraw =>
+    options.chance?.({ move, at: now, least: minDelay }, random) ?? random;
+  const getClockRate = (node: NodeId): number => options.clockRates?.[node] ?? 1;
 
-  const repaired = new Set<NetworkFault>();
+  const repairedFaults = new Set<NetworkFault>();
 
   const planPacket = (packet: Packet<P>): void => {
-    const { latency, ...shares } = linkOf(options, packet.from, packet.to);
-    const loss = repaired.has('loss') ? 0 : shares.loss;
-    const duplication = repaired.has('duplication') ? 0 : shares.duplication;
+    const { latency, ...faultRates } = getLinkConfig(options, packet.from, packet.to);
+    const loss = repairedFaults.has('loss') ? 0 : faultRates.loss;
+    const duplication = repairedFaults.has('duplication') ? 0 : faultRates.duplication;
     const move: Move<P> = { kind: 'deliver', packet };
-    const draw = drawFor(move, latency[0]);
-    const arrives = now + within(latency, draw('mishap'));
-    if (loss > 0 && draw('loss') < loss) return add(arrives, { kind: 'drop', packet });
-    if (duplication > 0 && draw('duplication') < duplication) add(arrives, { kind: 'duplicate', packet });
-    add(now + within(latency, draw('delay')), move);
+    const draw = getRandomDraw(move, latency[0]);
+    const faultTime = now + interpolate(latency, draw('mishap'));
+    if (loss > 0 && draw('loss') < loss) return enqueue(faultTime, { kind: 'drop', packet });
+    if (duplication > 0 && draw('duplication') < duplication) enqueue(faultTime, { kind: 'duplicate', packet });
+    enqueue(now + interpolate(latency, draw('delay')), move);
   };
   const planTimer = (node: NodeId, armed: ArmedTimer<TimerOf<P>>): void => {
     const move: Move<P> = { kind: 'fire', node, timer: armed.timer };
-    add(now + within([armed.least, armed.most], drawFor(move, armed.least)('delay')) / rateOf(node), move, armed);
+    enqueue(
+      now + interpolate([armed.least, armed.most], getRandomDraw(move, armed.least)('delay')) / getClockRate(node),
+      move,
+      armed,
+    );
   };
   const planRequest = (node: NodeId): void => {
     const move: Move<P> = { kind: 'request', node };
     const { thinkTime = [0, 0] } = options;
-    add(now + within(thinkTime, drawFor(move, thinkTime[0])('delay')), move);
+    enqueue(now + interpolate(thinkTime, getRandomDraw(move, thinkTime[0])('delay')), move);
   };
 
   const planPackets = (before: readonly Packet<P>[], after: readonly Packet<P>[]): void => {
     if (before === after) return;
-    // Only new packets need a plan. Both lists are sorted by `key`, so one pass finds the packets that are in both.
+    // Only new packets need planning. Both lists are sorted by `key`, so one pass finds the packets that are in both.
     let index = 0;
     for (const packet of after) {
       while (index < before.length && (before[index] as Packet<P>).key < packet.key) index++;
@@ -111,55 +120,59 @@ export function createMoveScheduler<P extends AnyProtocol>(
     }
   };
 
-  /** Moves that wait until their node resumes or restarts. */
-  const postponed: PlannedMove<P>[] = [];
+  /** Moves that are waiting for their node to resume or restart. */
+  const postponedMoves: PlannedMove<P>[] = [];
   /**
-   * Returns `undefined` if the move has to wait. Packets, timers and requests for a paused node wait until it resumes,
-   * and requests for a node that is down wait until it restarts. If a paused node crashes, the packets and timers that
-   * waited for it are lost. Packets to a node that is down, or over a cut link, are lost too, as on a real network. This
-   * differs from searches and from moves made by hand, where such a packet stays in the network until it can arrive or
-   * is dropped.
+   * Adjusts a move for the current faults, or returns `undefined` if it has to wait.
+   *
+   * Packets, timers and requests for a paused node wait until it resumes, and requests for a node that's down wait
+   * until it restarts. If a paused node crashes, the packets and timers that were waiting for it are lost.
+   *
+   * Packets sent to a node that's down, or over a cut link, are lost too, as on a real network. Searches and manual
+   * moves are different: there, the packet stays in the network until it can be delivered or is dropped.
    */
-  const adaptToFaults = (planned: PlannedMove<P>, world: World<P>): PlannedMove<P> | undefined => {
-    const { move } = planned;
-    const node = steppingNode(move);
-    if (node === null) return planned;
+  const adaptToFaults = (plannedMove: PlannedMove<P>, world: World<P>): PlannedMove<P> | undefined => {
+    const { move } = plannedMove;
+    const node = getSteppingNode(move);
+    if (node === null) return plannedMove;
     const status = world.nodes[node]?.status;
     if (status === 'paused' || (status === 'down' && move.kind === 'request')) return undefined;
-    if (move.kind !== 'deliver' && move.kind !== 'duplicate') return planned;
+    if (move.kind !== 'deliver' && move.kind !== 'duplicate') return plannedMove;
     const isLost = status === 'down' || isLinkCut(world, move.packet.from, move.packet.to);
-    return isLost ? { ...planned, move: { kind: 'drop', packet: move.packet } } : planned;
+    return isLost ? { ...plannedMove, move: { kind: 'drop', packet: move.packet } } : plannedMove;
   };
 
   return {
-    repairNetwork: (fault) => void repaired.add(fault),
+    repairNetwork: (fault) => void repairedFaults.add(fault),
     planFirstMoves: (world) => {
-      for (const { at, move } of options.faults ?? []) add(at, move);
+      for (const { at, move } of options.faults ?? []) enqueue(at, move);
       world.network.forEach(planPacket);
       world.nodes.forEach(({ timers }, node) => {
         for (const armed of timers) planTimer(node, armed);
         if ((config.requests[node]?.length ?? 0) > 0) planRequest(node);
-        if (options.clockRates) add(1 / rateOf(node), { kind: 'tick', node });
+        if (options.clockRates) enqueue(1 / getClockRate(node), { kind: 'tick', node });
       });
     },
     isDue: (world, until, kind) =>
-      heap.some((each) => each.at <= until && (kind ?? each.move.kind) === each.move.kind && !isObsolete(each, world)),
-    isEmpty: (world) => postponed.length === 0 && !heap.some((planned) => !isObsolete(planned, world)),
+      queue.some(
+        (entry) => entry.at <= until && (kind ?? entry.move.kind) === entry.move.kind && !isObsolete(entry, world),
+      ),
+    isEmpty: (world) => postponedMoves.length === 0 && !queue.some((plannedMove) => !isObsolete(plannedMove, world)),
     next: (world, until) => {
-      const skipped: PlannedMove<P>[] = [];
-      for (let planned = heap.first; planned && planned.at <= until; planned = heap.first) {
-        heap.pop();
-        const adapted = isObsolete(planned, world) ? undefined : adaptToFaults(planned, world);
-        if (adapted === undefined) {
-          skipped.push(planned);
+      const skippedMoves: PlannedMove<P>[] = [];
+      for (let plannedMove = queue.first; plannedMove && plannedMove.at <= until; plannedMove = queue.first) {
+        queue.pop();
+        const adaptedMove = isObsolete(plannedMove, world) ? undefined : adaptToFaults(plannedMove, world);
+        if (adaptedMove === undefined) {
+          skippedMoves.push(plannedMove);
           continue;
         }
-        now = Math.max(now, planned.at);
-        if (planned.move.kind === 'tick') add(now + 1 / rateOf(planned.move.node), planned.move);
-        for (const each of skipped) if (!isObsolete(each, world)) postponed.push(each);
-        return adapted;
+        now = Math.max(now, plannedMove.at);
+        if (plannedMove.move.kind === 'tick') enqueue(now + 1 / getClockRate(plannedMove.move.node), plannedMove.move);
+        for (const entry of skippedMoves) if (!isObsolete(entry, world)) postponedMoves.push(entry);
+        return adaptedMove;
       }
-      for (const each of skipped) heap.push(each);
+      for (const entry of skippedMoves) queue.push(entry);
       return undefined;
     },
     planConsequences: ({ move, at }, { before, after, node, effects }) => {
@@ -173,15 +186,15 @@ export function createMoveScheduler<P extends AnyProtocol>(
         if (effect.kind === 'respond') planRequest(node);
       }
       planPackets(before.network, after.network);
-      // After a crash too, look at the postponed moves again, because some of them are now lost.
+      // Requeue the postponed moves. This is needed after a crash too, because some of them are now lost.
       if (move.kind === 'resume' || move.kind === 'restart' || move.kind === 'crash') {
-        for (const planned of postponed.splice(0)) add(now, planned.move, planned.armed);
+        for (const plannedMove of postponedMoves.splice(0)) enqueue(now, plannedMove.move, plannedMove.armed);
       }
     },
   };
 }
 
-const within = ([least, most]: readonly [number, number], share: number): number => least + share * (most - least);
+const interpolate = ([min, max]: readonly [number, number], fraction: number): number => min + fraction * (max - min);
 
 function isPossible<P extends AnyProtocol>(move: Move<P>, world: World<P>): boolean {
   switch (move.kind) {
@@ -202,18 +215,20 @@ function isPossible<P extends AnyProtocol>(move: Move<P>, world: World<P>): bool
   }
 }
 
-function linkOf<P extends AnyProtocol>({ link, links }: ScheduleOptions<P>, from: NodeId, to: NodeId): LinkConfig {
-  const own = links?.find(
-    ({ between: [one, other] }) => (one === from && other === to) || (one === to && other === from),
-  );
-  return own?.link ?? link;
+function getLinkConfig<P extends AnyProtocol>(
+  { link, links }: ScheduleOptions<P>,
+  from: NodeId,
+  to: NodeId,
+): LinkConfig {
+  const linkOverride = links?.find(({ between: [a, b] }) => (a === from && b === to) || (a === to && b === from));
+  return linkOverride?.link ?? link;
 }
 
-const isBefore = <P extends AnyProtocol>(one: PlannedMove<P>, other: PlannedMove<P>): boolean =>
-  one.at < other.at || (one.at === other.at && one.order < other.order);
+const isBefore = <P extends AnyProtocol>(a: PlannedMove<P>, b: PlannedMove<P>): boolean =>
+  a.at < b.at || (a.at === b.at && a.order < b.order);
 
-/** The node that has to take a step for this move, or `null` if the move is not a node's work. */
-function steppingNode<P extends AnyProtocol>(move: Move<P>): NodeId | null {
+/** Returns the node that has to take a step for this move, or `null` if the move doesn't need a running node. */
+function getSteppingNode<P extends AnyProtocol>(move: Move<P>): NodeId | null {
   if (move.kind === 'deliver' || move.kind === 'duplicate') return move.packet.to;
   return move.kind === 'fire' || move.kind === 'request' ? move.node : null;
 }

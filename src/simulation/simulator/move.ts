@@ -2,8 +2,8 @@ import type { AnyProtocol, NodeId, TimerOf } from './protocol.ts';
 import type { Packet } from './world.ts';
 
 /**
- * Every way in which a world can change. `duplicate` delivers a packet, but leaves it in the network, so that it can
- * arrive again.
+ * Every way in which a world can change. `duplicate` delivers a packet but leaves it in the network, so it can arrive
+ * again. `fire` triggers a timer, `tick` advances one node's clock, and `request` makes a client send its next request.
  */
 export type Move<P extends AnyProtocol> =
   | { readonly kind: 'deliver' | 'drop' | 'duplicate'; readonly packet: Packet<P> }

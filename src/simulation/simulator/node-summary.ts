@@ -1,17 +1,21 @@
 /**
- * What a node holds, in a form that is the same for all protocols, so that one component can draw the nodes of all
- * protocols. It has to fit a phone: up to three facts, each with at most 24 characters for its name and value together,
- * and one row of cells, each with a text of at most 12 characters and a tag of at most 7.
+ * A node's state in a protocol-independent form, so that one component can draw the nodes of every protocol.
+ *
+ * It has to fit on a phone. That allows up to three facts, each with at most 24 characters for its name and value
+ * combined, and one row of cells, each with at most 12 characters of text and a tag of at most 7.
  */
 export interface NodeSummary {
-  /** Whether the node is in charge: a leader, a primary, or the holder of a lock. It is drawn as a crown. */
+  /** Whether the node is a leader, a primary or a lock holder. If so, it's drawn with a crown. */
   readonly isInCharge?: boolean;
-  /** Replaces the node’s role on a puzzle’s board, if its clock has made that role untrue, or if its facts already say it. */
+  /**
+   * Overrides the node's role on a puzzle's board, for when its clock has made the role out of date, or its facts
+   * already say the same thing.
+   */
   readonly role?: string;
-  /** At most three, the most important first. */
+  /** At most three, with the most important first. */
   readonly facts?: readonly NodeFact[];
   readonly row?: CellRow;
-  /** At a candidate: how many votes it has, and how many make it the leader. */
+  /** Candidate only: how many votes it has, and how many it needs to become leader. */
   readonly tally?: { readonly votes: number; readonly needed: number };
 }
 
@@ -19,29 +23,37 @@ export interface NodeSummary {
 export interface NodeFact {
   readonly name: string;
   readonly value: string;
-  /** Whether it survives a crash. */
+  /** Whether the fact survives a crash. */
   readonly isOnDisk?: boolean;
-  /** Its row in the board's table of facts, if that is not its name. Facts that never hold together can share a row. */
+  /**
+   * The heading of the fact's row in the board's table, which defaults to `name`. Facts that are never true at the same
+   * time can share a row.
+   */
   readonly heading?: string;
-  /** The value in that table, if there is a shorter way to say it, such as "3" for "ballot 3". */
+  /** A shorter value for the board's table, such as "3" for "ballot 3". */
   readonly brief?: string;
-  /** Its column in the lab's table of replicas. */
+  /** The fact's column in the lab's table of replicas. */
   readonly column?: FactColumn;
 }
 
-/** The value that a replica holds, the state that the protocol is about if there is no such value, or what explains either. */
+/**
+ * `value` is the value that a replica holds. `state` is the protocol's main state, for protocols with no such value.
+ * `detail` explains either of them.
+ */
 export type FactColumn = 'value' | 'state' | 'detail';
 
-/** A list that the node holds: log entries, siblings, the elements of a set, the nodes of a lock. */
+/** A list that a node holds, such as log entries, siblings, set elements or lock nodes. */
 export interface CellRow {
-  /** What the cells are, such as "log". */
+  /** The list's name, such as "log". */
   readonly name: string;
   readonly cells: readonly SummaryCell[];
-  /** A sentence on how to read a cell, for the menu of the node. */
+  /** A sentence that explains how to read a cell, shown in the node's menu. */
   readonly legend?: string;
-  /** What a tag is, if it is a bare number, such as "term". */
+  /** A label for tags that are bare numbers, such as "term". */
   readonly tagName?: string;
-  /** Whether each cell is an event that has happened on the node. A timeline then draws each cell once, at its own time. */
+  /**
+   * Whether the cells are events that happened on the node. If so, a timeline draws each one once, when it happened.
+   */
   readonly isHistory?: boolean;
   readonly isOnDisk?: boolean;
 }
@@ -49,15 +61,17 @@ export interface CellRow {
 export interface SummaryCell {
   /** The value itself, such as "x". */
   readonly text: string;
-  /** What tells this cell from others with the same text: a term, a version or a tag. */
+  /** Distinguishes this cell from others with the same text, for example by its term or version. */
   readonly tag?: string;
-  /** The term of an entry that has no value, so that its text is only that term. It decides the colour. */
+  /** Set for a log entry that has no value and only displays its term. It determines the cell's colour. */
   readonly term?: number;
   readonly mark?: CellMark;
 }
 
 /**
- * Committed: it can no longer change. Removed: it is kept only as the record of a removal. Current: the one that counts
- * now, such as the holder of a lock. Overwriting: it has taken the place of a committed entry.
+ * - `committed`: the entry can no longer change.
+ * - `removed`: the entry is only kept as a tombstone.
+ * - `current`: the entry that's in effect now, such as a lock's holder.
+ * - `overwriting`: the entry has replaced a committed one.
  */
 export type CellMark = 'committed' | 'removed' | 'current' | 'overwriting';

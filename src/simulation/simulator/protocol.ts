@@ -1,12 +1,12 @@
 /**
- * A protocol is a reducer: it takes one event at a time, and returns its next state and the effects it asks for. It has
- * no clock and no randomness of its own, and it cannot touch the network. All of these belong to the world.
+ * A protocol is a reducer: it takes one event at a time, and returns its next state and a list of effects. It has no
+ * clock or randomness of its own, and can't access the network directly. The world provides all of those.
  */
 import type { NodeSummary } from './node-summary.ts';
 
-/** A node's index in the cluster, from 0. */
+/** A node's zero-based index in the cluster. */
 export type NodeId = number;
-/** An operation's number, counted from 0 in the order in which clients made their requests. */
+/** Operations are numbered from 0, in the order in which clients made their requests. */
 export type OperationId = number;
 
 export type NodeEvent<Message, Timer, Request> =
@@ -16,19 +16,24 @@ export type NodeEvent<Message, Timer, Request> =
 
 export type NodeEffect<Message, Timer, Response> =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: Message }
-  /** Fires once, after `least` to `most` units of the node's own clock. Setting the timer again restarts it. */
+  /**
+   * The timer fires once, after a delay between `least` and `most` on the node's own clock. Setting it again restarts
+   * it.
+   */
   | { readonly kind: 'setTimer'; readonly timer: Timer; readonly least: number; readonly most: number }
   | { readonly kind: 'clearTimer'; readonly timer: Timer }
+  /** Completes a client's request. */
   | { readonly kind: 'respond'; readonly operation: OperationId; readonly response: Response };
 
 export interface NodeContext {
   readonly self: NodeId;
-  /** How many nodes the cluster has. */
+  /** The number of nodes in the cluster. */
   readonly size: number;
   /** The node's own clock, which may be wrong. */
   readonly clock: number;
 }
 
+/** The result of a step: the node's next state, and the effects for the simulator to apply. */
 interface Reaction<Durable, Volatile, Message, Timer, Response> {
   readonly durable: Durable;
   readonly volatile: Volatile;
@@ -36,20 +41,20 @@ interface Reaction<Durable, Volatile, Message, Timer, Response> {
 }
 
 /**
- * What every node runs. `Durable` is the state on a node's disk, which survives a crash. `Volatile` is the state in its
- * memory, which does not. All states and messages are plain JSON values.
+ * The code that every node runs. `Durable` is the state on a node's disk, which survives a crash. `Volatile` is the
+ * state in its memory, which doesn't. All states and messages are plain JSON values.
  */
 export interface Protocol<Durable, Volatile, Message, Timer extends string, Request, Response> {
   /** The name that the learner sees, such as "Raft" or "Two-phase commit". */
   readonly name: string;
-  /** What a new node has on its disk before it first boots. */
+  /** Returns a new node's durable state, before its first boot. */
   readonly newDisk: (self: NodeId, size: number) => Durable;
-  /** Called at the first start and at each restart. Returns what the node then has in memory, and its first effects. */
+  /** Called on the first start and on every restart. Returns the node's initial volatile state and effects. */
   readonly boot: (
     durable: Durable,
     context: NodeContext,
   ) => Pick<Reaction<Durable, Volatile, Message, Timer, Response>, 'volatile' | 'effects'>;
-  /** One atomic step. Whatever it makes durable is on disk before any of its messages leave. */
+  /** One atomic step. The new durable state is persisted before any of the step's messages are sent. */
   readonly step: (
     durable: Durable,
     volatile: Volatile,
@@ -59,57 +64,60 @@ export interface Protocol<Durable, Volatile, Message, Timer extends string, Requ
   readonly labels: ProtocolLabels<Durable, Volatile, Message, Timer, Request, Response>;
 }
 
-/** `data` tells the receiver something or changes it, and a `question` asks for an `answer` or a `refusal`. */
+/** `data` informs the receiver or changes its state. A `question` expects an `answer` or a `refusal` in response. */
 export type MessageKind = 'data' | 'question' | 'answer' | 'refusal';
 
-/** What to call the parts of a protocol on the diagram, on the board and in sentences. */
+/** A protocol's display text, for the diagram, the board and sentences. */
 export interface ProtocolLabels<Durable, Volatile, Message, Timer, Request, Response> {
-  /** The label on the diagram, such as "RequestVote(term 2)". Like all labels there, it has room for 22 characters. */
+  /**
+   * The message's label on the diagram, such as "RequestVote(term 2)". Every diagram label is limited to 22 characters.
+   */
   readonly message: (message: Message) => string;
   /**
-   * The same for learners. `brief` has the value that matters, as in "vote? term 2", in 24 characters. `noun` follows
-   * the sender’s name in sentences: "request for a vote in term 2" as in "A’s request for a vote in term 2 reaches B".
+   * Describes the message in plain language for learners. `brief` includes the important value and fits in 24
+   * characters, as in "vote? term 2". `noun` follows the sender's name in a sentence: "request for a vote in term 2"
+   * becomes "A’s request for a vote in term 2 reaches B".
    */
   readonly describeMessage: (message: Message) => { readonly brief: string; readonly noun: string };
-  /** Decides the shape and the colour of a message on the board. The default is `data`. */
+  /** Determines the message's shape and colour on the board. Defaults to `data`. */
   readonly messageKind?: (message: Message) => MessageKind;
-  /** What a message says on the board, where `brief` leaves out a value that a player needs. */
+  /** Overrides `brief` on the board, for when it omits a value that the player needs. */
   readonly messageOnBoard?: (message: Message) => string | undefined;
-  /** A noun, such as "election timer". Sentences say that it runs out. */
+  /** The timer's name, such as "election timer". By default, sentences say that it "runs out". */
   readonly timer: (timer: Timer) => string;
-  /** What happens when the timer fires, if "runs out" does not say it: "Client 1 looks at its clock". */
+  /** Describes the timer firing, if "runs out" isn't clear enough. For example, "Client 1 looks at its clock". */
   readonly timerSentence?: (timer: Timer, node: string) => string;
-  /** What a puzzle counts when it limits how often timers fire, if these are no timeouts. */
-  readonly firings?: readonly [one: string, many: string];
-  /** The label on the diagram, such as "write x". */
+  /** The singular and plural names for a timer firing in a puzzle's budget. Defaults to "timeout" and "timeouts". */
+  readonly firings?: readonly [singular: string, plural: string];
+  /** The request's label on the diagram, such as "write x". */
   readonly request: (request: Request) => string;
-  /** The request as a whole sentence without its full stop: "Client 1 writes x", "Add milk on A". */
+  /** The request as a sentence with no full stop, such as "Client 1 writes x" or "Add milk on A". */
   readonly requestSentence: (request: Request, node: string) => string;
   readonly response: (response: Response) => string;
-  /** The response where it follows its request, if that would repeat a word: "x" in "read → x". */
+  /** Overrides `response` when it follows its request, to avoid repeating a word. For example, "x" in "read → x". */
   readonly result?: (response: Response) => string;
   /**
-   * The most important thing about the node at the moment, such as "leader, term 2" or "charged 20, answer owed". The
-   * diagram draws it as a bar beside the node. `null` for none.
+   * The node's most important current status, such as "leader, term 2" or "charged 20, answer owed", or `null` if it
+   * has none. The diagram draws it as a bar beside the node.
    */
   readonly role: (durable: Durable, volatile: Volatile, self: NodeId) => string | null;
   /**
-   * What the node holds. While it is down, `volatile` is `null` and the summary names only what is on disk. `clock` is the
-   * node's own.
+   * Summarises the node's state. While the node is down, `volatile` is `null` and the summary only covers what's on
+   * disk. `clock` is the time on the node's own clock.
    */
   readonly summary: (durable: Durable, volatile: Volatile | null, self: NodeId, clock: number) => NodeSummary;
-  /** A change at the node that no message shows, such as "charged 20" or "voted for A". `null` for none. */
+  /** Describes a state change that no message shows, such as "charged 20" or "voted for A", or returns `null`. */
   readonly change?: (
     before: { readonly durable: Durable; readonly volatile: Volatile },
     after: { readonly durable: Durable; readonly volatile: Volatile },
   ) => string | null;
   /** The node's name, such as "Coordinator". If absent, the nodes are called A, B, C and so on. */
   readonly node?: (self: NodeId, size: number) => string;
-  /** What a sentence calls the node, if not by its name: "the coordinator". */
+  /** How a sentence refers to the node, if not by its name. For example, "the coordinator". */
   readonly nodeNoun?: (self: NodeId, size: number) => string | undefined;
 }
 
-/** Any protocol, for code that treats all protocols alike. */
+/** For generic code that works with any protocol. */
 // oxlint-disable-next-line typescript/no-explicit-any -- code that accepts any protocol never looks inside these six types
 export type AnyProtocol = Protocol<any, any, any, any, any, any>;
 

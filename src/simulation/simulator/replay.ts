@@ -1,11 +1,11 @@
 /**
- * A run as a list of move indexes. Shared links carry this list, undo shortens it, and alternative runs branch off from
- * it.
+ * Represents a run as a list of move indexes. Share links contain this list, undo truncates it, and alternative runs
+ * branch off from it.
  */
 import type { System } from './system.ts';
 
 export interface Replay<State, Move> {
-  /** All states, starting with the initial one, so there is one more state than moves. */
+  /** Every state, starting with the initial one, so there's one more state than there are moves. */
   readonly states: readonly State[];
   readonly moves: readonly Move[];
   /** For each move, its index in the list of moves that were possible at that point. */
@@ -18,7 +18,7 @@ export function startReplay<State, Move>(system: System<State, Move>): Replay<St
 
 export const lastState = <State, Move>({ states }: Replay<State, Move>): State => states.at(-1) as State;
 
-/** Makes one more move, the one at `index`, or returns `undefined` if there is no such move. */
+/** Appends the possible move with the given index, or returns `undefined` if there's no such move. */
 export function extendReplay<State, Move>(
   system: System<State, Move>,
   replay: Replay<State, Move>,
@@ -34,7 +34,10 @@ export function extendReplay<State, Move>(
   };
 }
 
-/** Makes all moves of a list. If one is not possible, it stops there and returns that move's position as `at`. */
+/**
+ * Replays a list of move indexes. If a move isn't possible, it stops there, and `at` is that move's position in the
+ * list.
+ */
 export function replayAll<State, Move>(
   system: System<State, Move>,
   indexes: readonly number[],
@@ -42,15 +45,15 @@ export function replayAll<State, Move>(
   | { readonly ok: true; readonly replay: Replay<State, Move> }
   | { readonly ok: false; readonly at: number; readonly replay: Replay<State, Move> } {
   let replay = startReplay(system);
-  for (const [at, index] of indexes.entries()) {
-    const next = extendReplay(system, replay, index);
-    if (next === undefined) return { ok: false, at, replay };
-    replay = next;
+  for (const [position, moveIndex] of indexes.entries()) {
+    const extendedReplay = extendReplay(system, replay, moveIndex);
+    if (extendedReplay === undefined) return { ok: false, at: position, replay };
+    replay = extendedReplay;
   }
   return { ok: true, replay };
 }
 
-/** The first `length` moves of the run. Used to step back, and to start a branch. */
+/** Keeps only the first `length` moves. Used to step back, and to start a branch. */
 export function truncateReplay<State, Move>(
   { states, moves, indexes }: Replay<State, Move>,
   length: number,
@@ -58,18 +61,18 @@ export function truncateReplay<State, Move>(
   return { states: states.slice(0, length + 1), moves: moves.slice(0, length), indexes: indexes.slice(0, length) };
 }
 
-/** Finds each of the given moves by its content, and returns their indexes, or `undefined` if one is not possible. */
+/** Converts moves to their indexes by comparing them as JSON. Returns `undefined` if any of them isn't possible. */
 export function findMoveIndexes<State, Move>(
   system: System<State, Move>,
   moves: readonly Move[],
 ): readonly number[] | undefined {
   let replay = startReplay(system);
   for (const move of moves) {
-    const wanted = JSON.stringify(move);
-    const index = system.moves(lastState(replay)).findIndex((possible) => JSON.stringify(possible) === wanted);
-    const next = extendReplay(system, replay, index);
-    if (next === undefined) return undefined;
-    replay = next;
+    const moveJson = JSON.stringify(move);
+    const index = system.moves(lastState(replay)).findIndex((candidate) => JSON.stringify(candidate) === moveJson);
+    const extendedReplay = extendReplay(system, replay, index);
+    if (extendedReplay === undefined) return undefined;
+    replay = extendedReplay;
   }
   return replay.indexes;
 }

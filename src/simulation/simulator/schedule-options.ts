@@ -3,22 +3,22 @@ import type { Move } from './move.ts';
 import type { AnyProtocol, NodeId } from './protocol.ts';
 
 export interface LinkConfig {
-  /** The shortest and longest time that a packet travels. */
-  readonly latency: readonly [least: number, most: number];
-  /** The share of packets that are lost, from 0 to 1. */
+  /** The minimum and maximum time that a packet takes to arrive. */
+  readonly latency: readonly [min: number, max: number];
+  /** The fraction of packets that are lost, from 0 to 1. */
   readonly loss: number;
-  /** The share of packets that arrive twice, from 0 to 1. */
+  /** The fraction of packets that arrive twice, from 0 to 1. */
   readonly duplication: number;
 }
 
-/** What a network does wrong all the time, by the name of its share in `Link`. */
+/** An ongoing network fault, named after its rate in `LinkConfig`. */
 export type NetworkFault = 'loss' | 'duplication';
 
-/** What a random number decides. `mishap` is the time at which a packet is lost, or at which its copy arrives. */
+/** What a random number is used for. `mishap` picks the time at which a packet is lost, or its duplicate arrives. */
 export type RandomPurpose = 'delay' | 'mishap' | NetworkFault;
 export type RandomDraw = (purpose: RandomPurpose) => number;
 
-/** A delivery, a timer or a request that is being planned at the time `at`, and that takes `least` or longer. */
+/** A delivery, timer or request that's being planned. `at` is the current time, and `least` is the minimum delay. */
 export interface MovePlanningContext<P extends AnyProtocol> {
   readonly move: Move<P>;
   readonly at: number;
@@ -26,20 +26,24 @@ export interface MovePlanningContext<P extends AnyProtocol> {
 }
 
 export interface ScheduleOptions<P extends AnyProtocol> {
+  /** The default for every link. */
   readonly link: LinkConfig;
-  /** Links that behave differently from `link`. */
+  /** Overrides `link` for particular pairs of nodes, in both directions. */
   readonly links?: readonly { readonly between: readonly [NodeId, NodeId]; readonly link: LinkConfig }[];
   /** Moves that happen at fixed times, whatever else is going on. */
   readonly faults?: readonly { readonly at: number; readonly move: Move<P> }[];
-  /** How long each client waits before its next request, counted from the start or from its last answer. */
-  readonly thinkTime?: readonly [least: number, most: number];
+  /** How long each client waits before its next request, measured from the start of the run or its last response. */
+  readonly thinkTime?: readonly [min: number, max: number];
   /**
-   * How many ticks each node's clock makes per unit of time; 1 is a correct clock. If absent, clocks stand still, which
-   * is cheaper.
+   * Each node's clock speed, in ticks per unit of time, so 1 is an accurate clock. If absent, clocks don't advance,
+   * which is cheaper to simulate.
    */
   readonly clockRates?: readonly number[];
-  /** Supplies the random numbers for one planned move, which otherwise are the next ones of the seed. */
-  readonly chance?: (planning: MovePlanningContext<P>, seeded: Random) => RandomDraw;
-  /** Tells whoever draws the run when a packet will arrive or a timer will fire. `thing` is `null` for other moves. */
-  readonly onPlanned?: (thing: object | null, from: number, until: number) => void;
+  /** Supplies the random numbers for a planned move. By default, they come straight from the seeded generator. */
+  readonly chance?: (context: MovePlanningContext<P>, seededRandom: Random) => RandomDraw;
+  /**
+   * Reports that a packet will arrive or a timer will fire at `until`, so that the UI can draw its progress. `from` is
+   * the current time, and `packetOrTimer` is `null` for other moves.
+   */
+  readonly onPlanned?: (packetOrTimer: object | null, from: number, until: number) => void;
 }

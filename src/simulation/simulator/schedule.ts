@@ -1,6 +1,6 @@
 /**
- * The timed driver. A seed decides how long each packet travels, which packets are lost, and when each timer fires.
- * Time is virtual, and the same seed always gives the same run.
+ * The timed driver. A seed determines how long each packet takes, which packets are lost and when each timer fires.
+ * Time is virtual, and the same seed always produces the same run.
  */
 import { createRandom } from '#base/random.ts';
 import { initialWorld, computeTransition } from './apply.ts';
@@ -17,20 +17,20 @@ export interface TimedMove<P extends AnyProtocol> {
   readonly world: World<P>;
 }
 
-/** A run that somebody can interfere with. */
+/** A timed run that the caller can advance step by step, and inject moves into. */
 export interface TimedRun<P extends AnyProtocol> {
-  /** Makes the next planned move, if it happens until the given time. */
+  /** Makes the next planned move, if it's due by `until`. */
   readonly next: (until: number) => TimedMove<P> | undefined;
   /**
-   * Makes a move that was not planned, at the time of the last one unless `at` is later. The same moves at the same
-   * places give the same run.
+   * Makes an unplanned move. It happens at the same time as the previous move, unless `at` is later. Injecting the same
+   * moves at the same points reproduces the same run.
    */
   readonly make: (move: Move<P>, at?: number) => TimedMove<P>;
-  /** From now on, no packet that is sent is lost, or none arrives twice. */
+  /** Stops loss or duplication for every packet sent from now on. */
   readonly repairNetwork: (fault: NetworkFault) => void;
-  /** Whether a move is planned until the given time, and of the given kind if there is one. */
+  /** Whether a move is due by `until`. If `kind` is given, only moves of that kind count. */
   readonly isDue: (until: number, kind?: Move<P>['kind']) => boolean;
-  /** Whether nothing is planned any more. */
+  /** Whether there are no planned moves left. */
   readonly hasEnded: () => boolean;
 }
 
@@ -38,38 +38,38 @@ export function startTimedRun<P extends AnyProtocol>(
   config: RunConfig<P>,
   seed: number,
   options: ScheduleOptions<P>,
-  start: World<P> = initialWorld(config),
+  startWorld: World<P> = initialWorld(config),
 ): TimedRun<P> {
-  const plan = createMoveScheduler(config, createRandom(seed), options);
-  let world = start;
+  const scheduler = createMoveScheduler(config, createRandom(seed), options);
+  let world = startWorld;
   let now = 0;
-  plan.planFirstMoves(world);
-  const make = (move: Move<P>, at = now): TimedMove<P> => {
-    now = Math.max(now, at);
-    const result = computeTransition(config, world, move);
-    world = result.after;
-    plan.planConsequences({ move, at: now }, result);
+  scheduler.planFirstMoves(world);
+  const makeMove = (move: Move<P>, time = now): TimedMove<P> => {
+    now = Math.max(now, time);
+    const transition = computeTransition(config, world, move);
+    world = transition.after;
+    scheduler.planConsequences({ move, at: now }, transition);
     return { at: now, move, world };
   };
   return {
-    make,
-    repairNetwork: plan.repairNetwork,
+    make: makeMove,
+    repairNetwork: scheduler.repairNetwork,
     next: (until) => {
-      const planned = plan.next(world, until);
-      return planned && make(planned.move, planned.at);
+      const plannedMove = scheduler.next(world, until);
+      return plannedMove && makeMove(plannedMove.move, plannedMove.at);
     },
-    isDue: (until, kind) => plan.isDue(world, until, kind),
-    hasEnded: () => plan.isEmpty(world),
+    isDue: (until, kind) => scheduler.isDue(world, until, kind),
+    hasEnded: () => scheduler.isEmpty(world),
   };
 }
 
 /**
- * Yields every move of a run in order of time, starting from `start`. It ends when nothing is left to happen, and a
- * caller may stop earlier.
+ * Yields every move of a timed run in chronological order. It ends when nothing is left to happen, but the caller can
+ * stop earlier.
  */
 export function* schedule<P extends AnyProtocol>(
-  ...run: Parameters<typeof startTimedRun<P>>
+  ...args: Parameters<typeof startTimedRun<P>>
 ): Generator<TimedMove<P>, void> {
-  const { next } = startTimedRun(...run);
-  for (let happening = next(Infinity); happening; happening = next(Infinity)) yield happening;
+  const { next } = startTimedRun(...args);
+  for (let timedMove = next(Infinity); timedMove; timedMove = next(Infinity)) yield timedMove;
 }

@@ -14,16 +14,16 @@ export const unlimitedFaults: FaultBudget = {
   fires: Infinity,
 };
 
-/** Finds the fault or repair that a sentence describes, even if it is not possible at the moment. */
-export function parseFaultLine(config: RunConfig<AnyProtocol>, wanted: string): Move<AnyProtocol> | undefined {
+/** Returns the fault or repair that a script line describes, whether or not the move is currently possible. */
+export function parseFaultLine(config: RunConfig<AnyProtocol>, line: string): Move<AnyProtocol> | undefined {
   const nodes = Array.from({ length: config.size }, (_, node) => node);
-  const ofNodes = nodes.flatMap((node) =>
+  const nodeMoves = nodes.flatMap((node) =>
     (['crash', 'restart', 'pause', 'resume', 'tick'] as const).map((kind): Move<AnyProtocol> => ({ kind, node })),
   );
-  const ofLinks = nodes.flatMap((low) =>
+  const linkMoves = nodes.flatMap((low) =>
     nodes
       .slice(low + 1)
       .flatMap((high) => (['cut', 'heal'] as const).map((kind): Move<AnyProtocol> => ({ kind, between: [low, high] }))),
   );
-  return [...ofNodes, ...ofLinks].find((move) => formatScriptLine(config, { requestsMade: [] }, move) === wanted);
+  return [...nodeMoves, ...linkMoves].find((move) => formatScriptLine(config, { requestsMade: [] }, move) === line);
 }

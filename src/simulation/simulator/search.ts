@@ -1,25 +1,25 @@
 /**
- * Tries all possible moves. It finds the shortest path to a goal, or proves that the goal cannot be reached within the
- * bounds.
+ * An exhaustive search over all possible moves. It finds the shortest path to a goal, or proves that the goal is
+ * unreachable within the bounds.
  */
 import { addDigests, createCachedCanonicalJson, formatDigest, hash64, zeroDigest } from './digest.ts';
 import type { System } from './system.ts';
 
 interface SearchOptions<State, Move> {
-  /** How many states the search may find before it gives up and answers `unknown`. */
+  /** The maximum number of states to find before giving up with `unknown`. */
   readonly limit: number;
-  /** Which moves may be used. If absent, all of them. */
+  /** Filters the moves that the search may use. By default, it uses all of them. */
   readonly allow?: (move: Move, state: State) => boolean;
-  /** Whether to compute a digest of all reachable states, which about doubles the running time. */
+  /** Whether to compute a digest of all reachable states, which roughly doubles the running time. */
   readonly withDigest?: boolean;
   /**
-   * Returns a smaller state to continue from, for example one without packets that every node would ignore. This is
-   * only sound if the smaller state can reach a goal exactly when the original can, and if every path from the smaller
-   * state is also a path from the original. To merge states that differ only in the names of interchangeable nodes, see
+   * Returns a simpler state to continue from, for example one without the packets that every node would ignore. This is
+   * only sound if the simpler state can reach a goal exactly when the original can, and every path from the simpler
+   * state is also a path from the original. To merge states that differ only in the IDs of interchangeable nodes, see
    * `symmetry.ts`.
    */
   readonly representative?: (state: State) => State;
-  /** From how many states the search goes on before it reports its progress again. */
+  /** The number of states to expand between progress reports. */
   readonly slice?: number;
 }
 
@@ -27,18 +27,21 @@ export type FoundResult<Move> = {
   readonly kind: 'found';
   /** A shortest path from the initial state. */
   readonly path: readonly Move[];
+  /** The number of states that the search had found when it stopped. */
   readonly states: number;
 };
 export type ImpossibleResult = {
   readonly kind: 'impossible';
-  /** The number of reachable states, and of the moves between them. */
+  /** The number of reachable states. */
   readonly states: number;
+  /** The number of moves between those states. */
   readonly edges: number;
-  /** How many moves it takes to reach the most distant state. */
+  /** The number of moves needed to reach the most distant state. */
   readonly depth: number;
   /** Sixteen hexadecimal digits, if `withDigest` is set. */
   readonly digest?: string;
 };
+/** The search reached its `limit`. The counts show how far it got. */
 export type UnknownResult = {
   readonly kind: 'unknown';
   readonly states: number;
@@ -53,13 +56,13 @@ export interface SearchProgress {
   readonly depth: number;
 }
 
-/** Runs a search to its end without a break. */
+/** Runs a search to completion, without yielding. */
 export function search<State, Move>(
   system: System<State, Move>,
-  goal: (state: State) => boolean,
+  isGoal: (state: State) => boolean,
   options: SearchOptions<State, Move>,
 ): SearchResult<Move> {
-  const slices = searchInSlices(system, goal, options);
+  const slices = searchInSlices(system, isGoal, options);
   for (;;) {
     const { done, value } = slices.next();
     if (done) return value;
@@ -67,25 +70,25 @@ export function search<State, Move>(
 }
 
 /**
- * Runs the same search in slices: it yields its progress, and the caller may stop at any yield. This is a breadth-first
- * search, so the first goal state that it finds is a nearest one.
+ * Runs a search in slices, yielding its progress after each one so that the caller can stop it. The search is
+ * breadth-first, so the first goal state that it finds has a shortest path.
  */
 export function* searchInSlices<State, Move>(
   system: System<State, Move>,
-  goal: (state: State) => boolean,
+  isGoal: (state: State) => boolean,
   { limit, allow, withDigest = false, representative, slice = 2_000 }: SearchOptions<State, Move>,
 ): Generator<SearchProgress, SearchResult<Move>> {
-  const representativeOf = representative ?? ((state: State) => state);
-  const init = representativeOf(system.init());
-  if (goal(init)) return { kind: 'found', path: [], states: 1 };
-  /** All states, in the order in which they were found. */
-  const states: State[] = [init];
-  /** For each state, the index of the state from which it was reached. The first state has none. */
-  const parents: number[] = [-1];
+  const getRepresentative = representative ?? ((state: State) => state);
+  const initialState = getRepresentative(system.init());
+  if (isGoal(initialState)) return { kind: 'found', path: [], states: 1 };
+  /** Every state found so far, in order of discovery. It also serves as the queue. */
+  const states: State[] = [initialState];
+  /** For each state, the index of the state that it was reached from, or -1 for the initial state. */
+  const parentIndexes: number[] = [-1];
   /** For each state, the move that led to it. */
-  const lastMoves: (Move | undefined)[] = [undefined];
-  const keys = new Set([system.key(init)]);
-  const textOf = createCachedCanonicalJson();
+  const incomingMoves: (Move | undefined)[] = [undefined];
+  const visitedKeys = new Set([system.key(initialState)]);
+  const toCanonicalJson = createCachedCanonicalJson();
   let digest = zeroDigest;
   let edges = 0;
   let depth = 0;
@@ -97,20 +100,24 @@ export function* searchInSlices<State, Move>(
       layerEnd = states.length;
     }
     const state = states[index] as State;
-    if (withDigest) digest = addDigests(digest, hash64(textOf(system.toJson?.(state) ?? state)));
+    if (withDigest) digest = addDigests(digest, hash64(toCanonicalJson(system.toJson?.(state) ?? state)));
     for (const move of system.moves(state)) {
       if (allow && !allow(move, state)) continue;
       edges++;
-      const reached = representativeOf(system.apply(state, move));
-      const key = system.key(reached);
-      if (keys.has(key)) continue;
+      const nextState = getRepresentative(system.apply(state, move));
+      const key = system.key(nextState);
+      if (visitedKeys.has(key)) continue;
       if (states.length >= limit) return { kind: 'unknown', states: states.length, edges, depth };
-      keys.add(key);
-      states.push(reached);
-      parents.push(index);
-      lastMoves.push(move);
-      if (goal(reached)) {
-        return { kind: 'found', path: pathTo(states.length - 1, parents, lastMoves), states: states.length };
+      visitedKeys.add(key);
+      states.push(nextState);
+      parentIndexes.push(index);
+      incomingMoves.push(move);
+      if (isGoal(nextState)) {
+        return {
+          kind: 'found',
+          path: buildPath(states.length - 1, parentIndexes, incomingMoves),
+          states: states.length,
+        };
       }
     }
     if ((index + 1) % slice === 0) yield { states: states.length, edges, depth };
@@ -124,9 +131,13 @@ export function* searchInSlices<State, Move>(
   };
 }
 
-/** Follows the parents back to the first state, and returns the moves that lead from there to the state `end`. */
-function pathTo<Move>(end: number, parents: readonly number[], lastMoves: readonly (Move | undefined)[]): Move[] {
+/** Follows the parent links back to the initial state, and returns the moves from there to the state at `endIndex`. */
+function buildPath<Move>(
+  endIndex: number,
+  parentIndexes: readonly number[],
+  incomingMoves: readonly (Move | undefined)[],
+): Move[] {
   const path: Move[] = [];
-  for (let index = end; index > 0; index = parents[index] as number) path.push(lastMoves[index] as Move);
+  for (let index = endIndex; index > 0; index = parentIndexes[index] as number) path.push(incomingMoves[index] as Move);
   return path.reverse();
 }

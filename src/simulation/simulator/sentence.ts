@@ -1,56 +1,56 @@
-/** Describes moves to learners, in whole sentences without their full stop. */
+/** Describes moves to learners, as complete sentences with no full stop. */
 import { unreachable } from '#base/assert.ts';
 import type { Move } from './move.ts';
 import { nodeName } from './node-name.ts';
 import type { AnyProtocol, NodeId, RequestOf } from './protocol.ts';
 import type { Packet, RunConfig, World } from './world.ts';
 
-/** Such as "A’s request for a vote in term 1 reaches B". `world` is the world before the move. */
+/** For example "A’s request for a vote in term 1 reaches B". `world` is the world before the move. */
 export function moveSentence<P extends AnyProtocol>(
   config: RunConfig<P>,
   world: Pick<World<P>, 'requestsMade'>,
   move: Move<P>,
 ): string {
   const { labels } = config.protocol;
-  const name = (node: NodeId): string => nodeName(config, node);
+  const getName = (node: NodeId): string => nodeName(config, node);
   switch (move.kind) {
     case 'deliver':
-      return `${describePacket(config, move.packet)} reaches ${name(move.packet.to)}`;
+      return `${describePacket(config, move.packet)} reaches ${getName(move.packet.to)}`;
     case 'duplicate':
-      return `A copy of ${describePacket(config, move.packet)} reaches ${name(move.packet.to)}`;
+      return `A copy of ${describePacket(config, move.packet)} reaches ${getName(move.packet.to)}`;
     case 'drop':
-      return `${describePacket(config, move.packet)} is lost on its way to ${name(move.packet.to)}`;
+      return `${describePacket(config, move.packet)} is lost on its way to ${getName(move.packet.to)}`;
     case 'fire':
       return (
-        labels.timerSentence?.(move.timer, name(move.node)) ??
-        `${possessive(name(move.node))} ${labels.timer(move.timer)} runs out`
+        labels.timerSentence?.(move.timer, getName(move.node)) ??
+        `${toPossessive(getName(move.node))} ${labels.timer(move.timer)} runs out`
       );
     case 'request': {
       const request = config.requests[move.node]?.[world.requestsMade[move.node] ?? 0] as RequestOf<P>;
-      return labels.requestSentence(request, name(move.node));
+      return labels.requestSentence(request, getName(move.node));
     }
     case 'tick':
-      return `${possessive(name(move.node))} clock ticks`;
+      return `${toPossessive(getName(move.node))} clock ticks`;
     case 'crash':
-      return `${name(move.node)} crashes`;
+      return `${getName(move.node)} crashes`;
     case 'restart':
-      return `${name(move.node)} restarts`;
+      return `${getName(move.node)} restarts`;
     case 'pause':
-      return `${name(move.node)} pauses`;
+      return `${getName(move.node)} pauses`;
     case 'resume':
-      return `${name(move.node)} continues`;
+      return `${getName(move.node)} continues`;
     case 'cut':
-      return `The link between ${name(move.between[0])} and ${name(move.between[1])} is cut`;
+      return `The link between ${getName(move.between[0])} and ${getName(move.between[1])} is cut`;
     case 'heal':
-      return `The link between ${name(move.between[0])} and ${name(move.between[1])} works again`;
+      return `The link between ${getName(move.between[0])} and ${getName(move.between[1])} works again`;
     default:
       return unreachable(move);
   }
 }
 
-/** Such as "A’s request for a vote in term 1". */
+/** For example "A’s request for a vote in term 1". */
 export const describePacket = <P extends AnyProtocol>(config: RunConfig<P>, { from, message }: Packet<P>): string =>
-  `${possessive(nodeName(config, from))} ${config.protocol.labels.describeMessage(message).noun}`;
+  `${toPossessive(nodeName(config, from))} ${config.protocol.labels.describeMessage(message).noun}`;
 
-/** "Shop’s", but "Orders’". */
-const possessive = (name: string): string => `${name}’${name.endsWith('s') ? '' : 's'}`;
+/** "Shop" becomes "Shop’s", but "Orders" becomes "Orders’". */
+const toPossessive = (name: string): string => `${name}’${name.endsWith('s') ? '' : 's'}`;

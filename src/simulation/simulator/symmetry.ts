@@ -1,7 +1,8 @@
 /**
- * Treats two worlds as the same if swapping interchangeable nodes turns one into the other (Ip & Dill 1996). Nothing
- * here detects that nodes are interchangeable: the caller says which ones are, and how to rename nodes inside states
- * and messages. This is sound if the protocol treats those nodes alike, and if goals and bounds cannot tell them apart.
+ * Symmetry reduction (Ip & Dill 1996): two worlds count as the same if swapping interchangeable nodes turns one into
+ * the other. Symmetry isn't detected automatically. The caller says which nodes are interchangeable, and how to rename
+ * them inside states and messages. This is sound if the protocol treats those nodes identically, and goals and bounds
+ * can't tell them apart.
  */
 import { assert } from '#base/assert.ts';
 import { canonicalJson, createCachedCanonicalJson } from './digest.ts';
@@ -10,12 +11,12 @@ import type { System } from './system.ts';
 import type { Move } from './move.ts';
 import type { HistoryEvent, NodeState, Packet, RunConfig, World } from './world.ts';
 
-/** Maps the old id of a node to its new one. */
-export type RenameNode = (old: NodeId) => NodeId;
+/** Maps a node's old ID to its new ID. */
+export type RenameNode = (oldId: NodeId) => NodeId;
 
 /**
- * How to rename nodes inside each part of a world. Leave a function out if that part contains no ids of nodes. Sorted
- * lists of ids must stay sorted.
+ * Functions that rename the nodes inside each part of a world. Omit a function if that part contains no node IDs.
+ * Sorted lists of IDs must stay sorted.
  */
 export interface NodeRenaming<P extends AnyProtocol> {
   readonly durable?: (durable: DurableOf<P>, rename: RenameNode) => DurableOf<P>;
@@ -26,8 +27,8 @@ export interface NodeRenaming<P extends AnyProtocol> {
 }
 
 /**
- * The same system, but two worlds share a key if swapping nodes within a group turns one into the other. The paths that
- * a search finds are still real runs.
+ * Wraps a system so that two worlds share a key if swapping nodes within a group turns one into the other. The paths
+ * that a search finds are still real runs.
  */
 export function withSymmetry<P extends AnyProtocol>(
   system: System<World<P>, Move<P>>,
@@ -36,19 +37,20 @@ export function withSymmetry<P extends AnyProtocol>(
   renaming: NodeRenaming<P> = {},
 ): System<World<P>, Move<P>> {
   for (const group of groups) assertInterchangeable(config, group);
-  const renameFunctions = permutations(config.size, groups).map((ids) => createWorldRename(renaming, ids));
-  const textOf = createCachedCanonicalJson();
+  const worldRenamers = listNodeMappings(config.size, groups).map((newIds) => createWorldRenamer(renaming, newIds));
+  const toCanonicalJson = createCachedCanonicalJson();
   return {
     ...system,
     // Rename the world in every allowed way and take the smallest key, so that all equivalent worlds get the same one.
     key: (world) =>
-      renameFunctions.map((rename) => system.key(rename(world))).reduce((least, key) => (key < least ? key : least)),
-    // Which of several equivalent worlds a search finds first is arbitrary, so a digest always uses the one with the
-    // smallest text.
+      worldRenamers.map((rename) => system.key(rename(world))).reduce((minKey, key) => (key < minKey ? key : minKey)),
+    // A search may find any of the equivalent worlds first, so the digest always uses the one whose JSON sorts first.
     toJson: (world) => {
-      const alike = renameFunctions.map((rename) => system.toJson?.(rename(world)) ?? rename(world));
-      const texts = alike.map(textOf);
-      return alike[texts.indexOf(texts.reduce((least, text) => (text < least ? text : least)))];
+      const equivalentWorlds = worldRenamers.map((rename) => system.toJson?.(rename(world)) ?? rename(world));
+      const jsonTexts = equivalentWorlds.map(toCanonicalJson);
+      return equivalentWorlds[
+        jsonTexts.indexOf(jsonTexts.reduce((minText, text) => (text < minText ? text : minText)))
+      ];
     },
   };
 }
@@ -57,56 +59,61 @@ function assertInterchangeable<P extends AnyProtocol>(
   { requests, sheltered }: RunConfig<P>,
   group: readonly NodeId[],
 ): void {
-  const kinds = group.map((node) => canonicalJson([requests[node] ?? [], sheltered?.includes(node) === true]));
+  const signatures = group.map((node) => canonicalJson([requests[node] ?? [], sheltered?.includes(node) === true]));
   assert(
-    new Set(kinds).size <= 1,
+    new Set(signatures).size <= 1,
     `nodes ${group.join()} are not interchangeable: their requests or their shelter differ`,
   );
 }
 
-/** Every way to swap nodes within the groups. Each one lists the new ids of all nodes, and the first changes nothing. */
-function permutations(size: number, groups: readonly (readonly NodeId[])[]): NodeId[][] {
-  const unchanged = Array.from({ length: size }, (_, node) => node);
+/**
+ * Lists every way to permute the nodes within their groups. Each mapping holds the new IDs, indexed by old ID, and the
+ * first one is the identity.
+ */
+function listNodeMappings(size: number, groups: readonly (readonly NodeId[])[]): NodeId[][] {
+  const identityMapping = Array.from({ length: size }, (_, node) => node);
   return groups.reduce<NodeId[][]>(
-    (all, group) =>
-      all.flatMap((ids) =>
-        orders(group).map((order) =>
-          ids.map((id, node) => (group.includes(node) ? (order[group.indexOf(node)] as NodeId) : id)),
+    (mappings, group) =>
+      mappings.flatMap((newIds) =>
+        listPermutations(group).map((permutation) =>
+          newIds.map((id, node) => (group.includes(node) ? (permutation[group.indexOf(node)] as NodeId) : id)),
         ),
       ),
-    [unchanged],
+    [identityMapping],
   );
 }
 
-const orders = (nodes: readonly NodeId[]): NodeId[][] =>
+const listPermutations = (nodes: readonly NodeId[]): NodeId[][] =>
   nodes.length === 0
     ? [[]]
-    : nodes.flatMap((first) => orders(nodes.filter((node) => node !== first)).map((rest) => [first, ...rest]));
+    : nodes.flatMap((firstNode) =>
+        listPermutations(nodes.filter((node) => node !== firstNode)).map((otherNodes) => [firstNode, ...otherNodes]),
+      );
 
 /**
- * Returns a function that renames the nodes in a whole world. Worlds share many of their parts, so each part is renamed
- * only once.
+ * Returns a function that renames the nodes throughout a world. Worlds share many of their parts, so each part is only
+ * renamed once.
  */
-function createWorldRename<P extends AnyProtocol>(
+function createWorldRenamer<P extends AnyProtocol>(
   renaming: NodeRenaming<P>,
-  ids: readonly NodeId[],
+  newIds: readonly NodeId[],
 ): (world: World<P>) => World<P> {
-  const renameNode: RenameNode = (old) => ids[old] ?? old;
-  const reordered = <Value>(values: readonly Value[]): Value[] =>
-    values.map((_, index) => values[ids.indexOf(index)] as Value);
-  const renameState = memoized((node: NodeState<P>): NodeState<P> => ({
+  const renameNode: RenameNode = (oldId) => newIds[oldId] ?? oldId;
+  const reorder = <Value>(values: readonly Value[]): Value[] =>
+    values.map((_, index) => values[newIds.indexOf(index)] as Value);
+  const renameState = memoise((node: NodeState<P>): NodeState<P> => ({
     ...node,
     durable: renaming.durable ? renaming.durable(node.durable, renameNode) : node.durable,
     volatile:
       renaming.volatile && node.volatile !== null ? renaming.volatile(node.volatile, renameNode) : node.volatile,
   }));
-  const renamePacket = memoized((packet: Packet<P>): Packet<P> => {
+  const renamePacket = memoise((packet: Packet<P>): Packet<P> => {
     const from = renameNode(packet.from);
-    const target = renameNode(packet.to);
+    const to = renameNode(packet.to);
     const message = renaming.message ? renaming.message(packet.message, renameNode) : packet.message;
-    return { key: `${from}>${target} ${JSON.stringify(message)}`, from, to: target, message };
+    return { key: `${from}>${to} ${JSON.stringify(message)}`, from, to, message };
   });
-  const renameEvent = memoized((event: HistoryEvent<P>): HistoryEvent<P> =>
+  const renameEvent = memoise((event: HistoryEvent<P>): HistoryEvent<P> =>
     event.kind === 'invoked'
       ? {
           ...event,
@@ -119,32 +126,30 @@ function createWorldRename<P extends AnyProtocol>(
           response: renaming.response ? renaming.response(event.response, renameNode) : event.response,
         },
   );
-  const renameHistory = memoized((history: World<P>['history']): World<P>['history'] => history.map(renameEvent));
-  const isUnchanged = ids.every((id, node) => id === node);
-  if (isUnchanged) return (world) => world;
+  const renameHistory = memoise((history: World<P>['history']): World<P>['history'] => history.map(renameEvent));
+  const isIdentity = newIds.every((id, node) => id === node);
+  if (isIdentity) return (world) => world;
   return (world) => ({
-    nodes: reordered(world.nodes.map(renameState)),
-    network: world.network.map(renamePacket).sort((one, other) => (one.key < other.key ? -1 : 1)),
+    nodes: reorder(world.nodes.map(renameState)),
+    network: world.network.map(renamePacket).sort((a, b) => (a.key < b.key ? -1 : 1)),
     cuts: world.cuts
-      .map(([one, other]): [NodeId, NodeId] =>
-        renameNode(one) < renameNode(other)
-          ? [renameNode(one), renameNode(other)]
-          : [renameNode(other), renameNode(one)],
+      .map(([low, high]): [NodeId, NodeId] =>
+        renameNode(low) < renameNode(high) ? [renameNode(low), renameNode(high)] : [renameNode(high), renameNode(low)],
       )
-      .sort(([a, b], [c, d]) => a - c || b - d),
+      .sort(([lowA, highA], [lowB, highB]) => lowA - lowB || highA - highB),
     budget: world.budget,
-    requestsMade: reordered(world.requestsMade),
-    waiting: reordered(world.waiting),
+    requestsMade: reorder(world.requestsMade),
+    waiting: reorder(world.waiting),
     history: renameHistory(world.history),
   });
 }
 
-/** The same function, but it remembers its results. */
-function memoized<Part extends object>(rename: (part: Part) => Part): (part: Part) => Part {
-  const known = new WeakMap<Part, Part>();
+/** Caches the function's results by the identity of its argument. */
+function memoise<Part extends object>(rename: (part: Part) => Part): (part: Part) => Part {
+  const cache = new WeakMap<Part, Part>();
   return (part) => {
-    const renamed = known.get(part) ?? rename(part);
-    known.set(part, renamed);
-    return renamed;
+    const renamedPart = cache.get(part) ?? rename(part);
+    cache.set(part, renamedPart);
+    return renamedPart;
   };
 }

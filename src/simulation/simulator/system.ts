@@ -1,6 +1,6 @@
 /**
- * A system is anything that can be searched and replayed. Most systems consist of the worlds of a protocol, and a few
- * are written by hand.
+ * A system is any state machine that can be searched and replayed. Most are built from a protocol and have worlds as
+ * their states, but a few are written by hand.
  */
 import { applyMove, initialWorld } from './apply.ts';
 import { createWorldKeyFunction } from './world-keys.ts';
@@ -9,31 +9,34 @@ import { listPossibleMoves } from './moves.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { RunConfig, World } from './world.ts';
 
-export interface System<State, Move> {
+export interface System<State, SystemMove> {
   readonly init: () => State;
-  /** Every move that is possible in a state, in a fixed order. */
-  readonly moves: (state: State) => readonly Move[];
-  readonly apply: (state: State, move: Move) => State;
+  /** Lists every possible move in a state, in a fixed order. */
+  readonly moves: (state: State) => readonly SystemMove[];
+  readonly apply: (state: State, move: SystemMove) => State;
   /**
-   * A search treats two states with the same key as one. Keys are only valid within this system; use a digest for
-   * anything that you store.
+   * A search treats states with the same key as identical. Keys are only valid within this system instance, so use a
+   * digest for anything that you store.
    */
   readonly key: (state: State) => string;
-  /** The state as a plain JSON value, for digests that survive refactoring. If absent, the state already is one. */
+  /**
+   * Converts the state to plain JSON, so that its digest survives refactoring. Omit it if the state is already plain
+   * JSON.
+   */
   readonly toJson?: (state: State) => unknown;
 }
 
 /**
- * The worlds of a setup, as a system. `within` sets its bounds: a world for which it returns false is not explored any
- * further.
+ * Creates a system whose states are the worlds of `config`. A world that fails `isWithinBounds` has no moves, so it
+ * isn't explored any further.
  */
 export function systemOf<P extends AnyProtocol>(
   config: RunConfig<P>,
-  within: (world: World<P>) => boolean = () => true,
+  isWithinBounds: (world: World<P>) => boolean = () => true,
 ): System<World<P>, Move<P>> {
   return {
     init: () => initialWorld(config),
-    moves: (world) => (within(world) ? listPossibleMoves(config, world) : []),
+    moves: (world) => (isWithinBounds(world) ? listPossibleMoves(config, world) : []),
     apply: (world, move) => applyMove(config, world, move),
     key: createWorldKeyFunction(config),
     toJson: (world) => worldToJson(config, world),
@@ -41,8 +44,8 @@ export function systemOf<P extends AnyProtocol>(
 }
 
 /**
- * Everything that defines a world, without the fields that only make the simulator faster. Shared links hold a digest
- * of it, so its keys must stay as they are, even if a field of the world gets another name.
+ * Returns everything that defines a world, without the fields that only exist for speed. Share links contain a digest
+ * of this JSON, so its keys must never change, even if a field of `World` is renamed.
  */
 function worldToJson<P extends AnyProtocol>(
   config: RunConfig<P>,

@@ -4,8 +4,8 @@ import type { FaultBudget, NodeState, Packet, World } from './world.ts';
 type Writable<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 
 /**
- * A world that a move is still changing. Until you hand out the draft, you may replace its fields, but never mutate the
- * objects in them.
+ * A mutable world for a move to work on. You can reassign its fields until you return the draft as a `World`, but never
+ * mutate the objects in them.
  */
 export class WorldDraft<P extends AnyProtocol> implements World<P> {
   nodes: World<P>['nodes'];
@@ -27,15 +27,15 @@ export class WorldDraft<P extends AnyProtocol> implements World<P> {
   }
 
   /**
-   * Takes one from a budget. An infinite budget stays infinite, and one that is used up stays at 0, because the timed
-   * driver does not keep to budgets.
+   * Decrements a budget. An infinite budget stays infinite. An exhausted one stays at 0, because the timed driver
+   * ignores budgets.
    */
-  spend(what: keyof FaultBudget): void {
-    const left = this.budget[what];
-    if (left > 0 && left < Infinity) this.budget = { ...this.budget, [what]: left - 1 };
+  spend(kind: keyof FaultBudget): void {
+    const remaining = this.budget[kind];
+    if (remaining > 0 && remaining < Infinity) this.budget = { ...this.budget, [kind]: remaining - 1 };
   }
 
-  /** Replaces a node with a copy, and returns the copy for you to change. */
+  /** Replaces a node with a shallow copy, and returns the copy for the caller to mutate. */
   changeNode(id: NodeId): Writable<NodeState<P>> {
     const { status, durable, volatile, timers, clock } = this.nodes[id] as NodeState<P>;
     const node = { status, durable, volatile, timers, clock };

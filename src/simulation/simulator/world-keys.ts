@@ -1,79 +1,81 @@
 import type { AnyProtocol } from './protocol.ts';
 import type { NodeState, RunConfig, World } from './world.ts';
 
-/** How many objects `idByObject` may hold before it is emptied. */
-const CACHE_SIZE = 4_000;
-const MOST_KNOWN_TIMERS = 16;
+/** `idByObject` is cleared when it reaches this size. */
+const MAX_CACHED_OBJECTS = 4_000;
+/** Timer lists are looked up by linear search, so only this many get an ID. The rest are serialised as JSON. */
+const MAX_INTERNED_TIMER_LISTS = 16;
 
 /**
- * Creates short keys for worlds by interning. Each part of a world (a node's state, a packet, the history) gets an id
- * when its content is first seen, and the key consists of the ids of the parts. A move leaves most parts untouched, so
- * computing a key takes little more work than reading the parts that have changed.
+ * Returns a function that computes a short key for a world, using interning. Each part of a world (a node's state, a
+ * packet, the history) gets an ID when its content is first seen, and the key is made up of those IDs. A move leaves
+ * most parts untouched, so computing a key costs little more than serialising the parts that changed.
  */
 export function createWorldKeyFunction<P extends AnyProtocol>(config: RunConfig<P>): (world: World<P>) => string {
   const idByContent = new Map<string, number>();
-  // This is only a cache, because the id depends on the content alone. Emptying it when it is full is faster than a
-  // WeakMap.
+  // This is only a cache, because an ID depends on the content alone. Clearing a Map when it's full is faster than
+  // using a WeakMap.
   const idByObject = new Map<object, number>();
 
-  const idOfContent = (content: string): number => {
-    const known = idByContent.get(content);
-    if (known !== undefined) return known;
+  const internContent = (content: string): number => {
+    const existingId = idByContent.get(content);
+    if (existingId !== undefined) return existingId;
     const id = idByContent.size;
     idByContent.set(content, id);
     return id;
   };
-  /** Reads the content of each object only once, as long as the cache remembers it. */
-  const cachedId =
-    <Part extends object>(contentOf: (part: Part) => string) =>
+  /** Creates an interning function that only serialises each object once, as long as the object stays in the cache. */
+  const createInterner =
+    <Part extends object>(serialise: (part: Part) => string) =>
     (part: Part): number => {
-      const known = idByObject.get(part);
-      if (known !== undefined) return known;
-      const id = idOfContent(contentOf(part));
-      if (idByObject.size >= CACHE_SIZE) idByObject.clear();
+      const cachedId = idByObject.get(part);
+      if (cachedId !== undefined) return cachedId;
+      const id = internContent(serialise(part));
+      if (idByObject.size >= MAX_CACHED_OBJECTS) idByObject.clear();
       idByObject.set(part, id);
       return id;
     };
-  const idOf = cachedId(JSON.stringify);
-  const idOfState = (state: unknown): number =>
-    typeof state === 'object' && state !== null ? idOf(state) : idOfContent(JSON.stringify(state));
-  /** Most moves make a new list of timers, and there are very few different ones, so a text for each would be wasted. */
-  const knownTimers: NodeState<P>['timers'][] = [];
-  const idOfTimers = (timers: NodeState<P>['timers']): number | string => {
-    const known = knownTimers.findIndex(
-      (other) =>
-        other.length === timers.length &&
-        other.every(
-          ({ timer, least, most }, at) =>
-            timer === timers[at]?.timer && least === timers[at].least && most === timers[at].most,
+  const internObject = createInterner(JSON.stringify);
+  const internState = (state: unknown): number =>
+    typeof state === 'object' && state !== null ? internObject(state) : internContent(JSON.stringify(state));
+  /**
+   * Most moves create a new list of timers, but there are very few distinct lists, so serialising each one would be
+   * wasteful.
+   */
+  const timerLists: NodeState<P>['timers'][] = [];
+  const internTimers = (timers: NodeState<P>['timers']): number | string => {
+    const listIndex = timerLists.findIndex(
+      (timerList) =>
+        timerList.length === timers.length &&
+        timerList.every(
+          ({ timer, least, most }, index) =>
+            timer === timers[index]?.timer && least === timers[index].least && most === timers[index].most,
         ),
     );
-    if (known >= 0) return known;
-    return knownTimers.length < MOST_KNOWN_TIMERS ? knownTimers.push(timers) - 1 : JSON.stringify(timers);
+    if (listIndex >= 0) return listIndex;
+    return timerLists.length < MAX_INTERNED_TIMER_LISTS ? timerLists.push(timers) - 1 : JSON.stringify(timers);
   };
-  const idOfNode = cachedId(
+  const internNode = createInterner(
     ({ status, durable, volatile, timers, clock }: NodeState<P>) =>
-      `${status} ${idOfState(durable)} ${idOfState(volatile)} ${idOfTimers(timers)} ${clock}`,
+      `${status} ${internState(durable)} ${internState(volatile)} ${internTimers(timers)} ${clock}`,
   );
-  const idOfHistory = cachedId((history: World<P>['history']) => history.map(idOf).join());
+  const internHistory = createInterner((history: World<P>['history']) => history.map(internObject).join());
 
   return ({ nodes, network, cuts, budget, requestsMade, waiting, history }) => {
-    const codes: number[] = [];
-    for (const node of nodes) pushCode(codes, idOfNode(node));
-    pushCode(codes, idOf(budget));
-    pushCode(codes, idOf(requestsMade));
-    pushCode(codes, idOf(waiting));
-    pushCode(codes, idOf(cuts));
-    if (config.comparesHistory) pushCode(codes, idOfHistory(history));
-    for (const packet of network) pushCode(codes, idOfContent(packet.key));
-    return String.fromCharCode(...codes);
+    const charCodes: number[] = [];
+    for (const node of nodes) pushEncodedId(charCodes, internNode(node));
+    pushEncodedId(charCodes, internObject(budget));
+    pushEncodedId(charCodes, internObject(requestsMade));
+    pushEncodedId(charCodes, internObject(waiting));
+    pushEncodedId(charCodes, internObject(cuts));
+    if (config.comparesHistory) pushEncodedId(charCodes, internHistory(history));
+    for (const packet of network) pushEncodedId(charCodes, internContent(packet.key));
+    return String.fromCharCode(...charCodes);
   };
 }
 
-/**
- * Encodes a number as characters: one if it is below 2^15, otherwise two, of which the first has its highest bit set.
- */
-function pushCode(codes: number[], number: number): void {
-  if (number < 0x8000) codes.push(number);
-  else codes.push(0x8000 | (number >>> 15), number & 0x7fff);
+/** Encodes an ID as UTF-16 code units: one if it's below 2^15, and otherwise two, with the first one's top bit set. */
+function pushEncodedId(charCodes: number[], id: number): void {
+  if (id < 0x8000) charCodes.push(id);
+  else charCodes.push(0x8000 | (id >>> 15), id & 0x7fff);
 }

@@ -1,6 +1,6 @@
 /**
- * The complete state of a run: the nodes, the packets in flight, the cut links, the faults that may still happen, and
- * what clients requested and were told. A world is immutable, and `apply` returns the next one.
+ * A world is the complete state of a simulated system: the nodes, the packets in flight, the cut links, the remaining
+ * fault budget, and the clients' requests and responses. Worlds are immutable, and `applyMove` returns the next one.
  */
 import type {
   AnyProtocol,
@@ -15,8 +15,8 @@ import type {
 } from './protocol.ts';
 
 /**
- * How many more times each kind of move may be made. The budget is part of the state, so two worlds with different
- * budgets are different.
+ * How many more times each kind of move can be made. The budget is part of the state, so two worlds with different
+ * budgets count as different.
  */
 export interface FaultBudget {
   readonly crashes: number;
@@ -24,9 +24,9 @@ export interface FaultBudget {
   readonly duplicates: number;
   readonly pauses: number;
   readonly cuts: number;
-  /** Single ticks of one node's clock, which make the clocks differ. */
+  /** Each tick advances a single node's clock, which creates clock skew. */
   readonly ticks: number;
-  /** How often timers may fire. `Infinity` if a search ends without such a limit. */
+  /** How many times timers can fire. Use `Infinity` if the search terminates without this limit. */
   readonly fires: number;
 }
 
@@ -46,24 +46,25 @@ export const noFaults: FaultBudget = {
  */
 export interface RunConfig<P extends AnyProtocol> {
   readonly protocol: P;
-  /** How many nodes the cluster has. */
+  /** The number of nodes in the cluster. */
   readonly size: number;
   readonly budget: FaultBudget;
   /**
-   * For each node, the requests that it gets from outside the cluster, in order. Whoever makes them, here called the
-   * node's client, waits for an answer before the next request. In some protocols, such as Raft, the clients are nodes
-   * themselves, and the requests are made at those nodes.
+   * For each node, the requests that it receives from outside the cluster, in order. We call their sender the node's
+   * client, and it waits for each response before sending the next request. In some protocols, such as Raft, the
+   * clients are nodes themselves, so the requests are made at those nodes.
    */
   readonly requests: readonly (readonly RequestOf<P>[])[];
-  /** Nodes that never crash or pause, such as the nodes that play the clients of a protocol. */
+  /** Nodes that never crash or pause, such as the nodes that act as a protocol's clients. */
   readonly sheltered?: readonly NodeId[];
   /**
-   * Whether a search treats two worlds as different if only their histories differ. Needed if a goal or an invariant
-   * looks at the history, which every world records in any case.
+   * Whether a search distinguishes between worlds that differ only in their history. Set this if a goal or an invariant
+   * reads the history. Worlds record their history either way.
    */
   readonly comparesHistory: boolean;
 }
 
+/** A timer that's been set and hasn't fired yet. Its delay is between `least` and `most`, on the node's own clock. */
 export interface ArmedTimer<Timer> {
   readonly timer: Timer;
   readonly least: number;
@@ -81,8 +82,8 @@ export interface NodeState<P extends AnyProtocol> {
 }
 
 /**
- * A message in flight. `key` is a text that contains the sender, the receiver and the message. Packets with the same
- * key are merged into one.
+ * A message in flight. `key` is a string made from the sender, the receiver and the message. Packets with the same key
+ * are merged.
  */
 export interface Packet<P extends AnyProtocol> {
   readonly key: string;
@@ -92,8 +93,8 @@ export interface Packet<P extends AnyProtocol> {
 }
 
 /**
- * What a client did and saw. Events are listed in the order in which they happened, so an event's index serves as its
- * timestamp.
+ * A client's request (`invoked`) or the response to it (`returned`). Events are listed in the order in which they
+ * happened, so an event's index serves as its timestamp.
  */
 export type HistoryEvent<P extends AnyProtocol> =
   | { readonly kind: 'invoked'; readonly operation: OperationId; readonly node: NodeId; readonly request: RequestOf<P> }
@@ -106,17 +107,17 @@ export type HistoryEvent<P extends AnyProtocol> =
 
 export interface World<P extends AnyProtocol> {
   readonly nodes: readonly NodeState<P>[];
-  /** Sorted by `key`. */
+  /** The packets in flight, sorted by `key`. */
   readonly network: readonly Packet<P>[];
-  /** The cut links, sorted, with the smaller node of each first. */
+  /** The cut links, sorted. Each pair has the lower node ID first. */
   readonly cuts: readonly (readonly [NodeId, NodeId])[];
   readonly budget: FaultBudget;
-  /** How many of its requests each node's client has made. */
+  /** The number of requests that each node's client has made so far. */
   readonly requestsMade: readonly number[];
   /** The operation that each node's client is waiting for, or `null`. */
   readonly waiting: readonly (OperationId | null)[];
   readonly history: readonly HistoryEvent<P>[];
 }
 
-export const isLinkCut = ({ cuts }: Pick<World<AnyProtocol>, 'cuts'>, one: NodeId, other: NodeId): boolean =>
-  cuts.some(([low, high]) => (low === one && high === other) || (low === other && high === one));
+export const isLinkCut = ({ cuts }: Pick<World<AnyProtocol>, 'cuts'>, a: NodeId, b: NodeId): boolean =>
+  cuts.some(([low, high]) => (low === a && high === b) || (low === b && high === a));

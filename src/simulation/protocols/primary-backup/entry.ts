@@ -1,4 +1,4 @@
-/** The catalog entry of primary-backup replication, with its invariants and observations. */
+/** The catalog entry for primary-backup replication, with its invariants and observations. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
@@ -7,8 +7,8 @@ import type { PrimaryBackup } from './messages.ts';
 import { primaryBackup, type PrimaryBackupBrokenRule, type ReplicationMode } from './protocol.ts';
 
 /**
- * The world without packets that the correct protocol will ignore whenever they arrive, because epochs only grow. A
- * search that uses it in place of the full world finds fewer states, but the same histories.
+ * Removes the packets that the correct protocol will ignore no matter when they arrive, because epochs only increase. A
+ * search over the reduced world visits fewer states, but finds the same histories.
  */
 function withoutIdlePackets(world: World<PrimaryBackup>): World<PrimaryBackup> {
   return filterPackets(world, ({ to, message }) => {
@@ -23,19 +23,21 @@ function withoutIdlePackets(world: World<PrimaryBackup>): World<PrimaryBackup> {
   });
 }
 
-/** Values whose write was acknowledged, but which the newest primary does not have. */
+/** Returns the values of acknowledged writes that are missing from the newest primary's log. */
 export function findLostWrites({ nodes, history }: World<PrimaryBackup>): readonly string[] {
   const primaries = nodes.filter(({ durable }) => durable.isPrimary);
   if (primaries.length === 0) return [];
-  const { epoch, log } = primaries.reduce((newest, node) =>
-    node.durable.epoch > newest.durable.epoch ? node : newest,
+  const { epoch, log } = primaries.reduce((newestPrimary, node) =>
+    node.durable.epoch > newestPrimary.durable.epoch ? node : newestPrimary,
   ).durable;
-  // Some replica has a log from a later epoch. So there was a newer primary, which has since stepped down, and this old
-  // one has not heard of it yet.
+  // If any replica has a log from a later epoch, there was a newer primary that has since stepped down. The primary we
+  // found is stale and just doesn't know it yet.
   if (nodes.some(({ durable }) => durable.logEpoch > epoch)) return [];
   return history.flatMap((event) => {
     if (event.kind !== 'invoked' || log.some(({ operation }) => operation === event.operation)) return [];
-    const isAcknowledged = history.some((other) => other.kind === 'returned' && other.operation === event.operation);
+    const isAcknowledged = history.some(
+      (otherEvent) => otherEvent.kind === 'returned' && otherEvent.operation === event.operation,
+    );
     return isAcknowledged ? [event.request] : [];
   });
 }
@@ -43,21 +45,26 @@ export function findLostWrites({ nodes, history }: World<PrimaryBackup>): readon
 const durability: Invariant<World<PrimaryBackup>> = {
   name: 'Durability',
   violation: (world) => {
-    const [lost] = findLostWrites(world);
-    return lost === undefined ? null : `${lost} was acknowledged, and the newest primary does not have it`;
+    const [lostValue] = findLostWrites(world);
+    return lostValue === undefined ? null : `${lostValue} was acknowledged, and the newest primary does not have it`;
   },
 };
 
-/** Switching off one of these rules selects a weaker mode of replication. */
-const modeOfRule: Readonly<Record<string, ReplicationMode>> = {
+/** These broken rules are implemented by selecting a weaker replication mode. */
+const modeByBrokenRule: Readonly<Record<string, ReplicationMode>> = {
   noCopyAwaited: 'asynchronous',
   oneCopyAwaited: 'semiSynchronous',
 };
 
-/** How many replicas the example has. They are the first nodes. */
-const replicas = 3;
+/** The replicas are the first nodes, and the client comes after them. */
+const REPLICA_COUNT = 3;
 
-const options = { mode: 'quorum' as ReplicationMode, waitsForAll: false, takesNewestLog: true, savesPromise: true };
+const defaultOptions = {
+  mode: 'quorum' as ReplicationMode,
+  waitsForAll: false,
+  takesNewestLog: true,
+  savesPromise: true,
+};
 
 export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
   id: 'primary-backup',
@@ -71,41 +78,41 @@ export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
     newestLogIsNotTaken: 'A new primary keeps its own log, whatever the majority shows it.',
     oldPrimaryIsHeeded: 'A backup still takes the log of a primary that was replaced.',
   },
-  options,
+  options: defaultOptions,
   notes: (world) => findLostWrites(world).map((value) => `${value} was acknowledged, but the newest primary lacks it`),
   observations: {
     writesAcknowledged: ({ history }) => history.filter(({ kind }) => kind === 'returned').length,
-    /** Acknowledged writes that the newest primary does not have. */
+    /** The number of acknowledged writes that are missing from the newest primary's log. */
     acknowledgedWritesLost: (world) => findLostWrites(world).length,
-    /** Replicas that are up and believe they are the primary. */
+    /** The number of replicas that are up and believe they're the primary. */
     primaries: ({ nodes }) => nodes.filter(({ status, durable }) => status === 'up' && durable.isPrimary).length,
     /** Whether the primary with the latest epoch is up. */
     newestPrimaryIsUp: ({ nodes }) => {
-      const newest = Math.max(...nodes.map(({ durable }) => (durable.isPrimary ? durable.epoch : -1)));
-      return nodes.some(({ status, durable }) => status === 'up' && durable.isPrimary && durable.epoch === newest);
+      const newestEpoch = Math.max(...nodes.map(({ durable }) => (durable.isPrimary ? durable.epoch : -1)));
+      return nodes.some(({ status, durable }) => status === 'up' && durable.isPrimary && durable.epoch === newestEpoch);
     },
-    /** Replicas that are up and follow the newest primary, including that primary itself. */
+    /** The number of replicas that are up and follow the newest primary, including the primary itself. */
     replicasInNewestEpoch: ({ nodes }) => {
-      const newest = Math.max(...nodes.map(({ durable }) => durable.logEpoch));
+      const newestEpoch = Math.max(...nodes.map(({ durable }) => durable.logEpoch));
       return nodes.filter(
-        ({ status, durable }, node) => node < replicas && status === 'up' && durable.logEpoch === newest,
+        ({ status, durable }, node) => node < REPLICA_COUNT && status === 'up' && durable.logEpoch === newestEpoch,
       ).length;
     },
     /**
-     * The newest epoch that a primary leads, or that a backup is trying to lead. It grows with each attempt to promote
-     * a backup.
+     * The newest epoch that a primary leads or a backup is trying to lead. It increases with every attempt to promote a
+     * backup.
      */
     epoch: ({ nodes }) => Math.max(...nodes.map(({ durable }) => durable.epoch)),
   },
   example: (broken, _size, overrides) => {
-    const weak = modeOfRule[broken ?? ''];
-    const { mode, ...rules } = { ...options, ...(weak && { mode: weak }), ...overrides };
+    const weakerMode = modeByBrokenRule[broken ?? ''];
+    const { mode, ...otherOptions } = { ...defaultOptions, ...(weakerMode && { mode: weakerMode }), ...overrides };
     const config: RunConfig<PrimaryBackup> = {
       protocol: primaryBackup({
-        replicas,
+        replicas: REPLICA_COUNT,
         mode,
-        ...rules,
-        broken: weak ? undefined : (broken as PrimaryBackupBrokenRule | undefined),
+        ...otherOptions,
+        broken: weakerMode ? undefined : (broken as PrimaryBackupBrokenRule | undefined),
       }),
       size: 4,
       budget: { ...noFaults, crashes: 1, fires: 2 },
@@ -115,7 +122,7 @@ export const primaryBackupEntry: CatalogEntry<PrimaryBackup> = {
     };
     return {
       config,
-      ...(broken === undefined && mode === 'quorum' && rules.savesPromise && { withoutIdlePackets }),
+      ...(broken === undefined && mode === 'quorum' && otherOptions.savesPromise && { withoutIdlePackets }),
       timed: {
         link: { latency: [2, 10], loss: 0.05, duplication: 0.05 },
         faults: [

@@ -1,11 +1,11 @@
-/** The words for what happens between a primary and its backups, and what each replica holds. */
+/** Display text for primary-backup replication: its messages, timers and requests, and each replica's state. */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { describeLogMessage } from '#simulation/protocols/kit/families/log-message-text.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { LoggedWrite, PrimaryBackup, PrimaryBackupDurable, PrimaryBackupVolatile } from './messages.ts';
 
-export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] => ({
+export const primaryBackupLabels = (replicaCount: number): PrimaryBackup['labels'] => ({
   message: (message) => {
     switch (message.kind) {
       case 'write':
@@ -13,13 +13,13 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
       case 'written':
         return 'Written';
       case 'replicate':
-        return `Replicate(${message.epoch}: ${valuesOf(message.log)})`;
+        return `Replicate(${message.epoch}: ${formatLog(message.log)})`;
       case 'replicated':
         return `Replicated(${message.epoch}: ${message.length})`;
       case 'propose':
         return `Propose(epoch ${message.epoch})`;
       default:
-        return `Promise(${message.epoch}: ${valuesOf(message.log)})`;
+        return `Promise(${message.epoch}: ${formatLog(message.log)})`;
     }
   },
   describeMessage: (message) => {
@@ -29,7 +29,7 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
       case 'written':
         return { brief: 'written', noun: 'answer “written”' };
       case 'replicate': {
-        const { brief, noun } = wordsOf(message.log);
+        const { brief, noun } = describeLog(message.log);
         return { brief, noun: `${noun} in epoch ${message.epoch}` };
       }
       case 'replicated':
@@ -42,7 +42,7 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
       default:
         return {
           brief: `promise ${message.epoch}`,
-          noun: `promise for epoch ${message.epoch} with its ${wordsOf(message.log).noun}`,
+          noun: `promise for epoch ${message.epoch} with its ${describeLog(message.log).noun}`,
         };
     }
   },
@@ -63,33 +63,33 @@ export const primaryBackupLabels = (replicas: number): PrimaryBackup['labels'] =
     if (isPrimary) return `primary, epoch ${epoch}`;
     return shown ? `wants epoch ${promised}` : null;
   },
-  summary: (durable, memory, self) => (self < replicas ? replicaSummary(durable, memory, replicas) : {}),
+  summary: (durable, volatile, self) => (self < replicaCount ? summariseReplica(durable, volatile, replicaCount) : {}),
   change: (before, after) =>
-    before.durable.log === after.durable.log || valuesOf(before.durable.log) === valuesOf(after.durable.log)
+    before.durable.log === after.durable.log || formatLog(before.durable.log) === formatLog(after.durable.log)
       ? null
-      : `holds ${valuesOf(after.durable.log)}`,
-  node: (self) => (self < replicas ? nodeLetter(self) : `Client ${self - replicas + 1}`),
+      : `holds ${formatLog(after.durable.log)}`,
+  node: (self) => (self < replicaCount ? nodeLetter(self) : `Client ${self - replicaCount + 1}`),
 });
 
-const wordsOf = (log: readonly LoggedWrite[]) => describeLogMessage(log.map(({ value }) => value));
-const valuesOf = (log: readonly LoggedWrite[]): string =>
+const describeLog = (log: readonly LoggedWrite[]) => describeLogMessage(log.map(({ value }) => value));
+const formatLog = (log: readonly LoggedWrite[]): string =>
   log.length === 0 ? 'nothing' : log.map(({ value }) => value).join(' ');
 
-/** The role of a replica that wants to lead already says in which epoch. */
-function replicaSummary(
+function summariseReplica(
   { epoch, isPrimary, logEpoch, log }: PrimaryBackupDurable,
-  memory: PrimaryBackupVolatile | null,
-  replicas: number,
+  volatile: PrimaryBackupVolatile | null,
+  replicaCount: number,
 ): NodeSummary {
   const facts: NodeFact[] = [];
-  if (!memory && isPrimary) facts.push({ name: 'primary of', value: `epoch ${epoch}`, isOnDisk: true });
-  else if (!memory?.shown) facts.push({ name: 'epoch', value: `${epoch}`, isOnDisk: true });
+  // Leave out the epoch for a backup that's collecting promises (`shown`), because its role label already includes it.
+  if (!volatile && isPrimary) facts.push({ name: 'primary of', value: `epoch ${epoch}`, isOnDisk: true });
+  else if (!volatile?.shown) facts.push({ name: 'epoch', value: `${epoch}`, isOnDisk: true });
   if (logEpoch !== epoch) facts.push({ name: 'log from', value: `epoch ${logEpoch}`, isOnDisk: true });
-  if (memory?.promised && !memory.shown) facts.push({ name: 'promised', value: `epoch ${memory.promised}` });
-  if (memory?.unanswered.length) facts.push({ name: 'answers owed', value: `${memory.unanswered.length}` });
-  if (memory?.shown) facts.push({ name: 'promises', value: `${memory.shown.length} of ${replicas}` });
+  if (volatile?.promised && !volatile.shown) facts.push({ name: 'promised', value: `epoch ${volatile.promised}` });
+  if (volatile?.unanswered.length) facts.push({ name: 'answers owed', value: `${volatile.unanswered.length}` });
+  if (volatile?.shown) facts.push({ name: 'promises', value: `${volatile.shown.length} of ${replicaCount}` });
   return {
-    isInCharge: memory !== null && isPrimary,
+    isInCharge: volatile !== null && isPrimary,
     facts,
     row: { name: 'log', cells: log.map(({ value }) => ({ text: value })), isOnDisk: true },
   };

@@ -1,4 +1,4 @@
-/** What replicas and clients send to each other, and what each of them keeps on its disk and in its memory. */
+/** The messages of primary-backup replication, and the state that replicas and clients keep on disk and in memory. */
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface LoggedWrite {
@@ -12,31 +12,38 @@ export interface ReplicaLog {
 }
 export interface PrimaryBackupDurable extends ReplicaLog {
   /**
-   * The newest epoch that the replica has heard of. Each epoch belongs to the replica whose id is the epoch modulo the
-   * number of replicas, so two replicas never lead the same one.
+   * The newest epoch that the replica has seen. Each epoch belongs to the replica whose ID is the epoch modulo the
+   * number of replicas, so two replicas never lead the same epoch.
    */
   readonly epoch: number;
-  /** Whether this replica is the primary of that epoch. */
+  /** Whether this replica is the primary for `epoch`. */
   readonly isPrimary: boolean;
 }
 export interface PrimaryBackupVolatile {
-  /** At a primary: how much of its log each replica holds. */
+  /** Primary only: how many log entries each backup has confirmed, indexed by node. The primary's own count stays 0. */
   readonly copied: readonly number[];
-  /** At a primary: writes that it has not acknowledged yet. */
+  /** Primary only: the writes that it hasn't acknowledged yet. */
   readonly unanswered: readonly { readonly client: NodeId; readonly operation: OperationId }[];
-  /** At a backup that is trying to become primary: the copies of the log that it has received so far. */
+  /**
+   * The promises that a backup has collected while trying to become primary, including its own. Each one contains the
+   * sender's log. `null` if the node isn't trying to become primary.
+   */
   readonly shown: readonly (ReplicaLog & { readonly from: NodeId })[] | null;
-  /** At a client: its open write, and the replica that it is asking. */
+  /** Client only: its pending write, and the replica that it was last sent to. */
   readonly open: (LoggedWrite & { readonly to: NodeId }) | null;
-  /** At a replica that does not save its promises: the epoch that it has promised, if that is newer than its log. */
+  /** Only if `savesPromise` is false: the epoch that the replica has promised, if it's newer than `logEpoch`. */
   readonly promised?: number;
 }
 export type PrimaryBackupMessage =
   | { readonly kind: 'write'; readonly operation: OperationId; readonly value: string }
   | { readonly kind: 'written'; readonly operation: OperationId }
+  /** The primary sends its whole log. This also serves as its heartbeat. */
   | { readonly kind: 'replicate'; readonly epoch: number; readonly log: readonly LoggedWrite[] }
+  /** A backup confirms that it has persisted the first `length` entries. */
   | { readonly kind: 'replicated'; readonly epoch: number; readonly length: number }
+  /** A backup asks the other replicas to accept it as the primary for `epoch`. */
   | { readonly kind: 'propose'; readonly epoch: number }
+  /** A replica accepts the proposal, promises to ignore older epochs, and sends its log. */
   | {
       readonly kind: 'promise';
       readonly epoch: number;

@@ -1,4 +1,7 @@
-/** What a choice of N, R and W survives, and for an unsafe choice, the run in which a read returns an old value. */
+/**
+ * Assesses a choice of N, R and W. A safe choice gets a description of the failures it tolerates, and an unsafe one
+ * gets a run in which a read returns a stale value.
+ */
 import { assert } from '#base/assert.ts';
 import type { ConfigAssessment, AssessmentInput } from '#simulation/protocols/kit/catalog-entry.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
@@ -24,76 +27,102 @@ export function assessQuorums({ size: n, options }: AssessmentInput): ConfigAsse
       return { kind: 'impossible', text: `${name} counts replicas, so it is a whole number from 1 to N.` };
     }
   }
-  const readsTheLast = ({ to, message }: Sent): boolean => message.kind !== 'read' || to >= n - r;
-  const readsTheFirst = ({ to, message }: Sent): boolean => message.kind !== 'read' || to < r;
+  // These packet filters restrict a read to the last or first R replicas, and a write to the chosen nodes.
+  const readsFromLastReplicas = ({ to, message }: QuorumPacket): boolean => message.kind !== 'read' || to >= n - r;
+  const readsFromFirstReplicas = ({ to, message }: QuorumPacket): boolean => message.kind !== 'read' || to < r;
   const writesTo =
     (isChosen: (node: NodeId) => boolean) =>
-    ({ to, message }: Sent): boolean =>
+    ({ to, message }: QuorumPacket): boolean =>
       message.kind !== 'write' || isChosen(to);
   if (r + w <= n) {
-    return unsafe(`R + W = ${r + w} is not more than N = ${n}, so a read can miss a finished write.`, [
+    return createUnsafeAssessment(`R + W = ${r + w} is not more than N = ${n}, so a read can miss a finished write.`, [
       ['writer', writesTo((node) => node < w)],
-      ['reader', readsTheLast],
+      ['reader', readsFromLastReplicas],
     ]);
   }
   if (standIns > 0) {
-    return unsafe('Fallback nodes count towards W, but reads do not ask them, so a read can miss a finished write.', [
-      ['writer', writesTo((node) => node >= n), 'retries'],
-      ['reader', readsTheFirst],
-    ]);
+    return createUnsafeAssessment(
+      'Fallback nodes count towards W, but reads do not ask them, so a read can miss a finished write.',
+      [
+        ['writer', writesTo((node) => node >= n), 'retries'],
+        ['reader', readsFromFirstReplicas],
+      ],
+    );
   }
-  // A read that asks every replica sees whatever an earlier read has seen, so it needs no write-back.
+  // A read that queries every replica sees everything that an earlier read saw, so it doesn't need a write-back.
   if (!writesBack && r < n) {
-    return unsafe('Reads do not write back, so during a write, a later read can return an older value.', [
-      ['writer', (sent) => sent.message.kind !== 'written' && writesTo((node) => node === 0)(sent)],
-      ['reader', readsTheFirst],
-      ['reader', readsTheLast],
-    ]);
+    return createUnsafeAssessment(
+      'Reads do not write back, so during a write, a later read can return an older value.',
+      [
+        // The write only reaches replica 0 and stays unfinished. The first read sees it, and the second misses it.
+        ['writer', (packet) => packet.message.kind !== 'written' && writesTo((node) => node === 0)(packet)],
+        ['reader', readsFromFirstReplicas],
+        ['reader', readsFromLastReplicas],
+      ],
+    );
   }
-  const spareForReads = n - (writesBack ? Math.max(r, w) : r);
-  const spareForWrites = n - (options['asksVersion'] === true ? Math.max(r, w) : w);
+  const toleratedReadFailures = n - (writesBack ? Math.max(r, w) : r);
+  const toleratedWriteFailures = n - (options['asksVersion'] === true ? Math.max(r, w) : w);
   return {
     kind: 'sound',
-    text: `R + W is more than N, so every read sees the latest finished write. Reads work with ${spareForReads || 'none'} of the ${n} replicas down, and writes with ${spareForWrites || 'none'}.`,
+    text: `R + W is more than N, so every read sees the latest finished write. Reads work with ${toleratedReadFailures || 'none'} of the ${n} replicas down, and writes with ${toleratedWriteFailures || 'none'}.`,
   };
 }
 
-type Sent = Packet<QuorumRegister>;
+type QuorumPacket = Packet<QuorumRegister>;
 
-/** A client makes its next request, and only the chosen messages arrive. With `retries`, it tries until it has its answer. */
-type Operation = readonly [client: 'writer' | 'reader', arrives: (sent: Sent) => boolean, retries?: 'retries'];
+/**
+ * A client makes its next request, and only the packets that pass `shouldDeliver` arrive. With `retries`, the client
+ * retries until the operation completes.
+ */
+type ScriptedOperation = readonly [
+  client: 'writer' | 'reader',
+  shouldDeliver: (packet: QuorumPacket) => boolean,
+  retries?: 'retries',
+];
 
-const unsafe = (text: string, operations: readonly Operation[]): ConfigAssessment<QuorumRegister> => ({
+const createUnsafeAssessment = (
+  text: string,
+  operations: readonly ScriptedOperation[],
+): ConfigAssessment<QuorumRegister> => ({
   kind: 'unsafe',
   text,
-  breakingRun: (config) => runOf(config, operations),
+  breakingRun: (config) => buildRun(config, operations),
 });
 
-/** No operation of seven replicas takes this many moves. */
-const MOST_MOVES = 200;
+/** Guards against an infinite loop. Even with seven replicas, the scripted operations take fewer moves than this. */
+const MAX_MOVES = 200;
 
-function runOf(config: RunConfig<QuorumRegister>, operations: readonly Operation[]): readonly Move<QuorumRegister>[] {
-  const made: Move<QuorumRegister>[] = [];
+/** Simulates the operations one after another, and returns the moves that they take. */
+function buildRun(
+  config: RunConfig<QuorumRegister>,
+  operations: readonly ScriptedOperation[],
+): readonly Move<QuorumRegister>[] {
+  const moves: Move<QuorumRegister>[] = [];
   let world = initialWorld(config);
-  const make = (move: Move<QuorumRegister>): void => {
-    assert(made.push(move) < MOST_MOVES, 'the operations come to an end');
+  const makeMove = (move: Move<QuorumRegister>): void => {
+    assert(moves.push(move) < MAX_MOVES, 'the operations come to an end');
     world = applyMove(config, world, move);
   };
-  for (const [operation, [client, arrives, retries]] of operations.entries()) {
+  for (const [operation, [client, shouldDeliver, retries]] of operations.entries()) {
+    // The writer and the reader are the last two nodes.
     const node = config.size - (client === 'writer' ? 2 : 1);
-    make({ kind: 'request', node });
+    makeMove({ kind: 'request', node });
     while (world.waiting[node] !== null) {
       const phase = world.nodes[node]?.volatile?.open?.phase;
-      const kinds = phase === 'ask' ? ['value', 'read'] : ['written', 'write'];
-      const own = world.network.filter(
-        (sent) => 'operation' in sent.message && sent.message.operation === operation && arrives(sent),
+      const kindsByPriority = phase === 'ask' ? ['value', 'read'] : ['written', 'write'];
+      const deliverablePackets = world.network.filter(
+        (candidate) =>
+          'operation' in candidate.message && candidate.message.operation === operation && shouldDeliver(candidate),
       );
-      // Answers go first, so that no more replicas are asked than the operation needs.
-      const [packet] = kinds.flatMap((kind) => own.filter(({ message }) => message.kind === kind));
-      if (packet) make({ kind: 'deliver', packet });
-      else if (retries) make({ kind: 'fire', node, timer: 'retry' });
+      // Deliver responses first, so that the request reaches no more replicas than the operation needs.
+      const [packet] = kindsByPriority.flatMap((kind) =>
+        deliverablePackets.filter(({ message }) => message.kind === kind),
+      );
+      if (packet) makeMove({ kind: 'deliver', packet });
+      else if (retries) makeMove({ kind: 'fire', node, timer: 'retry' });
       else break;
     }
   }
-  return made;
+  return moves;
 }

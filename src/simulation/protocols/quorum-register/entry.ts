@@ -1,4 +1,4 @@
-/** The catalog entry of the quorum register, with its invariants and observations. */
+/** The catalog entry for the quorum register, with its invariants and observations. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import {
@@ -15,38 +15,38 @@ import { hasNewerVersion, type PendingQuorumOperation, type QuorumRegister } fro
 import { quorumRegister } from './protocol.ts';
 
 /**
- * The world without packets that can no longer change anything: answers to phases that are over, questions whose
- * answers would come too late, and writes that the replica already has or has replaced. A search that uses it in place
- * of the full world finds far fewer states, but the same histories.
+ * Removes the packets that can no longer change anything: responses to phases that have finished, queries whose
+ * responses would come too late, and writes that the replica already has or has superseded. A search over the reduced
+ * world visits far fewer states, but finds the same histories.
  */
 function withoutIdlePackets(world: World<QuorumRegister>): World<QuorumRegister> {
-  const isOpen = (client: NodeId, operation: OperationId, phase: PendingQuorumOperation['phase']): boolean => {
-    const open = world.nodes[client]?.volatile?.open;
-    return open?.operation === operation && open.phase === phase;
+  const isInPhase = (client: NodeId, operation: OperationId, phase: PendingQuorumOperation['phase']): boolean => {
+    const pending = world.nodes[client]?.volatile?.open;
+    return pending?.operation === operation && pending.phase === phase;
   };
   return filterPackets(world, ({ from, to, message }) => {
-    if (message.kind === 'read') return isOpen(from, message.operation, 'ask');
-    if (message.kind === 'value') return isOpen(to, message.operation, 'ask');
-    if (message.kind === 'written') return isOpen(to, message.operation, 'store');
+    if (message.kind === 'read') return isInPhase(from, message.operation, 'ask');
+    if (message.kind === 'value') return isInPhase(to, message.operation, 'ask');
+    if (message.kind === 'written') return isInPhase(to, message.operation, 'store');
     if (message.kind !== 'write' || message.home !== null) return true;
-    return isOpen(from, message.operation, 'store') || hasNewerVersion(message.held, world.nodes[to]?.durable.held);
+    return isInPhase(from, message.operation, 'store') || hasNewerVersion(message.held, world.nodes[to]?.durable.held);
   });
 }
 
-/** Renames replicas wherever a client or a stand-in has stored their names. */
+/** For symmetry reduction: rewrites the replica IDs in hints, in clients' pending operations and in messages. */
 const renaming: NodeRenaming<QuorumRegister> = {
   durable: ({ held, hints }, rename) => ({
     held,
-    hints: hints.map((hint) => ({ ...hint, home: rename(hint.home) })).sort((one, other) => one.home - other.home),
+    hints: hints.map((hint) => ({ ...hint, home: rename(hint.home) })).sort((a, b) => a.home - b.home),
   }),
   volatile: ({ open }, rename) => ({
-    open: open && { ...open, heard: open.heard.map(rename).sort((one, other) => one - other) },
+    open: open && { ...open, heard: open.heard.map(rename).sort((a, b) => a - b) },
   }),
   message: (message, rename) =>
     message.kind === 'write' && message.home !== null ? { ...message, home: rename(message.home) } : message,
 };
 
-const isOneAtATime = ({ waiting }: World<QuorumRegister>): boolean =>
+const hasNoConcurrentOperations = ({ waiting }: World<QuorumRegister>): boolean =>
   waiting.filter((operation) => operation !== null).length <= 1;
 
 const linearizability: Invariant<World<QuorumRegister>> = {
@@ -54,21 +54,24 @@ const linearizability: Invariant<World<QuorumRegister>> = {
   violation: findLinearizabilityViolation,
 };
 
-/** How many replicas hold an older value than another replica. */
-function replicasBehind({ nodes }: World<QuorumRegister>, replicas: number): number {
-  const held = nodes.slice(0, replicas).map(({ durable }) => durable.held);
-  return held.filter((one) => held.some((other) => hasNewerVersion(other, one))).length;
+/** Counts the replicas that hold an older value than some other replica. */
+function countStaleReplicas({ nodes }: World<QuorumRegister>, replicaCount: number): number {
+  const values = nodes.slice(0, replicaCount).map(({ durable }) => durable.held);
+  return values.filter((value) => values.some((otherValue) => hasNewerVersion(otherValue, value))).length;
 }
 
-/** How many replicas the example has unless a size is given. They are the first nodes. */
-const USUAL_REPLICAS = 3;
+/** The replicas are the first nodes, followed by the fallback nodes and the two clients. */
+const DEFAULT_REPLICA_COUNT = 3;
 
-const majorities = (replicas: number) => ({ r: Math.floor(replicas / 2) + 1, w: Math.floor(replicas / 2) + 1 });
+const getMajorityQuorums = (replicaCount: number) => ({
+  r: Math.floor(replicaCount / 2) + 1,
+  w: Math.floor(replicaCount / 2) + 1,
+});
 
-/** The default options. Most of the rules are switched off by choosing other options. */
-const options = { r: 2, w: 2, writesBack: true, asksVersion: false, standIns: 0 };
+const defaultOptions = { r: 2, w: 2, writesBack: true, asksVersion: false, standIns: 0 };
 
-const optionsOfRule: Readonly<Record<string, Partial<typeof options>>> = {
+/** Most of the broken rules are implemented by overriding the default options. */
+const optionsByBrokenRule: Readonly<Record<string, Partial<typeof defaultOptions>>> = {
   quorumsDoNotOverlap: { r: 1, w: 1 },
   noWriteBack: { writesBack: false },
   sloppyQuorum: { standIns: 1 },
@@ -85,10 +88,10 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
     sloppyQuorum: 'Fallback nodes count towards W: a quorum may hold none of the replicas that are read.',
     versionIsNotAsked: 'A writer among several counts its own versions, and does not ask for the largest.',
   },
-  sizes: [USUAL_REPLICAS, 1, 2, 4, 5, 6, 7],
+  sizes: [DEFAULT_REPLICA_COUNT, 1, 2, 4, 5, 6, 7],
   sizeLabel: 'N: replicas',
-  options,
-  optionsFor: majorities,
+  options: defaultOptions,
+  optionsFor: getMajorityQuorums,
   optionFields: {
     r: { label: 'R: answers that a read needs' },
     w: { label: 'W: answers that a write needs' },
@@ -100,21 +103,26 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
   notes: describeRegisterAnomalies,
   observations: {
     ...registerObservations,
-    /** How many values stand-ins are still keeping for other replicas. */
+    /** The number of hints that fallback nodes are still storing for replicas. */
     hintsKept: ({ nodes }) => nodes.reduce((sum, { durable }) => sum + durable.hints.length, 0),
-    /** How many of these values are at stand-ins that are up, and so can still be handed over. */
+    /** The number of hints on fallback nodes that are up, and so can still be handed off. */
     hintsWithinReach: ({ nodes }) =>
       nodes.reduce((sum, { status, durable }) => sum + (status === 'up' ? durable.hints.length : 0), 0),
   },
-  example: (broken, replicas = USUAL_REPLICAS, overrides) => {
-    const isSloppy = broken === 'sloppyQuorum';
+  example: (broken, replicas = DEFAULT_REPLICA_COUNT, overrides) => {
+    const isSloppyQuorum = broken === 'sloppyQuorum';
     const hasTwoWriters = broken === 'versionIsNotAsked';
-    const chosen = { ...options, ...majorities(replicas), ...optionsOfRule[broken ?? ''], ...overrides };
-    const { standIns } = chosen;
+    const options = {
+      ...defaultOptions,
+      ...getMajorityQuorums(replicas),
+      ...optionsByBrokenRule[broken ?? ''],
+      ...overrides,
+    };
+    const { standIns } = options;
     const read = { kind: 'read' } as const;
-    const reads = isSloppy ? [read] : [read, read];
+    const reads = isSloppyQuorum ? [read] : [read, read];
     const config: RunConfig<QuorumRegister> = {
-      protocol: quorumRegister({ replicas, ...chosen }),
+      protocol: quorumRegister({ replicas, ...options }),
       size: replicas + standIns + 2,
       budget: { ...noFaults, fires: standIns > 0 ? 1 : 0 },
       requests: [
@@ -127,13 +135,17 @@ export const quorumRegisterEntry: CatalogEntry<QuorumRegister> = {
     };
     return {
       config,
-      // Without these two rules, things already go wrong when operations run one after another, and allowing only that
-      // keeps the search short.
-      ...((isSloppy || hasTwoWriters) && { within: isOneAtATime, bounds: ['one operation at a time'] }),
-      // With stand-ins, the replicas are not interchangeable, because each stand-in stands in for a particular replica.
+      // With either of these rules broken, even sequential operations go wrong, and allowing only those keeps the
+      // search short.
+      ...((isSloppyQuorum || hasTwoWriters) && {
+        within: hasNoConcurrentOperations,
+        bounds: ['one operation at a time'],
+      }),
+      // With fallback nodes, the replicas aren't interchangeable, because each fallback node covers for a particular
+      // replica.
       ...(standIns === 0 && { symmetry: { groups: [Array.from({ length: replicas }, (_, node) => node)], renaming } }),
       withoutIdlePackets,
-      observations: { replicasBehind: (world) => replicasBehind(world, replicas) },
+      observations: { replicasBehind: (world) => countStaleReplicas(world, replicas) },
       timed: { link: { latency: [2, 10], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] },
       invariants: [linearizability],
       hasSettled: ({ nodes, waiting }) =>

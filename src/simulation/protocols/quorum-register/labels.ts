@@ -1,4 +1,4 @@
-/** The words for what happens at a quorum register, and what each node holds. */
+/** Display text for the quorum register: its messages, timers and requests, and each node's state. */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { describeRegisterRequest } from '#simulation/protocols/kit/families/register-history.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
@@ -11,8 +11,8 @@ import {
   type QuorumRegister,
 } from './messages.ts';
 
-/** The first `replicas` nodes are replicas, then come the stand-ins, and the clients start at node `clients`. */
-export const quorumRegisterLabels = (replicas: number, clients: number): QuorumRegister['labels'] => ({
+/** The replicas are the first nodes, followed by the fallback nodes. The clients start at node `firstClient`. */
+export const quorumRegisterLabels = (replicaCount: number, firstClient: number): QuorumRegister['labels'] => ({
   message: (message) => {
     if (message.kind === 'read') return 'Read';
     if (message.kind === 'written') return 'Written';
@@ -25,15 +25,18 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
   },
   describeMessage: (message) => {
     if (message.kind === 'handedOff') return { brief: 'got it', noun: 'confirmation of the hand-off' };
-    // A client’s earlier requests may still be under way, so the nouns say which one a message belongs to.
-    const request = 'operation' in message ? ` (request ${message.operation + 1})` : '';
-    if (message.kind === 'read') return { brief: 'value?', noun: `query${request}` };
-    if (message.kind === 'written') return { brief: 'stored', noun: `confirmation${request}` };
+    // Messages from a client's earlier requests may still be in flight, so the nouns include the request number.
+    const requestSuffix = 'operation' in message ? ` (request ${message.operation + 1})` : '';
+    if (message.kind === 'read') return { brief: 'value?', noun: `query${requestSuffix}` };
+    if (message.kind === 'written') return { brief: 'stored', noun: `confirmation${requestSuffix}` };
     const value = message.held.value ?? 'nothing';
-    if (message.kind === 'value') return { brief: `has ${value}`, noun: `answer “${value}”${request}` };
+    if (message.kind === 'value') return { brief: `has ${value}`, noun: `answer “${value}”${requestSuffix}` };
     if (message.kind !== 'write') return { brief: `hand-off ${value}`, noun: `hand-off of ${value}` };
-    const home = message.home === null ? '' : ` meant for ${nodeLetter(message.home)}`;
-    return { brief: message.held.value === null ? 'write back' : `write ${value}`, noun: `write of ${value}${home}` };
+    const homeSuffix = message.home === null ? '' : ` meant for ${nodeLetter(message.home)}`;
+    return {
+      brief: message.held.value === null ? 'write back' : `write ${value}`,
+      noun: `write of ${value}${homeSuffix}`,
+    };
   },
   messageKind: createMessageKindLookup({ read: 'question', value: 'answer', written: 'answer', handedOff: 'answer' }),
   messageOnBoard: (message) => {
@@ -55,51 +58,54 @@ export const quorumRegisterLabels = (replicas: number, clients: number): QuorumR
     if (open.phase === 'store') return `writes ${open.held.value ?? 'nothing'}${isRead ? ' back' : ''}`;
     return isRead ? 'reads' : 'asks for versions';
   },
-  summary: ({ held, hints }, memory, self) => {
-    if (self < replicas) {
-      return { facts: heldFacts('holds', held, clients).map((fact) => ({ ...fact, isOnDisk: true })) };
+  summary: ({ held, hints }, volatile, self) => {
+    if (self < replicaCount) {
+      return { facts: buildValueFacts('holds', held, firstClient).map((fact) => ({ ...fact, isOnDisk: true })) };
     }
-    if (self < clients) return { row: hintRow(hints) };
-    return memory?.open ? { facts: openFacts(memory.open, clients) } : {};
+    if (self < firstClient) return { row: buildHintRow(hints) };
+    return volatile?.open ? { facts: buildOperationFacts(volatile.open, firstClient) } : {};
   },
   change: (before, after) => {
-    const hint = after.durable.hints.find((one) => !before.durable.hints.includes(one));
-    if (hint) return `keeps ${hint.value} for ${nodeLetter(hint.home)}`;
+    const newHint = after.durable.hints.find((hint) => !before.durable.hints.includes(hint));
+    if (newHint) return `keeps ${newHint.value} for ${nodeLetter(newHint.home)}`;
     if (after.durable.hints.length < before.durable.hints.length) return 'forgets the hint';
     return compareVersions(before.durable.held, after.durable.held) === 0 || after.volatile.open
       ? null
       : `holds ${after.durable.held.value}`;
   },
-  node: (self) => (self < clients ? nodeLetter(self) : `Client ${self - clients + 1}`),
+  node: (self) => (self < firstClient ? nodeLetter(self) : `Client ${self - firstClient + 1}`),
 });
 
-/** The version names the client that wrote the value too, because two clients may use the same number. */
-const heldFacts = (
+/** The version is shown with the client that wrote the value, because two clients may use the same version number. */
+const buildValueFacts = (
   name: string,
-  { value, version: [number, client] }: VersionedValue,
-  clients: number,
+  { value, version: [versionNumber, client] }: VersionedValue,
+  firstClient: number,
 ): readonly NodeFact[] => {
-  const held: NodeFact = { name, column: 'value', value: value ?? 'nothing' };
-  const writer = client - clients + 1;
-  const version: NodeFact = {
+  const valueFact: NodeFact = { name, column: 'value', value: value ?? 'nothing' };
+  const clientNumber = client - firstClient + 1;
+  const versionFact: NodeFact = {
     name: 'version',
     column: 'detail',
-    value: `${number} by client ${writer}`,
-    // A narrow cell must not break between "client" and its number.
-    brief: `${number} by client\u00A0${writer}`,
+    value: `${versionNumber} by client ${clientNumber}`,
+    // The non-breaking space keeps "client" and its number on one line in a narrow cell.
+    brief: `${versionNumber} by client\u00A0${clientNumber}`,
   };
-  return value === null ? [held] : [held, version];
+  return value === null ? [valueFact] : [valueFact, versionFact];
 };
 
-/** Values that a stand-in keeps for the replicas that the tags name. */
-const hintRow = (hints: readonly HandOffHint[]): CellRow => ({
+/** Shows the values that a fallback node is storing, each tagged with the replica that it's meant for. */
+const buildHintRow = (hints: readonly HandOffHint[]): CellRow => ({
   name: 'hints',
   cells: hints.map(({ value, home }) => ({ text: value ?? 'nothing', tag: `for ${nodeLetter(home)}` })),
   isOnDisk: true,
 });
 
-/** Who has answered a client, and the newest value that it was told. */
-const openFacts = ({ phase, heard, held }: PendingQuorumOperation, clients: number): readonly NodeFact[] => [
+/** Shows which replicas have responded to a client and, in the `ask` phase, the newest value that it has received. */
+const buildOperationFacts = (
+  { phase, heard, held }: PendingQuorumOperation,
+  firstClient: number,
+): readonly NodeFact[] => [
   { name: phase === 'ask' ? 'heard from' : 'confirmed by', value: heard.map(nodeLetter).join(', ') || 'nobody' },
-  ...(phase === 'ask' && heard.length > 0 ? heldFacts('newest', held, clients) : []),
+  ...(phase === 'ask' && heard.length > 0 ? buildValueFacts('newest', held, firstClient) : []),
 ];

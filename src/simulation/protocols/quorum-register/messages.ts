@@ -1,22 +1,22 @@
 /**
- * What clients, replicas and stand-ins send to each other, and what each of them keeps. The version of a value decides
- * which of two values is newer.
+ * The messages of the quorum register, and the state of its clients, replicas and fallback nodes. Values are ordered by
+ * their versions.
  */
 import type { RegisterRequest, RegisterResponse } from '#simulation/protocols/kit/families/register-history.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
-/** The larger version wins: first by number, then by client. */
+/** Versions are compared by number, then by client ID, and the higher one wins. */
 type Version = readonly [number: number, client: NodeId];
 export interface VersionedValue {
   readonly version: Version;
   readonly value: string | null;
 }
-/** A value that a stand-in keeps for the replica `home`, until it can hand the value over. */
+/** A value that a fallback node stores for the replica `home` until it can hand it off (hinted hand-off). */
 export type HandOffHint = VersionedValue & { readonly home: NodeId };
 
 /**
- * A writer that only wants to know the largest version sends a `read` too. If a message goes to a stand-in or comes
- * from one, `home` is the replica for which it stands in.
+ * A writer also sends a `read` when it needs to find the highest version. `held` is the value that a message carries.
+ * In a message to or from a fallback node, `home` is the replica that the node is covering for.
  */
 export type QuorumMessage =
   | { readonly kind: 'read'; readonly operation: OperationId }
@@ -32,21 +32,24 @@ export type QuorumMessage =
 type QuorumTimer = 'retry' | 'handOff';
 
 export interface QuorumDurable {
-  /** At a replica: its value. At a client: the last value it wrote. */
+  /** On a replica, its current value. On a client, the last value that it wrote. */
   readonly held: VersionedValue;
-  /** At a stand-in: values to hand over, sorted by the replica they belong to. */
+  /** Fallback node only: the values to hand off, sorted by `home`. */
   readonly hints: readonly HandOffHint[];
 }
-/** A client's open operation. */
+/** A client's operation in progress. */
 export interface PendingQuorumOperation {
   readonly operation: OperationId;
   readonly request: RegisterRequest;
+  /** `ask` reads from R replicas, and `store` writes to W replicas. An operation may need only one of the phases. */
   readonly phase: 'ask' | 'store';
-  /** In the first phase, the newest value the client was told. In the second phase, the value that it stores. */
+  /** In the `ask` phase, the newest value received so far. In the `store` phase, the value being written. */
   readonly held: VersionedValue;
+  /** The replicas that have responded in this phase, sorted. A fallback node counts as the replica it covers for. */
   readonly heard: readonly NodeId[];
 }
 export interface QuorumVolatile {
+  /** Client only: its operation in progress, if any. */
   readonly open: PendingQuorumOperation | null;
 }
 export type QuorumRegister = Protocol<
@@ -59,10 +62,11 @@ export type QuorumRegister = Protocol<
 >;
 
 export const emptyVersionedValue: VersionedValue = { version: [0, 0], value: null };
-export const compareVersions = (one: VersionedValue, other: VersionedValue): number =>
-  one.version[0] - other.version[0] || one.version[1] - other.version[1];
-export const hasNewerVersion = (one: VersionedValue, other: VersionedValue = emptyVersionedValue): boolean =>
-  compareVersions(one, other) > 0;
-/** The newer of two values, or `one` if both have the same version. */
-export const pickNewerValue = <Kept extends VersionedValue>(one: Kept, other: Kept): Kept =>
-  hasNewerVersion(other, one) ? other : one;
+export const compareVersions = (a: VersionedValue, b: VersionedValue): number =>
+  a.version[0] - b.version[0] || a.version[1] - b.version[1];
+/** Whether `a` is newer than `b`. */
+export const hasNewerVersion = (a: VersionedValue, b: VersionedValue = emptyVersionedValue): boolean =>
+  compareVersions(a, b) > 0;
+/** Returns the newer of two values, or `a` if their versions are equal. */
+export const pickNewerValue = <Value extends VersionedValue>(a: Value, b: Value): Value =>
+  hasNewerVersion(b, a) ? b : a;

@@ -1,7 +1,7 @@
 /**
- * One value on N replicas. Clients ask all of them, and wait for W answers to a write and R answers to a read (Gifford
- * 1979; Dynamo 2007; ABD 1995). The model leaves out multiple keys, read repair in the background and changes of
- * membership, and it keeps no siblings, because the larger version wins.
+ * A single value stored on N replicas. A client sends each request to all of them, and waits for W responses to a write
+ * or R responses to a read (Gifford 1979; Dynamo 2007; ABD 1995). The model doesn't include multiple keys, background
+ * read repair or membership changes. It doesn't keep siblings either, because the higher version wins.
  */
 import { assert } from '#base/assert.ts';
 import { addNodeSorted } from '#simulation/protocols/kit/families/node-lists.ts';
@@ -21,20 +21,22 @@ import {
 } from './messages.ts';
 
 export interface QuorumRegisterOptions {
-  /** The numbers called N, R and W in the literature. */
+  /** The number of replicas, called N in the literature. */
   readonly replicas: number;
+  /** The read quorum, R. */
   readonly r: number;
+  /** The write quorum, W. */
   readonly w: number;
-  /** Whether a read first writes its value to W replicas, and only then returns it (Attiya, Bar-Noy & Dolev 1995). */
+  /** Whether a read writes its value back to W replicas before returning it (Attiya, Bar-Noy & Dolev 1995). */
   readonly writesBack: boolean;
   /**
-   * Whether a writer first asks R replicas for the largest version (Lynch & Shvartsman 1997). A single writer can
-   * simply count its writes.
+   * Whether a writer first asks R replicas for the highest version (Lynch & Shvartsman 1997). A single writer doesn't
+   * need to, because it can count its own writes.
    */
   readonly asksVersion?: boolean;
   /**
-   * How many nodes can stand in for replicas that do not answer, and hand the values over later, as in a sloppy quorum
-   * (Dynamo §4.6). The default is 0.
+   * The number of fallback nodes, as in a sloppy quorum (Dynamo §4.6). They accept writes for replicas that don't
+   * respond, and hand them off later. Defaults to 0.
    */
   readonly standIns?: number;
 }
@@ -42,8 +44,8 @@ export interface QuorumRegisterOptions {
 type Reaction = ReturnType<QuorumRegister['step']>;
 
 /**
- * The replicas come first, starting with node 0, then the stand-ins, then the clients. Each client coordinates its own
- * operations.
+ * The replicas are the first nodes, followed by the fallback nodes and then the clients. Each client coordinates its
+ * own operations.
  */
 export function quorumRegister({
   replicas,
@@ -53,41 +55,45 @@ export function quorumRegister({
   asksVersion = false,
   standIns = 0,
 }: QuorumRegisterOptions): QuorumRegister {
-  const homes = Array.from({ length: replicas }, (_, home) => home);
+  const replicaIds = Array.from({ length: replicas }, (_, replica) => replica);
 
   /**
-   * Sends the open operation's message to every replica that has not answered. If it is a write that has waited for a
-   * while, it also goes to stand-ins.
+   * Sends the current phase's request to every replica that hasn't responded. When a write is retried, it also goes to
+   * the fallback nodes.
    */
-  const sendToMissing = ({ operation, phase, held, heard }: PendingQuorumOperation, isLate: boolean) => {
-    const missing = homes.filter((home) => !heard.includes(home));
-    const withStandIn = isLate && phase === 'store' ? missing.slice(0, standIns) : [];
+  const sendPhaseRequests = ({ operation, phase, held, heard }: PendingQuorumOperation, isRetry: boolean) => {
+    const silentReplicas = replicaIds.filter((replica) => !heard.includes(replica));
+    const replicasWithFallback = isRetry && phase === 'store' ? silentReplicas.slice(0, standIns) : [];
     return [
-      ...missing.map((to) =>
+      ...silentReplicas.map((to) =>
         send(to, phase === 'ask' ? { kind: 'read', operation } : { kind: 'write', operation, held, home: null }),
       ),
-      ...withStandIn.map((home, index) => send(replicas + index, { kind: 'write', operation, held, home })),
+      ...replicasWithFallback.map((home, index) => send(replicas + index, { kind: 'write', operation, held, home })),
       setTimer('retry', 40, 60),
     ];
   };
-  const begin = (durable: QuorumDurable, open: PendingQuorumOperation): Reaction => ({
+  const startPhase = (durable: QuorumDurable, pending: PendingQuorumOperation): Reaction => ({
     durable,
-    volatile: { open },
-    effects: sendToMissing(open, false),
+    volatile: { open: pending },
+    effects: sendPhaseRequests(pending, false),
   });
 
-  const store = (durable: QuorumDurable, open: PendingQuorumOperation, self: NodeId): Reaction => {
-    const { request } = open;
+  /** A read writes back the value that it found, and a write stores its new value with the next version number. */
+  const startStorePhase = (durable: QuorumDurable, pending: PendingQuorumOperation, self: NodeId): Reaction => {
+    const { request } = pending;
     const held: VersionedValue =
-      request.kind === 'read' ? open.held : { version: [open.held.version[0] + 1, self], value: request.value };
-    return begin(request.kind === 'write' ? { ...durable, held } : durable, {
-      ...open,
+      request.kind === 'read' ? pending.held : { version: [pending.held.version[0] + 1, self], value: request.value };
+    return startPhase(request.kind === 'write' ? { ...durable, held } : durable, {
+      ...pending,
       phase: 'store',
       held,
       heard: [],
     });
   };
-  const answer = (durable: QuorumDurable, { operation, request, held }: PendingQuorumOperation): Reaction => {
+  const completeOperation = (
+    durable: QuorumDurable,
+    { operation, request, held }: PendingQuorumOperation,
+  ): Reaction => {
     const response: RegisterResponse =
       request.kind === 'read' ? { kind: 'read', value: held.value } : { kind: 'written' };
     return {
@@ -98,33 +104,35 @@ export function quorumRegister({
   };
 
   /**
-   * Handles an answer from a replica, or from its stand-in. A read needs R values, and a write needs W
-   * acknowledgements.
+   * Handles a response from a replica or its fallback node. The ask phase needs R values, and the store phase needs W
+   * acknowledgements, which have a `receivedValue` of `null`.
    */
-  const heardFrom = (
+  const onResponse = (
     durable: QuorumDurable,
-    before: PendingQuorumOperation,
+    previous: PendingQuorumOperation,
     from: NodeId,
-    told: VersionedValue | null,
+    receivedValue: VersionedValue | null,
     self: NodeId,
   ): Reaction => {
-    const open: PendingQuorumOperation = {
-      ...before,
-      held: told === null ? before.held : pickNewerValue(before.held, told),
-      heard: addNodeSorted(before.heard, from),
+    const pending: PendingQuorumOperation = {
+      ...previous,
+      held: receivedValue === null ? previous.held : pickNewerValue(previous.held, receivedValue),
+      heard: addNodeSorted(previous.heard, from),
     };
-    if (open.heard.length < (open.phase === 'ask' ? r : w)) return { durable, volatile: { open }, effects: [] };
-    const isDone = open.phase === 'store' || (open.request.kind === 'read' && !writesBack);
-    return isDone ? answer(durable, open) : store(durable, open, self);
+    if (pending.heard.length < (pending.phase === 'ask' ? r : w))
+      return { durable, volatile: { open: pending }, effects: [] };
+    const isDone = pending.phase === 'store' || (pending.request.kind === 'read' && !writesBack);
+    return isDone ? completeOperation(durable, pending) : startStorePhase(durable, pending, self);
   };
 
   const handOffTimer = setTimer('handOff', 50, 80);
-  const keepHint = ({ held, hints }: QuorumDurable, hint: HandOffHint): QuorumDurable => {
-    const known = hints.find(({ home }) => home === hint.home);
-    const rest = hints.filter(({ home }) => home !== hint.home);
+  /** A fallback node only keeps the newest hint for each replica. */
+  const addHint = ({ held, hints }: QuorumDurable, hint: HandOffHint): QuorumDurable => {
+    const existingHint = hints.find(({ home }) => home === hint.home);
+    const otherHints = hints.filter(({ home }) => home !== hint.home);
     return {
       held,
-      hints: [...rest, known ? pickNewerValue(hint, known) : hint].sort((one, other) => one.home - other.home),
+      hints: [...otherHints, existingHint ? pickNewerValue(hint, existingHint) : hint].sort((a, b) => a.home - b.home),
     };
   };
 
@@ -134,30 +142,31 @@ export function quorumRegister({
     boot: ({ hints }) => ({ volatile: { open: null }, effects: hints.length > 0 ? [handOffTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       const { open } = volatile;
-      const unchanged = (effects: Reaction['effects'] = []): Reaction => ({ durable, volatile, effects });
+      const keepState = (effects: Reaction['effects'] = []): Reaction => ({ durable, volatile, effects });
       if (event.kind === 'request') {
         const { operation, request } = event;
-        const begun: PendingQuorumOperation = {
+        const newOperation: PendingQuorumOperation = {
           operation,
           request,
           phase: 'ask',
           held: emptyVersionedValue,
           heard: [],
         };
-        if (request.kind === 'read' || asksVersion) return begin(durable, begun);
-        return store(durable, { ...begun, held: durable.held }, self);
+        if (request.kind === 'read' || asksVersion) return startPhase(durable, newOperation);
+        return startStorePhase(durable, { ...newOperation, held: durable.held }, self);
       }
-      if (event.kind === 'timer' && event.timer === 'retry') return unchanged(open ? sendToMissing(open, true) : []);
+      if (event.kind === 'timer' && event.timer === 'retry')
+        return keepState(open ? sendPhaseRequests(open, true) : []);
       if (event.kind === 'timer') {
-        const sent = durable.hints.map(({ version, value, home }) =>
+        const handOffs = durable.hints.map(({ version, value, home }) =>
           send(home, { kind: 'handOff', held: { version, value } }),
         );
-        return unchanged(sent.length > 0 ? [...sent, handOffTimer] : []);
+        return keepState(handOffs.length > 0 ? [...handOffs, handOffTimer] : []);
       }
       const { message, from } = event;
       switch (message.kind) {
         case 'read':
-          return unchanged([send(from, { kind: 'value', operation: message.operation, held: durable.held })]);
+          return keepState([send(from, { kind: 'value', operation: message.operation, held: durable.held })]);
         case 'write': {
           const { operation, home } = message;
           if (home === null) {
@@ -165,19 +174,19 @@ export function quorumRegister({
             return { durable: { ...durable, held }, volatile, effects: [send(from, { kind: 'written', operation })] };
           }
           return {
-            durable: keepHint(durable, { ...message.held, home }),
+            durable: addHint(durable, { ...message.held, home }),
             volatile,
             effects: [send(from, { kind: 'written', operation, home }), handOffTimer],
           };
         }
         case 'value':
           return open?.operation === message.operation && open.phase === 'ask'
-            ? heardFrom(durable, open, from, message.held, self)
-            : unchanged();
+            ? onResponse(durable, open, from, message.held, self)
+            : keepState();
         case 'written':
           return open?.operation === message.operation && open.phase === 'store'
-            ? heardFrom(durable, open, message.home ?? from, null, self)
-            : unchanged();
+            ? onResponse(durable, open, message.home ?? from, null, self)
+            : keepState();
         case 'handOff':
           return {
             durable: { ...durable, held: pickNewerValue(durable.held, message.held) },

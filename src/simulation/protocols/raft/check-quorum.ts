@@ -1,16 +1,19 @@
 /**
- * CheckQuorum as etcd has it (etcd-io/raft, raft.go; Ongaro 2014, §4.2.3 and §6.2). A leader that no majority answers
- * steps down. In return, a server that has just heard from its leader ignores everybody who asks for a vote.
+ * CheckQuorum as implemented in etcd (etcd-io/raft, raft.go; Ongaro 2014, §4.2.3 and §6.2). A leader steps down if it
+ * stops hearing from a majority. In return, a server that has recently heard from its leader ignores vote requests.
  */
 import { setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { becomeFollower, getElectionTimeoutRange, isQuorum, type ServerDraft } from './server.ts';
 
-/** Whether the server ignores requests for votes in newer terms. A leader always does. */
+/** Whether the server ignores vote requests for newer terms. With CheckQuorum enabled, a leader always does. */
 export const isInLease = ({ options, role, hasLease }: ServerDraft): boolean =>
   options.checkQuorum === true && (role === 'leader' || hasLease === true);
 
-/** The lease lasts for the shortest election timeout, so it has ended before this server would stand itself. */
+/**
+ * Remembers the leader (for Pre-Vote) and renews the follower's lease (for CheckQuorum). The lease lasts for the
+ * minimum election timeout, so it has expired by the time this server would start an election itself.
+ */
 export function recordLeaderContact(server: ServerDraft, leader: NodeId): void {
   const { preVote, checkQuorum } = server.options;
   if (preVote) server.leader = leader;
@@ -22,16 +25,17 @@ export function recordLeaderContact(server: ServerDraft, leader: NodeId): void {
 export function recordFollowerContact(server: ServerDraft, follower: NodeId): void {
   const { heardFrom } = server;
   if (heardFrom && !heardFrom.includes(follower)) {
-    server.heardFrom = [...heardFrom, follower].toSorted((one, other) => one - other);
+    server.heardFrom = [...heardFrom, follower].toSorted((a, b) => a - b);
   }
 }
 
-/** Begins to count who answers the leader. */
+/** Starts a new period in which the leader tracks which followers respond. */
 export function startQuorumCheck(server: ServerDraft): void {
   server.heardFrom = [];
   server.effects.push(setTimer('quorum', getElectionTimeoutRange(server)[0]));
 }
 
+/** The leader stays in office if it heard from a majority in this period, counting itself. Otherwise it steps down. */
 export function endQuorumCheck(server: ServerDraft): void {
   if (isQuorum(server.options, 1 + (server.heardFrom?.length ?? 0))) startQuorumCheck(server);
   else becomeFollower(server, server.currentTerm);

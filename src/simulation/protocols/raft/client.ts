@@ -1,4 +1,4 @@
-/** A Raft client. It asks one server after another until one tells it that its entry is committed (§8). */
+/** A Raft client. It tries each server in turn until one replies that the client's entry is committed (§8). */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeEvent, NodeId } from '#simulation/simulator/protocol.ts';
 import type { ClientMemory, PendingRequest, Raft, RaftDurable, RaftMessage, RaftTimer } from './messages.ts';
@@ -9,22 +9,22 @@ export const bootClient = (): ReturnType<Raft['boot']> => ({
 });
 
 export function stepClient(
-  servers: number,
+  serverCount: number,
   durable: RaftDurable,
   volatile: ClientMemory,
   event: NodeEvent<RaftMessage, RaftTimer, string>,
 ): ReturnType<Raft['step']> {
   const { server, pending } = volatile;
-  const ask = (to: NodeId, asked: PendingRequest): ReturnType<Raft['step']> => ({
+  const ask = (to: NodeId, request: PendingRequest): ReturnType<Raft['step']> => ({
     durable,
-    volatile: { role: 'client', server: to, pending: asked },
-    effects: [setTimer('retry', 150, 200), send(to, { kind: 'ClientRequest', ...asked })],
+    volatile: { role: 'client', server: to, pending: request },
+    effects: [setTimer('retry', 150, 200), send(to, { kind: 'ClientRequest', ...request })],
   });
   if (event.kind === 'request') return ask(server, { operation: event.operation, value: event.request });
-  if (event.kind === 'timer' && pending) return ask((server + 1) % servers, pending);
-  const isAnswered =
+  if (event.kind === 'timer' && pending) return ask((server + 1) % serverCount, pending);
+  const isExpectedReply =
     event.kind === 'message' && event.message.kind === 'ClientReply' && event.message.operation === pending?.operation;
-  if (!isAnswered) return { durable, volatile, effects: [] };
+  if (!isExpectedReply) return { durable, volatile, effects: [] };
   return {
     durable,
     volatile: { role: 'client', server: event.from, pending: null },

@@ -1,4 +1,4 @@
-/** How a Raft cluster elects a leader (Ongaro & Ousterhout 2014, §5.2 and §5.4.1). */
+/** Raft's leader election (Ongaro & Ousterhout 2014, §5.2 and §5.4.1). */
 import { send } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { startQuorumCheck } from './check-quorum.ts';
@@ -31,8 +31,8 @@ export function receiveRequestVote(
   request: RaftMessageOfKind<'RequestVote'>,
 ): void {
   const { currentTerm, votedFor } = server;
-  const isFree = votedFor === null || votedFor === candidate;
-  const voteGranted = request.term === currentTerm && isFree && isCandidateLogUpToDate(server, request);
+  const canVoteForCandidate = votedFor === null || votedFor === candidate;
+  const voteGranted = request.term === currentTerm && canVoteForCandidate && isCandidateLogUpToDate(server, request);
   if (voteGranted) {
     server.votedFor = candidate;
     resetElectionTimer(server);
@@ -40,7 +40,7 @@ export function receiveRequestVote(
   server.effects.push(send(candidate, { kind: 'Vote', term: currentTerm, voteGranted }));
 }
 
-/** Whether the log of a candidate is at least as up to date as the server's own. */
+/** Whether the candidate's log is at least as up to date as the server's own. */
 export function isCandidateLogUpToDate(
   { log, options }: ServerDraft,
   { lastLogIndex, lastLogTerm }: RaftMessageOfKind<'RequestVote' | 'PreVote'>,
@@ -55,7 +55,7 @@ export function receiveVote(server: ServerDraft, from: NodeId, { term, voteGrant
 }
 
 function countVote(server: ServerDraft, from: NodeId): void {
-  server.votes = [...server.votes, from].sort((one, other) => one - other);
+  server.votes = [...server.votes, from].sort((a, b) => a - b);
   if (!isQuorum(server.options, server.votes.length)) return;
   becomeLeader(server);
   if (server.options.checkQuorum) startQuorumCheck(server);

@@ -1,4 +1,4 @@
-/** The catalog entry of Raft, with its invariants and observations. */
+/** The catalog entry for Raft, with its invariants and observations. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { filterPackets } from '#simulation/protocols/kit/families/filter-packets.ts';
 import type { Move } from '#simulation/simulator/move.ts';
@@ -11,25 +11,25 @@ import type { Raft } from './messages.ts';
 import { raft } from './protocol.ts';
 import type { RaftOptions, RaftBrokenRule } from './server.ts';
 
-/** Creates the servers, and a client for each list of values to write. */
+/** Builds a config with the servers, followed by one client for each list of values to write. */
 export function raftConfig(
   options: RaftOptions,
   budget: Partial<FaultBudget>,
-  ...clients: readonly (readonly string[])[]
+  ...clientRequests: readonly (readonly string[])[]
 ): RunConfig<Raft> {
   return {
     protocol: raft(options),
-    size: options.servers + clients.length,
+    size: options.servers + clientRequests.length,
     budget: { ...noFaults, ...budget },
-    requests: [...Array.from({ length: options.servers }, () => []), ...clients],
-    sheltered: clients.map((_, client) => options.servers + client),
+    requests: [...Array.from({ length: options.servers }, () => []), ...clientRequests],
+    sheltered: clientRequests.map((_, clientIndex) => options.servers + clientIndex),
     comparesHistory: false,
   };
 }
 
 /**
- * The servers that currently lead, and their terms. Two leaders at once are fine if their terms differ: the older one
- * has just not heard of the newer one yet.
+ * Returns the current leaders and their terms. It's fine to have two leaders at once if their terms differ, because the
+ * older one just hasn't heard about the newer one yet.
  */
 export const findRaftLeaders = ({ nodes }: World<Raft>): readonly { readonly node: number; readonly term: number }[] =>
   nodes.flatMap(({ volatile, durable }, node) =>
@@ -37,9 +37,9 @@ export const findRaftLeaders = ({ nodes }: World<Raft>): readonly { readonly nod
   );
 
 /**
- * The world without answers that can no longer change anything. These are answers from a term that is over, answers to
- * a server that is no longer a candidate or leader in that term, and answers that tell a leader something it already
- * knows. A refused vote only matters if its term is newer.
+ * Removes the replies that can no longer change anything: replies from a past term, replies to a server that's no
+ * longer the candidate or leader in that term, and replies that tell a leader nothing new. A rejected vote only matters
+ * if it has a newer term.
  */
 function withoutIdlePackets(world: World<Raft>): World<Raft> {
   return filterPackets(world, ({ from, to, message }) => {
@@ -52,9 +52,10 @@ function withoutIdlePackets(world: World<Raft>): World<Raft> {
   });
 }
 
-const options = {
-  /** The requests of each client when no rule is switched off. */
+const defaultOptions = {
+  /** The values that each client writes. Some broken rules use different clients (see `buildExampleConfig`). */
   clients: [['x']] as readonly (readonly string[])[],
+  /** The range of the election timeout, in milliseconds. */
   shortestTimeout: 150,
   longestTimeout: 300,
   preVote: false,
@@ -62,48 +63,54 @@ const options = {
 };
 
 /**
- * How many messages a search lets be in flight. A leader has to be able to send to every follower while each of them
- * still has a message under way. With fewer, a large cluster could commit nothing, and would seem safe without any rule.
+ * Returns how many messages can be in flight during a search. A leader must be able to send to every follower while
+ * each of them still has a message in flight. With a lower limit, a large cluster couldn't commit anything, so it would
+ * look safe even with its rules broken.
  */
-const mostInFlight = (servers: number): number => Math.max(4, 2 * (servers - 1));
+const getMaxInFlight = (serverCount: number): number => Math.max(4, 2 * (serverCount - 1));
 
 /**
- * For each rule, a setup that is just large enough to show what goes wrong without it. Two timer firings allow two
- * elections, or an election and a heartbeat.
+ * Returns a config that's just large enough to show what goes wrong with the broken rule, if there is one. Two timer
+ * firings allow for two elections, or an election and a heartbeat.
  */
-function configWithout(chosen: RaftOptions, asked: typeof options.clients | undefined): RunConfig<Raft> {
-  // Elections go wrong without a client too, and the search is shorter then.
-  const clients = asked ?? [];
-  switch (chosen.broken) {
+function buildExampleConfig(
+  raftOptions: RaftOptions,
+  clientsOverride: typeof defaultOptions.clients | undefined,
+): RunConfig<Raft> {
+  // Elections can go wrong without any clients, and leaving them out shortens the search.
+  const clients = clientsOverride ?? [];
+  switch (raftOptions.broken) {
     case 'quorumIsHalf':
-      return raftConfig({ ...chosen, servers: 4 }, { fires: 2 }, ...clients);
+      return raftConfig({ ...raftOptions, servers: 4 }, { fires: 2 }, ...clients);
     case 'votesAreNotSaved':
-      return raftConfig(chosen, { fires: 2, crashes: 1 }, ...clients);
+      return raftConfig(raftOptions, { fires: 2, crashes: 1 }, ...clients);
     case 'acksOfOtherTermsCount':
-      return raftConfig(chosen, { fires: 3 }, ...clients);
+      return raftConfig(raftOptions, { fires: 3 }, ...clients);
     case 'commitsOldTerms':
-      return raftConfig({ ...chosen, servers: 5 }, { fires: 5 }, ['x'], ['y']);
+      return raftConfig({ ...raftOptions, servers: 5 }, { fires: 5 }, ['x'], ['y']);
     default:
-      return raftConfig(chosen, { fires: 2 }, ...(asked ?? options.clients));
+      return raftConfig(raftOptions, { fires: 2 }, ...(clientsOverride ?? defaultOptions.clients));
   }
 }
 
-const commitIndexOf = (node: World<Raft>['nodes'][number] | undefined): number =>
+const getCommitIndex = (node: World<Raft>['nodes'][number] | undefined): number =>
   node?.volatile && 'commitIndex' in node.volatile ? node.volatile.commitIndex : 0;
 
-/** In a cluster of two, node 2 is the client, so the second crash hits B. */
-const crashAndCut = (servers: number): readonly { readonly at: number; readonly move: Move<Raft> }[] => [
+/**
+ * The faults for a timed run. In a two-server cluster, node 2 is the client, so the second crash hits node 1 instead.
+ */
+const buildFaultSchedule = (serverCount: number): readonly { readonly at: number; readonly move: Move<Raft> }[] => [
   { at: 400, move: { kind: 'crash', node: 0 } },
   { at: 700, move: { kind: 'restart', node: 0 } },
   { at: 800, move: { kind: 'cut', between: [0, 1] } },
-  { at: 900, move: { kind: 'crash', node: Math.min(2, servers - 1) } },
+  { at: 900, move: { kind: 'crash', node: Math.min(2, serverCount - 1) } },
   { at: 1200, move: { kind: 'heal', between: [0, 1] } },
-  { at: 1300, move: { kind: 'restart', node: Math.min(2, servers - 1) } },
+  { at: 1300, move: { kind: 'restart', node: Math.min(2, serverCount - 1) } },
 ];
 
 /**
- * There is one leader, all logs are equal, and the clients have their answers. We do not compare commit indexes,
- * because a new leader only learns what is committed with its next entry (§8).
+ * The cluster has settled when there's one leader, all logs are identical and every request has had a response. Commit
+ * indexes aren't compared, because a new leader only learns what's committed once it commits an entry of its own (§8).
  */
 export const createRaftSettledCheck =
   ({ requests }: RunConfig<Raft>) =>
@@ -112,10 +119,10 @@ export const createRaftSettledCheck =
     const logs = nodes.flatMap(({ volatile, durable }) =>
       volatile?.role === 'client' ? [] : [JSON.stringify(durable.log)],
     );
-    const isAnswered = waiting.every(
+    const areAllRequestsAnswered = waiting.every(
       (operation, node) => operation === null && requestsMade[node] === requests[node]?.length,
     );
-    return isAnswered && logs.every((log) => log === logs[0]) && findRaftLeaders(world).length === 1;
+    return areAllRequestsAnswered && logs.every((log) => log === logs[0]) && findRaftLeaders(world).length === 1;
   };
 
 export const raftEntry: CatalogEntry<Raft> = {
@@ -132,33 +139,35 @@ export const raftEntry: CatalogEntry<Raft> = {
   sizes: [3, 2, 4, 5, 6, 7],
   observations: {
     leaders: (world) => findRaftLeaders(world).length,
-    /** The largest number of servers that lead the same term. */
+    /** The maximum number of leaders that share a term. */
     leadersInOneTerm: (world) => {
       const leaders = findRaftLeaders(world);
-      return Math.max(0, ...leaders.map(({ term }) => leaders.filter((other) => other.term === term).length));
+      return Math.max(0, ...leaders.map(({ term }) => leaders.filter((leader) => leader.term === term).length));
     },
-    /** How many entries are committed, according to the server that knows of the most. */
-    committed: ({ nodes }) => Math.max(...nodes.map(commitIndexOf)),
-    /** The same number, but only among leaders that have already been replaced by a newer one. */
+    /** The highest commit index on any server. */
+    committed: ({ nodes }) => Math.max(...nodes.map(getCommitIndex)),
+    /** The highest commit index among stale leaders, which have already been replaced by a leader in a newer term. */
     committedByOldLeader: (world) => {
       const leaders = findRaftLeaders(world);
-      const old = leaders.filter(({ term }) => leaders.some((other) => other.term > term));
-      return Math.max(0, ...old.map(({ node }) => commitIndexOf(world.nodes[node])));
+      const staleLeaders = leaders.filter(({ term }) => leaders.some((leader) => leader.term > term));
+      return Math.max(0, ...staleLeaders.map(({ node }) => getCommitIndex(world.nodes[node])));
     },
-    /** Servers whose log is shorter than what is committed, for example because they are cut off. */
+    /**
+     * The number of servers whose log is shorter than the highest commit index, for example because they're cut off.
+     */
     serversBehind: ({ nodes }) => {
-      const committed = Math.max(...nodes.map(commitIndexOf));
-      return nodes.filter(({ volatile, durable }) => volatile?.role !== 'client' && durable.log.length < committed)
+      const maxCommitIndex = Math.max(...nodes.map(getCommitIndex));
+      return nodes.filter(({ volatile, durable }) => volatile?.role !== 'client' && durable.log.length < maxCommitIndex)
         .length;
     },
     highestTerm: ({ nodes }) => Math.max(...nodes.map(({ durable }) => durable.currentTerm)),
     /**
-     * Whether a leader lacks an entry that another server knows to be committed, or two servers know different
-     * committed entries.
+     * Whether a leader is missing an entry that another server knows is committed, or two servers have committed
+     * different entries at the same index.
      */
     committedEntryLost: (world) => committedEntryInvariants.some(({ violation }) => violation(world)),
   },
-  options,
+  options: defaultOptions,
   optionFields: {
     preVote: { label: 'Pre-Vote' },
     checkQuorum: { label: 'CheckQuorum' },
@@ -169,26 +178,26 @@ export const raftEntry: CatalogEntry<Raft> = {
   cause: explainRaftAvailability,
   harmfulRuns: { commitsOldTerms: figure8Moves },
   example: (broken, size = 3, overrides) => {
-    const rule = broken as RaftBrokenRule | undefined;
-    const { shortestTimeout, longestTimeout, preVote, checkQuorum } = { ...options, ...overrides };
+    const brokenRule = broken as RaftBrokenRule | undefined;
+    const { shortestTimeout, longestTimeout, preVote, checkQuorum } = { ...defaultOptions, ...overrides };
     const electionTimeout = () => [shortestTimeout, longestTimeout] as const;
-    const chosen = { servers: size, broken: rule, electionTimeout, preVote, checkQuorum };
-    const most = mostInFlight(size);
-    const config = configWithout(chosen, overrides?.['clients'] as typeof options.clients | undefined);
+    const raftOptions = { servers: size, broken: brokenRule, electionTimeout, preVote, checkQuorum };
+    const maxInFlight = getMaxInFlight(size);
+    const config = buildExampleConfig(raftOptions, overrides?.['clients'] as typeof defaultOptions.clients | undefined);
     return {
       config,
-      // With all rules in place, the search covers everything that two timer firings can cause, as long as only a
-      // few messages are in flight at once. Without a rule, it finds a violation long before it has seen that many
-      // states.
-      ...(!rule && {
-        within: ({ network }) => network.length <= most,
-        bounds: [`at most ${most === 4 ? 'four' : most} messages under way at once`],
+      // With every rule intact, the search covers everything that two timer firings can cause, as long as only a few
+      // messages are in flight at once. A broken rule needs no such bound, because the search finds a violation long
+      // before it has visited that many states.
+      ...(!brokenRule && {
+        within: ({ network }) => network.length <= maxInFlight,
+        bounds: [`at most ${maxInFlight === 4 ? 'four' : maxInFlight} messages under way at once`],
       }),
-      // With CheckQuorum, even an answer that tells a leader nothing new keeps it in office.
-      ...(rule !== 'acksOfOtherTermsCount' && !checkQuorum && { withoutIdlePackets }),
+      // With CheckQuorum, even a reply that tells the leader nothing new helps to keep it in office.
+      ...(brokenRule !== 'acksOfOtherTermsCount' && !checkQuorum && { withoutIdlePackets }),
       timed: {
         link: { latency: [5, 15], loss: 0.02, duplication: 0.02 },
-        faults: crashAndCut(size),
+        faults: buildFaultSchedule(size),
         thinkTime: [100, 300],
       },
       invariants: raftInvariants,

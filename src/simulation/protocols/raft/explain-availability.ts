@@ -3,35 +3,39 @@ import { isLinkCut, type World } from '#simulation/simulator/world.ts';
 import type { Raft } from './messages.ts';
 
 /**
- * Says in one sentence why a cluster with faults has a leader that can commit, or why it has none. `null` if all servers
- * reach each other, or if the state alone does not tell. `servers` is how many of the nodes are servers; they come first.
+ * Explains in one sentence whether a cluster with faults has a leader that can commit, and why. Returns `null` if all
+ * servers can reach each other, or if the state alone isn't enough to tell. The servers are the first `serverCount`
+ * nodes.
  */
-export function explainRaftAvailability(world: World<Raft>, servers: number): string | null {
-  const majority = Math.floor(servers / 2) + 1;
-  const up = Array.from({ length: servers }, (_, self) => self).filter((self) => world.nodes[self]?.status === 'up');
-  /** The server itself counts, because it votes for itself and stores its own entries. */
-  const reachedBy = (self: number): readonly number[] =>
-    up.filter((other) => other === self || !isLinkCut(world, self, other));
-  const most = Math.max(0, ...up.map((self) => reachedBy(self).length));
-  if (up.length === servers && up.every((self) => reachedBy(self).length === servers)) return null;
+export function explainRaftAvailability(world: World<Raft>, serverCount: number): string | null {
+  const majority = Math.floor(serverCount / 2) + 1;
+  const upServers = Array.from({ length: serverCount }, (_, server) => server).filter(
+    (server) => world.nodes[server]?.status === 'up',
+  );
+  /** Includes the server itself, because it votes for itself and stores its own entries. */
+  const listReachable = (server: number): readonly number[] =>
+    upServers.filter((peer) => peer === server || !isLinkCut(world, server, peer));
+  const maxReachable = Math.max(0, ...upServers.map((server) => listReachable(server).length));
+  if (upServers.length === serverCount && upServers.every((server) => listReachable(server).length === serverCount))
+    return null;
 
-  const termOf = (self: number): number => world.nodes[self]?.durable.currentTerm ?? 0;
-  const leaders = up.filter((self) => world.nodes[self]?.volatile?.role === 'leader');
-  const [leader] = leaders.toSorted((one, other) => termOf(other) - termOf(one));
-  const of = `of ${numberWords[servers] ?? servers} servers`;
-  const count = (number: number): string => numberWords[number] ?? `${number}`;
+  const getTerm = (server: number): number => world.nodes[server]?.durable.currentTerm ?? 0;
+  const leaders = upServers.filter((server) => world.nodes[server]?.volatile?.role === 'leader');
+  const [leader] = leaders.toSorted((a, b) => getTerm(b) - getTerm(a));
+  const ofServers = `of ${numberWords[serverCount] ?? serverCount} servers`;
+  const spellOut = (count: number): string => numberWords[count] ?? `${count}`;
   if (leader === undefined) {
-    return most < majority
-      ? `No leader: no server reaches more than ${count(most)} ${of}, itself included, and ${count(majority)} votes are needed.`
-      : `No leader at the moment, but ${nodeLetter(up.find((self) => reachedBy(self).length === most) ?? 0)} reaches ${count(most)} ${of}, itself included, and ${count(majority)} votes are enough.`;
+    return maxReachable < majority
+      ? `No leader: no server reaches more than ${spellOut(maxReachable)} ${ofServers}, itself included, and ${spellOut(majority)} votes are needed.`
+      : `No leader at the moment, but ${nodeLetter(upServers.find((server) => listReachable(server).length === maxReachable) ?? 0)} reaches ${spellOut(maxReachable)} ${ofServers}, itself included, and ${spellOut(majority)} votes are enough.`;
   }
-  const reached = reachedBy(leader);
-  if (reached.length < majority) {
-    return `${nodeLetter(leader)} cannot commit: it reaches ${count(reached.length)} ${of}, itself included, and ${count(majority)} have to store an entry.`;
+  const reachableServers = listReachable(leader);
+  if (reachableServers.length < majority) {
+    return `${nodeLetter(leader)} cannot commit: it reaches ${spellOut(reachableServers.length)} ${ofServers}, itself included, and ${spellOut(majority)} have to store an entry.`;
   }
   // A server with a newer term is about to depose the leader.
-  if (reached.some((self) => termOf(self) > termOf(leader))) return null;
-  return `${nodeLetter(leader)} can commit: it reaches ${count(reached.length)} ${of}, itself included, and ${count(majority)} are enough.`;
+  if (reachableServers.some((server) => getTerm(server) > getTerm(leader))) return null;
+  return `${nodeLetter(leader)} can commit: it reaches ${spellOut(reachableServers.length)} ${ofServers}, itself included, and ${spellOut(majority)} are enough.`;
 }
 
 const numberWords: readonly string[] = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];

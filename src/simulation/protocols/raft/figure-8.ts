@@ -1,7 +1,7 @@
 /**
- * Figure 8 of the Raft paper, move by move. Its S1 is A here, and its S5 is B. The entry x of term 1 reaches a majority
- * only in term 3. If the leader A commits old entries by counting copies, it now says that x is committed. But then B
- * is elected for term 4 and replaces x with its own entry y of term 2.
+ * Figure 8 of the Raft paper, move by move. The paper's S1 is A here, and its S5 is B. Entry x from term 1 only reaches
+ * a majority in term 3. If leader A commits old entries by counting replicas, it now declares x committed. But B is
+ * then elected for term 4, and overwrites x with its own entry y from term 2.
  */
 export const figure8Moves: readonly string[] = [
   'A’s election timer fires',

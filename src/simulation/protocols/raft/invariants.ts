@@ -1,10 +1,10 @@
-/** Raft's guarantees (Ongaro & Ousterhout 2014, figure 3), as far as a single world can show them. */
+/** Raft's safety properties (Ongaro & Ousterhout 2014, figure 3), as far as they can be checked in a single world. */
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import type { RaftLogEntry, Raft, ServerMemory } from './messages.ts';
 
-/** What an invariant needs to know about a server. */
+/** The parts of a server's state that the invariants check. */
 interface ServerView {
   readonly self: number;
   readonly currentTerm: number;
@@ -13,10 +13,10 @@ interface ServerView {
   readonly memory: ServerMemory | null;
 }
 
-/** Calls `compare` for each pair of servers, and returns its first result that is not `null`. */
-function findInPairs(
+/** Calls `checkPair` on every pair of servers, in both orders, and returns the first violation that it reports. */
+function findPairViolation(
   { nodes }: World<Raft>,
-  compare: (one: ServerView, other: ServerView) => string | null,
+  checkPair: (a: ServerView, b: ServerView) => string | null,
 ): string | null {
   const servers: ServerView[] = [];
   for (let self = 0; self < nodes.length; self++) {
@@ -24,29 +24,29 @@ function findInPairs(
     if (!node || node.volatile?.role === 'client') continue;
     servers.push({ self, currentTerm: node.durable.currentTerm, log: node.durable.log, memory: node.volatile });
   }
-  for (const one of servers) {
-    for (const other of servers) {
-      const found = one === other ? null : compare(one, other);
-      if (found !== null) return found;
+  for (const a of servers) {
+    for (const b of servers) {
+      const violation = a === b ? null : checkPair(a, b);
+      if (violation !== null) return violation;
     }
   }
   return null;
 }
 
-const name = ({ self }: ServerView): string => nodeLetter(self);
+const getName = ({ self }: ServerView): string => nodeLetter(self);
 const isLeader = ({ memory }: ServerView): boolean => memory?.role === 'leader';
-const commitIndexOf = ({ memory }: ServerView): number => memory?.commitIndex ?? 0;
+const getCommitIndex = ({ memory }: ServerView): number => memory?.commitIndex ?? 0;
 
 /** Compares entries by term and operation, because two different entries may hold the same value. */
-const isSame = (one: RaftLogEntry | undefined, other: RaftLogEntry | undefined): boolean =>
-  one?.term === other?.term && one?.operation === other?.operation;
+const isSameEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
+  a?.term === b?.term && a?.operation === b?.operation;
 
 const electionSafety: Invariant<World<Raft>> = {
   name: 'Election Safety',
   violation: (world) =>
-    findInPairs(world, (one, other) =>
-      isLeader(one) && isLeader(other) && one.currentTerm === other.currentTerm
-        ? `${name(one)} and ${name(other)} lead term ${one.currentTerm}`
+    findPairViolation(world, (a, b) =>
+      isLeader(a) && isLeader(b) && a.currentTerm === b.currentTerm
+        ? `${getName(a)} and ${getName(b)} lead term ${a.currentTerm}`
         : null,
     ),
 };
@@ -54,13 +54,13 @@ const electionSafety: Invariant<World<Raft>> = {
 const logMatching: Invariant<World<Raft>> = {
   name: 'Log Matching',
   violation: (world) =>
-    findInPairs(world, (one, other) => {
-      let agrees = true;
-      for (let index = 0; index < one.log.length && index < other.log.length; index++) {
-        const own = one.log[index];
-        agrees &&= isSame(own, other.log[index]);
-        if (!agrees && own?.term === other.log[index]?.term) {
-          return `${name(one)} and ${name(other)} differ before or at index ${index + 1}, where the terms are the same`;
+    findPairViolation(world, (a, b) => {
+      let isSamePrefix = true;
+      for (let index = 0; index < a.log.length && index < b.log.length; index++) {
+        const entry = a.log[index];
+        isSamePrefix &&= isSameEntry(entry, b.log[index]);
+        if (!isSamePrefix && entry?.term === b.log[index]?.term) {
+          return `${getName(a)} and ${getName(b)} differ before or at index ${index + 1}, where the terms are the same`;
         }
       }
       return null;
@@ -68,17 +68,16 @@ const logMatching: Invariant<World<Raft>> = {
 };
 
 /**
- * If a leader's term is at least as high as another server's, the leader's log has every entry that this server knows
- * to be committed.
+ * A leader's log contains every entry that another server knows is committed, unless that server is in a later term.
  */
 const leaderCompleteness: Invariant<World<Raft>> = {
   name: 'Leader Completeness',
   violation: (world) =>
-    findInPairs(world, (leader, other) => {
-      if (!isLeader(leader) || leader.currentTerm < other.currentTerm) return null;
-      for (let index = 0; index < commitIndexOf(other); index++) {
-        if (!isSame(leader.log[index], other.log[index])) {
-          return `${name(leader)} leads term ${leader.currentTerm} without entry ${index + 1}, which ${name(other)} has committed`;
+    findPairViolation(world, (leader, server) => {
+      if (!isLeader(leader) || leader.currentTerm < server.currentTerm) return null;
+      for (let index = 0; index < getCommitIndex(server); index++) {
+        if (!isSameEntry(leader.log[index], server.log[index])) {
+          return `${getName(leader)} leads term ${leader.currentTerm} without entry ${index + 1}, which ${getName(server)} has committed`;
         }
       }
       return null;
@@ -88,11 +87,11 @@ const leaderCompleteness: Invariant<World<Raft>> = {
 const stateMachineSafety: Invariant<World<Raft>> = {
   name: 'State Machine Safety',
   violation: (world) =>
-    findInPairs(world, (one, other) => {
-      const both = Math.min(commitIndexOf(one), commitIndexOf(other));
-      for (let index = 0; index < both; index++) {
-        if (!isSame(one.log[index], other.log[index])) {
-          return `${name(one)} and ${name(other)} have committed different entries at index ${index + 1}`;
+    findPairViolation(world, (a, b) => {
+      const minCommitIndex = Math.min(getCommitIndex(a), getCommitIndex(b));
+      for (let index = 0; index < minCommitIndex; index++) {
+        if (!isSameEntry(a.log[index], b.log[index])) {
+          return `${getName(a)} and ${getName(b)} have committed different entries at index ${index + 1}`;
         }
       }
       return null;

@@ -1,13 +1,14 @@
-/** The words for what happens in a Raft cluster, and what each server holds. */
+/** Display text for Raft: its messages, timers and requests, and each server's state. */
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { SummaryCell, NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { MessageKind } from '#simulation/simulator/protocol.ts';
 import { describeLogChange } from '#simulation/protocols/kit/families/log-change.ts';
 import type { RaftLogEntry, Raft, RaftDurable, RaftMessage, RaftVolatile } from './messages.ts';
 
-const values = (entries: readonly RaftLogEntry[]): string => entries.map(({ value }) => value).join(', ');
+const formatEntries = (entries: readonly RaftLogEntry[]): string => entries.map(({ value }) => value).join(', ');
 
-const serverMessageText = (message: Extract<RaftMessage, { readonly term: number }>): string => {
+/** The caller appends "(term N)", which is why the labels that end in a value have a trailing space. */
+const formatServerMessage = (message: Extract<RaftMessage, { readonly term: number }>): string => {
   switch (message.kind) {
     case 'RequestVote':
     case 'PreVote':
@@ -17,15 +18,15 @@ const serverMessageText = (message: Extract<RaftMessage, { readonly term: number
     case 'Vote':
       return message.voteGranted ? 'Vote' : 'No vote';
     case 'AppendEntries':
-      return message.entries.length === 0 ? message.kind : `Append ${values(message.entries)} `;
+      return message.entries.length === 0 ? message.kind : `Append ${formatEntries(message.entries)} `;
     case 'AppendEntriesReply':
       return message.success ? `Match ${message.matchIndex} ` : 'No match';
   }
 };
 
-type Words = ReturnType<Raft['labels']['describeMessage']>;
+type MessageDescription = ReturnType<Raft['labels']['describeMessage']>;
 
-function messageWords(message: RaftMessage): Words {
+function describeMessage(message: RaftMessage): MessageDescription {
   switch (message.kind) {
     case 'RequestVote':
       return { brief: `vote? term ${message.term}`, noun: `request for a vote in term ${message.term}` };
@@ -42,8 +43,8 @@ function messageWords(message: RaftMessage): Words {
     case 'AppendEntries': {
       const { entries, term } = message;
       if (entries.length === 0) return { brief: 'heartbeat', noun: `heartbeat of term ${term}` };
-      const brief = entries.length === 1 ? `entry ${values(entries)}` : `${entries.length} entries`;
-      return { brief, noun: `append of ${values(entries)} in term ${term}` };
+      const brief = entries.length === 1 ? `entry ${formatEntries(entries)}` : `${entries.length} entries`;
+      return { brief, noun: `append of ${formatEntries(entries)} in term ${term}` };
     }
     case 'AppendEntriesReply':
       if (!message.success) return { brief: 'rejected', noun: `refusal to append in term ${message.term}` };
@@ -57,21 +58,21 @@ function messageWords(message: RaftMessage): Words {
   }
 }
 
-function messageKind(message: RaftMessage): MessageKind {
+function getMessageKind(message: RaftMessage): MessageKind {
   if ('lastLogIndex' in message) return 'question';
   if ('voteGranted' in message) return message.voteGranted ? 'answer' : 'refusal';
   if ('success' in message) return message.success ? 'answer' : 'refusal';
   return message.kind === 'ClientReply' ? 'answer' : 'data';
 }
 
-/** `quorum` is how many votes make a leader. */
-export const raftLabels = (servers: number, quorum: number): Raft['labels'] => ({
+/** `quorum` is the number of votes needed to become leader. */
+export const raftLabels = (serverCount: number, quorum: number): Raft['labels'] => ({
   message: (message) => {
-    if ('term' in message) return `${serverMessageText(message)}(term ${message.term})`;
+    if ('term' in message) return `${formatServerMessage(message)}(term ${message.term})`;
     return message.kind === 'ClientRequest' ? `Request(${message.value})` : 'Committed';
   },
-  describeMessage: messageWords,
-  messageKind,
+  describeMessage,
+  messageKind: getMessageKind,
   timer: (timer) => `${timer} timer`,
   timerSentence: (timer, node) =>
     timer === 'heartbeat' || timer === 'retry'
@@ -82,35 +83,35 @@ export const raftLabels = (servers: number, quorum: number): Raft['labels'] => (
   response: (response) => response,
   role: (durable, { role }) =>
     role === 'client' || durable.currentTerm === 0 ? null : `${role}, term ${durable.currentTerm}`,
-  summary: (durable, memory, self) => (self < servers ? serverSummary(durable, memory, quorum) : {}),
+  summary: (durable, volatile, self) => (self < serverCount ? summariseServer(durable, volatile, quorum) : {}),
   change: (before, after) => {
-    const news: string[] = [];
-    const { volatile: old } = before;
+    const changes: string[] = [];
+    const { volatile: previous } = before;
     const { volatile: current, durable } = after;
-    if (old.role === 'client' || current.role === 'client') return null;
-    const isNew = current.votedFor !== old.votedFor || durable.currentTerm !== before.durable.currentTerm;
-    if (current.votedFor !== null && isNew) news.push(`voted for ${nodeLetter(current.votedFor)}`);
+    if (previous.role === 'client' || current.role === 'client') return null;
+    const isNewVote = current.votedFor !== previous.votedFor || durable.currentTerm !== before.durable.currentTerm;
+    if (current.votedFor !== null && isNewVote) changes.push(`voted for ${nodeLetter(current.votedFor)}`);
     if (durable.log !== before.durable.log)
-      news.push(describeLogChange(before.durable.log, durable.log, ({ term }) => term));
-    if (current.commitIndex > old.commitIndex) {
-      news.push(`committed ${values(durable.log.slice(old.commitIndex, current.commitIndex))}`);
+      changes.push(describeLogChange(before.durable.log, durable.log, ({ term }) => term));
+    if (current.commitIndex > previous.commitIndex) {
+      changes.push(`committed ${formatEntries(durable.log.slice(previous.commitIndex, current.commitIndex))}`);
     }
-    return news.join('; ') || null;
+    return changes.join('; ') || null;
   },
-  nodeNoun: (self, size) => (self === servers && size === servers + 1 ? 'the client' : undefined),
+  nodeNoun: (self, size) => (self === serverCount && size === serverCount + 1 ? 'the client' : undefined),
   node: (self, size) => {
-    if (self < servers) return nodeLetter(self);
-    return size === servers + 1 ? 'Client' : `Client ${self - servers + 1}`;
+    if (self < serverCount) return nodeLetter(self);
+    return size === serverCount + 1 ? 'Client' : `Client ${self - serverCount + 1}`;
   },
 });
 
-/** A server that is down has lost its role, and with it which entries are committed. */
-function serverSummary(
+/** A server that's down has lost its role and its commit index, so none of its entries are marked as committed. */
+function summariseServer(
   { currentTerm, votedFor: savedVote, log }: RaftDurable,
-  memory: RaftVolatile | null,
+  volatile: RaftVolatile | null,
   quorum: number,
 ): NodeSummary {
-  const server = memory?.role === 'client' ? null : memory;
+  const server = volatile?.role === 'client' ? null : volatile;
   const votedFor = server ? server.votedFor : savedVote;
   const commitIndex = server?.commitIndex ?? 0;
   const facts: NodeFact[] = [];

@@ -1,10 +1,10 @@
-/**
- * What the servers and clients of a Raft cluster send to each other, and what each of them keeps on its disk and in its
- * memory.
- */
+/** Raft's messages, and the state that servers and clients keep on disk and in memory. */
 import type { NodeEffect, NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
-/** `operation` identifies a client's request (§8). Nothing else shows that two entries come from the same request. */
+/**
+ * `operation` identifies the client's request (§8). It's the only way to tell that two entries come from the same
+ * request.
+ */
 export interface RaftLogEntry {
   readonly term: number;
   readonly value: string;
@@ -12,11 +12,11 @@ export interface RaftLogEntry {
   readonly operation: OperationId;
 }
 
-/** The packet already names the sender, so the messages have no `candidateId` and no `leaderId`. */
+/** The packet already identifies the sender, so the messages omit the paper's `candidateId` and `leaderId`. */
 export type RaftMessage =
   | { readonly kind: 'RequestVote'; readonly term: number; readonly lastLogIndex: number; readonly lastLogTerm: number }
   | { readonly kind: 'Vote'; readonly term: number; readonly voteGranted: boolean }
-  /** `term` is the one that the sender would stand in, and not its own. */
+  /** `term` is the term that the sender would campaign in, rather than its current term. */
   | { readonly kind: 'PreVote'; readonly term: number; readonly lastLogIndex: number; readonly lastLogTerm: number }
   | { readonly kind: 'PreVoteReply'; readonly term: number; readonly voteGranted: boolean }
   | {
@@ -28,8 +28,8 @@ export type RaftMessage =
       readonly leaderCommit: number;
     }
   /**
-   * `matchIndex` says up to which index the follower's log is known to match the leader's. It also shows which request
-   * this reply belongs to.
+   * `matchIndex` is the highest index at which the follower's log is known to match the leader's. It also tells the
+   * leader which request this reply belongs to.
    */
   | {
       readonly kind: 'AppendEntriesReply';
@@ -40,42 +40,45 @@ export type RaftMessage =
   | { readonly kind: 'ClientRequest'; readonly operation: OperationId; readonly value: string }
   | { readonly kind: 'ClientReply'; readonly operation: OperationId };
 export type RaftMessageOfKind<Kind> = Extract<RaftMessage, { readonly kind: Kind }>;
+/** `retry` is the client's timer. `lease` and `quorum` are only used with CheckQuorum. */
 export type RaftTimer = 'election' | 'heartbeat' | 'retry' | 'lease' | 'quorum';
 export type RaftEffect = NodeEffect<RaftMessage, RaftTimer, 'committed'>;
 
-/** What a server has on its disk. A client's disk stays empty. */
+/** A server's persistent state. A client's disk stays empty. */
 export interface RaftDurable {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
   readonly log: readonly RaftLogEntry[];
 }
 /**
- * The memory has the same fields in every role. Those that a role does not need are empty. The fields of Pre-Vote and
- * CheckQuorum are absent instead, because links hold a digest of the state, and must stay good without these options.
+ * A server's volatile state. Every role has the same fields, and leaves the ones it doesn't need empty. The Pre-Vote
+ * and CheckQuorum fields are omitted instead, because share links contain a digest of the state, and links that don't
+ * use these options must stay valid.
  */
 export interface ServerMemory {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-  /** At a candidate: the servers that voted for it, sorted. */
+  /** Candidate or pre-candidate only: the servers that have voted for it, sorted. */
   readonly votes: readonly NodeId[];
-  /** At a leader: for each server, the index of the next entry to send to it. */
+  /** Leader only: the index of the next entry to send to each server. */
   readonly nextIndex: readonly number[];
-  /** At a leader: for each server, up to which index its log is known to match the leader's. */
+  /** Leader only: the highest index at which each server's log is known to match the leader's. */
   readonly matchIndex: readonly number[];
   /**
-   * Whom the server voted for in this term. The disk has the same value, unless the rule that votes are saved is
-   * switched off.
+   * The candidate that the server voted for in this term. The disk has the same value, except with the broken rule
+   * `votesAreNotSaved`.
    */
   readonly votedFor: NodeId | null;
   readonly commitIndex: number;
-  /** With Pre-Vote, at a follower: the leader of its term, once it has heard from it. */
+  /** Follower with Pre-Vote only: the current term's leader, once the follower has heard from it. */
   readonly leader?: NodeId | undefined;
-  /** With CheckQuorum, at a follower: whether it has heard from its leader within the shortest election timeout. */
+  /** Follower with CheckQuorum only: whether it has heard from its leader within the minimum election timeout. */
   readonly hasLease?: true | undefined;
-  /** With CheckQuorum, at a leader: the servers that have answered since its last check, sorted. */
+  /** Leader with CheckQuorum only: the followers that have responded since its last check, sorted. */
   readonly heardFrom?: readonly NodeId[] | undefined;
 }
 export interface ClientMemory {
   readonly role: 'client';
+  /** The server that the client is trying, or that replied to its last request. */
   readonly server: NodeId;
   readonly pending: PendingRequest | null;
 }

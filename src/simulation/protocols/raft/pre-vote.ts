@@ -1,10 +1,11 @@
 /**
- * Pre-Vote as etcd has it (etcd-io/raft, raft.go; Ongaro 2014, §9.6). A server first asks whether it could win an
- * election, and neither the question nor a yes changes anybody's term or vote.
+ * Pre-Vote as implemented in etcd (etcd-io/raft, raft.go; Ongaro 2014, §9.6). Before starting an election, a server
+ * asks whether it could win. Neither the request nor a granted pre-vote changes any server's term or vote.
  *
- * This follows etcd at cdfbeed except in three ways, which keep the paper's rules for plain Raft. A candidate that a
- * majority refuses waits for its timer instead of becoming a follower at once, a request for a vote from an older term is
- * refused instead of ignored, and a server that knows its term's leader may still give its unused vote.
+ * This follows etcd at commit cdfbeed, with three exceptions that preserve the paper's rules for plain Raft:
+ * - A candidate that's rejected by a majority waits for its timer, instead of becoming a follower immediately.
+ * - A vote request from an older term is rejected rather than ignored.
+ * - A server that knows its term's leader may still grant its vote if it hasn't used it.
  */
 import { send } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
@@ -18,15 +19,15 @@ export function startPreVote(server: ServerDraft): void {
   server.votes = [self];
   forgetLeader(server);
   resetElectionTimer(server);
-  const last = { lastLogIndex: log.length, lastLogTerm: termAt(log, log.length) };
-  sendToPeers(server, () => ({ kind: 'PreVote', term: currentTerm + 1, ...last }));
+  const lastEntryFields = { lastLogIndex: log.length, lastLogTerm: termAt(log, log.length) };
+  sendToPeers(server, () => ({ kind: 'PreVote', term: currentTerm + 1, ...lastEntryFields }));
 }
 
-/** A yes carries the term that was asked about, and a no carries the server's own. */
+/** A granted pre-vote carries the proposed term, and a rejection carries the server's current term. */
 export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftMessageOfKind<'PreVote'>): void {
   const { currentTerm, votedFor, leader } = server;
-  const isFree = votedFor === from || (votedFor === null && leader === undefined);
-  const canVote = request.term > currentTerm || (request.term === currentTerm && isFree);
+  const isVoteAvailable = votedFor === from || (votedFor === null && leader === undefined);
+  const canVote = request.term > currentTerm || (request.term === currentTerm && isVoteAvailable);
   const voteGranted = canVote && isCandidateLogUpToDate(server, request);
   const term = voteGranted ? request.term : currentTerm;
   server.effects.push(send(from, { kind: 'PreVoteReply', term, voteGranted }));
@@ -35,6 +36,6 @@ export function receivePreVote(server: ServerDraft, from: NodeId, request: RaftM
 export function receivePreVoteReply(server: ServerDraft, from: NodeId, reply: RaftMessageOfKind<'PreVoteReply'>): void {
   const { role, currentTerm, votes } = server;
   if (role !== 'pre-candidate' || !reply.voteGranted || reply.term !== currentTerm + 1 || votes.includes(from)) return;
-  server.votes = [...votes, from].toSorted((one, other) => one - other);
+  server.votes = [...votes, from].toSorted((a, b) => a - b);
   if (isQuorum(server.options, server.votes.length)) startElection(server);
 }

@@ -1,7 +1,7 @@
 /**
- * Raft, message by message: elections and log replication (Ongaro & Ousterhout 2014, figure 2). The model leaves out
- * membership changes, snapshots, redirecting clients, and the empty entry of a new leader (§8). There is no state
- * machine either: the committed entries are what it would have applied.
+ * A message-level model of Raft's leader election and log replication (Ongaro & Ousterhout 2014, figure 2). It doesn't
+ * include membership changes, snapshots, client redirects or a new leader's no-op entry (§8). There's no state machine
+ * either, since it would just apply the committed entries.
  */
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { endQuorumCheck, isInLease } from './check-quorum.ts';
@@ -28,15 +28,15 @@ export function raft(options: RaftOptions): Raft {
     step: (durable, volatile, event, { self }) => {
       if (volatile.role === 'client') return stepClient(options.servers, durable, volatile, event);
       const server: ServerDraft = { self, options, effects: [], ...durable, ...volatile };
-      if (event.kind === 'message') receive(server, event.from, event.message);
-      else if (event.kind === 'timer') expire(server, event.timer);
+      if (event.kind === 'message') onMessage(server, event.from, event.message);
+      else if (event.kind === 'timer') onTimer(server, event.timer);
       return finishServerStep(server, durable);
     },
     labels: raftLabels(options.servers, quorumSize(options)),
   };
 }
 
-function expire(server: ServerDraft, timer: RaftTimer): void {
+function onTimer(server: ServerDraft, timer: RaftTimer): void {
   if (timer === 'election') (server.options.preVote ? startPreVote : startElection)(server);
   else if (timer === 'lease') server.hasLease = undefined;
   else if (timer === 'quorum') endQuorumCheck(server);
@@ -44,14 +44,15 @@ function expire(server: ServerDraft, timer: RaftTimer): void {
 }
 
 /**
- * A server that hears of a newer term first becomes a follower in that term (§5.1). The term of a pre-vote, and of a yes
- * to one, has not begun yet.
+ * A server that sees a newer term becomes a follower in that term before it handles the message (§5.1). Pre-vote
+ * requests and granted pre-votes are exceptions, because their term hasn't started yet.
  */
-function receive(server: ServerDraft, from: NodeId, message: RaftMessage): void {
+function onMessage(server: ServerDraft, from: NodeId, message: RaftMessage): void {
   if ('term' in message && message.term > server.currentTerm) {
+    // Only `RequestVote` and `PreVote` have a `lastLogIndex`.
     if ('lastLogIndex' in message && isInLease(server)) return;
-    const isProposed = message.kind === 'PreVote' || (message.kind === 'PreVoteReply' && message.voteGranted);
-    if (!isProposed) becomeFollower(server, message.term);
+    const isTermOnlyProposed = message.kind === 'PreVote' || (message.kind === 'PreVoteReply' && message.voteGranted);
+    if (!isTermOnlyProposed) becomeFollower(server, message.term);
   }
   switch (message.kind) {
     case 'PreVote':

@@ -1,7 +1,4 @@
-/**
- * How a Raft leader copies its log to the followers, and when an entry is committed (Ongaro & Ousterhout 2014, §5.3 and
- * §5.4.2).
- */
+/** Raft's log replication, and its rule for committing entries (Ongaro & Ousterhout 2014, §5.3 and §5.4.2). */
 import { send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { recordFollowerContact, recordLeaderContact } from './check-quorum.ts';
@@ -16,12 +13,12 @@ import {
   type ServerDraft,
 } from './server.ts';
 
-/** The time between two heartbeats. It must be far below the election timeout. */
+/** The interval between heartbeats. It must be much shorter than the election timeout. */
 export const HEARTBEAT_MS = 50;
 
 /**
- * Sends every follower the entries that it may be missing, which are often none. If a message is lost, the next
- * heartbeat makes up for it.
+ * Sends each follower any entries that it may be missing, which is often none. If a message is lost, the next heartbeat
+ * sends them again.
  */
 export function sendHeartbeat(server: ServerDraft): void {
   server.effects.push(setTimer('heartbeat', HEARTBEAT_MS));
@@ -29,10 +26,10 @@ export function sendHeartbeat(server: ServerDraft): void {
 }
 
 function replicate(server: ServerDraft): void {
-  sendToPeers(server, (peer) => appendEntries(server, peer));
+  sendToPeers(server, (peer) => buildAppendEntries(server, peer));
 }
 
-function appendEntries({ currentTerm, log, nextIndex, commitIndex }: ServerDraft, follower: NodeId): RaftMessage {
+function buildAppendEntries({ currentTerm, log, nextIndex, commitIndex }: ServerDraft, follower: NodeId): RaftMessage {
   const prevLogIndex = (nextIndex[follower] as number) - 1;
   return {
     kind: 'AppendEntries',
@@ -45,8 +42,9 @@ function appendEntries({ currentTerm, log, nextIndex, commitIndex }: ServerDraft
 }
 
 /**
- * If a client repeats a request that is already committed, answer it. If an earlier leader appended the entry, append
- * it again, because only an entry of the current term can commit it (§5.4.2).
+ * Appends a client's request to the leader's log. A retry of a request that's already committed is acknowledged
+ * immediately. If the request is only in an uncommitted entry from an earlier term, it's appended again, because only
+ * an entry from the current term can commit it (§5.4.2).
  */
 export function appendRequest(
   server: ServerDraft,
@@ -81,9 +79,10 @@ export function receiveAppendEntries(
   resetElectionTimer(server);
   recordLeaderContact(server, leader);
   if (termAt(log, prevLogIndex) !== message.prevLogTerm) return reply(false, 0);
-  // Only cut the log if there is a conflict. An old message must not remove entries that a newer one has added.
-  const conflict = entries.findIndex(({ term }, index) => term !== termAt(log, prevLogIndex + index + 1));
-  if (conflict >= 0) server.log = [...log.slice(0, prevLogIndex + conflict), ...entries.slice(conflict)];
+  // Only truncate the log if there's a conflict. A delayed message mustn't remove entries that a newer one added.
+  const conflictOffset = entries.findIndex(({ term }, index) => term !== termAt(log, prevLogIndex + index + 1));
+  if (conflictOffset >= 0)
+    server.log = [...log.slice(0, prevLogIndex + conflictOffset), ...entries.slice(conflictOffset)];
   const matchIndex = prevLogIndex + entries.length;
   server.commitIndex = Math.max(server.commitIndex, Math.min(message.leaderCommit, matchIndex));
   reply(true, matchIndex);
@@ -96,31 +95,32 @@ export function receiveAppendEntriesReply(
 ): void {
   if (!isReplyCurrent(server, 'leader', term)) return;
   recordFollowerContact(server, from);
-  const known = server.matchIndex[from] as number;
-  const next = server.nextIndex[from] as number;
-  if (success && matchIndex > known) {
+  const knownMatchIndex = server.matchIndex[from] as number;
+  const nextIndex = server.nextIndex[from] as number;
+  if (success && matchIndex > knownMatchIndex) {
     server.matchIndex = server.matchIndex.with(from, matchIndex);
     server.nextIndex = server.nextIndex.with(from, matchIndex + 1);
     advanceCommitIndex(server);
   }
-  if (!success && next > known + 1) {
-    server.nextIndex = server.nextIndex.with(from, next - 1);
-    server.effects.push(send(from, appendEntries(server, from)));
+  // The logs don't match, so step back one entry and try again.
+  if (!success && nextIndex > knownMatchIndex + 1) {
+    server.nextIndex = server.nextIndex.with(from, nextIndex - 1);
+    server.effects.push(send(from, buildAppendEntries(server, from)));
   }
 }
 
 /**
- * An entry is committed once a majority holds it and it is from the leader's own term. All entries before it are then
- * committed too. Copies alone never commit an entry of an earlier term.
+ * An entry is committed once a majority has stored it, provided that it's from the leader's current term. That also
+ * commits every entry before it. Counting replicas is never enough to commit an entry from an earlier term.
  */
 function advanceCommitIndex(server: ServerDraft): void {
   const { options, log, currentTerm, commitIndex, matchIndex } = server;
   const isCommitted = ({ term }: RaftLogEntry, index: number): boolean =>
     (term === currentTerm || options.broken === 'commitsOldTerms') &&
-    isQuorum(options, 1 + matchIndex.filter((match) => match > index).length);
-  const index = 1 + log.findLastIndex(isCommitted);
-  server.commitIndex = Math.max(commitIndex, index);
-  for (const { client, operation } of log.slice(commitIndex, index)) {
+    isQuorum(options, 1 + matchIndex.filter((followerMatchIndex) => followerMatchIndex > index).length);
+  const lastCommittedIndex = 1 + log.findLastIndex(isCommitted);
+  server.commitIndex = Math.max(commitIndex, lastCommittedIndex);
+  for (const { client, operation } of log.slice(commitIndex, lastCommittedIndex)) {
     server.effects.push(send(client, { kind: 'ClientReply', operation }));
   }
 }

@@ -1,7 +1,7 @@
 /**
- * A server in the middle of a step, and its three roles (Ongaro & Ousterhout 2014, §5.1 and figure 4). One message can
- * make a server step down, vote and restart a timer, so all of these change one draft of the server, which exists only
- * during the step (docs/decisions/0010).
+ * A server's state during a step, and the transitions between its three roles (Ongaro & Ousterhout 2014, §5.1 and
+ * figure 4). One message can make a server step down, vote and restart a timer, so the handlers all mutate a single
+ * draft of the server, which only exists for that step (docs/decisions/0010).
  */
 import { clearTimer, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
@@ -9,15 +9,15 @@ import type { RaftLogEntry, Raft, RaftDurable, RaftEffect, RaftMessage, ServerMe
 
 export interface RaftOptions {
   /**
-   * The servers are nodes 0 to `servers` - 1. All further nodes are clients, which ask one server after another until
-   * one answers.
+   * The number of servers, which are nodes 0 to `servers` - 1. The remaining nodes are clients, which try each server
+   * in turn until one responds.
    */
   readonly servers: number;
   /**
-   * How many milliseconds a server waits without a leader before it starts an election. The default is 150 to 300
-   * (§9.3).
+   * How long a server waits without hearing from a leader before it starts an election, in milliseconds. Defaults to
+   * between 150 and 300 (§9.3).
    */
-  readonly electionTimeout?: (self: NodeId) => readonly [least: number, most: number];
+  readonly electionTimeout?: (self: NodeId) => readonly [min: number, max: number];
   readonly preVote?: boolean;
   readonly checkQuorum?: boolean;
   readonly broken?: RaftBrokenRule | undefined;
@@ -31,8 +31,8 @@ export type RaftBrokenRule =
 
 type Writable<Fields> = { -readonly [Key in keyof Fields]: Fields[Key] };
 /**
- * The fields of a server's disk and memory, which a step replaces in place, and the effects that it has collected. The
- * objects in the fields are never changed.
+ * A mutable copy of a server's durable and volatile state, plus the effects collected so far. A step may reassign the
+ * state's fields, but never mutates the objects in them.
  */
 export interface ServerDraft extends Writable<RaftDurable>, Writable<ServerMemory> {
   readonly self: NodeId;
@@ -40,17 +40,17 @@ export interface ServerDraft extends Writable<RaftDurable>, Writable<ServerMemor
   readonly effects: RaftEffect[];
 }
 
-/** A follower needs none of the fields that candidates and leaders keep. */
+/** A follower doesn't need the fields that candidates and leaders use, so they're empty. */
 const followerMemory = { role: 'follower', votes: [], nextIndex: [], matchIndex: [] } as const;
 
-/** A server starts as a follower. It still knows its vote, and learns from a leader what is committed. */
+/** A server starts as a follower. It remembers its vote, but has to learn the commit index from a leader. */
 export const bootServer = (
   { votedFor }: RaftDurable,
   options: RaftOptions,
   self: NodeId,
 ): ReturnType<Raft['boot']> => ({
   volatile: { ...followerMemory, votedFor, commitIndex: 0 },
-  effects: [electionTimer(options, self)],
+  effects: [createElectionTimer(options, self)],
 });
 
 /** Makes the server a follower in `term`, whatever role it had before. */
@@ -72,7 +72,7 @@ export function forgetLeader(server: ServerDraft): void {
   server.leader = server.hasLease = undefined;
 }
 
-/** Makes the server a candidate in the next term, with its own vote, which is yet to be counted. */
+/** Makes the server a candidate in the next term. It votes for itself, but the caller has to count that vote. */
 export function becomeCandidate(server: ServerDraft): void {
   server.role = 'candidate';
   server.currentTerm++;
@@ -82,7 +82,7 @@ export function becomeCandidate(server: ServerDraft): void {
   resetElectionTimer(server);
 }
 
-/** Makes the candidate the leader of its term. It does not know yet how much of its log the others have. */
+/** Makes the candidate the leader of its term. It doesn't know yet how much of its log the followers have. */
 export function becomeLeader(server: ServerDraft): void {
   server.role = 'leader';
   server.votes = [];
@@ -91,54 +91,60 @@ export function becomeLeader(server: ServerDraft): void {
   server.effects.push(clearTimer('election'));
 }
 
-/** What the server has on its disk and in its memory after the step. `before` is what was on the disk. */
-export function finishServerStep(server: ServerDraft, before: RaftDurable): ReturnType<Raft['step']> {
+/**
+ * Splits the draft back into durable state, volatile state and effects. If the durable state hasn't changed, the
+ * `previousDurable` object is reused.
+ */
+export function finishServerStep(server: ServerDraft, previousDurable: RaftDurable): ReturnType<Raft['step']> {
   const { options, effects, currentTerm, log, role, votes, nextIndex, matchIndex, votedFor, commitIndex } = server;
-  const vote = options.broken === 'votesAreNotSaved' ? null : votedFor;
-  const isSame = currentTerm === before.currentTerm && vote === before.votedFor && log === before.log;
+  const persistedVote = options.broken === 'votesAreNotSaved' ? null : votedFor;
+  const isDurableUnchanged =
+    currentTerm === previousDurable.currentTerm &&
+    persistedVote === previousDurable.votedFor &&
+    log === previousDurable.log;
   const { leader, hasLease, heardFrom } = server;
-  const memory: Writable<ServerMemory> = { role, votes, nextIndex, matchIndex, votedFor, commitIndex };
-  if (leader !== undefined) memory.leader = leader;
-  if (hasLease) memory.hasLease = hasLease;
-  if (heardFrom) memory.heardFrom = heardFrom;
+  const volatile: Writable<ServerMemory> = { role, votes, nextIndex, matchIndex, votedFor, commitIndex };
+  if (leader !== undefined) volatile.leader = leader;
+  if (hasLease) volatile.hasLease = hasLease;
+  if (heardFrom) volatile.heardFrom = heardFrom;
   return {
-    durable: isSame ? before : { currentTerm, votedFor: vote, log },
-    volatile: memory,
+    durable: isDurableUnchanged ? previousDurable : { currentTerm, votedFor: persistedVote, log },
+    volatile,
     effects,
   };
 }
 
 /**
- * An answer only counts if the server still has the role and the term in which it asked. A vote from an earlier term
- * says nothing about the current one.
+ * A reply only counts if the server is still in the role and term in which it sent the request. A vote from an earlier
+ * term says nothing about the current one.
  */
 export const isReplyCurrent = (server: ServerDraft, role: ServerDraft['role'], term: number): boolean =>
   server.role === role && (server.currentTerm === term || server.options.broken === 'acksOfOtherTermsCount');
 
-export function sendToPeers(server: ServerDraft, messageFor: (peer: NodeId) => RaftMessage): void {
+export function sendToPeers(server: ServerDraft, buildMessage: (peer: NodeId) => RaftMessage): void {
   for (let peer = 0; peer < server.options.servers; peer++) {
-    if (peer !== server.self) server.effects.push(send(peer, messageFor(peer)));
+    if (peer !== server.self) server.effects.push(send(peer, buildMessage(peer)));
   }
 }
 
-/** Restarts the wait for a message from the leader. */
 export function resetElectionTimer({ self, options, effects }: ServerDraft): void {
-  effects.push(electionTimer(options, self));
+  effects.push(createElectionTimer(options, self));
 }
 
-const electionTimer = (options: RaftOptions, self: NodeId) =>
+const createElectionTimer = (options: RaftOptions, self: NodeId) =>
   setTimer('election', ...getElectionTimeoutRange({ options, self }));
 
+/** Returns the minimum and maximum election timeout, in milliseconds. */
 export const getElectionTimeoutRange = ({
   options,
   self,
 }: Pick<ServerDraft, 'options' | 'self'>): readonly [number, number] => options.electionTimeout?.(self) ?? [150, 300];
 
-/** More than half of the servers. */
+/** More than half of the servers, except with the broken rule `quorumIsHalf`. */
 export const quorumSize = ({ servers, broken }: RaftOptions): number =>
   broken === 'quorumIsHalf' ? Math.ceil(servers / 2) : Math.floor(servers / 2) + 1;
 
 export const isQuorum = (options: RaftOptions, count: number): boolean => count >= quorumSize(options);
 
-/** Indexes start at 1, as in the paper. Before the first entry and after the last, the term is 0. */
+/** Indexes start at 1, as in the paper. Returns 0 for an index before the first entry or after the last. */
 export const termAt = (log: readonly RaftLogEntry[], index: number): number => log[index - 1]?.term ?? 0;

@@ -10,20 +10,20 @@ import {
   type RequestResponseBrokenRule,
 } from './protocol.ts';
 
-/** The total that the server has charged, according to its disk. */
+/** Returns the total amount that the server has charged, according to its disk. */
 export const totalChargedByServer = ({ nodes }: World<RequestResponse>): number => {
-  const shop = nodes[serverNode];
-  return shop ? totalCharged(shop.durable) : 0;
+  const server = nodes[serverNode];
+  return server ? totalCharged(server.durable) : 0;
 };
 
-/** Operations that were charged more than once. */
+/** Returns the operations that were charged more than once, with one item for each extra charge. */
 export const findDoubleCharges = ({ nodes }: World<RequestResponse>): readonly OperationId[] => {
   const operations = nodes[serverNode]?.durable.charges.map(({ operation }) => operation) ?? [];
   return operations.filter((operation, index) => operations.indexOf(operation) < index);
 };
 
 /**
- * Whether a client has given up, and so cannot know whether it was charged. Searches need `comparesHistory` for this.
+ * Whether a client has given up, and so can't know if it was charged. A search that uses this needs `comparesHistory`.
  */
 export const hasGivenUp = ({ history }: World<RequestResponse>): boolean =>
   history.some((event) => event.kind === 'returned' && event.response === 'unknown');
@@ -31,24 +31,25 @@ export const hasGivenUp = ({ history }: World<RequestResponse>): boolean =>
 const chargedAtMostOnce: Invariant<World<RequestResponse>> = {
   name: 'Charged at most once',
   violation: (world) => {
-    const [twice] = findDoubleCharges(world);
-    const charge = world.nodes[serverNode]?.durable.charges.find(({ operation }) => operation === twice);
+    const [repeatedOperation] = findDoubleCharges(world);
+    const charge = world.nodes[serverNode]?.durable.charges.find(({ operation }) => operation === repeatedOperation);
     return charge === undefined ? null : `a payment of ${charge.amount} was charged more than once`;
   },
 };
 
-const saidSoOnlyIfCharged: Invariant<World<RequestResponse>> = {
+const confirmedOnlyIfCharged: Invariant<World<RequestResponse>> = {
   name: 'Who is told "charged" was charged',
   violation: ({ nodes, history }) => {
-    const told = history.find((event) => event.kind === 'returned' && event.response === 'charged');
-    const isTrue =
-      told === undefined || nodes[serverNode]?.durable.charges.some(({ operation }) => operation === told.operation);
-    return isTrue ? null : 'a customer was told “charged”, and nothing was charged';
+    const confirmation = history.find((event) => event.kind === 'returned' && event.response === 'charged');
+    const isValid =
+      confirmation === undefined ||
+      nodes[serverNode]?.durable.charges.some(({ operation }) => operation === confirmation.operation);
+    return isValid ? null : 'a customer was told “charged”, and nothing was charged';
   },
 };
 
-/** `RequestResponseOptions` says what each of them means. */
-const options = {
+/** See `RequestResponseOptions` for what each option means. */
+const defaultOptions = {
   retries: 2,
   answersLater: true,
   keyDays: 0,
@@ -57,7 +58,7 @@ const options = {
   hasKeyOfOrder: false,
 };
 
-const answerWords = { charged: 'charged', unknown: 'cannot know' } as const;
+const responseLabels = { charged: 'charged', unknown: 'cannot know' } as const;
 
 export const requestResponseEntry: CatalogEntry<RequestResponse> = {
   id: 'request-response',
@@ -67,30 +68,29 @@ export const requestResponseEntry: CatalogEntry<RequestResponse> = {
     noIdempotencyKey: 'A retry carries nothing by which the server could know it.',
     keyNotSavedWithWork: 'The key is saved in a second step, after the charge: a crash between loses it.',
   },
-  options,
+  options: defaultOptions,
   optionFields: {
     retries: { label: 'Retries of the customer' },
     answersLater: { label: 'The shop charges and answers in two steps' },
   },
   observations: {
-    /** How often the shop has charged somebody. */
+    /** The number of charges that the shop has made. */
     charges: ({ nodes }) => nodes[serverNode]?.durable.charges.length ?? 0,
-    /** How much it has charged in total. */
     amountCharged: totalChargedByServer,
     operationsChargedTwice: (world) => findDoubleCharges(world).length,
-    /** How many attempts the customer has made for the current payment, or 0 if there is none. */
+    /** The number of attempts that the customer has made at the current payment, or 0 if no payment is in progress. */
     tries: ({ nodes }) => Math.max(...nodes.map(({ volatile }) => volatile?.calling?.attempt ?? 0)),
-    /** The last thing the customer was told: "nothing", "charged", or "cannot know" if it has given up. */
+    /** The outcome of the customer's last payment: "charged", "cannot know" if it gave up, or "nothing" so far. */
     customerKnows: ({ history }) => {
-      const told = history.flatMap((event) => (event.kind === 'returned' ? [answerWords[event.response]] : []));
-      return told.at(-1) ?? 'nothing';
+      const outcomes = history.flatMap((event) => (event.kind === 'returned' ? [responseLabels[event.response]] : []));
+      return outcomes.at(-1) ?? 'nothing';
     },
   },
   example: (broken, _size, overrides) => {
-    const chosen = { ...options, ...overrides };
-    const { retries } = chosen;
+    const options = { ...defaultOptions, ...overrides };
+    const { retries } = options;
     const config: RunConfig<RequestResponse> = {
-      protocol: requestResponse({ ...chosen, broken: broken as RequestResponseBrokenRule | undefined }),
+      protocol: requestResponse({ ...options, broken: broken as RequestResponseBrokenRule | undefined }),
       size: 2,
       budget: { ...noFaults, crashes: 1, drops: 1 },
       requests: [[], [20]],
@@ -101,7 +101,7 @@ export const requestResponseEntry: CatalogEntry<RequestResponse> = {
       config,
       timed: { link: { latency: [2, 10], loss: 0.3, duplication: 0.1 } },
       bounds: [`each payment tried at most ${retries === 2 ? 'three' : retries + 1} times`],
-      invariants: [chargedAtMostOnce, saidSoOnlyIfCharged],
+      invariants: [chargedAtMostOnce, confirmedOnlyIfCharged],
       hasSettled: ({ waiting }) => waiting.every((operation) => operation === null),
     };
   },

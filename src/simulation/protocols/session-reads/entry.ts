@@ -16,8 +16,10 @@ import {
   type SessionReadsRequest,
 } from './protocol.ts';
 
-/** What each user did, and which posts the answering replica had. */
-function sessionsOf(world: World<SessionReads>): readonly SessionEvent[] {
+/**
+ * Converts the history for the session checker. Each completed request lists the posts that the responding replica had.
+ */
+function toSessionEvents(world: World<SessionReads>): readonly SessionEvent[] {
   const events = toRecordedEvents<SessionReads, SessionReadsRequest & { readonly sees?: readonly string[] }>(
     world,
     (request) => request,
@@ -30,25 +32,25 @@ function sessionsOf(world: World<SessionReads>): readonly SessionEvent[] {
   });
 }
 
-const violationOf = (world: World<SessionReads>, guarantee: SessionGuarantee) =>
-  findSessionViolations(sessionsOf(world)).find((violation) => violation.guarantee === guarantee);
+const findViolation = (world: World<SessionReads>, guarantee: SessionGuarantee) =>
+  findSessionViolations(toSessionEvents(world)).find((violation) => violation.guarantee === guarantee);
 
-/** One of the session guarantees (Terry et al. 1994, §3). */
-const guaranteeInvariant = (name: string, guarantee: SessionGuarantee): Invariant<World<SessionReads>> => ({
+/** Creates an invariant for one of the session guarantees (Terry et al. 1994, §3). */
+const createGuaranteeInvariant = (name: string, guarantee: SessionGuarantee): Invariant<World<SessionReads>> => ({
   name,
   violation: (world) => {
-    const violation = violationOf(world, guarantee);
+    const violation = findViolation(world, guarantee);
     return violation
       ? `a read does not show ${violation.missing}, which its user had ${guarantee === 'monotonicReads' ? 'read' : 'posted'} before`
       : null;
   },
 });
-const readYourWrites = guaranteeInvariant('Read your writes', 'readYourWrites');
-const monotonicReads = guaranteeInvariant('Monotonic reads', 'monotonicReads');
+const readYourWrites = createGuaranteeInvariant('Read your writes', 'readYourWrites');
+const monotonicReads = createGuaranteeInvariant('Monotonic reads', 'monotonicReads');
 
 /**
- * The world without questions and answers of operations that are over, and without logs that a follower already has,
- * because logs only grow.
+ * Removes the reads and responses of operations that have finished. It also removes logs that the follower already has,
+ * which is safe because logs only grow.
  */
 function withoutIdlePackets(world: World<SessionReads>): World<SessionReads> {
   return filterPackets(world, ({ from, to, message }) => {
@@ -70,22 +72,26 @@ export const sessionReadsEntry: CatalogEntry<SessionReads> = {
   source: 'Terry et al. 1994, Session Guarantees for Weakly Consistent Replicated Data, §3–4',
   brokenRules,
   notes: (world) => {
-    const own = violationOf(world, 'readYourWrites');
-    const seen = violationOf(world, 'monotonicReads');
+    const readYourWritesViolation = findViolation(world, 'readYourWrites');
+    const monotonicReadsViolation = findViolation(world, 'monotonicReads');
     return [
-      ...(own ? [`${own.missing} was posted, and then its author did not see it`] : []),
-      ...(seen ? [`${seen.missing} was seen, and then gone from the next read`] : []),
+      ...(readYourWritesViolation
+        ? [`${readYourWritesViolation.missing} was posted, and then its author did not see it`]
+        : []),
+      ...(monotonicReadsViolation
+        ? [`${monotonicReadsViolation.missing} was seen, and then gone from the next read`]
+        : []),
     ];
   },
   observations: {
     /** Whether a read missed the user's own post. */
     ownPostMissed: (world) => readYourWrites.violation(world) !== null,
-    /** Whether a read returned less than an earlier read of the same user. */
+    /** Whether a read returned fewer posts than an earlier read by the same user. */
     timeRanBackwards: (world) => monotonicReads.violation(world) !== null,
-    /** Followers whose log is shorter than the leader’s. */
+    /** The number of followers whose log is shorter than the leader's. */
     followersBehind: ({ nodes }) => {
-      const posts = nodes[leaderNode]?.durable.posts.length ?? 0;
-      return nodes.slice(1, 3).filter(({ durable }) => durable.posts.length < posts).length;
+      const leaderPostCount = nodes[leaderNode]?.durable.posts.length ?? 0;
+      return nodes.slice(1, 3).filter(({ durable }) => durable.posts.length < leaderPostCount).length;
     },
     postsMade: ({ nodes }) => nodes[leaderNode]?.durable.posts.length ?? 0,
     readsAnswered: ({ history }) =>
@@ -94,6 +100,7 @@ export const sessionReadsEntry: CatalogEntry<SessionReads> = {
   example: (broken) => ({
     config: {
       protocol: sessionReads({ followers: 2, broken: broken as SessionReadsBrokenRule | undefined }),
+      // The leader, two followers and two users.
       size: 5,
       budget: { ...noFaults, fires: 1 },
       requests: [[], [], [], [{ kind: 'post', value: 'x' }, { kind: 'read' }], [{ kind: 'read' }, { kind: 'read' }]],

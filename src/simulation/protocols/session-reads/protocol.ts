@@ -1,7 +1,7 @@
 /**
- * A leader that accepts posts and occasionally sends its log to the followers, and users who read from whichever
- * follower answers first. Each user has a token that says how much they have seen, and a follower that has less does
- * not answer. The model leaves out reads from the leader, and a leader that fails.
+ * A leader accepts posts and periodically sends its log to the followers, and users read from whichever follower
+ * responds first. Each user has a session token that counts the posts they've seen, and a follower with fewer posts
+ * doesn't respond. The model doesn't include reads from the leader, or leader failure.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { describeLogMessage } from '#simulation/protocols/kit/families/log-message-text.ts';
@@ -10,32 +10,35 @@ import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface SessionReadsOptions {
+  /** The number of followers. */
   readonly followers: number;
   readonly broken?: SessionReadsBrokenRule | undefined;
 }
 export type SessionReadsBrokenRule = 'tokenIgnoresOwnPosts' | 'tokenIgnoresReads';
 
 export type SessionReadsRequest = { readonly kind: 'post'; readonly value: string } | { readonly kind: 'read' };
-/** `posts` are all posts that the answering replica had. */
+/** `posts` is the responding replica's whole log. */
 export interface SessionReadsResponse {
   readonly kind: 'posted' | 'read';
   readonly posts: readonly string[];
 }
 type SessionReadsMessage =
   | { readonly kind: 'post'; readonly operation: OperationId; readonly value: string }
-  /** `token` is how many posts the answering replica must have. */
+  /** `token` is the minimum number of posts that a replica needs in order to respond. */
   | { readonly kind: 'read'; readonly operation: OperationId; readonly token: number }
   | { readonly kind: 'log'; readonly posts: readonly string[] }
   | { readonly kind: 'answer'; readonly operation: OperationId; readonly response: SessionReadsResponse };
 type SessionReadsTimer = 'replicate' | 'retry';
 
-/** The state of a replica: its log. */
+/** A replica's state, which is just its log of posts. */
 export interface SessionReadsDurable {
   readonly posts: readonly string[];
 }
-/** The state of a user. */
+/** A user's state. */
 export interface SessionReadsVolatile {
+  /** The request that the user is waiting for a response to. */
   readonly open: { readonly operation: OperationId; readonly request: SessionReadsRequest } | null;
+  /** The session token: how many posts the user has seen. */
   readonly token: number;
 }
 export type SessionReads = Protocol<
@@ -50,27 +53,27 @@ type Reaction = ReturnType<SessionReads['step']>;
 
 export const leaderNode: NodeId = 0;
 
-const idle: SessionReadsVolatile = { open: null, token: 0 };
+const initialVolatile: SessionReadsVolatile = { open: null, token: 0 };
 const replicateTimer = setTimer('replicate', 10, 15);
 
 /**
- * Node 0 is the leader, followed by the followers and then the users. Tokens are described in Terry et al. 1994, §4;
- * MongoDB and others use timestamps for them.
+ * Node 0 is the leader, then come the followers, and then the users. Session tokens are described in Terry et al. 1994,
+ * §4. MongoDB and other databases implement them with timestamps.
  */
 export function sessionReads({ followers, broken }: SessionReadsOptions): SessionReads {
   const isReplica = (self: NodeId): boolean => self <= followers;
-  const toFollowers = (message: SessionReadsMessage) =>
+  const sendToFollowers = (message: SessionReadsMessage) =>
     Array.from({ length: followers }, (_, index) => send(index + 1, message));
 
-  /** Sends the user's open request, and repeats it if no answer comes. */
-  const ask = (durable: SessionReadsDurable, user: SessionReadsVolatile): Reaction => {
-    if (user.open === null) return { durable, volatile: user, effects: [] };
-    const { operation, request } = user.open;
-    const question =
+  /** Sends the user's pending request, and sets a timer to retry it if there's no response. */
+  const ask = (durable: SessionReadsDurable, volatile: SessionReadsVolatile): Reaction => {
+    if (volatile.open === null) return { durable, volatile, effects: [] };
+    const { operation, request } = volatile.open;
+    const requestEffects =
       request.kind === 'post'
         ? [send(leaderNode, { ...request, operation })]
-        : toFollowers({ kind: 'read', operation, token: user.token });
-    return { durable, volatile: user, effects: [...question, setTimer('retry', 30, 40)] };
+        : sendToFollowers({ kind: 'read', operation, token: volatile.token });
+    return { durable, volatile, effects: [...requestEffects, setTimer('retry', 30, 40)] };
   };
 
   const receiveAtReplica = (
@@ -83,15 +86,19 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
     switch (message.kind) {
       case 'post': {
         const { operation, value } = message;
-        const held = posts.includes(value) ? posts : [...posts, value];
-        const response: SessionReadsResponse = { kind: 'posted', posts: held };
-        return { durable: { posts: held }, volatile, effects: [send(from, { kind: 'answer', operation, response })] };
+        const nextPosts = posts.includes(value) ? posts : [...posts, value];
+        const response: SessionReadsResponse = { kind: 'posted', posts: nextPosts };
+        return {
+          durable: { posts: nextPosts },
+          volatile,
+          effects: [send(from, { kind: 'answer', operation, response })],
+        };
       }
       case 'log':
         return message.posts.length > posts.length ? { ...unchanged, durable: { posts: message.posts } } : unchanged;
       case 'read': {
-        // A replica that is behind what the user has already seen does not answer. Another replica may answer, or the
-        // user asks again.
+        // A replica doesn't respond if it's behind what the user has already seen. Either another replica responds, or
+        // the user retries.
         if (posts.length < message.token) return unchanged;
         const { operation } = message;
         const response: SessionReadsResponse = { kind: 'read', posts };
@@ -113,25 +120,25 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
     const { operation, response } = message;
     return {
       durable,
-      volatile: { open: null, token: tokenAfter(response, volatile.token) },
+      volatile: { open: null, token: getNextToken(response, volatile.token) },
       effects: [clearTimer('retry'), respond(operation, response)],
     };
   };
-  const tokenAfter = ({ kind, posts }: SessionReadsResponse, token: number): number =>
+  const getNextToken = ({ kind, posts }: SessionReadsResponse, token: number): number =>
     broken === (kind === 'posted' ? 'tokenIgnoresOwnPosts' : 'tokenIgnoresReads')
       ? token
       : Math.max(token, posts.length);
 
   const replicate = (durable: SessionReadsDurable, volatile: SessionReadsVolatile): Reaction => {
     const { posts } = durable;
-    const logs = posts.length > 0 ? toFollowers({ kind: 'log', posts }) : [];
-    return { durable, volatile, effects: [...logs, replicateTimer] };
+    const logEffects = posts.length > 0 ? sendToFollowers({ kind: 'log', posts }) : [];
+    return { durable, volatile, effects: [...logEffects, replicateTimer] };
   };
 
   return {
     name: 'Reads from followers',
     newDisk: () => ({ posts: [] }),
-    boot: (_, { self }) => ({ volatile: idle, effects: self === leaderNode ? [replicateTimer] : [] }),
+    boot: (_, { self }) => ({ volatile: initialVolatile, effects: self === leaderNode ? [replicateTimer] : [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') {
         return ask(durable, { ...volatile, open: { operation: event.operation, request: event.request } });
@@ -151,22 +158,23 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
           case 'read':
             return message.token > 0 ? `Read(at least ${message.token})` : 'Read';
           case 'log':
-            return `Log(${postsText(message.posts)})`;
+            return `Log(${formatPosts(message.posts)})`;
           case 'answer':
-            return message.response.kind === 'posted' ? 'Posted' : `Posts(${postsText(message.response.posts)})`;
+            return message.response.kind === 'posted' ? 'Posted' : `Posts(${formatPosts(message.response.posts)})`;
         }
       },
       describeMessage: (message) => {
         if (message.kind === 'log') return describeLogMessage(message.posts);
         if (message.kind === 'post') return { brief: `post ${message.value}`, noun: `post ${message.value}` };
-        // A user’s earlier requests may still be under way, so the nouns say which one a message belongs to.
-        const request = `(request ${message.operation + 1})`;
-        if (message.kind === 'read') return { brief: 'posts?', noun: `read with token ${message.token} ${request}` };
+        // Messages from a user's earlier requests may still be in flight, so the nouns include the request number.
+        const requestSuffix = `(request ${message.operation + 1})`;
+        if (message.kind === 'read')
+          return { brief: 'posts?', noun: `read with token ${message.token} ${requestSuffix}` };
         const { kind, posts } = message.response;
-        if (kind === 'posted') return { brief: kind, noun: `answer “posted” ${request}` };
+        if (kind === 'posted') return { brief: kind, noun: `answer “posted” ${requestSuffix}` };
         return {
-          brief: `has ${posts.length > 1 ? `${posts.length} posts` : postsText(posts)}`,
-          noun: `answer “${postsText(posts)}” ${request}`,
+          brief: `has ${posts.length > 1 ? `${posts.length} posts` : formatPosts(posts)}`,
+          noun: `answer “${formatPosts(posts)}” ${requestSuffix}`,
         };
       },
       messageKind: createMessageKindLookup({ read: 'question', answer: 'answer' }),
@@ -174,17 +182,17 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
       timer: (timer) => `${timer} timer`,
       firings: ['log to send', 'logs to send'],
       timerSentence: (timer, node) => `${node} ${timer === 'replicate' ? 'sends its log' : 'tries again'}`,
-      request: requestText,
+      request: formatRequest,
       requestSentence: (request, node) =>
         `${node} ${request.kind === 'post' ? `posts ${request.value}` : 'reads the posts'}`,
-      response: ({ kind, posts }) => (kind === 'posted' ? kind : `reads ${postsText(posts)}`),
-      result: ({ kind, posts }) => (kind === 'posted' ? kind : postsText(posts)),
+      response: ({ kind, posts }) => (kind === 'posted' ? kind : `reads ${formatPosts(posts)}`),
+      result: ({ kind, posts }) => (kind === 'posted' ? kind : formatPosts(posts)),
       role: ({ posts }, { open }) => {
         if (open) return 'waits';
-        return posts.length > 0 ? `has ${postsText(posts)}` : null;
+        return posts.length > 0 ? `has ${formatPosts(posts)}` : null;
       },
       summary: (durable, volatile, self) =>
-        isReplica(self) ? replicaSummary(durable, self === leaderNode && volatile !== null) : userSummary(volatile),
+        isReplica(self) ? summariseReplica(durable, self === leaderNode && volatile !== null) : summariseUser(volatile),
       nodeNoun: (self) => (self === leaderNode ? 'the leader' : undefined),
       node: (self) => {
         if (self === leaderNode) return 'Leader';
@@ -195,21 +203,21 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
   };
 }
 
-const postsText = (posts: readonly string[]): string => posts.join(', ') || 'nothing';
-const requestText = (request: SessionReadsRequest): string =>
+const formatPosts = (posts: readonly string[]): string => posts.join(', ') || 'nothing';
+const formatRequest = (request: SessionReadsRequest): string =>
   request.kind === 'post' ? `post ${request.value}` : 'read';
 
-const replicaSummary = ({ posts }: SessionReadsDurable, isInCharge: boolean): NodeSummary => ({
+const summariseReplica = ({ posts }: SessionReadsDurable, isInCharge: boolean): NodeSummary => ({
   isInCharge,
   row: { name: 'posts', cells: posts.map((text) => ({ text })), isOnDisk: true },
 });
 
-const userSummary = (user: SessionReadsVolatile | null): NodeSummary =>
-  user === null
+const summariseUser = (volatile: SessionReadsVolatile | null): NodeSummary =>
+  volatile === null
     ? {}
     : {
         facts: [
-          ...(user.open ? [{ name: 'wants to', value: requestText(user.open.request) }] : []),
-          { name: 'token', value: `${user.token}` },
+          ...(volatile.open ? [{ name: 'wants to', value: formatRequest(volatile.open.request) }] : []),
+          { name: 'token', value: `${volatile.token}` },
         ],
       };

@@ -1,27 +1,34 @@
 /**
- * A text that several people edit at the same time, as a replicated growable array (RGA). Each word has an id and
- * remembers which word it was written after, so it keeps its position whatever else changes. The model works with whole
- * words, where editors work with characters, and it keeps deleted words forever.
+ * Collaborative text editing with a replicated growable array (RGA). Each word has an ID and records the word that it
+ * was inserted after, so it keeps its position whatever else changes. The model works with whole words, whereas real
+ * editors work with characters, and it keeps tombstones for deleted words forever.
  */
 import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 export type TextUpdate =
+  /** Inserts `word` in front of the word `before`, or at the end if that word isn't in the text. */
   | { readonly kind: 'write'; readonly word: string; readonly before: string }
   | { readonly kind: 'delete'; readonly word: string };
 
 /**
- * The last digit of `id` is the node that made the change. The digits before it are higher than in any change that the
- * node had seen. `at` is the position at which the author saw the word, and only counts if the copies use plain places.
+ * `id` is a Lamport timestamp: its last decimal digit is the node that made the change, and the other digits are a
+ * counter that's higher than in any change the node had seen.
+ *
+ * `after` is the ID of the preceding word (`null` at the start of the text), and `target` is the ID of the word to
+ * delete. `at` is the word's index as its author saw it, which only matters with the broken rule `plainPlaces`.
  */
 type Change = { readonly id: number; readonly at: number } & (
   | { readonly kind: 'write'; readonly word: string; readonly after: number | null }
   | { readonly kind: 'delete'; readonly target: number }
 );
-type Written = Extract<Change, { kind: 'write' }>;
+type Insertion = Extract<Change, { kind: 'write' }>;
 
-/** All changes that a copy has seen. They are sorted by id, so the order in which they arrived makes no difference. */
+/**
+ * Every change that a replica has seen. They're sorted by ID (unless a rule is broken), so the order in which they
+ * arrived doesn't matter.
+ */
 export type TextState = readonly Change[];
 export type SharedTextBrokenRule = 'plainPlaces' | 'tiesByArrival';
 
@@ -31,26 +38,26 @@ interface Word {
   readonly isDeleted: boolean;
 }
 
-const startingText: TextState = [
+const initialText: TextState = [
   { id: 0, at: 0, kind: 'write', word: 'blue', after: null },
   { id: 1, at: 1, kind: 'write', word: 'shoes', after: 0 },
 ];
 
-/** Roh et al. 2011. */
+/** The RGA from Roh et al. 2011. */
 export function textCrdt(broken?: SharedTextBrokenRule): StateBasedCrdt<TextState, TextUpdate> {
-  const words = broken === 'plainPlaces' ? wordsByIndex : wordsById;
-  const inOrder = (changes: TextState) => (broken ? changes : changes.toSorted((one, other) => one.id - other.id));
-  const visible = (state: TextState) => words(state).filter(({ isDeleted }) => !isDeleted);
+  const buildWords = broken === 'plainPlaces' ? buildWordsByIndex : buildWordsById;
+  const orderChanges = (changes: TextState) => (broken ? changes : changes.toSorted((a, b) => a.id - b.id));
+  const getVisibleWords = (state: TextState) => buildWords(state).filter(({ isDeleted }) => !isDeleted);
   return {
     name: 'Shared text',
-    empty: () => startingText,
+    empty: () => initialText,
     update: (state, update, self) => {
-      const change = changeFor(update, visible(state), nextId(state, self));
-      return change ? inOrder([...state, change]) : state;
+      const change = toChange(update, getVisibleWords(state), getNextId(state, self));
+      return change ? orderChanges([...state, change]) : state;
     },
-    merge: (one, other) => inOrder([...one, ...other.filter(({ id }) => one.every((known) => known.id !== id))]),
+    merge: (a, b) => orderChanges([...a, ...b.filter(({ id }) => a.every((existing) => existing.id !== id))]),
     value: (state) =>
-      visible(state)
+      getVisibleWords(state)
         .map(({ text }) => text)
         .join(' '),
     updateText: (update) =>
@@ -58,57 +65,66 @@ export function textCrdt(broken?: SharedTextBrokenRule): StateBasedCrdt<TextStat
     updateSentence: (update) =>
       update.kind === 'write' ? `Write “${update.word}” before “${update.before}”` : `Delete “${update.word}”`,
     messageText: (state) => {
-      const [change, ...others] = state.slice(startingText.length);
-      if (!change || others.length > 0) return change ? `${others.length + 1} changes` : 'no changes';
-      const what = change.kind === 'write' ? change.word : 'delete';
-      if (broken === 'plainPlaces') return `${what} at ${change.at}`;
-      return `${what} ${change.kind === 'write' ? tagOf(change.id) : wordWithId(state, change.target)}`;
+      const [change, ...otherChanges] = state.slice(initialText.length);
+      if (!change || otherChanges.length > 0) return change ? `${otherChanges.length + 1} changes` : 'no changes';
+      const label = change.kind === 'write' ? change.word : 'delete';
+      if (broken === 'plainPlaces') return `${label} at ${change.at}`;
+      return `${label} ${change.kind === 'write' ? formatChangeId(change.id) : findWordById(state, change.target)}`;
     },
     parts: (state) => ({
       name: 'words',
-      cells: words(state).map(({ id, text, isDeleted }) => ({
+      cells: buildWords(state).map(({ id, text, isDeleted }) => ({
         text,
-        ...(id >= 10 && { tag: tagOf(id) }),
+        // The initial words have IDs below 10, and don't get a tag.
+        ...(id >= 10 && { tag: formatChangeId(id) }),
         ...(isDeleted && { mark: 'removed' }),
       })),
     }),
   };
 }
 
-/** The id 31 is shown as B3. */
-const tagOf = (id: number): string => `${nodeLetter(id % 10)}${Math.floor(id / 10)}`;
+/** Formats an ID as the node's letter and the counter, so 31 becomes "B3". */
+const formatChangeId = (id: number): string => `${nodeLetter(id % 10)}${Math.floor(id / 10)}`;
 
-const wordWithId = (state: TextState, wanted: number): string =>
-  state.flatMap((change) => (change.kind === 'write' && change.id === wanted ? [change.word] : [])).join('');
+const findWordById = (state: TextState, id: number): string =>
+  state.flatMap((change) => (change.kind === 'write' && change.id === id ? [change.word] : [])).join('');
 
-const nextId = (state: TextState, self: NodeId): number =>
+const getNextId = (state: TextState, self: NodeId): number =>
   (Math.floor(Math.max(...state.map(({ id }) => id)) / 10) + 1) * 10 + self;
 
-/** An editor only knows the position of a word on the screen, and has to find out which word is there. */
-function changeFor(update: TextUpdate, visible: readonly Word[], id: number): Change | null {
-  const found = visible.findIndex(({ text }) => text === (update.kind === 'write' ? update.before : update.word));
+/**
+ * Converts an edit to a change, by finding the word's position on screen and then the ID that the change refers to.
+ * Returns `null` if the word to delete isn't visible.
+ */
+function toChange(update: TextUpdate, visibleWords: readonly Word[], id: number): Change | null {
+  const wordIndex = visibleWords.findIndex(
+    ({ text }) => text === (update.kind === 'write' ? update.before : update.word),
+  );
   if (update.kind === 'write') {
-    const at = found < 0 ? visible.length : found;
-    return { id, at, kind: 'write', word: update.word, after: visible[at - 1]?.id ?? null };
+    const at = wordIndex < 0 ? visibleWords.length : wordIndex;
+    return { id, at, kind: 'write', word: update.word, after: visibleWords[at - 1]?.id ?? null };
   }
-  const target = visible[found];
-  return target ? { id, at: found, kind: 'delete', target: target.id } : null;
+  const target = visibleWords[wordIndex];
+  return target ? { id, at: wordIndex, kind: 'delete', target: target.id } : null;
 }
 
-/** Of two words that were written after the same one, the newer comes first, so that it is where its author put it. */
-function wordsById(state: TextState): readonly Word[] {
-  const written = state.filter((change): change is Written => change.kind === 'write');
-  const deleted = new Set(state.flatMap((change) => (change.kind === 'delete' ? [change.target] : [])));
-  const wordsAfter = (previous: number | null): readonly Word[] =>
-    written
-      .filter(({ after }) => after === previous)
+/**
+ * Builds the text from the words' `after` links. If two words were inserted after the same word, the newer one comes
+ * first, so that it stays where its author put it.
+ */
+function buildWordsById(state: TextState): readonly Word[] {
+  const insertions = state.filter((change): change is Insertion => change.kind === 'write');
+  const deletedIds = new Set(state.flatMap((change) => (change.kind === 'delete' ? [change.target] : [])));
+  const listWordsAfter = (previousId: number | null): readonly Word[] =>
+    insertions
+      .filter(({ after }) => after === previousId)
       .toReversed()
-      .flatMap(({ id, word }) => [{ id, text: word, isDeleted: deleted.has(id) }, ...wordsAfter(id)]);
-  return wordsAfter(null);
+      .flatMap(({ id, word }) => [{ id, text: word, isDeleted: deletedIds.has(id) }, ...listWordsAfter(id)]);
+  return listWordsAfter(null);
 }
 
-/** Repeats each change at the position at which its author saw the word, although the text may be another one by now. */
-const wordsByIndex = (state: TextState): readonly Word[] =>
+/** Replays each change at the index that its author saw, even though the text may have changed since. */
+const buildWordsByIndex = (state: TextState): readonly Word[] =>
   state.reduce<readonly Word[]>(
     (words, change) =>
       change.kind === 'write'

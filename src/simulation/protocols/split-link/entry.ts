@@ -13,11 +13,11 @@ import { primaryNode, secondaryNode, splitLink, type PartitionBehavior, type Spl
 export const isPartitioned = (world: Pick<World<SplitLink>, 'cuts'>): boolean =>
   isLinkCut(world, primaryNode, secondaryNode);
 
-/** Limits a search to runs in which all requests and answers happen while the link is cut. */
+/** Restricts a search to runs in which every request and response happens while the link is cut. */
 export const isPartitionedOrUnstarted = (world: World<SplitLink>): boolean =>
   world.history.length === 0 || isPartitioned(world);
 
-/** Whether every request was answered and none was refused. */
+/** Whether every request has had a response, and none was rejected. */
 export const isAvailable = ({ history, waiting }: World<SplitLink>): boolean =>
   waiting.every((operation) => operation === null) &&
   history.every((event) => event.kind === 'invoked' || event.response.kind !== 'refused');
@@ -27,8 +27,8 @@ const linearizability: Invariant<World<SplitLink>> = {
   violation: findLinearizabilityViolation,
 };
 
-/** `alone` says what replica B may do when it cannot reach A. */
-const options: { readonly alone: PartitionBehavior } = { alone: 'refuses' };
+/** `alone` is what replica B may do when it can't reach A. */
+const defaultOptions: { readonly alone: PartitionBehavior } = { alone: 'refuses' };
 
 export const splitLinkEntry: CatalogEntry<SplitLink> = {
   id: 'split-link',
@@ -36,21 +36,24 @@ export const splitLinkEntry: CatalogEntry<SplitLink> = {
   source:
     'Gilbert & Lynch 2002, Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services',
   brokenRules: { answersAlone: 'A replica that hears nothing from the other answers from its own copy.' },
-  options,
+  options: defaultOptions,
   notes: describeRegisterAnomalies,
   observations: {
     ...registerObservations,
-    /** Answered reads that began after the other client's write was acknowledged. */
+    /** The number of completed reads that started after the other client's write was acknowledged. */
     laterReads: (world) => findReadsAfterWrites(world).length,
     refusals: ({ history }) =>
       history.filter((event) => event.kind === 'returned' && event.response.kind === 'refused').length,
-    /** Whether the link between the replicas is cut. */
     split: isPartitioned,
     /** Whether both replicas hold the same value. */
     copiesAgree: ({ nodes }) => nodes[primaryNode]?.durable.value === nodes[secondaryNode]?.durable.value,
   },
   example: (broken, _size, overrides) => {
-    const { alone } = { ...options, ...(broken === 'answersAlone' && { alone: 'answers' as const }), ...overrides };
+    const { alone } = {
+      ...defaultOptions,
+      ...(broken === 'answersAlone' && { alone: 'answers' as const }),
+      ...overrides,
+    };
     const config: RunConfig<SplitLink> = {
       protocol: splitLink({ alone }),
       size: 4,

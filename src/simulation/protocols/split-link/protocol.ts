@@ -1,7 +1,7 @@
 /**
- * Two replicas, each with one client, and the link between them. While the link is cut, a replica either answers from
- * its own copy or refuses to answer. This is the smallest version of the CAP theorem as Gilbert and Lynch prove it. The
- * model leaves out further replicas, quorums, and nodes that fail.
+ * Two replicas, each with one client, connected by a link. While the link is cut, a replica either responds from its
+ * own copy or rejects the request. This is the smallest version of the CAP theorem, as proved by Gilbert and Lynch. The
+ * model doesn't include more replicas, quorums or node failures.
  */
 import {
   describeRegisterRequest,
@@ -14,20 +14,21 @@ import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protocol.ts';
 
 /**
- * What a replica may do if it hears nothing from the other one. With `either`, whoever chooses the moves decides each
- * time.
+ * What a replica may do when it doesn't hear from the other replica. With `either`, it sets a timer for each outcome,
+ * so the player or driver that picks the moves decides each time.
  */
 export type PartitionBehavior = 'answers' | 'refuses' | 'either';
 
 export interface SplitLinkOptions {
+  /** What replica B may do when it can't reach A. */
   readonly alone: PartitionBehavior;
 }
 
 /**
- * A copy of the register. Of two copies, the one with the larger count wins. If the counts are equal, the copy written
- * by the replica with the higher number wins.
+ * A replica's copy of the register. `count` is its version number, and the higher count wins. Ties go to the copy whose
+ * `writer` has the higher node ID.
  */
-interface Copy {
+interface RegisterCopy {
   readonly count: number;
   readonly writer: NodeId;
   readonly value: string | null;
@@ -37,17 +38,19 @@ interface PendingRequest {
   readonly request: RegisterRequest;
 }
 type SplitLinkMessage =
+  /** `ask` goes from a client to its replica, and `forward` from replica B to A. */
   | ({ readonly kind: 'ask' | 'forward' } & PendingRequest)
   | { readonly kind: 'answer'; readonly operation: OperationId; readonly response: RegisterResponse }
-  | { readonly kind: 'copy'; readonly held: Copy };
+  /** Replicates the sender's copy of the register to the other replica. */
+  | { readonly kind: 'copy'; readonly held: RegisterCopy };
 type SplitLinkTimer = 'answerAlone' | 'refuse' | 'copy';
 
 export interface SplitLinkVolatile {
-  /** At replica B: the request that it has forwarded to A. */
+  /** Replica B only: the request that it has forwarded to A and is waiting for a response to. */
   readonly open: PendingRequest | null;
 }
 export type SplitLink = Protocol<
-  Copy,
+  RegisterCopy,
   SplitLinkVolatile,
   SplitLinkMessage,
   SplitLinkTimer,
@@ -68,100 +71,113 @@ const isClient = (node: NodeId): boolean => node > secondaryNode;
  * 2 is A's client, and node 3 is B's.
  */
 export function splitLink({ alone }: SplitLinkOptions): SplitLink {
-  /** Carries out a request on the replica's own copy, and answers it. */
-  const serve = (held: Copy, { operation, request }: PendingRequest, self: NodeId, to: NodeId): Reaction => {
+  /** Executes a request against the replica's own copy, and sends the response. */
+  const serve = (copy: RegisterCopy, { operation, request }: PendingRequest, self: NodeId, to: NodeId): Reaction => {
     if (request.kind === 'read') {
-      const response: RegisterResponse = { kind: 'read', value: held.value };
-      return { durable: held, volatile: { open: null }, effects: [send(to, { kind: 'answer', operation, response })] };
+      const response: RegisterResponse = { kind: 'read', value: copy.value };
+      return { durable: copy, volatile: { open: null }, effects: [send(to, { kind: 'answer', operation, response })] };
     }
-    const written = { count: held.count + 1, writer: self, value: request.value };
-    const answer = send(to, { kind: 'answer', operation, response: { kind: 'written' } });
+    const newCopy = { count: copy.count + 1, writer: self, value: request.value };
+    const sendResponse = send(to, { kind: 'answer', operation, response: { kind: 'written' } });
     return {
-      durable: written,
+      durable: newCopy,
       volatile: { open: null },
-      effects: [answer, ...(alone === 'refuses' ? [] : sendCopy(written, self))],
+      effects: [sendResponse, ...(alone === 'refuses' ? [] : sendCopy(newCopy, self))],
     };
   };
 
   /**
-   * Sends the replica's copy to the other replica, and again after a while, because no answer says that a copy has
-   * arrived.
+   * Sends the replica's copy to the other replica, and sets a timer to resend it, because copies aren't acknowledged.
    */
-  const sendCopy = (held: Copy, self: NodeId) => [send(1 - self, { kind: 'copy', held }), setTimer('copy', 30)];
+  const sendCopy = (copy: RegisterCopy, self: NodeId) => [
+    send(1 - self, { kind: 'copy', held: copy }),
+    setTimer('copy', 30),
+  ];
 
-  const forward = (held: Copy, open: PendingRequest): Reaction => ({
-    durable: held,
-    volatile: { open },
+  const forward = (copy: RegisterCopy, pending: PendingRequest): Reaction => ({
+    durable: copy,
+    volatile: { open: pending },
     effects: [
-      send(primaryNode, { kind: 'forward', ...open }),
+      send(primaryNode, { kind: 'forward', ...pending }),
       ...(alone === 'refuses' ? [] : [setTimer('answerAlone', 40, 60)]),
       ...(alone === 'answers' ? [] : [setTimer('refuse', 40, 60)]),
     ],
   });
-  const stopWaiting = [clearTimer('answerAlone'), clearTimer('refuse')];
+  const clearRequestTimers = [clearTimer('answerAlone'), clearTimer('refuse')];
 
   const receive = (
-    held: Copy,
+    copy: RegisterCopy,
     { open }: SplitLinkVolatile,
     from: NodeId,
     message: SplitLinkMessage,
     self: NodeId,
   ): Reaction => {
     if (message.kind === 'copy') {
-      return { durable: isLater(message.held, held) ? message.held : held, volatile: { open }, effects: [] };
+      return { durable: isNewer(message.held, copy) ? message.held : copy, volatile: { open }, effects: [] };
     }
     if (message.kind === 'answer') {
       const { operation, response } = message;
-      if (isClient(self)) return { durable: held, volatile: { open }, effects: [respond(operation, response)] };
-      if (open?.operation !== operation) return { durable: held, volatile: { open }, effects: [] };
-      return { durable: held, volatile: { open: null }, effects: [send(clientOf(self), message), ...stopWaiting] };
+      if (isClient(self)) return { durable: copy, volatile: { open }, effects: [respond(operation, response)] };
+      if (open?.operation !== operation) return { durable: copy, volatile: { open }, effects: [] };
+      return {
+        durable: copy,
+        volatile: { open: null },
+        effects: [send(clientOf(self), message), ...clearRequestTimers],
+      };
     }
     const { operation, request } = message;
     return self === primaryNode
-      ? serve(held, { operation, request }, self, from)
-      : forward(held, { operation, request });
+      ? serve(copy, { operation, request }, self, from)
+      : forward(copy, { operation, request });
   };
 
-  const onTimer = (held: Copy, { open }: SplitLinkVolatile, timer: SplitLinkTimer, self: NodeId): Reaction => {
-    if (timer === 'copy') return { durable: held, volatile: { open }, effects: sendCopy(held, self) };
-    if (open === null) return { durable: held, volatile: { open }, effects: [] };
+  const onTimer = (copy: RegisterCopy, { open }: SplitLinkVolatile, timer: SplitLinkTimer, self: NodeId): Reaction => {
+    if (timer === 'copy') return { durable: copy, volatile: { open }, effects: sendCopy(copy, self) };
+    if (open === null) return { durable: copy, volatile: { open }, effects: [] };
     if (timer === 'answerAlone') {
-      const served = serve(held, open, self, clientOf(self));
-      return { ...served, effects: [...served.effects, ...stopWaiting] };
+      const reaction = serve(copy, open, self, clientOf(self));
+      return { ...reaction, effects: [...reaction.effects, ...clearRequestTimers] };
     }
-    const refusal = { kind: 'answer', operation: open.operation, response: { kind: 'refused' } } as const;
-    return { durable: held, volatile: { open: null }, effects: [send(clientOf(self), refusal), ...stopWaiting] };
+    const rejection = { kind: 'answer', operation: open.operation, response: { kind: 'refused' } } as const;
+    return {
+      durable: copy,
+      volatile: { open: null },
+      effects: [send(clientOf(self), rejection), ...clearRequestTimers],
+    };
   };
 
   return {
     name: 'Split link',
     newDisk: () => ({ count: 0, writer: 0, value: null }),
     boot: () => ({ volatile: { open: null }, effects: [] }),
-    step: (held, volatile, event, { self }) => {
+    step: (copy, volatile, event, { self }) => {
       if (event.kind === 'request') {
         const { operation, request } = event;
-        return { durable: held, volatile, effects: [send(replicaOf(self), { kind: 'ask', operation, request })] };
+        return { durable: copy, volatile, effects: [send(replicaOf(self), { kind: 'ask', operation, request })] };
       }
-      if (event.kind === 'timer') return onTimer(held, volatile, event.timer, self);
-      return receive(held, volatile, event.from, event.message, self);
+      if (event.kind === 'timer') return onTimer(copy, volatile, event.timer, self);
+      return receive(copy, volatile, event.from, event.message, self);
     },
     labels: {
       message: (message) => {
         if (message.kind === 'copy') return `Copy(${message.held.value ?? 'nothing'})`;
-        if (message.kind === 'answer') return `Answer(${responseText(message.response)})`;
-        return `${message.kind === 'ask' ? 'Ask' : 'Forward'}(${requestText(message.request)})`;
+        if (message.kind === 'answer') return `Answer(${formatResponse(message.response)})`;
+        return `${message.kind === 'ask' ? 'Ask' : 'Forward'}(${formatRequest(message.request)})`;
       },
       describeMessage: (message) => {
         if (message.kind === 'copy') {
           return { brief: `copy of ${message.held.value}`, noun: `copy of ${message.held.value}` };
         }
         if (message.kind === 'answer') {
-          const answer = responseText(message.response);
-          return { brief: message.response.kind === 'read' ? `has ${answer}` : answer, noun: `answer “${answer}”` };
+          const responseText = formatResponse(message.response);
+          return {
+            brief: message.response.kind === 'read' ? `has ${responseText}` : responseText,
+            noun: `answer “${responseText}”`,
+          };
         }
         const { request } = message;
         const noun = request.kind === 'read' ? 'read' : `write of ${request.value}`;
-        return { brief: requestText(request), noun: message.kind === 'ask' ? noun : `forwarded ${noun}` };
+        return { brief: formatRequest(request), noun: message.kind === 'ask' ? noun : `forwarded ${noun}` };
       },
       messageKind: (message) => {
         if (message.kind === 'answer') return message.response.kind === 'refused' ? 'refusal' : 'answer';
@@ -171,28 +187,29 @@ export function splitLink({ alone }: SplitLinkOptions): SplitLink {
         ({ answerAlone: 'timer to answer alone', refuse: 'timer to refuse', copy: 'copy timer' })[timer],
       timerSentence: (timer, node) =>
         `${node} ${{ answerAlone: 'answers from its own copy', refuse: 'refuses to answer', copy: 'sends its copy again' }[timer]}`,
-      request: requestText,
+      request: formatRequest,
       requestSentence: describeRegisterRequest,
-      response: responseText,
+      response: formatResponse,
       role: (_, { open }) => (open ? 'asks A' : null),
       change: (before, after) => (before.durable.value === after.durable.value ? null : `holds ${after.durable.value}`),
-      summary: (held, volatile, self) =>
-        isClient(self) ? {} : replicaSummary(held, volatile?.open, self === primaryNode && volatile !== null),
+      summary: (copy, volatile, self) =>
+        isClient(self) ? {} : summariseReplica(copy, volatile?.open, self === primaryNode && volatile !== null),
       nodeNoun: (self) => (isClient(self) ? `${nodeLetter(replicaOf(self))}’s client` : undefined),
       node: (self) => (isClient(self) ? `Client of ${nodeLetter(replicaOf(self))}` : nodeLetter(self)),
     },
   };
 }
 
-const requestText = (request: RegisterRequest): string => (request.kind === 'read' ? 'read' : `write ${request.value}`);
-const responseText = (response: RegisterResponse): string =>
+const formatRequest = (request: RegisterRequest): string =>
+  request.kind === 'read' ? 'read' : `write ${request.value}`;
+const formatResponse = (response: RegisterResponse): string =>
   response.kind === 'read' ? (response.value ?? 'nothing') : response.kind;
-const isLater = (one: Copy, other: Copy): boolean =>
-  one.count > other.count || (one.count === other.count && one.writer > other.writer);
+const isNewer = (a: RegisterCopy, b: RegisterCopy): boolean =>
+  a.count > b.count || (a.count === b.count && a.writer > b.writer);
 
-const replicaSummary = (
-  { count, writer, value }: Copy,
-  open: PendingRequest | null | undefined,
+const summariseReplica = (
+  { count, writer, value }: RegisterCopy,
+  pending: PendingRequest | null | undefined,
   isInCharge: boolean,
 ): NodeSummary => ({
   isInCharge,
@@ -201,6 +218,6 @@ const replicaSummary = (
     ...(count > 0
       ? [{ name: 'version', column: 'detail' as const, value: `${count} by ${nodeLetter(writer)}`, isOnDisk: true }]
       : []),
-    ...(open ? [{ name: 'asks A to', value: requestText(open.request) }] : []),
+    ...(pending ? [{ name: 'asks A to', value: formatRequest(pending.request) }] : []),
   ],
 });

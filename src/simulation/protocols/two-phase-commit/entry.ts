@@ -1,4 +1,4 @@
-/** The catalog entry of two-phase commit, with its invariants and observations. */
+/** The catalog entry for two-phase commit, with its invariants and observations. */
 import { formatList } from '#base/format-list.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
@@ -13,17 +13,17 @@ import {
 } from './protocol.ts';
 
 /**
- * Participants that have voted yes, and cannot learn the outcome from any node that is up or from any message in
- * flight.
+ * Returns the running participants that have voted yes, and can't learn the outcome from any running node or from any
+ * message in flight.
  */
 export function findBlockedParticipants({ nodes, network }: World<TwoPhaseCommit>): readonly NodeId[] {
   const isInDoubt = (node: NodeId): boolean =>
     nodes[node]?.durable.isPrepared === true && nodes[node].durable.outcome === null;
-  const canFree = nodes.some(
+  const canAnyNodeUnblock = nodes.some(
     ({ status, durable }, node) =>
       status === 'up' && !isInDoubt(node) && (node !== coordinatorNode || durable.operation !== null),
   );
-  if (canFree || network.some(({ message }) => message.kind === 'Decision')) return [];
+  if (canAnyNodeUnblock || network.some(({ message }) => message.kind === 'Decision')) return [];
   return nodes.map((_, node) => node).filter((node) => nodes[node]?.status === 'up' && isInDoubt(node));
 }
 
@@ -31,9 +31,11 @@ const agreement: Invariant<World<TwoPhaseCommit>> = {
   name: 'All who decide, decide the same',
   violation: ({ nodes }) => {
     const outcomes = nodes.map(({ durable }) => durable.outcome);
-    const committed = outcomes.indexOf('commit');
-    const aborted = outcomes.indexOf('abort');
-    return committed >= 0 && aborted >= 0 ? `node ${committed} has committed, node ${aborted} has aborted` : null;
+    const committedNode = outcomes.indexOf('commit');
+    const abortedNode = outcomes.indexOf('abort');
+    return committedNode >= 0 && abortedNode >= 0
+      ? `node ${committedNode} has committed, node ${abortedNode} has aborted`
+      : null;
   },
 };
 
@@ -41,21 +43,21 @@ const validity: Invariant<World<TwoPhaseCommit>> = {
   name: 'Commit only if all have voted yes',
   violation: ({ nodes }) => {
     const hasCommitted = nodes.some(({ durable }) => durable.outcome === 'commit');
-    const unprepared = nodes.findIndex(({ durable }, node) => node !== coordinatorNode && !durable.isPrepared);
-    return hasCommitted && unprepared >= 0 ? `node ${unprepared} has not voted yes` : null;
+    const unpreparedNode = nodes.findIndex(({ durable }, node) => node !== coordinatorNode && !durable.isPrepared);
+    return hasCommitted && unpreparedNode >= 0 ? `node ${unpreparedNode} has not voted yes` : null;
   },
 };
 
-/** A coordinator whose client makes one request, and its participants. */
+/** Builds a config with a coordinator and its participants. The coordinator's client makes a single request. */
 export const twoPhaseCommitConfig = (
-  participants: number,
+  participantCount: number,
   options: TwoPhaseCommitOptions,
   budget: Partial<FaultBudget>,
 ): RunConfig<TwoPhaseCommit> => ({
   protocol: twoPhaseCommit(options),
-  size: participants + 1,
+  size: participantCount + 1,
   budget: { ...noFaults, ...budget },
-  requests: Array.from({ length: participants + 1 }, (_, node) => (node === coordinatorNode ? ['commit'] : [])),
+  requests: Array.from({ length: participantCount + 1 }, (_, node) => (node === coordinatorNode ? ['commit'] : [])),
   comparesHistory: false,
 });
 
@@ -65,11 +67,11 @@ export const twoPhaseCommitEntry: CatalogEntry<TwoPhaseCommit> = {
   source: 'Gray & Lamport 2006, Consensus on Transaction Commit, §3',
   brokenRules: { participantAbortsAlone: 'A participant that has voted yes gives up waiting, and aborts by itself.' },
   notes: (world, names) => {
-    const stuck = findBlockedParticipants(world).map((node) => names[node] ?? '');
-    return stuck.length > 0 ? [`nobody still running can free ${formatList(stuck)}`] : [];
+    const blockedNames = findBlockedParticipants(world).map((node) => names[node] ?? '');
+    return blockedNames.length > 0 ? [`nobody still running can free ${formatList(blockedNames)}`] : [];
   },
   observations: {
-    /** Participants that have voted yes, and that no node that is up can free. */
+    /** The number of participants that have voted yes, and that no running node can unblock. */
     stuckParticipants: (world) => findBlockedParticipants(world).length,
     committed: ({ nodes }) => nodes.filter(({ durable }) => durable.outcome === 'commit').length,
     aborted: ({ nodes }) => nodes.filter(({ durable }) => durable.outcome === 'abort').length,

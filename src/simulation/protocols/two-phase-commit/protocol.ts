@@ -1,7 +1,7 @@
 /**
- * Two-phase commit, message by message (Gray 1978; as in Gray & Lamport 2006, §3). Node 0 is the coordinator, and the
- * others are participants. The model leaves out acknowledgements, which would let the coordinator forget a transaction,
- * and the actual work that is committed.
+ * A message-level model of two-phase commit (Gray 1978; as in Gray & Lamport 2006, §3). Node 0 is the coordinator, and
+ * the other nodes are participants. The model doesn't include the transaction's actual work, or acknowledgements, which
+ * would let the coordinator forget a transaction.
  */
 import { otherNodes, addNodeSorted } from '#simulation/protocols/kit/families/node-lists.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -10,7 +10,7 @@ import type { NodeId, OperationId, Protocol } from '#simulation/simulator/protoc
 
 type Outcome = 'commit' | 'abort';
 export interface TwoPhaseCommitOptions {
-  /** Participants that vote no. */
+  /** The participants that will vote no. */
   readonly unwilling?: readonly NodeId[];
   readonly broken?: TwoPhaseCommitBrokenRule | undefined;
 }
@@ -21,31 +21,31 @@ export type TwoPhaseCommitMessage =
   | { readonly kind: 'Vote'; readonly yes: boolean }
   | { readonly kind: 'Decision'; readonly outcome: Outcome }
   /**
-   * Sent by a participant in doubt to all other nodes (cooperative termination: Bernstein, Hadzilacos & Goodman 1987,
-   * §7.4).
+   * An in-doubt participant asks all the other nodes for the outcome (cooperative termination: Bernstein, Hadzilacos &
+   * Goodman 1987, §7.4).
    */
   | { readonly kind: 'Inquire' };
 
 export interface TwoPhaseCommitDurable {
-  /** At the coordinator: the client's request, as soon as it has arrived. */
+  /** Coordinator only: the ID of the client's request, or `null` until it arrives. */
   readonly operation: OperationId | null;
-  /** At a participant: whether it has voted yes. This is saved before the vote is sent. */
+  /** Participant only: whether it has voted yes. This is persisted before the vote is sent. */
   readonly isPrepared: boolean;
   readonly outcome: Outcome | null;
 }
 /**
- * At the coordinator: the participants that have voted yes, sorted. If a crash loses the votes, the timer aborts the
+ * Coordinator only: the participants that have voted yes, sorted. If a crash loses the votes, the vote timer aborts the
  * transaction.
  */
 export interface TwoPhaseCommitVolatile {
   readonly votes: readonly NodeId[];
 }
-type Timer = 'vote' | 'inquiry';
+type TwoPhaseCommitTimer = 'vote' | 'inquiry';
 export type TwoPhaseCommit = Protocol<
   TwoPhaseCommitDurable,
   TwoPhaseCommitVolatile,
   TwoPhaseCommitMessage,
-  Timer,
+  TwoPhaseCommitTimer,
   'commit',
   Outcome
 >;
@@ -56,7 +56,7 @@ export const coordinatorNode: NodeId = 0;
 const voteTimer = setTimer('vote', 60, 80);
 const inquiryTimer = setTimer('inquiry', 80, 120);
 
-function timersAtBoot({ operation, isPrepared, outcome }: Reaction['durable']): Reaction['effects'] {
+function getBootTimers({ operation, isPrepared, outcome }: Reaction['durable']): Reaction['effects'] {
   if (outcome !== null) return [];
   if (operation !== null) return [voteTimer];
   return isPrepared ? [inquiryTimer] : [];
@@ -66,44 +66,44 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
   return {
     name: 'Two-phase commit',
     newDisk: () => ({ operation: null, isPrepared: false, outcome: null }),
-    boot: (durable) => ({ volatile: { votes: [] }, effects: timersAtBoot(durable) }),
+    boot: (durable) => ({ volatile: { votes: [] }, effects: getBootTimers(durable) }),
     step: (durable, volatile, event, { self, size }) => {
       const unchanged: Reaction = { durable, volatile, effects: [] };
-      const toOthers = (message: TwoPhaseCommitMessage) => otherNodes(self, size).map((to) => send(to, message));
+      const broadcast = (message: TwoPhaseCommitMessage) => otherNodes(self, size).map((to) => send(to, message));
 
       /**
-       * Makes a final decision. The coordinator sends it to all participants, but a participant only tells those that
-       * ask.
+       * Records the final outcome. The coordinator broadcasts it to all participants, but a participant only passes it
+       * on when asked.
        */
       const decide = (outcome: Outcome): Reaction => ({
         durable: { ...durable, outcome },
         volatile: { votes: [] },
         effects: [
           ...(self === coordinatorNode
-            ? [clearTimer('vote'), ...toOthers({ kind: 'Decision', outcome })]
+            ? [clearTimer('vote'), ...broadcast({ kind: 'Decision', outcome })]
             : [clearTimer('inquiry')]),
           ...(durable.operation === null ? [] : [respond(durable.operation, outcome)]),
         ],
       });
 
       if (event.kind === 'request') {
-        // There is only one transaction, so a client that asks for it again is told its outcome.
+        // There's only one transaction, so a client that repeats its request gets the existing outcome.
         if (durable.outcome !== null) return { ...unchanged, effects: [respond(event.operation, durable.outcome)] };
-        const begun = { ...durable, operation: event.operation };
-        return { durable: begun, volatile, effects: [...toOthers({ kind: 'Prepare' }), voteTimer] };
+        const nextDurable = { ...durable, operation: event.operation };
+        return { durable: nextDurable, volatile, effects: [...broadcast({ kind: 'Prepare' }), voteTimer] };
       }
       if (event.kind === 'timer') {
         if (event.timer === 'vote' || broken === 'participantAbortsAlone') return decide('abort');
-        return { durable, volatile, effects: [...toOthers({ kind: 'Inquire' }), inquiryTimer] };
+        return { durable, volatile, effects: [...broadcast({ kind: 'Inquire' }), inquiryTimer] };
       }
       const { from, message } = event;
       switch (message.kind) {
         case 'Prepare': {
           if (durable.isPrepared || durable.outcome !== null) return unchanged;
           const yes = !unwilling.includes(self);
-          const vote = send(from, { kind: 'Vote', yes });
-          if (!yes) return { durable: { ...durable, outcome: 'abort' }, volatile, effects: [vote] };
-          return { durable: { ...durable, isPrepared: true }, volatile, effects: [vote, inquiryTimer] };
+          const sendVote = send(from, { kind: 'Vote', yes });
+          if (!yes) return { durable: { ...durable, outcome: 'abort' }, volatile, effects: [sendVote] };
+          return { durable: { ...durable, isPrepared: true }, volatile, effects: [sendVote, inquiryTimer] };
         }
         case 'Vote': {
           if (durable.outcome !== null) return unchanged;
@@ -117,8 +117,8 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
           if (durable.outcome !== null) {
             return { ...unchanged, effects: [send(from, { kind: 'Decision', outcome: durable.outcome })] };
           }
-          // A participant that has not voted yet may abort, and this frees the one that asks. A participant that has
-          // voted yes is in doubt itself.
+          // A participant that hasn't voted yet can abort, which unblocks the sender. A participant that has voted yes
+          // is in doubt itself, so it can't help.
           if (self === coordinatorNode || durable.isPrepared) return unchanged;
           return {
             durable: { ...durable, outcome: 'abort' },
@@ -170,17 +170,20 @@ export function twoPhaseCommit({ unwilling = [], broken }: TwoPhaseCommitOptions
         if (operation !== null) return 'collects votes';
         return isPrepared ? 'prepared' : null;
       },
-      summary: summaryOf,
+      summary: summariseNode,
       nodeNoun: (self) => (self === coordinatorNode ? 'the coordinator' : undefined),
       node: (self) => (self === coordinatorNode ? 'Coordinator' : `P${self}`),
     },
   };
 }
 
-/** What a participant has promised, and the outcome if it knows it, stay on its disk. The coordinator's votes do not. */
-function summaryOf(
+/**
+ * A participant's yes vote and the outcome, once known, are on disk. The coordinator's tally of votes is only in
+ * memory.
+ */
+function summariseNode(
   { operation, isPrepared, outcome }: TwoPhaseCommitDurable,
-  memory: TwoPhaseCommitVolatile | null,
+  volatile: TwoPhaseCommitVolatile | null,
   self: NodeId,
 ): NodeSummary {
   const facts: NodeFact[] = [];
@@ -188,7 +191,7 @@ function summaryOf(
   if (outcome !== null) facts.push({ name: 'outcome', column: 'state', value: outcome, isOnDisk: true });
   else if (operation !== null) {
     facts.push({ name: 'outcome', column: 'state', value: 'undecided', isOnDisk: true });
-    if (memory) facts.push({ name: 'yes votes', value: `${memory.votes.length}` });
+    if (volatile) facts.push({ name: 'yes votes', value: `${volatile.votes.length}` });
   }
-  return { isInCharge: memory !== null && self === coordinatorNode, facts };
+  return { isInCharge: volatile !== null && self === coordinatorNode, facts };
 }

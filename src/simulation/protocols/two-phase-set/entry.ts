@@ -5,24 +5,33 @@ import type { World } from '#simulation/simulator/world.ts';
 import { twoPhaseSet, type SetUpdate, type TwoPhaseSetBrokenRule, type TwoPhaseSetState } from './protocol.ts';
 
 /**
- * Counts the elements that a replica does not show, although its own client added them last and no other client ever
- * removed them. Searches need `comparesHistory` for this.
+ * Returns a function that counts lost elements. An element is lost if a replica doesn't show it, even though its own
+ * client's last update to it was an add and no other client ever removed it. A search that uses this needs
+ * `comparesHistory`.
  */
 export function createLostElementCounter<State>({ value }: StateBasedCrdt<State, SetUpdate>) {
   return ({ nodes, history }: World<CrdtProtocol<State, SetUpdate>>): number => {
-    const asked = history.flatMap((event) =>
+    const updates = history.flatMap((event) =>
       event.kind === 'invoked' ? [{ node: event.node, ...event.request }] : [],
     );
-    const lost = asked.filter(({ node, kind, element }, index) => {
-      const isLast = asked.slice(index + 1).every((later) => later.node !== node || later.element !== element);
-      const isRemovedByNoOther = asked.every(
-        (other) => other.kind === 'add' || other.node === node || other.element !== element,
+    const lostAdds = updates.filter(({ node, kind, element }, index) => {
+      const isLastUpdate = updates
+        .slice(index + 1)
+        .every((laterUpdate) => laterUpdate.node !== node || laterUpdate.element !== element);
+      const hasNoRemoteRemoval = updates.every(
+        (update) => update.kind === 'add' || update.node === node || update.element !== element,
       );
       const state = nodes[node]?.durable.state;
-      const shown = state === undefined ? [] : value(state);
-      return kind === 'add' && isLast && isRemovedByNoOther && Array.isArray(shown) && !shown.includes(element);
+      const visibleElements = state === undefined ? [] : value(state);
+      return (
+        kind === 'add' &&
+        isLastUpdate &&
+        hasNoRemoteRemoval &&
+        Array.isArray(visibleElements) &&
+        !visibleElements.includes(element)
+      );
     });
-    return new Set(lost.map(({ element }) => element)).size;
+    return new Set(lostAdds.map(({ element }) => element)).size;
   };
 }
 

@@ -1,12 +1,13 @@
 /**
- * A set in which each element can be removed only once. A removed element leaves a tombstone, so it can never come
- * back.
+ * A set in which each element can only be removed once. Removing an element leaves a tombstone, so adding it again has
+ * no effect.
  */
 import type { StateBasedCrdt } from '#simulation/protocols/kit/families/state-based-crdt.ts';
 
 export interface TwoPhaseSetState {
-  /** Both lists are sorted. */
+  /** Every element that has been added, sorted. */
   readonly added: readonly string[];
+  /** The tombstones, sorted. */
   readonly removed: readonly string[];
 }
 export interface SetUpdate {
@@ -15,28 +16,28 @@ export interface SetUpdate {
 }
 export type TwoPhaseSetBrokenRule = 'noTombstones';
 
-export const sortedUnion = (one: readonly string[], other: readonly string[]): readonly string[] =>
-  [...new Set([...one, ...other])].sort();
+export const sortedUnion = (a: readonly string[], b: readonly string[]): readonly string[] =>
+  [...new Set([...a, ...b])].sort();
 
 export const describeSetUpdate = ({ kind, element }: SetUpdate): string =>
   `${kind === 'add' ? 'Add' : 'Remove'} ${element}`;
 
-/** Shapiro et al. 2011, A comprehensive study, specification 12. */
+/** Shapiro et al. 2011, A comprehensive study of CRDTs, specification 12. */
 export function twoPhaseSet(broken?: TwoPhaseSetBrokenRule): StateBasedCrdt<TwoPhaseSetState, SetUpdate> {
   return {
     name: '2P-Set',
     empty: () => ({ added: [], removed: [] }),
     update: ({ added, removed }, { kind, element }) => {
       if (kind === 'add') return { added: sortedUnion(added, [element]), removed };
-      if (broken === 'noTombstones') return { added: added.filter((held) => held !== element), removed };
+      if (broken === 'noTombstones') return { added: added.filter((existing) => existing !== element), removed };
       return { added, removed: added.includes(element) ? sortedUnion(removed, [element]) : removed };
     },
-    merge: (one, other) => ({
-      added: sortedUnion(one.added, other.added),
-      removed: sortedUnion(one.removed, other.removed),
+    merge: (a, b) => ({
+      added: sortedUnion(a.added, b.added),
+      removed: sortedUnion(a.removed, b.removed),
     }),
     value: ({ added, removed }) => added.filter((element) => !removed.includes(element)),
-    remark: ({ removed: [first] }) => first && `${first} gone`,
+    remark: ({ removed: [firstRemoved] }) => firstRemoved && `${firstRemoved} gone`,
     updateText: ({ kind, element }) => `${kind} ${element}`,
     updateSentence: describeSetUpdate,
     parts: ({ added, removed }) => ({

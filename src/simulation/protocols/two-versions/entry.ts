@@ -10,23 +10,30 @@ import {
   type TwoVersionsRequest,
 } from './protocol.ts';
 
-/** Changes that somebody was told are saved, and that are not in the order any more. */
-function lostChanges({ nodes, history }: World<TwoVersions>): readonly TwoVersionsRequest[] {
+/** Returns the changes that were acknowledged as saved, but are no longer in the order document. */
+function findLostChanges({ nodes, history }: World<TwoVersions>): readonly TwoVersionsRequest[] {
   const order = nodes[databaseNode]?.durable.order;
-  const saved = new Set(history.flatMap((event) => (event.kind === 'returned' ? [event.operation] : [])));
+  const acknowledgedOperations = new Set(
+    history.flatMap((event) => (event.kind === 'returned' ? [event.operation] : [])),
+  );
   return history.flatMap((event) =>
-    event.kind === 'invoked' && saved.has(event.operation) && order && !isRequestApplied(order, event.request)
+    event.kind === 'invoked' &&
+    acknowledgedOperations.has(event.operation) &&
+    order &&
+    !isRequestApplied(order, event.request)
       ? [event.request]
       : [],
   );
 }
 
-const nothingIsLost: Invariant<World<TwoVersions>> = {
+const noLostChanges: Invariant<World<TwoVersions>> = {
   name: 'What was saved stays saved',
   violation: (world) => {
-    const [lost] = lostChanges(world);
-    if (lost === undefined) return null;
-    return 'note' in lost ? 'the note was saved, and it is gone' : 'the order was packed, and does not say so any more';
+    const [lostChange] = findLostChanges(world);
+    if (lostChange === undefined) return null;
+    return 'note' in lostChange
+      ? 'the note was saved, and it is gone'
+      : 'the order was packed, and does not say so any more';
   },
 };
 
@@ -41,7 +48,7 @@ export const twoVersionsEntry: CatalogEntry<TwoVersions> = {
   source: 'Protocol Buffers documentation, Unknown Fields',
   brokenRules,
   observations: {
-    changesLost: (world) => lostChanges(world).length,
+    changesLost: (world) => findLostChanges(world).length,
     hasNote: ({ nodes }) => nodes[databaseNode]?.durable.order.note !== undefined,
     isPacked: ({ nodes }) => nodes[databaseNode]?.durable.order.status === 'packed',
   },
@@ -55,7 +62,7 @@ export const twoVersionsEntry: CatalogEntry<TwoVersions> = {
       comparesHistory: true,
     },
     timed: { link: { latency: [2, 10], loss: 0.1, duplication: 0.1 }, thinkTime: [0, 20] },
-    invariants: [nothingIsLost],
+    invariants: [noLostChanges],
     hasSettled: ({ waiting, requestsMade }) =>
       requestsMade[1] === 1 && requestsMade[2] === 1 && waiting.every((operation) => operation === null),
   }),

@@ -1,7 +1,8 @@
 /**
- * Two versions of a service share a database during a rollout. An order is stored as one document, and version 2 has
- * added a note to it, which version 1 does not know. To change an order, a version reads the whole document and writes
- * all of it back, unless somebody else has changed it since. The model leaves out changes of the database's own schema.
+ * Two versions of a service share a database during a rollout. An order is stored as a single document, and version 2
+ * adds a `note` field that version 1 doesn't know about. To change an order, a service reads the whole document and
+ * writes it all back, on condition that it hasn't changed in the meantime. The model doesn't include changes to the
+ * database's own schema.
  */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { NodeFact, NodeSummary } from '#simulation/simulator/node-summary.ts';
@@ -11,13 +12,13 @@ export type TwoVersionsBrokenRule = 'dropsUnknownFields' | 'overwritesNewerOrder
 
 export interface OrderDocument {
   readonly status: 'new' | 'packed';
-  /** Only version 2 knows this field. */
+  /** Only version 2 knows about this field. */
   readonly note?: string;
 }
-/** Either marks the order as packed, or saves a note with it. */
+/** Either marks the order as packed, or adds a note to it. */
 export type TwoVersionsRequest = { readonly status: 'packed' } | { readonly note: string };
 
-/** `revision` counts the changes of the order. A write names the revision that it is based on. */
+/** `revision` increases with every change to the order. A write includes the revision that it's based on. */
 type TwoVersionsMessage =
   | { readonly kind: 'read'; readonly operation: OperationId }
   | {
@@ -28,11 +29,12 @@ type TwoVersionsMessage =
     }
   | { readonly kind: 'written' | 'refused'; readonly operation: OperationId };
 
+/** The database's state. The services don't use their disks. */
 export interface TwoVersionsDurable {
   readonly revision: number;
   readonly order: OrderDocument;
 }
-/** What a version is doing. */
+/** A service's state. `task` is the request that it's working on. */
 export interface TwoVersionsVolatile {
   readonly task: { readonly operation: OperationId; readonly request: TwoVersionsRequest } | null;
 }
@@ -47,7 +49,7 @@ export type TwoVersions = Protocol<
 type Reaction = ReturnType<TwoVersions['step']>;
 
 export const databaseNode: NodeId = 0;
-const version1: NodeId = 1;
+const version1Node: NodeId = 1;
 
 /** Whether the order has been changed as requested. */
 export const isRequestApplied = (order: OrderDocument, request: TwoVersionsRequest): boolean =>
@@ -55,11 +57,12 @@ export const isRequestApplied = (order: OrderDocument, request: TwoVersionsReque
 
 /** Node 0 is the database, node 1 runs version 1, and node 2 runs version 2. */
 export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
-  /** What a version makes of a document. Version 1 has no place for the note unless it keeps fields that it does not know. */
-  const parse = (order: OrderDocument, self: NodeId): OrderDocument =>
-    self === version1 && broken === 'dropsUnknownFields' ? { status: order.status } : order;
+  /** Returns the document as this service sees it. Version 1 loses the note unless it preserves unknown fields. */
+  const parseOrder = (order: OrderDocument, self: NodeId): OrderDocument =>
+    self === version1Node && broken === 'dropsUnknownFields' ? { status: order.status } : order;
 
-  const begin = (durable: TwoVersionsDurable, volatile: TwoVersionsVolatile): Reaction => ({
+  /** Starts or restarts the read-modify-write cycle for the current task, by reading the order. */
+  const startAttempt = (durable: TwoVersionsDurable, volatile: TwoVersionsVolatile): Reaction => ({
     durable,
     volatile,
     effects: volatile.task
@@ -88,7 +91,7 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
       : { durable, volatile, effects: [send(from, { kind: 'refused', operation })] };
   };
 
-  const receiveAtVersion = (
+  const receiveAtService = (
     durable: TwoVersionsDurable,
     volatile: TwoVersionsVolatile,
     self: NodeId,
@@ -97,18 +100,18 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
     const { task } = volatile;
     if (task?.operation !== message.operation) return { durable, volatile, effects: [] };
     const { operation, request } = task;
-    const done: Reaction = {
+    const success: Reaction = {
       durable,
       volatile: { task: null },
       effects: [clearTimer('retry'), respond(operation, 'saved')],
     };
-    if (message.kind === 'written') return done;
-    // Somebody else was faster, so the version starts from their order.
-    if (message.kind === 'refused') return begin(durable, volatile);
+    if (message.kind === 'written') return success;
+    // Another write got there first, so read the new order and try again.
+    if (message.kind === 'refused') return startAttempt(durable, volatile);
     if (message.kind !== 'order') return { durable, volatile, effects: [] };
-    // An earlier write may have succeeded although its answer was lost.
-    if (isRequestApplied(message.order, request)) return done;
-    const order = { ...parse(message.order, self), ...request };
+    // An earlier attempt may have succeeded even though its response was lost.
+    if (isRequestApplied(message.order, request)) return success;
+    const order = { ...parseOrder(message.order, self), ...request };
     return {
       durable,
       volatile,
@@ -122,29 +125,29 @@ export function twoVersions(broken?: TwoVersionsBrokenRule): TwoVersions {
     boot: () => ({ volatile: { task: null }, effects: [] }),
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') {
-        return begin(durable, { task: { operation: event.operation, request: event.request } });
+        return startAttempt(durable, { task: { operation: event.operation, request: event.request } });
       }
-      if (event.kind === 'timer') return begin(durable, volatile);
+      if (event.kind === 'timer') return startAttempt(durable, volatile);
       return self === databaseNode
         ? receiveAtDatabase(durable, volatile, event.from, event.message)
-        : receiveAtVersion(durable, volatile, self, event.message);
+        : receiveAtService(durable, volatile, self, event.message);
     },
     labels,
   };
 }
 
-const orderText = ({ status, note }: OrderDocument): string => (note === undefined ? status : `${status}+${note}`);
-const requestText = (request: TwoVersionsRequest): string => ('note' in request ? `add ${request.note}` : 'pack');
+const formatOrder = ({ status, note }: OrderDocument): string => (note === undefined ? status : `${status}+${note}`);
+const formatRequest = (request: TwoVersionsRequest): string => ('note' in request ? `add ${request.note}` : 'pack');
 
 const labels: TwoVersions['labels'] = {
   message: (message) => {
     switch (message.kind) {
       case 'read':
         return 'Read';
-      // The direction of the arrow says which of the two it is.
+      // These two can share a label, because the arrow's direction tells them apart.
       case 'order':
       case 'write':
-        return orderText(message.order);
+        return formatOrder(message.order);
       case 'written':
         return 'Written';
       case 'refused':
@@ -159,7 +162,7 @@ const labels: TwoVersions['labels'] = {
       case 'write':
         return {
           brief: message.kind === 'order' ? 'the order' : 'write',
-          noun: `${message.kind === 'order' ? 'answer' : 'write'} “${orderText(message.order)}”, based on revision ${message.revision}`,
+          noun: `${message.kind === 'order' ? 'answer' : 'write'} “${formatOrder(message.order)}”, based on revision ${message.revision}`,
         };
       default:
         return { brief: message.kind, noun: `answer “${message.kind}” to request ${message.operation + 1}` };
@@ -167,7 +170,7 @@ const labels: TwoVersions['labels'] = {
   },
   timer: (timer) => `${timer} timer`,
   timerSentence: (_, node) => `${node} tries again`,
-  request: requestText,
+  request: formatRequest,
   requestSentence: (request, node) =>
     'note' in request
       ? `A customer adds “${request.note}” through ${node}`
@@ -175,16 +178,19 @@ const labels: TwoVersions['labels'] = {
   response: (response) => response,
   role: () => null,
   change: ({ durable: before }, { durable: after }) =>
-    after.revision === before.revision ? null : `stores ${orderText(after.order)}`,
-  summary: (durable, volatile, self) => (self === databaseNode ? databaseSummary(durable) : versionSummary(volatile)),
+    after.revision === before.revision ? null : `stores ${formatOrder(after.order)}`,
+  summary: (durable, volatile, self) =>
+    self === databaseNode ? summariseDatabase(durable) : summariseService(volatile),
   nodeNoun: (self) => (self === databaseNode ? 'the database' : undefined),
   node: (self) => (self === databaseNode ? 'Database' : `Version ${self}`),
 };
 
-const databaseSummary = ({ revision, order: { status, note } }: TwoVersionsDurable): NodeSummary => {
-  const fact = (name: string, value: string): NodeFact => ({ name, value, isOnDisk: true });
-  return { facts: [fact('status', status), fact('note', note ?? 'none'), fact('revision', `${revision}`)] };
+const summariseDatabase = ({ revision, order: { status, note } }: TwoVersionsDurable): NodeSummary => {
+  const createFact = (name: string, value: string): NodeFact => ({ name, value, isOnDisk: true });
+  return {
+    facts: [createFact('status', status), createFact('note', note ?? 'none'), createFact('revision', `${revision}`)],
+  };
 };
 
-const versionSummary = (version: TwoVersionsVolatile | null): NodeSummary =>
-  version?.task ? { facts: [{ name: 'wants to', value: requestText(version.task.request) }] } : {};
+const summariseService = (volatile: TwoVersionsVolatile | null): NodeSummary =>
+  volatile?.task ? { facts: [{ name: 'wants to', value: formatRequest(volatile.task.request) }] } : {};

@@ -4,56 +4,57 @@ import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { formatSiblings, versionVectors, type VersionVectors, type VersionVectorsBrokenRule } from './protocol.ts';
 
-/** The siblings at a replica. */
+/** Returns the values of a replica's siblings. */
 export const listSiblingValues = ({ nodes }: Pick<World<VersionVectors>, 'nodes'>, node: NodeId): readonly string[] =>
   nodes[node]?.durable.siblings.map(({ value }) => value) ?? [];
 
 /**
- * Acknowledged writes that have disappeared from every replica, although no client that had read them has overwritten
- * them. Searches need `comparesHistory` for this.
+ * Returns the acknowledged writes that have disappeared from every replica, without being overwritten by a client that
+ * had read them. A search that uses this needs `comparesHistory`.
  */
 export function findLostUnreadWrites({ nodes, history }: World<VersionVectors>): readonly string[] {
-  const overwrittenKnowingly = new Set(
+  const knowinglyOverwrittenValues = new Set(
     history.flatMap((event) =>
       event.kind === 'returned' && event.response.kind === 'written' ? event.response.values : [],
     ),
   );
-  const held = new Set(nodes.flatMap(({ durable }) => durable.siblings.map(({ value }) => value)));
+  const storedValues = new Set(nodes.flatMap(({ durable }) => durable.siblings.map(({ value }) => value)));
   return history.flatMap((event) => {
-    const value = event.kind === 'returned' ? writeOf(history, event.operation) : null;
-    return value === null || overwrittenKnowingly.has(value) || held.has(value) ? [] : [value];
+    const value = event.kind === 'returned' ? findWrittenValue(history, event.operation) : null;
+    return value === null || knowinglyOverwrittenValues.has(value) || storedValues.has(value) ? [] : [value];
   });
 }
 
 /**
- * Values that are kept beside a newer one, although its writer had read them and meant to overwrite them. Searches need
- * `comparesHistory` for this.
+ * Returns the values that are still stored as siblings of a newer value, even though its writer had read them and meant
+ * to overwrite them. A search that uses this needs `comparesHistory`.
  */
-function falseSiblings({ nodes, history }: World<VersionVectors>): readonly string[] {
-  const overwritten = history.flatMap((event) => {
-    const value = event.kind === 'returned' ? writeOf(history, event.operation) : null;
+function findFalseSiblings({ nodes, history }: World<VersionVectors>): readonly string[] {
+  const completedWrites = history.flatMap((event) => {
+    const value = event.kind === 'returned' ? findWrittenValue(history, event.operation) : null;
     return event.kind === 'returned' && value !== null ? [{ value, replaced: event.response.values }] : [];
   });
   return nodes.flatMap((_, node) => {
-    const held = listSiblingValues({ nodes }, node);
-    return held.filter((each) =>
-      overwritten.some(({ value, replaced }) => held.includes(value) && replaced.includes(each)),
+    const siblings = listSiblingValues({ nodes }, node);
+    return siblings.filter((sibling) =>
+      completedWrites.some(({ value, replaced }) => siblings.includes(value) && replaced.includes(sibling)),
     );
   });
 }
 
-const writeOf = (history: World<VersionVectors>['history'], operation: number): string | null => {
-  const invoked = history.find((event) => event.kind === 'invoked' && event.operation === operation);
-  return invoked?.kind === 'invoked' && invoked.request.kind === 'write' ? invoked.request.value : null;
+/** Returns the value that the operation wrote, or `null` if it isn't a write. */
+const findWrittenValue = (history: World<VersionVectors>['history'], operation: number): string | null => {
+  const invocation = history.find((event) => event.kind === 'invoked' && event.operation === operation);
+  return invocation?.kind === 'invoked' && invocation.request.kind === 'write' ? invocation.request.value : null;
 };
 
-const noneLost: Invariant<World<VersionVectors>> = {
+const noLostWrites: Invariant<World<VersionVectors>> = {
   name: 'No write is lost before a later writer has read it',
   violation: (world) => {
-    const [lost] = findLostUnreadWrites(world);
-    return lost === undefined
+    const [lostValue] = findLostUnreadWrites(world);
+    return lostValue === undefined
       ? null
-      : `${lost} was acknowledged, nobody wrote over it knowingly, and no replica has it`;
+      : `${lostValue} was acknowledged, nobody wrote over it knowingly, and no replica has it`;
   },
 };
 
@@ -71,14 +72,14 @@ export const versionVectorsEntry: CatalogEntry<VersionVectors> = {
   notes: (world) =>
     findLostUnreadWrites(world).map((value) => `${value} is gone, replaced by a writer who never read it`),
   observations: {
-    /** The largest number of siblings at any replica. */
+    /** The maximum number of siblings on any replica. */
     siblings: ({ nodes }) => Math.max(...nodes.map(({ durable }) => durable.siblings.length)),
     replicasAgree: ({ nodes }) => new Set(nodes.map(({ durable }) => formatSiblings(durable.siblings))).size === 1,
-    /** Acknowledged writes that have disappeared, although no client that had read them has overwritten them. */
+    /** The number of acknowledged writes that disappeared without being overwritten by a client that had read them. */
     unreadWritesLost: (world) => findLostUnreadWrites(world).length,
-    /** Values that are still kept beside the one that was meant to overwrite them. */
-    falseSiblings: (world) => falseSiblings(world).length,
-    /** What each replica has, such as "x | y, x". */
+    /** The number of values that are still siblings of the value that was meant to overwrite them. */
+    falseSiblings: (world) => findFalseSiblings(world).length,
+    /** Each replica's values, such as "x | y, x". Bars separate siblings, and commas separate replicas. */
     held: ({ nodes }) => nodes.map((_, node) => listSiblingValues({ nodes }, node).join(' | ') || 'nothing').join(', '),
   },
   example: (broken) => ({
@@ -98,7 +99,7 @@ export const versionVectorsEntry: CatalogEntry<VersionVectors> = {
       comparesHistory: true,
     },
     timed: { link: { latency: [1, 6], loss: 0.2, duplication: 0.1 }, thinkTime: [5, 20] },
-    invariants: [noneLost],
+    invariants: [noLostWrites],
     hasSettled: (world) =>
       world.requestsMade[0] === 4 &&
       world.requestsMade[1] === 1 &&

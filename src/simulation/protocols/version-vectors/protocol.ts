@@ -1,7 +1,7 @@
 /**
- * A value that each replica keeps a copy of, with all its siblings. Concurrent writes are kept side by side until a
- * client that has read them overwrites them. Each replica numbers the writes that it accepts, and a sibling keeps the
- * number of its own write, its dot. The model leaves out multiple keys, replicas that are removed, and merging siblings
+ * A replicated value with siblings: concurrent writes are kept side by side until a client that has read them
+ * overwrites them. Each replica numbers the writes that it accepts, and a sibling stores the replica and number of its
+ * own write, which is called its dot. The model doesn't include multiple keys, removing replicas, or merging siblings
  * without a client.
  */
 import { otherNodes } from '#simulation/protocols/kit/families/node-lists.ts';
@@ -10,28 +10,27 @@ import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { NodeId, Protocol } from '#simulation/simulator/protocol.ts';
 
 export interface VersionVectorsOptions {
-  /** With `clientsShareAnId`, all replicas number their writes under the id of node A. */
+  /** With `clientsShareAnId`, every replica numbers its writes under node A's ID. */
   readonly broken?: VersionVectorsBrokenRule | undefined;
 }
 export type VersionVectorsBrokenRule = 'clientsShareAnId' | 'noDot';
 
-/** For each replica, how many of its writes are known. For replica `i`, these are the writes 1 to `vector[i]`. */
+/** How many of each replica's writes have been seen. For replica `i`, those are writes 1 to `vector[i]`. */
 export type VersionVector = readonly number[];
 export interface Sibling {
   readonly value: string;
-  /** Its dot: the replica that accepted the write, and the number it gave it. */
+  /** The replica that accepted the write. Together with `count`, this is the sibling's dot. */
   readonly id: NodeId;
+  /** The write's sequence number on that replica, from 1. */
   readonly count: number;
 }
 export interface VersionVectorsDurable {
   readonly siblings: readonly Sibling[];
-  /** All writes that this replica has seen, including those that have been overwritten. */
+  /** Every write that this replica has seen, including the ones that have been overwritten. */
   readonly known: VersionVector;
 }
-/**
- * For each client of this replica, which writes it had seen when it last read. This is the context of its next write.
- */
 export interface VersionVectorsVolatile {
+  /** The causal context for each client's next write, by client name: the writes it had seen at its last read. */
   readonly contexts: Readonly<Record<string, VersionVector>>;
 }
 type VersionVectorsMessage = { readonly kind: 'siblings' } & VersionVectorsDurable;
@@ -53,13 +52,11 @@ export type VersionVectors = Protocol<
 >;
 
 const syncTimer = setTimer('sync', 10, 15);
-const covers = (vector: VersionVector, { id, count }: Sibling): boolean => (vector[id] ?? 0) >= count;
+const hasSeenWrite = (vector: VersionVector, { id, count }: Sibling): boolean => (vector[id] ?? 0) >= count;
 
-/**
- * All nodes are replicas, each with its own clients (Parker et al. 1983; Preguiça et al. 2010, dotted version vectors).
- */
+/** Every node is a replica with its own clients (Parker et al. 1983; Preguiça et al. 2010, dotted version vectors). */
 export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionVectors {
-  const write = (
+  const applyWrite = (
     { siblings, known }: VersionVectorsDurable,
     context: VersionVector,
     value: string,
@@ -67,11 +64,11 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
   ): VersionVectorsDurable => {
     const id = broken === 'clientsShareAnId' ? 0 : self;
     const count = (known[id] ?? 0) + 1;
-    const after = known.with(id, count);
+    const nextKnown = known.with(id, count);
     // Without the dot, a write's vector claims that its client has seen all earlier writes of the same replica.
-    const read = broken === 'noDot' ? context.with(id, count) : context;
-    const kept = siblings.filter((sibling) => !covers(read, sibling));
-    return { siblings: sorted([...kept, { value, id, count }]), known: after };
+    const effectiveContext = broken === 'noDot' ? context.with(id, count) : context;
+    const concurrentSiblings = siblings.filter((sibling) => !hasSeenWrite(effectiveContext, sibling));
+    return { siblings: sortSiblings([...concurrentSiblings, { value, id, count }]), known: nextKnown };
   };
 
   return {
@@ -81,29 +78,30 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
     step: (durable, volatile, event, { self, size }) => {
       if (event.kind === 'message') return { durable: merge(durable, event.message), volatile, effects: [] };
       if (event.kind === 'timer') {
-        const copies =
+        const syncEffects =
           durable.siblings.length > 0
             ? otherNodes(self, size).map((to) => send(to, { kind: 'siblings', ...durable }))
             : [];
-        return { durable, volatile, effects: [...copies, syncTimer] };
+        return { durable, volatile, effects: [...syncEffects, syncTimer] };
       }
       const { operation, request } = event;
-      const answer = (kind: VersionVectorsResponse['kind'], siblings: readonly Sibling[]) =>
+      const respondWith = (kind: VersionVectorsResponse['kind'], siblings: readonly Sibling[]) =>
         respond(operation, { kind, values: siblings.map(({ value }) => value) });
       const { client } = request;
       if (request.kind === 'read') {
-        const others = Object.entries(volatile.contexts).filter(([name]) => name !== client);
+        const otherContexts = Object.entries(volatile.contexts).filter(([name]) => name !== client);
+        // Keep the keys sorted, so that equal states serialise to the same JSON.
         const contexts = Object.fromEntries(
-          [...others, [client, durable.known] as const].sort(([one], [other]) => (one < other ? -1 : 1)),
+          [...otherContexts, [client, durable.known] as const].sort(([a], [b]) => (a < b ? -1 : 1)),
         );
-        return { durable, volatile: { contexts }, effects: [answer('read', durable.siblings)] };
+        return { durable, volatile: { contexts }, effects: [respondWith('read', durable.siblings)] };
       }
       const context = volatile.contexts[client] ?? durable.known.map(() => 0);
-      const replaced = durable.siblings.filter((sibling) => covers(context, sibling));
+      const replacedSiblings = durable.siblings.filter((sibling) => hasSeenWrite(context, sibling));
       return {
-        durable: write(durable, context, request.value, self),
+        durable: applyWrite(durable, context, request.value, self),
         volatile,
-        effects: [answer('written', replaced)],
+        effects: [respondWith('written', replacedSiblings)],
       };
     },
     labels: {
@@ -125,10 +123,10 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
       role: ({ siblings }) => formatSiblings(siblings) || null,
       summary: ({ siblings, known }, volatile) => ({
         facts: [
-          { name: 'has seen', column: 'detail', value: vectorText(known), isOnDisk: true },
+          { name: 'has seen', column: 'detail', value: formatVector(known), isOnDisk: true },
           ...Object.entries(volatile?.contexts ?? {})
             .slice(0, 2)
-            .map(([client, context]) => ({ name: `${client} has read`, value: vectorText(context) })),
+            .map(([client, context]) => ({ name: `${client} has read`, value: formatVector(context) })),
         ],
         row: {
           name: 'siblings',
@@ -140,22 +138,24 @@ export function versionVectors({ broken }: VersionVectorsOptions = {}): VersionV
   };
 }
 
-/** A sibling stays if both replicas have it, or if the one that lacks it has never seen it. */
-function merge(one: VersionVectorsDurable, other: VersionVectorsDurable): VersionVectorsDurable {
-  const isIn = (siblings: readonly Sibling[], { id, count }: Sibling) =>
-    siblings.some((held) => held.id === id && held.count === count);
-  const mine = one.siblings.filter((sibling) => isIn(other.siblings, sibling) || !covers(other.known, sibling));
-  const theirs = other.siblings.filter((sibling) => !covers(one.known, sibling));
+/** A sibling survives the merge if both replicas have it, or if the replica without it has never seen that write. */
+function merge(local: VersionVectorsDurable, remote: VersionVectorsDurable): VersionVectorsDurable {
+  const hasSibling = (siblings: readonly Sibling[], { id, count }: Sibling) =>
+    siblings.some((sibling) => sibling.id === id && sibling.count === count);
+  const localSiblings = local.siblings.filter(
+    (sibling) => hasSibling(remote.siblings, sibling) || !hasSeenWrite(remote.known, sibling),
+  );
+  const newSiblings = remote.siblings.filter((sibling) => !hasSeenWrite(local.known, sibling));
   return {
-    siblings: sorted([...mine, ...theirs]),
-    known: one.known.map((count, id) => Math.max(count, other.known[id] ?? 0)),
+    siblings: sortSiblings([...localSiblings, ...newSiblings]),
+    known: local.known.map((count, id) => Math.max(count, remote.known[id] ?? 0)),
   };
 }
 
-const sorted = (siblings: readonly Sibling[]): readonly Sibling[] =>
-  siblings.toSorted((one, other) => one.id - other.id || one.count - other.count);
-/** Such as "A2 B1": the first two writes of A, and the first of B. */
-const vectorText = (vector: VersionVector): string =>
+const sortSiblings = (siblings: readonly Sibling[]): readonly Sibling[] =>
+  siblings.toSorted((a, b) => a.id - b.id || a.count - b.count);
+/** For example, "A2 B1" means A's first two writes and B's first write. */
+const formatVector = (vector: VersionVector): string =>
   vector.flatMap((count, id) => (count > 0 ? [`${nodeLetter(id)}${count}`] : [])).join(' ') || 'nothing';
 export const formatSiblings = (siblings: readonly Sibling[]): string =>
   siblings.map(({ value, id, count }) => `${value} (${nodeLetter(id)}${count})`).join(' | ');

@@ -5,32 +5,36 @@ import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { noFaults, type World } from '#simulation/simulator/world.ts';
 import { zooKeeperNode, type ZooKeeper, type ZooKeeperBrokenRule, zooKeeperLock } from './protocol.ts';
 
-/** Clients that believe they hold the lock. */
+/** Returns the clients that believe they hold the lock. */
 export const findClientsWithLock = ({ nodes }: World<ZooKeeper>): readonly NodeId[] =>
   nodes.flatMap(({ volatile }, node) => (volatile?.holds ? [node] : []));
 
-/**
- * The largest number of clients that a single deletion has woken, counting only those whose notice is still in flight.
- */
+/** Returns the most clients woken by any single deletion, counting only notifications that are still in flight. */
 export const countClientsWokenTogether = ({ network }: World<ZooKeeper>): number => {
-  const watched: readonly number[] = network.flatMap(({ message }) =>
+  const deletedSequences: readonly number[] = network.flatMap(({ message }) =>
     message.kind === 'gone' ? [message.sequence] : [],
   );
-  return Math.max(0, ...watched.map((one) => watched.filter((other) => other === one).length));
+  return Math.max(
+    0,
+    ...deletedSequences.map(
+      (sequence) => deletedSequences.filter((otherSequence) => otherSequence === sequence).length,
+    ),
+  );
 };
 
-const liveHolders = (world: World<ZooKeeper>): readonly NodeId[] =>
+/** Returns the clients that believe they hold the lock, and whose sessions haven't expired. */
+const findLiveHolders = (world: World<ZooKeeper>): readonly NodeId[] =>
   findClientsWithLock(world).filter((node) => !world.nodes[zooKeeperNode]?.durable.expired.includes(node));
 
-const liveHolderIsAlone: Invariant<World<ZooKeeper>> = {
+const mutualExclusion: Invariant<World<ZooKeeper>> = {
   name: 'Of all live sessions, at most one holds the lock',
   violation: (world) => {
-    const live = liveHolders(world);
-    return live.length > 1 ? `clients ${live.join(' and ')} hold it` : null;
+    const holders = findLiveHolders(world);
+    return holders.length > 1 ? `clients ${holders.join(' and ')} hold it` : null;
   },
 };
 
-const oneIsWoken: Invariant<World<ZooKeeper>> = {
+const noHerdEffect: Invariant<World<ZooKeeper>> = {
   name: 'One deletion wakes one client',
   violation: (world) => (countClientsWokenTogether(world) > 1 ? `${countClientsWokenTogether(world)} are woken` : null),
 };
@@ -52,18 +56,16 @@ export const zooKeeperEntry: CatalogEntry<ZooKeeper> = {
       ? [`one deletion wakes ${formatCount(countClientsWokenTogether(world), 'client')}`]
       : [],
   observations: {
-    /**
-     * The largest number of clients woken by a single deletion, counting only those whose notice is still in flight.
-     */
+    /** The most clients woken by any single deletion, counting only notifications that are still in flight. */
     wokenTogether: countClientsWokenTogether,
     /** How many clients believe they hold the lock. */
     believedHolders: (world) => findClientsWithLock(world).length,
-    /** How many of these clients still have a live session. */
-    liveHolders: (world) => liveHolders(world).length,
-    /** The number of the client that holds the lock and has a live session, or 0 if there is none. */
-    holder: (world) => liveHolders(world)[0] ?? 0,
+    /** How many clients believe they hold the lock and still have a live session. */
+    liveHolders: (world) => findLiveHolders(world).length,
+    /** The ID of the client that holds the lock and has a live session, or 0 if there isn't one. */
+    holder: (world) => findLiveHolders(world)[0] ?? 0,
     waiters: ({ nodes }) => nodes.filter(({ volatile }) => volatile?.asking?.kind === 'wait').length,
-    /** How many watches are set and have not fired yet. */
+    /** How many watches are set and haven't fired yet. */
     watchesSet: ({ nodes }) => nodes[zooKeeperNode]?.durable.watches.length ?? 0,
     sessionsOver: ({ nodes }) => nodes[zooKeeperNode]?.durable.expired.length ?? 0,
   },
@@ -80,9 +82,11 @@ export const zooKeeperEntry: CatalogEntry<ZooKeeper> = {
       sheltered: [zooKeeperNode],
       comparesHistory: false,
     },
-    // The clients are interchangeable, so it is enough to search runs in which they make their first requests in order.
-    within: ({ network, requestsMade: [, one = 0, two = 0, three = 0] }) =>
-      network.length <= 2 && (one > 0 || two === 0) && (two > 0 || three === 0),
+    // The clients are interchangeable, so it's enough to search the runs where they make their first requests in order.
+    within: ({ network, requestsMade: [, client1Requests = 0, client2Requests = 0, client3Requests = 0] }) =>
+      network.length <= 2 &&
+      (client1Requests > 0 || client2Requests === 0) &&
+      (client2Requests > 0 || client3Requests === 0),
     bounds: ['at most two messages under way at once', 'clients that first ask in order'],
     timed: {
       link: { latency: [1, 3], loss: 0.1, duplication: 0.1 },
@@ -92,7 +96,7 @@ export const zooKeeperEntry: CatalogEntry<ZooKeeper> = {
         { at: 90, move: { kind: 'resume', node: 1 } },
       ],
     },
-    invariants: [liveHolderIsAlone, oneIsWoken],
+    invariants: [mutualExclusion, noHerdEffect],
     hasSettled: ({ waiting, requestsMade }) =>
       waiting.every((operation) => operation === null) && requestsMade.slice(1).every((count) => count === 2),
   }),

@@ -1,30 +1,31 @@
-/** What ZooKeeper stores about the lock: the nodes of the clients, the watches on them, and the sessions that are over. */
+/** ZooKeeper's state for the lock: the clients' lock nodes (znodes), the watches on them, and the expired sessions. */
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 
 export interface ZooKeeperDurable {
   /** The sequence number of the next lock node. */
   readonly next: number;
+  /** The lock nodes in sequence order. The first one's owner holds the lock. */
   readonly locks: readonly LockNode[];
-  /** Clients whose session has ended. */
+  /** The clients whose sessions have expired, sorted. */
   readonly expired: readonly NodeId[];
   readonly watches: readonly Watch[];
 }
 
-/** A lock node disappears when the session of the client that created it ends. */
+/** An ephemeral node, which is deleted when its owner's session ends. */
 interface LockNode {
   readonly sequence: number;
   readonly owner: NodeId;
 }
 
-/** Tells the client `by` once, when the lock node with the sequence number `watched` is deleted. */
+/** A one-time request to notify the client `by` when the lock node with sequence number `watched` is deleted. */
 interface Watch {
   readonly watched: number;
   readonly by: NodeId;
 }
 
-/** What is left after a deletion, and the watches that it has fired. */
-interface Deletion {
+/** The state after a deletion, and the watches that the deletion fired. */
+interface DeletionResult {
   readonly left: ZooKeeperDurable;
   readonly fired: readonly Watch[];
 }
@@ -32,43 +33,44 @@ interface Deletion {
 export const findLockNode = ({ locks }: ZooKeeperDurable, client: NodeId): LockNode | undefined =>
   locks.find(({ owner }) => owner === client);
 
-export const addLockNode = (disk: ZooKeeperDurable, owner: NodeId): ZooKeeperDurable => ({
-  ...disk,
-  next: disk.next + 1,
-  locks: [...disk.locks, { sequence: disk.next, owner }],
+export const addLockNode = (durable: ZooKeeperDurable, owner: NodeId): ZooKeeperDurable => ({
+  ...durable,
+  next: durable.next + 1,
+  locks: [...durable.locks, { sequence: durable.next, owner }],
 });
 
-/** A client has one watch at a time, so this replaces any earlier one. */
-export const setWatch = (disk: ZooKeeperDurable, watch: Watch): ZooKeeperDurable => ({
-  ...disk,
-  watches: [...disk.watches.filter(({ by }) => by !== watch.by), watch].sort((one, other) => one.by - other.by),
+/** A client only has one watch at a time, so this replaces its previous watch. */
+export const setWatch = (durable: ZooKeeperDurable, watch: Watch): ZooKeeperDurable => ({
+  ...durable,
+  watches: [...durable.watches.filter(({ by }) => by !== watch.by), watch].sort((a, b) => a.by - b.by),
 });
 
-export function deleteLockNodes(disk: ZooKeeperDurable, isDeleted: (lock: LockNode) => boolean): Deletion {
-  const gone = disk.locks.filter(isDeleted).map(({ sequence }) => sequence);
+export function deleteLockNodes(durable: ZooKeeperDurable, shouldDelete: (lock: LockNode) => boolean): DeletionResult {
+  const deletedSequences = durable.locks.filter(shouldDelete).map(({ sequence }) => sequence);
   return {
     left: {
-      ...disk,
-      locks: disk.locks.filter(({ sequence }) => !gone.includes(sequence)),
-      watches: disk.watches.filter(({ watched }) => !gone.includes(watched)),
+      ...durable,
+      locks: durable.locks.filter(({ sequence }) => !deletedSequences.includes(sequence)),
+      watches: durable.watches.filter(({ watched }) => !deletedSequences.includes(watched)),
     },
-    fired: disk.watches.filter(({ watched }) => gone.includes(watched)),
+    fired: durable.watches.filter(({ watched }) => deletedSequences.includes(watched)),
   };
 }
 
-export const expireSession = (disk: ZooKeeperDurable, client: NodeId): Deletion =>
+export const expireSession = (durable: ZooKeeperDurable, client: NodeId): DeletionResult =>
   deleteLockNodes(
     {
-      ...disk,
-      expired: [...disk.expired, client].sort((one, other) => one - other),
-      watches: disk.watches.filter(({ by }) => by !== client),
+      ...durable,
+      expired: [...durable.expired, client].sort((a, b) => a - b),
+      watches: durable.watches.filter(({ by }) => by !== client),
     },
     ({ owner }) => owner === client,
   );
 
 /**
- * Which client has which lock node, and which one it watches. A real server holds watches only in memory, and its clients
- * set them again when they reconnect. The model keeps them through a crash instead, so they show only while it runs.
+ * Shows each client's lock node and the node that it's watching. A real server only keeps watches in memory, and its
+ * clients set them again when they reconnect. The model persists them instead, so we only show them while the server is
+ * running.
  */
 export const summariseLockNodes = ({ locks, watches, expired }: ZooKeeperDurable, isRunning: boolean): NodeSummary => ({
   facts: [

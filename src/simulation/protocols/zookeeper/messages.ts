@@ -1,17 +1,18 @@
-/** What ZooKeeper and its clients send each other, and what the diagram and the board call it. */
+/** The messages between ZooKeeper and its clients, and their labels on the diagram and the board. */
 
 export type ZooKeeperMessage =
   | { readonly kind: 'ping' | 'expired' }
   /**
-   * create(…, EPHEMERAL | SEQUENTIAL). If an answer was lost, the repeated call finds the client's existing node, for
-   * which the real recipe uses a GUID.
+   * create(…, EPHEMERAL | SEQUENTIAL). If the response is lost, the retry finds the client's existing node. The real
+   * recipe uses a GUID for this.
    */
   | { readonly kind: 'create' }
   | { readonly kind: 'created'; readonly sequence: number }
-  /** getChildren, then exists(…, watch) on the lock node just before the client's own, combined in a single request. */
+  /** Combines two calls: getChildren, then exists(…, watch) on the lock node just before the client's own. */
   | { readonly kind: 'wait'; readonly sequence: number }
+  /** The response to `wait`. */
   | { readonly kind: 'isFirst'; readonly sequence: number; readonly isFirst: boolean }
-  /** Notice from a watch, which fires only once. */
+  /** A watch notification: the lock node with this sequence number was deleted. A watch only fires once. */
   | { readonly kind: 'gone'; readonly sequence: number }
   | { readonly kind: 'delete'; readonly sequence: number }
   | { readonly kind: 'deleted'; readonly sequence: number };

@@ -1,7 +1,7 @@
 /**
- * ZooKeeper's lock recipe. Each client creates an ephemeral sequential node, here called a lock node, and watches the
- * lock node just before its own. In the model, ZooKeeper is a single server, so no read is stale. The model leaves out
- * the data in lock nodes, and reconnecting to another server.
+ * ZooKeeper's lock recipe. Each client creates an ephemeral sequential node, which we call a lock node, and watches the
+ * lock node just before its own. ZooKeeper is modelled as a single server, so reads are never stale. The model doesn't
+ * include data in lock nodes, or reconnecting to another server.
  */
 import { createMessageKindLookup } from '#simulation/protocols/kit/families/message-kinds.ts';
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
@@ -28,21 +28,25 @@ export type ZooKeeperBrokenRule = 'everyoneWatchesTheLock';
 type ZooKeeperTimer = 'ping' | 'retry' | `session ${NodeId}`;
 type ZooKeeperResponse = 'locked' | 'unlocked' | 'session expired';
 
+/** A client's state. The server doesn't use these fields. */
 export interface ZooKeeperVolatile {
+  /** The `lock` or `unlock` operation in progress. */
   readonly operation: OperationId | null;
   /**
-   * The request that the client repeats until it is answered. It also repeats it while it waits for its turn, because a
-   * notice can be lost here.
+   * The request that the client retries until it gets a response. It also keeps retrying `wait` until its turn comes,
+   * because watch notifications can be lost in this model.
    */
   readonly asking: ZooKeeperMessage | null;
+  /** The sequence number of the client's lock node. */
   readonly sequence: number | null;
+  /** Whether the client believes it holds the lock. Its session may have expired without it knowing. */
   readonly holds: boolean;
-  /** Whether the client has been told that its session has ended. */
+  /** Whether the client has been told that its session has expired. */
   readonly isExpired: boolean;
 }
 /**
- * A client uses its disk only if it holds the lock at the start. The disk then contains its lock node, until the client
- * makes its first request.
+ * A client only uses its disk if it holds the lock at the start. In that case, the disk contains its lock node until
+ * the client makes its first request.
  */
 export type ZooKeeper = Protocol<
   ZooKeeperDurable,
@@ -56,23 +60,30 @@ type Reaction = ReturnType<ZooKeeper['step']>;
 
 export const zooKeeperNode: NodeId = 0;
 
-const idle: ZooKeeperVolatile = { operation: null, asking: null, sequence: null, holds: false, isExpired: false };
-const sessionTimer = (client: NodeId) => setTimer(`session ${client}`, 40);
-const clientOf = (timer: `session ${NodeId}`): NodeId => Number(timer.slice('session '.length));
-/** Sends a request to ZooKeeper, and repeats it if no answer comes. */
-const ask = (question: ZooKeeperMessage) => [send(zooKeeperNode, question), setTimer('retry', 15)];
+const initialVolatile: ZooKeeperVolatile = {
+  operation: null,
+  asking: null,
+  sequence: null,
+  holds: false,
+  isExpired: false,
+};
+const resetSessionTimer = (client: NodeId) => setTimer(`session ${client}`, 40);
+/** Returns the ID of the client that a session timer belongs to. */
+const parseSessionTimer = (timer: `session ${NodeId}`): NodeId => Number(timer.slice('session '.length));
+/** Sends a request to ZooKeeper, and sets a timer to retry it if there's no response. */
+const ask = (request: ZooKeeperMessage) => [send(zooKeeperNode, request), setTimer('retry', 15)];
 
-/** Node 0 is ZooKeeper, and the others are clients (Hunt et al. 2010, §2.4; ZooKeeper Recipes, Locks). */
+/** Node 0 is ZooKeeper, and the other nodes are clients (Hunt et al. 2010, §2.4; ZooKeeper Recipes, Locks). */
 export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptions = {}): ZooKeeper {
   const onRequest = (
     durable: ZooKeeperDurable,
     volatile: ZooKeeperVolatile,
     operation: OperationId,
-    wanted: 'lock' | 'unlock',
+    request: 'lock' | 'unlock',
   ): Reaction => {
     if (volatile.isExpired) return { durable, volatile, effects: [respond(operation, 'session expired')] };
     const asking: ZooKeeperMessage =
-      wanted === 'lock' ? { kind: 'create' } : { kind: 'delete', sequence: volatile.sequence ?? 0 };
+      request === 'lock' ? { kind: 'create' } : { kind: 'delete', sequence: volatile.sequence ?? 0 };
     return {
       durable: { ...durable, locks: [] },
       volatile: { ...volatile, operation, asking, holds: false },
@@ -87,38 +98,42 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
     message: ZooKeeperMessage,
   ): Reaction => {
     if (durable.expired.includes(from)) return { durable, volatile, effects: [send(from, { kind: 'expired' })] };
-    const answer = (after: ZooKeeperDurable, ...answers: readonly ZooKeeperMessage[]): Reaction => ({
-      durable: after,
+    // Any message from a client keeps its session alive, even if it needs no reply.
+    const replyWith = (nextDurable: ZooKeeperDurable, ...replies: readonly ZooKeeperMessage[]): Reaction => ({
+      durable: nextDurable,
       volatile,
-      effects: [sessionTimer(from), ...answers.map((reply) => send(from, reply))],
+      effects: [resetSessionTimer(from), ...replies.map((reply) => send(from, reply))],
     });
-    const own = findLockNode(durable, from);
+    const ownLockNode = findLockNode(durable, from);
     switch (message.kind) {
       case 'create':
-        return own
-          ? answer(durable, { kind: 'created', sequence: own.sequence })
-          : answer(addLockNode(durable, from), { kind: 'created', sequence: durable.next });
+        return ownLockNode
+          ? replyWith(durable, { kind: 'created', sequence: ownLockNode.sequence })
+          : replyWith(addLockNode(durable, from), { kind: 'created', sequence: durable.next });
       case 'wait': {
         const { sequence } = message;
-        if (own?.sequence !== sequence) return answer(durable);
-        const before = durable.locks.filter((lock) => lock.sequence < sequence);
-        const watched = broken === 'everyoneWatchesTheLock' ? before[0] : before.at(-1);
-        return watched
-          ? answer(setWatch(durable, { watched: watched.sequence, by: from }), {
+        if (ownLockNode?.sequence !== sequence) return replyWith(durable);
+        const predecessors = durable.locks.filter((lock) => lock.sequence < sequence);
+        const watchedNode = broken === 'everyoneWatchesTheLock' ? predecessors[0] : predecessors.at(-1);
+        return watchedNode
+          ? replyWith(setWatch(durable, { watched: watchedNode.sequence, by: from }), {
               kind: 'isFirst',
               sequence,
               isFirst: false,
             })
-          : answer(durable, { kind: 'isFirst', sequence, isFirst: true });
+          : replyWith(durable, { kind: 'isFirst', sequence, isFirst: true });
       }
       case 'delete': {
         const { sequence } = message;
-        const { left, fired } = deleteLockNodes(durable, (lock) => lock.owner === from && lock.sequence === sequence);
-        const { effects } = answer(left, { kind: 'deleted', sequence });
-        return { durable: left, volatile, effects: [...effects, ...fired.map(notice)] };
+        const { left: nextDurable, fired: firedWatches } = deleteLockNodes(
+          durable,
+          (lock) => lock.owner === from && lock.sequence === sequence,
+        );
+        const { effects } = replyWith(nextDurable, { kind: 'deleted', sequence });
+        return { durable: nextDurable, volatile, effects: [...effects, ...firedWatches.map(notifyWatcher)] };
       }
       default:
-        return answer(durable);
+        return replyWith(durable);
     }
   };
 
@@ -129,31 +144,33 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
   ): Reaction => {
     const { operation, asking, sequence, isExpired } = volatile;
     const unchanged: Reaction = { durable, volatile, effects: [] };
-    const rest = (changes: Partial<ZooKeeperVolatile>, response: ZooKeeperResponse): Reaction => ({
+    const completeOperation = (changes: Partial<ZooKeeperVolatile>, response: ZooKeeperResponse): Reaction => ({
       durable,
       volatile: { ...volatile, asking: null, ...changes },
       effects: [clearTimer('retry'), ...(operation === null ? [] : [respond(operation, response)])],
     });
     switch (message.kind) {
       case 'expired':
-        return isExpired ? unchanged : rest({ ...idle, isExpired: true }, 'session expired');
+        return isExpired ? unchanged : completeOperation({ ...initialVolatile, isExpired: true }, 'session expired');
       case 'created': {
         if (asking?.kind !== 'create') return unchanged;
-        const wait: ZooKeeperMessage = { kind: 'wait', sequence: message.sequence };
+        const waitRequest: ZooKeeperMessage = { kind: 'wait', sequence: message.sequence };
         return {
           durable,
-          volatile: { ...volatile, sequence: message.sequence, asking: wait },
-          effects: ask(wait),
+          volatile: { ...volatile, sequence: message.sequence, asking: waitRequest },
+          effects: ask(waitRequest),
         };
       }
       case 'isFirst':
         return asking?.kind === 'wait' && message.isFirst && message.sequence === sequence
-          ? rest({ operation: null, holds: true }, 'locked')
+          ? completeOperation({ operation: null, holds: true }, 'locked')
           : unchanged;
       case 'gone':
         return asking?.kind === 'wait' ? { durable, volatile, effects: ask(asking) } : unchanged;
       case 'deleted':
-        return asking?.kind === 'delete' && message.sequence === asking.sequence ? rest(idle, 'unlocked') : unchanged;
+        return asking?.kind === 'delete' && message.sequence === asking.sequence
+          ? completeOperation(initialVolatile, 'unlocked')
+          : unchanged;
       default:
         return unchanged;
     }
@@ -166,25 +183,30 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
       return { durable, volatile, effects };
     }
     if (timer === 'retry') return { durable, volatile, effects: asking ? ask(asking) : [] };
-    // ZooKeeper has not heard from the client for too long, so it ends the session, and deletes the client's lock node.
-    const { left, fired } = expireSession(durable, clientOf(timer));
-    return { durable: left, volatile, effects: fired.map(notice) };
+    // ZooKeeper hasn't heard from the client for too long, so it expires the session and deletes the client's lock
+    // node.
+    const { left: nextDurable, fired: firedWatches } = expireSession(durable, parseSessionTimer(timer));
+    return { durable: nextDurable, volatile, effects: firedWatches.map(notifyWatcher) };
   };
 
   return {
     name: 'ZooKeeper',
     newDisk: (self, size) => {
-      const isHeld = holder > 0 && holder < size;
-      const locks = isHeld && (self === zooKeeperNode || self === holder) ? [{ sequence: 1, owner: holder }] : [];
-      return { next: isHeld ? 2 : 1, locks, expired: [], watches: [] };
+      const hasInitialHolder = holder > 0 && holder < size;
+      const locks =
+        hasInitialHolder && (self === zooKeeperNode || self === holder) ? [{ sequence: 1, owner: holder }] : [];
+      return { next: hasInitialHolder ? 2 : 1, locks, expired: [], watches: [] };
     },
     boot: ({ locks, expired }, { self, size }) => {
       if (self !== zooKeeperNode) {
-        const held = locks[0] ? { ...idle, sequence: 1, holds: true } : idle;
-        return { volatile: held, effects: [setTimer('ping', 10)] };
+        const volatile = locks[0] ? { ...initialVolatile, sequence: 1, holds: true } : initialVolatile;
+        return { volatile, effects: [setTimer('ping', 10)] };
       }
       const clients = Array.from({ length: size - 1 }, (_, index) => index + 1);
-      return { volatile: idle, effects: clients.filter((client) => !expired.includes(client)).map(sessionTimer) };
+      return {
+        volatile: initialVolatile,
+        effects: clients.filter((client) => !expired.includes(client)).map(resetSessionTimer),
+      };
     },
     step: (durable, volatile, event, { self }) => {
       if (event.kind === 'request') return onRequest(durable, volatile, event.operation, event.request);
@@ -204,12 +226,12 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
         expired: 'refusal',
       }),
       timer: (timer) =>
-        timer === 'ping' || timer === 'retry' ? `${timer} timer` : `timer for client ${clientOf(timer)}`,
+        timer === 'ping' || timer === 'retry' ? `${timer} timer` : `timer for client ${parseSessionTimer(timer)}`,
       timerSentence: (timer, node) => {
         if (timer === 'ping') return `It is time for ${node}’s next ping`;
         return timer === 'retry'
           ? `${node} repeats its request`
-          : `${node} ends the session of Client ${clientOf(timer)}`;
+          : `${node} ends the session of Client ${parseSessionTimer(timer)}`;
       },
       request: (request) => request,
       requestSentence: (request, node) => `${node} ${request === 'lock' ? 'asks for' : 'releases'} the lock`,
@@ -221,16 +243,17 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
         return asking?.kind === 'wait' ? 'waits' : null;
       },
       summary: (durable, volatile, self) =>
-        self === zooKeeperNode ? summariseLockNodes(durable, volatile !== null) : summaryOfClient(durable, volatile),
+        self === zooKeeperNode ? summariseLockNodes(durable, volatile !== null) : summariseClient(durable, volatile),
       node: (self) => (self === zooKeeperNode ? 'ZooKeeper' : `Client ${self}`),
     },
   };
 }
 
-/** Tells a client that the lock node that it was watching is gone. */
-const notice = ({ watched, by }: ZooKeeperDurable['watches'][number]) => send(by, { kind: 'gone', sequence: watched });
+/** Tells a client that the lock node it was watching has been deleted. */
+const notifyWatcher = ({ watched, by }: ZooKeeperDurable['watches'][number]) =>
+  send(by, { kind: 'gone', sequence: watched });
 
-function summaryOfClient({ locks }: ZooKeeperDurable, volatile: ZooKeeperVolatile | null): NodeSummary {
+function summariseClient({ locks }: ZooKeeperDurable, volatile: ZooKeeperVolatile | null): NodeSummary {
   const sequence = volatile ? volatile.sequence : locks[0]?.sequence;
   return {
     isInCharge: volatile?.holds ?? false,

@@ -1,15 +1,18 @@
 /**
- * What clients did and saw, in the form that the checkers read. It comes from a simulated world, or from the log of a
- * real system.
+ * A history of clients' requests and responses, in the format that the checkers read. It can come from a simulated
+ * world or from a real system's log.
  */
 import { assert } from '#base/assert.ts';
 import type { AnyProtocol, RequestOf, ResponseOf } from '../protocol.ts';
 import type { World } from '../world.ts';
 
 /**
- * One line of a log, in real-time order. The four kinds have the names that Jepsen gives them. An `invoke` holds the
- * request, and an `ok` the same operation with its answer. `fail` means that the operation certainly did not happen.
- * After `info`, or if there is no second line, it may have happened, or may still happen later.
+ * One event in a history, which is in real-time order. `process` identifies the client, and the four kinds use Jepsen's
+ * names:
+ * - `invoke` holds the request.
+ * - `ok` holds the same operation with its result.
+ * - `fail` means that the operation definitely didn't happen.
+ * - `info`, like a missing second event, means that it may have happened, or may still happen.
  */
 export interface RecordedEvent<Op> {
   readonly process: number;
@@ -17,7 +20,7 @@ export interface RecordedEvent<Op> {
   readonly op: Op;
 }
 
-/** An operation with the interval it took, given as indexes in the log. */
+/** An operation with its start and end, given as indexes into the history. */
 export interface RecordedOperation<Op> {
   readonly process: number;
   readonly op: Op;
@@ -26,44 +29,47 @@ export interface RecordedOperation<Op> {
   readonly returnedAt: number | null;
 }
 
-/** Operations in the order in which they were invoked, without those that failed. */
+/** Pairs each invocation with its completion. Returns the operations in invocation order, omitting failed ones. */
 export function toRecordedOperations<Op>(events: readonly RecordedEvent<Op>[]): RecordedOperation<Op>[] {
   const operations: (RecordedOperation<Op> | undefined)[] = [];
-  const openByProcess = new Map<number, number>();
-  events.forEach(({ process, kind, op }, at) => {
+  const pendingIndexByProcess = new Map<number, number>();
+  events.forEach(({ process, kind, op }, eventIndex) => {
     if (kind === 'invoke') {
-      openByProcess.set(process, operations.length);
-      operations.push({ process, op, invokedAt: at, returnedAt: null });
+      pendingIndexByProcess.set(process, operations.length);
+      operations.push({ process, op, invokedAt: eventIndex, returnedAt: null });
       return;
     }
-    const index = openByProcess.get(process);
-    assert(index !== undefined, `process ${process} has no open operation at event ${at}`);
-    openByProcess.delete(process);
-    const begun = operations[index] as RecordedOperation<Op>;
-    if (kind === 'ok') operations[index] = { ...begun, op, returnedAt: at };
-    if (kind === 'fail') operations[index] = undefined;
+    const operationIndex = pendingIndexByProcess.get(process);
+    assert(operationIndex !== undefined, `process ${process} has no open operation at event ${eventIndex}`);
+    pendingIndexByProcess.delete(process);
+    const pendingOperation = operations[operationIndex] as RecordedOperation<Op>;
+    if (kind === 'ok') operations[operationIndex] = { ...pendingOperation, op, returnedAt: eventIndex };
+    if (kind === 'fail') operations[operationIndex] = undefined;
   });
   return operations.filter((operation) => operation !== undefined);
 }
 
-/** An answer as a checker needs it: the operation with its result, and whether it happened. */
+/** A response in the checkers' format: the operation with its result, and whether it took effect. */
 export type RecordedResponse<Op> = Omit<RecordedEvent<Op>, 'process'>;
 
 /**
- * The log of a world's clients. `toOp` translates a request into an operation for the checker, and `toAnswer` does the
- * same for an answer.
+ * Converts a world's history for the checkers. `toOp` translates each request into a checker's operation, and
+ * `toResponse` translates each response.
  */
 export function toRecordedEvents<P extends AnyProtocol, Op>(
   { history }: Pick<World<P>, 'history'>,
   toOp: (request: RequestOf<P>) => Op,
-  toAnswer: (request: RequestOf<P>, response: ResponseOf<P>) => RecordedResponse<Op>,
+  toResponse: (request: RequestOf<P>, response: ResponseOf<P>) => RecordedResponse<Op>,
 ): RecordedEvent<Op>[] {
-  const asked: RequestOf<P>[] = [];
+  const requestsByOperation: RequestOf<P>[] = [];
   return history.map((event) => {
     if (event.kind === 'returned') {
-      return { process: event.node, ...toAnswer(asked[event.operation] as RequestOf<P>, event.response) };
+      return {
+        process: event.node,
+        ...toResponse(requestsByOperation[event.operation] as RequestOf<P>, event.response),
+      };
     }
-    asked[event.operation] = event.request;
+    requestsByOperation[event.operation] = event.request;
     return { process: event.node, kind: 'invoke', op: toOp(event.request) };
   });
 }

@@ -1,38 +1,40 @@
 /**
- * Checks what must hold in every state along a single run. To check all runs, search for a state in which some
- * invariant fails.
+ * A property that must hold in every state. The functions below check a single state or run. To check all runs, search
+ * for a state that violates an invariant.
  */
 
 export interface Invariant<State> {
   /** The name used in the paper, such as "Election Safety", or else a short sentence. */
   readonly name: string;
-  /** Says in a sentence why the state breaks the invariant, or returns `null` if the invariant holds. */
+  /** Returns a sentence explaining how the state violates the invariant, or `null` if the invariant holds. */
   readonly violation: (state: State) => string | null;
 }
 
 export interface BrokenInvariant {
+  /** The invariant's name. */
   readonly invariant: string;
+  /** The sentence that its `violation` function returned. */
   readonly why: string;
 }
 
-/** The first of the invariants that this one state breaks. */
+/** Returns the first invariant that the state violates, or `null` if they all hold. */
 export function brokenInvariant<State>(invariants: readonly Invariant<State>[], state: State): BrokenInvariant | null {
   for (const { name, violation } of invariants) {
-    const why = violation(state);
-    if (why !== null) return { invariant: name, why };
+    const explanation = violation(state);
+    if (explanation !== null) return { invariant: name, why: explanation };
   }
   return null;
 }
 
-/** The first state of a run that breaks an invariant. `step` is its index in `states`. */
+/** Returns the first violation in a run. `step` is the index in `states` where it occurs. */
 export function findFirstViolation<State>(
   invariants: readonly Invariant<State>[],
   states: Iterable<State>,
 ): (BrokenInvariant & { readonly step: number }) | null {
   let step = 0;
   for (const state of states) {
-    const broken = brokenInvariant(invariants, state);
-    if (broken) return { ...broken, step };
+    const violation = brokenInvariant(invariants, state);
+    if (violation) return { ...violation, step };
     step++;
   }
   return null;

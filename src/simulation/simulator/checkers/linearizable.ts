@@ -1,124 +1,129 @@
 /**
- * Checks whether a log is linearizable: whether its operations have an order that respects real time and in which an
- * object that handles one operation at a time would have given the same answers. This is Wing and Gong's search (1993)
- * with Lowe's cache (2017). The names follow `checkSingle` in porcupine, a checker written in Go. The problem is
- * NP-complete, so the search has a limit and may answer `unknown`.
+ * Checks whether a history is linearizable: whether its operations can be put in an order that respects real time, and
+ * in which an object that handles one operation at a time would have returned the same results.
+ *
+ * This is Wing and Gong's search (1993) with Lowe's cache (2017). The names follow `checkSingle` in Porcupine, a
+ * checker written in Go. The problem is NP-complete, so the search has a limit and may return `unknown`.
  */
 import { createRandom } from '#base/random.ts';
 import { type RecordedOperation, toRecordedOperations, type RecordedEvent } from './history.ts';
 import type { SequentialSpec } from './specs.ts';
 
-/** How many entries the cache may hold before the search gives up. */
-const LIMIT = 5_000_000;
+/** The search gives up once its cache has more entries than this. */
+const DEFAULT_MAX_CACHE_ENTRIES = 5_000_000;
 
 export type LinearizabilityResult<State, Op> =
-  /** `order` holds every operation that returned, and those with an unknown outcome that must have happened. */
+  /** `order` contains every operation that returned, plus any with an unknown outcome that must have happened. */
   | { readonly kind: 'linearizable'; readonly order: readonly RecordedOperation<Op>[] }
   | ({
       readonly kind: 'violation';
-      /** All operations in the order in which they were invoked. These are the intervals to draw. */
+      /** All the operations in invocation order, for drawing their intervals. */
       readonly operations: readonly RecordedOperation<Op>[];
-    } & LongestPart<State, Op>)
+    } & LinearizablePrefix<State, Op>)
   | { readonly kind: 'unknown' };
 
-/** The longest part of a log that has a valid order. */
-interface LongestPart<State, Op> {
+/** The longest prefix of a history that can be linearized. */
+interface LinearizablePrefix<State, Op> {
   /**
-   * The operations in a valid order. If an operation was still open at the end of this part, we use the answer that it
-   * got later.
+   * The prefix's operations in a valid order. If an operation was still pending at the end of the prefix, we use the
+   * response that it received later.
    */
   readonly prefix: readonly RecordedOperation<Op>[];
   /** The state of the object after `prefix`. */
   readonly state: State;
   /**
-   * The operation whose return ends this part of the log: no valid order includes it and everything that returned
-   * before it.
+   * The operation whose return ends the prefix. No valid order includes both this operation and everything that
+   * returned before it.
    */
   readonly cannotPlace: RecordedOperation<Op>;
 }
 
 /**
- * Puts one operation after another in order. An operation can only come next if it began before any of the remaining
- * operations returned. If none of these fits, the search takes its last choice back and tries the next operation.
+ * Builds an order one operation at a time. An operation can only come next if it started before any of the remaining
+ * operations returned. If none of the candidates fits, the search backtracks and tries the next operation.
  */
 export function linearizable<State, Op>(
   spec: SequentialSpec<State, Op>,
   events: readonly RecordedEvent<Op>[],
-  limit = LIMIT,
+  maxCacheEntries = DEFAULT_MAX_CACHE_ENTRIES,
 ): LinearizabilityResult<State, Op> {
   const operations = toRecordedOperations(events);
-  const head = linkedEntries(operations);
+  const head = buildEntryList(operations);
   const cache = createCache();
+  /** The backtracking stack: each linearized call, with the state and the bitset from just before it. */
   const calls: { readonly entry: Entry<Op>; readonly state: State; readonly linearized: bigint }[] = [];
-  const order = (): RecordedOperation<Op>[] => calls.map(({ entry }) => entry.operation);
-  let longest: LongestPart<State, Op> | undefined;
+  const getOrder = (): RecordedOperation<Op>[] => calls.map(({ entry }) => entry.operation);
+  let longestPrefix: LinearizablePrefix<State, Op> | undefined;
   let state = spec.init;
-  /** The operations that are linearized, one bit for each. */
+  /** A bitset of the operations that have been linearized. */
   let linearized = 0n;
-  /** A hash of that set, which changes with it. */
+  /** A hash of that set, updated incrementally. */
   let hash = 0;
   let entry = head.next;
-  let returnsLeft = operations.filter(({ returnedAt }) => returnedAt !== null).length;
-  while (entry && returnsLeft > 0) {
+  let remainingReturns = operations.filter(({ returnedAt }) => returnedAt !== null).length;
+  while (entry && remainingReturns > 0) {
     if (entry.isReturn) {
-      if (!longest || isLonger(entry.operation, calls.length, longest)) {
-        longest = { prefix: order(), state, cannotPlace: entry.operation };
+      // We've reached the return of an operation that isn't linearized yet, so this is a dead end.
+      if (!longestPrefix || isLongerPrefix(entry.operation, calls.length, longestPrefix)) {
+        longestPrefix = { prefix: getOrder(), state, cannotPlace: entry.operation };
       }
-      // An operation that only reads can come as early as it fits. If that leads nowhere, a later place does not either.
-      let last;
+      // A read-only operation can go at the earliest position where it fits. If that's a dead end, so is any later
+      // position, so we keep backtracking past it.
+      let lastCall;
       do {
-        last = calls.pop();
-        if (!last) return { kind: 'violation', operations, ...longest };
-        unlift(last.entry);
-        if (last.entry.returnEntry) returnsLeft++;
-        hash ^= last.entry.hash;
-      } while (spec.isReadOnly?.(last.entry.operation.op));
-      ({ state, linearized } = last);
-      entry = last.entry.next;
+        lastCall = calls.pop();
+        if (!lastCall) return { kind: 'violation', operations, ...longestPrefix };
+        unlift(lastCall.entry);
+        if (lastCall.entry.returnEntry) remainingReturns++;
+        hash ^= lastCall.entry.hash;
+      } while (spec.isReadOnly?.(lastCall.entry.operation.op));
+      ({ state, linearized } = lastCall);
+      entry = lastCall.entry.next;
       continue;
     }
     const newState = spec.step(state, entry.operation.op);
-    // An operation with an unknown outcome need not have happened, so we leave it out where it would change nothing.
-    const fits = newState !== undefined && (entry.returnEntry !== undefined || newState !== state);
-    const newLinearized = fits ? linearized | entry.bit : linearized;
-    if (fits && cache.add(hash ^ entry.hash, newLinearized, newState)) {
-      if (cache.size() > limit) return { kind: 'unknown' };
+    // An operation with an unknown outcome may not have happened, so skip it wherever it wouldn't change the state.
+    const canLinearize = newState !== undefined && (entry.returnEntry !== undefined || newState !== state);
+    const newLinearized = canLinearize ? linearized | entry.bit : linearized;
+    if (canLinearize && cache.add(hash ^ entry.hash, newLinearized, newState)) {
+      if (cache.size() > maxCacheEntries) return { kind: 'unknown' };
       calls.push({ entry, state, linearized });
       lift(entry);
-      if (entry.returnEntry) returnsLeft--;
+      if (entry.returnEntry) remainingReturns--;
       state = newState;
       linearized = newLinearized;
       hash ^= entry.hash;
       entry = head.next;
     } else entry = entry.next;
   }
-  return { kind: 'linearizable', order: order() };
+  return { kind: 'linearizable', order: getOrder() };
 }
 
-interface Cached {
+interface CacheEntry {
   readonly linearized: bigint;
+  /** The object's state, as JSON if it's an object or a string. */
   readonly content: unknown;
-  /** The previous one with the same hash. */
-  readonly next: Cached | undefined;
+  /** The next entry in the chain for this hash. */
+  readonly next: CacheEntry | undefined;
 }
 
 /**
- * The sets of operations that were linearized before, each with the state that followed. They are found by their hash,
- * because a text for each set would grow with the length of the log.
+ * Creates a cache of the (linearized set, resulting state) pairs that the search has already visited. It's keyed by the
+ * set's hash, because a string key would grow with the length of the history.
  */
 function createCache() {
-  const byHash = new Map<number, Cached>();
+  const entriesByHash = new Map<number, CacheEntry>();
   let size = 0;
   return {
     size: () => size,
-    /** Returns whether the pair is new. */
+    /** Adds the pair, and returns false if it was already in the cache. */
     add: (hash: number, linearized: bigint, state: unknown): boolean => {
       const content = typeof state === 'object' || typeof state === 'string' ? JSON.stringify(state) : state;
-      const next = byHash.get(hash);
-      for (let known = next; known; known = known.next) {
-        if (known.content === content && known.linearized === linearized) return false;
+      const next = entriesByHash.get(hash);
+      for (let cacheEntry = next; cacheEntry; cacheEntry = cacheEntry.next) {
+        if (cacheEntry.content === content && cacheEntry.linearized === linearized) return false;
       }
-      byHash.set(hash, { linearized, content, next });
+      entriesByHash.set(hash, { linearized, content, next });
       size++;
       return true;
     },
@@ -126,41 +131,41 @@ function createCache() {
 }
 
 /**
- * Whether the search has got further than `longest`: to a later return, or to the same return with more operations in
- * order.
+ * Whether the search has got further than the best prefix so far: to a later return, or to the same return with more
+ * operations linearized.
  */
-function isLonger<Op>(
+function isLongerPrefix<Op>(
   operation: RecordedOperation<Op>,
-  placed: number,
-  { cannotPlace, prefix }: LongestPart<unknown, Op>,
+  linearizedCount: number,
+  { cannotPlace, prefix }: LinearizablePrefix<unknown, Op>,
 ): boolean {
-  const later = (operation.returnedAt ?? 0) - (cannotPlace.returnedAt ?? 0);
-  return later > 0 || (later === 0 && placed > prefix.length);
+  const returnTimeDifference = (operation.returnedAt ?? 0) - (cannotPlace.returnedAt ?? 0);
+  return returnTimeDifference > 0 || (returnTimeDifference === 0 && linearizedCount > prefix.length);
 }
 
-/** The call or the return of an operation. All of them are linked in real-time order. */
+/** An operation's call or return. The entries form a doubly linked list in real-time order. */
 interface Entry<Op> {
   readonly operation: RecordedOperation<Op>;
-  /** The bit that stands for the operation in a set of operations. */
+  /** The operation's bit in a bitset of operations. */
   readonly bit: bigint;
-  /** Random bits. The hash of a set is the exclusive or of those of its operations. */
+  /** Random bits. A set's hash is the XOR of its operations' hashes (Zobrist hashing). */
   readonly hash: number;
   readonly isReturn: boolean;
-  /** For a call, its return. There is none if the outcome is unknown. */
+  /** A call's matching return. `undefined` for a return, or if the call's outcome is unknown. */
   readonly returnEntry: Entry<Op> | undefined;
   previous: { next: Entry<Op> | undefined };
   next: Entry<Op> | undefined;
 }
 
-/** Links the entries, and returns a head that comes before the first one. */
-function linkedEntries<Op>(operations: readonly RecordedOperation<Op>[]): { next: Entry<Op> | undefined } {
+/** Builds the linked list of calls and returns, and returns a sentinel head that precedes the first entry. */
+function buildEntryList<Op>(operations: readonly RecordedOperation<Op>[]): { next: Entry<Op> | undefined } {
   const head = { next: undefined };
   const entries: Entry<Op>[] = [];
   const random = createRandom(1);
   operations.forEach((operation, id) => {
     const bit = 1n << BigInt(id);
     const hash = Math.floor(random() * 2 ** 30);
-    const entry = (isReturn: boolean, returnEntry?: Entry<Op>): Entry<Op> => ({
+    const createEntry = (isReturn: boolean, returnEntry?: Entry<Op>): Entry<Op> => ({
       operation,
       bit,
       hash,
@@ -170,26 +175,26 @@ function linkedEntries<Op>(operations: readonly RecordedOperation<Op>[]): { next
       next: undefined,
     });
     const { invokedAt, returnedAt } = operation;
-    const returnEntry = returnedAt === null ? undefined : entry(true);
+    const returnEntry = returnedAt === null ? undefined : createEntry(true);
     if (returnedAt !== null && returnEntry) entries[returnedAt] = returnEntry;
-    entries[invokedAt] = entry(false, returnEntry);
+    entries[invokedAt] = createEntry(false, returnEntry);
   });
-  let last: Entry<Op>['previous'] = head;
-  // `forEach` leaves out the events that belong to no operation.
+  let tail: Entry<Op>['previous'] = head;
+  // The array is sparse, and `forEach` skips the holes left by events that have no entry.
   entries.forEach((entry) => {
-    entry.previous = last;
-    last = last.next = entry;
+    entry.previous = tail;
+    tail = tail.next = entry;
   });
   return head;
 }
 
-/** Takes a call and its return out of the list. */
+/** Removes a call and its return from the list. */
 function lift<Op>(call: Entry<Op>): void {
   unlink(call);
   if (call.returnEntry) unlink(call.returnEntry);
 }
 
-/** Puts a call and its return back, in the opposite order, so that both find their old neighbours. */
+/** Undoes `lift`. The entries go back in reverse order, so that each one's old neighbours are in place. */
 function unlift<Op>(call: Entry<Op>): void {
   if (call.returnEntry) relink(call.returnEntry);
   relink(call);

@@ -1,13 +1,13 @@
 /**
- * Checks the four session guarantees (Terry et al. 1994, §3). It uses something that the simulator knows and a client
- * does not: which writes the answering replica had applied, and in which order.
+ * Checks the four session guarantees (Terry et al. 1994, §3). It relies on information that the simulator has but a
+ * client doesn't: which writes the responding replica had applied, and in what order.
  */
 
 export type WriteId = string | number;
 
 /**
- * `sees` lists the writes that the answering replica had applied, oldest first. For a write, the last one is the write
- * itself.
+ * `process` identifies the session. `sees` lists the writes that the responding replica had applied, oldest first. For
+ * a write, the list ends with the write itself.
  */
 export type SessionEvent =
   | { readonly process: number; readonly kind: 'read'; readonly sees: readonly WriteId[] }
@@ -17,77 +17,82 @@ export type SessionGuarantee = 'readYourWrites' | 'monotonicReads' | 'writesFoll
 
 export interface SessionViolation {
   readonly guarantee: SessionGuarantee;
-  /**
-   * The event whose replica lacked `missing` or applied it too late. `requiredBy` is the earlier event of the session
-   * that required it.
-   */
+  /** The index of the event whose replica didn't have the `missing` write, or applied it too late. */
   readonly event: number;
+  /** The index of the earlier event in which the session made or read that write. */
   readonly requiredBy: number;
   readonly missing: WriteId;
 }
 
-/** A write that later events must respect, and the event that requires this. */
+/** A write that later events must respect, and the index of the event that made or read it. */
 interface RequiredWrite {
   readonly write: WriteId;
   readonly event: number;
 }
 
 /**
- * The first violation of each guarantee that was violated. The events of a session are in the order in which they were
- * answered.
+ * Returns the first violation of each guarantee, if any. Each session's events must be in the order in which they
+ * completed.
  */
 export function findSessionViolations(events: readonly SessionEvent[]): SessionViolation[] {
-  const found = new Map<SessionGuarantee, SessionViolation>();
-  const report = (guarantee: SessionGuarantee, event: number, { write, event: requiredBy }: RequiredWrite): void => {
-    if (!found.has(guarantee)) found.set(guarantee, { guarantee, event, requiredBy, missing: write });
+  const violations = new Map<SessionGuarantee, SessionViolation>();
+  const report = (
+    guarantee: SessionGuarantee,
+    eventIndex: number,
+    { write, event: requiredBy }: RequiredWrite,
+  ): void => {
+    if (!violations.has(guarantee))
+      violations.set(guarantee, { guarantee, event: eventIndex, requiredBy, missing: write });
   };
-  const writesMade = new Map<number, RequiredWrite[]>();
-  const writesRead = new Map<number, RequiredWrite[]>();
-  /** For each write, the writes that every replica must apply before it, because its session had made or read them. */
-  const requirements = new Map<
+  const writesMadeByProcess = new Map<number, RequiredWrite[]>();
+  const writesReadByProcess = new Map<number, RequiredWrite[]>();
+  /** For each write, the writes that every replica must apply first, because its session had made or read them. */
+  const dependenciesByWrite = new Map<
     WriteId,
     { readonly fromWrites: readonly RequiredWrite[]; readonly fromReads: readonly RequiredWrite[] }
   >();
 
-  events.forEach((event, at) => {
+  events.forEach((event, eventIndex) => {
     if (event.kind !== 'write') return;
-    const session = events
-      .slice(0, at)
+    const sessionHistory = events
+      .slice(0, eventIndex)
       .flatMap((earlier, index) => (earlier.process === event.process ? [{ earlier, index }] : []));
-    requirements.set(event.id, {
-      fromWrites: session.flatMap(({ earlier, index }) =>
+    dependenciesByWrite.set(event.id, {
+      fromWrites: sessionHistory.flatMap(({ earlier, index }) =>
         earlier.kind === 'write' ? [{ write: earlier.id, event: index }] : [],
       ),
-      fromReads: session.flatMap(({ earlier, index }) =>
+      fromReads: sessionHistory.flatMap(({ earlier, index }) =>
         earlier.kind === 'read' ? earlier.sees.map((write) => ({ write, event: index })) : [],
       ),
     });
   });
 
-  events.forEach((event, at) => {
+  events.forEach((event, eventIndex) => {
     const positions = new Map(event.sees.map((write, position) => [write, position]));
-    const ownWrites = listOf(writesMade, event.process);
-    const seenWrites = listOf(writesRead, event.process);
+    const ownWrites = getOrCreateList(writesMadeByProcess, event.process);
+    const seenWrites = getOrCreateList(writesReadByProcess, event.process);
     if (event.kind === 'read') {
-      for (const required of ownWrites) if (!positions.has(required.write)) report('readYourWrites', at, required);
-      for (const required of seenWrites) if (!positions.has(required.write)) report('monotonicReads', at, required);
-      for (const write of event.sees) seenWrites.push({ write, event: at });
-    } else ownWrites.push({ write: event.id, event: at });
+      for (const requiredWrite of ownWrites)
+        if (!positions.has(requiredWrite.write)) report('readYourWrites', eventIndex, requiredWrite);
+      for (const requiredWrite of seenWrites)
+        if (!positions.has(requiredWrite.write)) report('monotonicReads', eventIndex, requiredWrite);
+      for (const write of event.sees) seenWrites.push({ write, event: eventIndex });
+    } else ownWrites.push({ write: event.id, event: eventIndex });
     for (const [write, position] of positions) {
-      const isLate = (required: RequiredWrite): boolean => (positions.get(required.write) ?? Infinity) > position;
-      for (const required of requirements.get(write)?.fromWrites ?? []) {
-        if (isLate(required)) report('monotonicWrites', at, required);
+      const isMissingOrLate = (requiredWrite: RequiredWrite): boolean =>
+        (positions.get(requiredWrite.write) ?? Infinity) > position;
+      for (const requiredWrite of dependenciesByWrite.get(write)?.fromWrites ?? []) {
+        if (isMissingOrLate(requiredWrite)) report('monotonicWrites', eventIndex, requiredWrite);
       }
-      for (const required of requirements.get(write)?.fromReads ?? []) {
-        if (isLate(required)) report('writesFollowReads', at, required);
+      for (const requiredWrite of dependenciesByWrite.get(write)?.fromReads ?? []) {
+        if (isMissingOrLate(requiredWrite)) report('writesFollowReads', eventIndex, requiredWrite);
       }
     }
   });
-  return [...found.values()];
+  return [...violations.values()];
 }
 
-/** The list of a process, which is created when it is first needed. */
-function listOf(lists: Map<number, RequiredWrite[]>, process: number): RequiredWrite[] {
+function getOrCreateList(lists: Map<number, RequiredWrite[]>, process: number): RequiredWrite[] {
   const list = lists.get(process) ?? [];
   lists.set(process, list);
   return list;
