@@ -1,6 +1,7 @@
 /**
- * Compares a set-up with its alternatives, which are the set-ups that the changes of a written list lead to. It never
- * invents or ranks a change, never changes how a team operates, and leaves out whatever makes it easier to lose data.
+ * Compares a configuration with its alternatives: the configurations produced by the change rules in the course's
+ * `advice`. It never invents or ranks a change, never changes how a team operates, and leaves out any change that makes
+ * it easier to lose data.
  */
 import {
   computeDesignAnswers,
@@ -16,124 +17,141 @@ import { createHarmFinder, type HarmFinder, type FaultScope } from './harm-finde
 import type { AnyHarmSearch, DesignModel, SettingValues, DesignConfig } from './model.ts';
 import { countFindingFaults, getEasiestFinding, listFindingIds, rankAnswers } from './risks.ts';
 
-/** How the verdict differs with other settings. */
+/** How the verdict changes under different settings. */
 export interface VerdictEffect {
   /** All settings after the change. */
   readonly settings: SettingValues;
-  /** The most serious first. There is at least one. */
+  /** Never empty. The most serious come first. */
   readonly gains: readonly Gain[];
-  /** The outages and passing effects that come more easily, whichever kinds of fault the learner has ruled out. */
+  /**
+   * The outages and temporary effects that become easier to cause, including by faults that the learner has ruled out.
+   */
   readonly setbacks: readonly Setback[];
 }
 
 export interface Alternative extends VerdictEffect {
-  /** The ids of the changes that lead to it, in an order in which each applies. */
+  /** The IDs of the change rules that produce this alternative, in an order in which they can be applied. */
   readonly changes: readonly string[];
 }
 
-/** `after` was only searched with as many faults as `before` took, and with at least one. */
+/**
+ * A finding that a change makes harder to reach. The search for `after` was limited to the number of faults that
+ * `before` needed, or to one if it needed none.
+ */
 export interface Gain extends FindingId {
   readonly before: DesignAnswer;
   readonly after: DesignAnswer;
 }
 
+/** A harm that a change makes easier to cause. */
 export interface Setback {
-  /** Absent if the question did not apply. */
+  /** `undefined` if the question didn't apply before the change. */
   readonly before: DesignAnswer | undefined;
   readonly after: DesignAnswer;
-  /** The servers whose crash is enough now, and was not before. */
+  /** The servers whose crash alone causes the harm now, but didn't before. */
   readonly criticalServers: readonly string[];
 }
 
-/** The alternatives that are one change away and do better, in the order of the list. `answers` are those of `setUp`. */
+/**
+ * Returns the alternatives that are one change away and improve the verdict, in the order of `rules`. `answers` must be
+ * the answers for `config`.
+ */
 export function findAlternatives(
   model: DesignModel,
-  setUp: DesignConfig,
+  config: DesignConfig,
   answers: readonly DesignAnswer[],
   rules: readonly ChangeRule[],
 ): readonly Alternative[] {
-  const open = listFindingIds(answers);
-  const effectOf = createEffectFinder(model, setUp, answers);
+  const allFindings = listFindingIds(answers);
+  const findEffect = createEffectFinder(model, config, answers);
   return rules.flatMap((rule) => {
-    const settings = applyChangeRule(model, setUp.settings, rule);
+    const settings = applyChangeRule(model, config.settings, rule);
     if (settings === null) return [];
-    const findings = open.filter(({ question }) => rule.against.includes(question));
-    const effect = effectOf(settings, findings);
+    const findings = allFindings.filter(({ question }) => rule.against.includes(question));
+    const effect = findEffect(settings, findings);
     return effect === null ? [] : { changes: [rule.id], ...effect };
   });
 }
 
-/** `null` if the settings help against none of the findings, or if they make it easier to lose data. */
+/** Returns `null` if the settings don't improve any of the findings, or if they make it easier to lose data. */
 export type EffectFinder = (settings: SettingValues, findings: readonly FindingId[]) => VerdictEffect | null;
 
-/** Compares other settings with those of `setUp`, whose answers are `answers`. */
+/** Creates a function that compares other settings with `config`. `answers` must be the answers for `config`. */
 export function createEffectFinder(
   model: DesignModel,
-  setUp: DesignConfig,
+  config: DesignConfig,
   answers: readonly DesignAnswer[],
 ): EffectFinder {
-  // A fault that the learner has ruled out can still strike, so the price is worked out with all kinds.
-  const isWhole = setUp.ruledOut.length === 0;
-  let wholeAnswers = isWhole ? answers : undefined;
+  // A fault that the learner has ruled out can still happen, so setbacks are computed with every kind of fault.
+  const allowsAllFaults = config.ruledOut.length === 0;
+  let allFaultsAnswers = allowsAllFaults ? answers : undefined;
   return (settings, findings) => {
-    const finder = createHarmFinder(model, { ...setUp, settings });
+    const finder = createHarmFinder(model, { ...config, settings });
     const gains = rankAnswers(answers).flatMap((answer) => {
       const scopes = findings.filter(({ question }) => question === answer.question.id).map(({ scope }) => scope);
-      return gainsOf(answer, scopes, finder);
+      return findGains(answer, scopes, finder);
     });
     if (gains.length === 0) return null;
-    wholeAnswers ??= computeDesignAnswers(model, { ...setUp, ruledOut: [] }).answers;
-    const wholeFinder = isWhole ? finder : createHarmFinder(model, { ...setUp, settings, ruledOut: [] });
-    const setbacks = setbacksOf(model, setUp.settings, wholeAnswers, wholeFinder);
+    allFaultsAnswers ??= computeDesignAnswers(model, { ...config, ruledOut: [] }).answers;
+    const allFaultsFinder = allowsAllFaults ? finder : createHarmFinder(model, { ...config, settings, ruledOut: [] });
+    const setbacks = findSetbacks(model, config.settings, allFaultsAnswers, allFaultsFinder);
     const endangersData = setbacks.some(({ after }) => after.question.severity === 'loss');
     return endangersData ? null : { settings, gains, setbacks };
   };
 }
 
-function gainsOf(before: DesignAnswer, scopes: readonly FaultScope[], finder: HarmFinder): readonly Gain[] {
+/** Returns a gain for each of the `scopes` in which the harm is harder to reach under `finder`'s configuration. */
+function findGains(before: DesignAnswer, scopes: readonly FaultScope[], finder: HarmFinder): readonly Gain[] {
   const { question } = before;
   if (scopes.length === 0) return [];
-  const counts = scopes.map((scope) => countFindingFaults(before[scope]));
+  const faultCounts = scopes.map((scope) => countFindingFaults(before[scope]));
   const after = Object.hasOwn(finder.searches, question.id)
-    ? computeAnswer(finder, question, Math.max(1, ...counts))
+    ? computeAnswer(finder, question, Math.max(1, ...faultCounts))
     : { question, servers: null, others: [], pairs: [], zone: null };
   const hasFewerCauses =
     listSingleFaults(before).some((kind) => !listSingleFaults(after).includes(kind)) ||
     (subtractFaultPairs(before, after).length > 0 && subtractFaultPairs(after, before).length === 0);
-  const isBetter = {
+  const isBetterByScope = {
     servers:
       countFindingFaults(after.servers) > countFindingFaults(before.servers) ||
       (countFindingFaults(after.servers) === countFindingFaults(before.servers) && hasFewerCauses),
-    // An answer leaves out a lost zone where the faults of servers are as good, which is no gain.
+    // An answer also omits `zone` when server faults cause the harm just as easily, and that isn't a gain.
     zone:
       countFindingFaults(after.zone) > countFindingFaults(before.zone) &&
       countFindingFaults(after.servers) >= countFindingFaults(before.servers) &&
       (countFindingFaults(before.zone) === 1 || countFindingFaults(after.servers) > countFindingFaults(before.zone)),
   };
-  return scopes.filter((scope) => isBetter[scope]).map((scope) => ({ question: question.id, scope, before, after }));
+  return scopes
+    .filter((scope) => isBetterByScope[scope])
+    .map((scope) => ({ question: question.id, scope, before, after }));
 }
 
-function setbacksOf(
+/** `settings` and `answers` describe the configuration before the change, and `finder` searches the one after it. */
+function findSetbacks(
   model: DesignModel,
   settings: SettingValues,
   answers: readonly DesignAnswer[],
   finder: HarmFinder,
 ): readonly Setback[] {
-  const searches = model.searches(settings);
+  const previousSearches = model.searches(settings);
   return model.questions
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
     .flatMap((question) => {
       const before = answers.find((answer) => answer.question.id === question.id);
       const after = computeAnswer(finder, question, Math.max(1, countFindingFaults(before?.servers ?? null) - 1));
-      const criticalIn = (search: AnyHarmSearch | undefined): readonly string[] =>
+      const listCriticalServers = (search: AnyHarmSearch | undefined): readonly string[] =>
         search && question.severity === 'outage' ? findCriticalServers(search) : [];
-      const known = criticalIn(searches[question.id]);
-      const critical = criticalIn(finder.searches[question.id]).filter((name) => !known.includes(name));
-      return critical.length > 0 || isEasier(after, before) ? [{ before, after, criticalServers: critical }] : [];
+      const previouslyCritical = listCriticalServers(previousSearches[question.id]);
+      const newlyCritical = listCriticalServers(finder.searches[question.id]).filter(
+        (name) => !previouslyCritical.includes(name),
+      );
+      return newlyCritical.length > 0 || isEasier(after, before)
+        ? [{ before, after, criticalServers: newlyCritical }]
+        : [];
     });
 }
 
-/** Whether the harm takes fewer faults, or a further kind of fault is enough by itself. */
+/** Whether the harm now takes fewer faults, or an additional kind of fault can cause it on its own. */
 function isEasier(after: DesignAnswer, before: DesignAnswer | undefined): boolean {
   if (before === undefined) return getEasiestFinding(after) !== null;
   if (countFindingFaults(before.servers) === 0) return false;

@@ -1,4 +1,7 @@
-/** Answers the questions of a model for one set-up, with the fewest faults that do each harm. All results are plain data. */
+/**
+ * Answers a model's questions for one configuration, by finding the fewest faults that cause each harm. All results are
+ * plain data.
+ */
 import type { BoardState } from '#simulation/simulator/board.ts';
 import { MAX_SEARCH_FAULTS, type FaultKind } from './faults.ts';
 import { createHarmFinder, type FaultPair, type HarmFinder, type FaultScope } from './harm-finder.ts';
@@ -7,38 +10,43 @@ import type { StepEvent } from './step-events.ts';
 
 export interface DesignAnswer {
   readonly question: DesignQuestion;
-  /** The run with the fewest faults, none of which is a lost zone. `null` if up to three such faults do no harm. */
+  /**
+   * The run with the fewest faults, none of them a lost zone. `null` if there's none within the limit (normally three).
+   */
   readonly servers: Finding | null;
-  /** If one fault is enough, a run for each other kind of fault that is enough too. */
+  /** If a single fault is enough, one run for each other kind of fault that's also enough on its own. */
   readonly others: readonly Finding[];
-  /** If a loss takes two faults, every combination of kinds that does it, because some are far likelier than others. */
+  /**
+   * If a loss takes two faults, every pair of fault kinds that causes it, because some are far likelier than others.
+   */
   readonly pairs: readonly FaultPair[];
   /**
-   * The same with a lost zone as one of the faults. It is only given if the zone alone does the harm, or if it takes
-   * fewer faults than `servers`, and never if the harm needs no fault at all.
+   * The run with the fewest faults in which one fault is a lost zone. It's only set if the lost zone alone causes the
+   * harm, or if the run takes fewer faults than `servers`. It's always `null` if the harm needs no fault at all.
    */
   readonly zone: Finding | null;
 }
 
-/** Names one finding among the answers of a set-up. */
+/** Identifies one finding among a configuration's answers. */
 export interface FindingId {
   readonly question: string;
   readonly scope: FaultScope;
 }
 
-export const isSameFinding = (one: FindingId, other: FindingId): boolean =>
-  one.question === other.question && one.scope === other.scope;
+export const isSameFinding = (a: FindingId, b: FindingId): boolean => a.question === b.question && a.scope === b.scope;
 
+/** A run that ends in a harm. */
 export interface Finding {
-  /** In the order in which they strike. */
+  /** In the order in which they happen. */
   readonly faults: readonly FaultKind[];
   readonly start: BoardState;
   readonly steps: readonly FindingStep[];
+  /** A few sentences on what has gone wrong at the end of the run, and why. */
   readonly outcome: string;
 }
 
 export interface FindingStep {
-  /** The model's own move, which can be replayed or played on real servers. */
+  /** The model-specific move, which can be replayed in the model or reproduced on real servers. */
   readonly move: unknown;
   readonly sentence: string;
   readonly fault: FaultKind | null;
@@ -48,39 +56,49 @@ export interface FindingStep {
 
 export interface DesignAnswers {
   readonly answers: readonly DesignAnswer[];
+  /** The number of distinct states that the searches visited. */
   readonly states: number;
 }
 
-/** The settings must be complete and not refused (`checkedSettings`). */
-export function computeDesignAnswers(model: DesignModel, setUp: DesignConfig): DesignAnswers {
-  const finder = createHarmFinder(model, setUp);
+/** The settings must be complete and valid (see `validateDesignSettings`). */
+export function computeDesignAnswers(model: DesignModel, config: DesignConfig): DesignAnswers {
+  const finder = createHarmFinder(model, config);
   const answers = model.questions
     .filter(({ id }) => Object.hasOwn(finder.searches, id))
     .map((question) => computeAnswer(finder, question, MAX_SEARCH_FAULTS));
   return { answers, states: finder.states() };
 }
 
-/** The answer if at most `most` faults strike, which must be at least one. Each further fault multiplies the work. */
-export function computeAnswer(finder: HarmFinder, question: DesignQuestion, most: number): DesignAnswer {
-  const servers = withFewestFaults(finder, question.id, 'servers', 0, most);
-  const count = servers?.faults.length ?? most + 1;
-  const mostWithZone = finder.faults.includes('lostZone') && count > 0 ? Math.max(1, count - 1) : 0;
-  const others = count === 1 ? withOtherFaults(finder, question.id, servers?.faults[0]) : [];
-  const pairs = servers && count === 2 && question.severity === 'loss' ? finder.pairs(question.id) : [];
-  return { question, servers, others, pairs, zone: withFewestFaults(finder, question.id, 'zone', 1, mostWithZone) };
+/**
+ * Answers a question using at most `maxFaults` faults, which must be at least 1. Each extra fault multiplies the work.
+ */
+export function computeAnswer(finder: HarmFinder, question: DesignQuestion, maxFaults: number): DesignAnswer {
+  const servers = findRunWithFewestFaults(finder, question.id, 'servers', 0, maxFaults);
+  const faultCount = servers?.faults.length ?? maxFaults + 1;
+  const maxFaultsWithZone = finder.faults.includes('lostZone') && faultCount > 0 ? Math.max(1, faultCount - 1) : 0;
+  const others = faultCount === 1 ? findOtherSingleFaultRuns(finder, question.id, servers?.faults[0]) : [];
+  const pairs = servers && faultCount === 2 && question.severity === 'loss' ? finder.pairs(question.id) : [];
+  return {
+    question,
+    servers,
+    others,
+    pairs,
+    zone: findRunWithFewestFaults(finder, question.id, 'zone', 1, maxFaultsWithZone),
+  };
 }
 
-/** The pairs of faults that do the harm in one answer, and not in the other. */
-export const subtractFaultPairs = (one: DesignAnswer, other: DesignAnswer): readonly FaultPair[] =>
-  one.pairs.filter((pair) => other.pairs.every((each) => each.join() !== pair.join()));
+/** Returns the pairs of faults that cause the harm in `answer` but not in `otherAnswer`. */
+export const subtractFaultPairs = (answer: DesignAnswer, otherAnswer: DesignAnswer): readonly FaultPair[] =>
+  answer.pairs.filter((pair) => otherAnswer.pairs.every((otherPair) => otherPair.join() !== pair.join()));
 
-/** The kinds of fault that do the harm all by themselves, apart from a lost zone. */
+/** Returns the kinds of fault, other than a lost zone, that cause the harm on their own. */
 export const listSingleFaults = ({ servers, others }: DesignAnswer): readonly FaultKind[] =>
   [servers, ...others].flatMap((finding) => (finding?.faults.length === 1 ? finding.faults : []));
 
 /**
- * How many faults the harm takes at least, to compare answers. It is one more than the limit if the search found
- * nothing. A lost zone that is not worth telling counts like the faults of servers, but as more than the zone alone.
+ * Returns a lower bound on the number of faults that the harm takes, for comparing answers. If the search found
+ * nothing, that's one more than its limit. If the answer omits the `zone` run, that scope counts the same as `servers`,
+ * but as at least 2, because the lost zone alone wasn't enough.
  */
 export function countFaultsNeeded({ servers, zone }: DesignAnswer, scope: FaultScope): number {
   const count = servers?.faults.length ?? MAX_SEARCH_FAULTS + 1;
@@ -88,27 +106,28 @@ export function countFaultsNeeded({ servers, zone }: DesignAnswer, scope: FaultS
   return zone?.faults.length ?? Math.max(count, 2);
 }
 
-function withFewestFaults(
+function findRunWithFewestFaults(
   finder: HarmFinder,
   question: string,
   scope: FaultScope,
-  least: number,
-  most: number,
+  minFaults: number,
+  maxFaults: number,
 ): Finding | null {
-  for (let faults = least; faults <= most; faults++) {
-    const moves = finder.find(question, scope, faults);
+  for (let faultCount = minFaults; faultCount <= maxFaults; faultCount++) {
+    const moves = finder.find(question, scope, faultCount);
     if (moves !== null) return buildFinding(finder.searches[question] as AnyHarmSearch, moves);
   }
   return null;
 }
 
-function withOtherFaults(finder: HarmFinder, question: string, known?: FaultKind): readonly Finding[] {
+function findOtherSingleFaultRuns(finder: HarmFinder, question: string, excludedKind?: FaultKind): readonly Finding[] {
   return finder.faults.flatMap((kind) => {
-    const moves = kind === known ? null : finder.find(question, 'servers', 1, kind);
+    const moves = kind === excludedKind ? null : finder.find(question, 'servers', 1, kind);
     return moves === null ? [] : [buildFinding(finder.searches[question] as AnyHarmSearch, moves)];
   });
 }
 
+/** Replays the moves from the initial state, and records the sentence, timeline events and board for each step. */
 export function buildFinding({ system, outcome }: AnyHarmSearch, moves: readonly unknown[]): Finding {
   let state: unknown = system.init();
   const start = system.board(state);

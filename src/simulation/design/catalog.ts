@@ -1,4 +1,4 @@
-/** Every design model by its id, in the order in which they are offered. Each is loaded only when it is used. */
+/** Lazy loaders for the design models, keyed by ID, in the order in which the app lists them. */
 import type { DesignModel } from './model.ts';
 
 export const designModels: Readonly<Record<string, () => Promise<DesignModel>>> = {
@@ -9,7 +9,7 @@ export const designModels: Readonly<Record<string, () => Promise<DesignModel>>> 
   kafka: async () => (await import('./models/kafka/model.ts')).kafkaModel,
   cassandra: async () => (await import('./models/cassandra/model.ts')).cassandraModel,
 
-  // Patterns, which are built from the protocols of the course
+  // Patterns, which are built on the course's protocols
   lock: async () => (await import('./models/lock/model.ts')).lockModel,
   retry: async () => (await import('./models/retry/model.ts')).retryModel,
   outbox: async () => (await import('./models/outbox/model.ts')).outboxModel,

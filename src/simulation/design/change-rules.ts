@@ -1,43 +1,48 @@
-/** Applies a written change to the settings of a set-up. */
+/** Applies a change from the course's `advice` to a configuration's settings. */
 import { matchesCondition, type SettingCondition } from './condition.ts';
 import type { DesignModel, DesignSetting, SettingValues } from './model.ts';
 import { completeSettings } from './model-settings.ts';
 
-/** The part of a written change that the search needs. */
+/** The fields of an `advice` entry that the search needs. */
 export interface ChangeRule {
   readonly id: string;
+  /** The IDs of the questions that the change is meant to help with. */
   readonly against: readonly string[];
+  /** The first case whose `when` matches the current settings supplies the new values. */
   readonly cases: readonly { readonly when: SettingCondition; readonly set: SettingValues }[];
 }
 
-/** `null` if the change does not apply to these settings, or if `changedSettings` refuses it. */
+/** Returns the new settings, or `null` if no case matches or `applySettingChanges` rejects the change. */
 export function applyChangeRule(
   model: DesignModel,
   before: SettingValues,
   { cases }: ChangeRule,
 ): SettingValues | null {
-  const wanted = cases.find(({ when }) => matchesCondition(when, before))?.set;
-  return wanted === undefined ? null : applySettingChanges(model, before, wanted);
+  const changes = cases.find(({ when }) => matchesCondition(when, before))?.set;
+  return changes === undefined ? null : applySettingChanges(model, before, changes);
 }
 
 /**
- * `null` if nothing would change, if the model does not accept the result, or if `wanted` answers how the team operates.
- * A course for an earlier release has such changes, and following them has lost data on real servers.
+ * Returns the new settings, or `null` if nothing would change, the model rejects the result, or `changes` includes a
+ * setting about how the team operates. A course written for an earlier release can contain such changes, and following
+ * them has lost data on real servers.
  */
 export function applySettingChanges(
   model: DesignModel,
   before: SettingValues,
-  wanted: SettingValues,
+  changes: SettingValues,
 ): SettingValues | null {
-  if (findOperatingSettings(model, wanted).length > 0) return null;
-  const after = completeSettings(model, { ...unarrangedAnswers(model), ...before, ...wanted });
-  const isOffered = Object.entries(wanted).every(([id, value]) => after[id] === value);
-  const isNew = Object.entries(wanted).some(([id, value]) => before[id] !== value);
-  return isOffered && isNew && !model.refusal?.(after) ? after : null;
+  if (findOperatingSettings(model, changes).length > 0) return null;
+  const after = completeSettings(model, { ...getOperatingDefaults(model), ...before, ...changes });
+  const isOffered = Object.entries(changes).every(([id, value]) => after[id] === value);
+  const isChanged = Object.entries(changes).some(([id, value]) => before[id] !== value);
+  return isOffered && isChanged && !model.refusal?.(after) ? after : null;
 }
 
+/** Returns those of the given settings that describe how a team operates (see `DesignSetting.operating`). */
 export const findOperatingSettings = (model: DesignModel, settings: SettingValues): readonly DesignSetting[] =>
   model.settings.filter(({ id, operating }) => operating !== undefined && Object.hasOwn(settings, id));
 
-const unarrangedAnswers = (model: DesignModel): SettingValues =>
+/** Returns each operating setting's value for a team that hasn't made any arrangements. */
+const getOperatingDefaults = (model: DesignModel): SettingValues =>
   Object.fromEntries(model.settings.flatMap(({ id, operating }) => (operating ? [[id, operating.unarranged]] : [])));

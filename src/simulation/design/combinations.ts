@@ -1,6 +1,6 @@
 /**
- * Tries the written changes in every combination, against the findings that no single one helps against. No list is
- * complete, so it then tries each field of the form against what is still left.
+ * Tries every combination of the change rules against the findings that no single change improves. The rules can't
+ * cover everything, so it then tries each field of the form against the findings that remain.
  */
 import { createEffectFinder, type Alternative, type EffectFinder } from './alternatives.ts';
 import { isSameFinding, type DesignAnswer, type FindingId } from './answers.ts';
@@ -10,86 +10,96 @@ import { countFindingFaults, isRemoteRisk, listFindingIds } from './risks.ts';
 
 export interface Combinations {
   /**
-   * A finding is among the gains of at most one, and that is the one with the fewest changes. A single change is possible,
-   * if the list has it for another question.
+   * Each finding appears in the gains of at most one alternative: the one with the fewest changes. That can be a single
+   * change, if its rule is listed against a different question.
    */
   readonly alternatives: readonly Alternative[];
-  /** For the findings that the list does not help against. */
+  /** Form fields that help with the findings that no combination of rules improves. */
   readonly unlisted: readonly UnlistedChange[];
 }
 
-/** With another value of this field, the harm takes more faults. Nobody has written down its price, so no value is named. */
+/**
+ * A form field that can be changed so that the harm takes more faults. The new value isn't given, because the course
+ * doesn't document its drawbacks.
+ */
 export interface UnlistedChange {
   readonly label: string;
   readonly against: FindingId;
 }
 
-type Changes = Pick<Alternative, 'changes' | 'settings'>;
+type ChangeCombination = Pick<Alternative, 'changes' | 'settings'>;
 
-/** `singles` are the alternatives that one change leads to. */
+/** `singleAlternatives` are the alternatives that are one change away, from `findAlternatives`. */
 export function findCombinations(
   model: DesignModel,
-  setUp: DesignConfig,
+  config: DesignConfig,
   answers: readonly DesignAnswer[],
   rules: readonly ChangeRule[],
-  singles: readonly Alternative[],
+  singleAlternatives: readonly Alternative[],
 ): Combinations {
-  const effectOf = createEffectFinder(model, setUp, answers);
+  const findEffect = createEffectFinder(model, config, answers);
   const alternatives: Alternative[] = [];
-  let left = listFindingIds(answers).filter((finding) => !helpsAgainst(singles, finding));
-  for (const { changes, settings } of reachableChanges(model, setUp.settings, rules)) {
-    if (left.length === 0) break;
-    const effect = effectOf(settings, left);
+  let remainingFindings = listFindingIds(answers).filter((finding) => !hasGainFor(singleAlternatives, finding));
+  for (const { changes, settings } of listChangeCombinations(model, config.settings, rules)) {
+    if (remainingFindings.length === 0) break;
+    const effect = findEffect(settings, remainingFindings);
     if (effect === null) continue;
     alternatives.push({ ...effect, changes });
-    left = left.filter((finding) => !helpsAgainst(alternatives, finding));
+    remainingFindings = remainingFindings.filter((finding) => !hasGainFor(alternatives, finding));
   }
-  // Each further fault multiplies the work, and the form has far more choices than the list has changes.
-  const quick = left.filter(({ question, scope }) =>
+  // Skip remote risks: each extra fault multiplies the work, and the form has far more choices than there are rules.
+  const likelyFindings = remainingFindings.filter(({ question, scope }) =>
     answers.some((answer) => answer.question.id === question && !isRemoteRisk(answer.question, answer[scope])),
   );
-  return { alternatives, unlisted: unlistedChanges(model, setUp.settings, quick, effectOf) };
+  return { alternatives, unlisted: findUnlistedChanges(model, config.settings, likelyFindings, findEffect) };
 }
 
-function unlistedChanges(
+function findUnlistedChanges(
   model: DesignModel,
-  start: SettingValues,
+  initialSettings: SettingValues,
   findings: readonly FindingId[],
-  effectOf: EffectFinder,
+  findEffect: EffectFinder,
 ): readonly UnlistedChange[] {
-  const found: UnlistedChange[] = [];
+  const unlisted: UnlistedChange[] = [];
   for (const { id, label, choices } of model.settings) {
-    let left = findings;
-    for (const { value } of choices(start)) {
-      if (left.length === 0) break;
-      const settings = applySettingChanges(model, start, { [id]: value });
-      const effect = settings && effectOf(settings, left);
+    let remainingFindings = findings;
+    for (const { value } of choices(initialSettings)) {
+      if (remainingFindings.length === 0) break;
+      const settings = applySettingChanges(model, initialSettings, { [id]: value });
+      const effect = settings && findEffect(settings, remainingFindings);
       if (effect === null) continue;
-      // Merely losing one of several causes does not count, or removing all standbys would help against a cut.
+      // Removing just one of several causes doesn't count. Otherwise, removing all standbys would "help" against a
+      // network partition.
       const gains = effect.gains.filter(
         ({ scope, before, after }) => countFindingFaults(after[scope]) > countFindingFaults(before[scope]),
       );
-      found.push(...gains.map(({ question, scope }) => ({ label, against: { question, scope } })));
-      left = left.filter((finding) => !gains.some((gain) => isSameFinding(gain, finding)));
+      unlisted.push(...gains.map(({ question, scope }) => ({ label, against: { question, scope } })));
+      remainingFindings = remainingFindings.filter((finding) => !gains.some((gain) => isSameFinding(gain, finding)));
     }
   }
-  return found;
+  return unlisted;
 }
 
-const helpsAgainst = (alternatives: readonly Alternative[], finding: FindingId): boolean =>
+const hasGainFor = (alternatives: readonly Alternative[], finding: FindingId): boolean =>
   alternatives.some(({ gains }) => gains.some((gain) => isSameFinding(gain, finding)));
 
-/** All settings that the changes lead to, one after another, with the fewest changes first. */
-function reachableChanges(model: DesignModel, start: SettingValues, rules: readonly ChangeRule[]): readonly Changes[] {
-  const reached = new Map<string, Changes>([[JSON.stringify(start), { changes: [], settings: start }]]);
-  // The loop also visits the entries that it adds.
-  for (const before of reached.values()) {
+/** Returns all the settings that can be reached by applying rules in sequence, with the fewest changes first. */
+function listChangeCombinations(
+  model: DesignModel,
+  initialSettings: SettingValues,
+  rules: readonly ChangeRule[],
+): readonly ChangeCombination[] {
+  const combinations = new Map<string, ChangeCombination>([
+    [JSON.stringify(initialSettings), { changes: [], settings: initialSettings }],
+  ]);
+  // A breadth-first search: iterating over a `Map` also visits the entries added along the way.
+  for (const previous of combinations.values()) {
     for (const rule of rules) {
-      const settings = applyChangeRule(model, before.settings, rule);
+      const settings = applyChangeRule(model, previous.settings, rule);
       const key = JSON.stringify(settings);
-      if (settings === null || reached.has(key)) continue;
-      reached.set(key, { changes: [...new Set([...before.changes, rule.id])], settings });
+      if (settings === null || combinations.has(key)) continue;
+      combinations.set(key, { changes: [...new Set([...previous.changes, rule.id])], settings });
     }
   }
-  return [...reached.values()].slice(1);
+  return [...combinations.values()].slice(1);
 }

@@ -1,6 +1,6 @@
 import type { SettingValues } from './model.ts';
 
-/** The values that each named setting may have. An empty text stands for a setting that does not apply. */
+/** The allowed values for each setting, keyed by its ID. An empty string matches a setting that doesn't apply. */
 export type SettingCondition = Readonly<Record<string, readonly string[]>>;
 
 export const matchesCondition = (condition: SettingCondition, settings: SettingValues): boolean =>

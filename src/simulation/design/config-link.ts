@@ -1,15 +1,16 @@
 /**
- * A set-up as the fragment of a link: `standbys=2&zones=1%2B2&without=pause,cut&v=1`. It names every setting that its
- * model was first released with, so that a new default changes no old link, and an added setting only if that differs
- * from its default. The version stands last, so that a link which was cut short is noticed.
+ * Encodes a configuration as a URL fragment, such as `standbys=2&zones=1%2B2&without=pause,cut&v=1`. The fragment
+ * includes every setting that the model was first released with, so changing a default doesn't affect old links. A
+ * setting added later is only included if it differs from its default. The version comes last, so that a truncated link
+ * can be detected.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { faultKinds } from './faults.ts';
 import type { DesignModel, DesignConfig } from './model.ts';
 import { validateDesignSettings } from './model-settings.ts';
 
-const VERSION = 1;
-const DAMAGED = 'This link is incomplete or damaged. Ask for it again, and copy all of it.';
+const LINK_VERSION = 1;
+const DAMAGED_LINK_MESSAGE = 'This link is incomplete or damaged. Ask for it again, and copy all of it.';
 
 export function toConfigFragment(model: DesignModel, { settings, ruledOut }: DesignConfig): string {
   return [
@@ -20,25 +21,27 @@ export function toConfigFragment(model: DesignModel, { settings, ruledOut }: Des
         : `${id}=${encodeURIComponent(value)}`;
     }),
     ...(ruledOut.length > 0 ? [`without=${ruledOut.join()}`] : []),
-    `v=${VERSION}`,
+    `v=${LINK_VERSION}`,
   ].join('&');
 }
 
-/** Takes the fragment, without its `#`, whole, or says in a sentence why not. */
+/** Parses a fragment (without its `#`). If any part is invalid, it rejects the whole fragment with an error message. */
 export function parseConfigFragment(model: DesignModel, fragment: string): Result<DesignConfig, string> {
-  const pairs = pairsOf(fragment);
-  if (pairs === null) return failed(DAMAGED);
-  const { v: version = '', without, ...wanted } = pairs;
-  if (!/^[1-9]\d*$/.test(version)) return failed(DAMAGED);
-  if (Number(version) > VERSION) return failed('This link comes from a newer version of the app. Update it first.');
-  const named = without?.split(',') ?? [];
-  const ruledOut = faultKinds.filter((kind) => named.includes(kind));
-  if (ruledOut.length !== named.length) return failed(DAMAGED);
-  const settings = validateDesignSettings(model, wanted);
+  const params = parseParams(fragment);
+  if (params === null) return failed(DAMAGED_LINK_MESSAGE);
+  const { v: version = '', without, ...requestedSettings } = params;
+  if (!/^[1-9]\d*$/.test(version)) return failed(DAMAGED_LINK_MESSAGE);
+  if (Number(version) > LINK_VERSION)
+    return failed('This link comes from a newer version of the app. Update it first.');
+  const ruledOutNames = without?.split(',') ?? [];
+  const ruledOut = faultKinds.filter((kind) => ruledOutNames.includes(kind));
+  if (ruledOut.length !== ruledOutNames.length) return failed(DAMAGED_LINK_MESSAGE);
+  const settings = validateDesignSettings(model, requestedSettings);
   return settings.ok ? ok({ model: model.id, settings: settings.value, ruledOut }) : settings;
 }
 
-function pairsOf(fragment: string): Readonly<Record<string, string>> | null {
+/** Returns `null` if a parameter is malformed or duplicated. */
+function parseParams(fragment: string): Readonly<Record<string, string>> | null {
   const pairs = fragment.split('&').map((pair) => pair.split('='));
   if (pairs.some((pair) => pair.length !== 2) || new Set(pairs.map(([id]) => id)).size < pairs.length) return null;
   try {

@@ -2,22 +2,22 @@ import type { AnyHarmSearch } from './model.ts';
 import { createStateGraph, findReachableWithoutFault } from './state-graph.ts';
 
 /**
- * The names of the servers whose crash is enough for the harm. The usual search cannot tell, because it treats servers
- * that are alike as one. Only a crash that the system offers in its first state is tried.
+ * Returns the names of the servers whose crash alone causes the harm. The main search can't tell which they are,
+ * because it merges interchangeable servers. Only crashes that are possible in the initial state are tried.
  */
 export function findCriticalServers({ system, isHarmed }: AnyHarmSearch): readonly string[] {
-  const first: unknown = system.init();
+  const initialState: unknown = system.init();
   const names = system
-    .moves(first)
-    .filter((move) => system.faultOf(move, first) === 'crash')
+    .moves(initialState)
+    .filter((move) => system.faultOf(move, initialState) === 'crash')
     .flatMap((move) => {
-      const crashed: unknown = system.apply(first, move);
-      const graph = createStateGraph({ ...system, init: () => crashed });
-      const isEnough = [...findReachableWithoutFault(graph, [graph.start])].some((node) =>
+      const crashedState: unknown = system.apply(initialState, move);
+      const graph = createStateGraph({ ...system, init: () => crashedState });
+      const causesHarm = [...findReachableWithoutFault(graph, [graph.start])].some((node) =>
         isHarmed(node.state, (goal) => graph.canReach(node, goal)),
       );
-      const { nodes } = system.board(crashed);
-      return isEnough ? nodes.flatMap(({ name, status }) => (status === 'down' ? name : [])) : [];
+      const { nodes } = system.board(crashedState);
+      return causesHarm ? nodes.flatMap(({ name, status }) => (status === 'down' ? name : [])) : [];
     });
   return [...new Set(names)];
 }

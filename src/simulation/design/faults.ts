@@ -1,4 +1,4 @@
-/** The things that go wrong in a design model. Each counts as one fault, however many servers it strikes. */
+/** The failures that a design model can simulate. Each counts as one fault, however many servers it affects. */
 
 export const faultKinds = [
   'crash',

@@ -1,4 +1,4 @@
-/** Searches one set-up for the shortest run that does a harm with a given number of faults. */
+/** Searches one configuration for the shortest run that causes a harm within a given number of faults. */
 import { assert } from '#base/assert.ts';
 import { search } from '#simulation/simulator/search.ts';
 import type { System } from '#simulation/simulator/system.ts';
@@ -14,8 +14,9 @@ import {
 } from './state-graph.ts';
 
 /**
- * Lost zones are asked about separately. Otherwise, with all servers in one zone, "the zone is lost" would be the answer
- * to everything, and would hide what the settings do. In the scope `zone`, exactly one of the faults is a lost zone.
+ * Lost zones are searched separately. Otherwise, with all servers in one zone, "the zone is lost" would answer every
+ * question and hide the effect of the settings. In the `zone` scope, exactly one of the faults is a lost zone, and in
+ * the `servers` scope, none is.
  */
 export type FaultScope = 'servers' | 'zone';
 
@@ -23,18 +24,21 @@ export type FaultPair = readonly [FaultKind, FaultKind];
 
 export interface HarmFinder {
   readonly searches: Readonly<Record<string, AnyHarmSearch>>;
-  /** The kinds of fault that it tries. */
+  /** The model's kinds of fault, minus those that the learner has ruled out. */
   readonly faults: readonly FaultKind[];
-  /** The moves of a shortest run with at most this many faults, or `null` if there is none. `only` allows one kind. */
+  /**
+   * Returns the moves of a shortest harmful run with at most `maxFaults` faults, or `null` if there isn't one.
+   * `onlyKind` restricts the search to one kind of fault.
+   */
   readonly find: (
     question: string,
     scope: FaultScope,
-    mostFaults: number,
-    only?: FaultKind,
+    maxFaults: number,
+    onlyKind?: FaultKind,
   ) => readonly unknown[] | null;
-  /** Every combination of two kinds of fault, apart from a lost zone, that does the harm. The mildest come first. */
+  /** Returns every pair of fault kinds, excluding a lost zone, that causes the harm. The mildest come first. */
   readonly pairs: (question: string) => readonly FaultPair[];
-  /** How many different states all searches so far have met. */
+  /** Returns the number of distinct states that all searches have visited so far. */
   readonly states: () => number;
 }
 
@@ -42,14 +46,15 @@ type Graph = StateGraph<unknown, unknown>;
 type Node = GraphNode<unknown, unknown>;
 type Edge = GraphEdge<unknown, unknown>;
 
+/** A node of the state graph, plus the faults used to reach it. */
 interface Position {
   readonly node: Node;
   readonly faults: number;
   readonly isZoneLost: boolean;
 }
 
-/** Far more than any set-up needs. It only stops a model whose states have no end. */
-const MOST_POSITIONS = 1_000_000;
+/** Far more than any configuration needs. It only exists to stop a model with an infinite state space. */
+const MAX_POSITIONS = 1_000_000;
 
 export function createHarmFinder(model: DesignModel, { settings, ruledOut }: DesignConfig): HarmFinder {
   const searches = model.searches(settings);
@@ -57,88 +62,108 @@ export function createHarmFinder(model: DesignModel, { settings, ruledOut }: Des
 
   const faults = model.faults.filter((kind) => !ruledOut.includes(kind));
 
-  function graphOf(question: string, scope: FaultScope) {
-    const { system: given, isHarmed } = searches[question] as AnyHarmSearch;
-    const key = scope === 'servers' ? given.keyWithoutZones : undefined;
-    const system = key ? { ...given, key } : given;
-    const graph = graphs.get(key ?? given) ?? createStateGraph(system);
-    graphs.set(key ?? given, graph);
+  /** Graphs are cached, so questions that use the same system and key function share their states. */
+  function getSearchGraph(question: string, scope: FaultScope) {
+    const { system: baseSystem, isHarmed } = searches[question] as AnyHarmSearch;
+    const key = scope === 'servers' ? baseSystem.keyWithoutZones : undefined;
+    const system = key ? { ...baseSystem, key } : baseSystem;
+    const graph = graphs.get(key ?? baseSystem) ?? createStateGraph(system);
+    graphs.set(key ?? baseSystem, graph);
     return { system, graph, isHarmed };
   }
 
-  function pairs(question: string): readonly FaultPair[] {
-    const { graph, isHarmed } = graphOf(question, 'servers');
+  function findFaultPairs(question: string): readonly FaultPair[] {
+    const { graph, isHarmed } = getSearchGraph(question, 'servers');
     const kinds: readonly FaultKind[] = faults.filter((kind) => kind !== 'lostZone');
-    const after = (nodes: ReadonlySet<Node>, kind: FaultKind): ReadonlySet<Node> =>
+    const findNodesAfterFault = (nodes: ReadonlySet<Node>, kind: FaultKind): ReadonlySet<Node> =>
       findReachableWithoutFault(graph, followFaultEdges(graph, nodes, kind));
-    const calm = findReachableWithoutFault(graph, [graph.start]);
-    const struck = new Map(kinds.map((kind) => [kind, after(calm, kind)]));
-    const harms = (first: FaultKind, second: FaultKind): boolean =>
-      [...after(struck.get(first) ?? new Set(), second)].some((node) =>
+    const faultFreeNodes = findReachableWithoutFault(graph, [graph.start]);
+    const nodesAfterFirstFault = new Map(kinds.map((kind) => [kind, findNodesAfterFault(faultFreeNodes, kind)]));
+    const causesHarm = (firstKind: FaultKind, secondKind: FaultKind): boolean =>
+      [...findNodesAfterFault(nodesAfterFirstFault.get(firstKind) ?? new Set(), secondKind)].some((node) =>
         isHarmed(node.state, (goal) => graph.canReach(node, goal)),
       );
-    return kinds.flatMap((second, index) =>
+    // List each unordered pair once, but try its faults in both orders.
+    return kinds.flatMap((secondKind, index) =>
       kinds
         .slice(0, index + 1)
-        .filter((first) => harms(first, second) || (first !== second && harms(second, first)))
-        .map((first) => [first, second] as const),
+        .filter(
+          (firstKind) =>
+            causesHarm(firstKind, secondKind) || (firstKind !== secondKind && causesHarm(secondKind, firstKind)),
+        )
+        .map((firstKind) => [firstKind, secondKind] as const),
     );
   }
 
-  function find(question: string, scope: FaultScope, mostFaults: number, only?: FaultKind): readonly unknown[] | null {
-    const { system, graph, isHarmed } = graphOf(question, scope);
+  function find(
+    question: string,
+    scope: FaultScope,
+    maxFaults: number,
+    onlyKind?: FaultKind,
+  ): readonly unknown[] | null {
+    const { system, graph, isHarmed } = getSearchGraph(question, scope);
     const result = search(
-      withFaults(graph, scope, mostFaults, (fault) => !ruledOut.includes(fault) && (only ?? fault) === fault),
+      withFaultBudget(graph, scope, maxFaults, (fault) => !ruledOut.includes(fault) && (onlyKind ?? fault) === fault),
       ({ node, isZoneLost }) =>
         isZoneLost === (scope === 'zone') && isHarmed(node.state, (goal) => graph.canReach(node, goal)),
-      { limit: MOST_POSITIONS },
+      { limit: MAX_POSITIONS },
     );
     assert(result.kind !== 'unknown', `the model “${model.id}” has a limited number of states`);
-    return result.kind === 'found' ? movesAlong(system, result.path) : null;
+    return result.kind === 'found' ? recoverMoves(system, result.path) : null;
   }
 
   return {
     searches,
     faults,
     find,
-    pairs,
+    pairs: findFaultPairs,
     states: () => [...graphs.values()].reduce((sum, graph) => sum + graph.size(), 0),
   };
 }
 
-function withFaults(
+/** Wraps the graph as a system that counts faults, and only offers those that still fit within `maxFaults`. */
+function withFaultBudget(
   graph: Graph,
   scope: FaultScope,
-  mostFaults: number,
+  maxFaults: number,
   isAllowed: (fault: FaultKind) => boolean,
 ): System<Position, Edge> {
-  const allows = ({ faults, isZoneLost }: Position, fault: FaultKind): boolean => {
+  const canInject = ({ faults, isZoneLost }: Position, fault: FaultKind): boolean => {
     if (!isAllowed(fault)) return false;
-    const isZoneOwed = scope === 'zone' && !isZoneLost;
-    return fault === 'lostZone' ? isZoneOwed && faults < mostFaults : faults + Number(isZoneOwed) < mostFaults;
+    // In the `zone` scope, one fault is reserved for the lost zone until that has happened.
+    const isZoneLossPending = scope === 'zone' && !isZoneLost;
+    return fault === 'lostZone'
+      ? isZoneLossPending && faults < maxFaults
+      : faults + Number(isZoneLossPending) < maxFaults;
   };
   return {
     init: () => ({ node: graph.start, faults: 0, isZoneLost: false }),
-    moves: (position) => graph.edgesOf(position.node).filter(({ fault }) => fault === null || allows(position, fault)),
+    moves: (position) =>
+      graph.edgesOf(position.node).filter(({ fault }) => fault === null || canInject(position, fault)),
     apply: ({ node, faults, isZoneLost }, edge) => ({
       node: graph.follow(node, edge),
       faults: faults + Number(edge.fault !== null),
       isZoneLost: isZoneLost || edge.fault === 'lostZone',
     }),
+    // Packs the position into one number, which is unique as long as there are fewer than 8 faults.
     key: ({ node, faults, isZoneLost }) => `${(node.index * 8 + faults) * 2 + Number(isZoneLost)}`,
   };
 }
 
 /**
- * An edge starts at whichever state stands for its key, in which two interchangeable servers may have swapped their
- * names. So this finds the moves that lead through the same keys from the real first state.
+ * Converts a path through the graph into moves that can be replayed from the initial state. An edge's own move may not
+ * work, because the graph keeps one representative state per key, in which two interchangeable servers may be swapped.
+ * So at each step, this picks a move that leads to the same key.
  */
-function movesAlong(system: DesignSystem<unknown, unknown>, path: readonly Edge[]): readonly unknown[] {
+function recoverMoves(system: DesignSystem<unknown, unknown>, path: readonly Edge[]): readonly unknown[] {
   let state = system.init();
   return path.map(({ fault, to }) => {
     const move = system
       .moves(state)
-      .find((one) => system.faultOf(one, state) === fault && system.key(system.apply(state, one)) === to?.key);
+      .find(
+        (candidate) =>
+          system.faultOf(candidate, state) === fault && system.key(system.apply(state, candidate)) === to?.key,
+      );
     assert(move !== undefined, 'states with the same key allow the same moves');
     state = system.apply(state, move);
     return move;

@@ -1,56 +1,59 @@
 /**
- * A design model describes one product or pattern: its settings, and what can happen to one write under them. It only
- * says which moves are possible. Counting faults and finding answers is the work of `answers.ts`, so no model holds a
- * verdict.
+ * A design model describes one product or pattern: its settings, and what can happen to one write under those settings.
+ * It only defines which moves are possible. `answers.ts` counts the faults and finds the answers, so a model never
+ * contains a verdict.
  */
 import type { System } from '#simulation/simulator/system.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 import type { FaultKind } from './faults.ts';
 import type { StepEvent, Transition } from './step-events.ts';
 
-/** The value of each setting that applies, by the setting's id. */
+/** The value of each applicable setting, keyed by the setting's ID. */
 export type SettingValues = Readonly<Record<string, string>>;
 
 export interface DesignModel {
   readonly id: string;
-  /** In the order of the form. The choices of a setting may depend on the settings before it. */
+  /** In the order in which the form shows them. A setting's choices may depend on the settings before it. */
   readonly settings: readonly DesignSetting[];
   /** The kinds of fault that occur in the model, which the learner may rule out. */
   readonly faults: readonly FaultKind[];
   readonly questions: readonly DesignQuestion[];
-  /** Why the product would reject these settings, or why the model cannot judge them, in whole sentences. */
+  /**
+   * Returns a message in full sentences if the product would reject these settings or the model can't assess them, and
+   * otherwise `null`.
+   */
   readonly refusal?: (settings: SettingValues) => string | null;
   /**
-   * What to search, by the id of the question. A question that makes no sense for these settings is left out. Questions
-   * that name the very same system share its states, which is much faster.
+   * Returns the search for each question, keyed by the question's ID. Questions that don't apply to these settings are
+   * omitted. Searches that use the same system object share its states, which is much faster.
    */
   readonly searches: (settings: SettingValues) => Readonly<Record<string, AnyHarmSearch>>;
 }
 
 export interface DesignSetting {
-  /** Links hold the id and the values of the choices, so neither may change after a release. */
+  /** Links contain this ID and the choices' values, so neither may change after a release. */
   readonly id: string;
   readonly label: string;
   /** Whether the label is a name from the product's configuration, such as `synchronous_commit`. */
   readonly isCode?: boolean;
-  /** A sentence on what it means. */
+  /** A sentence that explains the setting. */
   readonly help?: string;
-  /** Empty if the setting does not apply. */
-  readonly choices: (earlier: SettingValues) => readonly SettingChoice[];
+  /** Returns an empty list if the setting doesn't apply. */
+  readonly choices: (precedingSettings: SettingValues) => readonly SettingChoice[];
   /**
-   * The product's default, which must be among the choices. `lost` is the value that the setting had, if a change to an
-   * earlier setting has taken that choice away.
+   * Returns the product's default, which must be one of the choices. `previousValue` is the setting's old value, if a
+   * change to a preceding setting has made that value unavailable.
    */
-  readonly initial: (earlier: SettingValues, lost?: string) => string;
+  readonly initial: (precedingSettings: SettingValues, previousValue?: string) => string;
   /**
-   * Set it on every setting that you add to a released model. A link leaves such a setting out while it has its default, so
-   * older links, recordings and reviews stay as they are, and that default must never change.
+   * Set this on every setting that you add to a released model. Links omit such a setting while it has its default
+   * value, so older links, recordings and reviews stay the same. The default must therefore never change.
    */
   readonly isAdded?: boolean;
   /**
-   * Set it if the field asks how a team restarts, promotes, fences or repairs its servers. A model only knows the ideal form
-   * of that, so no comparison changes the answer. Where a change makes the field apply, it gets the answer `unarranged`,
-   * which holds if nobody has done anything about it.
+   * Set this if the field asks how a team restarts, promotes, fences or repairs its servers. A model only simulates the
+   * ideal version of such a procedure, so comparisons never change the field. If a change makes the field applicable,
+   * it gets the value `unarranged`, which describes a team that hasn't made any arrangements.
    */
   readonly operating?: { readonly unarranged: string };
 }
@@ -62,12 +65,15 @@ export interface SettingChoice {
 
 export type Harm = 'lostWrite' | 'staleRead' | 'doneTwice' | 'writesStop';
 
-/** From the worst to the mildest: data that is lost or wrong for good, work that stops, and an effect that passes by itself. */
+/**
+ * From worst to mildest: data is permanently lost or wrong, work stops, or there's a temporary effect that clears up by
+ * itself.
+ */
 export const severities = ['loss', 'outage', 'passing'] as const;
 export type Severity = (typeof severities)[number];
 
 export interface DesignQuestion {
-  /** Usually the name of the harm. A model with two questions about one harm gives the second another id. */
+  /** Usually the harm's name. If a model has two questions about the same harm, the second needs a different ID. */
   readonly id: string;
   readonly harm: Harm;
   readonly severity: Severity;
@@ -77,53 +83,67 @@ export interface DesignQuestion {
   readonly text: string;
   /** Completes "One fault can …", as in "lose an acknowledged write". */
   readonly effect: string;
-  /** The questions whose harm can always follow from this one without a further fault. The laws hold the model to it. */
+  /**
+   * The IDs of the questions whose harm can always follow from this one without another fault. The property tests check
+   * this.
+   */
   readonly implies?: readonly string[];
-  /** Whether a set-up can only avoid this outage by confirming writes that it may lose, so that it is no flaw. */
+  /**
+   * Whether the only way to avoid this outage is to acknowledge writes that may be lost, which makes it a trade-off
+   * rather than a flaw.
+   */
   readonly isTradeOff?: boolean;
 }
 
-/** The states and moves are plain JSON values. `key` should sort the servers that are interchangeable. */
+/**
+ * States and moves must be plain JSON values. `key` should sort interchangeable servers, so that symmetric states share
+ * a key.
+ */
 export interface DesignSystem<State, Move> extends System<State, Move> {
-  /** A key that ignores where the servers stand, so that searches in which no zone is lost meet far fewer states. */
+  /** A key that ignores which zone each server is in, so that searches without a lost zone visit far fewer states. */
   readonly keyWithoutZones?: (state: State) => string;
-  /** If `moves` leaves out those that cannot matter, this has them all. The laws check that both give the same counts. */
+  /**
+   * The full list of moves, if `moves` prunes those that can't matter. The property tests check that both lists give
+   * the same fault counts.
+   */
   readonly allMoves?: (state: State) => readonly Move[];
   /**
-   * The kind of fault that a move is, or `null` for what happens on a good day, including delays. The search limits
-   * faults, so the system need not. States with the same key must offer the same kinds.
+   * Returns the move's kind of fault, or `null` for normal operation, which includes delays. The search limits the
+   * number of faults, so the system doesn't have to. States with the same key must offer the same kinds of fault.
    */
   readonly faultOf: (move: Move, state: State) => FaultKind | null;
-  /** Whether the move ends a fault or needs a person: a server comes back, a cut heals, an operator steps in. */
+  /**
+   * Whether the move ends a fault or needs a person: a server comes back, a partition heals or an operator steps in.
+   */
   readonly isRepair: (move: Move, state: State) => boolean;
   /** Whether the work has succeeded, for example because the client was told that its write is saved. */
   readonly hasSucceeded: (state: State) => boolean;
-  /** The move as a sentence without its full stop. `state` is the state before it. */
+  /** Describes the move in a sentence, without a full stop. `state` is the state before the move. */
   readonly sentence: (move: Move, state: State) => string;
-  /** What each node holds. The nodes and their names are the same in every state. */
+  /** Returns each node's role and data for display. The nodes and their names must be the same in every state. */
   readonly board: (state: State) => BoardState;
-  /** What a move draws on the timeline, in order. The search never calls this. */
+  /** Returns the timeline events for a move, in order. The search never calls this. */
   readonly events: (step: Transition<State, Move>) => readonly StepEvent[];
 }
 
 /**
- * Whether a state that satisfies the goal can still be reached without a further fault and without a repair. Answers
- * are remembered for each goal, so pass the same function every time.
+ * Whether a state that satisfies the goal can still be reached without another fault or a repair. Results are cached by
+ * goal, so pass the same function every time.
  */
 export type CanReach<State> = (goal: (state: State) => boolean) => boolean;
 
 export interface HarmSearch<State, Move> {
   readonly system: DesignSystem<State, Move>;
-  /** Writing has stopped if `!canReach(system.hasSucceeded)`. */
+  /** Whether the harm has happened. For example, writes have stopped if `!canReach(system.hasSucceeded)`. */
   readonly isHarmed: (state: State, canReach: CanReach<State>) => boolean;
-  /** What has gone wrong in a harmed state and why, in a few whole sentences. */
+  /** Explains in a few full sentences what has gone wrong in a harmed state, and why. */
   readonly outcome: (state: State) => string;
 }
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the engine never looks inside a model's states and moves
 export type AnyHarmSearch = HarmSearch<any, any>;
 
-/** What a learner has entered. */
+/** The configuration that a learner has entered. */
 export interface DesignConfig {
   readonly model: string;
   readonly settings: SettingValues;

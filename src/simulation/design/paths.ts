@@ -1,23 +1,23 @@
-/** The addresses of a set-up and of its runs, without the base path. */
+/** Builds and parses the URLs of a configuration and its runs, without the base path. */
 import type { DesignAnswer, Finding, FindingId } from './answers.ts';
 import type { DesignModel, DesignConfig } from './model.ts';
 import { toConfigFragment } from './config-link.ts';
 
-/** Names one run of a set-up. */
+/** Identifies one of a configuration's runs. */
 export interface FindingRef extends FindingId {
-  /** The kind of fault, for one of the answer's `others`. */
+  /** The kind of fault, which selects one of the runs in the answer's `others`. */
   readonly fault?: string;
 }
 
-export const designConfigPath = (model: DesignModel, setUp: DesignConfig): string =>
-  `/design/${model.id}/#${toConfigFragment(model, setUp)}`;
+export const designConfigPath = (model: DesignModel, config: DesignConfig): string =>
+  `/design/${model.id}/#${toConfigFragment(model, config)}`;
 
-export function findingPath(model: DesignModel, setUp: DesignConfig, { question, scope, fault }: FindingRef): string {
+export function findingPath(model: DesignModel, config: DesignConfig, { question, scope, fault }: FindingRef): string {
   const cause = scope === 'zone' ? 'zone' : fault;
-  return `/design/${model.id}/run/?question=${question}${cause ? `&with=${cause}` : ''}#${toConfigFragment(model, setUp)}`;
+  return `/design/${model.id}/run/?question=${question}${cause ? `&with=${cause}` : ''}#${toConfigFragment(model, config)}`;
 }
 
-/** The finding that the query of a run's address names. */
+/** Parses the query string of a URL built by `findingPath`. */
 export function parseFindingQuery(query: string): FindingRef {
   const [question = '', cause] = ['question', 'with'].map((name) => new RegExp(`[?&]${name}=(\\w*)`).exec(query)?.[1]);
   return cause === 'zone'

@@ -1,7 +1,10 @@
-/** Puzzles and figures quote the protocols' own wording, so a design run translates it instead of changing it there. */
+/**
+ * Translates the protocols' wording into the course's terms for design runs. The wording can't be changed in the
+ * protocols themselves, because puzzles and figures quote it.
+ */
 import type { BoardState } from '#simulation/simulator/board.ts';
 
-const terms: Readonly<Record<string, string>> = {
+const courseTerms: Readonly<Record<string, string>> = {
   'answer owed': 'not yet responded',
   'to answer': 'to respond to',
   answers: 'responds',
@@ -13,9 +16,10 @@ const terms: Readonly<Record<string, string>> = {
   'pay 20 → cannot know': 'gave up',
 };
 
-const ANY_TERM = new RegExp(`\\b(${Object.keys(terms).join('|')})\\b`, 'g');
+const TERM_PATTERN = new RegExp(`\\b(${Object.keys(courseTerms).join('|')})\\b`, 'g');
 
-export const toCourseTerms = (text: string): string => text.replaceAll(ANY_TERM, (term) => terms[term] ?? term);
+export const toCourseTerms = (text: string): string =>
+  text.replaceAll(TERM_PATTERN, (term) => courseTerms[term] ?? term);
 
 export const translateBoardTerms = (board: BoardState): BoardState => ({
   ...board,

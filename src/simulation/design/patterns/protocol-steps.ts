@@ -1,6 +1,6 @@
 /**
- * Turns a protocol of the course into a design system. A pattern offers only those of the simulator's moves that mean
- * something at work, says which of them are faults, and may join several into one step.
+ * Turns one of the course's protocols into a design system. A pattern only offers the simulator moves that matter in
+ * practice, says which of them are faults, and may combine several moves into one step.
  */
 import { assert } from '#base/assert.ts';
 import { applyMove, initialWorld } from '#simulation/simulator/apply.ts';
@@ -15,36 +15,43 @@ import type { DesignSystem } from '#simulation/design/model.ts';
 import { mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { translateBoardTerms, toCourseTerms } from './course-terms.ts';
 
-/** `notes` is what the pattern has to remember beside the world. */
+/** `notes` holds any state that the pattern needs in addition to the world. */
 export interface PatternState<P extends AnyProtocol, Notes> {
   readonly world: World<P>;
   readonly notes: Notes;
 }
 
 export interface PatternStep<P extends AnyProtocol, Notes> {
-  /** It is also the move, so no two steps of one state may have the same. */
+  /** The sentence also identifies the move, so it must be unique among a state's steps. */
   readonly sentence: string;
   readonly fault?: FaultKind;
   readonly isRepair?: boolean;
-  /** The timeline draws this arrival, the `cause`, the pattern's `changes`, new messages and the `sequel`. */
+  /**
+   * The packet that this step delivers. The timeline draws its arrival first, then `cause`, the pattern's `changes`,
+   * any new messages, and finally `sequel`.
+   */
   readonly delivers?: Packet<P>;
+  /** The timeline events that come before the step's effects. */
   readonly cause?: readonly StepEvent[];
+  /** The timeline events that come after the step's effects. */
   readonly sequel?: readonly StepEvent[];
   readonly next: () => PatternState<P, Notes>;
 }
 
 interface Pattern<P extends AnyProtocol, Notes> {
   readonly config: RunConfig<P>;
+  /** The initial notes. */
   readonly notes: Notes;
-  /** `false` stands for a step that is not possible now. */
+  /** Lists a state's steps. An entry is `false` if that step isn't possible now. */
   readonly steps: (state: PatternState<P, Notes>) => readonly (PatternStep<P, Notes> | false)[];
   readonly hasSucceeded: (state: PatternState<P, Notes>) => boolean;
-  /** What the timeline says about the nodes whose data a step has changed. */
+  /** Returns the timeline events for the nodes whose data a step has changed. */
   readonly changes: (before: World<P>, after: World<P>) => readonly StepEvent[];
+  /** Adjusts the protocol's board before it's shown. */
   readonly redraw?: (board: BoardState, notes: Notes) => BoardState;
 }
 
-/** The search of a design counts the faults itself. */
+/** The design search counts faults itself, so the simulator doesn't need to limit them. */
 export const unlimitedFaultBudget: FaultBudget = {
   crashes: Infinity,
   drops: Infinity,
@@ -64,41 +71,43 @@ export function createPatternSystem<P extends AnyProtocol, Notes>({
   redraw = (board) => board,
 }: Pattern<P, Notes>): DesignSystem<PatternState<P, Notes>, string> {
   type State = PatternState<P, Notes>;
-  const keyOf = createWorldKeyFunction(config);
-  const known = new WeakMap<State, readonly PatternStep<P, Notes>[]>();
-  const stepsOf = (state: State): readonly PatternStep<P, Notes>[] => {
-    const possible = known.get(state) ?? steps(state).filter((step) => step !== false);
-    known.set(state, possible);
-    return possible;
+  const getWorldKey = createWorldKeyFunction(config);
+  const stepCache = new WeakMap<State, readonly PatternStep<P, Notes>[]>();
+  const getSteps = (state: State): readonly PatternStep<P, Notes>[] => {
+    const possibleSteps = stepCache.get(state) ?? steps(state).filter((step) => step !== false);
+    stepCache.set(state, possibleSteps);
+    return possibleSteps;
   };
-  const stepOf = (move: string, state: State): PatternStep<P, Notes> => {
-    const step = stepsOf(state).find(({ sentence }) => sentence === move);
+  const getStep = (move: string, state: State): PatternStep<P, Notes> => {
+    const step = getSteps(state).find(({ sentence }) => sentence === move);
     assert(step !== undefined, `“${move}” is possible`);
     return step;
   };
   return {
     init: () => ({ world: initialWorld(config), notes }),
-    moves: (state) => stepsOf(state).map(({ sentence }) => sentence),
-    apply: (state, move) => stepOf(move, state).next(),
-    key: (state) => JSON.stringify(state.notes) + keyOf(state.world),
-    faultOf: (move, state) => stepOf(move, state).fault ?? null,
-    isRepair: (move, state) => stepOf(move, state).isRepair ?? false,
+    moves: (state) => getSteps(state).map(({ sentence }) => sentence),
+    apply: (state, move) => getStep(move, state).next(),
+    key: (state) => JSON.stringify(state.notes) + getWorldKey(state.world),
+    faultOf: (move, state) => getStep(move, state).fault ?? null,
+    isRepair: (move, state) => getStep(move, state).isRepair ?? false,
     hasSucceeded,
     sentence: toCourseTerms,
     board: (state) =>
       translateBoardTerms(withoutEmptyValues(redraw(buildBoardState(config, state.world, false), state.notes))),
     events: ({ before, move, after }) => {
-      const { delivers, cause = [], sequel = [] } = stepOf(move, before);
-      const gone = messagesOnlyIn(config, before.world, after.world);
-      const losses = gone
+      const { delivers, cause = [], sequel = [] } = getStep(move, before);
+      const removedMessages = subtractMessages(config, before.world, after.world);
+      const losses = removedMessages
         .filter(({ key }) => key !== delivers?.key)
         .map((message): StepEvent => ({ kind: 'loss', message }));
       return [
-        ...gone.filter(({ key }) => key === delivers?.key).map((message): StepEvent => ({ kind: 'arrival', message })),
+        ...removedMessages
+          .filter(({ key }) => key === delivers?.key)
+          .map((message): StepEvent => ({ kind: 'arrival', message })),
         ...cause,
         ...when(sequel.length === 0, ...losses),
         ...changes(before.world, after.world),
-        ...messagesOnlyIn(config, after.world, before.world).map((message): StepEvent => ({
+        ...subtractMessages(config, after.world, before.world).map((message): StepEvent => ({
           kind: 'sending',
           message,
         })),
@@ -109,7 +118,10 @@ export function createPatternSystem<P extends AnyProtocol, Notes>({
   };
 }
 
-/** A protocol lists all that it could hold, such as an outbox that this configuration doesn't have. */
+/**
+ * Hides zero counts and empty rows. A protocol lists everything it could hold, such as an outbox that this
+ * configuration doesn't have.
+ */
 const withoutEmptyValues = (board: BoardState): BoardState => ({
   ...board,
   nodes: board.nodes.map(({ summary: { facts = [], row, ...summary }, ...node }) => ({
@@ -122,14 +134,20 @@ const withoutEmptyValues = (board: BoardState): BoardState => ({
   })),
 });
 
-const messagesOnlyIn = <P extends AnyProtocol>(
+/** Returns the messages that are in flight in `world` but not in `otherWorld`. */
+const subtractMessages = <P extends AnyProtocol>(
   config: RunConfig<P>,
-  one: World<P>,
-  other: World<P>,
+  world: World<P>,
+  otherWorld: World<P>,
 ): readonly BoardMessage[] =>
-  buildBoardState(config, one, false).messages.filter(({ key }) => other.network.every((packet) => packet.key !== key));
+  buildBoardState(config, world, false).messages.filter(({ key }) =>
+    otherWorld.network.every((packet) => packet.key !== key),
+  );
 
-/** One move of the simulator as a step, in the protocol's own words. Dropping a packet is a fault. `action` is drawn on its node. */
+/**
+ * Wraps one simulator move as a step, using the protocol's own sentence. Dropping a packet counts as a fault. `action`
+ * is a label to draw on the move's node.
+ */
 export function toPatternStep<P extends AnyProtocol, Notes>(
   config: RunConfig<P>,
   { world, notes }: PatternState<P, Notes>,
@@ -145,7 +163,7 @@ export function toPatternStep<P extends AnyProtocol, Notes>(
   };
 }
 
-/** Makes the moves one after the other. A function chooses its move from the world as it is by then. */
+/** Applies the moves in order. An entry can be a function, which picks its move from the world at that point. */
 export const applyMoveSequence = <P extends AnyProtocol>(
   config: RunConfig<P>,
   start: World<P>,
@@ -153,24 +171,26 @@ export const applyMoveSequence = <P extends AnyProtocol>(
 ): World<P> =>
   moves.reduce((world, move) => applyMove(config, world, typeof move === 'function' ? move(world) : move), start);
 
-/** For `afterMoves`: delivers the packet that is on its way to a node. */
+/** Creates an entry for `applyMoveSequence` that delivers the packet in flight to a node. */
 export const deliverPacketTo =
   (to: NodeId) =>
   <P extends AnyProtocol>({ network }: World<P>): Move<P> => {
-    const packet = network.find((one) => one.to === to);
+    const packet = network.find((candidate) => candidate.to === to);
     assert(packet !== undefined, `a packet is on its way to node ${to}`);
     return { kind: 'deliver', packet };
   };
 
-/** Changes a node's disk from outside, for what the protocol itself leaves out, such as a key that expires. */
+/**
+ * Changes a node's durable state from outside the protocol, for things that it doesn't model, such as an expiring key.
+ */
 export const withDurableState = <P extends AnyProtocol>(
   world: World<P>,
   node: NodeId,
   changes: Partial<World<P>['nodes'][number]['durable']>,
 ): World<P> => ({
   ...world,
-  nodes: world.nodes.map((one, index) =>
-    index === node ? { ...one, durable: Object.assign({}, one.durable, changes) } : one,
+  nodes: world.nodes.map((nodeState, index) =>
+    index === node ? { ...nodeState, durable: Object.assign({}, nodeState.durable, changes) } : nodeState,
   ),
 });
 

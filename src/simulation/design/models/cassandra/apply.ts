@@ -1,33 +1,37 @@
-/** What each move does to the copies of a Cassandra row. */
+/** Applies a move to the replicas of a Cassandra row. */
 import type { Move, NodeFailure } from './moves.ts';
 import type { Cluster } from './settings.ts';
 import { replicaAt, type RowReplica, type State } from './state.ts';
 
 export function applyCassandraMove(cluster: Cluster, state: State, move: Move): State {
-  const arrived = { holds: 'new', isOwed: false } as const;
+  const writeReceived = { holds: 'new', isOwed: false } as const;
   switch (move.kind) {
     case 'send': {
       const coordinator = move.nodes[0] ?? 0;
-      const sent: State = { ...state, coordinator, client: 'waiting' };
-      const accepted = changed(changed(sent, cluster.replicas, { isOwed: true }), move.accepting, {
-        holds: 'accepted',
-      });
-      return cluster.replicas.includes(coordinator) ? changed(accepted, move.nodes, arrived) : accepted;
+      const sentState: State = { ...state, coordinator, client: 'waiting' };
+      const acceptedState = updateReplicas(
+        updateReplicas(sentState, cluster.replicas, { isOwed: true }),
+        move.accepting,
+        { holds: 'accepted' },
+      );
+      return cluster.replicas.includes(coordinator)
+        ? updateReplicas(acceptedState, move.nodes, writeReceived)
+        : acceptedState;
     }
     case 'confirm':
-      return { ...changed(state, move.nodes, arrived), client: 'confirmed' };
+      return { ...updateReplicas(state, move.nodes, writeReceived), client: 'confirmed' };
     case 'hint':
       return { ...state, client: 'confirmed' };
     case 'spread':
-      return changed(state, move.nodes, arrived);
+      return updateReplicas(state, move.nodes, writeReceived);
     case 'read': {
-      const repaired = move.finds === 'new' && cluster.repairsOnRead ? move.nodes : [];
-      return { ...changed(state, repaired, arrived), lastRead: move.finds };
+      const repairedNodes = move.finds === 'new' && cluster.repairsOnRead ? move.nodes : [];
+      return { ...updateReplicas(state, repairedNodes, writeReceived), lastRead: move.finds };
     }
     case 'restart':
-      return changed(state, move.nodes, { status: 'up' });
+      return updateReplicas(state, move.nodes, { status: 'up' });
     case 'replace':
-      return changed(state, move.nodes, {
+      return updateReplicas(state, move.nodes, {
         status: 'up',
         holds: replicaAt(state, move.from).holds === 'new' ? 'new' : 'old',
       });
@@ -35,22 +39,23 @@ export function applyCassandraMove(cluster: Cluster, state: State, move: Move): 
     case 'heal':
       return { ...state, isCut: move.kind === 'cut' };
     default:
-      return afterFailure(cluster, state, move);
+      return applyNodeFailure(cluster, state, move);
   }
 }
 
-function afterFailure(cluster: Cluster, state: State, { kind, nodes }: NodeFailure): State {
+function applyNodeFailure(cluster: Cluster, state: State, { kind, nodes }: NodeFailure): State {
   const isDestroyed = kind === 'lostDisk' || kind === 'lostZone';
-  const next = changed(state, nodes, {
+  const nextState = updateReplicas(state, nodes, {
     status: isDestroyed ? 'destroyed' : 'down',
     ...((isDestroyed || !cluster.syncsFirst) && { holds: 'old' }),
   });
-  if (state.coordinator === null || !nodes.includes(state.coordinator)) return next;
-  // Hints are buffered for ten seconds, whatever `commitlog_sync` says.
-  return { ...changed(next, cluster.replicas, { isOwed: false }), coordinator: null, isCut: false };
+  if (state.coordinator === null || !nodes.includes(state.coordinator)) return nextState;
+  // The coordinator's hints are lost with it, because hints are buffered for ten seconds regardless of
+  // `commitlog_sync`.
+  return { ...updateReplicas(nextState, cluster.replicas, { isOwed: false }), coordinator: null, isCut: false };
 }
 
-const changed = (state: State, nodes: readonly number[], change: Partial<RowReplica>): State => ({
+const updateReplicas = (state: State, nodes: readonly number[], change: Partial<RowReplica>): State => ({
   ...state,
-  copies: state.copies.map((copy, at) => (nodes.includes(at) ? { ...copy, ...change } : copy)),
+  copies: state.copies.map((replica, node) => (nodes.includes(node) ? { ...replica, ...change } : replica)),
 });

@@ -1,4 +1,4 @@
-/** What the nodes of the Cassandra model hold. */
+/** Builds the board for the Cassandra model, which shows each node's role and data. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { Cluster } from './settings.ts';
 import { findReplicas, replicaAt, type State } from './state.ts';
@@ -6,21 +6,21 @@ import { formatNodeLetters, getSiteName } from './describe-run.ts';
 
 export function buildCassandraBoard(cluster: Cluster, state: State): BoardState {
   const { coordinator, lastRead } = state;
-  const owed = findReplicas(state, ({ isOwed }) => isOwed);
+  const pendingReplicas = findReplicas(state, ({ isOwed }) => isOwed);
   return buildClusterBoard(cluster, {
     down: findReplicas(state, ({ status }) => status !== 'up'),
     cutOff: state.isCut ? [coordinator ?? 0] : [],
     coordinator,
-    summary: (at) => {
-      const { holds, status } = replicaAt(state, at);
+    summary: (node) => {
+      const { holds, status } = replicaAt(state, node);
       const isOnDisk = holds === 'old' || cluster.syncsFirst;
       return {
         facts: [
-          ...(cluster.replicas.includes(at) && status !== 'destroyed'
+          ...(cluster.replicas.includes(node) && status !== 'destroyed'
             ? [{ name: 'row is', value: holds, isOnDisk }]
             : []),
-          ...(at === coordinator && owed.length > 0
-            ? [{ name: 'yet to send to', value: formatNodeLetters(owed) }]
+          ...(node === coordinator && pendingReplicas.length > 0
+            ? [{ name: 'yet to send to', value: formatNodeLetters(pendingReplicas) }]
             : []),
         ],
       };
@@ -36,38 +36,38 @@ export function buildCassandraBoard(cluster: Cluster, state: State): BoardState 
   });
 }
 
-interface ClusterView {
+interface ClusterBoardOptions {
   readonly down?: readonly number[];
-  /** One side of a cut. */
+  /** The nodes on one side of a network partition. */
   readonly cutOff?: readonly number[];
   readonly coordinator?: number | null;
-  readonly summary: (at: number) => BoardNode['summary'];
-  /** The name and the role of each client. They follow the nodes. */
+  readonly summary: (node: number) => BoardNode['summary'];
+  /** Each client's name and role. Clients come after the nodes on the board. */
   readonly clients: readonly (readonly [name: string, role: string | null])[];
 }
 
-export function buildClusterBoard(cluster: Cluster, view: ClusterView): BoardState {
-  const { down = [], cutOff = [] } = view;
-  const troubleOf = (at: number): string | null => {
-    if (down.includes(at)) return 'down';
-    return cutOff.includes(at) ? 'cut off' : null;
+export function buildClusterBoard(cluster: Cluster, options: ClusterBoardOptions): BoardState {
+  const { down = [], cutOff = [] } = options;
+  const getProblem = (node: number): string | null => {
+    if (down.includes(node)) return 'down';
+    return cutOff.includes(node) ? 'cut off' : null;
   };
-  const roleOf = (at: number): string => {
-    if (at === view.coordinator) return 'coordinator';
-    return cluster.replicas.includes(at) ? 'replica' : 'not a replica';
+  const getRole = (node: number): string => {
+    if (node === options.coordinator) return 'coordinator';
+    return cluster.replicas.includes(node) ? 'replica' : 'not a replica';
   };
-  const servers = cluster.nodes.map((at): BoardNode => {
-    const trouble = troubleOf(at);
+  const servers = cluster.nodes.map((node): BoardNode => {
+    const problem = getProblem(node);
     return {
-      name: formatNodeLetters([at]),
-      zone: getSiteName(cluster, at),
-      status: down.includes(at) ? 'down' : 'up',
-      role: roleOf(at),
-      troubles: trouble === null ? [] : [{ text: trouble, brief: trouble }],
-      summary: view.summary(at),
+      name: formatNodeLetters([node]),
+      zone: getSiteName(cluster, node),
+      status: down.includes(node) ? 'down' : 'up',
+      role: getRole(node),
+      troubles: problem === null ? [] : [{ text: problem, brief: problem }],
+      summary: options.summary(node),
     };
   });
-  const clients = view.clients.map(([name, role]): BoardNode => ({
+  const clients = options.clients.map(([name, role]): BoardNode => ({
     name,
     role,
     isClient: true,
@@ -77,7 +77,9 @@ export function buildClusterBoard(cluster: Cluster, view: ClusterView): BoardSta
   }));
   return {
     nodes: [...servers, ...clients],
-    cuts: cutOff.flatMap((one) => cluster.nodes.filter((at) => !cutOff.includes(at)).map((at) => [one, at] as const)),
+    cuts: cutOff.flatMap((cutOffNode) =>
+      cluster.nodes.filter((node) => !cutOff.includes(node)).map((node) => [cutOffNode, node] as const),
+    ),
     messages: [],
   };
 }

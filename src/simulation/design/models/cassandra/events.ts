@@ -1,4 +1,4 @@
-/** What each step of a Cassandra run draws on the timeline. */
+/** Builds the timeline events for each step of a Cassandra run. */
 import {
   ACKNOWLEDGED,
   failureLabels,
@@ -21,60 +21,74 @@ type Step = Transition<State, Move>;
 
 export function buildCassandraEvents(cluster: Cluster, step: Step): readonly StepEvent[] {
   const { before, after } = step;
-  const emptied = findReplicas(after, ({ holds }, at) => holds === 'old' && replicaAt(before, at).holds !== 'old');
+  const nodesLosingWrite = findReplicas(
+    after,
+    ({ holds }, node) => holds === 'old' && replicaAt(before, node).holds !== 'old',
+  );
   const dropsHints = after.coordinator === null && before.copies.some(({ isOwed }) => isOwed);
   return [
-    ...moveEvents(cluster, step),
-    mark('harm', emptied, 'loses the write'),
+    ...buildMoveEvents(cluster, step),
+    mark('harm', nodesLosingWrite, 'loses the write'),
     ...when(dropsHints, mark('trouble', before.coordinator ?? 0, 'loses its unsent writes')),
   ];
 }
 
 export function failureEvents(cluster: Cluster, { kind, nodes }: NodeFailure): readonly StepEvent[] {
-  const [first = 0] = nodes;
-  if (kind === 'lostZone') return zoneLossEvents(cluster.zones, cluster.zones[first] ?? 0, getSiteName(cluster, first));
+  const [firstNode = 0] = nodes;
+  if (kind === 'lostZone')
+    return zoneLossEvents(cluster.zones, cluster.zones[firstNode] ?? 0, getSiteName(cluster, firstNode));
   return [mark('stop', nodes, failureLabels[kind])];
 }
 
-/** A write that reaches every replica through the first one. */
-export const broadcastEvents = ({ replicas }: Cluster, client: number, write: string): readonly StepEvent[] => [
-  message(client, 0, write),
-  message(0, replicas.slice(1), write),
+/** Returns the events for a write that the client sends to the first replica, which forwards it to all the others. */
+export const broadcastEvents = ({ replicas }: Cluster, client: number, label: string): readonly StepEvent[] => [
+  message(client, 0, label),
+  message(0, replicas.slice(1), label),
 ];
 
-function moveEvents(cluster: Cluster, { before, move, after }: Step): readonly StepEvent[] {
+function buildMoveEvents(cluster: Cluster, { before, move, after }: Step): readonly StepEvent[] {
   const coordinator = after.coordinator ?? 0;
   const client = cluster.nodes.length;
-  const reached = findReplicas(after, ({ holds }, at) => holds === 'new' && replicaAt(before, at).holds !== 'new');
-  const held = `write ${cluster.syncsFirst ? 'on disk' : 'in memory'}`;
+  const updatedNodes = findReplicas(
+    after,
+    ({ holds }, node) => holds === 'new' && replicaAt(before, node).holds !== 'new',
+  );
+  const storedLabel = `write ${cluster.syncsFirst ? 'on disk' : 'in memory'}`;
   switch (move.kind) {
     case 'send': {
-      const acceptors = move.accepting.filter((at) => at !== coordinator);
+      const acceptors = move.accepting.filter((node) => node !== coordinator);
       return [
         message(client, coordinator, 'write'),
         ...replicationEvents(coordinator, acceptors, 'propose', 'accepts'),
-        mark('fact', reached, held),
+        mark('fact', updatedNodes, storedLabel),
       ];
     }
     case 'confirm':
-      return [...replicationEvents(coordinator, reached, 'write', held), message(coordinator, client, ACKNOWLEDGED)];
+      return [
+        ...replicationEvents(coordinator, updatedNodes, 'write', storedLabel),
+        message(coordinator, client, ACKNOWLEDGED),
+      ];
     case 'hint':
       return [mark('fact', coordinator, 'keeps a hint'), message(coordinator, client, ACKNOWLEDGED)];
     case 'spread':
-      return [message(coordinator, move.nodes, 'write'), mark('fact', reached, held)];
+      return [message(coordinator, move.nodes, 'write'), mark('fact', updatedNodes, storedLabel)];
     case 'read':
       return [
         // The model doesn't say which node coordinates a read.
         message(client, move.nodes, 'read'),
-        ...move.nodes.map((at) => message(at, client, valueRead(cluster, before, at))),
-        mark('fact', reached, 'repaired'),
+        ...move.nodes.map((node) => message(node, client, formatReadValue(cluster, before, node))),
+        mark('fact', updatedNodes, 'repaired'),
         mark(move.finds === 'old' ? 'harm' : 'fact', client, `reads ${move.finds}`),
       ];
     case 'restart':
-      // A partition ends when the coordinator that it cut off fails, which only shows once that node is back.
+      // A partition ends when the cut-off coordinator fails, but that only becomes visible once the node is back.
       return [mark('recovery', move.nodes, 'restarts'), NETWORK_CHANGE];
     case 'replace':
-      return [mark('recovery', move.nodes, 'replaced'), NETWORK_CHANGE, ...streamEvents(after, move.from, move.nodes)];
+      return [
+        mark('recovery', move.nodes, 'replaced'),
+        NETWORK_CHANGE,
+        ...buildStreamEvents(after, move.from, move.nodes),
+      ];
     case 'cut':
       return [partition(formatNodeLetters([coordinator]))];
     case 'heal':
@@ -84,12 +98,12 @@ function moveEvents(cluster: Cluster, { before, move, after }: Step): readonly S
   }
 }
 
-function valueRead({ read }: Cluster, state: State, at: number): string {
-  const { holds } = replicaAt(state, at);
+function formatReadValue({ read }: Cluster, state: State, node: number): string {
+  const { holds } = replicaAt(state, node);
   return holds === 'new' || (holds === 'accepted' && read.endsWith('SERIAL')) ? 'new value' : 'old value';
 }
 
-function streamEvents(state: State, source: number, nodes: readonly number[]): readonly StepEvent[] {
+function buildStreamEvents(state: State, source: number, nodes: readonly number[]): readonly StepEvent[] {
   if (nodes.includes(source)) return [mark('fact', nodes, 'empty')];
   return [message(source, nodes, 'stream'), mark('fact', nodes, `${replicaAt(state, nodes[0] ?? 0).holds} value`)];
 }

@@ -1,4 +1,4 @@
-/** One row of a Cassandra table in one or two data centres. */
+/** Models one row of a Cassandra table in one or two data centres. */
 import { faultKinds } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
 import { keyByZone } from '#simulation/design/zones.ts';
@@ -58,7 +58,8 @@ export const cassandraModel: DesignModel = {
       text: 'Can an increment be counted twice?',
       effect: 'cause an increment to be counted twice',
     },
-    // One cut stops every level above ONE, which would hide how many failed nodes a level tolerates.
+    // Partitions get their own question (`splitStops`). A single partition stops every consistency level above ONE,
+    // which would hide how many failed nodes a level tolerates.
     {
       id: 'writesStop',
       harm: 'writesStop',
@@ -90,7 +91,7 @@ export const cassandraModel: DesignModel = {
     const cluster = toCassandraCluster(settings);
     const { statement = '', stamps, retry } = settings;
     return {
-      ...oneWriteSearches(cluster),
+      ...createSingleWriteSearches(cluster),
       ...(statement === 'counter'
         ? { doneTwice: createIncrementSearch(cluster, retry === 'yes') }
         : { olderWins: createOverwriteSearch(cluster, statement, stamps === 'mixed') }),
@@ -101,38 +102,42 @@ export const cassandraModel: DesignModel = {
   },
 };
 
-/** A single replica does not mean a single node, and a cut can separate that replica from the node that coordinates. */
+/**
+ * Adds a node to a one-node cluster. A row with one replica can still be in a larger cluster, where a network partition
+ * can separate that replica from the coordinator.
+ */
 const withSecondNode = (cluster: Cluster): Cluster =>
   cluster.nodes.length > 1 ? cluster : { ...cluster, nodes: [0, 1], zones: [0, 0] };
 
-const oneWriteSearches = (cluster: Cluster): Readonly<Record<string, HarmSearch<State, Move>>> => ({
+const createSingleWriteSearches = (cluster: Cluster): Readonly<Record<string, HarmSearch<State, Move>>> => ({
   lostWrite: {
-    system: systemFor(cluster, 'loss'),
+    system: createSystem(cluster, 'loss'),
     isHarmed: ({ client, copies }) =>
       client === 'confirmed' && copies.every(({ holds, isOwed }) => holds === 'old' && !isOwed),
     outcome: () =>
       'The write was acknowledged, but it isn’t on any replica or in any hint, so a repair can’t bring it back.',
   },
   staleRead: {
-    system: systemFor(cluster, 'stale'),
+    system: createSystem(cluster, 'stale'),
     isHarmed: ({ lastRead }) => lastRead === 'old',
     outcome: () => 'The write was acknowledged before the read began, but none of the queried replicas has it.',
   },
   backInTime: {
-    system: systemFor(cluster, 'backwards'),
+    system: createSystem(cluster, 'backwards'),
     isHarmed: ({ lastRead }) => lastRead === 'old',
     outcome: () =>
       'One read returned the new value and a later read returned the old one, because the later read only queried replicas that don’t have the write.',
   },
 });
 
-function systemFor(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<State, Move> {
-  const keyOf = (state: State, zones?: readonly number[]): string => {
-    const copies = state.copies.map(({ holds, status, isOwed }, at) => {
-      const centre = cluster.centres.findIndex((members) => members.includes(at));
-      return `${centre}${holds[0]}${status[1]}${isOwed ? 'o' : ''}${at === state.coordinator ? 'C' : ''}`;
+function createSystem(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<State, Move> {
+  const getStateKey = (state: State, zones?: readonly number[]): string => {
+    const nodeKeys = state.copies.map(({ holds, status, isOwed }, node) => {
+      const centre = cluster.centres.findIndex((members) => members.includes(node));
+      // The status is identified by its second letter, because `down` and `destroyed` share their first.
+      return `${centre}${holds[0]}${status[1]}${isOwed ? 'o' : ''}${node === state.coordinator ? 'C' : ''}`;
     });
-    return `${state.client}${state.lastRead}${state.isCut}${keyByZone(copies, zones)}`;
+    return `${state.client}${state.lastRead}${state.isCut}${keyByZone(nodeKeys, zones)}`;
   };
   return {
     init: () => ({
@@ -145,8 +150,8 @@ function systemFor(cluster: Cluster, focus: CassandraSearchFocus): DesignSystem<
     moves: createCassandraMoveGenerator(cluster, focus, true),
     allMoves: createCassandraMoveGenerator(cluster, focus, false),
     apply: (state, move) => applyCassandraMove(cluster, state, move),
-    key: (state) => keyOf(state, cluster.zones),
-    keyWithoutZones: (state) => keyOf(state),
+    key: (state) => getStateKey(state, cluster.zones),
+    keyWithoutZones: (state) => getStateKey(state),
     faultOf: (move) => faultKinds.find((kind) => kind === move.kind) ?? null,
     isRepair: ({ kind }) => kind === 'restart' || kind === 'replace' || kind === 'heal',
     hasSucceeded: ({ client }) => client === 'confirmed',

@@ -1,4 +1,6 @@
-/** One write to a Cassandra row, the failures that follow it, and the reads that look for it. */
+/**
+ * The moves of the Cassandra model: one write to a row, the failures that follow it, and the reads that look for it.
+ */
 import { filterReachableQuorums, listQuorums, type Quorums } from './quorums.ts';
 import type { Cluster } from './settings.ts';
 import { findReplicas, replicaAt, type State } from './state.ts';
@@ -8,11 +10,11 @@ export interface NodeFailure {
   readonly nodes: readonly number[];
 }
 
-export const listNodeFailures = ({ zones, nodes }: Cluster, up: readonly number[]): readonly NodeFailure[] => [
-  ...up.flatMap((at) => (['crash', 'powerLoss', 'lostDisk'] as const).map((kind) => ({ kind, nodes: [at] }))),
+export const listNodeFailures = ({ zones, nodes }: Cluster, upNodes: readonly number[]): readonly NodeFailure[] => [
+  ...upNodes.flatMap((node) => (['crash', 'powerLoss', 'lostDisk'] as const).map((kind) => ({ kind, nodes: [node] }))),
   ...[...new Set(zones)].map((zone) => ({
     kind: 'lostZone' as const,
-    nodes: nodes.filter((at) => zones[at] === zone),
+    nodes: nodes.filter((node) => zones[node] === zone),
   })),
 ];
 
@@ -20,17 +22,23 @@ export type Move =
   | NodeFailure
   | { readonly kind: 'cut' }
   | { readonly kind: 'heal' | 'hint' }
-  /** `accepting` is the quorum of a lightweight transaction, and otherwise empty. */
+  /**
+   * `nodes` holds the coordinator. `accepting` is the Paxos quorum for a lightweight transaction, and otherwise empty.
+   */
   | { readonly kind: 'send'; readonly nodes: readonly number[]; readonly accepting: readonly number[] }
+  /** `confirm` acknowledges the write once `nodes` have it, and `spread` delivers it to `nodes` in the background. */
   | { readonly kind: 'confirm' | 'spread' | 'restart'; readonly nodes: readonly number[] }
-  /** `from` is the replaced node itself if it joins empty. */
+  /** `from` is the replica that streams the row, or the replaced node itself if it joins empty. */
   | { readonly kind: 'replace'; readonly nodes: readonly number[]; readonly from: number }
   | { readonly kind: 'read'; readonly nodes: readonly number[]; readonly finds: 'new' | 'old' };
 
-/** What a search looks for: a lost write, an old value after the confirmation, or an old value after a new one. */
+/**
+ * The harm that a search looks for: a lost write (`loss`), a read of the old value after the acknowledgement (`stale`),
+ * or a read of the old value after a read of the new one (`backwards`).
+ */
 export type CassandraSearchFocus = 'loss' | 'stale' | 'backwards';
 
-interface Search {
+interface MoveContext {
   readonly cluster: Cluster;
   readonly focus: CassandraSearchFocus;
   readonly isPruned: boolean;
@@ -38,7 +46,7 @@ interface Search {
   readonly readQuorums: Quorums;
 }
 
-/** With `isPruned`, it leaves out the moves that cannot bring the harm about any sooner. */
+/** If `isPruned` is true, the generator omits moves that can't cause the harm any sooner. */
 export function createCassandraMoveGenerator(
   cluster: Cluster,
   focus: CassandraSearchFocus,
@@ -46,74 +54,107 @@ export function createCassandraMoveGenerator(
 ): (state: State) => readonly Move[] {
   const writeQuorums = listQuorums(cluster, cluster.write, 0);
   const readQuorums = cluster.readerCentres.flatMap((centre) => listQuorums(cluster, cluster.read, centre));
-  const search: Search = { cluster, focus, isPruned, writeQuorums, readQuorums };
+  const context: MoveContext = { cluster, focus, isPruned, writeQuorums, readQuorums };
   return (state) => {
     if (state.lastRead === 'old') return [];
-    const up = findReplicas(state, ({ status }) => status === 'up');
-    if (state.client === 'idle') return movesBeforeWrite(search, state, up);
-    return [...clientMoves(search, state, up), ...catchingUp(search, state, up), ...faults(search, state, up)];
+    const upNodes = findReplicas(state, ({ status }) => status === 'up');
+    if (state.client === 'idle') return listMovesBeforeWrite(context, state, upNodes);
+    return [
+      ...listClientMoves(context, state, upNodes),
+      ...listCatchUpMoves(context, state, upNodes),
+      ...listFaults(context, state, upNodes),
+    ];
   };
 }
 
-/** A replica that is down before the write does no more harm than a slow one. */
-function movesBeforeWrite({ cluster, isPruned }: Search, state: State, up: readonly number[]): readonly Move[] {
-  if (isPruned) return sendings(cluster, up);
-  return [...sendings(cluster, up), ...returns(cluster, state, up), ...listNodeFailures(cluster, up)];
+/**
+ * A pruned search skips failures here, because a replica that's down before the write does no more harm than a slow
+ * one.
+ */
+function listMovesBeforeWrite(
+  { cluster, isPruned }: MoveContext,
+  state: State,
+  upNodes: readonly number[],
+): readonly Move[] {
+  if (isPruned) return listSendMoves(cluster, upNodes);
+  return [
+    ...listSendMoves(cluster, upNodes),
+    ...listRecoveryMoves(cluster, state, upNodes),
+    ...listNodeFailures(cluster, upNodes),
+  ];
 }
 
-/** Whether the client now counts on the write, because it was confirmed or because a read has returned it. */
+/** Whether the client now relies on the write, because it was acknowledged or because a read has returned it. */
 const isReliedOn = (focus: CassandraSearchFocus, state: State): boolean =>
   focus === 'backwards' ? state.lastRead === 'new' : state.client === 'confirmed';
 
-const reachedByCoordinator = ({ isCut, coordinator }: State, up: readonly number[]): readonly number[] =>
-  isCut ? up.filter((at) => at === coordinator) : up;
+const filterReachableFromCoordinator = ({ isCut, coordinator }: State, upNodes: readonly number[]): readonly number[] =>
+  isCut ? upNodes.filter((node) => node === coordinator) : upNodes;
 
-function clientMoves(search: Search, state: State, up: readonly number[]): readonly Move[] {
-  const { cluster, focus, isPruned, writeQuorums, readQuorums } = search;
+function listClientMoves(context: MoveContext, state: State, upNodes: readonly number[]): readonly Move[] {
+  const { cluster, focus, isPruned, writeQuorums, readQuorums } = context;
   const moves: Move[] = [];
-  const canConfirmationMatter = !isPruned || !isReliedOn(focus, state);
-  if (canConfirmationMatter && state.client === 'waiting' && state.coordinator !== null) {
-    const quorums = filterReachableQuorums(writeQuorums, reachedByCoordinator(state, up));
-    moves.push(...confirmations(cluster, quorums, state.coordinator));
+  const canAckMatter = !isPruned || !isReliedOn(focus, state);
+  if (canAckMatter && state.client === 'waiting' && state.coordinator !== null) {
+    const quorums = filterReachableQuorums(writeQuorums, filterReachableFromCoordinator(state, upNodes));
+    moves.push(...listAckMoves(cluster, quorums, state.coordinator));
   }
   if (focus === 'backwards' || (focus === 'stale' && isReliedOn(focus, state))) {
-    moves.push(...reads(cluster, focus, state, filterReachableQuorums(readQuorums, up), isPruned));
+    moves.push(...listReadMoves(cluster, focus, state, filterReachableQuorums(readQuorums, upNodes), isPruned));
   }
   return moves;
 }
 
-function catchingUp({ cluster, focus, isPruned }: Search, state: State, up: readonly number[]): readonly Move[] {
-  if (isPruned && (focus === 'loss' || up.length === state.copies.length)) return [];
-  const owed = reachedByCoordinator(state, up).filter((at) => replicaAt(state, at).isOwed);
-  // A node takes far longer to start than a message takes to arrive.
-  return owed.length > 0 ? [{ kind: 'spread', nodes: owed }] : returns(cluster, state, up);
+function listCatchUpMoves(
+  { cluster, focus, isPruned }: MoveContext,
+  state: State,
+  upNodes: readonly number[],
+): readonly Move[] {
+  if (isPruned && (focus === 'loss' || upNodes.length === state.copies.length)) return [];
+  const pendingReplicas = filterReachableFromCoordinator(state, upNodes).filter(
+    (node) => replicaAt(state, node).isOwed,
+  );
+  // Pending writes are delivered first, because a node takes far longer to start than a message takes to arrive.
+  return pendingReplicas.length > 0
+    ? [{ kind: 'spread', nodes: pendingReplicas }]
+    : listRecoveryMoves(cluster, state, upNodes);
 }
 
-function faults({ cluster, focus, isPruned }: Search, state: State, up: readonly number[]): readonly Move[] {
+function listFaults(
+  { cluster, focus, isPruned }: MoveContext,
+  state: State,
+  upNodes: readonly number[],
+): readonly Move[] {
   const { coordinator, isCut } = state;
   const moves: Move[] = [];
-  // At ANY, a write is confirmed with a mere hint once every replica has failed.
+  // At consistency level ANY, a hint alone is enough to acknowledge a write once every replica has failed.
   if (!isPruned || (cluster.write === 'ANY' && state.client === 'waiting')) {
-    moves.push(...listNodeFailures(cluster, up));
+    moves.push(...listNodeFailures(cluster, upNodes));
   } else if (isReliedOn(focus, state)) {
-    const involved = up.filter((at) => at === coordinator || replicaAt(state, at).holds !== 'old');
-    moves.push(...listNodeFailures(cluster, involved));
+    const involvedNodes = upNodes.filter((node) => node === coordinator || replicaAt(state, node).holds !== 'old');
+    moves.push(...listNodeFailures(cluster, involvedNodes));
   }
   const canCutMatter = !isPruned || isReliedOn(focus, state) || cluster.write === 'ANY';
   if (coordinator !== null && canCutMatter) moves.push({ kind: isCut ? 'heal' : 'cut' });
   return moves;
 }
 
-function sendings(cluster: Cluster, up: readonly number[]): readonly Move[] {
-  const local = up.filter((at) => !cluster.centres[1]?.includes(at));
-  const quorums = cluster.serial === null ? null : filterReachableQuorums(listQuorums(cluster, cluster.serial, 0), up);
-  return local.flatMap((at) =>
-    (quorums?.filter((one) => one.includes(at)) ?? [[]]).map((accepting) => ({ kind: 'send', nodes: [at], accepting })),
+/** Any running node in the first data centre can coordinate the write. */
+function listSendMoves(cluster: Cluster, upNodes: readonly number[]): readonly Move[] {
+  const localNodes = upNodes.filter((node) => !cluster.centres[1]?.includes(node));
+  const quorums =
+    cluster.serial === null ? null : filterReachableQuorums(listQuorums(cluster, cluster.serial, 0), upNodes);
+  return localNodes.flatMap((node) =>
+    (quorums?.filter((quorum) => quorum.includes(node)) ?? [[]]).map((accepting) => ({
+      kind: 'send',
+      nodes: [node],
+      accepting,
+    })),
   );
 }
 
-/** The fastest replicas decide, and a coordinator that is a replica is always among them. */
-function confirmations({ replicas }: Cluster, quorums: Quorums, coordinator: number): readonly Move[] {
+/** The fastest replicas form the quorum, and if the coordinator is a replica, it's always one of them. */
+function listAckMoves({ replicas }: Cluster, quorums: Quorums, coordinator: number): readonly Move[] {
   const isReplica = replicas.includes(coordinator);
   if (!isReplica && quorums.length === 0) return [{ kind: 'hint' }];
   return quorums
@@ -121,8 +162,8 @@ function confirmations({ replicas }: Cluster, quorums: Quorums, coordinator: num
     .map((nodes) => ({ kind: 'confirm', nodes }));
 }
 
-/** Of the reads that find the new value, a pruned search only tries those that repair the fewest replicas. */
-function reads(
+/** Among the reads that return the new value, a pruned search only tries those that repair the fewest replicas. */
+function listReadMoves(
   cluster: Cluster,
   focus: CassandraSearchFocus,
   state: State,
@@ -130,28 +171,35 @@ function reads(
   isPruned: boolean,
 ): readonly Move[] {
   const isSerial = cluster.read.endsWith('SERIAL');
-  const knowing = findReplicas(state, ({ holds }) => holds === 'new' || (isSerial && holds === 'accepted'));
-  const count = (nodes: readonly number[]): number => nodes.filter((at) => knowing.includes(at)).length;
-  const possible = quorums.filter(
+  const replicasWithWrite = findReplicas(state, ({ holds }) => holds === 'new' || (isSerial && holds === 'accepted'));
+  const countWithWrite = (nodes: readonly number[]): number =>
+    nodes.filter((node) => replicasWithWrite.includes(node)).length;
+  const reachableQuorums = quorums.filter(
     (nodes) => !state.isCut || nodes.length === 1 || !nodes.includes(state.coordinator ?? 0),
   );
   const finds = focus === 'backwards' && state.lastRead === null ? 'new' : 'old';
-  const wanted = finds === 'new' ? Math.max(1, ...possible.map(count)) : 0;
-  return possible
-    .filter((nodes) => count(nodes) === wanted || (!isPruned && wanted > 0 && count(nodes) > 0))
+  const targetCount = finds === 'new' ? Math.max(1, ...reachableQuorums.map(countWithWrite)) : 0;
+  return reachableQuorums
+    .filter(
+      (nodes) => countWithWrite(nodes) === targetCount || (!isPruned && targetCount > 0 && countWithWrite(nodes) > 0),
+    )
     .map((nodes) => ({ kind: 'read', nodes, finds }));
 }
 
 /**
- * A replacement streams the row from a single replica, which is in its own data centre if possible. A seed, or a node
- * without `auto_bootstrap`, streams nothing.
+ * Lists the restarts and replacements of failed replicas. A replacement streams the row from a single replica, in its
+ * own data centre if possible. A seed, or a node without `auto_bootstrap`, streams nothing.
  */
-function returns({ replicas, centres }: Cluster, state: State, up: readonly number[]): readonly Move[] {
-  return replicas.flatMap((at): Move[] => {
-    const { status } = replicaAt(state, at);
-    if (status !== 'destroyed') return status === 'down' ? [{ kind: 'restart', nodes: [at] }] : [];
-    const peers = up.filter((peer) => replicas.includes(peer) && !(state.isCut && peer === state.coordinator));
-    const local = peers.filter((peer) => centres.some((centre) => centre.includes(at) && centre.includes(peer)));
-    return [...(local.length > 0 ? local : peers), at].map((from) => ({ kind: 'replace', nodes: [at], from }));
+function listRecoveryMoves({ replicas, centres }: Cluster, state: State, upNodes: readonly number[]): readonly Move[] {
+  return replicas.flatMap((node): Move[] => {
+    const { status } = replicaAt(state, node);
+    if (status !== 'destroyed') return status === 'down' ? [{ kind: 'restart', nodes: [node] }] : [];
+    const peers = upNodes.filter((peer) => replicas.includes(peer) && !(state.isCut && peer === state.coordinator));
+    const localPeers = peers.filter((peer) => centres.some((centre) => centre.includes(node) && centre.includes(peer)));
+    return [...(localPeers.length > 0 ? localPeers : peers), node].map((from) => ({
+      kind: 'replace',
+      nodes: [node],
+      from,
+    }));
   });
 }

@@ -1,4 +1,4 @@
-/** Whether Cassandra can still serve a request after nodes have failed or the network has split. */
+/** Checks whether Cassandra can still serve a request after node failures or a network partition. */
 import type { HarmSearch } from '#simulation/design/model.ts';
 import { NETWORK_CHANGE, note } from '#simulation/design/step-events.ts';
 import { keyByZone } from '#simulation/design/zones.ts';
@@ -9,11 +9,11 @@ import { filterReachableQuorums, listQuorums } from './quorums.ts';
 import type { Cluster } from './settings.ts';
 import { describeNodeFailure, formatNodeLetters } from './describe-run.ts';
 
-interface Outage {
+interface OutageState {
   readonly down: readonly number[];
-  /** The nodes on the client's side of a cut. Empty if there is no cut. */
+  /** The nodes on the client's side of a network partition. Empty if there's no partition. */
   readonly side: readonly number[];
-  /** The data centres from which requests come. If one is lost, its clients move to the other. */
+  /** The data centres that requests come from. If one is lost, its clients move to the other. */
   readonly origins: readonly number[];
   readonly isServed: boolean;
 }
@@ -27,37 +27,41 @@ export function createOutageSearch(
   cluster: Cluster,
   request: 'write' | 'read',
   cause: 'failures' | 'cuts',
-): HarmSearch<Outage, OutageMove> {
+): HarmSearch<OutageState, OutageMove> {
   const { nodes, centres } = cluster;
   const levels = request === 'read' ? [cluster.read] : [cluster.serial ?? cluster.write, cluster.write];
-  const reachable = ({ down, side }: Outage): readonly number[] =>
-    (side.length > 0 ? side : nodes).filter((at) => !down.includes(at));
-  const quorums = levels.map((level) => centres.map((_, centre) => listQuorums(cluster, level, centre)));
-  const unmetLevel = (state: Outage): string | undefined =>
+  const listReachableNodes = ({ down, side }: OutageState): readonly number[] =>
+    (side.length > 0 ? side : nodes).filter((node) => !down.includes(node));
+  const quorumsByLevelAndCentre = levels.map((level) =>
+    centres.map((_, centre) => listQuorums(cluster, level, centre)),
+  );
+  const findUnmetLevel = (state: OutageState): string | undefined =>
     levels.find((level, index) =>
       level === 'ANY'
-        ? reachable(state).length === 0
+        ? listReachableNodes(state).length === 0
         : state.origins.some(
-            (centre) => filterReachableQuorums(quorums[index]?.[centre] ?? [], reachable(state)).length === 0,
+            (centre) =>
+              filterReachableQuorums(quorumsByLevelAndCentre[index]?.[centre] ?? [], listReachableNodes(state))
+                .length === 0,
           ),
     );
-  const keyOf = ({ down, side, origins, isServed }: Outage, zones?: readonly number[]): string => {
-    const parts = nodes.map(
-      (at) => `${centres.findIndex((one) => one.includes(at))}${down.includes(at)}${side.includes(at)}`,
+  const getStateKey = ({ down, side, origins, isServed }: OutageState, zones?: readonly number[]): string => {
+    const nodeKeys = nodes.map(
+      (node) => `${centres.findIndex((centre) => centre.includes(node))}${down.includes(node)}${side.includes(node)}`,
     );
-    return `${isServed}${origins.join()}${keyByZone(parts, zones)}`;
+    return `${isServed}${origins.join()}${keyByZone(nodeKeys, zones)}`;
   };
   return {
     system: {
       init: () => ({ down: [], side: [], origins: request === 'read' ? cluster.readerCentres : [0], isServed: false }),
       moves: (state) => {
         if (state.isServed) return [];
-        const faults = cause === 'cuts' ? cuts(cluster) : failures(cluster, state);
-        return [...(unmetLevel(state) ? [] : [{ kind: 'serve' } as const]), ...faults];
+        const faults = cause === 'cuts' ? listPartitionMoves(cluster) : listFailureMoves(cluster, state);
+        return [...(findUnmetLevel(state) ? [] : [{ kind: 'serve' } as const]), ...faults];
       },
-      apply: (state, move) => afterMove(cluster, state, move),
-      key: (state) => keyOf(state, cluster.zones),
-      keyWithoutZones: (state) => keyOf(state),
+      apply: (state, move) => applyOutageMove(cluster, state, move),
+      key: (state) => getStateKey(state, cluster.zones),
+      keyWithoutZones: (state) => getStateKey(state),
       faultOf: ({ kind }) => (kind === 'serve' ? null : kind),
       isRepair: () => false,
       hasSucceeded: ({ isServed }) => isServed,
@@ -77,36 +81,39 @@ export function createOutageSearch(
           down: state.down,
           cutOff: state.side.length === 1 ? [...state.side, nodes.length] : state.side,
           summary: () => ({}),
-          clients: [['Client', unmetLevel(state) ? 'unavailable' : null]],
+          clients: [['Client', findUnmetLevel(state) ? 'unavailable' : null]],
         }),
     },
-    isHarmed: (state) => unmetLevel(state) !== undefined,
+    isHarmed: (state) => findUnmetLevel(state) !== undefined,
     outcome: (state) => {
-      const left = reachable(state).filter((at) => cluster.replicas.includes(at));
-      const reach = left.length === 0 ? 'No replica can be reached' : `Only ${formatNodeLetters(left)} can be reached`;
-      return `${reach}, which isn’t enough for ${unmetLevel(state)}, so ${request}s of this row fail until a replica returns.`;
+      const reachableReplicas = listReachableNodes(state).filter((node) => cluster.replicas.includes(node));
+      const reachClause =
+        reachableReplicas.length === 0
+          ? 'No replica can be reached'
+          : `Only ${formatNodeLetters(reachableReplicas)} can be reached`;
+      return `${reachClause}, which isn’t enough for ${findUnmetLevel(state)}, so ${request}s of this row fail until a replica returns.`;
     },
   };
 }
 
-/** The node that is no replica stands for all other nodes of the cluster, so it does not fail alone. */
-const failures = (cluster: Cluster, { down }: Outage): readonly OutageMove[] =>
+/** The non-replica node represents all the cluster's other nodes, so it never fails on its own. */
+const listFailureMoves = (cluster: Cluster, { down }: OutageState): readonly OutageMove[] =>
   listNodeFailures(
     cluster,
-    cluster.replicas.filter((at) => !down.includes(at)),
+    cluster.replicas.filter((node) => !down.includes(node)),
   );
 
-function cuts({ nodes, zones, centres, replicas }: Cluster): readonly OutageMove[] {
-  const sides = [
-    ...(centres.length > 1 ? [nodes.filter((at) => zones[at] === 0)] : []),
+function listPartitionMoves({ nodes, zones, centres, replicas }: Cluster): readonly OutageMove[] {
+  const clientSides = [
+    ...(centres.length > 1 ? [nodes.filter((node) => zones[node] === 0)] : []),
     ...(replicas.length > 1 ? [[0]] : []),
-    // Any node can coordinate, so a cut may also leave the client with one that is no replica.
-    ...nodes.slice(replicas.length).map((at) => [at]),
+    // Any node can coordinate, so a partition may also leave the client with only a non-replica node.
+    ...nodes.slice(replicas.length).map((node) => [node]),
   ];
-  return sides.map((side) => ({ kind: 'cut', nodes: side }));
+  return clientSides.map((side) => ({ kind: 'cut', nodes: side }));
 }
 
-function afterMove({ centres }: Cluster, state: Outage, move: OutageMove): Outage {
+function applyOutageMove({ centres }: Cluster, state: OutageState, move: OutageMove): OutageState {
   if (move.kind === 'serve') return { ...state, isServed: true };
   if (move.kind === 'cut') return { ...state, side: move.nodes };
   const down = [...state.down, ...move.nodes];

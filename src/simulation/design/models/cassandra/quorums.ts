@@ -1,14 +1,19 @@
-/** Which replicas satisfy a consistency level. */
+/** Works out which sets of replicas satisfy a consistency level. */
 import type { Cluster } from './settings.ts';
 
-/** Every smallest set of replicas that satisfies a level. `centre` is the data centre of the coordinator. */
+/** Returns every minimal set of replicas that satisfies the level. `centre` is the coordinator's data centre. */
 export function listQuorums({ replicas, centres }: Cluster, level: string, centre: number): Quorums {
   const groups = level === 'EACH_QUORUM' ? centres : [level.startsWith('LOCAL') ? (centres[centre] ?? []) : replicas];
   return groups.reduce<Quorums>(
-    (earlier, group) => {
+    (partialQuorums, group) => {
       const majority = Math.floor(group.length / 2) + 1;
-      const sets = subsets(group, { ANY: 1, ONE: 1, LOCAL_ONE: 1, TWO: 2, ALL: group.length }[level] ?? majority);
-      return earlier.flatMap((one) => sets.map((other) => [...one, ...other]));
+      const groupQuorums = listSubsets(
+        group,
+        { ANY: 1, ONE: 1, LOCAL_ONE: 1, TWO: 2, ALL: group.length }[level] ?? majority,
+      );
+      return partialQuorums.flatMap((partialQuorum) =>
+        groupQuorums.map((groupQuorum) => [...partialQuorum, ...groupQuorum]),
+      );
     },
     [[]],
   );
@@ -16,10 +21,10 @@ export function listQuorums({ replicas, centres }: Cluster, level: string, centr
 
 export type Quorums = readonly (readonly number[])[];
 
-export const filterReachableQuorums = (quorums: Quorums, nodes: readonly number[]): Quorums =>
-  quorums.filter((quorum) => quorum.every((at) => nodes.includes(at)));
+export const filterReachableQuorums = (quorums: Quorums, reachableNodes: readonly number[]): Quorums =>
+  quorums.filter((quorum) => quorum.every((node) => reachableNodes.includes(node)));
 
-const subsets = (nodes: readonly number[], size: number): Quorums =>
+const listSubsets = (nodes: readonly number[], size: number): Quorums =>
   size === 0
     ? [[]]
-    : nodes.flatMap((at, index) => subsets(nodes.slice(index + 1), size - 1).map((rest) => [at, ...rest]));
+    : nodes.flatMap((node, index) => listSubsets(nodes.slice(index + 1), size - 1).map((rest) => [node, ...rest]));

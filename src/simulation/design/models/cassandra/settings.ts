@@ -1,37 +1,48 @@
-/** The settings of a Cassandra keyspace, its table and its driver, with the defaults of Cassandra 5.0 and the Java driver. */
+/**
+ * The settings of a Cassandra keyspace, its table and its driver. The defaults are those of Cassandra 5.0 and the Java
+ * driver.
+ */
 import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { evenZonesSetting, parseZonePlacement } from '#simulation/design/zones.ts';
 
 export interface Cluster {
-  /** The zone of each node. The replicas come first, and for the level `ANY`, a node that is no replica follows them. */
+  /** The zone of each node. The replicas come first. At consistency level `ANY`, one non-replica node follows them. */
   readonly zones: readonly number[];
   readonly nodes: readonly number[];
   readonly replicas: readonly number[];
-  /** The replicas of each data centre. */
+  /** The replicas in each data centre. */
   readonly centres: readonly (readonly number[])[];
+  /** The write consistency level. */
   readonly write: string;
+  /** The read consistency level. */
   readonly read: string;
-  /** The level of the Paxos phase, or `null` if the write is no lightweight transaction. */
+  /** The consistency level of the Paxos phase, or `null` if the write isn't a lightweight transaction. */
   readonly serial: string | null;
+  /** The data centres that the application reads from. */
   readonly readerCentres: readonly number[];
   readonly repairsOnRead: boolean;
+  /** Whether a replica syncs its commit log before it acknowledges a write. */
   readonly syncsFirst: boolean;
-  /** Whether `SimpleStrategy` has put every replica of the row into one zone, although the nodes stand in several. */
+  /** Whether `SimpleStrategy` has put all the row's replicas in one zone, even though the cluster spans several. */
   readonly ignoresRacks: boolean;
 }
 
 export function toCassandraCluster(settings: SettingValues): Cluster {
-  const { replicas: local, remote, write = '', read = '', statement } = settings;
+  const { replicas: localReplicaCount, remote, write = '', read = '', statement } = settings;
   const ignoresRacks = settings.strategy === 'simple';
-  const zones = parseZonePlacement(ignoresRacks ? `${local}` : (settings.zones ?? `${local}+${remote}`));
-  const replicas = zones.map((_, at) => at);
-  const centres = settings.zones ? [replicas] : [0, 1].map((centre) => replicas.filter((at) => zones[at] === centre));
+  const zones = parseZonePlacement(
+    ignoresRacks ? `${localReplicaCount}` : (settings.zones ?? `${localReplicaCount}+${remote}`),
+  );
+  const replicas = zones.map((_, node) => node);
+  const centres = settings.zones
+    ? [replicas]
+    : [0, 1].map((centre) => replicas.filter((node) => zones[node] === centre));
   const serial = statement === 'conditional' ? (settings.serial ?? 'SERIAL') : null;
   const allZones = write === 'ANY' && serial === null ? [...zones, 0] : zones;
   return {
     zones: allZones,
-    nodes: allZones.map((_, at) => at),
+    nodes: allZones.map((_, node) => node),
     replicas,
     centres,
     write,
@@ -45,32 +56,35 @@ export function toCassandraCluster(settings: SettingValues): Cluster {
 }
 
 const hasTwoCentres = ({ remote }: SettingValues): boolean => remote !== '0';
-const isTwoAQuorum = ({ replicas }: SettingValues): boolean => replicas === '2' || replicas === '3';
+const isQuorumSizeTwo = ({ replicas }: SettingValues): boolean => replicas === '2' || replicas === '3';
 
-/** With one data centre, the local levels mean the same as the others, so each pair is one choice. */
-function levelSetting(
+/** With one data centre, each `LOCAL_` level means the same as its plain counterpart, so the two share one choice. */
+function createLevelSetting(
   id: 'write' | 'read',
   label: string,
-  extra: (earlier: SettingValues) => readonly string[],
+  getExtraLevels: (settings: SettingValues) => readonly string[],
 ): DesignSetting {
-  const levels = (earlier: SettingValues): readonly string[] => {
-    const usual = hasTwoCentres(earlier)
+  const listLevels = (settings: SettingValues): readonly string[] => {
+    const standardLevels = hasTwoCentres(settings)
       ? ['ONE', 'LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ALL']
-      : ['ONE', ...(isTwoAQuorum(earlier) ? [] : ['TWO']), 'QUORUM', 'ALL'];
-    return id === 'write' ? [...extra(earlier), ...usual] : [...usual, ...extra(earlier)];
+      : ['ONE', ...(isQuorumSizeTwo(settings) ? [] : ['TWO']), 'QUORUM', 'ALL'];
+    return id === 'write'
+      ? [...getExtraLevels(settings), ...standardLevels]
+      : [...standardLevels, ...getExtraLevels(settings)];
   };
   return {
     id,
     label,
-    choices: (earlier) =>
-      levels(earlier).map((value) => {
-        const isLocalToo = !hasTwoCentres(earlier) && ['ONE', 'QUORUM', 'SERIAL'].includes(value);
-        const two = value === 'QUORUM' && isTwoAQuorum(earlier) ? ' (TWO)' : '';
-        return { value, label: isLocalToo ? `${value} or LOCAL_${value}${two}` : value };
+    choices: (settings) =>
+      listLevels(settings).map((value) => {
+        const includesLocalLevel = !hasTwoCentres(settings) && ['ONE', 'QUORUM', 'SERIAL'].includes(value);
+        const twoSuffix = value === 'QUORUM' && isQuorumSizeTwo(settings) ? ' (TWO)' : '';
+        return { value, label: includesLocalLevel ? `${value} or LOCAL_${value}${twoSuffix}` : value };
       }),
-    initial: (earlier, lost = '') =>
-      [lost.replace(/^(LOCAL|EACH)_/, '').replace('TWO', 'QUORUM'), 'LOCAL_ONE'].find((level) =>
-        levels(earlier).includes(level),
+    // If the previous level is no longer available, use its closest equivalent, or else the driver's default.
+    initial: (settings, previousValue = '') =>
+      [previousValue.replace(/^(LOCAL|EACH)_/, '').replace('TWO', 'QUORUM'), 'LOCAL_ONE'].find((level) =>
+        listLevels(settings).includes(level),
       ) ?? 'ONE',
   };
 }
@@ -89,15 +103,15 @@ export const cassandraSettings: readonly DesignSetting[] = [
     id: 'replicas',
     label: 'Replication factor in dc1',
     help: 'The application writes to this data centre.',
-    choices: (earlier) =>
-      (hasTwoCentres(earlier)
-        ? ['2', '3'].filter((count) => Number(count) >= Number(earlier.remote))
+    choices: (settings) =>
+      (hasTwoCentres(settings)
+        ? ['2', '3'].filter((count) => Number(count) >= Number(settings.remote))
         : ['1', '2', '3', '4', '5']
       ).map((value) => ({ value, label: value })),
-    initial: (earlier) => (hasTwoCentres(earlier) ? '3' : '1'),
+    initial: (settings) => (hasTwoCentres(settings) ? '3' : '1'),
   },
   {
-    ...evenZonesSetting((earlier) => (hasTwoCentres(earlier) ? 0 : Number(earlier.replicas))),
+    ...evenZonesSetting((settings) => (hasTwoCentres(settings) ? 0 : Number(settings.replicas))),
     help: 'Cassandra only knows about a zone if it’s configured as a rack. With a single rack, choose one zone.',
   },
   fixedSetting(
@@ -133,7 +147,7 @@ export const cassandraSettings: readonly DesignSetting[] = [
     { id: 'serial', label: 'Serial consistency level' },
     'SERIAL',
     [['LOCAL_SERIAL'], ['SERIAL']],
-    (earlier) => earlier.statement === 'conditional' && hasTwoCentres(earlier),
+    (settings) => settings.statement === 'conditional' && hasTwoCentres(settings),
   ),
   fixedSetting(
     { id: 'retry', label: 'After a timeout, the application' },
@@ -144,8 +158,8 @@ export const cassandraSettings: readonly DesignSetting[] = [
     ],
     ({ statement }) => statement === 'counter',
   ),
-  levelSetting('write', 'Write consistency level', () => ['ANY']),
-  levelSetting('read', 'Read consistency level', ({ statement, serial }) =>
+  createLevelSetting('write', 'Write consistency level', () => ['ANY']),
+  createLevelSetting('read', 'Read consistency level', ({ statement, serial }) =>
     statement === 'conditional' ? [serial ?? 'SERIAL'] : [],
   ),
   fixedSetting(
@@ -155,7 +169,7 @@ export const cassandraSettings: readonly DesignSetting[] = [
       ['dc1', 'dc1 only'],
       ['both', 'both data centres'],
     ],
-    (earlier) => hasTwoCentres(earlier) && earlier.read?.startsWith('LOCAL') === true,
+    (settings) => hasTwoCentres(settings) && settings.read?.startsWith('LOCAL') === true,
   ),
   fixedSetting(
     {

@@ -1,13 +1,14 @@
-/** What the nodes hold of one write to a Cassandra row. */
+/** One node's copy of the row that the Cassandra model writes to. */
 export interface RowReplica {
-  /** `accepted` is a Paxos proposal that is not committed there yet, which only a serial read sees. */
+  /** `accepted` means a Paxos proposal that isn't committed on this replica yet, so only a serial read sees it. */
   readonly holds: 'old' | 'accepted' | 'new';
   readonly status: 'up' | 'down' | 'destroyed';
-  /** Whether the coordinator still has the write for this replica, as a message on its way or as a hint. */
+  /** Whether the coordinator still has the write for this replica, either as an in-flight message or as a hint. */
   readonly isOwed: boolean;
 }
 
 export interface State {
+  /** One entry per node. */
   readonly copies: readonly RowReplica[];
   /** `null` before the write and after the coordinator has failed. */
   readonly coordinator: number | null;
@@ -17,7 +18,8 @@ export interface State {
   readonly lastRead: 'new' | 'old' | null;
 }
 
-export const replicaAt = (state: State, at: number): RowReplica => state.copies[at] as RowReplica;
+export const replicaAt = (state: State, node: number): RowReplica => state.copies[node] as RowReplica;
 
-export const findReplicas = (state: State, test: (copy: RowReplica, at: number) => boolean): number[] =>
-  state.copies.map((_, at) => at).filter((at) => test(replicaAt(state, at), at));
+/** Returns the indices of the nodes that match the predicate. */
+export const findReplicas = (state: State, predicate: (replica: RowReplica, node: number) => boolean): number[] =>
+  state.copies.map((_, node) => node).filter((node) => predicate(replicaAt(state, node), node));

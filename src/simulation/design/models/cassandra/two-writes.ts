@@ -1,4 +1,4 @@
-/** What happens when a Cassandra row is written twice: by two clients with clocks of their own, or by a retry. */
+/** The searches in which a Cassandra row is written twice: by two clients with separate clocks, or by a retry. */
 import type { HarmSearch } from '#simulation/design/model.ts';
 import {
   ACKNOWLEDGED,
@@ -13,35 +13,37 @@ import { buildClusterBoard } from './board.ts';
 import { broadcastEvents } from './events.ts';
 import type { Cluster } from './settings.ts';
 
-interface Overwrite {
-  /** By how many seconds the second client's clock is behind. */
+interface OverwriteState {
+  /** How many seconds the second client's clock is behind. */
   readonly skew: number;
+  /** The number of acknowledged writes so far. */
   readonly confirmed: number;
   readonly row: { readonly value: number; readonly timestamp: number };
 }
 
-const START = 10;
-const SKEW = 5;
+const START_TIME_SECONDS = 10;
+const CLOCK_SKEW_SECONDS = 5;
 
-function secondClientRole(confirmed: number, skew: number): string | null {
-  if (confirmed > 1) return 'wrote 2';
+function getSecondClientRole(acknowledgedWrites: number, skew: number): string | null {
+  if (acknowledgedWrites > 1) return 'wrote 2';
   return skew > 0 ? 'clock behind' : null;
 }
 
 /**
- * Both writes reach every replica, so that the timestamps alone decide. The two are one second apart. With `isMixed`, the
- * first one is stamped by a clock, like the rows that a table had before its writers began to use versions.
+ * Searches for a run in which an earlier write overrides a later one. The writes are one second apart and both reach
+ * every replica, so their timestamps alone decide. With `hasMixedTimestamps`, the first write has a clock timestamp,
+ * like the rows that a table already had when its writers switched to version numbers.
  */
 export function createOverwriteSearch(
   cluster: Cluster,
   statement: string,
-  isMixed: boolean,
-): HarmSearch<Overwrite, 'write' | 'skew'> {
-  const timestampOf = ({ skew, confirmed, row }: Overwrite): number => {
-    if (statement === 'version') return isMixed && confirmed === 0 ? START : confirmed + 1;
-    const clock = START + confirmed - (confirmed > 0 ? skew : 0);
-    // Replicas refuse a ballot below one that they have promised, so Paxos tries again with a higher one.
-    return statement === 'conditional' ? Math.max(clock, row.timestamp + 1) : clock;
+  hasMixedTimestamps: boolean,
+): HarmSearch<OverwriteState, 'write' | 'skew'> {
+  const getWriteTimestamp = ({ skew, confirmed, row }: OverwriteState): number => {
+    if (statement === 'version') return hasMixedTimestamps && confirmed === 0 ? START_TIME_SECONDS : confirmed + 1;
+    const clockTime = START_TIME_SECONDS + confirmed - (confirmed > 0 ? skew : 0);
+    // Replicas reject a ballot lower than one they've already promised, so Paxos retries with a higher one.
+    return statement === 'conditional' ? Math.max(clockTime, row.timestamp + 1) : clockTime;
   };
   return {
     system: {
@@ -51,12 +53,12 @@ export function createOverwriteSearch(
         return skew === 0 ? ['skew', 'write'] : ['write'];
       },
       apply: (state, move) => {
-        if (move === 'skew') return { ...state, skew: SKEW };
-        const written = { value: state.confirmed + 1, timestamp: timestampOf(state) };
+        if (move === 'skew') return { ...state, skew: CLOCK_SKEW_SECONDS };
+        const newRow = { value: state.confirmed + 1, timestamp: getWriteTimestamp(state) };
         return {
           ...state,
-          confirmed: written.value,
-          row: written.timestamp > state.row.timestamp ? written : state.row,
+          confirmed: newRow.value,
+          row: newRow.timestamp > state.row.timestamp ? newRow : state.row,
         };
       },
       key: (state) => JSON.stringify(state),
@@ -64,29 +66,29 @@ export function createOverwriteSearch(
       isRepair: () => false,
       hasSucceeded: ({ confirmed }) => confirmed === 2,
       sentence: (move, state) => {
-        if (move === 'skew') return `Client 2’s clock falls ${SKEW} seconds behind`;
-        if (isMixed) {
+        if (move === 'skew') return `Client 2’s clock falls ${CLOCK_SKEW_SECONDS} seconds behind`;
+        if (hasMixedTimestamps) {
           return state.confirmed === 0
-            ? `Client 1 writes x = 1 with the default timestamp (here ${START}), which comes from a clock`
+            ? `Client 1 writes x = 1 with the default timestamp (here ${START_TIME_SECONDS}), which comes from a clock`
             : 'Client 2 writes x = 2 with the version number 2 as its timestamp, and the write is acknowledged';
         }
         const writer = state.confirmed === 0 ? 'Client 1 writes x = 1' : 'A second later, Client 2 writes x = 2';
-        return `${writer} with timestamp ${timestampOf(state)}, and the write is acknowledged`;
+        return `${writer} with timestamp ${getWriteTimestamp(state)}, and the write is acknowledged`;
       },
       events: ({ before, move, after: { confirmed, row } }) => {
-        if (move === 'skew') return [mark('trouble', cluster.nodes.length + 1, `clock ${SKEW} s behind`)];
+        if (move === 'skew') return [mark('trouble', cluster.nodes.length + 1, `clock ${CLOCK_SKEW_SECONDS} s behind`)];
         const client = cluster.nodes.length + before.confirmed;
         const isApplied = row.value === confirmed;
         return [
-          ...broadcastEvents(cluster, client, `x = ${confirmed}, stamp ${timestampOf(before)}`),
+          ...broadcastEvents(cluster, client, `x = ${confirmed}, stamp ${getWriteTimestamp(before)}`),
           mark(isApplied ? 'fact' : 'harm', cluster.replicas, `${isApplied ? 'stores' : 'keeps'} x = ${row.value}`),
           message(0, client, ACKNOWLEDGED),
         ];
       },
       board: ({ skew, confirmed, row }) =>
         buildClusterBoard(cluster, {
-          summary: (at) => ({
-            facts: cluster.replicas.includes(at)
+          summary: (node) => ({
+            facts: cluster.replicas.includes(node)
               ? [
                   { name: 'x =', value: `${row.value}` },
                   { name: 'stamp', value: `${row.timestamp}` },
@@ -95,28 +97,28 @@ export function createOverwriteSearch(
           }),
           clients: [
             ['Client 1', confirmed > 0 ? 'wrote 1' : null],
-            ['Client 2', secondClientRole(confirmed, skew)],
+            ['Client 2', getSecondClientRole(confirmed, skew)],
           ],
         }),
     },
     isHarmed: ({ confirmed, row }) => row.value !== confirmed,
     outcome: () =>
       `Both writes were acknowledged, but every replica keeps x = 1, because the higher timestamp wins. ${
-        isMixed
+        hasMixedTimestamps
           ? 'A clock timestamp counts microseconds since 1970, so a version number never catches up with it.'
           : 'No consistency level changes that.'
       }`,
   };
 }
 
-interface Increment {
+interface IncrementState {
   readonly count: number;
   readonly client: 'idle' | 'waiting' | 'timedOut' | 'confirmed';
 }
 
 type IncrementMove = 'send' | 'confirm' | 'lostMessage' | 'crash' | 'powerLoss' | 'pause' | 'cut';
 
-const timeouts = {
+const timeoutCauses = {
   lostMessage: 'A’s response is lost',
   crash: 'A crashes before responding, and restarts',
   powerLoss: 'A loses power before responding, and restarts',
@@ -124,14 +126,18 @@ const timeouts = {
   cut: 'A brief network partition delays the response',
 } as const;
 
-export function createIncrementSearch(cluster: Cluster, retries: boolean): HarmSearch<Increment, IncrementMove> {
-  const faults = Object.keys(timeouts) as (keyof typeof timeouts)[];
+/** Searches for a run in which a counter increment times out and the retry is counted too. */
+export function createIncrementSearch(
+  cluster: Cluster,
+  shouldRetry: boolean,
+): HarmSearch<IncrementState, IncrementMove> {
+  const faults = Object.keys(timeoutCauses) as (keyof typeof timeoutCauses)[];
   return {
     system: {
       init: () => ({ count: 0, client: 'idle' }),
       moves: (state) => {
         if (state.client === 'waiting') return ['confirm', ...faults];
-        return state.client === 'idle' || (state.client === 'timedOut' && retries) ? ['send'] : [];
+        return state.client === 'idle' || (state.client === 'timedOut' && shouldRetry) ? ['send'] : [];
       },
       apply: ({ count }, move) =>
         move === 'send'
@@ -143,10 +149,10 @@ export function createIncrementSearch(cluster: Cluster, retries: boolean): HarmS
       hasSucceeded: (state) => state.client === 'confirmed',
       sentence: (move, { count }) => {
         if (move === 'confirm') return 'A acknowledges the increment';
-        if (move !== 'send') return `${timeouts[move]}, so the request times out`;
+        if (move !== 'send') return `${timeoutCauses[move]}, so the request times out`;
         return `The client ${count === 0 ? 'adds 1 to the counter through A' : 'retries the increment'}, and every replica applies it`;
       },
-      events: ({ move, after }) => incrementEvents(cluster, move, after),
+      events: ({ move, after }) => buildIncrementEvents(cluster, move, after),
       board: (state) =>
         buildClusterBoard(cluster, {
           coordinator: 0,
@@ -162,9 +168,9 @@ export function createIncrementSearch(cluster: Cluster, retries: boolean): HarmS
   };
 }
 
-function incrementEvents(cluster: Cluster, move: IncrementMove, { count }: Increment): readonly StepEvent[] {
+function buildIncrementEvents(cluster: Cluster, move: IncrementMove, { count }: IncrementState): readonly StepEvent[] {
   const client = cluster.nodes.length;
-  const timeout = mark('action', client, 'times out');
+  const timeoutEvent = mark('action', client, 'times out');
   switch (move) {
     case 'send':
       return [
@@ -174,12 +180,12 @@ function incrementEvents(cluster: Cluster, move: IncrementMove, { count }: Incre
     case 'confirm':
       return [message(0, client, ACKNOWLEDGED)];
     case 'lostMessage':
-      return [lostMessage(0, client, 'response'), timeout];
+      return [lostMessage(0, client, 'response'), timeoutEvent];
     case 'pause':
-      return [mark('pause', 0, 'pauses'), timeout, mark('recovery', 0, 'continues')];
+      return [mark('pause', 0, 'pauses'), timeoutEvent, mark('recovery', 0, 'continues')];
     case 'cut':
-      return [{ kind: 'network', cuts: [[0, client]] }, timeout, { kind: 'network', cuts: [] }];
+      return [{ kind: 'network', cuts: [[0, client]] }, timeoutEvent, { kind: 'network', cuts: [] }];
     default:
-      return [...briefOutageEvents(0, failureLabels[move]), timeout];
+      return [...briefOutageEvents(0, failureLabels[move]), timeoutEvent];
   }
 }

@@ -1,107 +1,117 @@
-/** What each step does to an etcd cluster. */
+/** Applies a move to an etcd cluster. */
 import { isPausedStaleLeader, type Fault, type Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import { pickCommitQuorum, hasWrite, type Member, type State } from './state.ts';
 
-type Change = (member: Member, node: number) => Partial<Member> | false;
+/** Returns the fields to change, or `false` to leave the member as it is. */
+type MemberUpdater = (member: Member, node: number) => Partial<Member> | false;
 
-const changed = (state: State, change: Change): State => ({
+const updateMembers = (state: State, getUpdate: MemberUpdater): State => ({
   ...state,
   members: state.members.map((member, node) => {
-    const to = change(member, node);
-    return to ? { ...member, ...to } : member;
+    const update = getUpdate(member, node);
+    return update ? { ...member, ...update } : member;
   }),
 });
 
-const erased = { isLeader: false, write: 'empty' } as const;
+const erasedMember = { isLeader: false, write: 'empty' } as const;
 
-/** A client that is waiting for an answer will not get one after a fault. */
-const interrupted = (state: State): State => (state.client === 'waiting' ? { ...state, client: 'unsure' } : state);
+/** After a fault, a client that's waiting for a response won't get one. */
+const interruptClient = (state: State): State => (state.client === 'waiting' ? { ...state, client: 'unsure' } : state);
 
-const withMember = (state: State, node: number, change: Partial<Member>): State =>
-  changed(interrupted(state), (_, one) => one === node && change);
+const interruptAndUpdateMember = (state: State, node: number, update: Partial<Member>): State =>
+  updateMembers(interruptClient(state), (_, index) => index === node && update);
 
 export function applyEtcdMove(config: Config, state: State, { kind, node }: Move): State {
   const member = state.members[node] as Member;
   switch (kind) {
     case 'put':
-      return { ...committed(config, state, node), client: 'confirmed' };
+      return { ...commitWrite(config, state, node), client: 'confirmed' };
     case 'commit':
-      return { ...committed(config, state, node), client: 'waiting' };
+      return { ...commitWrite(config, state, node), client: 'waiting' };
     case 'answer':
       return { ...state, client: 'confirmed' };
     case 'repeat': {
       const isDoneTwice = hasWrite(member) && config.retry === 'plain';
-      return { ...committed(config, state, node), client: 'confirmed', isDoneTwice };
+      return { ...commitWrite(config, state, node), client: 'confirmed', isDoneTwice };
     }
     case 'read':
       return { ...state, staleAt: node };
     case 'elect':
-      return afterElection(state, node);
+      return applyElection(state, node);
     case 'return':
-      if (isPausedStaleLeader(member)) return withMember(state, node, { status: 'up' });
-      return withMember(state, node, { status: 'up', isLeader: false, term: state.term });
+      if (isPausedStaleLeader(member)) return interruptAndUpdateMember(state, node, { status: 'up' });
+      return interruptAndUpdateMember(state, node, { status: 'up', isLeader: false, term: state.term });
     case 'abandon':
-      return changed(
+      return updateMembers(
         { ...state, isAbandoned: true },
         ({ status }) => status === 'up' && { status: 'down', isLeader: false },
       );
     case 'restore':
-      return changed({ ...state, rebuilt: kind }, (_, one) => ({
+      return updateMembers({ ...state, rebuilt: kind }, (_, index) => ({
         status: 'up',
-        isLeader: one === 0,
+        isLeader: index === 0,
         term: state.term,
         write: 'missing',
       }));
     case 'force':
-      return afterForcing(state, node);
+      return forceNewCluster(state, node);
     default:
-      return afterFault(config, state, kind, node);
+      return applyFault(config, state, kind, node);
   }
 }
 
-function afterElection(state: State, leader: number): State {
+function applyElection(state: State, leader: number): State {
   const term = state.term + 1;
   const write = hasWrite(state.members[leader] as Member) ? 'applied' : 'missing';
-  return changed({ ...state, term }, ({ status }, one) => status === 'up' && { isLeader: one === leader, term, write });
+  return updateMembers(
+    { ...state, term },
+    ({ status }, index) => status === 'up' && { isLeader: index === leader, term, write },
+  );
 }
 
-/** `--force-new-cluster` discards the entries that the member does not know to be committed. */
-function afterForcing(state: State, survivor: number): State {
-  return changed({ ...state, rebuilt: 'force' }, ({ write }, one) => {
-    if (one !== survivor) return { ...erased, status: 'gone' };
+/** `--force-new-cluster` discards any entries that the member doesn't know are committed. */
+function forceNewCluster(state: State, survivor: number): State {
+  return updateMembers({ ...state, rebuilt: 'force' }, ({ write }, index) => {
+    if (index !== survivor) return { ...erasedMember, status: 'gone' };
     return { status: 'up', isLeader: true, term: state.term, write: write === 'applied' ? 'applied' : 'missing' };
   });
 }
 
-function afterFault(config: Config, state: State, fault: Fault, node: number): State {
+function applyFault(config: Config, state: State, fault: Fault, node: number): State {
   switch (fault) {
     case 'crash':
-      return withMember(state, node, { status: 'down', isLeader: false });
+      return interruptAndUpdateMember(state, node, { status: 'down', isLeader: false });
     case 'powerLoss': {
       const member = state.members[node] as Member;
       const write = !config.hasFsync && hasWrite(member) ? 'missing' : member.write;
-      return withMember(state, node, { status: 'down', isLeader: false, write });
+      return interruptAndUpdateMember(state, node, { status: 'down', isLeader: false, write });
     }
     case 'blackout':
-      return changed(
+      return updateMembers(
         state,
-        (_, one) => config.zones[one] === node && { status: 'down', isLeader: false, write: 'missing' },
+        (_, index) => config.zones[index] === node && { status: 'down', isLeader: false, write: 'missing' },
       );
     case 'lostDisk':
-      return withMember(state, node, { ...erased, status: config.repair === 'rejoin' ? 'wiped' : 'gone' });
+      return interruptAndUpdateMember(state, node, {
+        ...erasedMember,
+        status: config.repair === 'rejoin' ? 'wiped' : 'gone',
+      });
     case 'pause':
-      return withMember(state, node, { status: 'paused' });
+      return interruptAndUpdateMember(state, node, { status: 'paused' });
     case 'cut':
-      return withMember(state, node, { status: 'cut' });
+      return interruptAndUpdateMember(state, node, { status: 'cut' });
     case 'lostMessage':
-      return interrupted(state);
+      return interruptClient(state);
     case 'lostZone':
-      return changed(interrupted(state), (_, one) => config.zones[one] === node && { ...erased, status: 'gone' });
+      return updateMembers(
+        interruptClient(state),
+        (_, index) => config.zones[index] === node && { ...erasedMember, status: 'gone' },
+      );
   }
 }
 
-function committed(config: Config, state: State, leader: number): State {
-  const holders = pickCommitQuorum(config, state, leader);
-  return changed(state, (_, node) => holders.includes(node) && { write: node === leader ? 'applied' : 'stored' });
+function commitWrite(config: Config, state: State, leader: number): State {
+  const quorum = pickCommitQuorum(config, state, leader);
+  return updateMembers(state, (_, node) => quorum.includes(node) && { write: node === leader ? 'applied' : 'stored' });
 }

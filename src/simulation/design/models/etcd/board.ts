@@ -1,35 +1,35 @@
-/** An etcd cluster as the board shows it. */
+/** Builds the board for an etcd cluster. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import type { Config } from './settings.ts';
 import { memberName, hasWrite, type Member, type State } from './state.ts';
 
-const clientWords = { idle: null, waiting: 'waiting', unsure: 'no response', confirmed: 'got an ack' };
-const troubleWords = { down: 'down', paused: 'paused', cut: 'cut off', wiped: 'disk lost', gone: 'lost' };
-const shownStatus = { up: 'up', cut: 'up', paused: 'paused', down: 'down', wiped: 'down', gone: 'down' } as const;
+const clientRoles = { idle: null, waiting: 'waiting', unsure: 'no response', confirmed: 'got an ack' };
+const problemLabels = { down: 'down', paused: 'paused', cut: 'cut off', wiped: 'disk lost', gone: 'lost' };
+const boardStatuses = { up: 'up', cut: 'up', paused: 'paused', down: 'down', wiped: 'down', gone: 'down' } as const;
 
 export function buildEtcdBoard(config: Config, state: State): BoardState {
   const { members } = state;
   const client: BoardNode = {
     name: 'Client',
     status: 'up',
-    role: clientWords[state.client],
+    role: clientRoles[state.client],
     troubles: [],
     summary: { facts: state.staleAt === null ? [] : [{ name: 'read', value: 'x = 1' }] },
     isClient: true,
   };
   return {
-    nodes: [...members.map((_, node) => memberNode(config, state, node)), client],
+    nodes: [...members.map((_, node) => buildMemberNode(config, state, node)), client],
     messages: [],
-    cuts: members.flatMap((one, from) =>
+    cuts: members.flatMap((member, from) =>
       members.flatMap(({ status }, to) =>
-        from < to && (status === 'cut' || one.status === 'cut') ? [[from, to] as const] : [],
+        from < to && (status === 'cut' || member.status === 'cut') ? [[from, to] as const] : [],
       ),
     ),
   };
 }
 
-function memberNode(config: Config, state: State, node: number): BoardNode {
+function buildMemberNode(config: Config, state: State, node: number): BoardNode {
   const member = state.members[node] as Member;
   const { status, isLeader, term, write } = member;
   const oldValue = write === 'empty' ? 'empty' : 'x = 1';
@@ -43,9 +43,9 @@ function memberNode(config: Config, state: State, node: number): BoardNode {
   const role = isLeader ? leaderRole : followerRole;
   return {
     name: memberName(node),
-    status: shownStatus[status],
-    role: shownStatus[status] === 'down' ? null : role,
-    troubles: status === 'up' ? [] : [{ text: troubleWords[status], brief: troubleWords[status] }],
+    status: boardStatuses[status],
+    role: boardStatuses[status] === 'down' ? null : role,
+    troubles: status === 'up' ? [] : [{ text: problemLabels[status], brief: problemLabels[status] }],
     summary: { isInCharge: isLeader, facts: status === 'gone' || status === 'wiped' ? [] : facts },
     zone: zoneName(config.zones[node] ?? 0),
   };

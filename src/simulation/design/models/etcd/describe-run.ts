@@ -1,4 +1,4 @@
-/** The steps and the outcomes of an etcd run as sentences. */
+/** Describes the moves and outcomes of an etcd run in sentences. */
 import { formatList } from '#base/format-list.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import type { Fault, Move } from './moves.ts';
@@ -9,12 +9,12 @@ import type { Member, State } from './state.ts';
 export function describeEtcdMove(config: Config, { kind, node }: Move, state: State): string {
   const name = memberName(node);
   const member = state.members[node] as Member;
-  const holders = (): string => formatList(pickCommitQuorum(config, state, node).map(memberName));
+  const formatQuorum = (): string => formatList(pickCommitQuorum(config, state, node).map(memberName));
   switch (kind) {
     case 'put':
-      return `The client sets x to 2, and ${name} acknowledges the write once it’s stored on ${holders()}`;
+      return `The client sets x to 2, and ${name} acknowledges the write once it’s stored on ${formatQuorum()}`;
     case 'commit':
-      return `The client adds 1 to x, and ${name} commits the change once it’s stored on ${holders()}`;
+      return `The client adds 1 to x, and ${name} commits the change once it’s stored on ${formatQuorum()}`;
     case 'answer':
       return `${name} acknowledges the write`;
     case 'repeat':
@@ -27,7 +27,7 @@ export function describeEtcdMove(config: Config, { kind, node }: Move, state: St
       if (state.client === 'idle') return `${name} is elected leader`;
       return `${name} is elected leader ${hasWrite(member) ? 'and replicates the write' : 'without the write'}`;
     case 'return':
-      return returnSentence(name, member);
+      return describeReturn(name, member);
     case 'abandon':
       return 'The majority is permanently lost, so the operator gives up on the old cluster';
     case 'restore':
@@ -35,11 +35,11 @@ export function describeEtcdMove(config: Config, { kind, node }: Move, state: St
     case 'force':
       return `The operator restarts ${name} with --force-new-cluster`;
     default:
-      return faultSentence(config, state, kind, node);
+      return describeFault(config, state, kind, node);
   }
 }
 
-function returnSentence(name: string, member: Member): string {
+function describeReturn(name: string, member: Member): string {
   const { status, isLeader } = member;
   if (status === 'wiped') return `${name} is restarted as the same member, with an empty data directory`;
   if (status === 'down') return hasWrite(member) ? `${name} restarts` : `${name} restarts without the write`;
@@ -48,25 +48,25 @@ function returnSentence(name: string, member: Member): string {
   return `${name} wakes up`;
 }
 
-function faultSentence(config: Config, state: State, fault: Fault, node: number): string {
+function describeFault(config: Config, state: State, fault: Fault, node: number): string {
   const name = memberName(node);
   const member = state.members[node] as Member;
   const subject = member.isLeader ? `The leader ${name}` : name;
-  const early = state.client === 'waiting' ? ' before responding' : '';
+  const timingSuffix = state.client === 'waiting' ? ' before responding' : '';
   switch (fault) {
     case 'crash':
-      return `${subject} crashes${early}`;
+      return `${subject} crashes${timingSuffix}`;
     case 'powerLoss':
       if (!config.hasFsync && hasWrite(member)) return `${subject} loses power, and with it the unflushed write`;
-      return `${subject} loses power${early}`;
+      return `${subject} loses power${timingSuffix}`;
     case 'blackout':
       return `${zoneName(node)} loses power, and its members lose the unflushed write`;
     case 'lostDisk':
-      return `${subject} loses its disk${early}`;
+      return `${subject} loses its disk${timingSuffix}`;
     case 'pause':
-      return `${subject} freezes${early}`;
+      return `${subject} freezes${timingSuffix}`;
     case 'cut':
-      return `${subject} is cut off from the other members${early}`;
+      return `${subject} is cut off from the other members${timingSuffix}`;
     case 'lostMessage':
       return `${name}’s response is lost`;
     case 'lostZone':
@@ -75,10 +75,11 @@ function faultSentence(config: Config, state: State, fault: Fault, node: number)
 }
 
 export function describeEtcdLoss({ rebuilt }: State): string {
-  const lost = 'The write was acknowledged, but the cluster no longer has it.';
-  if (rebuilt === 'restore') return `${lost} A restore discards everything written after the snapshot.`;
-  if (rebuilt === 'force') return `${lost} Forcing a new cluster keeps only what this one member knew to be committed.`;
-  return `${lost} Raft relies on members remembering what they’ve stored, but here a member voted after losing data.`;
+  const lossSentence = 'The write was acknowledged, but the cluster no longer has it.';
+  if (rebuilt === 'restore') return `${lossSentence} A restore discards everything written after the snapshot.`;
+  if (rebuilt === 'force')
+    return `${lossSentence} Forcing a new cluster keeps only what this one member knew to be committed.`;
+  return `${lossSentence} Raft relies on members remembering what they’ve stored, but here a member voted after losing data.`;
 }
 
 export function describeEtcdStaleRead(config: Config, state: State): string {
@@ -87,14 +88,14 @@ export function describeEtcdStaleRead(config: Config, state: State): string {
   const name = memberName(node);
   if (isLeader && term === state.term)
     return `The read is stale only because the write is lost. ${describeEtcdLoss(state)}`;
-  const why = isLeader ? `${name} has been replaced as the leader` : `${name} hasn’t applied the write yet`;
-  return `The read missed an acknowledged write. ${why}, and a serializable read doesn’t check with any other member.`;
+  const reason = isLeader ? `${name} has been replaced as the leader` : `${name} hasn’t applied the write yet`;
+  return `The read missed an acknowledged write. ${reason}, and a serializable read doesn’t check with any other member.`;
 }
 
 export function describeEtcdOutage(config: Config, state: State): string {
-  const left = findVoters(config, state, ({ status }) => status === 'up').length;
-  const learner =
+  const upVoterCount = findVoters(config, state, ({ status }) => status === 'up').length;
+  const learnerNote =
     config.zones.length > config.voters ? ' The learner can’t vote, and promoting it requires a majority.' : '';
-  if (config.voters === 1) return `The only voting member is unavailable, so nothing can be written.${learner}`;
-  return `A write needs ${config.majority} of the ${config.voters} voting members, but clients can reach ${left === 0 ? 'none' : `only ${left}`}.${learner}`;
+  if (config.voters === 1) return `The only voting member is unavailable, so nothing can be written.${learnerNote}`;
+  return `A write needs ${config.majority} of the ${config.voters} voting members, but clients can reach ${upVoterCount === 0 ? 'none' : `only ${upVoterCount}`}.${learnerNote}`;
 }

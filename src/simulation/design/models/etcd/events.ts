@@ -1,4 +1,4 @@
-/** What each step of an etcd run draws on the timeline. */
+/** Builds the timeline events for each step of an etcd run. */
 import {
   ACKNOWLEDGED,
   alert,
@@ -22,49 +22,53 @@ import { pickCommitQuorum, hasWrite, memberName, type Member, type State } from 
 
 type Step = Transition<State, Move>;
 
-const memberIn = ({ members }: State, node: number): Member => members[node] as Member;
+const getMember = ({ members }: State, node: number): Member => members[node] as Member;
 
 const isRunning = ({ status }: Member): boolean => status === 'up' || status === 'cut' || status === 'paused';
 
-/** The members that passed the test before the step, and no longer do. */
-const noLonger = ({ before, after }: Step, test: (member: Member) => boolean): readonly number[] =>
-  findIndices(before.members, (member, node) => test(member) && !test(memberIn(after, node)));
+/** Returns the members that matched the predicate before the step, but don't after it. */
+const findNoLongerMatching = ({ before, after }: Step, predicate: (member: Member) => boolean): readonly number[] =>
+  findIndices(before.members, (member, node) => predicate(member) && !predicate(getMember(after, node)));
 
 export const buildEtcdEvents = (config: Config, step: Step): readonly StepEvent[] => [
-  ...moveEvents(config, step),
-  mark('harm', noLonger(step, hasWrite), 'loses the write'),
+  ...buildMoveEvents(config, step),
+  mark('harm', findNoLongerMatching(step, hasWrite), 'loses the write'),
 ];
 
-function moveEvents(config: Config, step: Step): readonly StepEvent[] {
+function buildMoveEvents(config: Config, step: Step): readonly StepEvent[] {
   const { kind, node } = step.move;
   const client = config.zones.length;
   const acknowledgement = message(node, client, ACKNOWLEDGED);
   switch (kind) {
     case 'put':
-      return [...commitEvents(config, step, 'put x = 2'), acknowledgement];
+      return [...buildCommitEvents(config, step, 'put x = 2'), acknowledgement];
     case 'commit':
-      return commitEvents(config, step, 'add 1');
+      return buildCommitEvents(config, step, 'add 1');
     case 'answer':
       return [acknowledgement];
     case 'repeat':
-      return [mark('action', client, 'times out'), ...commitEvents(config, step, 'add 1 again'), acknowledgement];
+      return [mark('action', client, 'times out'), ...buildCommitEvents(config, step, 'add 1 again'), acknowledgement];
     case 'read':
       return [message(client, node, 'get x'), message(node, client, 'x = 1'), mark('harm', client, 'stale read')];
     case 'elect':
-      return electionEvents(step);
+      return buildElectionEvents(step);
     case 'return':
-      return returnEvents(step);
+      return buildReturnEvents(step);
     case 'abandon':
-      return [note('the operator abandons the cluster'), mark('stop', noLonger(step, isRunning), 'off')];
+      return [note('the operator abandons the cluster'), mark('stop', findNoLongerMatching(step, isRunning), 'off')];
     case 'restore':
     case 'force':
-      return rebuildEvents(step);
+      return buildRebuildEvents(step);
     default:
-      return faultEvents(config, kind, node);
+      return buildFaultEvents(config, kind, node);
   }
 }
 
-function commitEvents(config: Config, { before, move: { node }, after }: Step, request: string): readonly StepEvent[] {
+function buildCommitEvents(
+  config: Config,
+  { before, move: { node }, after }: Step,
+  request: string,
+): readonly StepEvent[] {
   const value = after.isDoneTwice ? 'x = 3' : 'x = 2';
   return [
     message(config.zones.length, node, request),
@@ -78,39 +82,43 @@ function commitEvents(config: Config, { before, move: { node }, after }: Step, r
   ];
 }
 
-function leaderEvents({ before, move: { node }, after }: Step): readonly StepEvent[] {
-  const isLacking = after.client === 'confirmed' && !hasWrite(memberIn(before, node));
-  return [mark('crown', node, 'new leader'), ...when(isLacking, mark('harm', node, 'lacks the write'))];
+function buildNewLeaderEvents({ before, move: { node }, after }: Step): readonly StepEvent[] {
+  const isMissingWrite = after.client === 'confirmed' && !hasWrite(getMember(before, node));
+  return [mark('crown', node, 'new leader'), ...when(isMissingWrite, mark('harm', node, 'lacks the write'))];
 }
 
-function electionEvents(step: Step): readonly StepEvent[] {
-  const caughtUp = noLonger(step, (member) => !hasWrite(member));
-  return [...leaderEvents(step), message(step.move.node, caughtUp, 'x = 2'), mark('fact', caughtUp, 'applies x = 2')];
+function buildElectionEvents(step: Step): readonly StepEvent[] {
+  const caughtUpMembers = findNoLongerMatching(step, (member) => !hasWrite(member));
+  return [
+    ...buildNewLeaderEvents(step),
+    message(step.move.node, caughtUpMembers, 'x = 2'),
+    mark('fact', caughtUpMembers, 'applies x = 2'),
+  ];
 }
 
-function returnEvents({ before, move: { node }, after }: Step): readonly StepEvent[] {
-  const { status } = memberIn(before, node);
+function buildReturnEvents({ before, move: { node }, after }: Step): readonly StepEvent[] {
+  const { status } = getMember(before, node);
   if (status === 'cut') return [after.members.length > 1 ? NETWORK_CHANGE : mark('action', node, 'is reachable again')];
   return [
     mark('recovery', node, status === 'paused' ? 'continues' : 'restarts'),
     ...when(status === 'wiped', mark('fact', node, 'empty log')),
-    ...when(memberIn(after, node).isLeader, mark('crown', node, 'acts as leader')),
+    ...when(getMember(after, node).isLeader, mark('crown', node, 'acts as leader')),
   ];
 }
 
-const rebuildEvents = (step: Step): readonly StepEvent[] => [
+const buildRebuildEvents = (step: Step): readonly StepEvent[] => [
   note(step.move.kind === 'force' ? '--force-new-cluster' : 'new cluster from the last snapshot'),
-  mark('stop', noLonger(step, isRunning), 'off'),
+  mark('stop', findNoLongerMatching(step, isRunning), 'off'),
   NETWORK_CHANGE,
   mark(
     'recovery',
-    noLonger(step, ({ status }) => status !== 'up' && status !== 'cut'),
+    findNoLongerMatching(step, ({ status }) => status !== 'up' && status !== 'cut'),
     'up',
   ),
-  ...leaderEvents(step),
+  ...buildNewLeaderEvents(step),
 ];
 
-function faultEvents({ zones }: Config, fault: Fault, node: number): readonly StepEvent[] {
+function buildFaultEvents({ zones }: Config, fault: Fault, node: number): readonly StepEvent[] {
   switch (fault) {
     case 'lostZone':
       return zoneLossEvents(zones, node);

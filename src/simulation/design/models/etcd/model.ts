@@ -1,4 +1,4 @@
-/** etcd in large steps. Its rules and their sources are in the content, in `designs/etcd.json`. */
+/** A coarse-grained model of etcd. Its rules and their sources are in the course's `designs/etcd.json`. */
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#simulation/design/model.ts';
 import { applyEtcdMove } from './apply.ts';
@@ -9,12 +9,20 @@ import { toEtcdConfig, etcdSettings, validateEtcdSettings, type Config } from '.
 import { initialEtcdState, etcdStateKey, findWorkingLeader, type State } from './state.ts';
 import { describeEtcdLoss, describeEtcdMove, describeEtcdStaleRead, describeEtcdOutage } from './describe-run.ts';
 
-const faults: readonly FaultKind[] = ['crash', 'powerLoss', 'lostDisk', 'pause', 'cut', 'lostMessage', 'lostZone'];
+const etcdFaultKinds: readonly FaultKind[] = [
+  'crash',
+  'powerLoss',
+  'lostDisk',
+  'pause',
+  'cut',
+  'lostMessage',
+  'lostZone',
+];
 
 export const etcdModel: DesignModel = {
   id: 'etcd',
   settings: etcdSettings,
-  faults,
+  faults: etcdFaultKinds,
   questions: [
     {
       id: 'lostWrite',
@@ -51,54 +59,56 @@ export const etcdModel: DesignModel = {
     },
   ],
   refusal: validateEtcdSettings,
-  searches,
+  searches: createSearches,
 };
 
-const isConfirmed = ({ client }: State): boolean => client === 'confirmed';
+const isAcknowledged = ({ client }: State): boolean => client === 'confirmed';
 
-function searches(settings: SettingValues): Readonly<Record<string, HarmSearch<State, Move>>> {
+function createSearches(settings: SettingValues): Readonly<Record<string, HarmSearch<State, Move>>> {
   const config = toEtcdConfig(settings);
-  const oneWrite = prunedSystemWith(config, listEtcdWriteMoves);
-  const doneTwice: HarmSearch<State, Move> = {
-    system: prunedSystemWith(config, listEtcdRetryMoves),
+  const singleWriteSystem = createPrunedSystem(config, listEtcdWriteMoves);
+  const doneTwiceSearch: HarmSearch<State, Move> = {
+    system: createPrunedSystem(config, listEtcdRetryMoves),
     isHarmed: ({ isDoneTwice }) => isDoneTwice,
     outcome: () =>
       'The client meant to add 1, but x went from 1 to 3. The first attempt was committed even though it timed out, and etcd can’t tell a retry from a new request.',
   };
   return {
     lostWrite: {
-      system: oneWrite,
-      isHarmed: (state) => isConfirmed(state) && state.members[findWorkingLeader(config, state)]?.write === 'missing',
+      system: singleWriteSystem,
+      isHarmed: (state) =>
+        isAcknowledged(state) && state.members[findWorkingLeader(config, state)]?.write === 'missing',
       outcome: describeEtcdLoss,
     },
     staleRead: {
-      system: oneWrite,
+      system: singleWriteSystem,
       isHarmed: ({ staleAt }) => staleAt !== null,
       outcome: (state) => describeEtcdStaleRead(config, state),
     },
-    ...(config.retry !== 'none' && { doneTwice }),
+    ...(config.retry !== 'none' && { doneTwice: doneTwiceSearch }),
     writesStop: {
-      system: systemWith(config, listEtcdOutageMoves),
-      isHarmed: (_, canReach) => !canReach(isConfirmed),
+      system: createSystem(config, listEtcdOutageMoves),
+      isHarmed: (_, canReach) => !canReach(isAcknowledged),
       outcome: (state) => describeEtcdOutage(config, state),
     },
   };
 }
 
-const prunedSystemWith = (config: Config, moves: typeof listEtcdOutageMoves): DesignSystem<State, Move> => ({
-  ...systemWith(config, (_, state) => pruneEtcdMoves(config, state, moves(config, state))),
-  allMoves: (state) => moves(config, state),
+const createPrunedSystem = (config: Config, listMoves: typeof listEtcdOutageMoves): DesignSystem<State, Move> => ({
+  ...createSystem(config, (_, state) => pruneEtcdMoves(config, state, listMoves(config, state))),
+  allMoves: (state) => listMoves(config, state),
 });
 
-function systemWith(config: Config, moves: typeof listEtcdOutageMoves): DesignSystem<State, Move> {
+function createSystem(config: Config, listMoves: typeof listEtcdOutageMoves): DesignSystem<State, Move> {
   return {
     init: () => initialEtcdState(config),
-    moves: (state) => moves(config, state),
+    moves: (state) => listMoves(config, state),
     apply: (state, move) => applyEtcdMove(config, state, move),
     key: (state) => etcdStateKey(config, state),
-    faultOf: ({ kind }) => (kind === 'blackout' ? 'powerLoss' : (faults.find((fault) => fault === kind) ?? null)),
+    faultOf: ({ kind }) =>
+      kind === 'blackout' ? 'powerLoss' : (etcdFaultKinds.find((fault) => fault === kind) ?? null),
     isRepair: ({ kind }) => ['return', 'abandon', 'restore', 'force'].includes(kind),
-    hasSucceeded: isConfirmed,
+    hasSucceeded: isAcknowledged,
     sentence: (move, state) => describeEtcdMove(config, move, state),
     board: (state) => buildEtcdBoard(config, state),
     events: (step) => buildEtcdEvents(config, step),

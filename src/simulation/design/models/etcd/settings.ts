@@ -1,4 +1,4 @@
-/** What can be set in the etcd model. */
+/** The etcd model's settings, and the config that its rules read. */
 import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
@@ -60,14 +60,18 @@ export const validateEtcdSettings = ({ consistency, reads }: SettingValues): str
     : null;
 
 export interface Config {
-  /** The zone of each voting member, and then that of the learner. The first zone is the largest. */
+  /** The zone of each voting member, followed by the learner's zone if there is one. The first zone is the largest. */
   readonly zones: readonly number[];
+  /** The number of voting members. */
   readonly voters: number;
   readonly majority: number;
   readonly isLinearizable: boolean;
+  /** Where reads go: `leader`, `any` or `learner`. */
   readonly reads: string;
   readonly hasFsync: boolean;
+  /** What the operator does when disks are lost: `snapshot`, `force` or `rejoin`. */
   readonly repair: string;
+  /** How the application retries after a timeout: `none`, `plain` or `guarded`. */
   readonly retry: string;
 }
 

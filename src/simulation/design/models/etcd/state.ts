@@ -1,27 +1,30 @@
-/** An etcd cluster, and how far one write has come in it. */
+/** The state of an etcd cluster, and the progress of one write through it. */
 import type { Config } from './settings.ts';
 
 export interface Member {
-  /** A `wiped` member has lost its disk but can be started again, whereas one that is `gone` never returns. */
+  /** A `wiped` member has lost its disk but can be restarted, whereas a member that's `gone` never returns. */
   readonly status: 'up' | 'down' | 'paused' | 'cut' | 'wiped' | 'gone';
-  /** Whether it was elected and has not heard of a later term. */
+  /** Whether the member was elected and hasn't heard of a later term. */
   readonly isLeader: boolean;
   readonly term: number;
-  /** A member stores the write first, and applies it when it learns that the write is committed. An `empty` one has no log at all. */
+  /**
+   * A member stores the write first, and applies it once it learns that the write is committed. `empty` means that the
+   * member has no log at all.
+   */
   readonly write: 'empty' | 'missing' | 'stored' | 'applied';
 }
 
 export interface State {
   readonly members: readonly Member[];
   readonly term: number;
-  /** An `unsure` client got no answer. */
+  /** `unsure` means that the client got no response. */
   readonly client: 'idle' | 'waiting' | 'unsure' | 'confirmed';
   readonly isDoneTwice: boolean;
-  /** The member that has answered a read without the write. */
+  /** The member that served a stale read, if any. */
   readonly staleAt: number | null;
   /** Whether the operator has given up on the old cluster. */
   readonly isAbandoned: boolean;
-  /** How the operator has made a new cluster out of the old one. */
+  /** How the operator rebuilt the cluster: from a snapshot, or with `--force-new-cluster`. */
   readonly rebuilt: 'restore' | 'force' | null;
 }
 
@@ -39,30 +42,33 @@ export const hasWrite = ({ write }: Member): boolean => write === 'stored' || wr
 
 export const memberName = (node: number): string => 'ABCDEFGH'.charAt(node);
 
-/** The voting members that pass the test. */
-export function findVoters(config: Config, state: State, test: (member: Member) => boolean): number[] {
-  const found: number[] = [];
-  for (let node = 0; node < config.voters; node++) if (test(state.members[node] as Member)) found.push(node);
-  return found;
+/** Returns the indices of the voting members that match the predicate. */
+export function findVoters(config: Config, state: State, predicate: (member: Member) => boolean): number[] {
+  const matches: number[] = [];
+  for (let node = 0; node < config.voters; node++) if (predicate(state.members[node] as Member)) matches.push(node);
+  return matches;
 }
 
-/** The leader that a majority would still answer, because none of them is in a later term. Otherwise -1. */
+/** Returns the leader that a majority still follows (they're up and not in a later term), or -1 if there isn't one. */
 export function findWorkingLeader(config: Config, state: State): number {
-  const isFollowed = (leader: Member): boolean =>
+  const hasMajority = (leader: Member): boolean =>
     state.rebuilt !== null ||
     findVoters(config, state, ({ status, term }) => status === 'up' && term <= leader.term).length >= config.majority;
-  return state.members.findIndex((one) => one.isLeader && one.status === 'up' && isFollowed(one));
-}
-
-/** The bare majority that commits a write. It is as close to the leader's zone as it can be, which is the worst case. */
-export function pickCommitQuorum(config: Config, state: State, leader: number): readonly number[] {
-  const others = findVoters(config, state, ({ status }) => status === 'up').filter((node) => node !== leader);
-  return [leader, ...others].slice(0, config.majority);
+  return state.members.findIndex((member) => member.isLeader && member.status === 'up' && hasMajority(member));
 }
 
 /**
- * Members with the same code are interchangeable. It makes no difference why a member is away, unless it is a leader
- * that has missed the write. Zones make none either, because a zone is only lost as the first fault.
+ * Picks the bare majority that commits a write. It stays as close to the leader's zone as possible, which is the worst
+ * case.
+ */
+export function pickCommitQuorum(config: Config, state: State, leader: number): readonly number[] {
+  const followers = findVoters(config, state, ({ status }) => status === 'up').filter((node) => node !== leader);
+  return [leader, ...followers].slice(0, config.majority);
+}
+
+/**
+ * Members with the same key are interchangeable. The reason why a member is unavailable doesn't matter, unless it's a
+ * leader that has missed the write. Zones don't matter either, because a zone can only be lost as the first fault.
  */
 export function memberKey(state: State, { status, isLeader, term, write }: Member): string {
   if (status === 'gone' || status === 'wiped') return status;
@@ -71,8 +77,8 @@ export function memberKey(state: State, { status, isLeader, term, write }: Membe
 }
 
 export function etcdStateKey({ voters }: Config, state: State): string {
-  const codes = state.members.map((member) => memberKey(state, member));
+  const memberKeys = state.members.map((member) => memberKey(state, member));
   const { term, client, isDoneTwice, staleAt, isAbandoned, rebuilt } = state;
-  const learner = codes.splice(voters).join();
-  return `${codes.sort().join()} ${learner} ${term === 1}${client}${isDoneTwice}${staleAt !== null}${isAbandoned}${rebuilt}`;
+  const learnerKey = memberKeys.splice(voters).join();
+  return `${memberKeys.sort().join()} ${learnerKey} ${term === 1}${client}${isDoneTwice}${staleAt !== null}${isAbandoned}${rebuilt}`;
 }

@@ -1,4 +1,4 @@
-/** What each move does to a Kafka partition. */
+/** Applies a move to a Kafka partition. */
 import type { BrokerFailure, KafkaSearchFocus, Move } from './moves.ts';
 import type { Config } from './settings.ts';
 import {
@@ -12,12 +12,12 @@ import {
   type State,
 } from './state.ts';
 
-const failed = { isDown: true, isCut: false, isDeposed: false };
+const failedBroker = { isDown: true, isCut: false, isDeposed: false };
 
 export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: State, move: Move): State {
   switch (move.kind) {
     case 'send':
-      return afterSending(config, state);
+      return applySend(config, state);
     case 'lostRecord':
       return { ...state, producer: 'confirmed' };
     case 'confirm':
@@ -25,96 +25,105 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
     case 'lostReply':
       return { ...state, producer: 'unsure' };
     case 'fetch':
-      return caughtUp(state, move.brokers);
+      return catchUpFollowers(state, move.brokers);
     case 'rejoin':
-      return afterRejoining(config, focus, state, move.at);
+      return applyRejoin(config, focus, state, move.at);
     case 'read':
       return { ...state, missedAt: move.at };
     case 'fence':
       return fenceBroker(config, state, move.at);
     case 'elect':
-      return afterElection(config, state, move.at, move.by);
+      return applyElection(config, state, move.at, move.by);
     case 'restart':
-      // Only with eligible leader replicas does the controller ask whether a broker has shut down cleanly.
+      // The controller only checks whether a broker shut down cleanly if eligible leader replicas are enabled.
       return withBrokers(state, [move.at], { isDown: false, ...(config.tracksEligible && { standing: 'out' }) });
     case 'crash':
     case 'powerLoss':
     case 'lostDisk':
-      return afterFailure(config, state, move.at, move.kind);
+      return applyBrokerFailure(config, state, move.at, move.kind);
     case 'controllerFails':
       return { ...state, downControllers: [...state.downControllers, move.controller] };
     case 'lostZone':
-      return afterLostZone(config, focus, state, move.brokers);
+      return applyZoneLoss(config, focus, state, move.brokers);
     case 'cut':
-      return withBrokers(healed(state), move.brokers, { isCut: true });
+      return withBrokers(healNetwork(state), move.brokers, { isCut: true });
     case 'heal':
-      return healed(state);
+      return healNetwork(state);
   }
 }
 
-const copiesOnLeader = (state: State): number => brokerAt(state, state.leader ?? 0).copies;
+const countCopiesOnLeader = (state: State): number => brokerAt(state, state.leader ?? 0).copies;
 
-const caughtUp = (state: State, followers: readonly number[]): State =>
-  withBrokers(state, followers, { copies: copiesOnLeader(state) });
+const catchUpFollowers = (state: State, followers: readonly number[]): State =>
+  withBrokers(state, followers, { copies: countCopiesOnLeader(state) });
 
-function afterSending(config: Config, state: State): State {
-  const copies = config.isIdempotent ? 1 : copiesOnLeader(state) + 1;
-  const next = withBrokers(state, [state.leader ?? 0], { copies });
-  return { ...next, producer: config.acks === '0' ? 'confirmed' : 'waiting' };
+function applySend(config: Config, state: State): State {
+  const copies = config.isIdempotent ? 1 : countCopiesOnLeader(state) + 1;
+  const nextState = withBrokers(state, [state.leader ?? 0], { copies });
+  return { ...nextState, producer: config.acks === '0' ? 'confirmed' : 'waiting' };
 }
 
-function afterRejoining(config: Config, focus: KafkaSearchFocus, state: State, at: number): State {
+function applyRejoin(config: Config, focus: KafkaSearchFocus, state: State, brokerId: number): State {
   const isVisible = focus === 'read' && isVisibleToConsumers(config, state);
-  return { ...afterJoining(config, caughtUp(state, [at]), at), isVisible };
+  return { ...addToIsr(config, catchUpFollowers(state, [brokerId]), brokerId), isVisible };
 }
 
-function afterFailure(config: Config, state: State, at: number, failure: BrokerFailure): State {
+function applyBrokerFailure(config: Config, state: State, brokerId: number, failure: BrokerFailure): State {
   const keepsLog = failure === 'crash' || (failure === 'powerLoss' && config.flushes);
-  const copies = keepsLog ? brokerAt(state, at).copies : 0;
-  return withBrokers(state, [at], { ...failed, isWiped: failure === 'lostDisk', copies });
+  const copies = keepsLog ? brokerAt(state, brokerId).copies : 0;
+  return withBrokers(state, [brokerId], { ...failedBroker, isWiped: failure === 'lostDisk', copies });
 }
 
-function afterLostZone(config: Config, focus: KafkaSearchFocus, state: State, brokers: readonly number[]): State {
-  const next = withBrokers(state, brokers, { ...failed, isWiped: true, copies: 0 });
-  if (focus !== 'outage') return next;
+function applyZoneLoss(config: Config, focus: KafkaSearchFocus, state: State, brokers: readonly number[]): State {
+  const nextState = withBrokers(state, brokers, { ...failedBroker, isWiped: true, copies: 0 });
+  if (focus !== 'outage') return nextState;
   const lostZone = config.zones[brokers[0] ?? 0];
-  const downControllers = config.controllers.elsewhere.flatMap((zone, at) =>
-    zone === lostZone || state.downControllers.includes(at) ? at : [],
+  const downControllers = config.controllers.elsewhere.flatMap((zone, controller) =>
+    zone === lostZone || state.downControllers.includes(controller) ? controller : [],
   );
-  return { ...next, downControllers };
+  return { ...nextState, downControllers };
 }
 
-const healed = (state: State): State =>
+const healNetwork = (state: State): State =>
   withBrokers(
     state,
     findBrokers(state, (broker) => !reachesController(broker)),
     { isCut: false, isDeposed: false },
   );
 
-/** Below `min.insync.replicas` nothing more is committed, so a broker that leaves then has every committed record. */
-export function fenceBroker(config: Config, state: State, at: number): State {
-  const left = inSyncSet(state).length - 1;
-  const isEligible = left < (config.tracksEligible ? config.minInSync : 1);
-  const next = withBrokers(state, [at], {
+/**
+ * Removes a broker from the ISR. Nothing is committed while the ISR is below `min.insync.replicas`, so a broker that
+ * leaves at that point has every committed record and stays eligible.
+ */
+export function fenceBroker(config: Config, state: State, brokerId: number): State {
+  const remainingInSync = inSyncSet(state).length - 1;
+  const isEligible = remainingInSync < (config.tracksEligible ? config.minInSync : 1);
+  const nextState = withBrokers(state, [brokerId], {
     standing: isEligible ? 'eligible' : 'out',
-    isDeposed: at === state.leader && brokerAt(state, at).isCut,
+    isDeposed: brokerId === state.leader && brokerAt(state, brokerId).isCut,
   });
-  if (at !== state.leader) return next;
+  if (brokerId !== state.leader) return nextState;
   const producer = state.producer === 'waiting' ? 'unsure' : state.producer;
-  return { ...next, leader: null, lastLeader: left === 0 ? at : null, producer, isVisible: false };
+  return {
+    ...nextState,
+    leader: null,
+    lastLeader: remainingInSync === 0 ? brokerId : null,
+    producer,
+    isVisible: false,
+  };
 }
 
-function afterJoining(config: Config, state: State, at: number): State {
-  const next = withBrokers(state, [at], { standing: 'inSync' });
-  return inSyncSet(next).length < config.minInSync ? next : withoutEligible(next);
+function addToIsr(config: Config, state: State, brokerId: number): State {
+  const nextState = withBrokers(state, [brokerId], { standing: 'inSync' });
+  return inSyncSet(nextState).length < config.minInSync ? nextState : clearEligibleReplicas(nextState);
 }
 
-function afterElection(config: Config, state: State, at: number, by: ElectionKind): State {
-  const next = afterJoining(config, { ...state, leader: at, lastLeader: null }, at);
-  return by === 'unclean' ? withoutEligible(next) : next;
+function applyElection(config: Config, state: State, brokerId: number, electionKind: ElectionKind): State {
+  const nextState = addToIsr(config, { ...state, leader: brokerId, lastLeader: null }, brokerId);
+  return electionKind === 'unclean' ? clearEligibleReplicas(nextState) : nextState;
 }
 
-const withoutEligible = (state: State): State =>
+const clearEligibleReplicas = (state: State): State =>
   withBrokers(
     state,
     findBrokers(state, ({ standing }) => standing === 'eligible'),

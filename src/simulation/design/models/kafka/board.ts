@@ -1,4 +1,4 @@
-/** What the nodes of the Kafka model hold. */
+/** Builds the board for the Kafka model, which shows each node's role and data. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import { controllerCount, countControllersDown } from './controllers.ts';
@@ -9,20 +9,20 @@ import { brokerName } from './describe-run.ts';
 
 const producerRoles = { idle: null, waiting: 'waiting', unsure: 'no response', confirmed: 'got an ack' } as const;
 
-export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, client: string, state: State): BoardState {
-  const nodes = state.brokers.map((broker, at): BoardNode => {
+export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, clientName: string, state: State): BoardState {
+  const nodes = state.brokers.map((broker, brokerId): BoardNode => {
     const { copies, isDown, isCut } = broker;
     const cells = Array.from({ length: copies }, () => ({ text: 'record' }));
-    const role = at === state.leader ? 'leader' : formatIsrStatus(config, broker);
+    const role = brokerId === state.leader ? 'leader' : formatIsrStatus(config, broker);
     return {
-      name: brokerName(at),
-      zone: zoneName(config.zones[at] ?? 0),
+      name: brokerName(brokerId),
+      zone: zoneName(config.zones[brokerId] ?? 0),
       status: isDown ? 'down' : 'up',
       role: isDown ? null : role,
-      troubles: troublesOf(isDown, isCut),
-      // What a crashed broker has kept is written out by its operating system.
+      troubles: listProblems(isDown, isCut),
+      // If a crashed broker still has the record, its operating system flushes it to disk.
       summary: {
-        isInCharge: !isDown && at === state.leader,
+        isInCharge: !isDown && brokerId === state.leader,
         row: { name: 'log', cells, isOnDisk: config.flushes || isDown },
       },
     };
@@ -32,27 +32,32 @@ export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, client:
     const role = `${count - countControllersDown(config.controllers, state)} of ${count} up`;
     nodes.push({ name: 'Controllers', status: 'up', role, troubles: [], summary: {} });
   }
-  const isAssumed = config.acks === '0' && state.producer === 'confirmed';
-  nodes.push(clientNode(client, isAssumed ? 'assumes success' : producerRoles[state.producer]));
-  if (focus === 'read') nodes.push(clientNode('Consumer', state.missedAt === null ? null : 'got no record'));
-  const cutOff = findBrokers(state, ({ isCut }) => isCut);
-  const rest = findBrokers(state, ({ isCut }) => !isCut);
+  const assumesSuccess = config.acks === '0' && state.producer === 'confirmed';
+  nodes.push(buildClientNode(clientName, assumesSuccess ? 'assumes success' : producerRoles[state.producer]));
+  if (focus === 'read') nodes.push(buildClientNode('Consumer', state.missedAt === null ? null : 'got no record'));
+  const cutOffBrokers = findBrokers(state, ({ isCut }) => isCut);
+  const connectedBrokers = findBrokers(state, ({ isCut }) => !isCut);
   return {
     nodes,
-    cuts: cutOff.flatMap((one) => rest.map((other) => [one, other] as const)),
+    cuts: cutOffBrokers.flatMap((cutOffBroker) =>
+      connectedBrokers.map((connectedBroker) => [cutOffBroker, connectedBroker] as const),
+    ),
     messages: [],
   };
 }
 
-/** The node of the client that writes. The consumer of a stale read comes after it. */
+/**
+ * Returns the board index of the writing client. It follows the brokers and, in an outage search, the controllers'
+ * node. In a stale-read search, the consumer comes next.
+ */
 export const getClientNodeIndex = ({ zones }: Config, focus: KafkaSearchFocus): number =>
   zones.length + Number(focus === 'outage');
 
 export const formatIsrStatus = ({ tracksEligible }: Config, { standing }: Broker): string =>
   ({ inSync: 'in sync', eligible: tracksEligible ? 'eligible' : 'last in sync', out: 'out of sync' })[standing];
 
-const clientNode = (title: string, role: string | null): BoardNode => ({
-  name: title,
+const buildClientNode = (name: string, role: string | null): BoardNode => ({
+  name,
   isClient: true,
   status: 'up',
   role,
@@ -60,7 +65,7 @@ const clientNode = (title: string, role: string | null): BoardNode => ({
   summary: {},
 });
 
-function troublesOf(isDown: boolean, isCut: boolean): BoardNode['troubles'] {
+function listProblems(isDown: boolean, isCut: boolean): BoardNode['troubles'] {
   if (isDown) return [{ text: 'down', brief: 'down' }];
   return isCut ? [{ text: 'cut off', brief: 'cut off' }] : [];
 }

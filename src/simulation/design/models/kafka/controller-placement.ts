@@ -1,14 +1,17 @@
-/** Where Kafka's controllers stand. */
+/** Decides which brokers and zones Kafka's controllers run in. */
 import type { SettingValues } from '#simulation/design/model.ts';
 
 export interface ControllerPlacement {
-  /** The brokers of the partition that are controllers too. Some partition usually lies on exactly those. */
+  /**
+   * The partition's brokers that are also controllers. There's usually some partition with replicas on exactly those
+   * brokers.
+   */
   readonly onBrokers: readonly number[];
-  /** The zone of each controller that holds no replica of the partition. */
+  /** The zone of each controller that doesn't hold a replica of the partition. */
   readonly elsewhere: readonly number[];
 }
 
-/** `zones` has the zone of each broker. */
+/** `zones` holds the zone of each broker. */
 export function placeControllers(
   { controllers, controllerZones }: SettingValues,
   zones: readonly number[],
@@ -19,8 +22,10 @@ export function placeControllers(
   if (controllers === 'separate') {
     return { onBrokers: [], elsewhere: isSpread ? [0, 1, 2] : [0, 0, zones.includes(1) ? 1 : 0] };
   }
-  const brokers = zones.map((_, at) => at);
-  const firstOfEachZone = brokers.filter((at) => zones[at] !== zones[at - 1]);
+  // `combined`: three controllers run on the brokers, in different zones if possible. With fewer than three brokers,
+  // the rest run elsewhere.
+  const brokers = zones.map((_, brokerId) => brokerId);
+  const firstOfEachZone = brokers.filter((brokerId) => zones[brokerId] !== zones[brokerId - 1]);
   const onBrokers = [...new Set([...firstOfEachZone, ...brokers])].slice(0, 3);
   return { onBrokers, elsewhere: (isSpread ? [2, 1] : [0, 0]).slice(0, 3 - onBrokers.length) };
 }

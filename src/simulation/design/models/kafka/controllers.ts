@@ -1,4 +1,4 @@
-/** Whether enough of Kafka's controllers are up to elect a leader or change the in-sync set. */
+/** Works out whether enough of Kafka's controllers are up to elect a leader or change the in-sync set. */
 import type { ControllerPlacement } from './controller-placement.ts';
 import { brokerAt, type State } from './state.ts';
 
@@ -6,7 +6,7 @@ export const controllerCount = ({ onBrokers, elsewhere }: ControllerPlacement): 
   onBrokers.length + elsewhere.length;
 
 export const countControllersDown = ({ onBrokers }: ControllerPlacement, state: State): number =>
-  onBrokers.filter((at) => brokerAt(state, at).isDown).length + state.downControllers.length;
+  onBrokers.filter((brokerId) => brokerAt(state, brokerId).isDown).length + state.downControllers.length;
 
 export const hasControllerMajority = (controllers: ControllerPlacement, state: State): boolean =>
   countControllersDown(controllers, state) * 2 < controllerCount(controllers);

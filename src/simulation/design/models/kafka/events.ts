@@ -1,4 +1,4 @@
-/** What each step of a Kafka run draws on the timeline. */
+/** Builds the timeline events for each step of a Kafka run. */
 import {
   ACKNOWLEDGED,
   alert,
@@ -22,31 +22,37 @@ import { formatBrokerNames } from './describe-run.ts';
 type Step = Transition<State, Move>;
 
 export function buildKafkaEvents(config: Config, focus: KafkaSearchFocus, step: Step): readonly StepEvent[] {
-  const emptied = findBrokers(step.after, ({ copies }, at) => copies === 0 && brokerAt(step.before, at).copies > 0);
-  return [...moveEvents(config, getClientNodeIndex(config, focus), step), mark('harm', emptied, 'loses the record')];
+  const brokersLosingRecord = findBrokers(
+    step.after,
+    ({ copies }, brokerId) => copies === 0 && brokerAt(step.before, brokerId).copies > 0,
+  );
+  return [
+    ...buildMoveEvents(config, getClientNodeIndex(config, focus), step),
+    mark('harm', brokersLosingRecord, 'loses the record'),
+  ];
 }
 
-function moveEvents(config: Config, client: number, step: Step): readonly StepEvent[] {
+function buildMoveEvents(config: Config, client: number, step: Step): readonly StepEvent[] {
   const { before, move, after } = step;
   const leader = before.leader ?? 0;
-  const assumed = when(config.acks === '0', mark('fact', client, 'assumes success'));
+  const assumedSuccessEvents = when(config.acks === '0', mark('fact', client, 'assumes success'));
   switch (move.kind) {
     case 'send':
       return [
         message(client, leader, before.producer === 'idle' ? 'record' : 'retry'),
-        appended(config, step),
-        ...assumed,
+        buildAppendEvent(config, step),
+        ...assumedSuccessEvents,
       ];
     case 'lostRecord':
-      return [lostMessage(client, leader, 'record'), ...assumed];
+      return [lostMessage(client, leader, 'record'), ...assumedSuccessEvents];
     case 'confirm':
       return [message(leader, client, ACKNOWLEDGED)];
     case 'lostReply':
       return [lostMessage(leader, client, 'response')];
     case 'fetch':
-      return fetchEvents(config, after, move.brokers);
+      return buildFetchEvents(config, after, move.brokers);
     case 'rejoin':
-      return [...fetchEvents(config, after, [move.at]), mark('fact', move.at, 'in sync')];
+      return [...buildFetchEvents(config, after, [move.at]), mark('fact', move.at, 'in sync')];
     case 'read': {
       const consumer = client + 1;
       return [
@@ -58,14 +64,14 @@ function moveEvents(config: Config, client: number, step: Step): readonly StepEv
     case 'fence':
       return [mark('fact', move.at, `fenced, ${formatIsrStatus(config, brokerAt(after, move.at))}`)];
     case 'elect': {
-      const isLacking = after.producer === 'confirmed' && brokerAt(after, move.at).copies === 0;
+      const isMissingRecord = after.producer === 'confirmed' && brokerAt(after, move.at).copies === 0;
       return [
         mark('crown', move.at, move.by === 'unclean' ? 'unclean leader' : 'elected leader'),
-        ...when(isLacking, mark('harm', move.at, 'lacks the record')),
+        ...when(isMissingRecord, mark('harm', move.at, 'lacks the record')),
       ];
     }
     case 'restart':
-      // A broker always restarts on the controller's side of a partition.
+      // A broker always restarts on the controller's side of a network partition.
       return [mark('recovery', move.at, 'restarts'), NETWORK_CHANGE];
     case 'controllerFails':
       return [alert(`a controller ${failureLabels[move.by]}`)];
@@ -87,24 +93,24 @@ function moveEvents(config: Config, client: number, step: Step): readonly StepEv
   }
 }
 
-function holding({ flushes }: Config, brokers: readonly number[], copies: number): StepEvent {
+function buildStoredRecordEvent({ flushes }: Config, brokers: readonly number[], copies: number): StepEvent {
   if (copies > 1) return mark('harm', brokers, `${copies} copies`);
   return mark('fact', brokers, `record ${flushes ? 'on disk' : 'in memory'}`);
 }
 
-function appended(config: Config, { before, after }: Step): StepEvent {
+function buildAppendEvent(config: Config, { before, after }: Step): StepEvent {
   const leader = before.leader ?? 0;
   const { copies } = brokerAt(after, leader);
   return copies > brokerAt(before, leader).copies
-    ? holding(config, [leader], copies)
+    ? buildStoredRecordEvent(config, [leader], copies)
     : mark('action', leader, 'ignores the duplicate');
 }
 
-function fetchEvents(config: Config, state: State, followers: readonly number[]): readonly StepEvent[] {
+function buildFetchEvents(config: Config, state: State, followers: readonly number[]): readonly StepEvent[] {
   const leader = state.leader ?? 0;
   const { copies } = brokerAt(state, leader);
   return [
     message(leader, followers, copies > 0 ? 'record' : 'no record'),
-    ...when(copies > 0, holding(config, followers, copies)),
+    ...when(copies > 0, buildStoredRecordEvent(config, followers, copies)),
   ];
 }

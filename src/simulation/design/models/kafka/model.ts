@@ -1,4 +1,7 @@
-/** One record in one partition of a Kafka topic, with the controllers and the offsets topic that it depends on. */
+/**
+ * Models one record in one partition of a Kafka topic, along with the controllers and the offsets topic that it depends
+ * on.
+ */
 import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
 import { keyByZone } from '#simulation/design/zones.ts';
 import { applyKafkaMove } from './apply.ts';
@@ -48,7 +51,8 @@ export const kafkaModel: DesignModel = {
       text: 'Can the producer’s own retries write a record twice?',
       effect: 'make the producer’s retries write a record twice',
     },
-    // One cut stops almost every durable set-up, which would hide how many failed brokers it tolerates.
+    // Network partitions get their own question (`splitStops`). A single one stops almost every durable configuration,
+    // which would hide how many failed brokers the configuration tolerates.
     {
       id: 'writesStop',
       harm: 'writesStop',
@@ -80,62 +84,65 @@ export const kafkaModel: DesignModel = {
   searches: (settings) => {
     const config = toKafkaConfig(settings);
     return {
-      lostWrite: { system: systemFor(config, 'loss'), isHarmed: isLost, outcome: describeKafkaLoss },
-      // With acks=0, no broker confirms anything.
+      lostWrite: { system: createSystem(config, 'loss'), isHarmed: isRecordLost, outcome: describeKafkaLoss },
+      // With acks=0, the broker never acknowledges a record, so this question doesn't apply.
       ...(config.acks !== '0' && {
         staleRead: {
-          system: systemFor(config, 'read'),
+          system: createSystem(config, 'read'),
           isHarmed: ({ missedAt }) => missedAt !== null,
           outcome: describeKafkaStaleRead,
         } satisfies Search,
       }),
       doneTwice: {
-        system: systemFor(config, 'duplicate'),
+        system: createSystem(config, 'duplicate'),
         isHarmed: (state) => state.producer === 'confirmed' && brokerAt(state, state.leader ?? 0).copies > 1,
         outcome: () =>
           'The log contains the record twice, so consumers will get it twice. Without idempotence, the leader can’t tell a retry from a new record.',
       } satisfies Search,
-      writesStop: stopSearch(config, 'outage', 'Producer'),
-      consumersStop: stopSearch(toConsumerGroupConfig(settings), 'outage', 'Consumer'),
-      splitStops: stopSearch(config, 'split', 'Producer'),
+      writesStop: createOutageSearch(config, 'outage', 'Producer'),
+      consumersStop: createOutageSearch(toConsumerGroupConfig(settings), 'outage', 'Consumer'),
+      splitStops: createOutageSearch(config, 'split', 'Producer'),
     };
   },
 };
 
-function isLost(state: State): boolean {
+function isRecordLost(state: State): boolean {
   if (state.producer !== 'confirmed') return false;
   const leader = state.leader === null ? null : brokerAt(state, state.leader);
   return (leader?.copies === 0 && reachesController(leader)) || state.brokers.every(({ copies }) => copies === 0);
 }
 
-function stopSearch(config: Config, focus: KafkaSearchFocus, client: 'Producer' | 'Consumer'): Search {
+function createOutageSearch(config: Config, focus: KafkaSearchFocus, clientName: 'Producer' | 'Consumer'): Search {
   // Duplicates make no difference to an outage.
-  const system = systemFor({ ...config, isIdempotent: true }, focus, client);
+  const system = createSystem({ ...config, isIdempotent: true }, focus, clientName);
   return {
     system,
-    // The run goes on until the controller has reacted, so that the board shows why the work has stopped.
+    // Continue the run until the controller has reacted, so that the board shows why the work has stopped.
     isHarmed: (state, canReach) =>
       !canReach(system.hasSucceeded) && system.moves(state).every(({ kind }) => kind !== 'fence' && kind !== 'elect'),
-    outcome: (state) => describeKafkaOutage(config, state, client === 'Consumer'),
+    outcome: (state) => describeKafkaOutage(config, state, clientName === 'Consumer'),
   };
 }
 
-function systemFor(config: Config, focus: KafkaSearchFocus, client = 'Producer'): DesignSystem<State, Move> {
+function createSystem(config: Config, focus: KafkaSearchFocus, clientName = 'Producer'): DesignSystem<State, Move> {
   const { onBrokers, elsewhere }: ControllerPlacement =
     focus === 'outage' ? config.controllers : { onBrokers: [], elsewhere: [] };
   const allZones = [...config.zones, ...elsewhere];
-  const leaderLetter = (state: State, at: number, isDeposed: boolean): string => {
-    if (at === state.leader) return 'L';
-    if (at === state.lastLeader) return 'l';
+  /**
+   * A broker's role in the state key: `L` for the leader, `l` for the last leader, `z` for a deposed (zombie) leader.
+   */
+  const getRoleLetter = (state: State, brokerId: number, isDeposed: boolean): string => {
+    if (brokerId === state.leader) return 'L';
+    if (brokerId === state.lastLeader) return 'l';
     return isDeposed && focus === 'read' ? 'z' : '';
   };
-  const keyOf = (state: State, zones?: readonly number[]): string => {
-    const brokers = state.brokers.map(({ copies, isDown, isCut, isDeposed, standing }, at) => {
-      const part = leaderLetter(state, at, isDeposed);
-      return `${copies}${statusLetter(isDown, isCut)}${standing[0]}${part}${onBrokers.includes(at) ? '+' : ''}`;
+  const getStateKey = (state: State, zones?: readonly number[]): string => {
+    const brokerKeys = state.brokers.map(({ copies, isDown, isCut, isDeposed, standing }, brokerId) => {
+      const roleLetter = getRoleLetter(state, brokerId, isDeposed);
+      return `${copies}${getStatusLetter(isDown, isCut)}${standing[0]}${roleLetter}${onBrokers.includes(brokerId) ? '+' : ''}`;
     });
-    const controllers = elsewhere.map((_, at) => (state.downControllers.includes(at) ? '-' : '+'));
-    return `${state.producer}${state.isVisible}${state.missedAt}${keyByZone([...brokers, ...controllers], zones)}`;
+    const controllerKeys = elsewhere.map((_, controller) => (state.downControllers.includes(controller) ? '-' : '+'));
+    return `${state.producer}${state.isVisible}${state.missedAt}${keyByZone([...brokerKeys, ...controllerKeys], zones)}`;
   };
   return {
     init: () => ({
@@ -157,18 +164,18 @@ function systemFor(config: Config, focus: KafkaSearchFocus, client = 'Producer')
     moves: (state) => listPrunedKafkaMoves(config, focus, state),
     allMoves: (state) => listAllKafkaMoves(config, focus, state),
     apply: (state, move) => applyKafkaMove(config, focus, state, move),
-    key: (state) => keyOf(state, allZones),
-    keyWithoutZones: (state) => keyOf(state),
+    key: (state) => getStateKey(state, allZones),
+    keyWithoutZones: (state) => getStateKey(state),
     faultOf: getKafkaFaultKind,
     isRepair: ({ kind }) => kind === 'restart' || kind === 'heal',
     hasSucceeded: ({ producer }) => producer === 'confirmed',
     sentence: (move, state) => describeKafkaMove(config, move, state),
-    board: (state) => buildKafkaBoard(config, focus, client, state),
+    board: (state) => buildKafkaBoard(config, focus, clientName, state),
     events: (step) => buildKafkaEvents(config, focus, step),
   };
 }
 
-function statusLetter(isDown: boolean, isCut: boolean): string {
+function getStatusLetter(isDown: boolean, isCut: boolean): string {
   if (isDown) return 'd';
   return isCut ? 'c' : 'u';
 }

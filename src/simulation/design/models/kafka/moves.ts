@@ -1,4 +1,4 @@
-/** What can happen to a Kafka partition, in large steps. */
+/** Lists the coarse-grained moves that are possible in a Kafka partition. */
 import type { FaultKind } from '#simulation/design/faults.ts';
 import {
   brokerAt,
@@ -15,6 +15,7 @@ import type { Config } from './settings.ts';
 
 export type BrokerFailure = 'crash' | 'powerLoss' | 'lostDisk';
 
+/** `at` is the index of the broker that the move applies to, and `by` is the kind of failure or election. */
 export type Move =
   | { readonly kind: 'send' | 'lostRecord' | 'confirm' | 'lostReply' | 'heal' }
   | { readonly kind: 'fence' | 'rejoin' | 'restart' | 'read' | BrokerFailure; readonly at: number }
@@ -22,55 +23,70 @@ export type Move =
   | { readonly kind: 'elect'; readonly at: number; readonly by: ElectionKind }
   | { readonly kind: 'fetch' | 'cut' | 'lostZone'; readonly brokers: readonly number[] };
 
-/** What a search looks for. An outage comes from failed servers, and a split from cuts in the network. */
+/**
+ * The harm that a search looks for. `read` is a stale read. Writes stop because of failed servers in an `outage`, and
+ * because of network partitions in a `split`.
+ */
 export type KafkaSearchFocus = 'loss' | 'read' | 'duplicate' | 'outage' | 'split';
 
-/** Controllers only fail in the search for an outage, because their failure stops elections and cannot cause a wrong one. */
+/**
+ * Controllers only fail in the outage search, because their failure can block an election but can't cause a wrong one.
+ */
 const canElect = ({ controllers }: Config, focus: KafkaSearchFocus, state: State): boolean =>
   focus !== 'outage' || hasControllerMajority(controllers, state);
 
 export function listAllKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   if (state.missedAt !== null || (state.producer === 'confirmed' && focus !== 'loss' && focus !== 'read')) return [];
-  const isControlled = canElect(config, focus, state);
-  if (state.leader === null && isControlled) {
-    // The controller elects a leader in the same step that makes the election possible.
+  const hasActiveController = canElect(config, focus, state);
+  if (state.leader === null && hasActiveController) {
+    // The controller elects a leader as soon as it can, so no other move can come first.
     const [by, candidates] = findLeaderCandidates(config, state);
-    if (candidates.length > 0) return candidates.map((at) => ({ kind: 'elect', at, by }));
+    if (candidates.length > 0) return candidates.map((brokerId) => ({ kind: 'elect', at: brokerId, by }));
   }
   return [
-    ...(isControlled ? findSilentBrokers(state).map((at) => ({ kind: 'fence', at }) as const) : []),
-    ...leaderMoves(config, focus, state),
-    ...(isControlled ? repairs(state) : []),
-    ...(focus === 'split' ? [] : failures(config, state)),
-    ...(focus === 'outage' ? controllerFailures(config, state) : cuts(state)),
+    ...(hasActiveController
+      ? findSilentBrokers(state).map((brokerId) => ({ kind: 'fence', at: brokerId }) as const)
+      : []),
+    ...listLeaderMoves(config, focus, state),
+    ...(hasActiveController ? listRepairs(state) : []),
+    ...(focus === 'split' ? [] : listBrokerFailures(config, state)),
+    ...(focus === 'outage' ? listControllerFailures(config, state) : listNetworkPartitions(state)),
   ];
 }
 
-/** Leaves out the moves that cannot bring the harm about any sooner than the same move at another moment. */
+/** Omits moves that can't cause the harm any sooner than the same move at another point in the run. */
 export function listPrunedKafkaMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
-  const isAboutRecord = focus === 'loss' || focus === 'read';
-  const silent = state.leader !== null && canElect(config, focus, state) ? findSilentBrokers(state) : [];
-  if (silent.length > 0) {
-    // Several machines can fail at once. Anything else may as well wait until the controller has reacted.
-    const isBurst = isAboutRecord && state.producer === 'confirmed' && !state.brokers.some(({ isCut }) => isCut);
-    const holders = isBurst ? findBrokers(state, ({ isDown, copies }) => !isDown && copies > 0) : [];
+  const tracksRecord = focus === 'loss' || focus === 'read';
+  const silentBrokers = state.leader !== null && canElect(config, focus, state) ? findSilentBrokers(state) : [];
+  if (silentBrokers.length > 0) {
+    // Several machines can fail at once. Any other move can just as well wait until the controller has reacted.
+    const allowsSimultaneousFailures =
+      tracksRecord && state.producer === 'confirmed' && !state.brokers.some(({ isCut }) => isCut);
+    const brokersWithRecord = allowsSimultaneousFailures
+      ? findBrokers(state, ({ isDown, copies }) => !isDown && copies > 0)
+      : [];
     return [
-      ...silent.map((at) => ({ kind: 'fence', at }) as const),
-      ...holders.flatMap((at) => [{ kind: 'powerLoss', at } as const, { kind: 'lostDisk', at } as const]),
+      ...silentBrokers.map((brokerId) => ({ kind: 'fence', at: brokerId }) as const),
+      ...brokersWithRecord.flatMap((brokerId) => [
+        { kind: 'powerLoss', at: brokerId } as const,
+        { kind: 'lostDisk', at: brokerId } as const,
+      ]),
     ];
   }
   return listAllKafkaMoves(config, focus, state).filter((move) => {
     if (move.kind === 'restart' || move.kind === 'heal') {
-      return focus === 'duplicate' || (isAboutRecord && state.leader === null);
+      return focus === 'duplicate' || (tracksRecord && state.leader === null);
     }
     if (move.kind === 'rejoin') return focus !== 'loss';
     return (
-      getKafkaFaultKind(move) === null || getKafkaFaultKind(move) === 'lostMessage' || isWorthTrying(focus, state, move)
+      getKafkaFaultKind(move) === null ||
+      getKafkaFaultKind(move) === 'lostMessage' ||
+      isFaultWorthTrying(focus, state, move)
     );
   });
 }
 
-const faultsOfMoves: Readonly<Partial<Record<Move['kind'], FaultKind>>> = {
+const faultKindByMove: Readonly<Partial<Record<Move['kind'], FaultKind>>> = {
   crash: 'crash',
   powerLoss: 'powerLoss',
   lostDisk: 'lostDisk',
@@ -81,70 +97,71 @@ const faultsOfMoves: Readonly<Partial<Record<Move['kind'], FaultKind>>> = {
 };
 
 export const getKafkaFaultKind = (move: Move): FaultKind | null =>
-  move.kind === 'controllerFails' ? move.by : (faultsOfMoves[move.kind] ?? null);
+  move.kind === 'controllerFails' ? move.by : (faultKindByMove[move.kind] ?? null);
 
-function isWorthTrying(focus: KafkaSearchFocus, state: State, move: Move): boolean {
-  const struck = brokersStruckBy(move);
-  const strikesLeader = struck.some((at) => at === state.leader);
-  const hasRecord = struck.some((at) => brokerAt(state, at).copies > 0);
-  // Until the confirmation, a fault only helps to lose the record if it keeps followers from getting it.
-  const helpsToLose = state.producer === 'confirmed' ? hasRecord : state.producer === 'waiting' && !hasRecord;
+function isFaultWorthTrying(focus: KafkaSearchFocus, state: State, move: Move): boolean {
+  const affectedBrokers = getAffectedBrokers(move);
+  const affectsLeader = affectedBrokers.some((brokerId) => brokerId === state.leader);
+  const affectsRecord = affectedBrokers.some((brokerId) => brokerAt(state, brokerId).copies > 0);
+  // Before the acknowledgement, a fault can only help to lose the record by stopping followers from getting it.
+  const canLeadToLoss = state.producer === 'confirmed' ? affectsRecord : state.producer === 'waiting' && !affectsRecord;
   switch (focus) {
     case 'outage':
     case 'split':
       return state.producer === 'idle';
     case 'duplicate':
-      return state.producer === 'waiting' && strikesLeader;
+      return state.producer === 'waiting' && affectsLeader;
     case 'read':
-      if (state.producer === 'idle') return strikesLeader && move.kind === 'cut' && struck.length === 1;
-      // A fetch also misses a record that is lost.
-      return helpsToLose || (state.producer === 'confirmed' && strikesLeader);
+      if (state.producer === 'idle') return affectsLeader && move.kind === 'cut' && affectedBrokers.length === 1;
+      // Losing the record also makes a fetch miss it.
+      return canLeadToLoss || (state.producer === 'confirmed' && affectsLeader);
     case 'loss':
-      return helpsToLose;
+      return canLeadToLoss;
   }
 }
 
-function brokersStruckBy(move: Move): readonly number[] {
+function getAffectedBrokers(move: Move): readonly number[] {
   if ('brokers' in move) return move.brokers;
   return 'at' in move ? [move.at] : [];
 }
 
-function leaderMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
+function listLeaderMoves(config: Config, focus: KafkaSearchFocus, state: State): readonly Move[] {
   if (state.leader === null) return [];
   const leader = brokerAt(state, state.leader);
   if (leader.isDown) return [];
   const inSync = inSyncSet(state);
-  const view: LeaderView = {
+  const leaderView: LeaderView = {
     at: state.leader,
     inSync,
-    behind: inSync.filter((at) => brokerAt(state, at).copies !== leader.copies),
+    behind: inSync.filter((brokerId) => brokerAt(state, brokerId).copies !== leader.copies),
     connected: findBrokers(state, ({ isDown, isCut }) => !isDown && isCut === leader.isCut),
   };
   return [
-    ...producerMoves(config, focus, state, view),
-    ...followerMoves(config, focus, state, view),
-    ...(focus === 'read' && state.producer === 'confirmed' ? missingReads(config, state, view) : []),
+    ...listProducerMoves(config, focus, state, leaderView),
+    ...listFollowerMoves(config, focus, state, leaderView),
+    ...(focus === 'read' && state.producer === 'confirmed' ? listStaleReads(config, state, leaderView) : []),
   ];
 }
 
-/** The running leader, and how the brokers stand to it. */
+/** The running leader's view of the other brokers. */
 interface LeaderView {
+  /** The leader's broker index. */
   readonly at: number;
   readonly inSync: readonly number[];
   /** The members of the ISR whose log differs from the leader's. */
   readonly behind: readonly number[];
-  /** The brokers that it can reach, including itself. */
+  /** The brokers that the leader can reach, including itself. */
   readonly connected: readonly number[];
 }
 
-/** A second copy is already a duplicate, so further retries would show nothing new. */
-const MOST_COPIES = 2;
+/** A second copy is already a duplicate, so more retries wouldn't show anything new. */
+const MAX_RECORD_COPIES = 2;
 
-function producerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
+function listProducerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
   if (config.acks === 'all' && leader.inSync.length < config.minInSync) return [];
   const moves: Move[] = [];
   const wantsToSend = state.producer === 'idle' || state.producer === 'unsure';
-  if (wantsToSend && brokerAt(state, leader.at).copies < MOST_COPIES) {
+  if (wantsToSend && brokerAt(state, leader.at).copies < MAX_RECORD_COPIES) {
     moves.push({ kind: 'send' });
     if (config.acks === '0' && focus === 'loss') moves.push({ kind: 'lostRecord' });
   }
@@ -155,59 +172,63 @@ function producerMoves(config: Config, focus: KafkaSearchFocus, state: State, le
   return moves;
 }
 
-function followerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
+function listFollowerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
-  const fetching = leader.behind.filter((at) => leader.connected.includes(at));
-  if (fetching.length > 0) moves.push({ kind: 'fetch', brokers: fetching });
+  const fetchingFollowers = leader.behind.filter((brokerId) => leader.connected.includes(brokerId));
+  if (fetchingFollowers.length > 0) moves.push({ kind: 'fetch', brokers: fetchingFollowers });
   // The ISR only changes through the controller.
   if (brokerAt(state, leader.at).isCut || !canElect(config, focus, state)) return moves;
-  for (const at of leader.connected) if (!leader.inSync.includes(at)) moves.push({ kind: 'rejoin', at });
+  for (const brokerId of leader.connected)
+    if (!leader.inSync.includes(brokerId)) moves.push({ kind: 'rejoin', at: brokerId });
   return moves;
 }
 
-/** The fetches of a consumer that would miss the confirmed record. */
-function missingReads(config: Config, state: State, leader: LeaderView): readonly Move[] {
+/** Lists the consumer fetches that would miss the acknowledged record. */
+function listStaleReads(config: Config, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
   if (!isVisibleToConsumers(config, state)) moves.push({ kind: 'read', at: leader.at });
-  for (const at of findBrokers(state, ({ isDeposed, copies }) => isDeposed && copies === 0)) {
-    moves.push({ kind: 'read', at });
+  for (const brokerId of findBrokers(state, ({ isDeposed, copies }) => isDeposed && copies === 0)) {
+    moves.push({ kind: 'read', at: brokerId });
   }
   // A follower only learns the high watermark from a later fetch.
-  const follower = leader.inSync.find((at) => at !== leader.at && leader.connected.includes(at));
+  const follower = leader.inSync.find((brokerId) => brokerId !== leader.at && leader.connected.includes(brokerId));
   if (config.readsFollowers && follower !== undefined) moves.push({ kind: 'read', at: follower });
   return moves;
 }
 
-/** A broker can only register again once its old session has expired, which takes it out of the ISR. */
-const repairs = (state: State): readonly Move[] => [
+/** A broker can only re-register once its old session has expired, which removes it from the ISR. */
+const listRepairs = (state: State): readonly Move[] => [
   ...findBrokers(state, ({ isDown, standing }) => isDown && standing !== 'inSync').map(
-    (at) => ({ kind: 'restart', at }) as const,
+    (brokerId) => ({ kind: 'restart', at: brokerId }) as const,
   ),
   ...(state.brokers.some(({ isCut }) => isCut) ? [{ kind: 'heal' } as const] : []),
 ];
 
 const failureKinds: readonly BrokerFailure[] = ['crash', 'powerLoss', 'lostDisk'];
 
-function failures({ zones }: Config, state: State): readonly Move[] {
+function listBrokerFailures({ zones }: Config, state: State): readonly Move[] {
   const moves: Move[] = [];
-  for (const at of findBrokers(state, ({ isDown }) => !isDown)) {
-    moves.push(...failureKinds.map((kind) => ({ kind, at })));
+  for (const brokerId of findBrokers(state, ({ isDown }) => !isDown)) {
+    moves.push(...failureKinds.map((kind) => ({ kind, at: brokerId })));
   }
   for (const zone of new Set(zones)) {
-    moves.push({ kind: 'lostZone', brokers: findBrokers(state, (_, at) => zones[at] === zone) });
+    moves.push({ kind: 'lostZone', brokers: findBrokers(state, (_, brokerId) => zones[brokerId] === zone) });
   }
   return moves;
 }
 
-const controllerFailures = ({ controllers }: Config, { downControllers }: State): readonly Move[] =>
+const listControllerFailures = ({ controllers }: Config, { downControllers }: State): readonly Move[] =>
   controllers.elsewhere.flatMap((_, controller) =>
     downControllers.includes(controller) ? [] : failureKinds.map((by) => ({ kind: 'controllerFails', controller, by })),
   );
 
-/** A cut takes one broker away from the controller, or all but one. It replaces an earlier cut. */
-function cuts(state: State): readonly Move[] {
-  const up = findBrokers(state, ({ isDown }) => !isDown);
+/**
+ * A network partition cuts off either one broker or all but one from the controller. It replaces any earlier partition.
+ */
+function listNetworkPartitions(state: State): readonly Move[] {
+  const upBrokers = findBrokers(state, ({ isDown }) => !isDown);
   // With two brokers, all but one is the same as one.
-  const allButOne = up.length > 2 ? up.map((at) => up.filter((other) => other !== at)) : [];
-  return [...up.map((at) => [at]), ...allButOne].map((brokers) => ({ kind: 'cut', brokers }));
+  const allButOne =
+    upBrokers.length > 2 ? upBrokers.map((brokerId) => upBrokers.filter((otherId) => otherId !== brokerId)) : [];
+  return [...upBrokers.map((brokerId) => [brokerId]), ...allButOne].map((brokers) => ({ kind: 'cut', brokers }));
 }

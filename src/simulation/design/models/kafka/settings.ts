@@ -5,7 +5,10 @@ import { evenZonesSetting, parseZonePlacement } from '#simulation/design/zones.t
 import { placeControllers, type ControllerPlacement } from './controller-placement.ts';
 
 export interface Config {
-  /** Whether the partition is one of the learner's topic, or that of `__consumer_offsets` which holds a group's position. */
+  /**
+   * Whether the partition belongs to the learner's topic, or is the `__consumer_offsets` partition that holds a
+   * consumer group's offsets.
+   */
   readonly topic: 'own' | 'offsets';
   /** The zone of each broker that has a replica. */
   readonly zones: readonly number[];
@@ -14,9 +17,13 @@ export interface Config {
   /** Kafka caps `min.insync.replicas` at the replication factor. */
   readonly minInSync: number;
   readonly isIdempotent: boolean;
+  /** Whether an out-of-sync replica can be elected (`unclean.leader.election.enable`). */
   readonly allowsUnclean: boolean;
+  /** Whether eligible leader replicas (ELR) are enabled. */
   readonly tracksEligible: boolean;
+  /** Whether a broker flushes every record to disk (`flush.messages=1`). */
   readonly flushes: boolean;
+  /** Whether consumers fetch from the nearest replica, which may be a follower. */
   readonly readsFollowers: boolean;
 }
 
@@ -37,20 +44,24 @@ export function toKafkaConfig(settings: SettingValues): Config {
 }
 
 /**
- * A consumer group needs its topic to commit records and the offsets topic to commit its position, and both do so when
- * `acks=all` would be confirmed. The one that can spare fewer replicas stops first, so this describes that one.
+ * A consumer group needs its topic to commit records, and the offsets topic to commit its offsets. Both happen when a
+ * write with `acks=all` would be acknowledged. The topic with fewer spare replicas stops first, so this returns that
+ * topic's config.
  */
 export function toConsumerGroupConfig(settings: SettingValues): Config {
-  const own = toKafkaConfig({ ...settings, acks: 'all' });
-  const spread = ['3', '2+1', '1+1+1'][new Set(own.zones).size - 1] as string;
-  const offsets = toKafkaConfig({
+  const topicConfig = toKafkaConfig({ ...settings, acks: 'all' });
+  // Spread the offsets topic's three replicas over as many zones as the learner's topic uses.
+  const offsetsPlacement = ['3', '2+1', '1+1+1'][new Set(topicConfig.zones).size - 1] as string;
+  const offsetsConfig = toKafkaConfig({
     ...settings,
     acks: 'all',
-    zones: settings.offsets === '1' ? '1' : spread,
+    zones: settings.offsets === '1' ? '1' : offsetsPlacement,
     minInSync: settings.minInSync === '1' ? '1' : '2',
   });
-  const spare = ({ zones, minInSync }: Config): number => zones.length - minInSync;
-  return spare(own) <= spare(offsets) ? own : { ...offsets, topic: 'offsets' };
+  const countSpareReplicas = ({ zones, minInSync }: Config): number => zones.length - minInSync;
+  return countSpareReplicas(topicConfig) <= countSpareReplicas(offsetsConfig)
+    ? topicConfig
+    : { ...offsetsConfig, topic: 'offsets' };
 }
 
 const hasFollowers = ({ replicas }: SettingValues): boolean => replicas !== '1';
@@ -58,7 +69,7 @@ const hasFollowers = ({ replicas }: SettingValues): boolean => replicas !== '1';
 const isTopicBelowMinimum = ({ acks, minInSync, replicas }: SettingValues): boolean =>
   acks === 'all' && Number(minInSync) > Number(replicas);
 
-/** A group's position is written with `acks=all`, whatever the producer of the topic uses. */
+/** A group's offsets are written with `acks=all`, regardless of the producer's setting. */
 const areOffsetsBelowMinimum = ({ offsets, minInSync }: SettingValues): boolean => offsets === '1' && minInSync !== '1';
 
 export const kafkaSettings: readonly DesignSetting[] = [
@@ -148,7 +159,7 @@ export const kafkaSettings: readonly DesignSetting[] = [
       ['leader', 'the leader'],
       ['nearest', 'the nearest replica (client.rack)'],
     ],
-    (earlier) => hasFollowers(earlier) && earlier.acks === 'all',
+    (settings) => hasFollowers(settings) && settings.acks === 'all',
   ),
   {
     id: 'controllers',
@@ -161,7 +172,7 @@ export const kafkaSettings: readonly DesignSetting[] = [
       { value: 'separate', label: 'Three or more, dedicated' },
       ...(Number(replicas) >= 3 ? [{ value: 'five', label: 'Five dedicated, in three zones' }] : []),
     ],
-    initial: (_, lost) => (lost === 'five' ? 'separate' : 'few'),
+    initial: (_, previousValue) => (previousValue === 'five' ? 'separate' : 'few'),
   },
   fixedSetting(
     { id: 'controllerZones', label: 'Where are the controllers?', isAdded: true },
@@ -199,7 +210,7 @@ export const kafkaSettings: readonly DesignSetting[] = [
       ['3.6', '3.6 or older'],
       ['3.7', '3.7 or newer'],
     ],
-    (earlier) => isTopicBelowMinimum(earlier) || areOffsetsBelowMinimum(earlier),
+    (settings) => isTopicBelowMinimum(settings) || areOffsetsBelowMinimum(settings),
   ),
 ];
 

@@ -1,74 +1,89 @@
-/** One Kafka partition with one record, and what the controller decides about its leader and in-sync set (ISR). */
+/**
+ * The state of one Kafka partition with one record, and the controller's rules for its leader and in-sync set (ISR).
+ */
 import type { Config } from './settings.ts';
 
 export interface Broker {
-  /** How often its log holds the record. */
+  /** How many times the broker's log contains the record. */
   readonly copies: number;
   readonly isDown: boolean;
-  /** Whether a cut separates it from the controller and from the brokers that still reach the controller. */
+  /**
+   * Whether a network partition separates the broker from the controller, and from the brokers that can still reach the
+   * controller.
+   */
   readonly isCut: boolean;
-  /** Whether it was replaced as the leader while it was cut off, and has not heard of that yet. */
+  /** Whether the broker was replaced as leader while it was cut off, and hasn't found out yet. */
   readonly isDeposed: boolean;
-  /** Only the sentences use this, because an empty volume acts like a log that has lost the record. */
+  /**
+   * Whether the broker has lost its disk. Only the narration uses this, because an empty volume behaves like a log that
+   * has lost the record.
+   */
   readonly isWiped: boolean;
   /**
-   * An eligible broker has left the ISR but may still be elected. Without eligible leader replicas, that is only the
-   * last member of the ISR, which Kafka keeps in the set.
+   * The broker's ISR status. An `eligible` broker has left the ISR but can still be elected. Without eligible leader
+   * replicas, that only applies to the ISR's last member, which real Kafka keeps in the set.
    */
   readonly standing: 'inSync' | 'eligible' | 'out';
 }
 
 export interface State {
   readonly brokers: readonly Broker[];
-  /** Which of the controllers that are no brokers of the partition are down. */
+  /** The controllers outside the partition's brokers that are down, as indices into `ControllerPlacement.elsewhere`. */
   readonly downControllers: readonly number[];
   readonly leader: number | null;
-  /** Who led when the ISR became empty. Only set while there is no leader. */
+  /** The broker that was the leader when the ISR became empty. Only set while there's no leader. */
   readonly lastLeader: number | null;
+  /** `unsure` means that the producer got no response, and `confirmed` that it counts the record as written. */
   readonly producer: 'idle' | 'waiting' | 'unsure' | 'confirmed';
   /** Whether the leader's high watermark has passed the record, so that consumers get it. */
   readonly isVisible: boolean;
-  /** The broker at which a consumer has missed the confirmed record. */
+  /** The broker where a consumer's fetch missed the acknowledged record, if any. */
   readonly missedAt: number | null;
 }
 
 export type ElectionKind = 'inSync' | 'eligible' | 'lastLeader' | 'unclean';
 
-export const brokerAt = (state: State, at: number): Broker => state.brokers[at] as Broker;
+export const brokerAt = (state: State, brokerId: number): Broker => state.brokers[brokerId] as Broker;
 
-export function findBrokers(state: State, test: (broker: Broker, at: number) => boolean): number[] {
-  const found: number[] = [];
-  state.brokers.forEach((broker, at) => test(broker, at) && found.push(at));
-  return found;
+/** Returns the indices of the brokers that match the predicate. */
+export function findBrokers(state: State, predicate: (broker: Broker, brokerId: number) => boolean): number[] {
+  const matches: number[] = [];
+  state.brokers.forEach((broker, brokerId) => predicate(broker, brokerId) && matches.push(brokerId));
+  return matches;
 }
 
 export const inSyncSet = (state: State): number[] => findBrokers(state, ({ standing }) => standing === 'inSync');
 
 export const reachesController = ({ isDown, isCut }: Broker): boolean => !isDown && !isCut;
 
-/** The members of the ISR whose heartbeats have stopped, and which the controller has yet to fence. */
+/** Returns the ISR members whose heartbeats have stopped, but which the controller hasn't fenced yet. */
 export const findSilentBrokers = (state: State): number[] =>
   findBrokers(state, (broker) => broker.standing === 'inSync' && !reachesController(broker));
 
-export const withBrokers = (state: State, which: readonly number[], change: Partial<Broker>): State => ({
+export const withBrokers = (state: State, brokerIds: readonly number[], change: Partial<Broker>): State => ({
   ...state,
-  brokers: state.brokers.map((broker, at) => (which.includes(at) ? { ...broker, ...change } : broker)),
+  brokers: state.brokers.map((broker, brokerId) => (brokerIds.includes(brokerId) ? { ...broker, ...change } : broker)),
 });
 
-/** A leader that is in sync all by itself moves its high watermark at once, if the minimum allows that. */
+/**
+ * A leader that's the only in-sync replica advances its high watermark immediately, if `min.insync.replicas` allows it.
+ */
 export const isVisibleToConsumers = (config: Config, state: State): boolean =>
   state.isVisible ||
   (inSyncSet(state).length === 1 && config.minInSync === 1 && brokerAt(state, state.leader ?? 0).copies > 0);
 
-/** Whom the controller may elect. It never compares logs, and the order of the replicas differs between partitions. */
+/**
+ * Returns the kind of election and the brokers that could win it. Any of them can, because the controller never
+ * compares logs and the replica order differs between partitions.
+ */
 export function findLeaderCandidates(config: Config, state: State): readonly [ElectionKind, number[]] {
   const inSync = inSyncSet(state);
   if (inSync.length > 0) return ['inSync', inSync];
-  const present = findBrokers(state, reachesController);
-  const eligible = findBrokers(state, ({ standing }) => standing === 'eligible');
-  const ready = eligible.filter((at) => present.includes(at));
-  if (ready.length > 0) return ['eligible', ready];
-  const last = present.filter((at) => at === state.lastLeader);
-  if (eligible.length === 0 && last.length > 0) return ['lastLeader', last];
-  return ['unclean', config.allowsUnclean ? present : []];
+  const reachableBrokers = findBrokers(state, reachesController);
+  const eligibleBrokers = findBrokers(state, ({ standing }) => standing === 'eligible');
+  const reachableEligible = eligibleBrokers.filter((brokerId) => reachableBrokers.includes(brokerId));
+  if (reachableEligible.length > 0) return ['eligible', reachableEligible];
+  const reachableLastLeader = reachableBrokers.filter((brokerId) => brokerId === state.lastLeader);
+  if (eligibleBrokers.length === 0 && reachableLastLeader.length > 0) return ['lastLeader', reachableLastLeader];
+  return ['unclean', config.allowsUnclean ? reachableBrokers : []];
 }

@@ -1,4 +1,4 @@
-/** What the steps of a lock's run draw on the timeline. Tokens are left out unless the store checks them. */
+/** Builds the timeline events for the steps of a lock run. Fencing tokens are only shown if the store checks them. */
 import type { SettingValues } from '#simulation/design/model.ts';
 import { mark, message, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
@@ -7,10 +7,10 @@ import type { World } from '#simulation/simulator/world.ts';
 const withToken = ({ fencing }: SettingValues, label: string, token = 0): string =>
   fencing === 'checked' ? `${label}, token ${token}` : label;
 
-const isLent = ({ nodes }: World<LeaseLock>): boolean => Boolean(nodes[lockServiceNode]?.durable.lease);
+const isLockHeld = ({ nodes }: World<LeaseLock>): boolean => Boolean(nodes[lockServiceNode]?.durable.lease);
 
 export const lockChangeEvents = (before: World<LeaseLock>, after: World<LeaseLock>): readonly StepEvent[] =>
-  when(isLent(before) && !isLent(after), mark('fact', lockServiceNode, 'lock is free'));
+  when(isLockHeld(before) && !isLockHeld(after), mark('fact', lockServiceNode, 'lock is free'));
 
 export const lockAcquireEvents = (
   settings: SettingValues,
@@ -29,14 +29,14 @@ export function storeWriteEvents(
   isRejected: boolean,
 ): readonly StepEvent[] {
   const { job, token } = nodes[client]?.volatile ?? {};
-  const old = nodes[storeNode]?.durable.written?.value;
+  const previousValue = nodes[storeNode]?.durable.written?.value;
   const isHolder = nodes[lockServiceNode]?.durable.lease?.client === client;
   return [
     message(client, storeNode, withToken(settings, `write ${job?.value}`, token)),
     ...when(
       !isRejected,
-      old && !isHolder
-        ? mark('harm', storeNode, `${job?.value} overwrites ${old}`)
+      previousValue && !isHolder
+        ? mark('harm', storeNode, `${job?.value} overwrites ${previousValue}`)
         : mark('fact', storeNode, `holds ${job?.value}`),
     ),
     message(storeNode, client, isRejected ? 'rejected' : 'written'),

@@ -1,23 +1,27 @@
-/** How each kind of lock service fails. The protocol has a single service that never does, so this acts on it from outside. */
+/**
+ * Simulates the failures of each kind of lock service. The protocol's lock service is a single node that never fails,
+ * so this module changes its state from outside.
+ */
 import { lockServiceNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { withDurableState, type PatternState, type PatternStep } from '#simulation/design/patterns/protocol-steps.ts';
 import { mark } from '#simulation/design/step-events.ts';
 
+/** The state that the lock model tracks in addition to the protocol's world. */
 export interface LockNotes {
   readonly serversDown: number;
-  /** How many servers have to forget the lock before a majority can give it to somebody else. */
+  /** How many servers have to lose the lock before a majority can grant it to another client. */
   readonly serversToForget: number;
   readonly isHolderCutOff: boolean;
-  /** Why the service no longer counts the first client as the holder, as a sentence. */
+  /** A sentence that explains why the service no longer considers the first client to be the holder. */
   readonly whyFree: string | null;
 }
 
 export type LockState = PatternState<LeaseLock, LockNotes>;
 export type LockStep = PatternStep<LeaseLock, LockNotes>;
 
-/** How many of its servers have to be down before a service gives out no lock. */
-const OUTAGE: Readonly<Record<string, number>> = { redis: 1, failover: 2, redlock: 3, consensus: 2 };
+/** For each service, how many servers have to be down before it can't grant a lock. */
+const SERVERS_DOWN_FOR_OUTAGE: Readonly<Record<string, number>> = { redis: 1, failover: 2, redlock: 3, consensus: 2 };
 
 export const initialLockNotes = ({ service }: SettingValues): LockNotes => ({
   serversDown: 0,
@@ -27,15 +31,18 @@ export const initialLockNotes = ({ service }: SettingValues): LockNotes => ({
 });
 
 export const isServiceUp = ({ service = '' }: SettingValues, { serversDown }: LockNotes): boolean =>
-  serversDown < (OUTAGE[service] ?? 1);
+  serversDown < (SERVERS_DOWN_FOR_OUTAGE[service] ?? 1);
 
 export const withFreeLock = ({ world, notes }: LockState, whyFree: string): LockState => ({
   world: withDurableState(world, lockServiceNode, { lease: null }),
   notes: { ...notes, whyFree },
 });
 
-/** One lane stands for all the servers of the service, so it's never drawn as down. */
-const forgettingLabels = {
+/**
+ * One timeline lane represents all the service's servers, so it's never drawn as down and gets one of these labels
+ * instead.
+ */
+const lockLossLabels = {
   crash: 'master crashes, replica promoted',
   cut: 'master cut off, replica promoted',
   powerLoss: 'loses power, restarts',
@@ -43,7 +50,10 @@ const forgettingLabels = {
   skewedClock: 'has a clock jump',
 };
 
-/** The faults of the service. `isHeld` says whether it has lent the lock to the first client. */
+/**
+ * `isHeld` says whether the service has granted the lock to the first client. An entry is `false` if that fault isn't
+ * possible now.
+ */
 export function listLockServiceFaults(
   settings: SettingValues,
   state: LockState,
@@ -51,23 +61,23 @@ export function listLockServiceFaults(
 ): readonly (LockStep | false)[] {
   const { service, appendfsync, lease } = settings;
   const { world, notes } = state;
-  const isUnused = world.nodes[lockServiceNode]?.durable.token === 0;
-  const server = service === 'redlock' ? 'One of the five Redis servers' : 'Redis';
-  const forgets = (sentence: string, fault: keyof typeof forgettingLabels, why: string): LockStep => ({
+  const isNeverGranted = world.nodes[lockServiceNode]?.durable.token === 0;
+  const serverName = service === 'redlock' ? 'One of the five Redis servers' : 'Redis';
+  const createLockLossStep = (sentence: string, fault: keyof typeof lockLossLabels, whyFree: string): LockStep => ({
     sentence,
     fault,
-    cause: [mark('trouble', lockServiceNode, (service === 'redlock' ? 'one server ' : '') + forgettingLabels[fault])],
+    cause: [mark('trouble', lockServiceNode, (service === 'redlock' ? 'one server ' : '') + lockLossLabels[fault])],
     next: () => {
       if (notes.serversToForget > 1) return { world, notes: { ...notes, serversToForget: notes.serversToForget - 1 } };
-      const free = withFreeLock(state, why);
-      // The counter behind the tokens is a write like the lock, so it is lost with it.
+      const freedState = withFreeLock(state, whyFree);
+      // The token counter is stored the same way as the lock, so it's lost too, unless the lock has merely expired.
       return fault === 'skewedClock'
-        ? free
-        : { ...free, world: withDurableState(free.world, lockServiceNode, { token: 0 }) };
+        ? freedState
+        : { ...freedState, world: withDurableState(freedState.world, lockServiceNode, { token: 0 }) };
     },
   });
   return [
-    isUnused &&
+    isNeverGranted &&
       isServiceUp(settings, notes) && {
         sentence:
           service === 'redis'
@@ -84,7 +94,7 @@ export function listLockServiceFaults(
           },
         }),
       },
-    isUnused &&
+    isNeverGranted &&
       notes.serversToForget > 1 && {
         sentence: 'Client 1 can’t reach two of the five Redis servers',
         fault: 'cut',
@@ -94,7 +104,7 @@ export function listLockServiceFaults(
     isHeld &&
       service === 'failover' &&
       notes.serversDown === 0 &&
-      forgets(
+      createLockLossStep(
         'The master crashes before its replica has the lock, and the replica is promoted',
         'crash',
         'The new master never received Client 1’s lock.',
@@ -102,25 +112,29 @@ export function listLockServiceFaults(
     isHeld &&
       service === 'failover' &&
       notes.serversDown === 0 &&
-      forgets(
+      createLockLossStep(
         'The master is cut off before its replica has the lock, and the replica is promoted',
         'cut',
         'The new master never received Client 1’s lock.',
       ),
     isHeld &&
       appendfsync === 'everysec' &&
-      forgets(
-        `${server} loses power and restarts without the lock`,
+      createLockLossStep(
+        `${serverName} loses power and restarts without the lock`,
         'powerLoss',
         'Client 1’s lock hadn’t been persisted yet.',
       ),
     isHeld &&
       (service === 'redis' || service === 'redlock') &&
-      forgets(`${server} is replaced by an empty server`, 'lostDisk', 'Client 1’s lock was lost with the disk.'),
+      createLockLossStep(
+        `${serverName} is replaced by an empty server`,
+        'lostDisk',
+        'Client 1’s lock was lost with the disk.',
+      ),
     isHeld &&
       service !== 'consensus' &&
       lease !== 'none' &&
-      forgets(
+      createLockLossStep(
         `The clock on ${service === 'redlock' ? 'one' : 'the'} Redis server jumps forward, and the lock expires there`,
         'skewedClock',
         'Redis uses the wall clock to expire keys.',

@@ -1,6 +1,6 @@
 /**
- * A lock that protects a store, on the protocol of the lock with a lease. The first client takes the lock and meets the
- * faults, and the second one takes it as soon as it can.
+ * Models a lock that protects a data store, using the lease lock protocol. The first client takes the lock and suffers
+ * the faults, and the second client takes the lock as soon as it can.
  */
 import { leaseLockConfig } from '#simulation/protocols/lease-lock/entry.ts';
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
@@ -26,13 +26,16 @@ import {
 } from './lock-service.ts';
 import { validateLockSettings, lockSettings } from './settings.ts';
 
-const first = 2;
-const second = 3;
+// The clients come after the lock service and the store in the protocol's list of nodes.
+const firstClientNode = 2;
+const secondClientNode = 3;
 
 const isWorking = ({ world }: LockState, client: number): boolean => world.nodes[client]?.volatile?.phase === 'writing';
 
-const hasSecondWritten = ({ world }: LockState): boolean =>
-  world.history.some((event) => event.kind === 'returned' && event.node === second && event.response === 'written');
+const hasSecondClientWritten = ({ world }: LockState): boolean =>
+  world.history.some(
+    (event) => event.kind === 'returned' && event.node === secondClientNode && event.response === 'written',
+  );
 
 export const lockModel: DesignModel = {
   id: 'lock',
@@ -52,7 +55,8 @@ export const lockModel: DesignModel = {
     {
       id: 'doneTwice',
       harm: 'doneTwice',
-      // Whatever no token guards is done twice for good, such as a payment or an e-mail.
+      // Side effects that no fencing token protects, such as a payment or an email, can't be undone once they're
+      // duplicated.
       severity: 'loss',
       title: 'Two clients work at once',
       text: 'Can two clients do the work at the same time?',
@@ -74,16 +78,16 @@ export const lockModel: DesignModel = {
     const system = createPatternSystem({
       config,
       notes: initialLockNotes(settings),
-      steps: (state: LockState) => stepsOf(config, settings, state),
-      hasSucceeded: hasSecondWritten,
+      steps: (state: LockState) => listSteps(config, settings, state),
+      hasSucceeded: hasSecondClientWritten,
       changes: lockChangeEvents,
-      redraw: (board, notes) => redrawn(board, settings, notes),
+      redraw: (board, notes) => redrawBoard(board, settings, notes),
     });
     return {
       lostWrite: {
         system,
         isHarmed: (state: LockState) =>
-          hasSecondWritten(state) && state.world.nodes[storeNode]?.durable.written?.value === 'x',
+          hasSecondClientWritten(state) && state.world.nodes[storeNode]?.durable.written?.value === 'x',
         outcome: ({ notes }: LockState) =>
           `Client 1 has overwritten what Client 2 wrote under the lock. ${notes.whyFree}` +
           (isFenced ? ' The token counter was lost too, so both clients had the same token.' : ''),
@@ -91,7 +95,7 @@ export const lockModel: DesignModel = {
       ...(settings['outside'] !== 'nothing' && {
         doneTwice: {
           system,
-          isHarmed: (state: LockState) => isWorking(state, first) && isWorking(state, second),
+          isHarmed: (state: LockState) => isWorking(state, firstClientNode) && isWorking(state, secondClientNode),
           outcome: ({ notes }: LockState) =>
             `Both clients believe they hold the lock. ${notes.whyFree}` +
             (isFenced ? ' A token only protects storage that checks it, not emails or calls to other services.' : ''),
@@ -99,7 +103,7 @@ export const lockModel: DesignModel = {
       }),
       writesStop: {
         system,
-        isHarmed: (_: LockState, canReach: CanReach<LockState>) => !canReach(hasSecondWritten),
+        isHarmed: (_: LockState, canReach: CanReach<LockState>) => !canReach(hasSecondClientWritten),
         outcome: ({ notes }: LockState) =>
           isServiceUp(settings, notes)
             ? 'The lock never expires, so nobody else can take it until its holder returns or someone deletes it.'
@@ -109,17 +113,17 @@ export const lockModel: DesignModel = {
   },
 };
 
-function stepsOf(
+function listSteps(
   config: RunConfig<LeaseLock>,
   settings: SettingValues,
   state: LockState,
 ): readonly (LockStep | false)[] {
   const { world, notes } = state;
-  const { lease: lent } = world.nodes[lockServiceNode]?.durable ?? {};
-  const isHeld = lent?.client === first;
-  const canTake = (client: number): boolean =>
-    lent === null && isServiceUp(settings, notes) && world.requestsMade[client] === 0;
-  const takes = (client: number): LockStep => ({
+  const { lease: currentLease } = world.nodes[lockServiceNode]?.durable ?? {};
+  const isHeld = currentLease?.client === firstClientNode;
+  const canAcquire = (client: number): boolean =>
+    currentLease === null && isServiceUp(settings, notes) && world.requestsMade[client] === 0;
+  const createAcquireStep = (client: number): LockStep => ({
     sentence: `Client ${client - storeNode} takes the lock and starts its work`,
     cause: lockAcquireEvents(settings, world, client),
     next: () => ({
@@ -132,51 +136,54 @@ function stepsOf(
       ]),
     }),
   });
-  const writes = (client: number): LockStep | false => {
+  const createWriteStep = (client: number): LockStep | false => {
     if (!isWorking(state, client) || world.nodes[client]?.status !== 'up') return false;
-    const answered = applyMoveSequence(config, world, [
+    const worldAfterWrite = applyMoveSequence(config, world, [
       { kind: 'fire', node: client, timer: 'write' },
       deliverPacketTo(storeNode),
     ]);
-    const isRefused = answered.network.some(({ message }) => message.kind === 'Refused');
-    const done = applyMoveSequence(config, answered, [deliverPacketTo(client)]);
-    // A client only releases a lock that is still its own.
-    const after =
-      lent?.client === client
-        ? applyMoveSequence(config, done, [deliverPacketTo(lockServiceNode)])
-        : { ...done, network: [] };
+    const isRejected = worldAfterWrite.network.some(({ message }) => message.kind === 'Refused');
+    const worldAfterResponse = applyMoveSequence(config, worldAfterWrite, [deliverPacketTo(client)]);
+    // A client only releases the lock if it's still the holder.
+    const nextWorld =
+      currentLease?.client === client
+        ? applyMoveSequence(config, worldAfterResponse, [deliverPacketTo(lockServiceNode)])
+        : { ...worldAfterResponse, network: [] };
     return {
-      sentence: `Client ${client - storeNode} writes ${config.requests[client]?.[0]}, and the store ${isRefused ? 'rejects its stale token' : 'accepts it'}`,
-      cause: storeWriteEvents(settings, world, client, isRefused),
-      next: () => ({ world: after, notes }),
+      sentence: `Client ${client - storeNode} writes ${config.requests[client]?.[0]}, and the store ${isRejected ? 'rejects its stale token' : 'accepts it'}`,
+      cause: storeWriteEvents(settings, world, client, isRejected),
+      next: () => ({ world: nextWorld, notes }),
     };
   };
   return [
-    canTake(first) && takes(first),
-    world.requestsMade[first] === 1 && canTake(second) && takes(second),
-    writes(first),
-    writes(second),
-    ...(isWorking(state, first) || isHeld ? holderSteps(config, settings, state, isHeld) : []),
+    canAcquire(firstClientNode) && createAcquireStep(firstClientNode),
+    world.requestsMade[firstClientNode] === 1 && canAcquire(secondClientNode) && createAcquireStep(secondClientNode),
+    createWriteStep(firstClientNode),
+    createWriteStep(secondClientNode),
+    ...(isWorking(state, firstClientNode) || isHeld ? listHolderSteps(config, settings, state, isHeld) : []),
     ...listLockServiceFaults(settings, state, isHeld),
   ];
 }
 
-/** What can happen to the first client while it works, and how its lease ends. */
-function holderSteps(
+/**
+ * Lists the faults that can hit the first client while it works, its recovery from a pause, and the expiry of its
+ * lease.
+ */
+function listHolderSteps(
   config: RunConfig<LeaseLock>,
   { lease, work, renewal }: SettingValues,
   state: LockState,
   isHeld: boolean,
 ): readonly (LockStep | false)[] {
   const { world, notes } = state;
-  const status = world.nodes[first]?.status;
-  const holder = (kind: 'pause' | 'resume' | 'crash') => (): LockState => ({
-    world: applyMoveSequence(config, world, [{ kind, node: first }]),
+  const status = world.nodes[firstClientNode]?.status;
+  const createHolderTransition = (kind: 'pause' | 'resume' | 'crash') => (): LockState => ({
+    world: applyMoveSequence(config, world, [{ kind, node: firstClientNode }]),
     notes,
   });
-  const isLongWork = Number(work) >= Number(lease);
-  const runsOut = isLongWork && (renewal === 'never' || notes.isHolderCutOff);
-  const why =
+  const canWorkOutlastLease = Number(work) >= Number(lease);
+  const expiresDuringWork = canWorkOutlastLease && (renewal === 'never' || notes.isHolderCutOff);
+  const expiryReason =
     status === 'up'
       ? 'The work took longer than the lease.'
       : 'A paused process can’t renew its lease or notice that it has expired, and a pause can outlast any lease.';
@@ -184,20 +191,20 @@ function holderSteps(
     status === 'up' && {
       sentence: 'Client 1 freezes just before it writes',
       fault: 'pause',
-      cause: [mark('pause', first, 'pauses')],
-      next: holder('pause'),
+      cause: [mark('pause', firstClientNode, 'pauses')],
+      next: createHolderTransition('pause'),
     },
     status === 'up' && {
       sentence: 'Client 1 crashes',
       fault: 'crash',
-      cause: [mark('stop', first, 'crashes')],
-      next: holder('crash'),
+      cause: [mark('stop', firstClientNode, 'crashes')],
+      next: createHolderTransition('crash'),
     },
     status === 'paused' && {
       sentence: 'Client 1 wakes up',
       isRepair: true,
-      cause: [mark('recovery', first, 'continues')],
-      next: holder('resume'),
+      cause: [mark('recovery', firstClientNode, 'continues')],
+      next: createHolderTransition('resume'),
     },
     status === 'up' &&
       renewal === 'background' &&
@@ -209,30 +216,34 @@ function holderSteps(
       },
     isHeld &&
       lease !== 'none' &&
-      (status !== 'up' || runsOut) && {
+      (status !== 'up' || expiresDuringWork) && {
         sentence: 'Client 1’s lease expires',
         cause: [mark('action', lockServiceNode, 'lease expires')],
-        next: () => withFreeLock(state, why),
+        next: () => withFreeLock(state, expiryReason),
       },
   ];
 }
 
-/** Leaves out the protocol's clocks, which this model does not use, and the tokens if nobody checks them. */
-function redrawn(board: BoardState, settings: SettingValues, notes: LockNotes): BoardState {
-  const hidden = settings['fencing'] === 'checked' ? /ends at/ : /ends at|token/;
+/**
+ * Adapts the protocol's board to this model. It hides the lease's end time, because the model doesn't use clocks, and
+ * hides the tokens unless the store checks them.
+ */
+function redrawBoard(board: BoardState, settings: SettingValues, notes: LockNotes): BoardState {
+  const hiddenFactPattern = settings['fencing'] === 'checked' ? /ends at/ : /ends at|token/;
   const isPersisted = settings['service'] === 'consensus' || settings['appendfsync'] === 'always';
   const nodes = board.nodes.map((node, index): BoardNode => {
     const facts = (node.summary.facts ?? [])
-      .filter(({ name }) => !hidden.test(name))
+      .filter(({ name }) => !hiddenFactPattern.test(name))
       .map((fact) => (index === lockServiceNode ? { ...fact, isOnDisk: isPersisted } : fact))
       .map((fact) => (fact.name === 'writes' ? { ...fact, name: 'will write' } : fact));
-    const down = `${notes.serversDown} down`;
+    const downLabel = `${notes.serversDown} down`;
     return {
       ...node,
       role: index > storeNode && node.summary.isInCharge ? 'thinks it holds the lock' : null,
-      ...(index === lockServiceNode && notes.serversDown > 0 && { troubles: [{ text: `has ${down}`, brief: down }] }),
+      ...(index === lockServiceNode &&
+        notes.serversDown > 0 && { troubles: [{ text: `has ${downLabel}`, brief: downLabel }] }),
       summary: { ...node.summary, facts },
     };
   });
-  return { ...board, nodes, cuts: notes.isHolderCutOff ? [[lockServiceNode, first]] : [] };
+  return { ...board, nodes, cuts: notes.isHolderCutOff ? [[lockServiceNode, firstClientNode]] : [] };
 }

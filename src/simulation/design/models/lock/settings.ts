@@ -1,8 +1,8 @@
 import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 
-/** In seconds. */
-const durations = [
+/** The values are in seconds. */
+const durationChoices = [
   ['1', '1 second'],
   ['15', '15 seconds'],
   ['60', '1 minute'],
@@ -10,7 +10,7 @@ const durations = [
   ['3600', '1 hour'],
 ] as const;
 
-const expires = ({ lease }: SettingValues): boolean => lease !== 'none';
+const hasExpiry = ({ lease }: SettingValues): boolean => lease !== 'none';
 
 export const lockSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'service', label: 'The lock is kept in' }, 'redis', [
@@ -31,9 +31,9 @@ export const lockSettings: readonly DesignSetting[] = [
   fixedSetting(
     { id: 'lease', label: 'The lock expires after', help: 'This is its lease, time to live or session timeout.' },
     '15',
-    [...durations, ['none', 'Never']],
+    [...durationChoices, ['none', 'Never']],
   ),
-  fixedSetting({ id: 'work', label: 'The work takes at most' }, '1', durations, expires),
+  fixedSetting({ id: 'work', label: 'The work takes at most' }, '1', durationChoices, hasExpiry),
   fixedSetting(
     { id: 'renewal', label: 'The holder renews the lease' },
     'never',
@@ -42,7 +42,7 @@ export const lockSettings: readonly DesignSetting[] = [
       ['background', 'In the background'],
       ['stops', 'Yes, and stops if that fails'],
     ],
-    expires,
+    hasExpiry,
   ),
   fixedSetting({ id: 'fencing', label: 'Fencing token' }, 'none', [
     ['none', 'None, or nobody checks it'],

@@ -1,4 +1,4 @@
-/** A database and a queue, on the protocol in which a shop tells a warehouse about an order. */
+/** Models a database and a queue, using the outbox protocol, in which a shop tells a warehouse about an order. */
 import { outbox, shopNode, queueNode, warehouseNode, type Outbox } from '#simulation/protocols/outbox/protocol.ts';
 import type { Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 import type { CanReach, DesignModel, SettingValues } from '#simulation/design/model.ts';
@@ -15,14 +15,14 @@ import {
 import { briefOutageEvents, mark, when, type StepEvent } from '#simulation/design/step-events.ts';
 import { outboxSettings } from './settings.ts';
 
-/** `isIdMissing`: the warehouse has packed, but has not saved the id of the event. */
+/** `isIdMissing` means that the warehouse has packed the order, but hasn't saved the event's ID. */
 type State = PatternState<Outbox, { readonly isIdMissing: boolean }>;
-type OutboxMove = PatternStep<Outbox, State['notes']>;
+type OutboxStep = PatternStep<Outbox, State['notes']>;
 
-const isStored = ({ world }: State): boolean => world.nodes[shopNode]?.durable.orders.length === 1;
-const parcelsOf = ({ world }: State): number => world.nodes[warehouseNode]?.durable.packed.length ?? 0;
-const isPacked = (state: State): boolean => parcelsOf(state) > 0;
-const eventsOf = ({ world }: State): number => world.nodes[queueNode]?.durable.events.length ?? 0;
+const isOrderStored = ({ world }: State): boolean => world.nodes[shopNode]?.durable.orders.length === 1;
+const countParcels = ({ world }: State): number => world.nodes[warehouseNode]?.durable.packed.length ?? 0;
+const isOrderPacked = (state: State): boolean => countParcels(state) > 0;
+const countQueuedEvents = ({ world }: State): number => world.nodes[queueNode]?.durable.events.length ?? 0;
 
 export const outboxModel: DesignModel = {
   id: 'outbox',
@@ -64,45 +64,46 @@ export const outboxModel: DesignModel = {
     },
   ],
   searches: (settings) => {
-    const configs = { checking: configOf(settings, true), blind: configOf(settings, false) };
+    // In `checking`, the warehouse skips events whose ID it has already saved. In `blind`, it doesn't.
+    const configs = { checking: createRunConfig(settings, true), blind: createRunConfig(settings, false) };
     const system = createPatternSystem({
       config: configs.checking,
       notes: { isIdMissing: false },
       steps: (state: State) =>
-        stepsOf(
+        listSteps(
           settings['ids'] === 'never' || state.notes.isIdMissing ? configs.blind : configs.checking,
           settings,
           state,
         ),
-      changes: changesOf,
-      // The only role is the shop's raw request and response, which its list of orders already covers.
+      changes: buildChangeEvents,
+      // Hide the roles. The only one is the shop's raw request and response, which its list of orders already covers.
       redraw: (board) => ({ ...board, nodes: board.nodes.map((node) => ({ ...node, role: null })) }),
-      hasSucceeded: (state) => isStored(state) && isPacked(state),
+      hasSucceeded: (state) => isOrderStored(state) && isOrderPacked(state),
     });
     return {
       lostWrite: {
         system,
-        isHarmed: (state: State, canReach: CanReach<State>) => isStored(state) && !canReach(isPacked),
+        isHarmed: (state: State, canReach: CanReach<State>) => isOrderStored(state) && !canReach(isOrderPacked),
         outcome: (state: State) =>
-          eventsOf(state) === 0
+          countQueuedEvents(state) === 0
             ? 'The order is committed, but its event never reached the queue, and nothing will resend it.'
             : 'The event was acknowledged, so the queue won’t redeliver it, and the order is never packed.',
       },
       doneTwice: {
         system,
-        isHarmed: (state: State) => parcelsOf(state) > 1,
+        isHarmed: (state: State) => countParcels(state) > 1,
         outcome: (state: State) =>
-          `The order is packed twice. The event was ${eventsOf(state) > 1 ? 'published' : 'delivered'} again, and the warehouse had no record of its ID.`,
+          `The order is packed twice. The event was ${countQueuedEvents(state) > 1 ? 'published' : 'delivered'} again, and the warehouse had no record of its ID.`,
       },
       neverStored: {
         system,
-        isHarmed: (state: State, canReach: CanReach<State>) => isPacked(state) && !canReach(isStored),
+        isHarmed: (state: State, canReach: CanReach<State>) => isOrderPacked(state) && !canReach(isOrderStored),
         outcome: () =>
           'The warehouse has packed an order that was rolled back, because a published event can’t be taken back.',
       },
       staleRead: {
         system,
-        isHarmed: (state: State) => isPacked(state) && !isStored(state),
+        isHarmed: (state: State) => isOrderPacked(state) && !isOrderStored(state),
         outcome: () =>
           'The event arrived before the commit, so if the warehouse queries the shop now, it won’t find the order.',
       },
@@ -110,10 +111,10 @@ export const outboxModel: DesignModel = {
   },
 };
 
-/** The protocol breaks one rule at a time, so the shop and the warehouse each run a copy of their own. */
-function configOf({ publish }: SettingValues, checksIds: boolean): RunConfig<Outbox> {
-  const dualWrite = publish === 'afterCommit' ? 'publishesFromMemory' : 'publishesBeforeCommit';
-  const producer = outbox(publish === 'outbox' ? undefined : dualWrite);
+/** The protocol can only break one rule at a time, so the shop and the warehouse each run their own instance of it. */
+function createRunConfig({ publish }: SettingValues, checksIds: boolean): RunConfig<Outbox> {
+  const dualWriteRule = publish === 'afterCommit' ? 'publishesFromMemory' : 'publishesBeforeCommit';
+  const producer = outbox(publish === 'outbox' ? undefined : dualWriteRule);
   const consumer = outbox(checksIds ? undefined : 'packsEveryCopy');
   return {
     protocol: {
@@ -128,90 +129,97 @@ function configOf({ publish }: SettingValues, checksIds: boolean): RunConfig<Out
   };
 }
 
-function changesOf(before: World<Outbox>, after: World<Outbox>): readonly StepEvent[] {
-  const growth = (
+function buildChangeEvents(before: World<Outbox>, after: World<Outbox>): readonly StepEvent[] {
+  const getGrowth = (
     node: number,
-    list: 'orders' | 'outbox' | 'events' | 'packed' | 'unpublished' | 'uncommitted',
+    listName: 'orders' | 'outbox' | 'events' | 'packed' | 'unpublished' | 'uncommitted',
   ): number => {
-    const lengthIn = ({ nodes }: World<Outbox>): number =>
-      ({ ...nodes[node]?.durable, ...nodes[node]?.volatile })[list]?.length ?? 0;
-    return lengthIn(after) - lengthIn(before);
+    const getLength = ({ nodes }: World<Outbox>): number =>
+      ({ ...nodes[node]?.durable, ...nodes[node]?.volatile })[listName]?.length ?? 0;
+    return getLength(after) - getLength(before);
   };
-  const isRepeat = Boolean(before.nodes[warehouseNode]?.durable.packed.length);
+  const wasAlreadyPacked = Boolean(before.nodes[warehouseNode]?.durable.packed.length);
   return [
-    ...when(growth(shopNode, 'orders') > 0, mark('fact', shopNode, 'order stored')),
+    ...when(getGrowth(shopNode, 'orders') > 0, mark('fact', shopNode, 'order stored')),
     ...when(
-      growth(shopNode, 'uncommitted') + growth(shopNode, 'orders') < 0,
+      getGrowth(shopNode, 'uncommitted') + getGrowth(shopNode, 'orders') < 0,
       mark('harm', shopNode, 'order rolled back'),
     ),
-    ...when(growth(shopNode, 'outbox') > 0, mark('fact', shopNode, 'event in the outbox')),
-    ...when(growth(shopNode, 'unpublished') > 0, mark('fact', shopNode, 'event not persisted')),
+    ...when(getGrowth(shopNode, 'outbox') > 0, mark('fact', shopNode, 'event in the outbox')),
+    ...when(getGrowth(shopNode, 'unpublished') > 0, mark('fact', shopNode, 'event not persisted')),
     ...when(
-      growth(shopNode, 'outbox') + growth(shopNode, 'unpublished') < 0,
+      getGrowth(shopNode, 'outbox') + getGrowth(shopNode, 'unpublished') < 0,
       mark('fact', shopNode, 'nothing left to publish'),
     ),
-    ...when(growth(queueNode, 'events') > 0, mark('fact', queueNode, 'event stored')),
+    ...when(getGrowth(queueNode, 'events') > 0, mark('fact', queueNode, 'event stored')),
     ...when(
-      growth(warehouseNode, 'packed') > 0,
-      isRepeat ? mark('harm', warehouseNode, 'packs it again') : mark('fact', warehouseNode, 'packs the order'),
+      getGrowth(warehouseNode, 'packed') > 0,
+      wasAlreadyPacked ? mark('harm', warehouseNode, 'packs it again') : mark('fact', warehouseNode, 'packs the order'),
     ),
   ];
 }
 
 const timerActions = { publish: 'publishes', commit: 'commits', deliver: 'redelivers' };
 
-function stepsOf(config: RunConfig<Outbox>, settings: SettingValues, state: State): readonly (OutboxMove | false)[] {
+function listSteps(config: RunConfig<Outbox>, settings: SettingValues, state: State): readonly (OutboxStep | false)[] {
   const { world, notes } = state;
-  const isTalking = (node: number): boolean => world.network.some(({ from, to }) => from === node || to === node);
-  const fire = (node: number, timer: 'publish' | 'commit' | 'deliver'): OutboxMove | false =>
+  const hasMessageInFlight = (node: number): boolean =>
+    world.network.some(({ from, to }) => from === node || to === node);
+  const createTimerStep = (node: number, timer: 'publish' | 'commit' | 'deliver'): OutboxStep | false =>
     hasTimer(world, node, timer) && toPatternStep(config, state, { kind: 'fire', node, timer }, timerActions[timer]);
   return [
     world.requestsMade[shopNode] === 0 &&
       toPatternStep(config, state, { kind: 'request', node: shopNode }, 'takes an order'),
-    fire(shopNode, 'commit'),
-    // A sender only repeats itself once the message or its answer is lost.
-    !isTalking(shopNode) && fire(shopNode, 'publish'),
-    !isTalking(warehouseNode) && fire(queueNode, 'deliver'),
+    createTimerStep(shopNode, 'commit'),
+    // A sender only retries once its message or the response has been lost.
+    !hasMessageInFlight(shopNode) && createTimerStep(shopNode, 'publish'),
+    !hasMessageInFlight(warehouseNode) && createTimerStep(queueNode, 'deliver'),
     world.requestsMade[shopNode] === 1 && {
       sentence: 'Shop crashes and restarts',
       fault: 'crash',
       cause: briefOutageEvents(shopNode),
-      next: () => ({ world: restarted(config, world, shopNode), notes }),
+      next: () => ({ world: crashAndRestart(config, world, shopNode), notes }),
     },
     ...world.network.flatMap((packet) => [
       toPatternStep(config, state, { kind: 'deliver', packet }),
       toPatternStep(config, state, { kind: 'drop', packet }),
-      ...(packet.to === warehouseNode ? interruptedWork(config, settings, state, packet) : []),
+      ...(packet.to === warehouseNode ? listConsumerFaults(config, settings, state, packet) : []),
     ]),
   ];
 }
 
-/** What can come between the consumer's work, its record of the id, and its acknowledgement. */
-function interruptedWork(
+/**
+ * Lists the faults that can interrupt the consumer between doing its work, saving the event's ID and acknowledging it.
+ */
+function listConsumerFaults(
   config: RunConfig<Outbox>,
   { acknowledge, ids }: SettingValues,
   { world, notes }: State,
   packet: Packet<Outbox>,
-): readonly OutboxMove[] {
+): readonly OutboxStep[] {
   const { packed = [] } = world.nodes[warehouseNode]?.durable ?? {};
-  const delivered = applyMoveSequence(config, world, [{ kind: 'deliver', packet }]);
-  const crash = { fault: 'crash', delivers: packet, sequel: briefOutageEvents(warehouseNode) } as const;
+  const worldAfterDelivery = applyMoveSequence(config, world, [{ kind: 'deliver', packet }]);
+  const crashFields = { fault: 'crash', delivers: packet, sequel: briefOutageEvents(warehouseNode) } as const;
   if (acknowledge === 'before') {
     const sentence = 'Warehouse acknowledges the event, but crashes before packing the order';
     return [
-      { sentence, ...crash, next: () => ({ world: withDurableState(delivered, warehouseNode, { packed }), notes }) },
+      {
+        sentence,
+        ...crashFields,
+        next: () => ({ world: withDurableState(worldAfterDelivery, warehouseNode, { packed }), notes }),
+      },
     ];
   }
-  const isNew = delivered.nodes[warehouseNode]?.durable.packed.length !== packed.length;
+  const isNewlyPacked = worldAfterDelivery.nodes[warehouseNode]?.durable.packed.length !== packed.length;
   const next = (): State => ({
-    world: { ...delivered, network: delivered.network.filter(({ from }) => from !== warehouseNode) },
-    notes: { isIdMissing: ids === 'after' && isNew },
+    world: { ...worldAfterDelivery, network: worldAfterDelivery.network.filter(({ from }) => from !== warehouseNode) },
+    notes: { isIdMissing: ids === 'after' && isNewlyPacked },
   });
-  const left = ids === 'after' ? 'saving its ID' : 'acknowledging it';
+  const unfinishedAction = ids === 'after' ? 'saving its ID' : 'acknowledging it';
   return [
-    { sentence: `Warehouse handles the event, but crashes before ${left}`, ...crash, next },
+    { sentence: `Warehouse handles the event, but crashes before ${unfinishedAction}`, ...crashFields, next },
     {
-      sentence: `Warehouse handles the event, but stalls before ${left}`,
+      sentence: `Warehouse handles the event, but stalls before ${unfinishedAction}`,
       fault: 'pause',
       delivers: packet,
       sequel: [mark('trouble', warehouseNode, 'stalls')],
@@ -220,11 +228,11 @@ function interruptedWork(
   ];
 }
 
-/** The answers to a process that has crashed reach nobody, because its connections are gone. */
-function restarted(config: RunConfig<Outbox>, world: World<Outbox>, node: number): World<Outbox> {
-  const after = applyMoveSequence(config, world, [
+/** Also drops the responses in flight to the node, because a crashed process loses its connections. */
+function crashAndRestart(config: RunConfig<Outbox>, world: World<Outbox>, node: number): World<Outbox> {
+  const nextWorld = applyMoveSequence(config, world, [
     { kind: 'crash', node },
     { kind: 'restart', node },
   ]);
-  return { ...after, network: after.network.filter(({ to }) => to !== node) };
+  return { ...nextWorld, network: nextWorld.network.filter(({ to }) => to !== node) };
 }

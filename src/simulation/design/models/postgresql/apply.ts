@@ -1,4 +1,4 @@
-/** What a move does to a PostgreSQL cluster. */
+/** Applies a move to a PostgreSQL cluster. */
 import { willPrimaryStepDown } from './failover.ts';
 import type { Move, ServerMove, ZoneMove } from './moves.ts';
 import type { Config } from './settings.ts';
@@ -6,47 +6,55 @@ import { requiredWalStage, getPrimary, countRepliesNeeded, walStages, type Clust
 
 export function applyPostgresMove(config: Config, cluster: Cluster, move: Move): Cluster {
   const servers = cluster.servers.map((server) => {
-    const change = changeOf(config, cluster, move, server);
-    if (change === null) return server;
-    // This is faster than spreading changes of so many shapes.
-    const { role = server.role, status = server.status, cut = server.cut, wal = server.wal } = change;
-    const { isVoter = server.isVoter, isHung = server.isHung } = change;
+    const update = getServerUpdate(config, cluster, move, server);
+    if (update === null) return server;
+    // Copying the fields explicitly is faster than spreading, because the updates have so many different object shapes.
+    const { role = server.role, status = server.status, cut = server.cut, wal = server.wal } = update;
+    const { isVoter = server.isVoter, isHung = server.isHung } = update;
     return { id: server.id, role, status, cut, wal, isVoter, isHung };
   });
-  const next = { ...cluster, servers };
+  const nextCluster = { ...cluster, servers };
   switch (move.kind) {
     case 'write':
-      return { ...next, client: 'waiting', at: move.server };
+      return { ...nextCluster, client: 'waiting', at: move.server };
     case 'confirm': {
-      const isAlone = countRepliesNeeded(config, cluster, servers[move.server] as Server) === 0;
-      return { ...next, client: 'confirmed', at: null, confirmedBy: isAlone ? 'primaryAlone' : 'replies' };
+      const needsNoReplies = countRepliesNeeded(config, cluster, servers[move.server] as Server) === 0;
+      return {
+        ...nextCluster,
+        client: 'confirmed',
+        at: null,
+        confirmedBy: needsNoReplies ? 'primaryAlone' : 'replies',
+      };
     }
     case 'cancel':
-      return { ...next, client: 'confirmed', at: null, confirmedBy: 'cancelling' };
+      return { ...nextCluster, client: 'confirmed', at: null, confirmedBy: 'cancelling' };
     case 'read':
-      return { ...next, client: 'missed', at: move.server };
+      return { ...nextCluster, client: 'missed', at: move.server };
     case 'stall':
-      return { ...next, client: 'blocked' };
+      return { ...nextCluster, client: 'blocked' };
     case 'chooseVoters':
-      return { ...next, needed: Math.min(config.needed, move.voters.length) };
+      return { ...nextCluster, needed: Math.min(config.needed, move.voters.length) };
     case 'lag':
-      return { ...next, isLagging: true };
+      return { ...nextCluster, isLagging: true };
     case 'startEmpty':
-      return { ...next, hasStartedEmpty: true };
+      return { ...nextCluster, hasStartedEmpty: true };
     case 'dcsFails':
-      return { ...next, dcsLeft: cluster.dcsLeft - 1 };
+      return { ...nextCluster, dcsLeft: cluster.dcsLeft - 1 };
     case 'cutZone':
     case 'lostZone':
-      return { ...next, ...dcsAfter(config, cluster, move) };
+      return { ...nextCluster, ...getDcsUpdate(config, cluster, move) };
     case 'promote':
-      return startsAlone(config) ? { ...next, needed: 0 } : next;
+      return startsWithoutVoters(config) ? { ...nextCluster, needed: 0 } : nextCluster;
     default:
-      return next;
+      return nextCluster;
   }
 }
 
-/** A zone that does not hold etcd's majority holds one of its servers. */
-function dcsAfter(
+/**
+ * Returns the effect on etcd when a zone is lost or cut off. A zone that doesn't hold etcd's majority is assumed to
+ * hold one of its servers.
+ */
+function getDcsUpdate(
   { dcs, zones }: Config,
   { servers, dcsLeft, dcsZone }: Cluster,
   { kind, zone, hasDcs }: ZoneMove,
@@ -57,53 +65,55 @@ function dcsAfter(
   return dcsZone !== null || wasCutOff ? {} : { dcsLeft: Math.max(1, dcsLeft - 1) };
 }
 
-/** Whether a new primary waits for nobody until Patroni has chosen its voters. */
-const startsAlone = ({ isManaged, isStrict, isQuorum }: Config): boolean => isManaged && !isStrict && !isQuorum;
+/** Whether a new primary commits without waiting for any standby until Patroni has chosen its voters. */
+const startsWithoutVoters = ({ isManaged, isStrict, isQuorum }: Config): boolean => isManaged && !isStrict && !isQuorum;
 
-/** CloudNativePG drops a failed standby from the voters, and takes it back as soon as its pod is ready, however far behind. */
+/**
+ * CloudNativePG drops a failed standby from the voters, and adds it back as soon as its pod is ready, however far
+ * behind it is.
+ */
 const trustsReturningStandby = ({ failover, dropsVoters }: Config): boolean => failover === 'cnpg' && dropsVoters;
 
-const destroyed = { status: 'gone', wal: walStages.missing, isHung: false } as const;
+const destroyedServer = { status: 'gone', wal: walStages.missing, isHung: false } as const;
 
-/** `null` if the move leaves this server as it is. */
-function changeOf(config: Config, cluster: Cluster, move: Move, server: Server): Partial<Server> | null {
-  if ('zone' in move) return afterZoneFault(config, move, server);
-  if (move.kind === 'chooseVoters') return afterChoosingVoters(config, cluster, move.voters, server);
-  if (move.kind === 'promote') return afterPromotion(config, cluster, server, move.server);
+/** Returns `null` if the move doesn't change this server. */
+function getServerUpdate(config: Config, cluster: Cluster, move: Move, server: Server): Partial<Server> | null {
+  if ('zone' in move) return getZoneFaultUpdate(config, move, server);
+  if (move.kind === 'chooseVoters') return getVoterUpdate(config, cluster, move.voters, server);
+  if (move.kind === 'promote') return getPromotionUpdate(config, cluster, server, move.server);
   if (move.kind === 'dcsFails' || move.server !== server.id) return null;
-  return afterServerMove(config, move.kind, server);
+  return getServerMoveUpdate(config, move.kind, server);
 }
 
-function afterZoneFault({ zones }: Config, { kind, zone }: ZoneMove, { id, cut }: Server): Partial<Server> | null {
+function getZoneFaultUpdate({ zones }: Config, { kind, zone }: ZoneMove, { id, cut }: Server): Partial<Server> | null {
   if (zones[id] !== zone) return null;
-  if (kind === 'lostZone') return destroyed;
+  if (kind === 'lostZone') return destroyedServer;
   return cut === 'no' ? { cut: 'zone' } : null;
 }
 
-/** Patroni only makes a standby a candidate for promotion once it has caught up, and CloudNativePG does not check. */
-function afterChoosingVoters(
-  config: Config,
-  cluster: Cluster,
-  voters: readonly number[],
-  server: Server,
-): Partial<Server> {
+/**
+ * Patroni only makes a standby a candidate for promotion once it has caught up, whereas CloudNativePG doesn't check.
+ */
+function getVoterUpdate(config: Config, cluster: Cluster, voters: readonly number[], server: Server): Partial<Server> {
   const isVoter = voters.includes(server.id);
   const catchesUp = isVoter && config.isManaged && getPrimary(cluster).wal >= walStages.flushed;
   return { isVoter, wal: catchesUp ? Math.max(server.wal, requiredWalStage(config)) : server.wal };
 }
 
-function afterServerMove(config: Config, kind: ServerMove['kind'], server: Server): Partial<Server> | null {
+function getServerMoveUpdate(config: Config, kind: ServerMove['kind'], server: Server): Partial<Server> | null {
   switch (kind) {
     case 'write':
       return { wal: config.commit === 'off' ? walStages.inMemory : walStages.flushed };
     case 'copy':
       return { wal: requiredWalStage(config) };
     case 'crash':
-      return afterStopping(config, server, walStages.written);
+      return getCrashUpdate(config, server, walStages.written);
     case 'powerLoss':
-      return afterStopping(config, server, walStages.flushed);
+      return getCrashUpdate(config, server, walStages.flushed);
     case 'lostDisk':
-      return config.startsEmpty && server.role === 'primary' ? { ...destroyed, status: 'empty' } : destroyed;
+      return config.startsEmpty && server.role === 'primary'
+        ? { ...destroyedServer, status: 'empty' }
+        : destroyedServer;
     case 'cut':
       return { cut: 'alone' };
     case 'hang':
@@ -116,32 +126,32 @@ function afterServerMove(config: Config, kind: ServerMove['kind'], server: Serve
   }
 }
 
-/** `safeStage` is how far the write must have come to survive the fault. */
-function afterStopping(config: Config, server: Server, safeStage: number): Partial<Server> {
-  // After a restart, a standby replays its log again from its last restart point.
+/** For a crash or a power failure. `safeStage` is the WAL stage that the write must have reached to survive it. */
+function getCrashUpdate(config: Config, server: Server, safeStage: number): Partial<Server> {
+  // After a restart, a standby has to replay its WAL from the last restart point, so `applied` falls back to `flushed`.
   const wal = server.wal >= safeStage ? Math.min(server.wal, walStages.flushed) : walStages.missing;
-  return { status: canReturnDoHarm(config, server) ? 'down' : 'out', isHung: false, wal };
+  return { status: canRestartDoHarm(config, server) ? 'down' : 'out', isHung: false, wal };
 }
 
-function canReturnDoHarm(config: Config, { role, wal }: Server): boolean {
+function canRestartDoHarm(config: Config, { role, wal }: Server): boolean {
   if (role === 'standby') return wal !== walStages.missing || trustsReturningStandby(config);
   return config.dcs === 'none' && !config.isFenced;
 }
 
-function afterPromotion(config: Config, cluster: Cluster, server: Server, promoted: number): Partial<Server> {
-  if (server.id === promoted) {
+function getPromotionUpdate(config: Config, cluster: Cluster, server: Server, promotedId: number): Partial<Server> {
+  if (server.id === promotedId) {
     const wal = server.wal === walStages.missing ? walStages.missing : walStages.flushed;
     return { role: 'primary', isVoter: false, wal };
   }
-  if (server.role !== 'primary') return { isVoter: server.isVoter && !startsAlone(config) };
+  if (server.role !== 'primary') return { isVoter: server.isVoter && !startsWithoutVoters(config) };
   return {
     role: 'former',
-    isVoter: (config.checksQuorum || config.dropsVoters) && !startsAlone(config),
-    status: statusOfReplaced(config, cluster, server),
+    isVoter: (config.checksQuorum || config.dropsVoters) && !startsWithoutVoters(config),
+    status: getOldPrimaryStatus(config, cluster, server),
   };
 }
 
-function statusOfReplaced(config: Config, cluster: Cluster, { status }: Server): Server['status'] {
+function getOldPrimaryStatus(config: Config, cluster: Cluster, { status }: Server): Server['status'] {
   if (status === 'up' && (config.isFenced || willPrimaryStepDown(config, cluster))) return 'stopped';
   return status === 'empty' ? 'gone' : status;
 }

@@ -1,4 +1,4 @@
-/** A PostgreSQL cluster and its client as they stand on the board. */
+/** Builds the board for a PostgreSQL cluster and its client. */
 import { zoneName } from '#simulation/design/zones.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { NodeFact } from '#simulation/simulator/node-summary.ts';
@@ -18,23 +18,23 @@ export function buildPostgresBoard(config: Config, cluster: Cluster): BoardState
   const { servers, client } = cluster;
   return {
     nodes: [
-      ...servers.map((server) => serverNode(config, cluster, server)),
+      ...servers.map((server) => buildServerNode(config, cluster, server)),
       { name: 'Client', status: 'up', role: clientRoles[client], troubles: [], summary: {}, isClient: true },
     ],
     messages: [],
-    cuts: servers.flatMap((one) =>
+    cuts: servers.flatMap((server) =>
       servers
-        .filter((other) => other.id > one.id && !areLinked(config, one, other))
-        .map(({ id }) => [one.id, id] as const),
+        .filter((otherServer) => otherServer.id > server.id && !areLinked(config, server, otherServer))
+        .map(({ id }) => [server.id, id] as const),
     ),
   };
 }
 
-function serverNode(config: Config, cluster: Cluster, server: Server): BoardNode {
+function buildServerNode(config: Config, cluster: Cluster, server: Server): BoardNode {
   const { id, role, status, cut, isVoter, isHung } = server;
   const isUp = status === 'up';
   const isDemoted = role === 'primary' && cluster.client === 'blocked' && willPrimaryStepDown(config, cluster);
-  const troubles = [
+  const problems = [
     { up: '', down: 'down', out: 'down', stopped: 'stopped', gone: 'disk lost', empty: 'disk lost' }[status],
     cut === 'no' ? '' : 'cut off',
     isHung ? 'Patroni hangs' : '',
@@ -52,31 +52,31 @@ function serverNode(config: Config, cluster: Cluster, server: Server): BoardNode
           standby: isVoter ? 'sync standby' : 'standby',
         }[role]
       : null,
-    troubles: troubles.filter(Boolean).map((text) => ({ text, brief: text })),
+    troubles: problems.filter(Boolean).map((text) => ({ text, brief: text })),
     summary: {
       isInCharge: isUp && role !== 'standby' && !isDemoted,
-      facts: cluster.client === 'idle' || cluster.client === 'blocked' ? [] : writeFacts(config, server),
+      facts: cluster.client === 'idle' || cluster.client === 'blocked' ? [] : buildWriteFacts(config, server),
     },
   };
 }
 
-function writeFacts({ reads }: Config, server: Server): readonly NodeFact[] {
-  const inMemory = writeInMemory(server);
-  // Whether a standby has replayed the write only matters if somebody reads there.
-  const isWorthShowing = server.wal !== walStages.missing && (inMemory !== 'not replayed' || reads !== 'primary');
+function buildWriteFacts({ reads }: Config, server: Server): readonly NodeFact[] {
+  const memoryStatus = formatMemoryStatus(server);
+  // Whether a standby has replayed the write only matters if reads go to standbys.
+  const isWorthShowing = server.wal !== walStages.missing && (memoryStatus !== 'not replayed' || reads !== 'primary');
   return [
-    ...(server.status === 'up' && isWorthShowing ? [{ name: 'write is', value: inMemory }] : []),
-    { name: 'write', value: writeOnDisk(server), isOnDisk: true },
+    ...(server.status === 'up' && isWorthShowing ? [{ name: 'write is', value: memoryStatus }] : []),
+    { name: 'write', value: formatDiskStatus(server), isOnDisk: true },
   ];
 }
 
-/** A clean shutdown flushes the write, and after a crash the operating system still has what was handed to it. */
-function writeOnDisk({ status, wal }: Server): string {
+/** A clean shutdown flushes the write. After a crash, the operating system still has any data that was passed to it. */
+function formatDiskStatus({ status, wal }: Server): string {
   if (wal >= (status === 'stopped' ? walStages.inMemory : walStages.flushed)) return 'flushed';
   return wal === walStages.written && status !== 'up' ? 'pending in the OS cache' : 'missing';
 }
 
-function writeInMemory(server: Server): string {
+function formatMemoryStatus(server: Server): string {
   if (isWriteVisible(server)) return 'visible';
   return server.wal === walStages.written ? 'not flushed' : 'not replayed';
 }

@@ -1,4 +1,4 @@
-/** What each step of a PostgreSQL run draws on the timeline. */
+/** Builds the timeline events for each step of a PostgreSQL run. */
 import {
   ACKNOWLEDGED,
   alert,
@@ -19,8 +19,8 @@ import type { Move, ServerMove, ZoneMove } from './moves.ts';
 import { postgresServerName, waitsForStandbys, type Config } from './settings.ts';
 import { getPrimary, walStages, type Cluster, type Server } from './state.ts';
 
-/** By the stage of the write. */
-const heldLabels = [
+/** Indexed by the values of `walStages`. */
+const walStageLabels = [
   'lacks the write',
   'write in memory',
   'write not flushed',
@@ -28,14 +28,14 @@ const heldLabels = [
   'write on disk, replayed',
 ];
 
-const heldBy = ({ wal }: Server): string => heldLabels[wal] ?? '';
+const formatWalStage = ({ wal }: Server): string => walStageLabels[wal] ?? '';
 
 const hasWrite = ({ servers }: Cluster, id: number): boolean => servers[id]?.wal !== walStages.missing;
 
 export function buildPostgresEvents(config: Config, step: Transition<Cluster, Move>): readonly StepEvent[] {
   const { before, after } = step;
-  const emptied = findIndices(after.servers, ({ id }) => hasWrite(before, id) && !hasWrite(after, id));
-  const adrift = findIndices(
+  const serversLosingWrite = findIndices(after.servers, ({ id }) => hasWrite(before, id) && !hasWrite(after, id));
+  const serversLosingDcs = findIndices(
     after.servers,
     (server, id) =>
       server.status === 'up' &&
@@ -43,33 +43,33 @@ export function buildPostgresEvents(config: Config, step: Transition<Cluster, Mo
       !reachesArbiter(config, after, server),
   );
   return [
-    ...moveEvents(config, step),
-    ...when(config.dcs !== 'none', mark('fact', adrift, 'no etcd majority')),
-    mark('harm', emptied, 'loses the write'),
+    ...buildMoveEvents(config, step),
+    ...when(config.dcs !== 'none', mark('fact', serversLosingDcs, 'no etcd majority')),
+    mark('harm', serversLosingWrite, 'loses the write'),
   ];
 }
 
-function moveEvents(config: Config, { before, move, after }: Transition<Cluster, Move>): readonly StepEvent[] {
-  if (move.kind === 'chooseVoters') return voterEvents(before, after);
+function buildMoveEvents(config: Config, { before, move, after }: Transition<Cluster, Move>): readonly StepEvent[] {
+  if (move.kind === 'chooseVoters') return buildVoterEvents(before, after);
   if (move.kind === 'dcsFails') {
     return [alert(`an etcd server ${move.fault === 'cut' ? 'is cut off' : failureLabels[move.fault]}`)];
   }
-  return 'zone' in move ? zoneEvents(config, move) : serverEvents(config, { before, move, after });
+  return 'zone' in move ? buildZoneEvents(config, move) : buildServerEvents(config, { before, move, after });
 }
 
-function zoneEvents({ zones }: Config, { kind, zone, hasDcs }: ZoneMove): readonly StepEvent[] {
+function buildZoneEvents({ zones }: Config, { kind, zone, hasDcs }: ZoneMove): readonly StepEvent[] {
   const name = zoneName(zone) + (hasDcs ? ' (with etcd’s majority)' : '');
   return kind === 'lostZone' ? zoneLossEvents(zones, zone, name) : [partition(name)];
 }
 
-function voterEvents(before: Cluster, after: Cluster): readonly StepEvent[] {
+function buildVoterEvents(before: Cluster, after: Cluster): readonly StepEvent[] {
   const voters = after.servers.filter(({ isVoter }) => isVoter);
   if (voters.length === 0) return [note('synchronous replication is turned off')];
   return [
     ...voters.flatMap((voter) =>
       when(
         voter.wal !== before.servers[voter.id]?.wal,
-        ...replicationEvents(getPrimary(after).id, [voter.id], 'write', heldBy(voter)),
+        ...replicationEvents(getPrimary(after).id, [voter.id], 'write', formatWalStage(voter)),
       ),
     ),
     mark(
@@ -80,16 +80,16 @@ function voterEvents(before: Cluster, after: Cluster): readonly StepEvent[] {
   ];
 }
 
-function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): readonly StepEvent[] {
+function buildServerEvents(config: Config, step: Transition<Cluster, ServerMove>): readonly StepEvent[] {
   const { before, move, after } = step;
   const { kind, server: id } = move;
   const server = after.servers[id] as Server;
   const client = after.servers.length;
   switch (kind) {
     case 'write':
-      return [message(client, id, 'COMMIT'), mark('fact', id, heldBy(server))];
+      return [message(client, id, 'COMMIT'), mark('fact', id, formatWalStage(server))];
     case 'copy':
-      return replicationEvents(before.at ?? 0, [id], 'write', heldBy(server));
+      return replicationEvents(before.at ?? 0, [id], 'write', formatWalStage(server));
     case 'confirm':
       return [
         ...when(!waitsForStandbys(config.commit), note(`synchronous_commit = ${config.commit}`)),
@@ -118,13 +118,13 @@ function serverEvents(config: Config, step: Transition<Cluster, ServerMove>): re
     case 'startEmpty':
       return [mark('recovery', id, 'restarts'), mark('crown', id, 'primary'), mark('harm', id, 'empty database')];
     case 'promote':
-      return promotionEvents(config, step);
+      return buildPromotionEvents(config, step);
     default:
       return [mark('stop', id, failureLabels[kind])];
   }
 }
 
-function promotionEvents(
+function buildPromotionEvents(
   { failover }: Config,
   { before, move, after }: Transition<Cluster, ServerMove>,
 ): readonly StepEvent[] {

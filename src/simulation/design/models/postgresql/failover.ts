@@ -1,4 +1,7 @@
-/** Whom an operator, a tool, Patroni or CloudNativePG would demote, promote and wait for, and what follows for the write. */
+/**
+ * The failover rules: which servers an operator, a tool, Patroni or CloudNativePG would demote, promote and wait for,
+ * and what that means for the write.
+ */
 import type { Config } from './settings.ts';
 import {
   areLinked,
@@ -12,20 +15,23 @@ import {
   type Server,
 } from './state.ts';
 
-/** Whether the server runs and reaches whoever decides on failovers. For Patroni and Kubernetes, that is a majority of etcd. */
+/**
+ * Whether the server is up and can reach the arbiter that decides on failovers. For Patroni and Kubernetes, the arbiter
+ * is a majority of etcd.
+ */
 export function reachesArbiter(config: Config, { servers, dcsLeft, dcsZone }: Cluster, server: Server): boolean {
   if (server.status !== 'up' || dcsLeft < DCS_MAJORITY) return false;
   if (dcsZone !== null) return server.cut === 'zone' && config.zones[server.id] === dcsZone;
   if (config.dcs !== 'servers') return server.cut === 'no';
-  const members = servers.filter(
-    (other) => (other.status === 'up' || other.status === 'stopped') && areLinked(config, server, other),
+  const reachableDcsMembers = servers.filter(
+    (peer) => (peer.status === 'up' || peer.status === 'stopped') && areLinked(config, server, peer),
   );
-  return members.length * 2 > servers.length;
+  return reachableDcsMembers.length * 2 > servers.length;
 }
 
 /**
- * Whether the primary will stop by itself. Under Patroni it does so when it cannot renew its leader key, and under
- * CloudNativePG only when it reaches no other instance either.
+ * Whether the primary will stop by itself. Under Patroni, it stops when it can't renew its leader key. Under
+ * CloudNativePG, it only stops if it can't reach any other instance either.
  */
 export function willPrimaryStepDown(config: Config, cluster: Cluster): boolean {
   const primary = getPrimary(cluster);
@@ -42,37 +48,47 @@ export function canCommit(config: Config, cluster: Cluster): boolean {
   return findSyncStandbys(config, cluster, primary).length >= countRepliesNeeded(config, cluster, primary);
 }
 
-/** The standbys of which one may be promoted now. */
+/** Returns the standbys that could be promoted now. */
 export function findPromotableStandbys(config: Config, cluster: Cluster): readonly Server[] {
   const primary = getPrimary(cluster);
   if (config.failover === 'nobody' || cluster.isLagging) return [];
   if (reachesArbiter(config, cluster, primary) && !primary.isHung) return [];
   const candidates = cluster.servers.filter(
-    (one) => one.role === 'standby' && (one.isVoter || !config.checksQuorum) && reachesArbiter(config, cluster, one),
+    (server) =>
+      server.role === 'standby' && (server.isVoter || !config.checksQuorum) && reachesArbiter(config, cluster, server),
   );
   if (config.failover === 'hand') return candidates;
   const voters = cluster.servers.filter(({ isVoter }) => isVoter);
+  // With too few voters reachable, it's possible that none of them has every commit.
   if (config.checksQuorum && candidates.length <= voters.length - cluster.needed) return [];
-  const hasWrite = candidates.filter(({ wal }) => wal !== walStages.missing);
-  return hasWrite.length > 0 ? hasWrite : candidates;
+  const candidatesWithWrite = candidates.filter(({ wal }) => wal !== walStages.missing);
+  return candidatesWithWrite.length > 0 ? candidatesWithWrite : candidates;
 }
 
-/** The lists of voters of which Patroni or CloudNativePG would now put one in place of the present list. */
+/**
+ * Returns every set of voters that Patroni or CloudNativePG might now switch to. Empty if the current set would stay.
+ */
 export function listNextVoterSets(config: Config, cluster: Cluster): readonly (readonly number[])[] {
   const primary = getPrimary(cluster);
   if (!config.dropsVoters || primary.isHung || !reachesArbiter(config, cluster, primary)) return [];
-  const connected = findStreamingStandbys(config, cluster, primary);
-  if (config.isStrict && connected.length === 0) return [];
-  const size = config.isQuorum ? connected.length : Math.min(config.needed, connected.length);
-  const kept = connected.filter(({ isVoter }) => isVoter);
-  if (kept.length === size && cluster.servers.filter(({ isVoter }) => isVoter).length === size) return [];
-  return connected
-    .reduce<Server[][]>((lists, one) => lists.flatMap((list) => [[...list, one], list]), [[]])
-    .filter((list) => list.length === size && kept.every((one) => list.includes(one)))
-    .map((list) => list.map(({ id }) => id));
+  const connectedStandbys = findStreamingStandbys(config, cluster, primary);
+  if (config.isStrict && connectedStandbys.length === 0) return [];
+  const voterCount = config.isQuorum ? connectedStandbys.length : Math.min(config.needed, connectedStandbys.length);
+  const connectedVoters = connectedStandbys.filter(({ isVoter }) => isVoter);
+  if (connectedVoters.length === voterCount && cluster.servers.filter(({ isVoter }) => isVoter).length === voterCount)
+    return [];
+  // Build every subset of the connected standbys, and keep those of the right size that include all the connected
+  // voters.
+  return connectedStandbys
+    .reduce<Server[][]>((subsets, standby) => subsets.flatMap((subset) => [[...subset, standby], subset]), [[]])
+    .filter((subset) => subset.length === voterCount && connectedVoters.every((voter) => subset.includes(voter)))
+    .map((subset) => subset.map(({ id }) => id));
 }
 
-/** A failed primary without the write is judged after the failover. If there is none, any copy can save the write. */
+/**
+ * If the primary has failed and doesn't have the write, the result depends on the failover. If there's no failover, a
+ * copy on any server can save the write.
+ */
 export function isWriteLost(config: Config, cluster: Cluster): boolean {
   const primary = getPrimary(cluster);
   if (cluster.client !== 'confirmed' || primary.wal !== walStages.missing) return false;

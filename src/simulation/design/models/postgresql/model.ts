@@ -1,4 +1,7 @@
-/** PostgreSQL's streaming replication, alone or under Patroni or CloudNativePG. The rules and their sources are in `designs/postgresql.json`. */
+/**
+ * Models PostgreSQL's streaming replication, on its own or under Patroni or CloudNativePG. The rules and their sources
+ * are in the course's `designs/postgresql.json`.
+ */
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, HarmSearch } from '#simulation/design/model.ts';
 import { buildPostgresBoard } from './board.ts';
@@ -53,18 +56,18 @@ export const postgresqlModel: DesignModel = {
   ],
   searches(settings) {
     const config = toPostgresConfig(settings);
-    const withoutReads = { ...config, reads: 'primary' };
+    const primaryReadsConfig = { ...config, reads: 'primary' };
     const lostWrite: Search = {
       system: {
-        ...systemOf(withoutReads, listPostgresWriteMoves),
-        allMoves: (cluster) => listAllPostgresMoves(withoutReads, cluster),
+        ...createSystem(primaryReadsConfig, listPostgresWriteMoves),
+        allMoves: (cluster) => listAllPostgresMoves(primaryReadsConfig, cluster),
       },
       isHarmed: (cluster) => isWriteLost(config, cluster),
       outcome: (cluster) => describePostgresLoss(config, cluster),
     };
     const staleRead: Search = {
       system: {
-        ...systemOf(config, listPostgresReadMoves),
+        ...createSystem(config, listPostgresReadMoves),
         allMoves: (cluster) => listAllPostgresMoves(config, cluster),
       },
       isHarmed: ({ client }) => client === 'missed',
@@ -72,7 +75,7 @@ export const postgresqlModel: DesignModel = {
     };
     const writesStop: Search = {
       system: {
-        ...systemOf(withoutReads, listPostgresOutageMoves),
+        ...createSystem(primaryReadsConfig, listPostgresOutageMoves),
         hasSucceeded: (cluster) => canCommit(config, cluster),
       },
       isHarmed: ({ client }) => client === 'blocked',
@@ -84,7 +87,7 @@ export const postgresqlModel: DesignModel = {
 
 type Search = HarmSearch<Cluster, Move>;
 
-const faultOfMove: Partial<Record<Move['kind'], FaultKind>> = {
+const faultKindByMove: Partial<Record<Move['kind'], FaultKind>> = {
   crash: 'crash',
   powerLoss: 'powerLoss',
   lostDisk: 'lostDisk',
@@ -95,12 +98,12 @@ const faultOfMove: Partial<Record<Move['kind'], FaultKind>> = {
   lostZone: 'lostZone',
 };
 
-const systemOf = (config: Config, moves: typeof listPostgresWriteMoves): DesignSystem<Cluster, Move> => ({
+const createSystem = (config: Config, listMoves: typeof listPostgresWriteMoves): DesignSystem<Cluster, Move> => ({
   init: () => initialPostgresCluster(config),
-  moves: (cluster) => moves(config, cluster),
+  moves: (cluster) => listMoves(config, cluster),
   apply: (cluster, move) => applyPostgresMove(config, cluster, move),
-  key: (cluster) => keyOf(config, cluster),
-  faultOf: (move) => (move.kind === 'dcsFails' ? move.fault : (faultOfMove[move.kind] ?? null)),
+  key: (cluster) => getClusterKey(config, cluster),
+  faultOf: (move) => (move.kind === 'dcsFails' ? move.fault : (faultKindByMove[move.kind] ?? null)),
   isRepair: ({ kind }) => kind === 'restart' || (kind === 'promote' && config.isByHand),
   hasSucceeded: ({ client }) => client === 'confirmed',
   sentence: (move, cluster) => describePostgresMove(config, cluster, move),
@@ -108,21 +111,26 @@ const systemOf = (config: Config, moves: typeof listPostgresWriteMoves): DesignS
   events: (step) => buildPostgresEvents(config, step),
 });
 
-const roles = { primary: 0, standby: 1, former: 2 };
-const statuses = { up: 0, down: 1, out: 2, stopped: 3, gone: 2, empty: 4 };
-const cuts = { no: 0, alone: 1, zone: 2 };
+const roleCodes = { primary: 0, standby: 1, former: 2 };
+const statusCodes = { up: 0, down: 1, out: 2, stopped: 3, gone: 2, empty: 4 };
+const cutCodes = { no: 0, alone: 1, zone: 2 };
 
-/** One character for each server. Servers of one zone are interchangeable, unless FIRST gives them an order. */
-function keyOf(config: Config, cluster: Cluster): string {
+/**
+ * Encodes each server as one character, by packing its fields into a mixed-radix number. Servers in the same zone are
+ * interchangeable, unless FIRST gives them an order.
+ */
+function getClusterKey(config: Config, cluster: Cluster): string {
   const { servers, needed, client, at, dcsLeft, dcsZone, isLagging, hasStartedEmpty } = cluster;
-  const codes = servers.map((server) => {
+  const serverCodes = servers.map((server) => {
     const { id, role, status, cut, wal, isVoter, isHung } = server;
-    const part = roles[role] * 2 + Number(isVoter);
-    if (hasDroppedOut(config, server)) return part;
-    const standing = (((config.zones[id] ?? 0) * 5 + statuses[status]) * 3 + cuts[cut]) * 5 + wal;
-    return (standing * 4 + Number(isHung) * 2 + Number(id === at) + 1) * 6 + part;
+    const roleCode = roleCodes[role] * 2 + Number(isVoter);
+    if (hasDroppedOut(config, server)) return roleCode;
+    const stateCode = (((config.zones[id] ?? 0) * 5 + statusCodes[status]) * 3 + cutCodes[cut]) * 5 + wal;
+    return (stateCode * 4 + Number(isHung) * 2 + Number(id === at) + 1) * 6 + roleCode;
   });
   const isOrdered = !config.isQuorum && config.voters.length > config.needed;
-  const rest = ((dcsLeft * 4 + (dcsZone ?? 3)) * 2 + Number(isLagging)) * 2 + Number(hasStartedEmpty);
-  return client + String.fromCharCode(needed, rest, ...(isOrdered ? codes : codes.sort((one, other) => one - other)));
+  const clusterCode = ((dcsLeft * 4 + (dcsZone ?? 3)) * 2 + Number(isLagging)) * 2 + Number(hasStartedEmpty);
+  return (
+    client + String.fromCharCode(needed, clusterCode, ...(isOrdered ? serverCodes : serverCodes.sort((a, b) => a - b)))
+  );
 }

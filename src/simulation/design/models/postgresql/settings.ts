@@ -1,4 +1,4 @@
-/** The settings of PostgreSQL, Patroni and CloudNativePG that the form offers, and the config that the rules read from them. */
+/** The form's settings for PostgreSQL, Patroni and CloudNativePG, and the config that the model's rules read. */
 import type { DesignSetting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
@@ -6,51 +6,67 @@ import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 export interface Config {
   /** The zone of each server. The first server, A, starts as the primary. */
   readonly zones: readonly number[];
+  /** How a standby is promoted: `hand`, `compared`, `furthest`, `patroni`, `cnpg` (CloudNativePG) or `nobody`. */
   readonly failover: string;
+  /** Whether the failover is manual. */
   readonly isByHand: boolean;
   /** The value of `synchronous_commit`. */
   readonly commit: string;
-  /** The standbys whose replies count at the start, and how many replies a commit needs. */
+  /** The initial voters, which are the standbys whose replies count towards a commit. */
   readonly voters: readonly number[];
+  /** How many replies a commit initially needs. */
   readonly needed: number;
-  /** Whether any of the voters will do, and not only the first ones that are connected. */
+  /** Whether replies from any of the voters count (ANY), rather than only from the first connected ones (FIRST). */
   readonly isQuorum: boolean;
   /** Whether Patroni chooses the voters. */
   readonly isManaged: boolean;
+  /** The value of Patroni's `synchronous_mode_strict`. */
   readonly isStrict: boolean;
-  /** Whether a standby that has gone is struck from the voters. */
+  /** Whether an unavailable standby is removed from the voters. */
   readonly dropsVoters: boolean;
-  /** Whether a promotion needs so many voters that one of them has replied to every commit. */
+  /** Whether a promotion needs enough reachable voters to be sure that one of them has every commit. */
   readonly checksQuorum: boolean;
   /** Whether Patroni refuses to promote a standby that lags. */
   readonly limitsLag: boolean;
-  /** Where the etcd of Patroni or Kubernetes runs, or `none`. */
+  /**
+   * Where the etcd used by Patroni or Kubernetes runs: with its majority in one `zone`, spread `apart` over three
+   * zones, or on the database `servers`. It's `none` without etcd.
+   */
   readonly dcs: string;
   /** Whether a primary that finds its volume empty creates a new database. */
   readonly startsEmpty: boolean;
   /** Whether an old primary is certain to be stopped before another server is promoted. */
   readonly isFenced: boolean;
+  /** Whether the client treats a cancelled COMMIT as successful. */
   readonly trustsCancelled: boolean;
+  /** Where reads go: `primary`, `sync` (a synchronous standby) or `standby` (any standby). */
   readonly reads: string;
 }
 
 export const postgresServerName = (server: number): string => 'ABCDE'.charAt(server);
 
-const standbys = (settings: SettingValues): number => Number(settings['standbys']);
+const countStandbys = (settings: SettingValues): number => Number(settings['standbys']);
 const hasPatroni = ({ failover }: SettingValues): boolean => failover === 'patroni';
-const hasOperator = ({ failover }: SettingValues): boolean => failover === 'cnpg';
+const hasCloudNativePg = ({ failover }: SettingValues): boolean => failover === 'cnpg';
 const isManaged = ({ mode = 'off' }: SettingValues): boolean => mode !== 'off';
-const hasNames = ({ names = 'none' }: SettingValues): boolean => names !== 'none';
-/** How many of all standbys a commit waits for, under CloudNativePG or with a list that Patroni leaves alone. */
-const anyCount = ({ ownNames, synchronous = ownNames }: SettingValues): number => Number(synchronous?.at(-1)) || 0;
-const hasStanza = ({ synchronous = '' }: SettingValues): boolean => synchronous.startsWith('any');
+const hasStandbyNames = ({ names = 'none' }: SettingValues): boolean => names !== 'none';
+/**
+ * Returns how many replies a commit needs from any of the standbys, under CloudNativePG or with a list that Patroni
+ * doesn't manage. It's the last digit of a value such as `any-2`, or 0 if neither setting is used.
+ */
+const getAnyQuorumSize = ({ ownNames, synchronous = ownNames }: SettingValues): number =>
+  Number(synchronous?.at(-1)) || 0;
+const hasSynchronousStanza = ({ synchronous = '' }: SettingValues): boolean => synchronous.startsWith('any');
 const hasVoters = (settings: SettingValues): boolean =>
-  isManaged(settings) || hasNames(settings) || anyCount(settings) > 0;
-const choicesIf = (isOffered: boolean, value: string, label = value): readonly SettingChoice[] =>
+  isManaged(settings) || hasStandbyNames(settings) || getAnyQuorumSize(settings) > 0;
+const offerChoiceIf = (isOffered: boolean, value: string, label = value): readonly SettingChoice[] =>
   isOffered ? [{ value, label }] : [];
 
-/** A value is the method, the number and the names: `any-1-BC` stands for `ANY 1 (B, C)`. */
-const standbyLists: readonly (readonly string[])[] = [
+/**
+ * The choices for `synchronous_standby_names`, indexed by the number of standbys. Each value has the method, the count
+ * and the names, so `any-1-BC` means `ANY 1 (B, C)`.
+ */
+const standbyListsByCount: readonly (readonly string[])[] = [
   [],
   ['first-1-B'],
   ['any-1-BC', 'first-1-BC', 'first-1-B', 'first-1-C', 'first-2-BC'],
@@ -63,8 +79,9 @@ export function formatStandbyNames(value: string): string {
   return value === 'none' ? '' : `${method.toUpperCase()} ${count} (${names.split('').join(', ')})`;
 }
 
-const placements = zonesSetting((earlier) => standbys(earlier) + 1, 'The primary');
-const usualPlacements = ['4', '2+2', '2+1+1', '5', '3+2', '2+2+1'];
+const placementSetting = zonesSetting((settings) => countStandbys(settings) + 1, 'The primary');
+/** With three or more standbys, the form only offers these placements. */
+const commonPlacements = ['4', '2+2', '2+1+1', '5', '3+2', '2+2+1'];
 
 export const postgresqlSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'standbys', label: 'Standbys', help: 'A is the primary, and B is the first standby.' }, '1', [
@@ -75,9 +92,11 @@ export const postgresqlSettings: readonly DesignSetting[] = [
     ['4'],
   ]),
   {
-    ...placements,
-    choices: (earlier) =>
-      placements.choices(earlier).filter(({ value }) => standbys(earlier) < 3 || usualPlacements.includes(value)),
+    ...placementSetting,
+    choices: (settings) =>
+      placementSetting
+        .choices(settings)
+        .filter(({ value }) => countStandbys(settings) < 3 || commonPlacements.includes(value)),
   },
   fixedSetting(
     { id: 'failover', label: 'Which standby is promoted', operating: { unarranged: 'hand' } },
@@ -90,7 +109,7 @@ export const postgresqlSettings: readonly DesignSetting[] = [
       ['cnpg', 'CloudNativePG decides'],
       ['nobody', 'None'],
     ],
-    (earlier) => standbys(earlier) > 0,
+    (settings) => countStandbys(settings) > 0,
   ),
   fixedSetting(
     {
@@ -111,17 +130,23 @@ export const postgresqlSettings: readonly DesignSetting[] = [
     label: 'synchronous_standby_names',
     isCode: true,
     help: 'The standbys that a commit waits for. A plain list, or *, means FIRST 1.',
-    choices: (earlier) =>
-      hasPatroni(earlier) || hasOperator(earlier) || standbys(earlier) === 0
+    choices: (settings) =>
+      hasPatroni(settings) || hasCloudNativePg(settings) || countStandbys(settings) === 0
         ? []
         : [
             { value: 'none', label: 'Empty' },
-            ...(standbyLists[standbys(earlier)] ?? []).map((value) => ({ value, label: formatStandbyNames(value) })),
+            ...(standbyListsByCount[countStandbys(settings)] ?? []).map((value) => ({
+              value,
+              label: formatStandbyNames(value),
+            })),
           ],
-    // With another number of standbys, the same rule applies to all of them.
-    initial: (earlier, lost = 'none') => {
-      const lists = standbyLists[standbys(earlier)] ?? [];
-      return lost === 'none' ? lost : (lists.find((list) => list.startsWith(lost.slice(0, 5))) ?? lists[0] ?? 'none');
+    // When the number of standbys changes, keep the method (ANY or FIRST) if possible, and apply it to all the
+    // standbys.
+    initial: (settings, previousValue = 'none') => {
+      const lists = standbyListsByCount[countStandbys(settings)] ?? [];
+      return previousValue === 'none'
+        ? previousValue
+        : (lists.find((list) => list.startsWith(previousValue.slice(0, 5))) ?? lists[0] ?? 'none');
     },
   },
   fixedSetting(
@@ -141,12 +166,12 @@ export const postgresqlSettings: readonly DesignSetting[] = [
     isCode: true,
     isAdded: true,
     help: 'The value you’ve set yourself in Patroni’s PostgreSQL parameters.',
-    choices: (earlier) =>
-      earlier['mode'] === 'off'
+    choices: (settings) =>
+      settings['mode'] === 'off'
         ? [
             { value: 'none', label: 'Empty' },
             { value: 'any-1', label: '* or ANY 1 (*)' },
-            ...choicesIf(standbys(earlier) > 1, 'any-2', 'ANY 2 (*)'),
+            ...offerChoiceIf(countStandbys(settings) > 1, 'any-2', 'ANY 2 (*)'),
           ]
         : [],
     initial: () => 'none',
@@ -161,8 +186,8 @@ export const postgresqlSettings: readonly DesignSetting[] = [
     id: 'count',
     label: 'synchronous_node_count',
     isCode: true,
-    choices: (earlier) =>
-      (isManaged(earlier) && standbys(earlier) > 1 ? ['1', '2'] : []).map((value) => ({ value, label: value })),
+    choices: (settings) =>
+      (isManaged(settings) && countStandbys(settings) > 1 ? ['1', '2'] : []).map((value) => ({ value, label: value })),
     initial: () => '1',
   },
   fixedSetting(
@@ -186,39 +211,39 @@ export const postgresqlSettings: readonly DesignSetting[] = [
     isCode: true,
     isAdded: true,
     help: 'The model treats “method: first” the same as “method: any”.',
-    choices: (earlier) =>
-      hasOperator(earlier)
+    choices: (settings) =>
+      hasCloudNativePg(settings)
         ? [
             { value: 'none', label: 'Not set' },
             { value: 'any-1', label: 'number: 1' },
-            ...choicesIf(standbys(earlier) > 1, 'any-2', 'number: 2'),
+            ...offerChoiceIf(countStandbys(settings) > 1, 'any-2', 'number: 2'),
             { value: 'legacy-1', label: 'Legacy minSyncReplicas: 1' },
           ]
         : [],
-    initial: (_, lost) => (lost === 'any-2' ? 'any-1' : 'none'),
+    initial: (_, previousValue) => (previousValue === 'any-2' ? 'any-1' : 'none'),
   },
   fixedSetting(
     { id: 'durability', label: 'dataDurability', isCode: true, isAdded: true },
     'required',
     [['required'], ['preferred']],
-    hasStanza,
+    hasSynchronousStanza,
   ),
   fixedSetting(
     { id: 'failoverQuorum', label: 'failoverQuorum', isCode: true, isAdded: true },
     'false',
     [['false'], ['true']],
-    hasStanza,
+    hasSynchronousStanza,
   ),
   {
     id: 'dcs',
     label: 'Where is etcd?',
     help: 'This means Patroni’s configuration store (DCS) or the Kubernetes control plane. If you only have two zones, one of them holds the majority.',
-    choices: (earlier) =>
-      hasPatroni(earlier) || hasOperator(earlier)
+    choices: (settings) =>
+      hasPatroni(settings) || hasCloudNativePg(settings)
         ? [
             { value: 'zone', label: 'Its majority is in one zone' },
             { value: 'apart', label: 'Three servers in three zones' },
-            ...choicesIf(hasPatroni(earlier), 'servers', 'On each database server'),
+            ...offerChoiceIf(hasPatroni(settings), 'servers', 'On each database server'),
           ]
         : [],
     initial: () => 'zone',
@@ -254,7 +279,7 @@ export const postgresqlSettings: readonly DesignSetting[] = [
       ['saved', 'Successful'],
       ['unknown', 'Unknown'],
     ],
-    (earlier) => hasVoters(earlier) && waitsForStandbys(earlier['commit']),
+    (settings) => hasVoters(settings) && waitsForStandbys(settings['commit']),
   ),
   fixedSetting(
     {
@@ -269,25 +294,25 @@ export const postgresqlSettings: readonly DesignSetting[] = [
       ['initdb', 'Creates a new database'],
       ['refuses', 'Refuses to start'],
     ],
-    // Without a synchronous standby, one lost disk loses a write either way.
-    (earlier) => hasNames(earlier) && waitsForStandbys(earlier['commit']),
+    // Without a synchronous standby, a single lost disk loses a write whichever choice is made.
+    (settings) => hasStandbyNames(settings) && waitsForStandbys(settings['commit']),
   ),
   {
     id: 'reads',
     label: 'Reads go to',
-    choices: (earlier) =>
-      standbys(earlier) === 0
+    choices: (settings) =>
+      countStandbys(settings) === 0
         ? []
         : [
             { value: 'primary', label: 'The primary' },
-            ...choicesIf(
-              (isManaged(earlier) || hasNames(earlier)) && standbys(earlier) > 1,
+            ...offerChoiceIf(
+              (isManaged(settings) || hasStandbyNames(settings)) && countStandbys(settings) > 1,
               'sync',
               'A synchronous standby',
             ),
             { value: 'standby', label: 'Any standby' },
           ],
-    initial: (_, lost) => (lost === 'sync' ? 'standby' : 'primary'),
+    initial: (_, previousValue) => (previousValue === 'sync' ? 'standby' : 'primary'),
   },
 ];
 
@@ -295,16 +320,16 @@ export const waitsForStandbys = (commit?: string): boolean => commit !== 'off' &
 
 export function toPostgresConfig(settings: SettingValues): Config {
   const { zones = '1', failover = 'nobody', commit = 'on', names = 'none', mode, reads = 'primary' } = settings;
-  const [method, count = '0', listed = ''] = names.split('-');
-  const isQuorum = method === 'any' || mode === 'quorum' || anyCount(settings) > 0;
-  const needed = isManaged(settings) ? Number(settings['count'] ?? 1) : anyCount(settings) || Number(count);
-  const chosen = 'BCDE'.slice(0, isQuorum ? standbys(settings) : needed);
+  const [method, count = '0', listedNames = ''] = names.split('-');
+  const isQuorum = method === 'any' || mode === 'quorum' || getAnyQuorumSize(settings) > 0;
+  const needed = isManaged(settings) ? Number(settings['count'] ?? 1) : getAnyQuorumSize(settings) || Number(count);
+  const defaultVoterNames = 'BCDE'.slice(0, isQuorum ? countStandbys(settings) : needed);
   return {
     zones: parseZonePlacement(zones),
     failover,
     isByHand: failover === 'hand' || failover === 'compared',
     commit,
-    voters: (listed || chosen).split('').map((name) => 'ABCDE'.indexOf(name)),
+    voters: (listedNames || defaultVoterNames).split('').map((name) => 'ABCDE'.indexOf(name)),
     needed,
     isQuorum,
     isManaged: isManaged(settings),

@@ -1,29 +1,40 @@
-/** The state of a PostgreSQL cluster around one write, and what follows from it: who can reply and be read. */
+/**
+ * The state of a PostgreSQL cluster during one write, and helpers that work out which servers can reply or serve reads.
+ */
 import { waitsForStandbys, type Config } from './settings.ts';
 
-/** How far the write has come on a server. A primary with `synchronous_commit = off` has it only in its own memory. */
+/**
+ * How far the write has got on a server. `written` means passed to the operating system, but not flushed. A primary
+ * with `synchronous_commit = off` only has the write in its own memory.
+ */
 export const walStages = { missing: 0, inMemory: 1, written: 2, flushed: 3, applied: 4 } as const;
 
-/** The etcd of Patroni or Kubernetes, which the code calls the DCS as Patroni does. */
+/**
+ * The size of the etcd cluster used by Patroni or Kubernetes. Like Patroni, the code calls it the DCS (distributed
+ * configuration store).
+ */
 export const DCS_SERVERS = 3;
 export const DCS_MAJORITY = 2;
 
 export interface Server {
   readonly id: number;
-  /** A former primary has been replaced, whether it knows that or not. */
+  /** A `former` primary has been replaced, whether it knows that or not. */
   readonly role: 'primary' | 'standby' | 'former';
   /**
-   * Only a server that is `down` may start again. One that is `out` has crashed too, but its return could do no harm. A
-   * stopped server was fenced or demoted, and one that is gone has lost its disk. So has an `empty` one, but it may
-   * start again with a new database.
+   * - `down`: crashed, and may restart.
+   * - `out`: crashed, but its return couldn't do any harm, so it never restarts.
+   * - `stopped`: fenced or demoted.
+   * - `gone`: lost its disk.
+   * - `empty`: lost its disk, but may start again with a new database.
    */
   readonly status: 'up' | 'down' | 'out' | 'stopped' | 'gone' | 'empty';
-  /** Whether it is cut off alone, or together with its zone. Clients may still reach it. */
+  /** Whether the server is cut off alone or together with its zone. Clients may still be able to reach it. */
   readonly cut: 'no' | 'alone' | 'zone';
+  /** One of the `walStages`. */
   readonly wal: number;
-  /** Whether it is named in `synchronous_standby_names`. */
+  /** Whether the server is listed in `synchronous_standby_names`. */
   readonly isVoter: boolean;
-  /** Whether its Patroni hangs while PostgreSQL runs on. */
+  /** Whether Patroni has hung on this server while PostgreSQL keeps running. */
   readonly isHung: boolean;
 }
 
@@ -31,18 +42,19 @@ export interface Cluster {
   readonly servers: readonly Server[];
   /** How many replies a commit needs. Only Patroni and CloudNativePG change this. */
   readonly needed: number;
+  /** `blocked` means that the client can't write, and `missed` that its read didn't see the write. */
   readonly client: 'idle' | 'waiting' | 'confirmed' | 'blocked' | 'missed';
-  /** The server that the client is waiting for, or whose answer lacked the write. */
+  /** The server that the client is waiting for, or the server that returned a stale read. */
   readonly at: number | null;
-  /** How many of etcd's three servers run and reach each other. */
+  /** How many of etcd's three servers are up and can reach each other. */
   readonly dcsLeft: number;
-  /** The zone that is cut off with etcd's majority in it. */
+  /** The zone that holds etcd's majority, if that zone has been cut off. */
   readonly dcsZone: number | null;
   /** Whether all standbys are further behind than `maximum_lag_on_failover`. */
   readonly isLagging: boolean;
-  /** Whether the primary has created a new database in place of the one that it lost. */
+  /** Whether the primary has created a new database in place of the one it lost. */
   readonly hasStartedEmpty: boolean;
-  /** Why the client was told of success. Only the story needs it, so it is no part of a state's key. */
+  /** Why the write was acknowledged. Only the narration uses this, so it isn't part of the state's key. */
   readonly confirmedBy: 'replies' | 'cancelling' | 'primaryAlone' | null;
 }
 
@@ -71,25 +83,27 @@ export function initialPostgresCluster({ zones, voters, needed }: Config): Clust
 
 export const getPrimary = ({ servers }: Cluster): Server => servers.find(({ role }) => role === 'primary') as Server;
 
-/** The stage that a standby must report before a commit returns. */
+/** Returns the WAL stage that a standby must report before a commit returns. */
 export function requiredWalStage({ commit }: Config): number {
   if (commit === 'remote_write') return walStages.written;
   return commit === 'remote_apply' ? walStages.applied : walStages.flushed;
 }
 
-export const areLinked = ({ zones }: Config, one: Server, other: Server): boolean =>
-  one === other ||
-  (one.cut === other.cut && (one.cut === 'no' || (one.cut === 'zone' && zones[one.id] === zones[other.id])));
+/** Whether the two servers are on the same side of every network partition. */
+export const areLinked = ({ zones }: Config, a: Server, b: Server): boolean =>
+  a === b || (a.cut === b.cut && (a.cut === 'no' || (a.cut === 'zone' && zones[a.id] === zones[b.id])));
 
-/** The standbys that stream from a server. A former primary keeps only those that cannot reach the new one. */
+/**
+ * Returns the standbys that stream from `source`. A former primary only keeps those that can't reach the new primary.
+ */
 export function findStreamingStandbys(config: Config, cluster: Cluster, source: Server): Server[] {
   if (source.role === 'former' && (config.isManaged || areLinked(config, source, getPrimary(cluster)))) return [];
   return cluster.servers.filter(
-    (one) => one.role === 'standby' && one.status === 'up' && areLinked(config, source, one),
+    (server) => server.role === 'standby' && server.status === 'up' && areLinked(config, source, server),
   );
 }
 
-/** The standbys whose replies count now. */
+/** Returns the standbys whose replies currently count towards a commit on `source`. */
 export function findSyncStandbys(config: Config, cluster: Cluster, source: Server): Server[] {
   const voters = findStreamingStandbys(config, cluster, source).filter(({ isVoter }) => isVoter);
   return config.isQuorum ? voters : voters.slice(0, cluster.needed);
@@ -97,11 +111,14 @@ export function findSyncStandbys(config: Config, cluster: Cluster, source: Serve
 
 export function countRepliesNeeded(config: Config, { needed }: Cluster, source: Server): number {
   if (!waitsForStandbys(config.commit)) return 0;
-  // What Patroni changes after a failover never reaches the former primary.
+  // The changes that Patroni makes after a failover never reach the former primary.
   return source.role === 'former' ? config.needed : needed;
 }
 
-/** The servers that take writes. Clients can still find a former primary that runs. */
+/**
+ * Returns the servers that accept writes. That includes a former primary that's still up, because clients can still
+ * find it.
+ */
 export const findWritableServers = ({ servers }: Cluster): readonly Server[] =>
   servers.filter(({ role, status }) => role !== 'standby' && status === 'up');
 
@@ -116,7 +133,7 @@ export function findReadableServers(config: Config, cluster: Cluster): readonly 
 export const isWriteVisible = ({ role, wal }: Server): boolean =>
   role === 'standby' ? wal === walStages.applied : wal !== walStages.missing;
 
-/** Whether it has dropped out, so that it no longer matters how, or what else happens to it. */
+/** Whether the server can no longer affect the run, so it doesn't matter how it failed or what else happens to it. */
 export function hasDroppedOut({ reads }: Config, { role, status, cut, wal }: Server): boolean {
   if (wal !== walStages.missing) return false;
   return status === 'out' || status === 'gone' || (role === 'standby' && cut === 'alone' && reads === 'primary');

@@ -1,4 +1,4 @@
-/** The steps and the outcomes of a Redis run as sentences. */
+/** Describes the moves and outcomes of a Redis run in sentences. */
 import { formatList } from '#base/format-list.ts';
 import { zoneName } from '#simulation/design/zones.ts';
 import type { Move } from './moves.ts';
@@ -30,47 +30,47 @@ export function describeRedisMove(config: Config, move: Move, state: State): str
     case 'write':
     case 'serve':
     case 'serveEarly':
-      return writeSentence(config, state, node, move.kind);
+      return describeWrite(config, state, node, move.kind);
     case 'confirm':
-      return confirmSentence(config, state);
+      return describeWaitResult(config, state);
     case 'read':
       return `A client reads x from ${name} and gets ${machine.memory === EMPTY ? 'nothing' : 'the stale value, 1'}`;
     case 'copy':
-      return copySentence(config, state, node);
+      return describeCopy(config, state, node);
     case 'promote':
-      return promotionSentence(config, state, node);
+      return describePromotion(config, state, node);
     case 'follow':
-      return followSentence(config, state, node);
+      return describeFollow(config, state, node);
     case 'restart':
-      return restartSentence(config, state, node);
+      return describeRestart(config, state, node);
     case 'crash':
       return node < config.servers ? `Redis crashes on ${name}` : `The Sentinel ${name} crashes`;
     case 'powerLoss':
-      return powerLossSentence(name, machine);
+      return describePowerLoss(name, machine);
     case 'lostDisk':
       return `${name} fails and loses its disk`;
   }
 }
 
-function writeSentence(config: Config, state: State, node: number, kind: 'write' | 'serve' | 'serveEarly'): string {
+function describeWrite(config: Config, state: State, node: number, kind: 'write' | 'serve' | 'serveEarly'): string {
   const name = machineName(config, node);
   const isReplaced = (state.machines[node] as Machine).isMaster && node !== findMaster(state, state.epoch);
-  const client = isReplaced ? `A client that still thinks ${name} is the master` : 'The client';
-  if (kind === 'serve') return `${client} sets x to 2 much later, and ${name} acknowledges the write`;
+  const clientPhrase = isReplaced ? `A client that still thinks ${name} is the master` : 'The client';
+  if (kind === 'serve') return `${clientPhrase} sets x to 2 much later, and ${name} acknowledges the write`;
   if (kind === 'serveEarly') {
-    return `${client} sets x to 2 before min-replicas-max-lag has passed, and ${name} acknowledges the write`;
+    return `${clientPhrase} sets x to 2 before min-replicas-max-lag has passed, and ${name} acknowledges the write`;
   }
-  if (config.waitCommand === null) return `${client} sets x to 2, and ${name} immediately returns OK`;
-  return `${client} sets x to 2 on ${name} and sends ${config.waitCommand}`;
+  if (config.waitCommand === null) return `${clientPhrase} sets x to 2, and ${name} immediately returns OK`;
+  return `${clientPhrase} sets x to 2 on ${name} and sends ${config.waitCommand}`;
 }
 
-function confirmSentence(config: Config, state: State): string {
-  const count = countWaitAcks(config, state);
-  if (count < config.waitCount) return `WAIT times out and returns ${count}, but the client carries on`;
-  return `${config.waitsForFsync ? 'WAITAOF returns 1 and' : 'WAIT returns'} ${count}, so the write is acknowledged`;
+function describeWaitResult(config: Config, state: State): string {
+  const ackCount = countWaitAcks(config, state);
+  if (ackCount < config.waitCount) return `WAIT times out and returns ${ackCount}, but the client carries on`;
+  return `${config.waitsForFsync ? 'WAITAOF returns 1 and' : 'WAIT returns'} ${ackCount}, so the write is acknowledged`;
 }
 
-function copySentence(config: Config, state: State, node: number): string {
+function describeCopy(config: Config, state: State, node: number): string {
   const name = machineName(config, node);
   const replica = state.machines[node] as Machine;
   const source = findMaster(state, replica.epoch);
@@ -79,43 +79,44 @@ function copySentence(config: Config, state: State, node: number): string {
   if (memory === EMPTY) return `${name} resyncs from the empty master ${sourceName} and deletes all its own data`;
   if (memory < replica.memory) return `${name} resyncs from ${sourceName} and drops the write`;
   if (memory === WITHOUT_WRITE) return `${name} resyncs from ${sourceName}`;
-  const isLate = source !== findMaster(state, state.epoch) && side === 'main';
-  return `${name}${isLate ? ', which Sentinel hasn’t reconfigured yet,' : ''} receives the write from ${sourceName}`;
+  const followsOldMaster = source !== findMaster(state, state.epoch) && side === 'main';
+  return `${name}${followsOldMaster ? ', which Sentinel hasn’t reconfigured yet,' : ''} receives the write from ${sourceName}`;
 }
 
-const whoFailsOver = ({ failover }: Config): string => (failover === 'sentinel' ? 'Sentinel' : 'The operator');
+const getFailoverActor = ({ failover }: Config): string => (failover === 'sentinel' ? 'Sentinel' : 'The operator');
 
-function promotionSentence(config: Config, state: State, node: number): string {
+function describePromotion(config: Config, state: State, node: number): string {
   const { memory } = state.machines[node] as Machine;
   const oldMaster = machineName(config, findMaster(state, state.epoch));
-  const promotion = `${whoFailsOver(config)} gives up on ${oldMaster} and promotes ${machineName(config, node)}`;
-  if (memory === EMPTY) return `${promotion}, which is empty`;
-  if (memory === WITHOUT_WRITE && state.client !== 'idle') return `${promotion}, which doesn’t have the write`;
-  return promotion;
+  const promotionClause = `${getFailoverActor(config)} gives up on ${oldMaster} and promotes ${machineName(config, node)}`;
+  if (memory === EMPTY) return `${promotionClause}, which is empty`;
+  if (memory === WITHOUT_WRITE && state.client !== 'idle') return `${promotionClause}, which doesn’t have the write`;
+  return promotionClause;
 }
 
-function followSentence(config: Config, state: State, node: number): string {
+function describeFollow(config: Config, state: State, node: number): string {
   const name = machineName(config, node);
   const master = findMaster(state, state.epoch);
   const masterData = state.machines[master]?.memory ?? EMPTY;
-  const redirection = `${whoFailsOver(config)} makes ${name} a replica of ${machineName(config, master)}`;
-  if (masterData >= (state.machines[node] as Machine).memory) return redirection;
-  return `${redirection}, and ${name} drops ${masterData === EMPTY ? 'all its data' : 'the write'}`;
+  const followClause = `${getFailoverActor(config)} makes ${name} a replica of ${machineName(config, master)}`;
+  if (masterData >= (state.machines[node] as Machine).memory) return followClause;
+  return `${followClause}, and ${name} drops ${masterData === EMPTY ? 'all its data' : 'the write'}`;
 }
 
-function restartSentence(config: Config, state: State, node: number): string {
-  const restart = `${machineName(config, node)} restarts ${loadedWords(config, state, state.machines[node] as Machine)}`;
-  const isEarly = node === findMaster(state, state.epoch) && config.failover === 'sentinel' && config.restartsAtOnce;
-  return isEarly ? `${restart}, before Sentinel has replaced it` : restart;
+function describeRestart(config: Config, state: State, node: number): string {
+  const restartClause = `${machineName(config, node)} restarts ${describeLoadedData(config, state, state.machines[node] as Machine)}`;
+  const isBeforeFailover =
+    node === findMaster(state, state.epoch) && config.failover === 'sentinel' && config.restartsAtOnce;
+  return isBeforeFailover ? `${restartClause}, before Sentinel has replaced it` : restartClause;
 }
 
-function loadedWords({ persistence }: Config, { client }: State, { disk }: Machine): string {
+function describeLoadedData({ persistence }: Config, { client }: State, { disk }: Machine): string {
   if (disk === EMPTY) return persistence === 'none' ? 'with no data' : 'with an empty volume';
   if (client === 'idle') return 'with its data';
   return disk === WITH_WRITE ? 'with the write' : 'from a file that doesn’t contain the write';
 }
 
-function powerLossSentence(name: string, { memory, disk }: Machine): string {
+function describePowerLoss(name: string, { memory, disk }: Machine): string {
   if (memory === WITH_WRITE && disk !== WITH_WRITE) return `${name} loses power before the write is persisted`;
   return `${name} loses power`;
 }
@@ -123,65 +124,72 @@ function powerLossSentence(name: string, { memory, disk }: Machine): string {
 export function describeRedisWriteLoss(config: Config, state: State): string {
   const master = findMaster(state, state.epoch);
   const name = machineName(config, master);
-  const lost = 'The write was acknowledged, but no server has it any more.';
-  if (state.machines[master]?.status !== 'up') return `${lost} Every copy was on a machine that failed.`;
+  const lossSentence = 'The write was acknowledged, but no server has it any more.';
+  if (state.machines[master]?.status !== 'up') return `${lossSentence} Every copy was on a machine that failed.`;
   if (state.epoch > state.writtenIn) {
-    return `${lost} ${name} became the master without it, and Redis never merges in another server’s data.`;
+    return `${lossSentence} ${name} became the master without it, and Redis never merges in another server’s data.`;
   }
   if (config.servers === 1 && config.persistence !== 'none' && state.machines[master]?.disk === EMPTY) {
-    return `${lost} The only copy was on the disk that ${name} lost.`;
+    return `${lossSentence} The only copy was on the disk that ${name} lost.`;
   }
-  if (config.servers === 1) return `${lost} It hadn’t been persisted when ${name} stopped.`;
-  return `${lost} ${name} came back as the master without it, and replicas resync from their master even if they have newer data.`;
+  if (config.servers === 1) return `${lossSentence} It hadn’t been persisted when ${name} stopped.`;
+  return `${lossSentence} ${name} came back as the master without it, and replicas resync from their master even if they have newer data.`;
 }
 
 export function describeRedisDataLoss(config: Config, state: State): string {
-  const gone = 'Every key is gone, however long ago it was written.';
+  const lossSentence = 'Every key is gone, however long ago it was written.';
   const master = findMaster(state, state.epoch);
-  if (state.machines[master]?.status !== 'up') return `${gone} No machine with a copy is left.`;
-  const empty = `${machineName(config, master)} ${state.epoch === 0 ? 'has restarted empty' : 'is the master now, and is empty'}`;
+  if (state.machines[master]?.status !== 'up') return `${lossSentence} No machine with a copy is left.`;
+  const emptyMasterClause = `${machineName(config, master)} ${state.epoch === 0 ? 'has restarted empty' : 'is the master now, and is empty'}`;
   const hasReplica = findLinkedReplicas(config, state, master).length > 0;
-  const copies = hasReplica
+  const copiesClause = hasReplica
     ? 'Replicas discard their own data and resync even from an empty master'
     : 'No other copy is left';
-  return `${gone} ${empty}. ${copies}, so only a backup stored elsewhere can help.`;
+  return `${lossSentence} ${emptyMasterClause}. ${copiesClause}, so only a backup stored elsewhere can help.`;
 }
 
 export function describeTwoMasters(config: Config, state: State): string {
-  const isStopping = findLinkedReplicas(config, state, findMaster(state, state.writtenIn)).length < config.minReplicas;
-  const time = isStopping ? 'until min-replicas-max-lag has passed' : 'for as long as the network partition lasts';
-  return `Two masters acknowledge writes ${time}. When the partition heals, the old master becomes a replica and discards every write it has accepted since it was cut off.`;
+  const hasTooFewReplicas =
+    findLinkedReplicas(config, state, findMaster(state, state.writtenIn)).length < config.minReplicas;
+  const durationPhrase = hasTooFewReplicas
+    ? 'until min-replicas-max-lag has passed'
+    : 'for as long as the network partition lasts';
+  return `Two masters acknowledge writes ${durationPhrase}. When the partition heals, the old master becomes a replica and discards every write it has accepted since it was cut off.`;
 }
 
 export function describeRedisStaleRead(config: Config, state: State): string {
   const node = state.staleAt ?? 0;
   const { isMaster, epoch } = state.machines[node] as Machine;
   const name = machineName(config, node);
-  const stale = 'The read began after the write was acknowledged, but still missed it.';
-  if (!isMaster) return `${stale} A replica such as ${name} serves reads from its own data, however stale that is.`;
-  if (epoch < state.epoch) return `${stale} ${name} doesn’t know it’s been replaced, so it keeps serving reads.`;
-  return `${stale} ${name} is the master now, but it doesn’t have the write.`;
+  const staleReadSentence = 'The read began after the write was acknowledged, but still missed it.';
+  if (!isMaster)
+    return `${staleReadSentence} A replica such as ${name} serves reads from its own data, however stale that is.`;
+  if (epoch < state.epoch)
+    return `${staleReadSentence} ${name} doesn’t know it’s been replaced, so it keeps serving reads.`;
+  return `${staleReadSentence} ${name} is the master now, but it doesn’t have the write.`;
 }
 
 export function describeRedisOutage(config: Config, state: State): string {
   const master = findMaster(state, state.epoch);
   const { status, side } = state.machines[master] as Machine;
-  const tooFew = `Too few replicas are left for ${
+  const tooFewReplicasSentence = `Too few replicas are left for ${
     config.minReplicas > 0 && (config.ignoresCount || config.minReplicas >= config.waitCount)
       ? `min-replicas-to-write ${config.minReplicas}, so the master rejects every write`
       : `${config.waitCommand}, so no writes are acknowledged`
   } until a replica is back.`;
-  if (status === 'up' && side === 'main') return tooFew;
-  const away = `Clients can’t write to ${machineName(config, master)}`;
-  if (config.failover === 'none') return `${away}, and nothing takes its place until it’s back.`;
-  if (config.failover === 'manual') return `${away}, and nothing replaces it until someone intervenes.`;
-  if (state.machines.filter((one) => one.isSentinelUp && one.side === 'main').length < config.sentinelMajority) {
-    return `${away}, and the remaining Sentinels aren’t a majority, so they can’t promote a replica.`;
+  if (status === 'up' && side === 'main') return tooFewReplicasSentence;
+  const unavailableClause = `Clients can’t write to ${machineName(config, master)}`;
+  if (config.failover === 'none') return `${unavailableClause}, and nothing takes its place until it’s back.`;
+  if (config.failover === 'manual') return `${unavailableClause}, and nothing replaces it until someone intervenes.`;
+  if (
+    state.machines.filter((machine) => machine.isSentinelUp && machine.side === 'main').length < config.sentinelMajority
+  ) {
+    return `${unavailableClause}, and the remaining Sentinels aren’t a majority, so they can’t promote a replica.`;
   }
   const hasSuccessor = state.machines.some(
-    (one, node) => node < config.servers && one.status === 'up' && one.side === 'main',
+    (machine, node) => node < config.servers && machine.status === 'up' && machine.side === 'main',
   );
   return hasSuccessor
-    ? `Sentinel can promote a replica, but that doesn’t help. ${tooFew}`
-    : `${away}, and no replica is left to promote.`;
+    ? `Sentinel can promote a replica, but that doesn’t help. ${tooFewReplicasSentence}`
+    : `${unavailableClause}, and no replica is left to promote.`;
 }

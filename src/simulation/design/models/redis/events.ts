@@ -1,4 +1,4 @@
-/** What each step of a Redis run draws on the timeline. */
+/** Builds the timeline events for each step of a Redis run. */
 import { formatList } from '#base/format-list.ts';
 import {
   ACKNOWLEDGED,
@@ -31,13 +31,13 @@ import { machineName } from './describe-run.ts';
 
 type NodeStep = Transition<State, Extract<Move, { node: number }>>;
 
-const IGNORES = 'ignores the count';
+const IGNORES_COUNT_LABEL = 'ignores the count';
 
-const machineIn = ({ machines }: State, node: number): Machine => machines[node] as Machine;
+const getMachine = ({ machines }: State, node: number): Machine => machines[node] as Machine;
 
-const newestOn = ({ memory, disk }: Machine): number => Math.max(memory, disk);
+const getNewestVersion = ({ memory, disk }: Machine): number => Math.max(memory, disk);
 
-const valueOf = (data: DataVersion): string => (data === EMPTY ? 'no data' : `x = ${data}`);
+const formatData = (version: DataVersion): string => (version === EMPTY ? 'no data' : `x = ${version}`);
 
 export function buildRedisEvents(
   config: Config,
@@ -45,56 +45,56 @@ export function buildRedisEvents(
 ): readonly StepEvent[] {
   if ('nodes' in move) {
     if (move.kind === 'cut') return [partition(formatList(move.nodes.map((node) => machineName(config, node))))];
-    const isAlone = before.machines.every(({ side }) => side !== 'main');
-    return [NETWORK_CHANGE, ...when(isAlone, mark('action', move.nodes, 'is reachable again'))];
+    const wereAllCutOff = before.machines.every(({ side }) => side !== 'main');
+    return [NETWORK_CHANGE, ...when(wereAllCutOff, mark('action', move.nodes, 'is reachable again'))];
   }
-  if ('node' in move) return nodeEvents(config, { before, move, after });
+  if ('node' in move) return buildNodeEvents(config, { before, move, after });
   return [
     ...zoneLossEvents(
       config.machines.map(({ zone }) => zone),
       move.zone,
     ),
-    ...losses(before, after),
+    ...buildLossEvents(before, after),
   ];
 }
 
-function nodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
+function buildNodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
   const { before, move, after } = step;
   const { kind, node } = move;
-  const machine = machineIn(after, node);
+  const machine = getMachine(after, node);
   const client = after.machines.length;
   switch (kind) {
     case 'write':
     case 'serve':
     case 'serveEarly':
-      return writeEvents(config, step);
+      return buildWriteEvents(config, step);
     case 'confirm': {
-      const count = countWaitAcks(config, before);
-      if (count >= config.waitCount) return [message(node, client, ACKNOWLEDGED)];
-      return [message(node, client, `timeout, returns ${count}`), mark('fact', client, IGNORES)];
+      const ackCount = countWaitAcks(config, before);
+      if (ackCount >= config.waitCount) return [message(node, client, ACKNOWLEDGED)];
+      return [message(node, client, `timeout, returns ${ackCount}`), mark('fact', client, IGNORES_COUNT_LABEL)];
     }
     case 'read':
       return [
         message(client, node, 'GET x'),
-        message(node, client, valueOf(machine.memory)),
+        message(node, client, formatData(machine.memory)),
         mark('harm', client, 'stale read'),
       ];
     case 'copy':
-      return copyEvents(step);
+      return buildCopyEvents(step);
     case 'follow':
       return [
         mark('action', node, `now a replica of ${machineName(config, findMaster(after, after.epoch))}`),
-        ...copyEvents(step),
+        ...buildCopyEvents(step),
       ];
     case 'promote': {
-      const old = findMaster(before, before.epoch);
+      const oldMaster = findMaster(before, before.epoch);
       return [
         mark('crown', node, 'new master'),
-        holding(after, node),
+        buildDataEvent(after, node),
         ...when(
-          machineIn(after, old).status === 'up',
-          mark('crown', old, 'still master'),
-          mark('fact', findLinkedReplicas(config, after, old), `follows ${machineName(config, old)}`),
+          getMachine(after, oldMaster).status === 'up',
+          mark('crown', oldMaster, 'still master'),
+          mark('fact', findLinkedReplicas(config, after, oldMaster), `follows ${machineName(config, oldMaster)}`),
         ),
       ];
     }
@@ -102,54 +102,62 @@ function nodeEvents(config: Config, step: NodeStep): readonly StepEvent[] {
       return [
         mark('recovery', node, config.persistence === 'none' ? 'restarts, nothing persisted' : 'restarts'),
         ...when(machine.isMaster, mark('crown', node, 'still master')),
-        holding(after, node),
+        buildDataEvent(after, node),
       ];
     default:
-      return [mark('stop', node, failureLabels[kind]), ...losses(before, after)];
+      return [mark('stop', node, failureLabels[kind]), ...buildLossEvents(before, after)];
   }
 }
 
-function writeEvents(
+function buildWriteEvents(
   { waitCommand, ignoresCount }: Config,
   { move: { kind, node }, after }: NodeStep,
 ): readonly StepEvent[] {
   const client = after.machines.length;
-  const replicas = findIndices(after.machines, ({ memory }, other) => memory === WITH_WRITE && other !== node);
+  const replicas = findIndices(after.machines, ({ memory }, otherNode) => memory === WITH_WRITE && otherNode !== node);
   return [
     ...when(kind === 'serve', note('much later')),
     message(client, node, 'SET x 2'),
-    holding(after, node),
+    buildDataEvent(after, node),
     ...when(waitCommand !== null, message(node, client, 'OK'), message(client, node, `${waitCommand}`)),
     ...replicationEvents(node, replicas, 'x = 2', 'has x = 2'),
     ...when(
       after.client === 'confirmed',
-      ignoresCount ? mark('fact', client, IGNORES) : message(node, client, ACKNOWLEDGED),
+      ignoresCount ? mark('fact', client, IGNORES_COUNT_LABEL) : message(node, client, ACKNOWLEDGED),
     ),
   ];
 }
 
-function copyEvents({ before, move: { node }, after }: NodeStep): readonly StepEvent[] {
-  const { memory, epoch } = machineIn(after, node);
+function buildCopyEvents({ before, move: { node }, after }: NodeStep): readonly StepEvent[] {
+  const { memory, epoch } = getMachine(after, node);
   return [
-    message(findMaster(after, epoch), node, memory === WITH_WRITE ? valueOf(memory) : `resync: ${valueOf(memory)}`),
-    ...(memory < machineIn(before, node).memory ? losses(before, after) : [holding(after, node)]),
+    message(
+      findMaster(after, epoch),
+      node,
+      memory === WITH_WRITE ? formatData(memory) : `resync: ${formatData(memory)}`,
+    ),
+    ...(memory < getMachine(before, node).memory ? buildLossEvents(before, after) : [buildDataEvent(after, node)]),
   ];
 }
 
-function holding(state: State, node: number): StepEvent {
-  const { memory, disk, isMaster } = machineIn(state, node);
+/** Marks the data that the node has now. It's a harm if a master is empty or is missing an acknowledged write. */
+function buildDataEvent(state: State, node: number): StepEvent {
+  const { memory, disk, isMaster } = getMachine(state, node);
   if (memory === WITH_WRITE) return mark('fact', node, `x = 2 ${disk === WITH_WRITE ? 'on disk' : 'in memory'}`);
   const isHarm = isMaster && (memory === EMPTY || state.client === 'confirmed');
-  return mark(isHarm ? 'harm' : 'fact', node, `has ${valueOf(memory)}`);
+  return mark(isHarm ? 'harm' : 'fact', node, `has ${formatData(memory)}`);
 }
 
-function losses(before: State, after: State): readonly StepEvent[] {
-  return ['loses all data', 'loses x = 2'].map((label, left) =>
+function buildLossEvents(before: State, after: State): readonly StepEvent[] {
+  // A label's index is the `DataVersion` that the machine is left with.
+  return ['loses all data', 'loses x = 2'].map((label, remainingVersion) =>
     mark(
       'harm',
       findIndices(
         after.machines,
-        (machine, node) => newestOn(machine) === left && newestOn(machineIn(before, node)) > left,
+        (machine, node) =>
+          getNewestVersion(machine) === remainingVersion &&
+          getNewestVersion(getMachine(before, node)) > remainingVersion,
       ),
       label,
     ),

@@ -1,4 +1,7 @@
-/** Redis with replicas and Sentinel, in large steps. Its rules and their sources are in the content, in `designs/redis.json`. */
+/**
+ * A coarse-grained model of Redis with replicas and Sentinel. Its rules and their sources are in the course's
+ * `designs/redis.json`.
+ */
 import type { DesignModel, DesignSystem, HarmSearch, SettingValues } from '#simulation/design/model.ts';
 import { applyRedisMove } from './apply.ts';
 import { buildRedisBoard, replicateToAwaitedReplicas } from './board.ts';
@@ -81,68 +84,71 @@ export const redisModel: DesignModel = {
       effect: 'cause a stale read',
     },
   ],
-  searches,
+  searches: createSearches,
 };
 
-function searches(settings: SettingValues): Readonly<Record<string, HarmSearch<State, Move>>> {
+function createSearches(settings: SettingValues): Readonly<Record<string, HarmSearch<State, Move>>> {
   const config = toRedisConfig(settings);
-  const oneWrite = systemWith(config, listPrunedRedisWriteMoves, listAllRedisWriteMoves);
-  const twoMasters: HarmSearch<State, Move> = {
-    system: systemWith(config, listPrunedTwoMasterMoves, listAllTwoMasterMoves),
+  const singleWriteSystem = createSystem(config, listPrunedRedisWriteMoves, listAllRedisWriteMoves);
+  const twoMastersSearch: HarmSearch<State, Move> = {
+    system: createSystem(config, listPrunedTwoMasterMoves, listAllTwoMasterMoves),
     isHarmed: ({ client, writtenIn, epoch }) => client === 'confirmed' && writtenIn < epoch,
     outcome: (state) => describeTwoMasters(config, state),
   };
   return {
     lostWrite: {
-      system: oneWrite,
-      isHarmed: (state) => state.client === 'confirmed' && isGone(config, state, WITH_WRITE),
+      system: singleWriteSystem,
+      isHarmed: (state) => state.client === 'confirmed' && isVersionLost(config, state, WITH_WRITE),
       outcome: (state) => describeRedisWriteLoss(config, state),
     },
     lostData: {
-      system: systemWith(config, listDataLossMoves),
-      isHarmed: (state) => isGone(config, state, WITHOUT_WRITE),
+      system: createSystem(config, listDataLossMoves),
+      isHarmed: (state) => isVersionLost(config, state, WITHOUT_WRITE),
       outcome: (state) => describeRedisDataLoss(config, state),
     },
-    ...(config.failover === 'sentinel' && { twoMasters }),
+    ...(config.failover === 'sentinel' && { twoMasters: twoMastersSearch }),
     staleRead: {
-      system: oneWrite,
+      system: singleWriteSystem,
       isHarmed: ({ staleAt }) => staleAt !== null,
       outcome: (state) => describeRedisStaleRead(config, state),
     },
     writesStop: {
-      system: systemWith(config, listRedisOutageMoves),
+      system: createSystem(config, listRedisOutageMoves),
       isHarmed: (state, canReach) => state.client === 'idle' && !canReach(isServedByMaster),
       outcome: (state) => describeRedisOutage(config, state),
     },
   };
 }
 
-/** A master that is cut off does not count, because most clients cannot reach it. */
+/** A master that's cut off doesn't count, because most clients can't reach it. */
 const isServedByMaster = (state: State): boolean =>
   state.client === 'confirmed' && state.machines[findMaster(state, state.writtenIn)]?.side === 'main';
 
-/** No copy is left. The run goes on until there is a master again, if there can be one, so that the loss shows. */
-function isGone(config: Config, state: State, data: DataVersion): boolean {
-  if (state.machines.some(({ memory, disk }) => memory >= data || disk >= data)) return false;
+/**
+ * Whether no machine has this version of the data, or a newer one. If a master can still come up, the run continues
+ * until one does, so that the loss is visible.
+ */
+function isVersionLost(config: Config, state: State, version: DataVersion): boolean {
+  if (state.machines.some(({ memory, disk }) => memory >= version || disk >= version)) return false;
   const master = state.machines[findMaster(state, state.epoch)];
   return master?.status === 'up' || listRedisRecoveryMoves(config, state).length === 0;
 }
 
-function systemWith(
+function createSystem(
   config: Config,
-  moves: typeof listPrunedRedisWriteMoves,
-  allMoves = moves,
+  listMoves: typeof listPrunedRedisWriteMoves,
+  listAllMoves = listMoves,
 ): DesignSystem<State, Move> {
-  const drawn = (state: State): State =>
-    moves === listPrunedRedisWriteMoves ? state : replicateToAwaitedReplicas(config, state);
-  const inOneZone = { ...config, machines: config.machines.map((machine) => ({ ...machine, zone: 0 })) };
+  const toDisplayState = (state: State): State =>
+    listMoves === listPrunedRedisWriteMoves ? state : replicateToAwaitedReplicas(config, state);
+  const singleZoneConfig = { ...config, machines: config.machines.map((machine) => ({ ...machine, zone: 0 })) };
   return {
     ...(config.machines.some(({ zone }) => zone > 0) && {
-      keyWithoutZones: (state: State) => redisStateKey(inOneZone, state),
+      keyWithoutZones: (state: State) => redisStateKey(singleZoneConfig, state),
     }),
     init: () => initialRedisState(config),
-    moves: (state) => moves(config, state),
-    allMoves: (state) => allMoves(config, state),
+    moves: (state) => listMoves(config, state),
+    allMoves: (state) => listAllMoves(config, state),
     apply: (state, move) => applyRedisMove(config, state, move),
     key: (state) => redisStateKey(config, state),
     faultOf: ({ kind }) => redisFaultKinds.find((fault) => fault === kind) ?? null,
@@ -150,7 +156,7 @@ function systemWith(
       kind === 'restart' || kind === 'heal' || (kind === 'promote' && config.failover === 'manual'),
     hasSucceeded: ({ client }) => client === 'confirmed',
     sentence: (move, state) => describeRedisMove(config, move, state),
-    board: (state) => buildRedisBoard(config, drawn(state)),
-    events: (step) => buildRedisEvents(config, { ...step, after: drawn(step.after) }),
+    board: (state) => buildRedisBoard(config, toDisplayState(state)),
+    events: (step) => buildRedisEvents(config, { ...step, after: toDisplayState(step.after) }),
   };
 }

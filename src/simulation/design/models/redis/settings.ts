@@ -1,37 +1,37 @@
-/** What can be set in the Redis model. The names and defaults are those of redis.conf. */
+/** The Redis model's settings, and the config that its rules read. The names and defaults come from redis.conf. */
 import type { DesignSetting, SettingChoice, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 import { parseZonePlacement, zonesSetting } from '#simulation/design/zones.ts';
 
-const replicasOf = (settings: SettingValues): number => Number(settings['replicas']);
-const hasReplicas = (settings: SettingValues): boolean => replicasOf(settings) > 0;
+const countReplicas = (settings: SettingValues): number => Number(settings['replicas']);
+const hasReplicas = (settings: SettingValues): boolean => countReplicas(settings) > 0;
 const hasSentinel = ({ failover }: SettingValues): boolean => failover === 'sentinel';
-const upTo = (most: number): readonly number[] => Array.from({ length: most }, (_, index) => index + 1);
+const rangeFromOne = (max: number): readonly number[] => Array.from({ length: max }, (_, index) => index + 1);
 
-function waitChoices(earlier: SettingValues): readonly SettingChoice[] {
-  const counts = upTo(replicasOf(earlier));
+function listWaitChoices(settings: SettingValues): readonly SettingChoice[] {
+  const counts = rangeFromOne(countReplicas(settings));
   // With appendfsync no, Redis never reports an fsync, so WAITAOF could only time out.
-  const flushedCounts = ['everysec', 'always'].includes(earlier['persistence'] ?? '') ? [0, ...counts] : [];
-  const waits = [
+  const waitAofCounts = ['everysec', 'always'].includes(settings['persistence'] ?? '') ? [0, ...counts] : [];
+  const commandChoices = [
     ...counts.map((count) => ({ value: `wait-${count}`, label: `WAIT ${count}` })),
-    ...flushedCounts.map((count) => ({ value: `waitaof-${count}`, label: `WAITAOF 1 ${count}` })),
+    ...waitAofCounts.map((count) => ({ value: `waitaof-${count}`, label: `WAITAOF 1 ${count}` })),
   ];
-  return waits.length === 0 ? [] : [{ value: 'none', label: 'Nothing' }, ...waits];
+  return commandChoices.length === 0 ? [] : [{ value: 'none', label: 'Nothing' }, ...commandChoices];
 }
 
-function sentinelChoices(earlier: SettingValues): readonly SettingChoice[] {
-  if (!hasSentinel(earlier)) return [];
-  const witness = { value: 'witness', label: 'One on each server, and a third in another zone' };
+function listSentinelChoices(settings: SettingValues): readonly SettingChoice[] {
+  if (!hasSentinel(settings)) return [];
+  const witnessChoice = { value: 'witness', label: 'One on each server, and a third in another zone' };
   return [
     { value: 'beside', label: 'One on each server' },
-    ...(replicasOf(earlier) === 1 ? [witness] : []),
+    ...(countReplicas(settings) === 1 ? [witnessChoice] : []),
     { value: 'apart', label: 'Three on other machines in the same zones' },
   ];
 }
 
 export const redisSettings: readonly DesignSetting[] = [
   fixedSetting({ id: 'replicas', label: 'Replicas' }, '2', [['0'], ['1'], ['2']]),
-  zonesSetting((earlier) => replicasOf(earlier) + 1, 'The master'),
+  zonesSetting((settings) => countReplicas(settings) + 1, 'The master'),
   fixedSetting(
     { id: 'persistence', label: 'Persistence', help: 'The model uses the same setting on every server.' },
     'rdb',
@@ -43,7 +43,7 @@ export const redisSettings: readonly DesignSetting[] = [
       ['always', 'AOF, appendfsync always'],
     ],
   ),
-  { id: 'wait', label: 'After each write, the client sends', choices: waitChoices, initial: () => 'none' },
+  { id: 'wait', label: 'After each write, the client sends', choices: listWaitChoices, initial: () => 'none' },
   fixedSetting(
     {
       id: 'count',
@@ -62,8 +62,8 @@ export const redisSettings: readonly DesignSetting[] = [
     label: 'min-replicas-to-write',
     isCode: true,
     help: 'The master rejects writes unless this many replicas have responded within min-replicas-max-lag.',
-    choices: (earlier) =>
-      (hasReplicas(earlier) ? [0, ...upTo(replicasOf(earlier))] : []).map((count) => ({
+    choices: (settings) =>
+      (hasReplicas(settings) ? [0, ...rangeFromOne(countReplicas(settings))] : []).map((count) => ({
         value: `${count}`,
         label: `${count}`,
       })),
@@ -83,7 +83,7 @@ export const redisSettings: readonly DesignSetting[] = [
     id: 'sentinels',
     label: 'Sentinels',
     help: 'The model sets the quorum to a majority of the Sentinels.',
-    choices: sentinelChoices,
+    choices: listSentinelChoices,
     initial: () => 'beside',
   },
   fixedSetting(
@@ -98,7 +98,7 @@ export const redisSettings: readonly DesignSetting[] = [
       ['longer', 'At least 5 s above min-replicas-max-lag'],
       ['shorter', 'Less than that'],
     ],
-    (earlier) => hasSentinel(earlier) && earlier['min-replicas'] !== '0',
+    (settings) => hasSentinel(settings) && settings['min-replicas'] !== '0',
   ),
   fixedSetting(
     {
@@ -127,7 +127,7 @@ export const redisSettings: readonly DesignSetting[] = [
       ['automatic', 'Starts anyway'],
       ['refused', 'Stays down'],
     ],
-    (earlier) => hasReplicas(earlier) && !hasSentinel(earlier),
+    (settings) => hasReplicas(settings) && !hasSentinel(settings),
   ),
   fixedSetting(
     { id: 'reads', label: 'Reads go to' },
@@ -146,19 +146,23 @@ export interface Config {
   /** What the client sends after its write, such as "WAIT 1". */
   readonly waitCommand: string | null;
   readonly waitsForFsync: boolean;
+  /** The number of replicas that WAIT or WAITAOF waits for. */
   readonly waitCount: number;
+  /** Whether the client treats the write as successful even if WAIT reports too few replicas. */
   readonly ignoresCount: boolean;
+  /** The value of `min-replicas-to-write`. */
   readonly minReplicas: number;
   readonly failover: string;
   /** Whether a crashed master may come back before a replica has taken its place. */
   readonly restartsAtOnce: boolean;
-  /** Whether it may do so without its data. */
+  /** Whether a master may restart without its data. */
   readonly startsEmpty: boolean;
   /** Whether Sentinel can replace a master before `min-replicas-to-write` has stopped it. */
   readonly failsOverEarly: boolean;
   readonly readsReplica: boolean;
-  /** The Redis servers, and after them the machines that run only a Sentinel. */
+  /** The Redis servers, followed by the machines that only run a Sentinel. */
   readonly machines: readonly { readonly name: string; readonly zone: number; readonly hasSentinel: boolean }[];
+  /** The number of Redis servers. */
   readonly servers: number;
   readonly sentinelMajority: number;
 }
@@ -168,12 +172,12 @@ export function toRedisConfig(settings: SettingValues): Config {
   const [command, count = '0'] = wait.split('-');
   const serverZones = parseZonePlacement(zones);
   const zoneCount = zones.split('+').length;
-  const hasSentinel = sentinels === 'beside' || sentinels === 'witness';
-  const otherZones = sentinels === 'apart' ? [0, 1, 2].map((n) => n % zoneCount) : [];
-  if (sentinels === 'witness') otherZones.push(zoneCount);
+  const serversRunSentinel = sentinels === 'beside' || sentinels === 'witness';
+  const sentinelOnlyZones = sentinels === 'apart' ? [0, 1, 2].map((index) => index % zoneCount) : [];
+  if (sentinels === 'witness') sentinelOnlyZones.push(zoneCount);
   const machines = [
-    ...serverZones.map((zone, index) => ({ name: 'ABCDE'.charAt(index), zone, hasSentinel })),
-    ...otherZones.map((zone, index) => ({ name: `S${index + 1}`, zone, hasSentinel: true })),
+    ...serverZones.map((zone, index) => ({ name: 'ABCDE'.charAt(index), zone, hasSentinel: serversRunSentinel })),
+    ...sentinelOnlyZones.map((zone, index) => ({ name: `S${index + 1}`, zone, hasSentinel: true })),
   ];
   return {
     persistence,
@@ -190,6 +194,6 @@ export function toRedisConfig(settings: SettingValues): Config {
     readsReplica: settings['reads'] === 'replica',
     machines,
     servers: serverZones.length,
-    sentinelMajority: Math.floor(machines.filter((one) => one.hasSentinel).length / 2) + 1,
+    sentinelMajority: Math.floor(machines.filter((machine) => machine.hasSentinel).length / 2) + 1,
   };
 }

@@ -1,7 +1,7 @@
-/** A Redis master with its replicas and Sentinels, and how far one write has come among them. */
+/** The state of a Redis master, its replicas and its Sentinels, and the progress of one write through them. */
 import type { Config } from './settings.ts';
 
-/** What a server holds. More data has a higher number, which is also the value of x. */
+/** The version of the data on a server. Newer data has a higher number, which is also the value of the key x. */
 export type DataVersion = typeof EMPTY | typeof WITHOUT_WRITE | typeof WITH_WRITE;
 
 export const EMPTY = 0;
@@ -9,18 +9,23 @@ export const WITHOUT_WRITE = 1;
 export const WITH_WRITE = 2;
 
 export interface Machine {
-  /** A machine that has lost its disk is `down` and can restart empty, whereas one in a lost zone is `gone` for good. */
+  /**
+   * A machine that has lost its disk is `down` and can restart empty, whereas one in a lost zone is permanently `gone`.
+   */
   readonly status: 'up' | 'down' | 'gone';
   readonly isSentinelUp: boolean;
-  /** Machines that were cut off as a `group` still reach each other. */
+  /** The machine's side of a network partition. Machines that were cut off as a `group` can still reach each other. */
   readonly side: 'main' | 'alone' | 'group';
   readonly isMaster: boolean;
-  /** Every failover starts an epoch. A replica copies the master that has the same epoch. */
+  /** Every failover starts a new epoch. A replica replicates from the master with the same epoch. */
   readonly epoch: number;
   readonly memory: DataVersion;
-  /** What would survive a power failure. */
+  /** The version that would survive a power failure. */
   readonly disk: DataVersion;
-  /** Only an RDB file keeps the replication offset, so any other restart looks to Sentinel like having no data. */
+  /**
+   * Whether the server knows its replication offset. Only an RDB file preserves the offset, so after any other restart,
+   * Sentinel treats a replica as if it had no data.
+   */
   readonly hasOffset: boolean;
 }
 
@@ -28,9 +33,9 @@ export interface State {
   readonly machines: readonly Machine[];
   readonly epoch: number;
   readonly client: 'idle' | 'waiting' | 'confirmed' | 'failed';
-  /** The epoch of the master that took the write. */
+  /** The epoch of the master that accepted the write. */
   readonly writtenIn: number;
-  /** The server that has answered a read without the write. */
+  /** The server that served a stale read, if any. */
   readonly staleAt: number | null;
 }
 
@@ -53,23 +58,23 @@ export function initialRedisState({ machines, servers, persistence }: Config): S
   };
 }
 
-/** The master of an epoch, or -1 if it has become a replica. */
+/** Returns the index of the epoch's master, or -1 if it has since become a replica. */
 export const findMaster = ({ machines }: State, epoch: number): number =>
-  machines.findIndex((one) => one.isMaster && one.epoch === epoch);
+  machines.findIndex((machine) => machine.isMaster && machine.epoch === epoch);
 
-/** The replicas that follow this master and can reach it. */
-export function findLinkedReplicas({ servers }: Config, { machines }: State, node: number): number[] {
-  const master = machines[node];
-  const linked: number[] = [];
-  if (master?.status !== 'up' || master.side === 'alone') return linked;
+/** Returns the replicas that follow this master and can reach it. */
+export function findLinkedReplicas({ servers }: Config, { machines }: State, masterNode: number): number[] {
+  const master = machines[masterNode];
+  const replicas: number[] = [];
+  if (master?.status !== 'up' || master.side === 'alone') return replicas;
   for (let index = 0; index < servers; index++) {
     const { status, isMaster, epoch, side } = machines[index] as Machine;
-    if (status === 'up' && !isMaster && epoch === master.epoch && side === master.side) linked.push(index);
+    if (status === 'up' && !isMaster && epoch === master.epoch && side === master.side) replicas.push(index);
   }
-  return linked;
+  return replicas;
 }
 
-/** How many replicas WAIT or WAITAOF would report. */
+/** Returns the number of replicas that WAIT or WAITAOF would report. */
 export const countWaitAcks = (config: Config, state: State): number =>
   findLinkedReplicas(config, state, findMaster(state, state.writtenIn)).filter((index) => {
     const { memory, hasOffset } = state.machines[index] as Machine;
@@ -77,18 +82,24 @@ export const countWaitAcks = (config: Config, state: State): number =>
   }).length;
 
 /** Machines in one zone are interchangeable, and so are whole zones. */
-export function redisStateKey({ machines: fixed, servers }: Config, state: State): string {
-  const zones: number[][] = [[], [], []];
-  state.machines.forEach((machine, node) => zones[fixed[node]?.zone ?? 0]?.push(machineCode(machine, node < servers)));
-  const codes = zones.map((zone) => String.fromCharCode(...zone.sort((one, other) => one - other)));
-  return `${codes.sort().join(' ')} ${state.epoch}${state.client}${state.writtenIn}${state.staleAt !== null}`;
+export function redisStateKey({ machines: machineConfigs, servers }: Config, state: State): string {
+  const codesByZone: number[][] = [[], [], []];
+  state.machines.forEach((machine, node) =>
+    codesByZone[machineConfigs[node]?.zone ?? 0]?.push(encodeMachine(machine, node < servers)),
+  );
+  const zoneKeys = codesByZone.map((codes) => String.fromCharCode(...codes.sort((a, b) => a - b)));
+  return `${zoneKeys.sort().join(' ')} ${state.epoch}${state.client}${state.writtenIn}${state.staleAt !== null}`;
 }
 
-function machineCode(machine: Machine, isServer: boolean): number {
+/**
+ * Packs a machine's state into one character code. The ranges that start at 40, 50 and 100 keep Sentinel-only machines,
+ * lost servers and other servers apart.
+ */
+function encodeMachine(machine: Machine, isServer: boolean): number {
   const { status, isSentinelUp, side, isMaster, epoch, memory, disk, hasOffset } = machine;
   if (!isServer) return 40 + Number(isSentinelUp && side === 'main');
   if (status === 'gone') return 50 + (isMaster ? epoch + 1 : 0);
-  const index = ['main', 'alone', 'group'].indexOf(side);
+  const sideIndex = ['main', 'alone', 'group'].indexOf(side);
   const flags = Number(status === 'up') + 2 * Number(isSentinelUp) + 4 * Number(isMaster) + 8 * Number(hasOffset);
-  return 100 + flags + 16 * (index + 3 * (memory + 3 * (disk + 3 * epoch)));
+  return 100 + flags + 16 * (sideIndex + 3 * (memory + 3 * (disk + 3 * epoch)));
 }

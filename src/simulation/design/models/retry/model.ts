@@ -1,4 +1,6 @@
-/** A call that is repeated after a timeout, on the protocol in which a customer pays a shop. */
+/**
+ * Models a call that's retried after a timeout, using the request-response protocol, in which a customer pays a shop.
+ */
 import { findDoubleCharges, hasGivenUp } from '#simulation/protocols/request-response/entry.ts';
 import { requestResponse, serverNode, type RequestResponse } from '#simulation/protocols/request-response/protocol.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
@@ -18,9 +20,9 @@ import { briefOutageEvents, mark, when, type StepEvent } from '#simulation/desig
 import { retrySettings } from './settings.ts';
 
 type State = PatternState<RequestResponse, { readonly hasKeyExpired: boolean }>;
-type RetryMove = PatternStep<RequestResponse, State['notes']>;
+type RetryStep = PatternStep<RequestResponse, State['notes']>;
 
-const customer = 1;
+const customerNode = 1;
 
 export const retryModel: DesignModel = {
   id: 'retry',
@@ -53,24 +55,25 @@ export const retryModel: DesignModel = {
     },
   ],
   searches: (settings) => {
-    const config = configOf(settings);
+    const config = createRunConfig(settings);
     const system = createPatternSystem({
       config,
       notes: { hasKeyExpired: false },
-      steps: (state: State) => stepsOf(config, settings, state),
-      changes: (before, after) => changesOf(settings, before, after),
+      steps: (state: State) => listSteps(config, settings, state),
+      changes: (before, after) => buildChangeEvents(settings, before, after),
       ...(settings['saved'] === 'memory' && { redraw: withKeysInMemory }),
-      hasSucceeded: ({ world }) => isConfirmed(world) && chargesIn(world) > 0,
+      hasSucceeded: ({ world }) => isAcknowledged(world) && countCharges(world) > 0,
     });
     return {
       doneTwice: {
         system,
         isHarmed: ({ world }: State) => findDoubleCharges(world).length > 0,
-        outcome: ({ notes }: State) => `The customer has paid twice. ${whyTwice(settings, notes.hasKeyExpired)}`,
+        outcome: ({ notes }: State) =>
+          `The customer has paid twice. ${explainDoubleCharge(settings, notes.hasKeyExpired)}`,
       },
       lostWrite: {
         system,
-        isHarmed: ({ world }: State) => isConfirmed(world) && chargesIn(world) === 0,
+        isHarmed: ({ world }: State) => isAcknowledged(world) && countCharges(world) === 0,
         outcome: () =>
           'On the retry, the shop found the saved key and responded “charged”, but the charge was never made.',
       },
@@ -84,31 +87,37 @@ export const retryModel: DesignModel = {
   },
 };
 
-const chargesIn = ({ nodes }: World<RequestResponse>): number => nodes[serverNode]?.durable.charges.length ?? 0;
+const countCharges = ({ nodes }: World<RequestResponse>): number => nodes[serverNode]?.durable.charges.length ?? 0;
 
-const isConfirmed = ({ history }: World<RequestResponse>): boolean =>
+const isAcknowledged = ({ history }: World<RequestResponse>): boolean =>
   history.some((event) => event.kind === 'returned' && event.response === 'charged');
 
-function changesOf(
+function buildChangeEvents(
   { saved }: SettingValues,
   before: World<RequestResponse>,
   after: World<RequestResponse>,
 ): readonly StepEvent[] {
   const [hadKey, hasKey] = [before, after].map(({ nodes }) => Boolean(nodes[serverNode]?.durable.keys.length));
-  const charges = chargesIn(after);
-  const kept = saved === 'memory' ? 'remembers the key' : 'saves the key';
+  const chargeCount = countCharges(after);
+  const keySavedLabel = saved === 'memory' ? 'remembers the key' : 'saves the key';
   return [
     ...when(
-      charges > chargesIn(before),
-      charges > 1 ? mark('harm', serverNode, 'charges again') : mark('fact', serverNode, 'charges 20'),
+      chargeCount > countCharges(before),
+      chargeCount > 1 ? mark('harm', serverNode, 'charges again') : mark('fact', serverNode, 'charges 20'),
     ),
-    ...when(hadKey !== hasKey, mark('fact', serverNode, hasKey ? kept : 'key is gone')),
-    ...when(isConfirmed(after) && !isConfirmed(before) && charges === 0, mark('harm', serverNode, 'never charged')),
-    ...when(hasGivenUp(after) && !hasGivenUp(before), mark('harm', customer, 'gives up')),
+    ...when(hadKey !== hasKey, mark('fact', serverNode, hasKey ? keySavedLabel : 'key is gone')),
+    ...when(
+      isAcknowledged(after) && !isAcknowledged(before) && chargeCount === 0,
+      mark('harm', serverNode, 'never charged'),
+    ),
+    ...when(hasGivenUp(after) && !hasGivenUp(before), mark('harm', customerNode, 'gives up')),
   ];
 }
 
-/** The protocol keeps its keys on disk, even where this model lets a crash erase them. */
+/**
+ * Shows the keys as being in memory. The protocol always keeps them on disk, even when this model lets a crash erase
+ * them.
+ */
 const withKeysInMemory = (board: BoardState): BoardState => ({
   ...board,
   nodes: board.nodes.map((node) => ({
@@ -117,7 +126,7 @@ const withKeysInMemory = (board: BoardState): BoardState => ({
   })),
 });
 
-function whyTwice({ key, saved }: SettingValues, hasKeyExpired: boolean): string {
+function explainDoubleCharge({ key, saved }: SettingValues, hasKeyExpired: boolean): string {
   if (key === 'none') return 'Nothing told the shop that the second request was a retry.';
   if (key === 'each') return 'The retry had a new key, so it looked like a new payment.';
   if (hasKeyExpired) return 'The shop had deleted the key before the retry arrived.';
@@ -127,16 +136,16 @@ function whyTwice({ key, saved }: SettingValues, hasKeyExpired: boolean): string
     : 'The retry arrived after the charge, but the key hadn’t been saved.';
 }
 
-function configOf({ retries, key, saved }: SettingValues): RunConfig<RequestResponse> {
+function createRunConfig({ retries, key, saved }: SettingValues): RunConfig<RequestResponse> {
   const isSavedLater = saved === 'after' || saved === 'started';
-  const brokenWithKey = isSavedLater ? 'keyNotSavedWithWork' : undefined;
+  const brokenKeyRule = isSavedLater ? 'keyNotSavedWithWork' : undefined;
   const protocol = requestResponse({
     retries: Number(retries),
     answersLater: true,
-    broken: key === 'same' ? brokenWithKey : 'noIdempotencyKey',
+    broken: key === 'same' ? brokenKeyRule : 'noIdempotencyKey',
   });
   return {
-    protocol: saved === 'after' ? blindToRunningCalls(protocol) : protocol,
+    protocol: saved === 'after' ? withoutInProgressCheck(protocol) : protocol,
     size: 2,
     budget: unlimitedFaultBudget,
     requests: [[], [20]],
@@ -144,44 +153,50 @@ function configOf({ retries, key, saved }: SettingValues): RunConfig<RequestResp
   };
 }
 
-/** A server that marks no key as started cannot tell that another attempt is still running. */
-const blindToRunningCalls = (protocol: RequestResponse): RequestResponse => ({
+/** A server that doesn't mark keys as started can't tell that another attempt is still running. */
+const withoutInProgressCheck = (protocol: RequestResponse): RequestResponse => ({
   ...protocol,
   step: (durable, volatile, event, context) => {
     if (event.kind !== 'message' || context.self !== serverNode)
       return protocol.step(durable, volatile, event, context);
-    const step = protocol.step(durable, { ...volatile, unanswered: [] }, event, context);
-    return { ...step, volatile: { ...volatile, unanswered: [...volatile.unanswered, ...step.volatile.unanswered] } };
+    const result = protocol.step(durable, { ...volatile, unanswered: [] }, event, context);
+    return {
+      ...result,
+      volatile: { ...volatile, unanswered: [...volatile.unanswered, ...result.volatile.unanswered] },
+    };
   },
 });
 
-function stepsOf(
+function listSteps(
   config: RunConfig<RequestResponse>,
   settings: SettingValues,
   state: State,
-): readonly (RetryMove | false)[] {
+): readonly (RetryStep | false)[] {
   const { world, notes } = state;
-  const isWorking = hasTimer(world, serverNode, 'finish');
-  const isWaiting = hasTimer(world, customer, 'retry');
-  const isQuiet = !isWorking && world.network.length === 0;
-  const timeout = toPatternStep(config, state, { kind: 'fire', node: customer, timer: 'retry' }, 'times out');
+  const isServerWorking = hasTimer(world, serverNode, 'finish');
+  const isCustomerWaiting = hasTimer(world, customerNode, 'retry');
+  const isNothingPending = !isServerWorking && world.network.length === 0;
+  const timeoutStep = toPatternStep(config, state, { kind: 'fire', node: customerNode, timer: 'retry' }, 'times out');
   const hasSavedKey = (world.nodes[serverNode]?.durable.keys.length ?? 0) > 0;
-  const canExpire = hasSavedKey && Number(settings['lastRetry']) > Number(settings['lifetime']);
-  // Another instance takes over at once, so a crash costs one attempt.
-  const restarted = (from: World<RequestResponse>): State => {
-    const after = applyMoveSequence(config, from, [
+  const canKeyExpire = hasSavedKey && Number(settings['lastRetry']) > Number(settings['lifetime']);
+  // Another instance takes over immediately, so a crash only costs one attempt.
+  const crashAndRestart = (startWorld: World<RequestResponse>): State => {
+    const nextWorld = applyMoveSequence(config, startWorld, [
       { kind: 'crash', node: serverNode },
       { kind: 'restart', node: serverNode },
     ]);
-    return { world: settings['saved'] === 'memory' ? withDurableState(after, serverNode, { keys: [] }) : after, notes };
+    return {
+      world: settings['saved'] === 'memory' ? withDurableState(nextWorld, serverNode, { keys: [] }) : nextWorld,
+      notes,
+    };
   };
   return [
-    world.requestsMade[customer] === 0 && toPatternStep(config, state, { kind: 'request', node: customer }),
-    isWaiting && {
+    world.requestsMade[customerNode] === 0 && toPatternStep(config, state, { kind: 'request', node: customerNode }),
+    isCustomerWaiting && {
       sentence: 'Shop is unreachable until all retries have timed out',
       fault: 'cut',
       cause: [mark('trouble', serverNode, 'is unreachable for every retry')],
-      next: () => outlasted(config, state),
+      next: () => exhaustRetries(config, state),
     },
     ...world.network.flatMap((packet) => [
       toPatternStep(config, state, { kind: 'deliver', packet }),
@@ -195,7 +210,7 @@ function stepsOf(
           sequel: briefOutageEvents(serverNode),
           next: () => {
             const { charges = [] } = world.nodes[serverNode]?.durable ?? {};
-            return restarted(
+            return crashAndRestart(
               withDurableState(applyMoveSequence(config, world, [{ kind: 'deliver', packet }]), serverNode, {
                 charges,
               }),
@@ -203,34 +218,35 @@ function stepsOf(
           },
         },
     ]),
-    isWorking && toPatternStep(config, state, { kind: 'fire', node: serverNode, timer: 'finish' }),
-    isWaiting && isQuiet && timeout,
-    isWaiting &&
-      !isQuiet && {
-        ...timeout,
-        sentence: `Shop is slow, and ${timeout.sentence}`,
+    isServerWorking && toPatternStep(config, state, { kind: 'fire', node: serverNode, timer: 'finish' }),
+    isCustomerWaiting && isNothingPending && timeoutStep,
+    isCustomerWaiting &&
+      !isNothingPending && {
+        ...timeoutStep,
+        sentence: `Shop is slow, and ${timeoutStep.sentence}`,
         fault: 'pause',
-        cause: [mark('trouble', serverNode, 'is slow'), ...(timeout.cause ?? [])],
+        cause: [mark('trouble', serverNode, 'is slow'), ...(timeoutStep.cause ?? [])],
       },
-    isWorking && {
+    isServerWorking && {
       sentence: 'Shop crashes before responding, and restarts',
       fault: 'crash',
       cause: briefOutageEvents(serverNode),
-      next: () => restarted(world),
+      next: () => crashAndRestart(world),
     },
-    isWaiting &&
-      isQuiet &&
-      canExpire && {
+    isCustomerWaiting &&
+      isNothingPending &&
+      canKeyExpire && {
         sentence: 'The key expires, and Shop deletes it',
         next: () => ({ world: withDurableState(world, serverNode, { keys: [] }), notes: { hasKeyExpired: true } }),
       },
   ];
 }
 
-function outlasted(config: RunConfig<RequestResponse>, { world, notes }: State): State {
-  let after = world;
-  while (hasTimer(after, customer, 'retry')) {
-    after = applyMoveSequence(config, after, [{ kind: 'fire', node: customer, timer: 'retry' }]);
+/** Times out every remaining attempt, and drops all messages in flight. */
+function exhaustRetries(config: RunConfig<RequestResponse>, { world, notes }: State): State {
+  let nextWorld = world;
+  while (hasTimer(nextWorld, customerNode, 'retry')) {
+    nextWorld = applyMoveSequence(config, nextWorld, [{ kind: 'fire', node: customerNode, timer: 'retry' }]);
   }
-  return { world: { ...after, network: [] }, notes };
+  return { world: { ...nextWorld, network: [] }, notes };
 }

@@ -1,10 +1,10 @@
 import type { DesignSetting, SettingValues } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 
-const hasKey = ({ key }: SettingValues): boolean => key === 'same';
+const reusesKey = ({ key }: SettingValues): boolean => key === 'same';
 
-/** In seconds. */
-const durations = [
+/** The values are in seconds. */
+const durationChoices = [
   ['10', '10 seconds'],
   ['600', '10 minutes'],
   ['3600', '1 hour'],
@@ -13,7 +13,7 @@ const durations = [
   ['604800', '7 days'],
 ] as const;
 
-const separateWrites = [
+const nonAtomicChoices = [
   { value: 'before', label: 'As done, before the work' },
   { value: 'after', label: 'After the work' },
   { value: 'started', label: 'As started, and as done afterwards' },
@@ -39,15 +39,15 @@ export const retrySettings: readonly DesignSetting[] = [
     id: 'saved',
     label: 'The key is saved',
     help: 'If you also forward a key to the service that does the work, what matters is how that service saves it.',
-    choices: (earlier) => {
-      if (!hasKey(earlier)) return [];
+    choices: (settings) => {
+      if (!reusesKey(settings)) return [];
       const label =
-        earlier['work'] === 'own' ? 'In one transaction with the work' : 'By the other service, with its work';
-      return [{ value: 'atomic', label }, ...separateWrites];
+        settings['work'] === 'own' ? 'In one transaction with the work' : 'By the other service, with its work';
+      return [{ value: 'atomic', label }, ...nonAtomicChoices];
     },
     initial: () => 'atomic',
   },
-  fixedSetting({ id: 'lifetime', label: 'Keys are kept for' }, '86400', durations, hasKey),
+  fixedSetting({ id: 'lifetime', label: 'Keys are kept for' }, '86400', durationChoices, reusesKey),
   fixedSetting(
     {
       id: 'lastRetry',
@@ -55,7 +55,7 @@ export const retrySettings: readonly DesignSetting[] = [
       help: 'Consider webhooks, phones that were offline, and messages that someone replays manually.',
     },
     '600',
-    durations,
-    hasKey,
+    durationChoices,
+    reusesKey,
   ),
 ];
