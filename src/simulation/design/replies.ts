@@ -1,4 +1,7 @@
-/** Answers the questions about a set-up, and then compares it with its alternatives. It knows nothing about threads. */
+/**
+ * Answers a design model's questions for one configuration, then compares it with its alternatives. This file contains
+ * no worker or threading code.
+ */
 import { assert } from '#base/assert.ts';
 import { findAlternatives, type Alternative } from './alternatives.ts';
 import { computeDesignAnswers, type DesignAnswers } from './answers.ts';
@@ -8,14 +11,15 @@ import { findCombinations, type Combinations } from './combinations.ts';
 import type { DesignConfig } from './model.ts';
 
 export interface DesignRequest {
-  /** Its settings must be complete and not refused. */
+  /** The configuration to analyse. Its settings must be complete and valid. */
   readonly setUp: DesignConfig;
   readonly changes: readonly ChangeRule[];
 }
 
-/** They come in this order, so that the page can show each while the next is still being worked out. */
+/** Replies arrive in this order, so the page can show each one while the next is still being computed. */
 export type DesignReply =
   | { readonly kind: 'answers'; readonly answers: DesignAnswers }
+  /** The alternatives that make a single change. */
   | { readonly kind: 'singles'; readonly singles: readonly Alternative[] }
   | { readonly kind: 'combinations'; readonly combinations: Combinations };
 

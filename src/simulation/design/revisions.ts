@@ -1,6 +1,6 @@
 /**
- * The revision of each model. Raise it when a released verdict changes, so that saved reviews say that their
- * findings are out of date. It stands apart from the models, because a review is shown without loading any.
+ * Each model's revision number. Increment it when a released verdict changes, so that saved reviews are flagged as out
+ * of date. It's kept separate from the models because a review is displayed without loading any of them.
  */
 export const modelRevisions: Readonly<Record<string, number>> = {
   postgresql: 4,

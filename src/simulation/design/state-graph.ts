@@ -1,6 +1,6 @@
 /**
- * The states of a design system, each computed once. One set-up is searched a dozen times, for each question and each
- * number of faults, and all these searches walk this graph.
+ * A lazily built graph of a design system's states, so that each state is computed only once. A configuration is
+ * searched about a dozen times, once per question and fault count, and all of those searches share this graph.
  */
 import type { FaultKind } from './faults.ts';
 import type { DesignSystem } from './model.ts';
@@ -10,12 +10,14 @@ export interface GraphNode<State, Move> {
   readonly key: string;
   /** The first state that was found with this key. */
   readonly state: State;
+  /** `null` until `edgesOf` computes them. */
   edges: readonly GraphEdge<State, Move>[] | null;
 }
 
 export interface GraphEdge<State, Move> {
   readonly move: Move;
   readonly fault: FaultKind | null;
+  /** `null` until `follow` computes it. */
   to: GraphNode<State, Move> | null;
 }
 
@@ -31,9 +33,9 @@ export interface StateGraph<State, Move> {
 export function createStateGraph<State, Move>(system: DesignSystem<State, Move>): StateGraph<State, Move> {
   type Node = GraphNode<State, Move>;
   const nodes = new Map<string, Node>();
-  const reachable = new WeakMap<(state: State) => boolean, Map<Node, boolean>>();
+  const reachabilityByGoal = new WeakMap<(state: State) => boolean, Map<Node, boolean>>();
 
-  function nodeOf(state: State): Node {
+  function getOrCreateNode(state: State): Node {
     const key = system.key(state);
     const node = nodes.get(key) ?? { index: nodes.size, key, state, edges: null };
     nodes.set(key, node);
@@ -46,55 +48,57 @@ export function createStateGraph<State, Move>(system: DesignSystem<State, Move>)
       .map((move) => ({ move, fault: system.faultOf(move, node.state), to: null })));
 
   const follow = (node: Node, edge: GraphEdge<State, Move>): Node =>
-    (edge.to ??= nodeOf(system.apply(node.state, edge.move)));
+    (edge.to ??= getOrCreateNode(system.apply(node.state, edge.move)));
 
   function canReach(from: Node, goal: (state: State) => boolean): boolean {
-    const known = reachable.get(goal) ?? new Map<Node, boolean>();
-    reachable.set(goal, known);
+    const cache = reachabilityByGoal.get(goal) ?? new Map<Node, boolean>();
+    reachabilityByGoal.set(goal, cache);
     const seen = new Set<Node>();
     const visit = (node: Node): boolean => {
-      const answer = known.get(node);
-      if (answer !== undefined) return answer;
+      const cachedResult = cache.get(node);
+      if (cachedResult !== undefined) return cachedResult;
       if (seen.has(node)) return false;
       seen.add(node);
-      const isReached =
+      const canReachGoal =
         goal(node.state) ||
         edgesOf(node).some(
           (edge) => edge.fault === null && !system.isRepair(edge.move, node.state) && visit(follow(node, edge)),
         );
-      if (isReached) known.set(node, true);
-      return isReached;
+      if (canReachGoal) cache.set(node, true);
+      return canReachGoal;
     };
     if (visit(from)) return true;
-    // Only now is a failure certain: during the walk, a node may have failed because it led back into the path.
-    for (const node of seen) known.set(node, false);
+    // Failures are only cached now, because during the search a node can fail just for looping back into the current
+    // path.
+    for (const node of seen) cache.set(node, false);
     return false;
   }
 
-  return { start: nodeOf(system.init()), size: () => nodes.size, edgesOf, follow, canReach };
+  return { start: getOrCreateNode(system.init()), size: () => nodes.size, edgesOf, follow, canReach };
 }
 
-/** The states that one move of this kind leads to from any of these. */
+/** Returns the states that a single fault of this kind leads to from any of `nodes`. */
 export function followFaultEdges<State, Move>(
   graph: StateGraph<State, Move>,
   nodes: Iterable<GraphNode<State, Move>>,
   kind: FaultKind,
 ): ReadonlySet<GraphNode<State, Move>> {
-  const reached = new Set<GraphNode<State, Move>>();
+  const reachedNodes = new Set<GraphNode<State, Move>>();
   for (const node of nodes) {
-    for (const edge of graph.edgesOf(node)) if (edge.fault === kind) reached.add(graph.follow(node, edge));
+    for (const edge of graph.edgesOf(node)) if (edge.fault === kind) reachedNodes.add(graph.follow(node, edge));
   }
-  return reached;
+  return reachedNodes;
 }
 
-/** These states, and all that can follow from them without a fault. */
+/** Returns `nodes` and every state that's reachable from them without a fault. */
 export function findReachableWithoutFault<State, Move>(
   graph: StateGraph<State, Move>,
   nodes: Iterable<GraphNode<State, Move>>,
 ): ReadonlySet<GraphNode<State, Move>> {
-  const reached = new Set(nodes);
-  for (const node of reached) {
-    for (const edge of graph.edgesOf(node)) if (edge.fault === null) reached.add(graph.follow(node, edge));
+  const reachedNodes = new Set(nodes);
+  // A Set's iterator also visits items added during the loop, so this is a breadth-first search.
+  for (const node of reachedNodes) {
+    for (const edge of graph.edgesOf(node)) if (edge.fault === null) reachedNodes.add(graph.follow(node, edge));
   }
-  return reached;
+  return reachedNodes;
 }

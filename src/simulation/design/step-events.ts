@@ -1,13 +1,18 @@
 /**
- * What one step of a design run draws on the timeline. A model has to state this, because two boards don't tell a crash
- * from a shutdown, or show what came and went between them. Nodes are numbered as on the model's board.
+ * The events that one step of a design run draws on the timeline. Models have to list them explicitly, because
+ * comparing two boards can't distinguish a crash from a shutdown, or reveal anything that started and ended between
+ * them. Nodes are numbered as on the model's board.
  */
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 
 /**
- * An `action` is something a node does, and a `trouble` is a fault that leaves its lane running. A `fact` is what it holds
- * now, a `harm` is a fact that shows what went wrong, and a `crown` puts it in charge. It's down from any `stop`, planned
- * or not, until its `recovery`.
+ * The kinds of mark on a node's lane:
+ * - `action`: something the node does.
+ * - `trouble`: a fault that leaves the node running.
+ * - `fact`: the data that the node now holds.
+ * - `harm`: a fact that shows what went wrong.
+ * - `crown`: the node takes charge, for example as leader.
+ * - `stop`: the node is down, whether planned or not, until its `recovery`.
  */
 export type MarkKind = 'action' | 'trouble' | 'fact' | 'harm' | 'crown' | 'stop' | 'pause' | 'recovery';
 
@@ -20,11 +25,11 @@ export type StepEvent =
       readonly nodes: readonly number[];
       readonly label: string;
     }
-  /** For a message that stays in flight between steps. */
+  /** The events of a message that stays in flight between steps. */
   | { readonly kind: 'sending' | 'arrival' | 'loss'; readonly message: BoardMessage }
-  /** From here on, exactly these links are cut. By default, they are those of the step's board. */
+  /** From this point on, exactly the links in `cuts` are cut. The default is the cut links on the step's board. */
   | { readonly kind: 'network'; readonly cuts?: BoardState['cuts']; readonly label?: string }
-  /** For something that has no lane, such as a zone or an operator. */
+  /** An event about something that has no lane, such as a zone or an operator. */
   | { readonly kind: 'note' | 'alert'; readonly label: string };
 
 export interface Transition<State, Move> {
@@ -33,15 +38,15 @@ export interface Transition<State, Move> {
   readonly after: State;
 }
 
-type Nodes = number | readonly number[];
+type NodeOrNodes = number | readonly number[];
 
-export const mark = (kind: MarkKind, nodes: Nodes, label: string): StepEvent => ({
+export const mark = (kind: MarkKind, nodes: NodeOrNodes, label: string): StepEvent => ({
   kind,
   nodes: [nodes].flat(),
   label,
 });
 
-export const message = (from: number, to: Nodes, label: string): StepEvent => ({
+export const message = (from: number, to: NodeOrNodes, label: string): StepEvent => ({
   kind: 'message',
   from,
   nodes: [to].flat(),
@@ -59,11 +64,12 @@ export const note = (label: string): StepEvent => ({ kind: 'note', label });
 
 export const alert = (label: string): StepEvent => ({ kind: 'alert', label });
 
+/** Updates the timeline's cut links to match the step's board. */
 export const NETWORK_CHANGE: StepEvent = { kind: 'network' };
 
-export const partition = (side: string): StepEvent => ({
+export const partition = (isolatedSide: string): StepEvent => ({
   kind: 'network',
-  label: `a network partition cuts off ${side}`,
+  label: `a network partition cuts off ${isolatedSide}`,
 });
 
 export const ACKNOWLEDGED = 'acknowledged';
@@ -75,22 +81,23 @@ export const when = (condition: boolean, ...events: readonly StepEvent[]): reado
 
 export const findIndices = <Item>(
   items: readonly Item[],
-  test: (item: Item, index: number) => boolean,
-): readonly number[] => items.flatMap((item, index) => (test(item, index) ? index : []));
+  predicate: (item: Item, index: number) => boolean,
+): readonly number[] => items.flatMap((item, index) => (predicate(item, index) ? index : []));
 
+/** A node goes down and restarts within one step. */
 export const briefOutageEvents = (node: number, label: string = failureLabels.crash): readonly StepEvent[] => [
   mark('stop', node, label),
   mark('recovery', node, 'restarts'),
 ];
 
-/** The `source` sends a write to the `replicas`, which then hold it as `held` says, and acknowledge it. */
+/** `source` sends a write to `replicas`, which store it and acknowledge it. */
 export const replicationEvents = (
   source: number,
   replicas: readonly number[],
-  write: string,
-  held: string,
+  writeLabel: string,
+  storedLabel: string,
 ): readonly StepEvent[] => [
-  message(source, replicas, write),
-  mark('fact', replicas, held),
+  message(source, replicas, writeLabel),
+  mark('fact', replicas, storedLabel),
   ...replicas.map((replica) => message(replica, source, 'ack')),
 ];

@@ -1,19 +1,24 @@
 /**
- * The ways to lose data that come with an answer about how a team or its clients act, and that the model cannot see. They stand
- * apart from the models and the course, because a saved review and a course for an earlier release have to name them too.
- * Wherever a careful answer has an entry, each riskier answer has one as well, so that it never looks calmer.
+ * Ways to lose data that a model can't simulate, because they depend on how a team or its clients behave. They're kept
+ * separate from the models and the course, because saved reviews and courses written for earlier releases have to show
+ * them too.
+ *
+ * If a cautious setting value has an entry, every riskier value must have one too, so that it never looks safer.
  */
 import { matchesCondition, type SettingCondition } from './condition.ts';
 import type { SettingValues } from './model.ts';
 
 interface UnseenLoss {
-  /** The link in a saved review leaves out the default of an added setting, so list an empty text beside that default. */
+  /**
+   * If a setting was added after its model's release, a saved review's link omits its default value. So list `''`
+   * alongside that default.
+   */
   readonly when: SettingCondition;
   /** Backticks mark code. */
   readonly text: string;
 }
 
-/** In seconds, from the shortest to the longest. */
+/** In seconds, from shortest to longest. */
 const KEY_LIFETIMES = ['10', '600', '3600', '86400', '259200', '604800'];
 
 const lossesByModel: Readonly<Record<string, readonly UnseenLoss[]>> = {
@@ -137,7 +142,7 @@ const lossesByModel: Readonly<Record<string, readonly UnseenLoss[]>> = {
 
 export const UNSEEN_LOSSES_HEADING = 'Data loss outside the model';
 
-/** The question whose harm a model's unseen losses cause. */
+/** Returns the ID of the question that the model's unseen losses belong to. */
 export const getUnseenLossQuestionId = (model: string): string => (model === 'retry' ? 'doneTwice' : 'lostWrite');
 
 export const listUnseenLosses = (model: string, settings: SettingValues): readonly string[] =>

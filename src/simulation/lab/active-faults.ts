@@ -1,4 +1,4 @@
-/** Everything that is wrong with the cluster at one moment, and what repairs it. */
+/** Lists the faults that currently affect the cluster, and how to repair each one. */
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
@@ -8,24 +8,25 @@ import type { LabConfig } from './lab-config.ts';
 import type { RunPath } from './lab-settings.ts';
 
 export interface ActiveFault {
-  /** Such as "B is down". For a cut, what stands on each side of it. */
+  /** Such as "B is down". For a network partition, the names of the nodes on each side. */
   readonly text: string | readonly [string, string];
-  /** What the reader does by repairing it, such as "Restart B". */
+  /** The label of the repair button, such as "Restart B". */
   readonly repairLabel: string;
+  /** The moves that repair the fault. */
   readonly moves: readonly Move<AnyProtocol>[];
-  /** The faults of the network that end. Absent if moves repair everything. */
+  /** The network faults (message loss or duplication) that the repair ends. Absent if `moves` repair everything. */
   readonly ends?: readonly NetworkFault[];
 }
 
-/** `past` is what has led to this world, because the reader may have repaired the network on the way. */
+/** Needs the path that led to `world`, because the learner may already have repaired the network along the way. */
 export function listActiveFaults(
   { names, order, timed }: LabConfig,
   world: World<AnyProtocol>,
   { made }: RunPath,
 ): readonly ActiveFault[] {
-  const list = (nodes: readonly NodeId[]): string => nodes.map((node) => names[node]).join(', ');
-  const cutOff = findCutOffNodes(world, order);
-  const connected = order.filter((node) => !cutOff.includes(node));
+  const formatNames = (nodes: readonly NodeId[]): string => nodes.map((node) => names[node]).join(', ');
+  const cutOffNodes = findCutOffNodes(world, order);
+  const connectedNodes = order.filter((node) => !cutOffNodes.includes(node));
   return [
     ...order.flatMap((node): ActiveFault[] => {
       const { status } = world.nodes[node] ?? {};
@@ -39,31 +40,38 @@ export function listActiveFaults(
         { text: `${names[node]} is paused`, repairLabel: `Resume ${names[node]}`, moves: [{ kind: 'resume', node }] },
       ];
     }),
-    ...cutOff.map((node) => ({
+    ...cutOffNodes.map((node) => ({
       text: `${names[node]} is cut off`,
       repairLabel: `Reconnect ${names[node]}`,
       moves: toHealMoves(findLinksToReconnect(world, node, order)),
     })),
-    ...findNetworkSplits(world, connected).map(({ sides: [ones, others], links }) => ({
-      text: [list(ones), list(others)] as const,
-      repairLabel: `Repair the network between ${list(ones)} and ${list(others)}`,
+    ...findNetworkSplits(world, connectedNodes).map(({ sides: [sideA, sideB], links }) => ({
+      text: [formatNames(sideA), formatNames(sideB)] as const,
+      repairLabel: `Repair the network between ${formatNames(sideA)} and ${formatNames(sideB)}`,
       moves: toHealMoves(links),
     })),
-    ...networkFault(
+    ...describeNetworkFaults(
       (['loss', 'duplication'] as const).filter(
-        (fault) => timed.link[fault] > 0 && !made.some((each) => 'repaired' in each && each.repaired === fault),
+        (fault) =>
+          timed.link[fault] > 0 &&
+          !made.some((intervention) => 'repaired' in intervention && intervention.repaired === fault),
       ),
       timed.link,
     ),
   ];
 }
 
-/** "Messages: 2% lost, 1% arrive twice". */
-function networkFault(ends: readonly NetworkFault[], shares: Readonly<Record<NetworkFault, number>>): ActiveFault[] {
-  const parts = ends.map(
-    (fault) => `${Number((shares[fault] * 100).toPrecision(2))}% ${fault === 'loss' ? 'lost' : 'duplicated'}`,
+/**
+ * Combines the faults into one entry, such as "Messages: 2% lost, 1% duplicated". Returns no entry if there are none.
+ */
+function describeNetworkFaults(
+  ends: readonly NetworkFault[],
+  rates: Readonly<Record<NetworkFault, number>>,
+): ActiveFault[] {
+  const descriptions = ends.map(
+    (fault) => `${Number((rates[fault] * 100).toPrecision(2))}% ${fault === 'loss' ? 'lost' : 'duplicated'}`,
   );
   return ends.length === 0
     ? []
-    : [{ text: `Messages: ${parts.join(', ')}`, repairLabel: 'Deliver every message once', moves: [], ends }];
+    : [{ text: `Messages: ${descriptions.join(', ')}`, repairLabel: 'Deliver every message once', moves: [], ends }];
 }

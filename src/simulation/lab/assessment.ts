@@ -1,4 +1,4 @@
-/** What a protocol says about the size, options and network that the reader has chosen. */
+/** Asks a protocol to assess the cluster size, options and network that the learner has chosen. */
 import type { ConfigAssessment, CatalogEntry, ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import { findVariationError } from '#simulation/protocols/kit/variation.ts';
 import type { LabSettings } from './lab-settings.ts';
@@ -6,14 +6,16 @@ import type { LabSettings } from './lab-settings.ts';
 export const resolveClusterSize = (entry: CatalogEntry, settings: LabSettings): number =>
   settings.size ?? entry.sizes?.[0] ?? 0;
 
-/** All options of the protocol, with the reader's values in place of the defaults. */
+/** Returns all of the protocol's options, with the learner's values overriding the defaults. */
 export const resolveProtocolOptions = (entry: CatalogEntry, settings: LabSettings): ExampleOptions => ({
   ...entry.options,
   ...entry.optionsFor?.(resolveClusterSize(entry, settings)),
   ...settings.options,
 });
 
-/** `null` if the protocol has nothing to say, or if the settings name a size or an option that it does not have. */
+/**
+ * Returns `null` if the protocol has no `assess` function, or if the settings use a size or option it doesn't support.
+ */
 export function assessLabSettings(entry: CatalogEntry, settings: LabSettings): ConfigAssessment | null {
   if (entry.assess === undefined || findVariationError(entry, settings)) return null;
   const { link } = entry.example().timed;
@@ -23,11 +25,11 @@ export function assessLabSettings(entry: CatalogEntry, settings: LabSettings): C
     latency: settings.latency ?? link.latency,
     loss: settings.loss ?? link.loss,
   });
-  // A rule that is switched off has a cluster and an explanation of its own.
+  // A broken rule comes with its own cluster and explanation, so only an `invalid` assessment still applies.
   return settings.broken === undefined || assessment.kind === 'invalid' ? assessment : null;
 }
 
-/** Why the set-up does not take these settings, or `null` if it does. */
+/** Returns the reason why the settings are rejected, or `null` if they're accepted. */
 export function validateLabSettings(entry: CatalogEntry, settings: LabSettings): string | null {
   const assessment = assessLabSettings(entry, settings);
   return assessment?.kind === 'invalid' || assessment?.kind === 'impossible' ? assessment.text : null;

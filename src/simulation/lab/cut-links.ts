@@ -1,11 +1,11 @@
-/** The cut links of a world, put together in the way in which people speak about them. */
+/** Groups a world's cut links into the terms that people use: cut-off nodes, islands and network splits. */
 import { groupBy } from '#base/group-by.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import { isLinkCut, type World } from '#simulation/simulator/world.ts';
 
 export type NodePair = readonly [NodeId, NodeId];
-type Cuts = Pick<World<AnyProtocol>, 'cuts'>;
+type WorldWithCuts = Pick<World<AnyProtocol>, 'cuts'>;
 
 /** Two groups of nodes. Every link from one group to the other is cut. */
 export interface NetworkSplit {
@@ -16,47 +16,54 @@ export interface NetworkSplit {
 export const toHealMoves = (links: readonly NodePair[]): readonly Move<AnyProtocol>[] =>
   links.map((between) => ({ kind: 'heal', between }));
 
-/** The nodes that reach no other node. Of two nodes, neither is more cut off than the other, so there are none. */
-export function findCutOffNodes(world: Cuts, nodes: readonly NodeId[]): readonly NodeId[] {
+/**
+ * Finds the nodes that can't reach any other node. In a two-node cluster there are none, because neither node is more
+ * cut off than the other.
+ */
+export function findCutOffNodes(world: WorldWithCuts, nodes: readonly NodeId[]): readonly NodeId[] {
   return nodes.length < 3
     ? []
-    : nodes.filter((node) => nodes.every((other) => other === node || isLinkCut(world, node, other)));
+    : nodes.filter((node) => nodes.every((peer) => peer === node || isLinkCut(world, node, peer)));
 }
 
-/** The groups of nodes that reach nobody outside their group, without the largest, which counts as the rest. */
-export function findIslands(world: Cuts, nodes: readonly NodeId[]): readonly (readonly NodeId[])[] {
+/** Finds the connected components of the network, except for the largest, which counts as the rest of the cluster. */
+export function findIslands(world: WorldWithCuts, nodes: readonly NodeId[]): readonly (readonly NodeId[])[] {
   let groups: readonly (readonly NodeId[])[] = [];
   for (const node of nodes) {
-    const reached = groups.filter((group) => group.some((other) => !isLinkCut(world, node, other)));
-    groups = [...groups.filter((group) => !reached.includes(group)), [...reached.flat(), node]];
+    const reachableGroups = groups.filter((group) => group.some((peer) => !isLinkCut(world, node, peer)));
+    groups = [...groups.filter((group) => !reachableGroups.includes(group)), [...reachableGroups.flat(), node]];
   }
-  return nodes.length < 3 ? [] : groups.toSorted((one, other) => other.length - one.length).slice(1);
+  return nodes.length < 3 ? [] : groups.toSorted((a, b) => b.length - a.length).slice(1);
 }
 
 /**
- * The links that have to work again to reconnect a node that is cut off. Other nodes that are cut off stay so, except
- * if there is nobody else.
+ * Finds the links to heal in order to reconnect a cut-off node. Other cut-off nodes stay cut off, unless there are no
+ * other nodes to connect to.
  */
-export function findLinksToReconnect(world: Cuts, node: NodeId, nodes: readonly NodeId[]): readonly NodePair[] {
-  const cutOff = findCutOffNodes(world, nodes);
-  const others = nodes.filter((other) => other !== node);
-  const connected = others.filter((other) => !cutOff.includes(other));
-  return (connected.length > 0 ? connected : others).map((other) => toNodePair(node, other));
+export function findLinksToReconnect(
+  world: WorldWithCuts,
+  node: NodeId,
+  nodes: readonly NodeId[],
+): readonly NodePair[] {
+  const cutOffNodes = findCutOffNodes(world, nodes);
+  const peers = nodes.filter((peer) => peer !== node);
+  const connectedPeers = peers.filter((peer) => !cutOffNodes.includes(peer));
+  return (connectedPeers.length > 0 ? connectedPeers : peers).map((peer) => toNodePair(node, peer));
 }
 
 /**
- * The fewest splits that explain the cuts between these nodes. Nodes that have lost their links to the same others
- * belong together, so between two such groups either all links are cut or none is.
+ * Finds the fewest splits that explain the cut links between these nodes. Nodes that are cut off from the same peers
+ * form a group, so the links between two groups are either all cut or all working.
  */
-export function findNetworkSplits(world: Cuts, nodes: readonly NodeId[]): readonly NetworkSplit[] {
-  const groups = groupBy(nodes, (node) => nodes.filter((other) => isLinkCut(world, node, other)).join());
-  const all = [...groups.values()];
-  return all.flatMap((ones, index) =>
-    all.slice(index + 1).flatMap((others): NetworkSplit[] => {
-      const links = ones.flatMap((one) => others.map((other) => toNodePair(one, other)));
-      return links.every(([low, high]) => isLinkCut(world, low, high)) ? [{ sides: [ones, others], links }] : [];
+export function findNetworkSplits(world: WorldWithCuts, nodes: readonly NodeId[]): readonly NetworkSplit[] {
+  const groupsByCutPeers = groupBy(nodes, (node) => nodes.filter((peer) => isLinkCut(world, node, peer)).join());
+  const groups = [...groupsByCutPeers.values()];
+  return groups.flatMap((sideA, index) =>
+    groups.slice(index + 1).flatMap((sideB): NetworkSplit[] => {
+      const links = sideA.flatMap((nodeA) => sideB.map((nodeB) => toNodePair(nodeA, nodeB)));
+      return links.every(([low, high]) => isLinkCut(world, low, high)) ? [{ sides: [sideA, sideB], links }] : [];
     }),
   );
 }
 
-export const toNodePair = (one: NodeId, other: NodeId): NodePair => [Math.min(one, other), Math.max(one, other)];
+export const toNodePair = (a: NodeId, b: NodeId): NodePair => [Math.min(a, b), Math.max(a, b)];

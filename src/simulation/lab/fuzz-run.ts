@@ -1,7 +1,7 @@
 /**
- * Makes runs in which the order of events is unlucky. A mistake in a protocol shows in few of all possible runs, and a
- * network that treats every link and every server alike hardly ever meets them. So each run has moods of its own: some
- * links are slow in it, some timers fire often, and some kinds of faults do not happen at all.
+ * A fuzzer that generates runs with unlucky event orderings. A protocol bug only shows up in a few of the possible
+ * runs, and a network that treats every link and server the same almost never hits them. So each run has its own random
+ * biases: some links are slow, some timers fire often, and some kinds of fault practically never happen.
  */
 import { createRandom, type Random } from '#base/random.ts';
 import type { ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
@@ -17,19 +17,19 @@ type AnyWorld = World<AnyProtocol>;
 type AnyExample = ProtocolExample<AnyProtocol>;
 type Goal = (world: AnyWorld) => boolean;
 
-/** A short run in which a missing rule does harm. `null` if this seed leads to none. */
+/** Finds a short run in which a broken rule causes an invariant violation. Returns `null` if this seed finds none. */
 export const fuzzForViolation = (example: AnyExample, seed: number): readonly AnyMove[] | null =>
   fuzzForGoal(example, (world) => brokenInvariant(example.invariants, world) !== null, seed);
 
-/** A short run that reaches a goal within the bounds of the example. `null` if this seed leads to none. */
+/** Finds a short run that reaches the goal within the example's bounds. Returns `null` if this seed finds none. */
 export function fuzzForGoal(example: AnyExample, isGoal: Goal, seed: number): readonly AnyMove[] | null {
-  const found = unluckyRun(example, isGoal, createRandom(seed));
-  return found && shortened(example, isGoal, found);
+  const run = generateBiasedRun(example, isGoal, createRandom(seed));
+  return run && shrinkRun(example, isGoal, run);
 }
 
 /**
- * The moves that a search would try in a world. There are none outside the bounds of the example, where even the correct
- * protocol may break, because the bounds include what it assumes.
+ * Lists the moves that a search would try in a world. There are none outside the example's bounds, because the bounds
+ * include the protocol's assumptions, and even the correct protocol may fail without them.
  */
 export const listMovesWithinBounds = (
   { config, within, withoutIdlePackets }: AnyExample,
@@ -37,70 +37,79 @@ export const listMovesWithinBounds = (
 ): readonly AnyMove[] =>
   (within?.(withoutIdlePackets?.(world) ?? world) ?? true) ? listPossibleMoves(config, world) : [];
 
-/** A run that has not reached its goal within this many moves is given up. */
-const MOST_MOVES = 80;
+/** A run is abandoned if it hasn't reached its goal within this many moves. */
+const MAX_RUN_MOVES = 80;
 
 /** Returns the moves up to the one that reaches the goal, or `null` if none does. */
-function unluckyRun(example: AnyExample, isGoal: Goal, random: Random): readonly AnyMove[] | null {
-  const moods = new Map<string, number>();
-  const moodOf = (thing: string): number => {
-    const known = moods.get(thing) ?? random() ** 4;
-    moods.set(thing, known);
-    return known;
+function generateBiasedRun(example: AnyExample, isGoal: Goal, random: Random): readonly AnyMove[] | null {
+  const biases = new Map<string, number>();
+  const getBias = (key: string): number => {
+    // The fourth power makes most biases tiny, so that a few moves dominate each run.
+    const bias = biases.get(key) ?? random() ** 4;
+    biases.set(key, bias);
+    return bias;
   };
-  const made: AnyMove[] = [];
+  const playedMoves: AnyMove[] = [];
   let world = initialWorld(example.config);
-  let possible = listMovesWithinBounds(example, world);
-  while (made.length < MOST_MOVES) {
-    const weights = possible.map((move) => moodOf(move.kind) * moodOf(subjectOf(move)));
-    let left = random() * weights.reduce((sum, weight) => sum + weight, 0);
-    const index = weights.findIndex((weight) => (left -= weight) <= 0);
-    const move = possible[index];
+  let candidateMoves = listMovesWithinBounds(example, world);
+  while (playedMoves.length < MAX_RUN_MOVES) {
+    // Pick a move at random, weighted by the biases for its kind and its target.
+    const weights = candidateMoves.map((move) => getBias(move.kind) * getBias(getTargetKey(move)));
+    let remainingWeight = random() * weights.reduce((sum, weight) => sum + weight, 0);
+    const index = weights.findIndex((weight) => (remainingWeight -= weight) <= 0);
+    const move = candidateMoves[index];
     if (move === undefined) return null;
-    const after = applyMove(example.config, world, move);
-    if (isGoal(after)) return [...made, move];
-    const next = listMovesWithinBounds(example, after);
-    // A move that leaves the bounds would end the run, so another one is chosen in its place.
-    if (next.length === 0) possible = possible.toSpliced(index, 1);
+    const nextWorld = applyMove(example.config, world, move);
+    if (isGoal(nextWorld)) return [...playedMoves, move];
+    const nextMoves = listMovesWithinBounds(example, nextWorld);
+    // A move that leaves the bounds would end the run, so discard it and pick another.
+    if (nextMoves.length === 0) candidateMoves = candidateMoves.toSpliced(index, 1);
     else {
-      made.push(move);
-      [world, possible] = [after, next];
+      playedMoves.push(move);
+      [world, candidateMoves] = [nextWorld, nextMoves];
     }
   }
   return null;
 }
 
-/** Leaves out every move without which the run still reaches the goal, so that only what matters is left to see. */
-function shortened(example: AnyExample, isGoal: Goal, run: readonly AnyMove[]): readonly AnyMove[] {
+/** Removes every move that isn't needed to reach the goal, so that only the relevant ones are left. */
+function shrinkRun(example: AnyExample, isGoal: Goal, run: readonly AnyMove[]): readonly AnyMove[] {
   for (let index = run.length - 1; index >= 0; index--) {
-    const shorter = partToGoal(example, isGoal, run.toSpliced(index, 1));
-    if (shorter) return shortened(example, isGoal, shorter);
+    const shorterRun = replayUntilGoal(example, isGoal, run.toSpliced(index, 1));
+    if (shorterRun) return shrinkRun(example, isGoal, shorterRun);
   }
   return run;
 }
 
-/** The moves up to the one that reaches the goal. `null` if none does, or if not all of them are possible. */
-function partToGoal(example: AnyExample, isGoal: Goal, wanted: readonly AnyMove[]): readonly AnyMove[] | null {
-  const made: AnyMove[] = [];
+/**
+ * Returns the moves up to the one that reaches the goal, or `null` if none does or a move along the way is impossible.
+ */
+function replayUntilGoal(
+  example: AnyExample,
+  isGoal: Goal,
+  plannedMoves: readonly AnyMove[],
+): readonly AnyMove[] | null {
+  const playedMoves: AnyMove[] = [];
   let world = initialWorld(example.config);
-  for (const each of wanted) {
-    const move = listMovesWithinBounds(example, world).find((possible) => isSameMove(possible, each));
+  for (const plannedMove of plannedMoves) {
+    const move = listMovesWithinBounds(example, world).find((candidate) => isSameMove(candidate, plannedMove));
     if (move === undefined) return null;
-    made.push(move);
+    playedMoves.push(move);
     world = applyMove(example.config, world, move);
-    if (isGoal(world)) return made;
+    if (isGoal(world)) return playedMoves;
   }
   return null;
 }
 
-/** Packets are made anew in each run, and have equal keys if they say the same. */
-export const isSameMove = (one: AnyMove, other: AnyMove): boolean =>
-  one.kind === other.kind &&
-  subjectOf(one) === subjectOf(other) &&
-  ('packet' in one && 'packet' in other ? one.packet.key === other.packet.key : true) &&
-  ('timer' in one && 'timer' in other ? one.timer === other.timer : true);
+/** Packets are new objects in each run, so they're compared by key, which is equal if their contents are. */
+export const isSameMove = (a: AnyMove, b: AnyMove): boolean =>
+  a.kind === b.kind &&
+  getTargetKey(a) === getTargetKey(b) &&
+  ('packet' in a && 'packet' in b ? a.packet.key === b.packet.key : true) &&
+  ('timer' in a && 'timer' in b ? a.timer === b.timer : true);
 
-function subjectOf(move: AnyMove): string {
+/** Identifies the link or node that a move acts on. */
+function getTargetKey(move: AnyMove): string {
   if ('packet' in move) return `${move.packet.from} ${move.packet.to}`;
   return 'between' in move ? move.between.join(' ') : `${move.node}`;
 }

@@ -1,4 +1,4 @@
-/** A protocol's example, set up as the lab's settings say. */
+/** Builds the lab's configuration by applying the learner's settings to a protocol's example cluster. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { ConfigAssessment, CatalogEntry, ProtocolExample } from '#simulation/protocols/kit/catalog-entry.ts';
 import { unlimitedFaults, parseFaultLine } from '#simulation/simulator/scripted-faults.ts';
@@ -15,54 +15,63 @@ import type { LabGuide } from './guides/guide.ts';
 import { getLabGuide } from './guides/guides.ts';
 import { labLimits, type LabFault, type LabSettings } from './lab-settings.ts';
 
+/** Everything needed to start a lab run. Other types hold it in a property called `setUp`. */
 export interface LabConfig {
   readonly entry: CatalogEntry;
   readonly guide: LabGuide;
   readonly settings: LabSettings;
+  /** The simulator's configuration for the cluster. */
   readonly config: RunConfig<AnyProtocol>;
   readonly start: World<AnyProtocol>;
+  /** The network, clock and fault options for the timed run. */
   readonly timed: ScheduleOptions<AnyProtocol>;
   readonly invariants: ProtocolExample<AnyProtocol>['invariants'];
   readonly observations: ProtocolExample<AnyProtocol>['observations'];
   readonly names: readonly string[];
-  /** Nodes whose clients may ask. */
+  /** The nodes that can make client requests. */
   readonly requestingNodes: readonly number[];
-  /** The nodes in the order in which the board shows them. Clients that are nodes themselves come first. */
+  /** The nodes in the order that the board shows them, with `clients` first. */
   readonly order: readonly number[];
-  /** The nodes that never crash, which in most protocols are the clients. They stand apart from the others. */
+  /** The nodes that never crash, which in most protocols are the clients. They're drawn apart from the other nodes. */
   readonly clients: readonly number[];
   /** The faults that happen at fixed times. */
   readonly faults: readonly LabFault[];
   readonly assessment: ConfigAssessment | null;
-  /** Only in the changed run of a comparison, which follows another run instead of its seed. */
+  /** Only set for a comparison's changed run. It starts a run that follows the original run instead of its own seed. */
   readonly follow?: (
     options: ScheduleOptions<AnyProtocol>,
     onRepair: (fault: NetworkFault) => void,
   ) => TimedRun<AnyProtocol>;
 }
 
-/** How often clients make their requests if the settings do not say it. More would fill the board with old values. */
+/** How many times clients make their requests by default. More rounds would fill the board with old values. */
 export const DEFAULT_REQUEST_ROUNDS = 3;
 
-/** The error is a sentence. */
+/** On failure, the error is a sentence to show to the learner. */
 export function buildLabConfig(entry: CatalogEntry, settings: LabSettings): Result<LabConfig, string> {
   const { broken, size, options, names, rounds = DEFAULT_REQUEST_ROUNDS } = settings;
   const assessment = assessLabSettings(entry, settings);
   if (assessment?.kind === 'invalid') return failed(`${entry.name}: ${assessment.text}`);
-  const asked = settings.requests as ExampleVariation['requests'];
-  const variation = { broken, size, options, names, requests: asked };
-  const own = buildExample(entry, variation);
-  // A search for harm may not need any clients, so some examples without a rule leave them out. A reader wants to ask.
-  const isSilent = own.ok && own.value.config.requests.every((requests) => requests.length === 0);
-  const varied = isSilent ? buildExample(entry, { ...variation, options: { ...entry.options, ...options } }) : own;
-  if (!varied.ok) return failed(`${entry.name}: ${describeVariationError(varied.error)}.`);
-  const { config: example, timed, invariants, observations } = varied.value;
-  const askers = example.requests.flatMap((requests, node) => (requests.length > 0 ? [node] : []));
-  const asking = new Set(askers.slice(0, settings.clients));
-  const requests = example.requests.map((each, node) => (asking.has(node) ? repeated(each, rounds) : []));
+  const customRequests = settings.requests as ExampleVariation['requests'];
+  const variation = { broken, size, options, names, requests: customRequests };
+  const initialResult = buildExample(entry, variation);
+  // A search for a violation may not need clients, so some broken-rule examples omit them. But the learner needs to
+  // make requests, so in that case rebuild the example with the protocol's default options.
+  const hasNoRequests =
+    initialResult.ok && initialResult.value.config.requests.every((requests) => requests.length === 0);
+  const exampleResult = hasNoRequests
+    ? buildExample(entry, { ...variation, options: { ...entry.options, ...options } })
+    : initialResult;
+  if (!exampleResult.ok) return failed(`${entry.name}: ${describeVariationError(exampleResult.error)}.`);
+  const { config: example, timed, invariants, observations } = exampleResult.value;
+  const requestingNodes = example.requests.flatMap((requests, node) => (requests.length > 0 ? [node] : []));
+  const activeClients = new Set(requestingNodes.slice(0, settings.clients));
+  const requests = example.requests.map((nodeRequests, node) =>
+    activeClients.has(node) ? repeatRequests(nodeRequests, rounds) : [],
+  );
   const config = { ...example, requests, budget: unlimitedFaults, sheltered: [] };
-  const wanted = settings.faults ?? toldFaults(config, settings.told);
-  const faults = wanted.filter(({ node, other = 0 }) => Math.max(node, other) < example.size);
+  const requestedFaults = settings.faults ?? parseScriptedFaults(config, settings.told);
+  const faults = requestedFaults.filter(({ node, other = 0 }) => Math.max(node, other) < example.size);
   const nodes = Array.from({ length: example.size }, (_, node) => node);
   const clients = example.sheltered ?? [];
   return ok({
@@ -71,11 +80,11 @@ export function buildLabConfig(entry: CatalogEntry, settings: LabSettings): Resu
     settings,
     config,
     start: initialWorld(config),
-    timed: timedAs(settings, timed, example.size, faults),
+    timed: buildScheduleOptions(settings, timed, example.size, faults),
     invariants,
     observations: { ...entry.observations, ...observations },
     names: nodes.map((node) => nodeName(example, node)),
-    requestingNodes: askers,
+    requestingNodes,
     order: [...clients, ...nodes.filter((node) => !clients.includes(node))],
     clients,
     faults,
@@ -83,59 +92,70 @@ export function buildLabConfig(entry: CatalogEntry, settings: LabSettings): Resu
   });
 }
 
-function timedAs(
+function buildScheduleOptions(
   { latency, loss, duplication, thinkTime, clockRates }: LabSettings,
-  own: ScheduleOptions<AnyProtocol>,
+  defaults: ScheduleOptions<AnyProtocol>,
   size: number,
   faults: readonly LabFault[],
 ): ScheduleOptions<AnyProtocol> {
   const link = {
-    latency: latency ?? own.link.latency,
-    loss: loss ?? own.link.loss,
-    duplication: duplication ?? own.link.duplication,
+    latency: latency ?? defaults.link.latency,
+    loss: loss ?? defaults.link.loss,
+    duplication: duplication ?? defaults.link.duplication,
   };
   return {
     link,
-    // Links that the example sets apart differ in latency; whoever chooses one for all means all.
-    ...(own.links && latency === undefined && { links: own.links }),
-    ...((thinkTime ?? own.thinkTime) && { thinkTime: thinkTime ?? own.thinkTime }),
-    ...((clockRates ?? own.clockRates) && { clockRates: clockRates ?? own.clockRates }),
+    // The example's per-link overrides differ in latency. If the learner chooses a latency, it applies to every link.
+    ...(defaults.links && latency === undefined && { links: defaults.links }),
+    ...((thinkTime ?? defaults.thinkTime) && { thinkTime: thinkTime ?? defaults.thinkTime }),
+    ...((clockRates ?? defaults.clockRates) && { clockRates: clockRates ?? defaults.clockRates }),
     faults: faults.flatMap((fault) => expandLabFault(fault, size)),
   } as ScheduleOptions<AnyProtocol>;
 }
 
-/** A node is cut off by cutting each of its links. */
+/** Converts a fault to timed moves. Cutting off or reconnecting a whole node takes one move for each of its links. */
 export function expandLabFault(
   { at, kind, node, other }: LabFault,
   size: number,
 ): { at: number; move: Move<AnyProtocol> }[] {
   if (kind !== 'cut' && kind !== 'heal') return [{ at, move: { kind, node } }];
-  const others = other === undefined ? Array.from({ length: size }, (_, each) => each) : [other];
-  return others
-    .filter((each) => each !== node)
-    .map((each) => ({ at, move: { kind, between: [Math.min(node, each), Math.max(node, each)] } }));
+  const peers = other === undefined ? Array.from({ length: size }, (_, peer) => peer) : [other];
+  return peers
+    .filter((peer) => peer !== node)
+    .map((peer) => ({ at, move: { kind, between: [Math.min(node, peer), Math.max(node, peer)] } }));
 }
 
-/** A sentence that is no fault of the cluster is left out. */
-const toldFaults = (config: RunConfig<AnyProtocol>, told: LabSettings['told'] = []): readonly LabFault[] =>
-  told.flatMap(({ at, move: said }): LabFault[] => {
-    const move = parseFaultLine(config, said);
+/** Parses faults written as script lines, skipping any line that isn't a valid fault for this cluster. */
+const parseScriptedFaults = (
+  config: RunConfig<AnyProtocol>,
+  scriptedFaults: LabSettings['told'] = [],
+): readonly LabFault[] =>
+  scriptedFaults.flatMap(({ at, move: line }): LabFault[] => {
+    const move = parseFaultLine(config, line);
     if (move === undefined) return [];
     if ('between' in move) return [{ at, kind: move.kind, node: move.between[0], other: move.between[1] }];
-    const isKnown = move.kind === 'crash' || move.kind === 'restart' || move.kind === 'pause' || move.kind === 'resume';
-    return isKnown ? [{ at, kind: move.kind, node: move.node }] : [];
+    const isNodeFault =
+      move.kind === 'crash' || move.kind === 'restart' || move.kind === 'pause' || move.kind === 'resume';
+    return isNodeFault ? [{ at, kind: move.kind, node: move.node }] : [];
   });
 
-/** The same requests again and again, up to a number that no device minds. */
-function repeated<Request>(requests: readonly Request[], rounds: number): readonly Request[] {
-  const times = Math.min(rounds, labLimits.rounds[1]);
-  return Array.from({ length: times }, (_, round) => requests.map((request) => afresh(request, round))).flat();
+/** Repeats the requests `rounds` times, up to a limit that any device can handle. */
+function repeatRequests<Request>(requests: readonly Request[], rounds: number): readonly Request[] {
+  const roundCount = Math.min(rounds, labLimits.rounds[1]);
+  return Array.from({ length: roundCount }, (_, round) =>
+    requests.map((request) => withUniqueValues(request, round)),
+  ).flat();
 }
 
-/** Values are single letters in all examples. A repeat writes new ones, since checkers tell writes apart by what they write. */
-function afresh<Value>(value: Value, round: number): Value {
+/**
+ * All the examples write single-letter values. Later rounds add a number (x, x2, x3), because the checkers tell writes
+ * apart by their values.
+ */
+function withUniqueValues<Value>(value: Value, round: number): Value {
   if (round === 0) return value;
   if (typeof value === 'string') return (/^[a-z]$/.test(value) ? `${value}${round + 1}` : value) as Value;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, afresh(each, round)])) as Value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, child]) => [key, withUniqueValues(child, round)]),
+  ) as Value;
 }

@@ -1,4 +1,4 @@
-/** What the reader can do to a node, a message or the network, at a given moment. */
+/** Lists what the learner can do to a node, a message or the network at a given moment. */
 import { listMoveHandles } from '#simulation/simulator/board.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
@@ -10,54 +10,58 @@ import type { LabConfig } from './lab-config.ts';
 type AnyMove = Move<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
 
-/** One tap may take several moves: whoever cuts off a server cuts all of its links. */
+/** One action in the lab, which may take several moves. For example, cutting off a server cuts each of its links. */
 export interface LabMove {
-  /** The words on its button. */
+  /** The button's label. */
   readonly verb: string;
   readonly moves: readonly AnyMove[];
 }
 
-/** Faults come first, because they are what most readers tap a node for. */
-export function listNodeMoves(setUp: LabConfig, world: AnyWorld, node: NodeId): readonly LabMove[] {
-  const { order, timed, config } = setUp;
-  const own = listPossibleMoves(config, world).filter(
+/** Lists faults first, because they're the usual reason for tapping a node. */
+export function listNodeMoves(labConfig: LabConfig, world: AnyWorld, node: NodeId): readonly LabMove[] {
+  const { order, timed, config } = labConfig;
+  const nodeMoves = listPossibleMoves(config, world).filter(
     (move) => 'node' in move && move.node === node && (move.kind !== 'tick' || timed.clockRates !== undefined),
   );
-  const isStep = ({ kind }: AnyMove): boolean => kind === 'fire' || kind === 'request' || kind === 'tick';
-  const isAlone = order.length > 2 ? findCutOffNodes(world, order).includes(node) : world.cuts.length > 0;
+  const isNormalStep = ({ kind }: AnyMove): boolean => kind === 'fire' || kind === 'request' || kind === 'tick';
+  const isCutOff = order.length > 2 ? findCutOffNodes(world, order).includes(node) : world.cuts.length > 0;
   return [
-    ...own.filter((move) => !isStep(move)).map((move) => single(setUp, world, move)),
-    isAlone
+    ...nodeMoves.filter((move) => !isNormalStep(move)).map((move) => toLabMove(labConfig, world, move)),
+    isCutOff
       ? { verb: 'Reconnect', moves: toHealMoves(findLinksToReconnect(world, node, order)) }
-      : { verb: 'Cut off', moves: buildPartitionMoves(setUp, world, [node]) },
-    ...own.filter(isStep).map((move) => single(setUp, world, move)),
+      : { verb: 'Cut off', moves: buildPartitionMoves(labConfig, world, [node]) },
+    ...nodeMoves.filter(isNormalStep).map((move) => toLabMove(labConfig, world, move)),
   ];
 }
 
-export const listPacketMoves = (setUp: LabConfig, world: AnyWorld, packet: Packet<AnyProtocol>): readonly LabMove[] =>
-  listPossibleMoves(setUp.config, world)
+export const listPacketMoves = (
+  labConfig: LabConfig,
+  world: AnyWorld,
+  packet: Packet<AnyProtocol>,
+): readonly LabMove[] =>
+  listPossibleMoves(labConfig.config, world)
     .filter((move) => 'packet' in move && move.packet === packet)
-    .map((move) => single(setUp, world, move));
+    .map((move) => toLabMove(labConfig, world, move));
 
-/** Cuts one link, or lets it work again. */
-export const toggleLinkMove = (world: AnyWorld, one: NodeId, other: NodeId): AnyMove => ({
-  kind: isLinkCut(world, one, other) ? 'heal' : 'cut',
-  between: toNodePair(one, other),
+/** Returns the move that cuts a working link, or heals a cut one. */
+export const toggleLinkMove = (world: AnyWorld, nodeA: NodeId, nodeB: NodeId): AnyMove => ({
+  kind: isLinkCut(world, nodeA, nodeB) ? 'heal' : 'cut',
+  between: toNodePair(nodeA, nodeB),
 });
 
-/** Cuts every link between these nodes and the rest. */
+/** Returns the moves that cut every link between `side` and the other nodes. */
 export const buildPartitionMoves = (
   { order }: LabConfig,
   world: AnyWorld,
   side: readonly NodeId[],
 ): readonly AnyMove[] =>
-  side.flatMap((one) =>
+  side.flatMap((node) =>
     order
-      .filter((other) => !side.includes(other) && !isLinkCut(world, one, other))
-      .map((other) => toggleLinkMove(world, one, other)),
+      .filter((peer) => !side.includes(peer) && !isLinkCut(world, node, peer))
+      .map((peer) => toggleLinkMove(world, node, peer)),
   );
 
-function single({ config }: LabConfig, world: AnyWorld, move: AnyMove): LabMove {
+function toLabMove({ config }: LabConfig, world: AnyWorld, move: AnyMove): LabMove {
   if (move.kind === 'resume') return { verb: 'Resume', moves: [move] };
   const [handle] = listMoveHandles(config, world, move);
   return { verb: handle && 'verb' in handle ? handle.verb : move.kind, moves: [move] };

@@ -1,6 +1,6 @@
 /**
- * A run that continues for as long as somebody asks, and that can be interfered with at any moment. It keeps what has
- * happened lately, and checks each world. It knows no clock and no screen.
+ * An open-ended run that advances on demand and accepts manual moves at any time. It keeps a history of recent moves
+ * and checks the invariants in every world. It doesn't depend on real time or on the UI.
  */
 import type { Move } from '#simulation/simulator/move.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
@@ -15,199 +15,205 @@ import { createLabNarrator } from './narration/narrator.ts';
 import type { RunPath, NumericRange } from './lab-settings.ts';
 import { findLabViolation, type LabViolation } from './violations.ts';
 
-/** How many happenings can be looked at again. */
+/** How many recent moves are guaranteed to stay in the history. It's trimmed back to this size whenever it doubles. */
 export const RUN_HISTORY_SIZE = 2_000;
 
 export const emptyRunPath: RunPath = { steps: 0, made: [] };
 
-/** A happening, and the past that leads to it. */
+/** A timed move, and the path that leads to it. */
 export interface RunHistoryEntry extends TimedMove<AnyProtocol> {
+  /** The path from the start of the run, up to and including this move. */
   readonly past: RunPath;
-  /** `null` if the move did not matter. */
+  /** `null` if the move wasn't worth narrating. */
   readonly event: LabEvent | null;
 }
 
 export interface LabRun {
-  /** Virtual time. */
+  /** The current virtual time. */
   readonly now: () => number;
   /** Whether time has passed since the last move, in which case no other move is due. */
   readonly hasWaited: () => boolean;
-  /** How many moves have been made, without the ticks of clocks. */
+  /** How many moves have been made, not counting clock ticks. */
   readonly moveCount: () => number;
-  /** The latest happenings, the oldest first. */
+  /** The most recent moves, oldest first. */
   readonly history: () => readonly RunHistoryEntry[];
-  /** The world before the first happening that is kept. */
+  /** The world just before the first entry in `history`. */
   readonly worldBeforeHistory: () => World<AnyProtocol>;
   readonly world: () => World<AnyProtocol>;
   readonly currentPath: () => RunPath;
-  /** How many events of this kind there have been, or of any kind. */
+  /** Counts the events of this kind so far, or all events if `kind` is omitted. */
   readonly countEvents: (kind?: LabEvent['kind']) => number;
-  /** When a packet was sent and when it arrives, or when a timer was set and when it fires. */
-  readonly getTimeSpan: (thing: object) => NumericRange | undefined;
-  /** Whether a move is planned until that time. */
+  /** Returns a packet's send and arrival times, or the times at which a timer was set and fires. */
+  readonly getTimeSpan: (packetOrTimer: object) => NumericRange | undefined;
+  /** Whether a move is scheduled at or before `until`. */
   readonly isDue: (until: number) => boolean;
-  /** The first violation. The run stops there once, and can then be continued. */
+  /** The first invariant violation. The run stops there once, and can then be continued. */
   readonly violation: () => LabViolation | null;
   readonly hasEnded: () => boolean;
   /**
-   * Lets time pass up to `until`, as long as `mayGoOn` allows it. Returns false if it did not get there, also because of
-   * a violation.
+   * Advances virtual time to `until`. Returns false if it stopped early, either because `shouldContinue` returned false
+   * or because an invariant was violated.
    */
-  readonly advance: (until: number, mayGoOn: () => boolean) => boolean;
-  /** Makes the next move of the schedule. Returns false if there is none. */
+  readonly advance: (until: number, shouldContinue: () => boolean) => boolean;
+  /** Makes the next scheduled move. Returns false if there isn't one. */
   readonly step: () => boolean;
-  /** Like `advance`, but it stops at the next event. Returns whether there was one. */
-  readonly advanceToEvent: (until: number, mayGoOn: () => boolean) => boolean;
-  /** Makes a move of the reader, if it is possible. */
+  /** Like `advance`, but stops at the next event. Returns whether it reached one. */
+  readonly advanceToEvent: (until: number, shouldContinue: () => boolean) => boolean;
+  /** Makes a manual move, if it's possible. */
   readonly makeMove: (move: Move<AnyProtocol>) => void;
-  /** Ends a fault of the network for all messages that are sent from now on. */
+  /** Ends a network fault for all messages sent from now on. */
   readonly repairNetwork: (fault: NetworkFault) => void;
 }
 
-/** Clocks tick for ever. If nothing else has happened for this many ticks, nothing else will. */
-const IDLE_TICKS = 5_000;
+/** Clocks tick forever, so a run counts as finished after this many consecutive ticks with no other move. */
+const MAX_IDLE_TICKS = 5_000;
 
-/** How many happenings pass between two looks at the clock. */
-const UNWATCHED = 2;
+/** How many moves `advance` makes between calls to `shouldContinue`, which usually reads the real clock. */
+const MOVES_PER_CONTINUE_CHECK = 2;
 
-/** Starts a run, and takes it to the position that `past` leads to. `onHappening` hears of all, also of those not kept. */
+/**
+ * Starts a run and replays `initialPath`. `onMove` is called for every move, even those that the history doesn't keep.
+ */
 export function createLabRun(
-  setUp: LabConfig,
-  past: RunPath = emptyRunPath,
-  onHappening?: (happening: RunHistoryEntry, isByHand: boolean) => void,
+  labConfig: LabConfig,
+  initialPath: RunPath = emptyRunPath,
+  onMove?: (timedMove: RunHistoryEntry, isManual: boolean) => void,
 ): LabRun {
-  const { config, settings, timed, start, invariants } = setUp;
-  const spans = new WeakMap<object, NumericRange>();
-  const onPlanned = (thing: object | null, from: number, until: number): void => {
-    // A packet that waited for a paused node is planned again, but it has arrived already.
-    if (thing && (until > from || !spans.has(thing))) spans.set(thing, [from, until]);
+  const { config, settings, timed, start, invariants } = labConfig;
+  const timeSpans = new WeakMap<object, NumericRange>();
+  const onPlanned = (packetOrTimer: object | null, from: number, until: number): void => {
+    // A packet that waited for a paused node is rescheduled, but it has already arrived, so keep its original span.
+    if (packetOrTimer && (until > from || !timeSpans.has(packetOrTimer))) timeSpans.set(packetOrTimer, [from, until]);
   };
   const options = { ...timed, onPlanned };
-  const run =
-    setUp.follow?.(options, (fault) => repairNetwork(fault)) ?? startTimedRun(config, settings.seed, options, start);
-  const narrate = createLabNarrator(setUp);
-  const events = new Map<LabEvent['kind'] | undefined, number>();
-  let kept: RunHistoryEntry[] = [];
-  let before = start;
+  const timedRun =
+    labConfig.follow?.(options, (fault) => repairNetwork(fault)) ??
+    startTimedRun(config, settings.seed, options, start);
+  const narrate = createLabNarrator(labConfig);
+  /** The key `undefined` holds the total for all kinds. */
+  const eventCounts = new Map<LabEvent['kind'] | undefined, number>();
+  let history: RunHistoryEntry[] = [];
+  let worldBeforeHistory = start;
   let world = start;
   let steps = 0;
   let made: RunPath['made'] = [];
-  let count = 0;
+  let moveCount = 0;
   let now = 0;
-  let movedAt = 0;
+  let lastMoveTime = 0;
   let isIdle = false;
   let violation = findLabViolation(invariants, start, 0, 0);
 
-  /** Returns true if this happening has broken an invariant. */
-  const take = (happening: TimedMove<AnyProtocol>, isByHand = false): boolean => {
-    const earlier = world;
-    now = movedAt = happening.at;
-    world = happening.world;
-    // A clock's tick is seen in the next world. As a happening of its own it would crowd out all others.
-    if (happening.move.kind === 'tick') onHappening?.({ ...happening, past: { steps, made }, event: null }, isByHand);
+  /** Returns true if this move caused the run's first invariant violation. */
+  const recordMove = (timedMove: TimedMove<AnyProtocol>, isManual = false): boolean => {
+    const previousWorld = world;
+    now = lastMoveTime = timedMove.at;
+    world = timedMove.world;
+    // Clock ticks aren't added to the history, because they'd crowd out other moves. The next world shows their effect.
+    if (timedMove.move.kind === 'tick') onMove?.({ ...timedMove, past: { steps, made }, event: null }, isManual);
     else {
-      count++;
-      const { event, replacesLast } = narrate(earlier, happening, isByHand);
-      if (replacesLast) kept.push({ ...(kept.pop() as RunHistoryEntry), event: null });
-      else if (event) for (const kind of [event.kind, undefined]) events.set(kind, (events.get(kind) ?? 0) + 1);
-      const latest = { ...happening, past: { steps, made }, event };
-      kept.push(latest);
-      onHappening?.(latest, isByHand);
-      if (kept.length >= 2 * RUN_HISTORY_SIZE) {
-        before = kept[kept.length - RUN_HISTORY_SIZE - 1]?.world ?? before;
-        kept = kept.slice(-RUN_HISTORY_SIZE);
+      moveCount++;
+      const { event, replacesLast } = narrate(previousWorld, timedMove, isManual);
+      if (replacesLast) history.push({ ...(history.pop() as RunHistoryEntry), event: null });
+      else if (event)
+        for (const kind of [event.kind, undefined]) eventCounts.set(kind, (eventCounts.get(kind) ?? 0) + 1);
+      const historyEntry = { ...timedMove, past: { steps, made }, event };
+      history.push(historyEntry);
+      onMove?.(historyEntry, isManual);
+      if (history.length >= 2 * RUN_HISTORY_SIZE) {
+        worldBeforeHistory = history[history.length - RUN_HISTORY_SIZE - 1]?.world ?? worldBeforeHistory;
+        history = history.slice(-RUN_HISTORY_SIZE);
       }
     }
     if (violation !== null) return false;
-    violation = findLabViolation(invariants, world, happening.at, count);
+    violation = findLabViolation(invariants, world, timedMove.at, moveCount);
     return violation !== null;
   };
-  const next = (until: number): TimedMove<AnyProtocol> | undefined => {
-    const happening = run.next(until);
-    if (happening) steps++;
-    return happening;
+  const makeScheduledMove = (until: number): TimedMove<AnyProtocol> | undefined => {
+    const timedMove = timedRun.next(until);
+    if (timedMove) steps++;
+    return timedMove;
   };
-  const makeAt = (index: number): void => {
+  const makeManualMove = (index: number): void => {
     const move = listPossibleMoves(config, world)[index];
     if (move === undefined) return;
     made = [...made, { after: steps, index }];
     isIdle = false;
-    take(run.make(move), true);
+    recordMove(timedRun.make(move), true);
   };
 
   const repairNetwork = (fault: NetworkFault): void => {
-    if (made.some((each) => 'repaired' in each && each.repaired === fault)) return;
+    if (made.some((intervention) => 'repaired' in intervention && intervention.repaired === fault)) return;
     made = [...made, { after: steps, repaired: fault }];
-    run.repairNetwork(fault);
+    timedRun.repairNetwork(fault);
   };
 
-  for (const each of past.made) {
-    takeUpTo(each.after);
-    if ('index' in each) makeAt(each.index);
-    else repairNetwork(each.repaired);
+  for (const intervention of initialPath.made) {
+    replayScheduledMoves(intervention.after);
+    if ('index' in intervention) makeManualMove(intervention.index);
+    else repairNetwork(intervention.repaired);
   }
-  takeUpTo(past.steps);
+  replayScheduledMoves(initialPath.steps);
 
-  /** Makes moves of the schedule until there have been so many, or until there are no more. */
-  function takeUpTo(wanted: number): void {
-    for (let left = wanted - steps; left > 0; left--) {
-      const happening = next(Infinity);
-      if (happening === undefined) return;
-      take(happening);
+  /** Makes scheduled moves until there have been `targetSteps` in total, or until none are left. */
+  function replayScheduledMoves(targetSteps: number): void {
+    for (let remainingSteps = targetSteps - steps; remainingSteps > 0; remainingSteps--) {
+      const timedMove = makeScheduledMove(Infinity);
+      if (timedMove === undefined) return;
+      recordMove(timedMove);
     }
   }
 
   return {
     now: () => now,
-    hasWaited: () => now > movedAt,
-    moveCount: () => count,
-    history: () => kept,
-    worldBeforeHistory: () => before,
+    hasWaited: () => now > lastMoveTime,
+    moveCount: () => moveCount,
+    history: () => history,
+    worldBeforeHistory: () => worldBeforeHistory,
     world: () => world,
     currentPath: () => ({ steps, made }),
-    countEvents: (kind) => events.get(kind) ?? 0,
-    getTimeSpan: (thing) => spans.get(thing),
-    isDue: run.isDue,
+    countEvents: (kind) => eventCounts.get(kind) ?? 0,
+    getTimeSpan: (packetOrTimer) => timeSpans.get(packetOrTimer),
+    isDue: timedRun.isDue,
     violation: () => violation,
-    hasEnded: () => run.hasEnded() || isIdle,
-    advance: (until, mayGoOn) => {
-      let passed = 1;
-      for (let happening = next(until); happening; happening = next(until)) {
-        if (take(happening)) return false;
-        if (passed++ % UNWATCHED === 0 && !mayGoOn()) return false;
+    hasEnded: () => timedRun.hasEnded() || isIdle,
+    advance: (until, shouldContinue) => {
+      let iteration = 1;
+      for (let timedMove = makeScheduledMove(until); timedMove; timedMove = makeScheduledMove(until)) {
+        if (recordMove(timedMove)) return false;
+        if (iteration++ % MOVES_PER_CONTINUE_CHECK === 0 && !shouldContinue()) return false;
       }
       now = Math.max(now, until);
       return true;
     },
-    advanceToEvent: (until, mayGoOn) => {
-      let ticks = 0;
-      for (let happening = next(until); happening; happening = next(until)) {
-        const { kind } = happening.move;
-        const hasBroken = take(happening);
-        // The links of a server that is cut off fail one by one, but at the same moment.
-        const goesOn = isFaultMove(happening.move) && run.isDue(now, kind);
-        if (hasBroken || (kind !== 'tick' && kept.at(-1)?.event && !goesOn)) return true;
-        ticks = kind === 'tick' ? ticks + 1 : 0;
-        if (ticks >= IDLE_TICKS) isIdle = true;
-        if (isIdle || (!goesOn && !mayGoOn())) return false;
+    advanceToEvent: (until, shouldContinue) => {
+      let consecutiveTicks = 0;
+      for (let timedMove = makeScheduledMove(until); timedMove; timedMove = makeScheduledMove(until)) {
+        const { kind } = timedMove.move;
+        const causedViolation = recordMove(timedMove);
+        // Cutting off a server takes one move per link, all at the same time, so don't stop halfway through.
+        const isFaultIncomplete = isFaultMove(timedMove.move) && timedRun.isDue(now, kind);
+        if (causedViolation || (kind !== 'tick' && history.at(-1)?.event && !isFaultIncomplete)) return true;
+        consecutiveTicks = kind === 'tick' ? consecutiveTicks + 1 : 0;
+        if (consecutiveTicks >= MAX_IDLE_TICKS) isIdle = true;
+        if (isIdle || (!isFaultIncomplete && !shouldContinue())) return false;
       }
       if (until < Infinity) now = Math.max(now, until);
       return false;
     },
     step: () => {
-      for (let ticks = 0; ticks < IDLE_TICKS; ticks++) {
-        const happening = next(Infinity);
-        if (happening === undefined) break;
-        take(happening);
-        if (happening.move.kind !== 'tick') return true;
+      for (let ticks = 0; ticks < MAX_IDLE_TICKS; ticks++) {
+        const timedMove = makeScheduledMove(Infinity);
+        if (timedMove === undefined) break;
+        recordMove(timedMove);
+        if (timedMove.move.kind !== 'tick') return true;
       }
       isIdle = true;
       return false;
     },
-    makeMove: (move) => makeAt(listPossibleMoves(config, world).findIndex((possible) => isSame(possible, move))),
+    makeMove: (move) =>
+      makeManualMove(listPossibleMoves(config, world).findIndex((candidate) => isSameMove(candidate, move))),
     repairNetwork,
   };
 }
 
-const isSame = (one: Move<AnyProtocol>, other: Move<AnyProtocol>): boolean =>
-  JSON.stringify(one) === JSON.stringify(other);
+const isSameMove = (a: Move<AnyProtocol>, b: Move<AnyProtocol>): boolean => JSON.stringify(a) === JSON.stringify(b);

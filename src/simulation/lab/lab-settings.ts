@@ -1,107 +1,120 @@
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 
-/** What a run of the lab is made from. Whatever is absent is as the protocol's own example has it. */
-
 export type LabFaultKind = 'crash' | 'restart' | 'pause' | 'resume' | 'cut' | 'heal';
 export const labFaultKinds: readonly LabFaultKind[] = ['crash', 'restart', 'pause', 'resume', 'cut', 'heal'];
 
-/** Made at its time if it is possible then. `cut` and `heal` are of the link to `other`, or of all links of the node. */
+/**
+ * A scheduled fault, which happens at time `at` if it's possible then. `cut` and `heal` apply to the link between
+ * `node` and `other`, or to all of the node's links if `other` is absent.
+ */
 export interface LabFault {
   readonly at: number;
   readonly kind: LabFaultKind;
-  /** A node's place in the cluster, from 0. */
+  /** The node's index in the cluster, counting from 0. */
   readonly node: number;
   readonly other?: number;
 }
 
 export type NumericRange = readonly [least: number, most: number];
 
+/** The settings that define a lab run. Any that are absent default to the values in the protocol's example. */
 export interface LabSettings {
-  /** An id of the catalog. */
+  /** The protocol's ID in the catalogue. */
   readonly protocol: string;
-  /** The rule that is taken away. */
+  /** The protocol rule to break, as a key of the entry's `brokenRules`. */
   readonly broken?: string | undefined;
-  /** How many nodes, clients aside. */
+  /** The number of nodes, not counting clients. */
   readonly size?: number | undefined;
-  /** Options of the protocol, by name. */
+  /** The protocol's options, by name. */
   readonly options?: Readonly<Record<string, unknown>> | undefined;
   readonly seed: number;
   /** In units of virtual time. */
   readonly latency?: NumericRange | undefined;
-  /** The share of messages that are lost, 0 to 1. */
+  /** The fraction of messages that are lost, from 0 to 1. */
   readonly loss?: number | undefined;
-  /** The share of messages that arrive twice, 0 to 1. */
+  /** The fraction of messages that arrive twice, from 0 to 1. */
   readonly duplication?: number | undefined;
-  /** How long a client waits before it asks. */
+  /** How long a client waits before each request. */
   readonly thinkTime?: NumericRange | undefined;
-  /** How many of the nodes that ask do so. */
+  /** How many of the nodes that can make requests actually do. */
   readonly clients?: number | undefined;
-  /** How often each client makes its requests. */
+  /** How many times each client makes its list of requests. */
   readonly rounds?: number | undefined;
-  /** How fast each node's clock runs: 1 keeps time. */
+  /** The speed of each node's clock, where 1 is accurate. */
   readonly clockRates?: readonly number[] | undefined;
   readonly faults?: readonly LabFault[] | undefined;
-  /** What each node's client asks, by node, as the protocol writes requests. */
+  /** Each node's client requests, in the protocol's own request format. */
   readonly requests?: readonly (readonly unknown[])[] | undefined;
-  /** Other names for the nodes, in their order. */
+  /** Custom names for the nodes, in node order. */
   readonly names?: readonly string[] | undefined;
-  /** The moves of a figure or a puzzle, as their authors write them. They are made at once. */
+  /** Moves from a figure or puzzle, as script lines. They're replayed as soon as the lab opens. */
   readonly script?: readonly string[] | undefined;
-  /** The faults of a figure, as their authors write them, in place of `faults`. */
+  /** A figure's faults, as script lines with their times. An alternative to `faults`. */
   readonly told?: readonly { readonly at: number; readonly move: string }[] | undefined;
-  /** The id of a question that is asked when the lab opens. It has settings of its own. */
+  /** The ID of a question to ask when the lab opens. The question has its own settings. */
   readonly ask?: string | undefined;
-  /** Where the run stands when the lab opens: at a virtual time, or after the moves of a shared position. */
+  /** The point at which the lab opens the run: a virtual time, or the end of a shared position's moves. */
   readonly time?: number | undefined;
   readonly position?: SharedPosition | undefined;
-  /** Compares the run that the other settings lead to with a changed one. */
+  /** If set, the run that the other settings describe is compared with a changed run. */
   readonly change?: ChosenChange | undefined;
-  /** Where the changed run stands, if it is the one on the board. */
+  /** The location in the changed run, if that's the run shown on the board. */
   readonly changed?: RunLocation | undefined;
 }
 
 export type RunLocation = Pick<LabSettings, 'position' | 'time'>;
 
 export interface ChosenChange {
-  /** Such as `preVote~true` or `size~5`. Links hold it, so it must not change. */
+  /** Such as `preVote~true` or `size~5`. It's stored in links, so it must never change. */
   readonly id: string;
-  /** For each server that the change adds, a node of the original run on whose side of all cuts it stands. */
+  /** For each server that the change adds, a node from the original run. The server joins its side of any partition. */
   readonly joins: readonly number[];
 }
 
-/** What leads to a position: how many moves the schedule has made, and what the reader has done in between. */
+/** Everything needed to replay a run up to a position. */
 export interface RunPath {
+  /** The number of scheduled moves made. */
   readonly steps: number;
+  /** The learner's interventions between those moves. */
   readonly made: readonly Intervention[];
 }
 
-/** A move, given by its index among all that were possible, or the end of a fault of the network. */
+/**
+ * A manual move, identified by its index among the possible moves, or the repair of a network fault. `after` is the
+ * number of scheduled moves that came before it.
+ */
 export type Intervention = { readonly after: number } & (
   | { readonly index: number }
   | { readonly repaired: NetworkFault }
 );
 
 export interface SharedPosition extends RunPath {
-  /** The first digits of a digest of the world there, which shows whether the lab has changed since. */
+  /**
+   * The first digits of the final world's digest, used to detect whether the lab has changed since the link was made.
+   */
   readonly end: string;
 }
 
-/** What may be chosen: enough to see anything, and never so much that a phone runs out of memory. */
+/** The allowed range of each setting: wide enough to show any behaviour, but not enough to exhaust a phone's memory. */
 export const labLimits = {
   seed: [0, 4_294_967_295],
   latency: [0, 10_000],
+  /** The fraction of messages that are lost or duplicated. */
   share: [0, 0.9],
   thinkTime: [0, 10_000],
   clients: [0, 8],
   rounds: [1, 50],
   clockRate: [0.1, 10],
+  /** A virtual time, such as the time of a fault. */
   at: [0, 1_000_000],
 } as const satisfies Readonly<Record<string, NumericRange>>;
 
-/** How many faults a set-up may have. */
+/** The maximum number of scheduled faults in a configuration. */
 export const MAX_LAB_FAULTS = 60;
 
-/** A network that loses and repeats nothing. A link that says neither gets the network of the protocol's example. */
+/**
+ * A network with no loss or duplication. A link that omits these settings gets the network from the protocol's example.
+ */
 export const healthyNetwork = { loss: 0, duplication: 0 } as const;
 
 /** Five Raft servers, and a client that keeps writing. */

@@ -1,4 +1,4 @@
-/** What the lab says. */
+/** Formatting helpers for the lab's text. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { RecordedOperation } from '#simulation/simulator/checkers/history.ts';
 import type { RegisterOp } from '#simulation/simulator/checkers/specs.ts';
@@ -9,39 +9,42 @@ import type { LabConfig } from './lab-config.ts';
 import type { LabMoment } from './moment.ts';
 import type { LabFault, LabFaultKind } from './lab-settings.ts';
 
-/** A moment or a length of virtual time, with the unit of its protocol: "1,204 ms", "2.5 s". */
-export function formatVirtualTime(at: number, { timeUnit = 'ms' }: Pick<CatalogEntry, 'timeUnit'>): string {
-  const number = at.toLocaleString('en', at < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
-  return `${number} ${timeUnit}`;
+/** Formats a virtual time or duration in the protocol's unit, such as "1,204 ms" or "2.5 s". */
+export function formatVirtualTime(time: number, { timeUnit = 'ms' }: Pick<CatalogEntry, 'timeUnit'>): string {
+  const formattedNumber = time.toLocaleString(
+    'en',
+    time < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 },
+  );
+  return `${formattedNumber} ${timeUnit}`;
 }
 
-/** The label of a field that takes a time. */
+/** Adds the protocol's time unit to a form field's label. */
 export const formatTimeFieldLabel = (label: string, { timeUnit }: Pick<CatalogEntry, 'timeUnit'>): string =>
   `${label}, in ${timeUnit === 's' ? 'seconds' : 'ms'}`;
 
 export interface MomentText {
-  /** Such as "620 ms". `null` in a run that was made move by move, because no time passes in it. */
+  /** Such as "620 ms". `null` if the run was played move by move, because no time passes then. */
   readonly time: string | null;
   /** Such as "move 41". */
   readonly move: string;
 }
 
-/** The moment that is looked at. */
+/** Formats the time and move number of the moment being viewed. */
 export function formatLabMoment({ setUp, run, cursor, at }: LabMoment): MomentText {
-  const move = run.moveCount() - run.history().length + cursor + 1;
+  const moveNumber = run.moveCount() - run.history().length + cursor + 1;
   return {
-    time: at === 0 && move > 0 ? null : formatVirtualTime(at, setUp.entry),
-    move: `move ${move.toLocaleString('en')}`,
+    time: at === 0 && moveNumber > 0 ? null : formatVirtualTime(at, setUp.entry),
+    move: `move ${moveNumber.toLocaleString('en')}`,
   };
 }
 
-/** What a node holds, such as "holds x, version 2 by A". Of a long row, it names only the last cells. */
+/** Formats a node's state, such as "holds x, version 2 by A". Only the last four cells of a long row are included. */
 export function formatNodeState({ facts = [], row }: NodeSummary): string {
   const cells = (row?.cells ?? []).filter(({ mark }) => mark !== 'removed').map(({ text }) => text);
-  const shown = cells.length > 4 ? ['…', ...cells.slice(-4)] : cells;
+  const visibleCells = cells.length > 4 ? ['…', ...cells.slice(-4)] : cells;
   return [
     ...facts.map(({ name, value }) => `${name} ${value}`),
-    ...(row && cells.length > 0 ? [`${row.name} ${shown.join(' ')}`] : []),
+    ...(row && cells.length > 0 ? [`${row.name} ${visibleCells.join(' ')}`] : []),
   ].join(', ');
 }
 
@@ -66,16 +69,16 @@ export interface OperationLine {
   readonly operation: number;
   readonly client: string;
   readonly request: string;
-  /** `null` while it waits. */
+  /** `null` while the client is still waiting. */
   readonly response: string | null;
 }
 
-/** What clients asked and were told up to a world, the latest first. */
+/** Lists the clients' most recent requests and their responses, newest first. */
 export function listOperationLines(
   config: RunConfig<AnyProtocol>,
   names: readonly string[],
   { history }: World<AnyProtocol>,
-  most: number,
+  maxLines: number,
 ): readonly OperationLine[] {
   const { request, response } = config.protocol.labels;
   const lines = new Map<number, OperationLine>();
@@ -93,16 +96,19 @@ export function listOperationLines(
       if (line) lines.set(operation, { ...line, response: response(event.response) });
     }
   }
-  return [...lines.values()].slice(-most).toReversed();
+  return [...lines.values()].slice(-maxLines).toReversed();
 }
 
-/** As short as it fits beside a bar. */
+/** Returns a label that's short enough to fit beside a bar. */
 export const formatOperationLabel = ({ op, returnedAt }: RecordedOperation<RegisterOp>): string => {
   if (op.kind === 'write') return `write ${op.value ?? 'nothing'}`;
   if (op.kind === 'read') return returnedAt === null ? 'read' : `read ${op.value ?? 'nothing'}`;
   return 'swap';
 };
 
-/** Makes a sentence of the reason that an invariant gives. Names such as etcd and db-0 and values such as x keep their small letter. */
-export const formatViolationReason = (why: string): string =>
-  `${why.replace(/\.$/, '').replace(/^(?!etcd|\w+-\d|[b-z]\d* )./, (letter) => letter.toUpperCase())}.`;
+/**
+ * Turns an invariant's violation reason into a sentence. The first letter isn't capitalised if it starts a name such as
+ * "etcd" or "db-0", or a value such as "x".
+ */
+export const formatViolationReason = (reason: string): string =>
+  `${reason.replace(/\.$/, '').replace(/^(?!etcd|\w+-\d|[b-z]\d* )./, (letter) => letter.toUpperCase())}.`;

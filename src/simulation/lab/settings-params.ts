@@ -1,4 +1,4 @@
-/** A set-up as the text of a link, and back. Short, and readable by whoever gets it: `protocol=raft&size=5&loss=0.1`. */
+/** Converts lab settings to and from link parameters, which are short and readable: `protocol=raft&size=5&loss=0.1`. */
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import {
   labFaultKinds,
@@ -11,13 +11,13 @@ import {
   type NumericRange,
 } from './lab-settings.ts';
 
-/** A script has no more moves. */
-const MOST_LISTED = 300;
+/** The maximum length of a list in a link. No script has more moves than this. */
+const MAX_LIST_LENGTH = 300;
 
 export function serialiseLabSettings(settings: LabSettings): string {
   const { protocol, broken, size, options, seed, latency, loss, duplication, thinkTime } = settings;
   const { clients, rounds, clockRates, faults, requests, names, ask, time, position, change, changed } = settings;
-  const parts: readonly (readonly [name: string, value: string | number | undefined])[] = [
+  const params: readonly (readonly [name: string, value: string | number | undefined])[] = [
     ['protocol', protocol],
     ['without', broken],
     ['size', size],
@@ -30,63 +30,65 @@ export function serialiseLabSettings(settings: LabSettings): string {
     ['clients', clients],
     ['rounds', rounds],
     ['clocks', clockRates?.join('-')],
-    ['faults', faults?.map(faultText).join('_')],
+    ['faults', faults?.map(serialiseFault).join('_')],
     ['requests', requests && JSON.stringify(requests)],
     ['names', names && JSON.stringify(names)],
     ['ask', ask],
     ['time', position && time],
-    ['at', position && positionText(position)],
+    ['at', position && serialisePosition(position)],
     ['change', change?.id],
     ['joins', change?.joins.join('-') || undefined],
     ['changed-time', changed?.time],
-    ['changed-at', changed?.position && positionText(changed.position)],
+    ['changed-at', changed?.position && serialisePosition(changed.position)],
   ];
-  return parts
+  return params
     .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`]))
     .join('&');
 }
 
-/** `undefined` where the parts of the link name no protocol. What they say and is no setting is left out. */
-export function parseLabSettings(parts: { get(name: string): string | null }): LabSettings | undefined {
-  const read = <Value>(name: string, parse: (value: string) => Value | undefined): Value | undefined => {
-    const value = parts.get(name);
+/** Returns `undefined` if the parameters don't include a protocol. Unknown or invalid parameters are ignored. */
+export function parseLabSettings(params: { get(name: string): string | null }): LabSettings | undefined {
+  const readParam = <Value>(name: string, parse: (value: string) => Value | undefined): Value | undefined => {
+    const value = params.get(name);
     return value === null ? undefined : parse(value);
   };
-  const protocol = parts.get('protocol');
+  const protocol = params.get('protocol');
   if (protocol === null || protocol === '') return undefined;
-  const byHand = parts.get('hand');
+  const legacyPositionText = params.get('hand');
   const settings = {
     protocol,
-    broken: read('without', (value) => value || undefined),
-    size: read('size', whole([1, 99])),
-    options: read('options', jsonObject),
-    seed: read('seed', whole(labLimits.seed)) ?? 1,
-    latency: read('latency', span(labLimits.latency)),
-    loss: read('loss', number(labLimits.share)),
-    duplication: read('copies', number(labLimits.share)),
-    thinkTime: read('think', span(labLimits.thinkTime)),
-    clients: read('clients', whole(labLimits.clients)),
-    // When links had `hand`, clients made their requests only once unless the link said otherwise.
-    rounds: read('rounds', whole(labLimits.rounds)) ?? (byHand ? 1 : undefined),
-    clockRates: read('clocks', (value) => allOf(value.split('-'), number(labLimits.clockRate))),
-    faults: read('faults', (value) =>
-      value === '' ? [] : allOf(value.split('_').slice(0, MAX_LAB_FAULTS), (each) => faultIn(each)),
+    broken: readParam('without', (value) => value || undefined),
+    size: readParam('size', integerParser([1, 99])),
+    options: readParam('options', parseJsonObject),
+    seed: readParam('seed', integerParser(labLimits.seed)) ?? 1,
+    latency: readParam('latency', rangeParser(labLimits.latency)),
+    loss: readParam('loss', numberParser(labLimits.share)),
+    duplication: readParam('copies', numberParser(labLimits.share)),
+    thinkTime: readParam('think', rangeParser(labLimits.thinkTime)),
+    clients: readParam('clients', integerParser(labLimits.clients)),
+    // In legacy links, which have a `hand` parameter, clients make their requests only once by default.
+    rounds: readParam('rounds', integerParser(labLimits.rounds)) ?? (legacyPositionText ? 1 : undefined),
+    clockRates: readParam('clocks', (value) => parseAll(value.split('-'), numberParser(labLimits.clockRate))),
+    faults: readParam('faults', (value) =>
+      value === '' ? [] : parseAll(value.split('_').slice(0, MAX_LAB_FAULTS), (faultText) => parseFault(faultText)),
     ),
-    requests: read('requests', jsonList(Array.isArray)),
-    names: read('names', jsonList(isText)),
-    ask: parts.get('ask') ?? undefined,
-    time: read('time', number(labLimits.at)),
-    position: byHand ? (handPositionIn(byHand) ?? unreadable) : read('at', (value) => positionIn(value) ?? unreadable),
-    change: read('change', (id) => ({
+    requests: readParam('requests', jsonListParser(Array.isArray)),
+    names: readParam('names', jsonListParser(isString)),
+    ask: params.get('ask') ?? undefined,
+    time: readParam('time', numberParser(labLimits.at)),
+    position: legacyPositionText
+      ? (parseLegacyPosition(legacyPositionText) ?? INVALID_POSITION)
+      : readParam('at', (value) => parsePosition(value) ?? INVALID_POSITION),
+    change: readParam('change', (id) => ({
       id,
-      joins: read('joins', (value) => allOf(value.split('-'), whole([0, 99]))) ?? [],
+      joins: readParam('joins', (value) => parseAll(value.split('-'), integerParser([0, 99]))) ?? [],
     })),
-    changed: read('changed-at', (value) => ({
-      position: positionIn(value) ?? unreadable,
-      time: read('changed-time', number(labLimits.at)),
+    changed: readParam('changed-at', (value) => ({
+      position: parsePosition(value) ?? INVALID_POSITION,
+      time: readParam('changed-time', numberParser(labLimits.at)),
     })),
-    script: read('script', jsonList(isText)),
-    told: read('told', jsonList(isToldFault)),
+    script: readParam('script', jsonListParser(isString)),
+    told: readParam('told', jsonListParser(isScriptedFault)),
   };
   return Object.fromEntries(
     Object.entries(settings).filter(([, value]) => value !== undefined),
@@ -94,28 +96,31 @@ export function parseLabSettings(parts: { get(name: string): string | null }): L
 }
 
 /**
- * `120.9f86d081`, or if the reader has made a move after 40 others, and has stopped the loss of messages after 95,
- * `120.9f86d081.40~3_95~loss`.
+ * The format is `<steps>.<digest>[.<interventions>]`, such as `120.9f86d081`. If the learner made move 3 after 40
+ * scheduled moves and stopped message loss after 95, it's `120.9f86d081.40~3_95~loss`.
  */
-const positionText = ({ steps, end, made }: SharedPosition): string =>
-  [steps, end, ...(made.length > 0 ? [made.map(interventionText).join('_')] : [])].join('.');
+const serialisePosition = ({ steps, end, made }: SharedPosition): string =>
+  [steps, end, ...(made.length > 0 ? [made.map(serialiseIntervention).join('_')] : [])].join('.');
 
-const interventionText = (each: Intervention): string =>
-  `${each.after}~${'index' in each ? each.index : each.repaired}`;
+const serialiseIntervention = (intervention: Intervention): string =>
+  `${intervention.after}~${'index' in intervention ? intervention.index : intervention.repaired}`;
 
-function positionIn(text: string): SharedPosition | undefined {
+function parsePosition(text: string): SharedPosition | undefined {
   const {
     steps,
     end = '',
     list,
   } = /^(?<steps>\d{1,7})\.(?<end>[0-9a-f]{8})(?:\.(?<list>[\w~]+))?$/.exec(text)?.groups ?? {};
   if (steps === undefined) return undefined;
-  const made = allOf((list?.split('_') ?? []).slice(0, MOST_LISTED), interventionIn);
+  const made = parseAll((list?.split('_') ?? []).slice(0, MAX_LIST_LENGTH), parseIntervention);
   return made && { steps: Number(steps), end, made };
 }
 
-/** `lab.raft.0-14.f3aca335`: the first release wrote only the moves that were made by hand, all from the start. */
-function handPositionIn(text: string): SharedPosition | undefined {
+/**
+ * Parses the first release's format, such as `lab.raft.0-14.f3aca335`. It only lists manual moves, all made from the
+ * start of the run.
+ */
+function parseLegacyPosition(text: string): SharedPosition | undefined {
   // The list has at most 500 moves: the first, and 499 more.
   const { list, end = '' } =
     /^lab\.[a-z0-9-]+\.(?<list>\d{1,4}(?:-\d{1,4}){0,499})\.(?<end>[0-9a-f]{8})$/.exec(text)?.groups ?? {};
@@ -124,54 +129,56 @@ function handPositionIn(text: string): SharedPosition | undefined {
     : { steps: 0, end, made: list.split('-').map((index) => ({ after: 0, index: Number(index) })) };
 }
 
-/** No run ends in this position, so the lab says that it cannot follow the link. */
-const unreadable: SharedPosition = { steps: 0, end: '', made: [] };
+/** No run matches this position's empty digest, so the lab reports that it can't follow the link. */
+const INVALID_POSITION: SharedPosition = { steps: 0, end: '', made: [] };
 
-function interventionIn(text: string): Intervention | undefined {
+function parseIntervention(text: string): Intervention | undefined {
   const { after, index, repaired } =
     /^(?<after>\d{1,7})~(?:(?<index>\d{1,4})|(?<repaired>loss|duplication))$/.exec(text)?.groups ?? {};
   if (after === undefined) return undefined;
   return { after: Number(after), ...(repaired ? { repaired: repaired as NetworkFault } : { index: Number(index) }) };
 }
 
-/** `400~crash~0`, `800~cut~0~1`: none of its signs is written otherwise in an address. */
-const faultText = ({ at, kind, node, other }: LabFault): string =>
+/** Such as `400~crash~0` or `800~cut~0~1`. None of these characters needs escaping in a URL. */
+const serialiseFault = ({ at, kind, node, other }: LabFault): string =>
   [at, kind, node, ...(other === undefined ? [] : [other])].join('~');
 
-function faultIn(text: string): LabFault | undefined {
+function parseFault(text: string): LabFault | undefined {
   const [atText = '', kindText, nodeText = '', otherText] = text.split('~');
-  const at = number(labLimits.at)(atText);
-  const kind = labFaultKinds.find((each) => each === kindText);
-  const node = whole([0, 99])(nodeText);
+  const at = numberParser(labLimits.at)(atText);
+  const kind = labFaultKinds.find((faultKind) => faultKind === kindText);
+  const node = integerParser([0, 99])(nodeText);
   if (at === undefined || kind === undefined || node === undefined) return undefined;
   if (otherText === undefined) return { at, kind, node };
-  const other = whole([0, 99])(otherText);
+  const other = integerParser([0, 99])(otherText);
   return other === undefined || other === node ? undefined : { at, kind, node, other };
 }
 
-/** A number between two others. */
-const number =
-  ([least, most]: NumericRange) =>
+/** Returns a parser for a decimal number within an inclusive range. */
+const numberParser =
+  ([min, max]: NumericRange) =>
   (text: string): number | undefined => {
     const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
-    return value >= least && value <= most ? value : undefined;
+    return value >= min && value <= max ? value : undefined;
   };
 
-const whole =
+const integerParser =
   (range: NumericRange) =>
   (text: string): number | undefined => {
-    const value = number(range)(text);
+    const value = numberParser(range)(text);
     return value !== undefined && Number.isInteger(value) ? value : undefined;
   };
 
-const span =
-  (range: NumericRange) =>
+/** Returns a parser for `min-max`, where both ends must be within `limits`. */
+const rangeParser =
+  (limits: NumericRange) =>
   (text: string): NumericRange | undefined => {
-    const [least, most, ...rest] = text.split('-').map(number(range));
-    return least === undefined || most === undefined || rest.length > 0 || least > most ? undefined : [least, most];
+    const [min, max, ...rest] = text.split('-').map(numberParser(limits));
+    return min === undefined || max === undefined || rest.length > 0 || min > max ? undefined : [min, max];
   };
 
-function allOf<Value>(
+/** Returns `undefined` if any item fails to parse. */
+function parseAll<Value>(
   texts: readonly string[],
   parse: (text: string) => Value | undefined,
 ): readonly Value[] | undefined {
@@ -179,32 +186,32 @@ function allOf<Value>(
   return values.every((value) => value !== undefined) ? values : undefined;
 }
 
-function jsonObject(text: string): Readonly<Record<string, unknown>> | undefined {
-  const value = parsed(text);
+function parseJsonObject(text: string): Readonly<Record<string, unknown>> | undefined {
+  const value = parseJson(text);
   return isObject(value) ? { ...value } : undefined;
 }
 
-/** A list of nothing else, and no longer than anybody writes. */
-const jsonList =
-  (isOne: (value: unknown) => boolean) =>
+/** Returns a parser for a JSON array that isn't too long and only contains valid items. */
+const jsonListParser =
+  (isValidItem: (value: unknown) => boolean) =>
   (text: string): readonly unknown[] | undefined => {
-    const value = parsed(text);
-    return Array.isArray(value) && value.length <= MOST_LISTED && value.every(isOne) ? value : undefined;
+    const value = parseJson(text);
+    return Array.isArray(value) && value.length <= MAX_LIST_LENGTH && value.every(isValidItem) ? value : undefined;
   };
 
-const isText = (value: unknown): boolean => typeof value === 'string';
+const isString = (value: unknown): boolean => typeof value === 'string';
 
-const isToldFault = (value: unknown): boolean =>
+const isScriptedFault = (value: unknown): boolean =>
   isObject(value) &&
   'at' in value &&
-  number(labLimits.at)(String(value.at)) !== undefined &&
+  numberParser(labLimits.at)(String(value.at)) !== undefined &&
   'move' in value &&
-  isText(value.move);
+  isString(value.move);
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -14,16 +14,16 @@ export interface StartedRun {
 }
 
 export interface LabStartResult {
-  /** The settings without those that only said where the run should stand. */
+  /** The settings without the fields that only say where to open the run. */
   readonly settings: LabSettings;
-  /** `null` if the settings make no cluster. */
+  /** `null` if the settings don't produce a valid cluster. */
   readonly started: StartedRun | null;
-  /** Why the settings make no cluster, or why a link does not lead where it did, in a sentence. */
+  /** A sentence that explains why the settings are invalid, or why a link no longer leads to the same position. */
   readonly error: string | null;
 }
 
-/** Starts a run from the settings, and stops it where they say. */
-export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSettings): LabStartResult {
+/** Starts a run from the settings, and advances it to the position that they specify. */
+export function startLabRun(entries: readonly CatalogEntry[], requestedSettings: LabSettings): LabStartResult {
   const {
     position: _position,
     script: _script,
@@ -32,59 +32,62 @@ export function startLabRun(entries: readonly CatalogEntry[], wanted: LabSetting
     change: _change,
     changed: _changed,
     ...settings
-  } = wanted;
-  const entry = entries.find(({ id }) => id === wanted.protocol);
-  if (entry === undefined) return { settings, started: null, error: `There is no protocol “${wanted.protocol}”.` };
-  const made = buildLabConfig(entry, wanted);
-  if (!made.ok) return { settings, started: null, error: made.error };
+  } = requestedSettings;
+  const entry = entries.find(({ id }) => id === requestedSettings.protocol);
+  if (entry === undefined)
+    return { settings, started: null, error: `There is no protocol “${requestedSettings.protocol}”.` };
+  const configResult = buildLabConfig(entry, requestedSettings);
+  if (!configResult.ok) return { settings, started: null, error: configResult.error };
 
-  const setUp = made.value;
-  const { run, error } = restoreLabRun(setUp, wanted);
+  const setUp = configResult.value;
+  const { run, error } = restoreLabRun(setUp, requestedSettings);
   return { settings: told ? { ...settings, faults: setUp.faults } : settings, started: { setUp, run }, error };
 }
 
-/** The run at the place that a link names. If it cannot get there, the error says why. */
+/** Replays a run up to the location in a link. If it can't get there, `error` explains why. */
 export function restoreLabRun(
-  setUp: LabConfig,
+  labConfig: LabConfig,
   { position, script, time }: RunLocation & Pick<LabSettings, 'script'>,
 ): { readonly run: LabRun; readonly error: string | null } {
-  let run = createLabRun(setUp, position);
+  let run = createLabRun(labConfig, position);
   let error: string | null = null;
-  if (position && !matchesStateDigest(systemOf(setUp.config), run.world(), position.end)) {
+  if (position && !matchesStateDigest(systemOf(labConfig.config), run.world(), position.end)) {
     const cause =
       position.end === ''
         ? 'The moves in this link are invalid or incomplete'
         : 'The lab has changed since this link was made';
     error = `${cause}, so the run starts from the beginning.`;
-    run = createLabRun(setUp);
+    run = createLabRun(labConfig);
   }
-  if (script && !playScript(setUp, run, script)) {
+  if (script && !playScript(labConfig, run, script)) {
     error = 'The lab has changed since this link was made, so some of its moves couldn’t be replayed.';
   }
   if (time !== undefined && !(position && error)) advanceRunTo(run, time);
   return { run, error };
 }
 
-/** What a link needs to lead to a kept happening, or with `null` to the latest moment. */
+/**
+ * Returns the location to put in a link, for the history entry at `index`, or for the latest moment if that's `null`.
+ */
 export function getRunLocation({ setUp, run }: StartedRun, index: number | null): RunLocation {
   const world = index === null ? run.world() : (run.history()[index]?.world ?? run.worldBeforeHistory());
-  const past = (index === null ? run.currentPath() : run.history()[index]?.past) ?? emptyRunPath;
-  const position = { ...past, end: shortDigest(systemOf(setUp.config), world) };
-  // A run that was paused between two moves shows a later time than its last move has.
+  const path = (index === null ? run.currentPath() : run.history()[index]?.past) ?? emptyRunPath;
+  const position = { ...path, end: shortDigest(systemOf(setUp.config), world) };
+  // A run that was paused between two moves shows a later time than its last move.
   const hasWaited = run.hasWaited() && (index === null || index === run.history().length - 1);
   return { position, ...(hasWaited && { time: Math.floor(run.now() * 100) / 100 }) };
 }
 
-/** Takes the run to a time. It stops once on the way if a rule is broken, and then goes on. */
+/** Advances the run to `time`. `advance` stops at the first violation, so a second call may be needed. */
 export function advanceRunTo(run: LabRun, time: number): void {
   if (!run.advance(time, () => true)) run.advance(time, () => true);
 }
 
-/** Makes the moves of a script, and returns whether all of them were possible. */
+/** Plays a script's moves, and returns whether they were all possible. */
 function playScript({ config }: LabConfig, run: LabRun, script: readonly string[]): boolean {
   return script.every((line) => {
     const move = listPossibleMoves(config, run.world()).find(
-      (possible) => formatScriptLine(config, run.world(), possible) === line,
+      (candidate) => formatScriptLine(config, run.world(), candidate) === line,
     );
     if (move) run.makeMove(move);
     return move !== undefined;

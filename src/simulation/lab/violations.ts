@@ -1,4 +1,4 @@
-/** Whether a run keeps what its protocol promises, asked world by world; and the words and the picture of what broke. */
+/** Checks a world against the protocol's invariants, and builds the text and diagram data that explain a violation. */
 import {
   describeRegisterOperation,
   toRegisterEvents,
@@ -13,28 +13,31 @@ import type { World } from '#simulation/simulator/world.ts';
 
 type AnyWorld = World<AnyProtocol>;
 
-/** What was broken: when, by what name, and why. */
+/** Describes which invariant was violated, when and why. */
 export interface LabViolation {
   readonly at: number;
-  /** How many moves had been made. */
+  /** How many moves had been made by then. */
   readonly step: number;
   readonly invariant: string;
   readonly why: string;
   readonly history: HistoryViolation | null;
 }
 
-/** The histories that registers' clients see are drawn: the longest part that has an order, and what has no place in it. */
+/**
+ * The data for drawing a register's non-linearizable history: the longest prefix of operations that can be linearized,
+ * and the operation that doesn't fit.
+ */
 export interface HistoryViolation {
-  /** In the order of their invocations. */
+  /** In order of invocation. */
   readonly operations: readonly RecordedOperation<RegisterOp>[];
-  /** The position of each operation in an order of the longest part that has one, from 1. */
+  /** Each operation's position in the longest linearizable prefix, counting from 1. */
   readonly order: ReadonlyMap<RecordedOperation<RegisterOp>, number>;
   readonly cannotPlace: RecordedOperation<RegisterOp>;
   readonly explanation: string;
 }
 
-/** The invariant that is broken by a history that has no order. */
-const OF_HISTORY = 'Linearizability';
+/** The invariant that a non-linearizable history violates. */
+const LINEARIZABILITY_INVARIANT = 'Linearizability';
 
 export function findLabViolation(
   invariants: readonly Invariant<AnyWorld>[],
@@ -42,13 +45,13 @@ export function findLabViolation(
   at: number,
   step: number,
 ): LabViolation | null {
-  const broken = brokenInvariant(invariants, world);
-  if (broken === null) return null;
-  const history = broken.invariant === OF_HISTORY ? historyViolation(world) : null;
-  return { ...broken, at, step, history };
+  const violation = brokenInvariant(invariants, world);
+  if (violation === null) return null;
+  const history = violation.invariant === LINEARIZABILITY_INVARIANT ? findHistoryViolation(world) : null;
+  return { ...violation, at, step, history };
 }
 
-function historyViolation(world: AnyWorld): HistoryViolation | null {
+function findHistoryViolation(world: AnyWorld): HistoryViolation | null {
   const result = linearizable(register, toRegisterEvents(world as World<RegisterProtocol>));
   if (result.kind !== 'violation') return null;
   const { operations, prefix, cannotPlace, state } = result;
@@ -56,11 +59,11 @@ function historyViolation(world: AnyWorld): HistoryViolation | null {
     operations,
     order: new Map(prefix.map((operation, index) => [operation, index + 1])),
     cannotPlace,
-    explanation: `${sequence(prefix)} It would then hold ${state ?? 'nothing'}, and no other order explains ${describeRegisterOperation(cannotPlace)} either.`,
+    explanation: `${describePrefix(prefix)} It would then hold ${state ?? 'nothing'}, and no other order explains ${describeRegisterOperation(cannotPlace)} either.`,
   };
 }
 
-const sequence = (prefix: readonly RecordedOperation<RegisterOp>[]): string =>
+const describePrefix = (prefix: readonly RecordedOperation<RegisterOp>[]): string =>
   prefix.length === 0
     ? 'A single copy wouldn’t have done anything yet.'
     : `A single copy could have served these in order: ${prefix.map(describeRegisterOperation).join(', then ')}.`;

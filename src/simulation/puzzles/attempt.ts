@@ -1,6 +1,6 @@
 /**
- * The rules of one attempt at a round: what each action of the player changes. This file knows nothing about screens or
- * the log.
+ * The state of one attempt at a round, and how each of the player's actions changes it. This file doesn't depend on the
+ * UI or the event log.
  */
 import type { ProvenRound } from '#content/compiled.ts';
 import type { GuideMistake } from '#content/puzzles/puzzle-guide.ts';
@@ -21,17 +21,19 @@ interface LostRun {
 export interface RoundAttempt {
   readonly isSolved: boolean;
   readonly play: PlayState;
-  /** All moves on the board, grouped as the player made them. */
+  /** All the moves on the board, grouped into the player's taps. */
   readonly taps: readonly Tap[];
-  /** The runs of this visit that ended in a mistake, played out, with the latest last. */
+  /**
+   * The runs in this visit that ended in a mistake, oldest first. Each includes the moves that play out the mistake.
+   */
   readonly lostRuns: readonly LostRun[];
   /** How many of the round’s hints the player has opened on this visit. */
   readonly hints: number;
-  /** All other help: questions to the solver, starting from a shared link, and whatever was used on earlier visits. */
+  /** All other help: asking the solver, starting from a shared link, and any help used on earlier visits. */
   readonly otherHelpCount: number;
-  /** How often the player has called a possible round impossible, or has named the wrong obstacle. */
+  /** How many times the player has claimed that a solvable round is impossible, or has given the wrong reason. */
   readonly wrongClaims: number;
-  /** Whether the player has solved the round by saying that it is impossible. */
+  /** Whether the player solved the round by correctly claiming that it's impossible. */
   readonly isClaimed: boolean;
 }
 
@@ -40,41 +42,44 @@ export type AttemptAction =
   | { readonly kind: 'goBack'; readonly length: number }
   | { readonly kind: 'follow'; readonly path: MovePath }
   | { readonly kind: 'readHint' | 'useHelp' }
-  /** The player says that the round is impossible, and is shown a good try. */
+  /** The player starts to claim that the round is impossible, and is shown an example attempt that fails. */
   | { readonly kind: 'openClaim' }
-  /** The reason is what the player has chosen or tapped. It is absent if the round offers none. */
+  /**
+   * `reason` is the answer that the player chose or tapped, and only has a `why` if it's wrong. It's absent if the
+   * round offers no reasons.
+   */
   | { readonly kind: 'claim'; readonly reason?: Pick<Reason, 'why'> | undefined };
 
-/** The part of an earlier attempt that is in the log. */
+/** The part of an earlier attempt that's saved in the event log. */
 export interface SavedRoundAttempt {
   readonly path: MovePath;
-  /** All help together. */
+  /** The total of hints and all other help. */
   readonly hints: number;
   readonly wrongClaims: number;
 }
 
 export function startRoundAttempt(
   roundInPlay: RoundInPlay,
-  kept: SavedRoundAttempt = { path: roundInPlay.start, hints: 0, wrongClaims: 0 },
+  savedAttempt: SavedRoundAttempt = { path: roundInPlay.start, hints: 0, wrongClaims: 0 },
 ) {
-  const play = startPlay(roundInPlay.game.system, kept.path);
+  const play = startPlay(roundInPlay.game.system, savedAttempt.path);
   const attempt: RoundAttempt = {
     isSolved: false,
     play,
     taps: groupMovesIntoTaps(roundInPlay, play.replay),
     lostRuns: [],
-    // The log doesn't say which kind of help was used, so a hint only opens on a tap.
+    // The log doesn't record which kind of help was used, so hints start closed and only open when tapped.
     hints: 0,
-    otherHelpCount: kept.hints,
-    wrongClaims: kept.wrongClaims,
+    otherHelpCount: savedAttempt.hints,
+    wrongClaims: savedAttempt.wrongClaims,
     isClaimed: false,
   };
   return withLostRun(roundInPlay, attempt);
 }
 
 /**
- * An attempt that begins with the moves from a shared link. If they solve the round, it begins at the start instead, because
- * there would be nothing left to play.
+ * Starts an attempt with the moves from a shared link. If those moves solve the round, it starts from the beginning
+ * instead, because there would be nothing left to play.
  */
 export function startSharedAttempt(roundInPlay: RoundInPlay, path: MovePath): RoundAttempt {
   const { round, game } = roundInPlay;
@@ -94,7 +99,7 @@ export function applyAttemptAction(
 ): RoundAttempt {
   const { round, game } = roundInPlay;
   if (attempt.isSolved) return attempt;
-  const after = (play: PlayState, taps: readonly Tap[]): RoundAttempt =>
+  const withPlay = (play: PlayState, taps: readonly Tap[]): RoundAttempt =>
     withLostRun(roundInPlay, {
       ...attempt,
       play,
@@ -107,23 +112,23 @@ export function applyAttemptAction(
     case 'action': {
       const tap = resolveTap(roundInPlay, attempt.play.replay, action, findLosingTap(attempt) !== undefined);
       if (tap.moves.length === 0) return attempt;
-      const play = tap.moves.reduce((before, index) => playMove(game.system, before, index), attempt.play);
-      return after(play, [...attempt.taps, tap]);
+      const play = tap.moves.reduce((playState, index) => playMove(game.system, playState, index), attempt.play);
+      return withPlay(play, [...attempt.taps, tap]);
     }
     case 'goBack': {
       const play = rewindPlay(attempt.play, action.length);
-      const kept = attempt.taps.filter(({ from, moves }) => from + moves.length <= action.length);
-      return after(play, groupMovesIntoTaps(roundInPlay, play.replay, kept));
+      const remainingTaps = attempt.taps.filter(({ from, moves }) => from + moves.length <= action.length);
+      return withPlay(play, groupMovesIntoTaps(roundInPlay, play.replay, remainingTaps));
     }
     case 'follow': {
       const play = followPath(game.system, attempt.play, action.path);
-      return after(play, groupMovesIntoTaps(roundInPlay, play.replay));
+      return withPlay(play, groupMovesIntoTaps(roundInPlay, play.replay));
     }
     case 'readHint':
       return { ...attempt, hints: Math.min(round.hints.length, attempt.hints + 1) };
     case 'useHelp':
       return { ...attempt, otherHelpCount: attempt.otherHelpCount + 1 };
-    // This counts before any answer, because otherwise one could study the try for free and then back out.
+    // This counts before the player answers, because otherwise they could study the example for free and back out.
     case 'openClaim':
       return { ...attempt, wrongClaims: attempt.wrongClaims + (isRoundImpossible(round) ? 0 : 1) };
     case 'claim':
@@ -133,21 +138,23 @@ export function applyAttemptAction(
   }
 }
 
-/** The tap that made the first mistake. Later ones don't count, because the attempt was already lost. */
+/** Finds the tap that made the first mistake. Later mistakes don't count, because the attempt was already lost. */
 export const findLosingTap = ({ taps }: RoundAttempt): Tap | undefined => taps.find(({ mistake }) => mistake);
 
-/** The run with the moves that play out the mistake of its last tap. */
+/** Returns the run, extended with the moves that show the consequences of the last tap's mistake. */
 export const playOutMistake = ({ game }: RoundInPlay, { play, taps }: RoundAttempt): Replay<unknown, unknown> =>
-  (taps.at(-1)?.mistake?.playsOut ?? []).reduce((before, index) => playMove(game.system, before, index), play).replay;
+  (taps.at(-1)?.mistake?.playsOut ?? []).reduce((playState, index) => playMove(game.system, playState, index), play)
+    .replay;
 
+/** If the last tap was a mistake, records its run in `lostRuns`, replacing any earlier run with the same mistake. */
 function withLostRun(roundInPlay: RoundInPlay, attempt: RoundAttempt): RoundAttempt {
   const mistake = attempt.taps.at(-1)?.mistake?.written;
   if (!mistake) return attempt;
-  const others = attempt.lostRuns.filter((lost) => lost.mistake !== mistake);
-  return { ...attempt, lostRuns: [...others, { mistake, run: playOutMistake(roundInPlay, attempt) }] };
+  const otherLostRuns = attempt.lostRuns.filter((lostRun) => lostRun.mistake !== mistake);
+  return { ...attempt, lostRuns: [...otherLostRuns, { mistake, run: playOutMistake(roundInPlay, attempt) }] };
 }
 
-/** The player's latest run that hit the same obstacle as the round's example attempt. */
+/** Finds the player's latest run that hit the same obstacle as the round's example attempt. */
 export function findBlockedRun(
   roundInPlay: RoundInPlay,
   { lostRuns }: RoundAttempt,
@@ -156,14 +163,14 @@ export function findBlockedRun(
   return lostRuns.findLast(({ mistake }) => mistake.why === obstacle)?.run;
 }
 
-/** Whether the board is in the position in which the round opens. */
+/** Whether the board is in the round's opening position. */
 export const isAtRoundStart = ({ start }: RoundInPlay, { play }: RoundAttempt): boolean =>
   play.replay.indexes.join() === start.join();
 
-/** How many of the moves on the board are those that the round opened with, and that the player has not taken back. */
+/** Counts the round's opening moves that are still on the board, because the player hasn't undone them. */
 export function countOpeningMoves({ start }: RoundInPlay, { play }: RoundAttempt): number {
-  const parting = start.findIndex((index, position) => play.replay.indexes[position] !== index);
-  return parting < 0 ? start.length : parting;
+  const firstDifference = start.findIndex((index, position) => play.replay.indexes[position] !== index);
+  return firstDifference < 0 ? start.length : firstDifference;
 }
 
 export const countHelpUsed = ({ hints, otherHelpCount }: RoundAttempt): number => hints + otherHelpCount;

@@ -1,36 +1,43 @@
-/** Says why a round refuses a move, because a move that just vanishes looks like a bug in the app. */
+/** Explains why a round forbids a move, because a move that just disappears looks like a bug in the app. */
 import type { Round } from '#content/puzzles/puzzle.ts';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
 import type { Game } from './game.ts';
 import { compileCondition } from './game-condition.ts';
 import { createMoveFilter } from './puzzle-restrictions.ts';
 
-/** For a round that has no words of its own for a limit. */
+/** The fallback for a round that doesn't have its own message for a limit. */
 export const BEYOND_LIMITS_MESSAGE = 'This would go beyond the limits of this round, which you find under Story.';
 
-/** The same game, which also shows the moves that the round forbids. */
+/** Wraps a game so that it also shows the moves that the round forbids. */
 export function withForbiddenMoves(game: Game, { goal, refusals = [] }: Pick<Round, 'goal' | 'refusals'>): Game {
   const isGoal = compileCondition(goal, game);
-  const ruleAmong = (among: typeof refusals, step: unknown, after: unknown): string | undefined =>
-    among.find(
+  const findRule = (candidates: typeof refusals, move: unknown, state: unknown): string | undefined =>
+    candidates.find(
       ({ moves, when }) =>
-        (moves === undefined || createMoveFilter(moves, game.listMoveNames)(step)) &&
-        (when === undefined || compileCondition(when, game)(after)),
+        (moves === undefined || createMoveFilter(moves, game.listMoveNames)(move)) &&
+        (when === undefined || compileCondition(when, game)(state)),
     )?.rule;
-  const shown = (state: unknown, step: unknown, rule: string | undefined): readonly ForbiddenMove[] =>
-    rule === undefined ? [] : game.handles(state, step).map((handle) => ({ handle, rule }));
-  const beyondLimits = (state: unknown) =>
-    game.system.moves(state).flatMap((step) => {
-      const after = game.system.apply(state, step);
-      if (game.isWithin(after) || isGoal(after)) return [];
-      return shown(state, step, ruleAmong(refusals, step, after) ?? BEYOND_LIMITS_MESSAGE);
+  const toForbiddenMoves = (state: unknown, move: unknown, rule: string | undefined): readonly ForbiddenMove[] =>
+    rule === undefined ? [] : game.handles(state, move).map((handle) => ({ handle, rule }));
+  const listMovesBeyondLimits = (state: unknown) =>
+    game.system.moves(state).flatMap((move) => {
+      const nextState = game.system.apply(state, move);
+      if (game.isWithin(nextState) || isGoal(nextState)) return [];
+      return toForbiddenMoves(state, move, findRule(refusals, move, nextState) ?? BEYOND_LIMITS_MESSAGE);
     });
-  // Nobody misses most of the moves that a round leaves out, so only those are shown that a refusal names in any state.
-  const always = refusals.filter(({ moves, when }) => moves !== undefined && when === undefined);
-  const withheld = (state: unknown) =>
-    (game.listWithheldMoves?.(state) ?? []).flatMap((step) => shown(state, step, ruleAmong(always, step, state)));
+  // Players won't miss most of the moves that a round withholds, so only show those that an unconditional refusal
+  // names.
+  const unconditionalRefusals = refusals.filter(({ moves, when }) => moves !== undefined && when === undefined);
+  const listExplainedWithheldMoves = (state: unknown) =>
+    (game.listWithheldMoves?.(state) ?? []).flatMap((move) =>
+      toForbiddenMoves(state, move, findRule(unconditionalRefusals, move, state)),
+    );
   return {
     ...game,
-    forbidden: (state) => [...(game.forbidden?.(state) ?? []), ...beyondLimits(state), ...withheld(state)],
+    forbidden: (state) => [
+      ...(game.forbidden?.(state) ?? []),
+      ...listMovesBeyondLimits(state),
+      ...listExplainedWithheldMoves(state),
+    ],
   };
 }

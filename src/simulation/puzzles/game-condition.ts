@@ -1,31 +1,33 @@
-/** Conditions that the content puts on the states of a game: goals, bounds, and the states that a strategy avoids. */
+/**
+ * Evaluates the conditions that course content places on a game's states: goals, bounds, and states that a trap avoids.
+ */
 import { assert } from '#base/assert.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Observations, ObservedValue } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 
-/** What a condition can refer to by name. */
+/** The observations and invariants that a condition can refer to by name. */
 export interface ConditionScope<State> {
   readonly observations: Observations<State>;
   readonly invariants: readonly Invariant<State>[];
 }
 
 /**
- * Turns a condition into a test of states. Check the condition with `conditionErrors` first, because this expects all
- * names to be known.
+ * Compiles a condition into a predicate. Validate the condition with `findConditionErrors` first, because this throws
+ * on an unknown name.
  */
 export function compileCondition<State>(condition: Condition, scope: ConditionScope<State>): (state: State) => boolean {
   if ('all' in condition) {
-    const tests = condition.all.map((each) => compileCondition(each, scope));
-    return (state) => tests.every((test) => test(state));
+    const predicates = condition.all.map((subcondition) => compileCondition(subcondition, scope));
+    return (state) => predicates.every((predicate) => predicate(state));
   }
   if ('any' in condition) {
-    const tests = condition.any.map((each) => compileCondition(each, scope));
-    return (state) => tests.some((test) => test(state));
+    const predicates = condition.any.map((subcondition) => compileCondition(subcondition, scope));
+    return (state) => predicates.some((predicate) => predicate(state));
   }
   if ('not' in condition) {
-    const test = compileCondition(condition.not, scope);
-    return (state) => !test(state);
+    const predicate = compileCondition(condition.not, scope);
+    return (state) => !predicate(state);
   }
   if ('breaks' in condition) {
     const invariant = scope.invariants.find(({ name }) => name === condition.breaks);
@@ -40,7 +42,7 @@ export function compileCondition<State>(condition: Condition, scope: ConditionSc
 }
 
 /**
- * Finds names that the game does not know, and values that an observation can never have. `state` can be any state of
+ * Finds names that the game doesn't define, and comparisons with a value of the wrong type. `state` can be any state of
  * the game.
  */
 export function findConditionErrors<State>(
@@ -48,8 +50,10 @@ export function findConditionErrors<State>(
   scope: ConditionScope<State>,
   state: State,
 ): readonly string[] {
-  if ('all' in condition) return condition.all.flatMap((each) => findConditionErrors(each, scope, state));
-  if ('any' in condition) return condition.any.flatMap((each) => findConditionErrors(each, scope, state));
+  if ('all' in condition)
+    return condition.all.flatMap((subcondition) => findConditionErrors(subcondition, scope, state));
+  if ('any' in condition)
+    return condition.any.flatMap((subcondition) => findConditionErrors(subcondition, scope, state));
   if ('not' in condition) return findConditionErrors(condition.not, scope, state);
   if ('breaks' in condition) {
     const names = scope.invariants.map(({ name }) => name);
@@ -58,39 +62,39 @@ export function findConditionErrors<State>(
       : [`there is no invariant “${condition.breaks}”; there are ${names.join(', ')}`];
   }
   const observe = scope.observations[condition.of];
-  if (!observe) return [unknownObservation(condition.of, scope)];
-  const wanted = 'is' in condition ? typeof condition.is : 'number';
-  const held = typeof observe(state);
-  return wanted === held ? [] : [`“${condition.of}” is a ${held}, not a ${wanted}`];
+  if (!observe) return [describeUnknownObservation(condition.of, scope)];
+  const expectedType = 'is' in condition ? typeof condition.is : 'number';
+  const actualType = typeof observe(state);
+  return expectedType === actualType ? [] : [`“${condition.of}” is a ${actualType}, not a ${expectedType}`];
 }
 
-const unknownObservation = <State>(name: string, { observations }: ConditionScope<State>): string =>
+const describeUnknownObservation = <State>(name: string, { observations }: ConditionScope<State>): string =>
   `“${name}” is not observed; what is: ${Object.keys(observations).join(', ')}`;
 
-/** Matches `{name}` or `{name: one word|another}`. */
-const gap = /\{(?<name>[^{}:]+)(?::(?<one>[^{}|]*)\|(?<other>[^{}|]*))?\}/g;
+/** Matches `{name}` or `{name: singular|plural}`. */
+const PLACEHOLDER_PATTERN = /\{(?<name>[^{}:]+)(?::(?<one>[^{}|]*)\|(?<other>[^{}|]*))?\}/g;
 
 /**
- * Fills the current values into a sentence. `{charges}` becomes the value itself, and `{charges: charge|charges}`
- * becomes the first word if the value is 1 or true, and otherwise the second.
+ * Fills in a template with the current values. `{charges}` becomes the value itself. `{charges: charge|charges}`
+ * becomes the first word if the value is 1 or true, and the second word otherwise.
  */
 export const interpolateObservations = <State>(
-  live: string,
+  template: string,
   { observations }: ConditionScope<State>,
   state: State,
 ): string =>
-  live.replaceAll(gap, (_, name: string, one?: string, other?: string) => {
+  template.replaceAll(PLACEHOLDER_PATTERN, (_, name: string, singular?: string, plural?: string) => {
     const value = observations[name]?.(state) ?? '';
-    if (one === undefined || other === undefined) return valueText(value);
-    return (value === 1 || value === true ? one : other).trim();
+    if (singular === undefined || plural === undefined) return formatValue(value);
+    return (value === 1 || value === true ? singular : plural).trim();
   });
 
-function valueText(value: ObservedValue): string {
+function formatValue(value: ObservedValue): string {
   if (typeof value !== 'boolean') return String(value);
   return value ? 'yes' : 'no';
 }
 
-export const findUnknownObservations = <State>(live: string, scope: ConditionScope<State>): readonly string[] =>
-  [...live.matchAll(gap)].flatMap(([, name = '']) =>
-    Object.hasOwn(scope.observations, name) ? [] : [unknownObservation(name, scope)],
+export const findUnknownObservations = <State>(template: string, scope: ConditionScope<State>): readonly string[] =>
+  [...template.matchAll(PLACEHOLDER_PATTERN)].flatMap(([, name = '']) =>
+    Object.hasOwn(scope.observations, name) ? [] : [describeUnknownObservation(name, scope)],
   );

@@ -1,6 +1,7 @@
 /**
- * Where a puzzle is played, judged and proven: the cluster of a protocol, varied as the puzzle asks, or a hand-written
- * system. Code that uses a game cannot tell which of the two it is, and its states and steps mean nothing outside it.
+ * A game is the system that a puzzle is played, judged and proven on. It's either a protocol's cluster, customised for
+ * the puzzle, or a hand-written system. Code that uses a game treats both alike, and treats its states and moves as
+ * opaque.
  */
 import type { Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
@@ -12,35 +13,35 @@ import type { ConditionScope } from './game-condition.ts';
 
 export interface Game<State = unknown, GameMove = unknown>
   extends ConditionScope<State>, GamePresentation<State, GameMove> {
-  /** The system that is played, with only the moves that the player has. */
+  /** The system that the player uses, restricted to the moves that they're allowed to make. */
   readonly system: System<State, GameMove>;
   /**
-   * The system that is searched. It is the same, except that equivalent states may share a key. Its paths can also be
-   * played in `system`.
+   * The system that the solver searches. It's the same as `system`, except that equivalent states may share a key. Its
+   * paths can also be played in `system`.
    */
   readonly searchSystem: System<State, GameMove>;
-  /** For searches: removes everything from a state that can no longer make a difference. */
+  /** Reduces a state for searching, by removing everything that can no longer affect the outcome. */
   readonly representative?: ((state: State) => State) | undefined;
-  /** Whether a state is within the bounds of the search. A state outside them has no moves. */
+  /** Whether a state is within the search bounds. A state outside them has no moves. */
   readonly isWithin: (state: State) => boolean;
-  /** The columns of the diagram, in order. */
+  /** The node names, in the order of the diagram's columns. */
   readonly names: readonly string[];
-  /** The limits within which proofs in this game hold, one limit each. */
+  /** Descriptions of the limits within which this game's proofs hold, one per limit. */
   readonly bounds: readonly string[];
-  /** The moves that the system has at the moment, but which the puzzle does not give to the player. */
+  /** Lists the moves that are possible in the underlying system, but that the puzzle doesn't let the player make. */
   readonly listWithheldMoves?: (state: State) => readonly GameMove[];
-  /** How to draw a run: either from its worlds, or from what each step draws. */
+  /** How to draw a run: from its worlds (for a protocol's cluster), or with `draw` (for a hand-written system). */
   readonly picture:
     | { readonly kind: 'worlds'; readonly config: RunConfig<AnyProtocol>; readonly variant: PuzzleSystem }
     | {
         readonly kind: 'steps';
-        readonly draw: (before: State, step: GameMove, after: State) => readonly GameDiagramEvent[];
+        readonly draw: (before: State, move: GameMove, after: State) => readonly GameDiagramEvent[];
       };
 }
 
-/** Why a puzzle's system cannot be set up. */
+/** Explains why a game can't be created from a puzzle's `system`. */
 export interface GameError {
-  /** JSON path inside the system. */
+  /** The JSON path of the problem, relative to the puzzle's `system`. */
   readonly path: string;
   readonly reason: string;
 }

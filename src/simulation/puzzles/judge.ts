@@ -1,6 +1,6 @@
 /**
- * Judges how far a player has come in a round, or whether they have rightly claimed that it cannot be done. The truth
- * was proven beforehand, so nothing here searches.
+ * Judges a player's progress in a round, and whether they were right to claim that it's impossible. Each round's answer
+ * is proven in advance, so nothing here runs a search.
  */
 import type { ProvenRound } from '#content/compiled.ts';
 import type { Claim, Reason, Round } from '#content/puzzles/puzzle.ts';
@@ -9,12 +9,12 @@ import type { Game } from './game.ts';
 import { interpolateObservations, compileCondition } from './game-condition.ts';
 
 export interface GoalPartStatus {
-  /** With its current value. */
+  /** The part's text, with current values filled in. */
   readonly text: string;
   readonly isReached: boolean;
 }
 
-/** How far a player has come with each part of the goal after some moves. */
+/** Returns the status of each part of the goal at the end of `replay`. */
 export function evaluateGoalParts(
   game: Game,
   { parts }: Pick<Round, 'parts'>,
@@ -28,26 +28,26 @@ export function evaluateGoalParts(
   }));
 }
 
-/** Whether the claim "this cannot be done" is true. A screen that says so must show the proof beside it. */
+/** Whether a claim that the round is impossible is true. A screen that says so must show the proof alongside it. */
 export const isRoundImpossible = ({ truth }: Pick<ProvenRound, 'truth'>): boolean => truth.kind === 'impossible';
 
-/** The entry of a claim that answers a tap on the target with these words. */
-export const findClaimFact = ({ facts }: Claim, words: string): Pick<Reason, 'why'> | undefined =>
-  facts?.find(({ says }) => words.includes(says));
+/** Finds the entry in the claim's `facts` that matches the text of the tapped target. */
+export const findClaimFact = ({ facts }: Claim, tappedText: string): Pick<Reason, 'why'> | undefined =>
+  facts?.find(({ says }) => tappedText.includes(says));
 
-/** What is wrong with a tap on the rule or fact with these words. It has no `why` if the tap is right. */
-export const judgeClaimAnswer = (claim: Claim, words: string): Pick<Reason, 'why'> =>
-  claim.rules.find(({ text }) => text === words) ?? findClaimFact(claim, words) ?? { why: claim.otherFacts };
+/** Judges a tap on the rule or fact with this text. The result only has a `why` if the answer is wrong. */
+export const judgeClaimAnswer = (claim: Claim, tappedText: string): Pick<Reason, 'why'> =>
+  claim.rules.find(({ text }) => text === tappedText) ?? findClaimFact(claim, tappedText) ?? { why: claim.otherFacts };
 
 /** How a round was solved. */
 export interface SolveStats {
   readonly hints: number;
-  /** How often the player wrongly claimed that it cannot be done. */
+  /** How many times the player wrongly claimed that the round is impossible. */
   readonly wrongClaims: number;
 }
 
 /**
- * A clean solve uses no hints and makes no wrong claim. Wrong moves and stepping back are fine, because they are part
- * of playing.
+ * A clean solve uses no hints and makes no wrong claims. Wrong moves and undoing are fine, because they're part of
+ * playing.
  */
 export const isCleanSolve = ({ hints, wrongClaims }: SolveStats): boolean => hints === 0 && wrongClaims === 0;

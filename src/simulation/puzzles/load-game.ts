@@ -9,25 +9,27 @@ import type { GameResult } from './game.ts';
 import { compileSearchBound, restrictMoves, describeMoveRestriction } from './puzzle-restrictions.ts';
 import { createWorldGame } from './world-game.ts';
 
-export function createGame(entry: CatalogEntry | GameEntry, puzzle: PuzzleSystem): GameResult {
-  return 'game' in entry ? handGame(entry, puzzle) : (createWorldGame(entry, puzzle) as GameResult);
+export function createGame(entry: CatalogEntry | GameEntry, puzzleSystem: PuzzleSystem): GameResult {
+  return 'game' in entry
+    ? createHandWrittenGame(entry, puzzleSystem)
+    : (createWorldGame(entry, puzzleSystem) as GameResult);
 }
 
-/** Loads the code of a round's protocol, and makes its game. */
-export async function loadGame(puzzle: PuzzleSystem): Promise<GameResult> {
-  const { protocol } = puzzle;
+/** Loads the code for a round's protocol or hand-written system, and creates its game. */
+export async function loadGame(puzzleSystem: PuzzleSystem): Promise<GameResult> {
+  const { protocol } = puzzleSystem;
   if (Object.hasOwn(protocolCatalog, protocol)) {
-    const load = protocolCatalog[protocol];
-    if (load) return createGame(await load(), puzzle);
+    const loadProtocol = protocolCatalog[protocol];
+    if (loadProtocol) return createGame(await loadProtocol(), puzzleSystem);
   }
-  const load = Object.hasOwn(gameCatalog, protocol) ? gameCatalog[protocol] : undefined;
-  if (load) return createGame(await load(), puzzle);
-  const known = [...Object.keys(protocolCatalog), ...Object.keys(gameCatalog)];
-  return failed({ path: 'protocol', reason: `there is no protocol ${protocol}; there are ${known.join(', ')}` });
+  const loadEntry = Object.hasOwn(gameCatalog, protocol) ? gameCatalog[protocol] : undefined;
+  if (loadEntry) return createGame(await loadEntry(), puzzleSystem);
+  const knownIds = [...Object.keys(protocolCatalog), ...Object.keys(gameCatalog)];
+  return failed({ path: 'protocol', reason: `there is no protocol ${protocol}; there are ${knownIds.join(', ')}` });
 }
 
-/** The parts of a puzzle's system that only apply to clusters, and not to hand-written systems. */
-const ofClusters = [
+/** The keys of a puzzle's system that only apply to clusters, not to hand-written systems. */
+const CLUSTER_ONLY_KEYS = [
   'requests',
   'budget',
   'sheltered',
@@ -38,27 +40,31 @@ const ofClusters = [
   'withoutIdle',
 ] as const;
 
-/** Turns a hand-written system into a game. */
-function handGame(entry: GameEntry, puzzle: PuzzleSystem): GameResult {
-  const alien = ofClusters.find((part) => puzzle[part] !== undefined);
-  if (alien !== undefined) return failed({ path: alien, reason: `${entry.id} is no cluster and has no ${alien}` });
-  const error = findVariationError(entry, puzzle);
+function createHandWrittenGame(entry: GameEntry, puzzleSystem: PuzzleSystem): GameResult {
+  const unsupportedKey = CLUSTER_ONLY_KEYS.find((key) => puzzleSystem[key] !== undefined);
+  if (unsupportedKey !== undefined)
+    return failed({ path: unsupportedKey, reason: `${entry.id} is no cluster and has no ${unsupportedKey}` });
+  const error = findVariationError(entry, puzzleSystem);
   if (error) return failed({ path: variationErrorPath(error), reason: describeVariationError(error) });
-  const { system, nodes, bounds, draw, ...rest } = entry.game(puzzle.broken, puzzle.size, puzzle.options);
-  const within = compileSearchBound(puzzle, rest, system.init(), () => true);
-  if (!within.ok) return within;
-  const bounded = {
+  const { system, nodes, bounds, draw, ...rules } = entry.game(
+    puzzleSystem.broken,
+    puzzleSystem.size,
+    puzzleSystem.options,
+  );
+  const boundResult = compileSearchBound(puzzleSystem, rules, system.init(), () => true);
+  if (!boundResult.ok) return boundResult;
+  const boundedSystem = {
     ...system,
-    moves: (state: unknown) => (within.value(state) ? system.moves(state) : []),
+    moves: (state: unknown) => (boundResult.value(state) ? system.moves(state) : []),
   };
-  const played = restrictMoves(bounded, puzzle.moves, rest.listMoveNames);
+  const playableSystem = restrictMoves(boundedSystem, puzzleSystem.moves, rules.listMoveNames);
   return ok({
-    ...rest,
-    system: played,
-    searchSystem: played,
-    isWithin: within.value,
+    ...rules,
+    system: playableSystem,
+    searchSystem: playableSystem,
+    isWithin: boundResult.value,
     names: nodes,
-    bounds: [...bounds, ...(puzzle.bounds ?? []), ...describeMoveRestriction(puzzle)],
+    bounds: [...bounds, ...(puzzleSystem.bounds ?? []), ...describeMoveRestriction(puzzleSystem)],
     picture: { kind: 'steps', draw },
   });
 }

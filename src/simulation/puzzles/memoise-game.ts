@@ -1,31 +1,33 @@
 import type { Game } from './game.ts';
 
 /**
- * The same game, which remembers what it has worked out for each state. The board asks the same questions several times
- * per tap, and again for every earlier move. A search must not use it, because it would keep every state alive.
+ * Wraps a game so that it caches its results for each state. The board asks for the same results several times per tap,
+ * and again for every earlier move. A search must not use it, because it would keep every state in memory.
  */
 export function memoiseGame(game: Game): Game {
   if (game.picture.kind !== 'worlds') return game;
   const { system } = game;
   return {
     ...game,
-    system: { ...system, moves: perObject(system.moves), apply: perMove(system.apply) },
-    board: perObject(game.board),
-    describeMove: perMove(game.describeMove),
-    handles: perMove(game.handles),
+    system: { ...system, moves: memoiseByObject(system.moves), apply: memoiseByStateAndMove(system.apply) },
+    board: memoiseByObject(game.board),
+    describeMove: memoiseByStateAndMove(game.describeMove),
+    handles: memoiseByStateAndMove(game.handles),
   };
 }
 
-function perObject<Value>(compute: (of: unknown) => Value): (of: unknown) => Value {
-  const known = new WeakMap<object, Value>();
-  return (of) => {
-    const value = known.get(of as object) ?? compute(of);
-    known.set(of as object, value);
+function memoiseByObject<Value>(compute: (key: unknown) => Value): (key: unknown) => Value {
+  const cache = new WeakMap<object, Value>();
+  return (key) => {
+    const value = cache.get(key as object) ?? compute(key);
+    cache.set(key as object, value);
     return value;
   };
 }
 
-function perMove<Value>(compute: (state: unknown, move: unknown) => Value): (state: unknown, move: unknown) => Value {
-  const inState = perObject((state) => perObject((move) => compute(state, move)));
-  return (state, move) => inState(state)(move);
+function memoiseByStateAndMove<Value>(
+  compute: (state: unknown, move: unknown) => Value,
+): (state: unknown, move: unknown) => Value {
+  const getComputeForState = memoiseByObject((state) => memoiseByObject((move) => compute(state, move)));
+  return (state, move) => getComputeForState(state)(move);
 }

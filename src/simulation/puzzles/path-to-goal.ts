@@ -1,6 +1,6 @@
 /**
- * Answers a player who asks whether the goal can still be reached: with a shortest path, or with the last
- * position from which there was one.
+ * Works out whether the player can still reach the goal. The answer is either a shortest path, or the last position
+ * from which the goal was reachable.
  */
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
@@ -11,47 +11,44 @@ import { proveInSlices, type ProofOptions } from './prove.ts';
 export type PathToGoal =
   | {
       readonly kind: 'open';
-      /** The moves of a shortest path from here. */
+      /** The moves of a shortest path from the current position. */
       readonly path: readonly number[];
     }
   | {
       readonly kind: 'lost';
-      /** After how many of the moves made so far the goal could still be reached. */
+      /** The goal was last reachable after this many of the player's moves. */
       readonly openUntil: number;
     }
   | { readonly kind: 'unknown' };
 
-/**
- * `made` are the moves that the player has made, on a round that can be solved. It yields its progress, and the caller may
- * stop at any yield.
- */
+/** The round must be solvable. The generator yields its progress, and the caller may stop at any yield. */
 export function* pathToGoalInSlices(
   game: Game,
   goal: Condition,
-  made: readonly number[],
+  playedMoves: readonly number[],
   options: ProofOptions,
 ): Generator<SearchProgress, PathToGoal> {
-  const proofAfter = (length: number) =>
-    proveInSlices(startingAfter(game, made.slice(0, length)), goal, { ...options, withDigest: false });
-  const proof = yield* proofAfter(made.length);
+  const proveAfter = (length: number) =>
+    proveInSlices(withInitialMoves(game, playedMoves.slice(0, length)), goal, { ...options, withDigest: false });
+  const proof = yield* proveAfter(playedMoves.length);
   if (proof.kind === 'unknown') return { kind: 'unknown' };
   if (proof.kind === 'possible') return { kind: 'open', path: proof.path };
-  // Once the goal is out of reach, it stays so. That lets us halve the stretch in which it was lost.
+  // Once the goal is unreachable it stays unreachable, so binary search can find the move that lost it.
   let openUntil = 0;
-  let lostAt = made.length;
+  let lostAt = playedMoves.length;
   while (lostAt - openUntil > 1) {
     const middle = Math.floor((openUntil + lostAt) / 2);
-    const earlier = yield* proofAfter(middle);
-    if (earlier.kind === 'unknown') return { kind: 'unknown' };
-    if (earlier.kind === 'possible') openUntil = middle;
+    const middleProof = yield* proveAfter(middle);
+    if (middleProof.kind === 'unknown') return { kind: 'unknown' };
+    if (middleProof.kind === 'possible') openUntil = middle;
     else lostAt = middle;
   }
   return { kind: 'lost', openUntil };
 }
 
-/** The same game, but a search on it begins after some moves. */
-function startingAfter(game: Game, made: readonly number[]): Game {
-  const state = lastState(replayAll(game.system, made).replay);
+/** Returns a copy of the game whose initial state is the one after `playedMoves`. */
+function withInitialMoves(game: Game, playedMoves: readonly number[]): Game {
+  const state = lastState(replayAll(game.system, playedMoves).replay);
   const init = (): unknown => state;
   return { ...game, system: { ...game.system, init }, searchSystem: { ...game.searchSystem, init } };
 }

@@ -1,27 +1,30 @@
 /**
- * Matches the phrases with which a course names moves, facts and labels. A name in braces, as in "term {n}", stands for
- * any text. Capitalised names, as in "{X}: voted for {Y}", stand for different texts.
+ * Matches the phrases that a course uses to refer to moves, facts and labels. A placeholder in braces, as in "term
+ * {n}", matches any text. Capitalised placeholders, as in "{X}: voted for {Y}", must match different values.
  */
 import type { RunTimeline } from '#content/simulations/run-timeline.ts';
 
+/** The text that each placeholder matched, by placeholder name. */
 export type PhraseValues = Readonly<Record<string, string>>;
 
 const PLACEHOLDER = /\{(\w+)\}/g;
 
-/** The `known` values together with those that `text` supplies, or `undefined` if it does not fit the phrase. */
-export function matchPhrase(text: string, phrase: string, known: PhraseValues = {}): PhraseValues | undefined {
-  const { pattern, names } = compiled(Object.keys(known).length === 0 ? phrase : fillPhrase(phrase, known));
-  const found = pattern.exec(text);
-  if (!found) return undefined;
-  const values = { ...known, ...Object.fromEntries(names.map((name, index) => [name, found[index + 1] ?? ''])) };
-  const distinct = Object.keys(values).flatMap((name) => (/^[A-Z]/.test(name) ? values[name] : []));
-  return new Set(distinct).size === distinct.length ? values : undefined;
+/** Returns `boundValues` plus the values captured from `text`, or `undefined` if `text` doesn't match the phrase. */
+export function matchPhrase(text: string, phrase: string, boundValues: PhraseValues = {}): PhraseValues | undefined {
+  const { pattern, names } = compilePhrase(
+    Object.keys(boundValues).length === 0 ? phrase : fillPhrase(phrase, boundValues),
+  );
+  const match = pattern.exec(text);
+  if (!match) return undefined;
+  const values = { ...boundValues, ...Object.fromEntries(names.map((name, index) => [name, match[index + 1] ?? ''])) };
+  const capitalisedValues = Object.keys(values).flatMap((name) => (/^[A-Z]/.test(name) ? values[name] : []));
+  return new Set(capitalisedValues).size === capitalisedValues.length ? values : undefined;
 }
 
 export const fillPhrase = (phrase: string, values: PhraseValues): string =>
   phrase.replaceAll(PLACEHOLDER, (placeholder, name: string) => values[name] ?? placeholder);
 
-/** The label in the words of the course. It is empty if the course leaves it out. */
+/** Rewrites a label in the course's own wording. Returns `''` if the course hides the label. */
 export function rewordLabel(text: string, { words = {} }: RunTimeline): string {
   for (const [phrase, label] of Object.entries(words)) {
     const values = matchPhrase(text, phrase);
@@ -30,21 +33,26 @@ export function rewordLabel(text: string, { words = {} }: RunTimeline): string {
   return text;
 }
 
-interface Compiled {
+interface CompiledPhrase {
   readonly pattern: RegExp;
+  /** The placeholder names, in the order of the pattern's capture groups. */
   readonly names: readonly string[];
 }
 
-/** Every move matches all phrases against the whole run again. */
-const cache = new Map<string, Compiled>();
+/** Compiled phrases are cached, because every move matches all the phrases against the whole run again. */
+const cache = new Map<string, CompiledPhrase>();
 
-function compiled(phrase: string): Compiled {
-  const known = cache.get(phrase);
-  if (known) return known;
-  const pieces = phrase.split(PLACEHOLDER);
-  const texts = pieces.filter((_, index) => index % 2 === 0);
-  const source = texts.map((text) => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('(.+?)');
-  const made: Compiled = { pattern: new RegExp(`^${source}$`), names: pieces.filter((_, index) => index % 2 === 1) };
-  cache.set(phrase, made);
-  return made;
+function compilePhrase(phrase: string): CompiledPhrase {
+  const cachedPhrase = cache.get(phrase);
+  if (cachedPhrase) return cachedPhrase;
+  // Splitting on a capture group alternates literal text (even indexes) and placeholder names (odd indexes).
+  const segments = phrase.split(PLACEHOLDER);
+  const literals = segments.filter((_, index) => index % 2 === 0);
+  const source = literals.map((literal) => literal.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('(.+?)');
+  const compiledPhrase: CompiledPhrase = {
+    pattern: new RegExp(`^${source}$`),
+    names: segments.filter((_, index) => index % 2 === 1),
+  };
+  cache.set(phrase, compiledPhrase);
+  return compiledPhrase;
 }

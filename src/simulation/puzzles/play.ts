@@ -1,6 +1,6 @@
 /**
- * Lets the learner run a system by hand, one move at a time. It remembers the moves made so far and the other sequences
- * of moves that the learner has tried, so that they can return to them. It knows nothing about screens.
+ * Lets the learner run a system by hand, one move at a time. It tracks the moves made so far, and the other paths that
+ * the learner has tried, so that they can go back to them. It doesn't depend on the UI.
  */
 import { truncateReplay, extendReplay, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import type { System } from '#simulation/simulator/system.ts';
@@ -10,61 +10,65 @@ export type MovePath = readonly number[];
 
 export interface PlayState {
   readonly replay: Replay<unknown, unknown>;
-  /** The moves that the learner is following. After a step back, this still contains the moves that come next. */
+  /** The path that the learner is following. After an undo, it still includes the undone moves. */
   readonly path: MovePath;
-  /** Other paths that the learner has tried, the latest first. */
+  /** Other paths that the learner has tried, most recent first. */
   readonly otherPaths: readonly MovePath[];
 }
 
 type AnySystem = System<unknown, unknown>;
 
-/** A longer list would be of no use, because nobody would find an older path in it. */
-const MOST_PATHS = 6;
+/** A longer list wouldn't help, because older paths would be too hard to find in it. */
+const MAX_OTHER_PATHS = 6;
 
-/** Starts after the moves of a path, or after as many of them as are possible. */
+/** Starts at the end of `path`, or after as many of its moves as are possible. */
 export function startPlay(system: AnySystem, path: MovePath = []): PlayState {
   const { replay } = replayAll(system, path);
   return { replay, path: replay.indexes, otherPaths: [] };
 }
 
-/** Makes a move. If it differs from the move that was made here before, the earlier path is kept in the list. */
-export function playMove(system: AnySystem, before: PlayState, index: number): PlayState {
-  const replay = extendReplay(system, before.replay, index);
-  if (replay === undefined) return before;
-  const isSamePath = pathStartsWith(before.path, replay.indexes);
-  return isSamePath ? { ...before, replay } : turned({ ...before, replay }, replay.indexes);
+/** Makes a move. If it differs from the move previously made at this point, the old path is saved in `otherPaths`. */
+export function playMove(system: AnySystem, play: PlayState, index: number): PlayState {
+  const replay = extendReplay(system, play.replay, index);
+  if (replay === undefined) return play;
+  const isSamePath = pathStartsWith(play.path, replay.indexes);
+  return isSamePath ? { ...play, replay } : switchPath({ ...play, replay }, replay.indexes);
 }
 
 /** Goes back to the position after the first `length` moves. */
-export const rewindPlay = (before: PlayState, length: number): PlayState => ({
-  ...before,
-  replay: truncateReplay(before.replay, length),
+export const rewindPlay = (play: PlayState, length: number): PlayState => ({
+  ...play,
+  replay: truncateReplay(play.replay, length),
 });
 
-/** Makes all moves of a path, or as many of them as are possible. */
-export function followPath(system: AnySystem, before: PlayState, path: MovePath): PlayState {
+/** Replays `path` from the start, or as many of its moves as are possible. */
+export function followPath(system: AnySystem, play: PlayState, path: MovePath): PlayState {
   const { replay } = replayAll(system, path);
-  return turned({ ...before, replay }, replay.indexes);
+  return switchPath({ ...play, replay }, replay.indexes);
 }
 
-/** The paths that the learner can return to. First comes the one that continues from here after a step back. */
+/** Lists the paths that the learner can return to. After an undo, the path with the undone moves comes first. */
 export function listAlternativePaths({ replay, path, otherPaths }: PlayState): readonly MovePath[] {
   return path.length > replay.indexes.length ? [path, ...otherPaths] : otherPaths;
 }
 
-/** The number of moves that two paths have in common at their start. */
-export function commonPrefixLength(one: MovePath, other: MovePath): number {
-  const parting = one.findIndex((index, position) => other[position] !== index);
-  return parting === -1 ? one.length : parting;
+export function commonPrefixLength(a: MovePath, b: MovePath): number {
+  const firstDifference = a.findIndex((index, position) => b[position] !== index);
+  return firstDifference === -1 ? a.length : firstDifference;
 }
 
-function turned(after: PlayState, path: MovePath): PlayState {
-  const left = [after.path, ...after.otherPaths].filter((other) => other.length > 0 && !pathStartsWith(path, other));
-  const otherPaths = left.filter(
-    (other, index) => !left.slice(0, index).some((earlier) => pathStartsWith(earlier, other)),
+/**
+ * Makes `path` the current path and saves the old one, dropping any saved path that's a prefix of a more recent one.
+ */
+function switchPath(play: PlayState, path: MovePath): PlayState {
+  const candidates = [play.path, ...play.otherPaths].filter(
+    (candidate) => candidate.length > 0 && !pathStartsWith(path, candidate),
   );
-  return { ...after, path, otherPaths: otherPaths.slice(0, MOST_PATHS) };
+  const otherPaths = candidates.filter(
+    (candidate, index) => !candidates.slice(0, index).some((newerPath) => pathStartsWith(newerPath, candidate)),
+  );
+  return { ...play, path, otherPaths: otherPaths.slice(0, MAX_OTHER_PATHS) };
 }
 
-export const pathStartsWith = (path: MovePath, start: MovePath): boolean =>
-  commonPrefixLength(start, path) === start.length;
+export const pathStartsWith = (path: MovePath, prefix: MovePath): boolean =>
+  commonPrefixLength(prefix, path) === prefix.length;

@@ -1,6 +1,6 @@
 /**
- * Tries everything that can happen in a game. This finds a shortest solution of a round, or proves that there is none.
- * It also proves that each trap, which is a strategy that looks promising, fails.
+ * Searches a game exhaustively, to find a round's shortest solution or prove that there isn't one. It also proves that
+ * each trap (a strategy that looks promising) fails.
  */
 import { assert } from '#base/assert.ts';
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
@@ -16,7 +16,7 @@ import type { Game } from './game.ts';
 import { compileCondition } from './game-condition.ts';
 import { createMoveFilter } from './puzzle-restrictions.ts';
 
-/** How many states a proof may have, because the learner's own device repeats it. */
+/** The maximum number of states in a proof. It's limited because the learner's device repeats the proof. */
 export const MAX_PROOF_STATES = 50_000;
 
 export type ProofResult =
@@ -32,7 +32,10 @@ export interface ProofOptions {
   readonly limit: number;
   /** How many states are expanded between two progress reports. */
   readonly slice?: number;
-  /** Whether to compute a digest of all states, which takes as long as the search itself. It is computed by default. */
+  /**
+   * Whether to compute a digest of all the states, which takes as long as the search itself. `proveInSlices` does by
+   * default.
+   */
   readonly withDigest?: boolean;
 }
 
@@ -52,34 +55,34 @@ export function* proveTrapInSlices(
   { moves, without }: Pick<PuzzleTrap, 'moves' | 'without'>,
   options: ProofOptions,
 ): Generator<SearchProgress, ProofResult> {
-  const isKept = moves === undefined ? () => true : createMoveFilter(moves, game.listMoveNames);
-  const isLeft = without === undefined ? () => false : compileCondition(without, game);
+  const isMoveAllowed = moves === undefined ? () => true : createMoveFilter(moves, game.listMoveNames);
+  const isStateAvoided = without === undefined ? () => false : compileCondition(without, game);
   const isGoal = compileCondition(goal, game);
-  // A strategy may name a node that the game treats as interchangeable with others, so search the system itself.
-  // States that the strategy avoids are still found, but the search does not continue from them.
-  const named = moves === undefined ? game : { ...game, searchSystem: game.system };
-  return yield* searchGame(named, (state) => isGoal(state) && !isLeft(state), {
+  // A strategy may name a node that the search treats as interchangeable with others, so search the unreduced system.
+  // States that the strategy avoids are still found, but the search doesn't expand them.
+  const gameToSearch = moves === undefined ? game : { ...game, searchSystem: game.system };
+  return yield* searchGame(gameToSearch, (state) => isGoal(state) && !isStateAvoided(state), {
     ...options,
-    allow: (step, state) => isKept(step) && !isLeft(state),
+    allow: (move, state) => isMoveAllowed(move) && !isStateAvoided(state),
   });
 }
 
-interface Search extends ProofOptions {
-  readonly allow?: (step: unknown, state: unknown) => boolean;
+interface GameSearchOptions extends ProofOptions {
+  readonly allow?: (move: unknown, state: unknown) => boolean;
 }
 
 function* searchGame(
   { system, searchSystem, representative }: Game,
   isGoal: (state: unknown) => boolean,
-  options: Search,
+  options: GameSearchOptions,
 ): Generator<SearchProgress, ProofResult> {
   const result = yield* searchInSlices(searchSystem, isGoal, {
     ...options,
     ...(representative && { representative }),
   });
   if (result.kind !== 'found') return result;
-  // The search may have dropped packets that make no difference. The real game keeps them, so find the index of each
-  // move there.
+  // The search may have dropped packets that make no difference. The real game keeps them, so look up each move's index
+  // in the real game.
   const path = findMoveIndexes(system, result.path);
   assert(path, 'what was found can be played');
   return { kind: 'possible', path, states: result.states };
@@ -87,12 +90,12 @@ function* searchGame(
 
 /** Whether a path of move indexes can be played and ends in a state that meets the goal. */
 export function pathReachesGoal(game: Game, goal: Condition, path: readonly number[]): boolean {
-  const played = replayAll(game.system, path);
-  return played.ok && compileCondition(goal, game)(lastState(played.replay));
+  const replayResult = replayAll(game.system, path);
+  return replayResult.ok && compileCondition(goal, game)(lastState(replayResult.replay));
 }
 
-/** The moves of a path as sentences, up to the first move that cannot be played. */
+/** Describes a path's moves as sentences, stopping at the first move that can't be played. */
 export function describeMovePath(game: Game, path: readonly number[]): readonly string[] {
   const { states, moves } = replayAll(game.system, path).replay;
-  return moves.map((step, index) => game.describeMove(states[index], step));
+  return moves.map((move, index) => game.describeMove(states[index], move));
 }

@@ -1,4 +1,4 @@
-/** How a puzzle restricts a system: which states are not explored, and which moves the player does not have. */
+/** Applies a puzzle's restrictions to a system: which states aren't explored, and which moves the player can't make. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { System } from '#simulation/simulator/system.ts';
@@ -6,40 +6,40 @@ import type { GameError } from './game.ts';
 import { findConditionErrors, compileCondition, type ConditionScope } from './game-condition.ts';
 
 /**
- * The bound set by the puzzle's `within`, or else the example's own. `start` can be any state, and is only used to
- * check the condition.
+ * Compiles the puzzle's `within` condition, or returns `defaultBound` if it has none. `sampleState` can be any state,
+ * and is only used to validate the condition.
  */
 export function compileSearchBound<State>(
   { within }: PuzzleSystem,
   scope: ConditionScope<State>,
-  start: State,
-  own: (state: State) => boolean,
+  sampleState: State,
+  defaultBound: (state: State) => boolean,
 ): Result<(state: State) => boolean, GameError> {
-  if (within === undefined) return ok(own);
-  const [reason] = findConditionErrors(within, scope, start);
+  if (within === undefined) return ok(defaultBound);
+  const [reason] = findConditionErrors(within, scope, sampleState);
   return reason === undefined ? ok(compileCondition(within, scope)) : failed({ path: 'within', reason });
 }
 
-/** The system, with only those moves that have one of the given names. */
+/** Restricts a system to the moves that have one of the given names. If `names` is undefined, all moves are allowed. */
 export function restrictMoves<State, GameMove>(
   system: System<State, GameMove>,
   names: readonly string[] | undefined,
-  namesOf: (step: GameMove) => readonly string[],
+  listMoveNames: (move: GameMove) => readonly string[],
 ): System<State, GameMove> {
   if (names === undefined) return system;
-  const isAllowed = createMoveFilter(names, namesOf);
+  const isAllowed = createMoveFilter(names, listMoveNames);
   return { ...system, moves: (state) => system.moves(state).filter(isAllowed) };
 }
 
 export function createMoveFilter<GameMove>(
   names: readonly string[],
-  namesOf: (step: GameMove) => readonly string[],
-): (step: GameMove) => boolean {
-  const allowed = new Set(names);
-  return (step) => namesOf(step).some((name) => allowed.has(name));
+  listMoveNames: (move: GameMove) => readonly string[],
+): (move: GameMove) => boolean {
+  const allowedNames = new Set(names);
+  return (move) => listMoveNames(move).some((name) => allowedNames.has(name));
 }
 
-const kindWords: Readonly<Record<string, string>> = {
+const moveKindLabels: Readonly<Record<string, string>> = {
   request: 'requests',
   deliver: 'deliveries',
   drop: 'losses',
@@ -54,9 +54,9 @@ const kindWords: Readonly<Record<string, string>> = {
   heal: 'repaired links',
 };
 
-/** Missing moves also limit a proof, so they are listed among its bounds. */
+/** Restricting the moves also limits what a proof covers, so the restriction is listed among its bounds. */
 export function describeMoveRestriction({ moves }: PuzzleSystem): readonly string[] {
   if (moves === undefined) return [];
-  const kinds = moves.map((name) => name.replace(/[: ].*/, '')).map((kind) => kindWords[kind] ?? kind);
+  const kinds = moves.map((name) => name.replace(/[: ].*/, '')).map((kind) => moveKindLabels[kind] ?? kind);
   return [`no moves except this round’s ${new Intl.ListFormat('en-GB').format(new Set(kinds))}`];
 }

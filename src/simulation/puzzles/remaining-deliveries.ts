@@ -1,8 +1,8 @@
-/** Finds the deliveries that can be made in one go, because their order decides nothing. */
+/** Finds the deliveries that can be made in one go, because their order doesn't affect the outcome. */
 import type { Game } from './game.ts';
 
-/** With more positions than this behind the deliveries, we take it that something is left to decide. */
-const MOST_POSITIONS = 150;
+/** If the deliveries lead to more positions than this, assume that the player still has a decision to make. */
+const MAX_POSITIONS = 150;
 
 interface Delivery {
   readonly index: number;
@@ -10,66 +10,74 @@ interface Delivery {
 }
 
 /**
- * The indexes of moves, or none if something is left to decide. Nothing is if every order of the waiting messages reaches the
- * goal, and then these are the fewest that do. Nor is there for as long as a single delivery is the only move.
+ * Returns the indexes of the deliveries, or an empty list if the player still has a decision to make. There's no
+ * decision in two cases:
+ * - Every ordering of the pending messages reaches the goal. The result is then the shortest one.
+ * - A single delivery is the only move. The result then continues for as long as that stays true.
  */
 export function findRemainingDeliveries(
   game: Game,
   state: unknown,
   isGoal: (state: unknown) => boolean,
 ): readonly number[] {
-  const rest = wayInEveryOrder(game, state, isGoal) ?? forcedWay(game, state, isGoal);
+  const path = findPathIfEveryOrderWins(game, state, isGoal) ?? findForcedPath(game, state, isGoal);
   // One delivery takes one tap anyway.
-  return rest.length > 1 ? rest : [];
+  return path.length > 1 ? path : [];
 }
 
-/** The deliveries of messages that still matter, and whether the player has any other move that does. */
-function movesAt(game: Game, state: unknown, isGoal: (state: unknown) => boolean) {
-  const idle = new Set(game.board(state).messages.flatMap(({ key, isIdle }) => (isIdle ? [key] : [])));
+/** Lists the deliveries of non-idle messages. `hasOthers` is true if the player has any other move that matters. */
+function listDeliveries(game: Game, state: unknown, isGoal: (state: unknown) => boolean) {
+  const idleKeys = new Set(game.board(state).messages.flatMap(({ key, isIdle }) => (isIdle ? [key] : [])));
   const deliveries: Delivery[] = [];
   let hasOthers = false;
-  for (const [index, step] of game.system.moves(state).entries()) {
-    const [handle] = game.handles(state, step);
-    if (handle?.on === 'message' && idle.has(handle.key)) continue;
+  for (const [index, move] of game.system.moves(state).entries()) {
+    const [handle] = game.handles(state, move);
+    if (handle?.on === 'message' && idleKeys.has(handle.key)) continue;
     if (handle?.on !== 'message' || handle.kind !== 'deliver') {
       hasOthers = true;
       continue;
     }
-    const after = game.system.apply(state, step);
+    const after = game.system.apply(state, move);
     if (game.isWithin(after) || isGoal(after)) deliveries.push({ index, after });
   }
   return { deliveries, hasOthers };
 }
 
-function wayInEveryOrder(game: Game, start: unknown, isGoal: (state: unknown) => boolean): readonly number[] | null {
-  const known = new Map<string, readonly number[] | null>();
-  const wayFrom = (state: unknown): readonly number[] | null => {
+/** Returns the shortest sequence of deliveries that reaches the goal, or `null` unless every ordering reaches it. */
+function findPathIfEveryOrderWins(
+  game: Game,
+  start: unknown,
+  isGoal: (state: unknown) => boolean,
+): readonly number[] | null {
+  const pathsByState = new Map<string, readonly number[] | null>();
+  const findPathFrom = (state: unknown): readonly number[] | null => {
     if (isGoal(state)) return [];
     const key = game.system.key(state);
-    if (known.has(key) || known.size >= MOST_POSITIONS) return known.get(key) ?? null;
-    // An order that comes back to this position would never end.
-    known.set(key, null);
-    let shortest: readonly number[] | null = null;
-    for (const { index, after } of movesAt(game, state, isGoal).deliveries) {
-      const way = wayFrom(after);
-      if (way === null) return null;
-      if (shortest === null || way.length + 1 < shortest.length) shortest = [index, ...way];
+    if (pathsByState.has(key) || pathsByState.size >= MAX_POSITIONS) return pathsByState.get(key) ?? null;
+    // Record a failure first, because an ordering that loops back to this position would never end.
+    pathsByState.set(key, null);
+    let shortestPath: readonly number[] | null = null;
+    for (const { index, after } of listDeliveries(game, state, isGoal).deliveries) {
+      const path = findPathFrom(after);
+      if (path === null) return null;
+      if (shortestPath === null || path.length + 1 < shortestPath.length) shortestPath = [index, ...path];
     }
-    known.set(key, shortest);
-    return shortest;
+    pathsByState.set(key, shortestPath);
+    return shortestPath;
   };
-  return wayFrom(start);
+  return findPathFrom(start);
 }
 
-function forcedWay(game: Game, start: unknown, isGoal: (state: unknown) => boolean): readonly number[] {
-  const way: number[] = [];
+/** Follows deliveries for as long as there's exactly one, and no other move. */
+function findForcedPath(game: Game, start: unknown, isGoal: (state: unknown) => boolean): readonly number[] {
+  const path: number[] = [];
   let state = start;
-  while (!isGoal(state) && way.length < MOST_POSITIONS) {
-    const { deliveries, hasOthers } = movesAt(game, state, isGoal);
-    const [only, second] = deliveries;
-    if (hasOthers || !only || second) break;
-    way.push(only.index);
-    state = only.after;
+  while (!isGoal(state) && path.length < MAX_POSITIONS) {
+    const { deliveries, hasOthers } = listDeliveries(game, state, isGoal);
+    const [firstDelivery, secondDelivery] = deliveries;
+    if (hasOthers || !firstDelivery || secondDelivery) break;
+    path.push(firstDelivery.index);
+    state = firstDelivery.after;
   }
-  return way;
+  return path;
 }

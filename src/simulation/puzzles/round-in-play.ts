@@ -5,6 +5,6 @@ import type { MovePath } from './play.ts';
 export interface RoundInPlay {
   readonly round: ProvenRound;
   readonly game: Game;
-  /** The moves that are already made when the round opens. */
+  /** The moves that have already been made when the round opens. */
   readonly start: MovePath;
 }

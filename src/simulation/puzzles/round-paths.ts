@@ -1,25 +1,25 @@
 import type { Round } from '#content/puzzles/puzzle.ts';
 import type { Game } from './game.ts';
 
-/** The moves that are already made when a round opens, as indexes. */
+/** Returns the indexes of the moves that have already been made when a round opens. */
 export const resolveOpeningPath = (game: Game, { start = [] }: Pick<Round, 'start'>): readonly number[] =>
-  pathSaying(game, start);
+  resolveSentences(game, start);
 
-/** The good try that a claim shows, from the very first move on. */
+/** Returns the path of the example attempt that a claim shows, including the opening moves. */
 export const resolveNearMissPath = (game: Game, { start = [], nearMiss = [] }: Round): readonly number[] =>
-  pathSaying(game, [...start, ...nearMiss]);
+  resolveSentences(game, [...start, ...nearMiss]);
 
-/** It stops at a sentence that names no possible move. */
-function pathSaying(game: Game, sentences: readonly string[]): readonly number[] {
+/** Converts move sentences to move indexes, stopping at the first sentence that matches no possible move. */
+function resolveSentences(game: Game, sentences: readonly string[]): readonly number[] {
   const path: number[] = [];
   let state = game.system.init();
   for (const sentence of sentences) {
-    const before = state;
-    const steps = game.system.moves(before);
-    const index = steps.findIndex((step) => game.describeMove(before, step) === sentence);
+    const currentState = state;
+    const moves = game.system.moves(currentState);
+    const index = moves.findIndex((move) => game.describeMove(currentState, move) === sentence);
     if (index < 0) break;
     path.push(index);
-    state = game.system.apply(before, steps[index]);
+    state = game.system.apply(currentState, moves[index]);
   }
   return path;
 }

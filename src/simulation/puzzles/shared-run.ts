@@ -1,6 +1,6 @@
 /**
- * Puts a run into a short text for a link: the round, the moves, and a digest of the last state, which reveals whether
- * the puzzle has changed since.
+ * Encodes a run as a short string for a link: the round, the moves, and a digest of the final state, which reveals
+ * whether the puzzle has changed since the link was made.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import { shortDigest } from '#simulation/simulator/digest.ts';
@@ -17,30 +17,30 @@ export interface SharedRun {
   readonly end: string;
 }
 
-/** Nobody plays more moves than this, so a longer list is rejected. */
-const MOST_MOVES = 500;
+/** No real attempt has more moves than this, so a longer list is rejected. */
+const MAX_SHARED_MOVES = 500;
 
-/** The text at the end of a link, such as `charged-or-not.keep-it-uncertain.0-3-1.9f86d081`. */
+/** Returns the last part of a link, such as `charged-or-not.keep-it-uncertain.0-3-1.9f86d081`. */
 export const encodeSharedRun = ({ puzzle, round, moves, end }: SharedRun): string =>
   [puzzle, round, moves.join('-'), end].join('.');
 
-const SHARED_TEXT =
+const SHARED_RUN_PATTERN =
   /^(?<puzzle>[a-z0-9-]+)\.(?<round>[a-z0-9-]+)\.(?<list>(?:\d{1,4}(?:-\d{1,4})*)?)\.(?<end>[0-9a-f]{8})$/;
 
 /** Returns `undefined` if the text is not a shared run. */
 export function parseSharedRun(text: string): SharedRun | undefined {
-  const { puzzle, round, list, end } = SHARED_TEXT.exec(text)?.groups ?? {};
+  const { puzzle, round, list, end } = SHARED_RUN_PATTERN.exec(text)?.groups ?? {};
   if (puzzle === undefined || round === undefined || list === undefined || end === undefined) return undefined;
   const moves = list === '' ? [] : list.split('-').map(Number);
-  return moves.length > MOST_MOVES ? undefined : { puzzle, round, moves, end };
+  return moves.length > MAX_SHARED_MOVES ? undefined : { puzzle, round, moves, end };
 }
 
 export function createSharedRun<State, GameMove>(
   system: System<State, GameMove>,
-  where: Pick<SharedRun, 'puzzle' | 'round'>,
+  roundIds: Pick<SharedRun, 'puzzle' | 'round'>,
   replay: Replay<State, GameMove>,
 ): SharedRun {
-  return { ...where, moves: replay.indexes, end: endOf(system, replay) };
+  return { ...roundIds, moves: replay.indexes, end: computeEndDigest(system, replay) };
 }
 
 /** The puzzle has changed since the link was made. `at` is how many of its moves can still be made. */
@@ -49,17 +49,17 @@ export interface StaleLinkError {
   readonly at: number;
 }
 
-/** Replays a shared run. */
+/** Fails if a move is no longer possible, or if the final state doesn't match the link's digest. */
 export function replaySharedRun<State, GameMove>(
   system: System<State, GameMove>,
   { moves, end }: Pick<SharedRun, 'moves' | 'end'>,
 ): Result<Replay<State, GameMove>, StaleLinkError> {
-  const played = replayAll(system, moves);
-  if (!played.ok) return failed({ kind: 'stale', at: played.at });
-  return matchesStateDigest(system, lastState(played.replay), end)
-    ? ok(played.replay)
+  const replayResult = replayAll(system, moves);
+  if (!replayResult.ok) return failed({ kind: 'stale', at: replayResult.at });
+  return matchesStateDigest(system, lastState(replayResult.replay), end)
+    ? ok(replayResult.replay)
     : failed({ kind: 'stale', at: moves.length });
 }
 
-const endOf = <State, GameMove>(system: System<State, GameMove>, replay: Replay<State, GameMove>): string =>
+const computeEndDigest = <State, GameMove>(system: System<State, GameMove>, replay: Replay<State, GameMove>): string =>
   shortDigest(system, lastState(replay));

@@ -1,14 +1,15 @@
-/** Lets a game speak the words of its story. Its states and the numbers of its moves stay as they are. */
+/** Rewords a game's text to fit the puzzle's story. Its states and move indexes don't change. */
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import type { Game } from './game.ts';
 
-type Words = PuzzleSystem['words'];
+type PhraseReplacements = PuzzleSystem['words'];
 
 export function applyStoryWording<State, Move>(game: Game<State, Move>, system: PuzzleSystem): Game<State, Move> {
   const { words, withoutCrown = false } = system;
   if (!words && !withoutCrown) return game;
-  const shownNode = ({ summary, ...node }: BoardNode): BoardNode => ({
+  // A story hides a fact or note by replacing its text with `''`. `withoutCrown` hides which node is in charge.
+  const toDisplayNode = ({ summary, ...node }: BoardNode): BoardNode => ({
     ...node,
     summary: {
       ...summary,
@@ -16,9 +17,9 @@ export function applyStoryWording<State, Move>(game: Game<State, Move>, system: 
       facts: summary.facts?.filter(({ name }) => name !== '') ?? [],
     },
   });
-  const shownBoard = ({ nodes, notes = [], ...board }: BoardState): BoardState => ({
+  const toDisplayBoard = ({ nodes, notes = [], ...board }: BoardState): BoardState => ({
     ...board,
-    nodes: nodes.map(shownNode),
+    nodes: nodes.map(toDisplayNode),
     notes: notes.filter((note) => note !== ''),
   });
   return {
@@ -26,36 +27,36 @@ export function applyStoryWording<State, Move>(game: Game<State, Move>, system: 
     bounds: replacePhrasesDeep(game.bounds, words),
     describeMove: (state, move) => replacePhrasesDeep(game.describeMove(state, move), words),
     handles: (state, move) => replacePhrasesDeep(game.handles(state, move), words),
-    board: (state) => shownBoard(replacePhrasesDeep(game.board(state), words)),
+    board: (state) => toDisplayBoard(replacePhrasesDeep(game.board(state), words)),
   };
 }
 
-/** The keys of a board or a run whose texts are read by the code, and not by people. */
-const IDENTIFIERS = new Set(['id', 'key', 'kind', 'on', 'status', 'mark', 'column', 'tone', 'from', 'to', 'node']);
+/** The keys in a board or run whose values are identifiers rather than display text, and so mustn't be reworded. */
+const IDENTIFIER_KEYS = new Set(['id', 'key', 'kind', 'on', 'status', 'mark', 'column', 'tone', 'from', 'to', 'node']);
 
-/** A board rewords every possible move, so each story's pattern is only built once. */
-const patterns = new WeakMap<NonNullable<Words>, RegExp>();
+/** Each story's pattern is cached, because a board rewords every possible move. */
+const patternCache = new WeakMap<NonNullable<PhraseReplacements>, RegExp>();
 
-/** Replaces the words in a text, or in all texts of a board or a run. What has been put in is not replaced again. */
-export function replacePhrasesDeep<Shown>(shown: Shown, words: Words): Shown {
-  if (!words) return shown;
-  const pattern = patterns.get(words) ?? patternOf(words);
-  patterns.set(words, pattern);
+/** Replaces phrases in a string, or in every string in a board or run. Replacement text isn't replaced again. */
+export function replacePhrasesDeep<Data>(data: Data, words: PhraseReplacements): Data {
+  if (!words) return data;
+  const pattern = patternCache.get(words) ?? buildPhrasePattern(words);
+  patternCache.set(words, pattern);
   const replace = (value: unknown): unknown => {
     if (typeof value === 'string') return value.replaceAll(pattern, (phrase) => words[phrase] ?? phrase);
     if (Array.isArray(value)) return value.map(replace);
     if (value === null || typeof value !== 'object') return value;
     return Object.fromEntries(
-      Object.entries(value).map(([key, part]) => [key, IDENTIFIERS.has(key) ? part : replace(part)]),
+      Object.entries(value).map(([key, child]) => [key, IDENTIFIER_KEYS.has(key) ? child : replace(child)]),
     );
   };
-  return replace(shown) as Shown;
+  return replace(data) as Data;
 }
 
-/** The longest phrase wins, and none begins or ends within a word. */
-function patternOf(words: NonNullable<Words>): RegExp {
+/** The longest phrase wins, and a match can't start or end in the middle of a word. */
+function buildPhrasePattern(words: NonNullable<PhraseReplacements>): RegExp {
   const phrases = Object.keys(words)
-    .toSorted((one, other) => other.length - one.length)
+    .toSorted((a, b) => b.length - a.length)
     .map((phrase) => phrase.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(/^\b|\b$/g, '\\b'));
   return new RegExp(phrases.join('|'), 'g');
 }

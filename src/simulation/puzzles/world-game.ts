@@ -1,4 +1,4 @@
-/** Turns the cluster of a protocol into a game. */
+/** Creates a game from a protocol's example cluster. */
 import { failed, ok } from '#base/result.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { describeSearchBounds } from '#simulation/protocols/kit/bounds.ts';
@@ -21,54 +21,61 @@ import { buildPuzzleBoard } from './world-board.ts';
 type AnyWorld = World<AnyProtocol>;
 type AnyMove = Move<AnyProtocol>;
 
-/** So many notes fit below the nodes on a phone. */
-const MOST_NOTES = 2;
+/** Only this many notes fit below the nodes on a phone. */
+const MAX_NOTES = 2;
 
-export function createWorldGame(entry: CatalogEntry, puzzle: PuzzleSystem): GameResult<AnyWorld, AnyMove> {
-  const varied = buildExample(entry, { ...puzzle, budget: { ...puzzle.budget, ...withoutMoves(puzzle) } });
-  if (!varied.ok)
-    return failed({ path: variationErrorPath(varied.error), reason: describeVariationError(varied.error) });
-  const example = varied.value;
+export function createWorldGame(entry: CatalogEntry, puzzleSystem: PuzzleSystem): GameResult<AnyWorld, AnyMove> {
+  const exampleResult = buildExample(entry, {
+    ...puzzleSystem,
+    budget: { ...puzzleSystem.budget, ...zeroUnusedBudgets(puzzleSystem) },
+  });
+  if (!exampleResult.ok)
+    return failed({
+      path: variationErrorPath(exampleResult.error),
+      reason: describeVariationError(exampleResult.error),
+    });
+  const example = exampleResult.value;
   const { config, invariants } = example;
-  const missing = reductionError(example, puzzle);
-  if (missing !== null) return failed(missing);
+  const reductionError = findReductionError(example, puzzleSystem);
+  if (reductionError !== null) return failed(reductionError);
   const scope = {
     observations: { ...createWorldObservations(config), ...entry.observations, ...example.observations },
     invariants,
   };
-  const within = compileSearchBound(puzzle, scope, initialWorld(config), example.within ?? (() => true));
-  if (!within.ok) return within;
-  const namesOf = (move: AnyMove): readonly string[] => namesOfMove(config, move);
-  const whole = systemOf(config, within.value);
-  const system = restrictMoves(whole, puzzle.moves, namesOf);
-  const isGiven = puzzle.moves === undefined ? () => true : createMoveFilter(puzzle.moves, namesOf);
-  const usual = entry.example().config;
+  const boundResult = compileSearchBound(puzzleSystem, scope, initialWorld(config), example.within ?? (() => true));
+  if (!boundResult.ok) return boundResult;
+  const listMoveNames = (move: AnyMove): readonly string[] => listClusterMoveNames(config, move);
+  const unrestrictedSystem = systemOf(config, boundResult.value);
+  const system = restrictMoves(unrestrictedSystem, puzzleSystem.moves, listMoveNames);
+  const isMoveAllowed =
+    puzzleSystem.moves === undefined ? () => true : createMoveFilter(puzzleSystem.moves, listMoveNames);
+  const defaultConfig = entry.example().config;
   const names = Array.from({ length: config.size }, (_, node) => nodeName(config, node));
   const game: Game<AnyWorld, AnyMove> = {
     ...scope,
     system,
-    searchSystem: searchedSystem(system, example, puzzle),
-    representative: puzzle.withoutIdle ? example.withoutIdlePackets : undefined,
-    isWithin: within.value,
+    searchSystem: buildSearchSystem(system, example, puzzleSystem),
+    representative: puzzleSystem.withoutIdle ? example.withoutIdlePackets : undefined,
+    isWithin: boundResult.value,
     names,
     bounds: [
-      ...describeSearchBounds({ config, bounds: puzzle.bounds ?? example.bounds ?? [] }),
-      ...describeMoveRestriction(puzzle),
+      ...describeSearchBounds({ config, bounds: puzzleSystem.bounds ?? example.bounds ?? [] }),
+      ...describeMoveRestriction(puzzleSystem),
     ],
     describeMove: (world, move) => moveSentence(config, world, move),
     board: (world) => ({
-      ...buildPuzzleBoard(example, world, isGiven, usual),
-      notes: entry.notes?.(world, names).slice(0, MOST_NOTES) ?? [],
+      ...buildPuzzleBoard(example, world, isMoveAllowed, defaultConfig),
+      notes: entry.notes?.(world, names).slice(0, MAX_NOTES) ?? [],
     }),
-    listWithheldMoves: (world) => whole.moves(world).filter((move) => !isGiven(move)),
+    listWithheldMoves: (world) => unrestrictedSystem.moves(world).filter((move) => !isMoveAllowed(move)),
     handles: (world, move) => listMoveHandles(config, world, move),
-    listMoveNames: namesOf,
-    picture: { kind: 'worlds', config, variant: puzzle },
+    listMoveNames,
+    picture: { kind: 'worlds', config, variant: puzzleSystem },
   };
-  return ok(applyStoryWording(game, puzzle));
+  return ok(applyStoryWording(game, puzzleSystem));
 }
 
-const budgetOf: readonly (readonly [kind: AnyMove['kind'], budget: keyof FaultBudget])[] = [
+const budgetKeysByMoveKind: readonly (readonly [kind: AnyMove['kind'], budget: keyof FaultBudget])[] = [
   ['crash', 'crashes'],
   ['drop', 'drops'],
   ['duplicate', 'duplicates'],
@@ -78,63 +85,76 @@ const budgetOf: readonly (readonly [kind: AnyMove['kind'], budget: keyof FaultBu
   ['fire', 'fires'],
 ];
 
-/**
- * Sets the budget to zero for faults that the player cannot cause, so that the bounds of a proof do not mention them.
- */
-const withoutMoves = ({ moves }: PuzzleSystem): Partial<FaultBudget> =>
+/** Sets the budget to zero for faults that the player can't cause, so that a proof's bounds don't mention them. */
+const zeroUnusedBudgets = ({ moves }: PuzzleSystem): Partial<FaultBudget> =>
   Object.fromEntries(
-    budgetOf
+    budgetKeysByMoveKind
       .filter(([kind]) => moves?.every((name) => !new RegExp(`^${kind}\\b`).test(name)))
-      .map(([, budget]) => [budget, 0]),
+      .map(([, budgetKey]) => [budgetKey, 0]),
   );
 
-function reductionError({ config, symmetry, withoutIdlePackets }: ProtocolExample<AnyProtocol>, puzzle: PuzzleSystem) {
-  if (puzzle.symmetric && !symmetry) return { path: 'symmetric', reason: 'the protocol’s example names no like nodes' };
-  const alike = symmetry?.groups.flat().map((node) => nodeName(config, node)) ?? [];
-  if (puzzle.symmetric && puzzle.moves?.some((move) => alike.some((name) => move.endsWith(` ${name}`)))) {
+/**
+ * Checks that the example supports the state-space reductions that the puzzle asks for: `symmetric` and `withoutIdle`.
+ */
+function findReductionError(
+  { config, symmetry, withoutIdlePackets }: ProtocolExample<AnyProtocol>,
+  puzzleSystem: PuzzleSystem,
+) {
+  if (puzzleSystem.symmetric && !symmetry)
+    return { path: 'symmetric', reason: 'the protocol’s example names no like nodes' };
+  const symmetricNodeNames = symmetry?.groups.flat().map((node) => nodeName(config, node)) ?? [];
+  if (
+    puzzleSystem.symmetric &&
+    puzzleSystem.moves?.some((move) => symmetricNodeNames.some((name) => move.endsWith(` ${name}`)))
+  ) {
     return { path: 'moves', reason: 'a move that names a node tells apart what `symmetric` takes for alike' };
   }
-  if (puzzle.withoutIdle && !withoutIdlePackets) {
+  if (puzzleSystem.withoutIdle && !withoutIdlePackets) {
     return { path: 'withoutIdle', reason: 'the protocol’s example does not say which packets are idle' };
   }
   return null;
 }
 
-const searchedSystem = (
+const buildSearchSystem = (
   system: System<AnyWorld, AnyMove>,
   { config, symmetry }: ProtocolExample<AnyProtocol>,
-  puzzle: PuzzleSystem,
+  puzzleSystem: PuzzleSystem,
 ): System<AnyWorld, AnyMove> =>
-  puzzle.symmetric && symmetry ? withSymmetry(system, config, symmetry.groups, symmetry.renaming) : system;
+  puzzleSystem.symmetric && symmetry ? withSymmetry(system, config, symmetry.groups, symmetry.renaming) : system;
 
 /**
- * All names of a move: `deliver`, `deliver: Pay(20, try 1)`, `deliver: Pay`, `deliver to Shop`, `deliver from
- * Customer`; `fire: retry timer`, `fire at Customer`; `crash: A`; `cut: A and B`.
+ * Lists all the names that a puzzle can use for a move. For example:
+ * - `deliver`, `deliver: Pay(20, try 1)`, `deliver: Pay`, `deliver to Shop`, `deliver from Customer`
+ * - `fire: retry timer`, `fire at Customer`
+ * - `crash: A`
+ * - `cut: A and B`
  */
-function namesOfMove(config: RunConfig<AnyProtocol>, move: AnyMove): readonly string[] {
+function listClusterMoveNames(config: RunConfig<AnyProtocol>, move: AnyMove): readonly string[] {
   const { kind } = move;
-  const name = (node: number): string => nodeName(config, node);
+  const getNodeName = (node: number): string => nodeName(config, node);
   if ('packet' in move) {
     const { from, to, message } = move.packet;
-    const words = config.protocol.labels.message(message);
-    const things = [words, words.replace(/\(.*$/, '')].map((thing) => `${kind}: ${thing}`);
-    return [kind, ...things, `${kind} to ${name(to)}`, `${kind} from ${name(from)}`];
+    const messageLabel = config.protocol.labels.message(message);
+    const messageNames = [messageLabel, messageLabel.replace(/\(.*$/, '')].map((label) => `${kind}: ${label}`);
+    return [kind, ...messageNames, `${kind} to ${getNodeName(to)}`, `${kind} from ${getNodeName(from)}`];
   }
   if ('timer' in move) {
-    return [kind, `${kind}: ${config.protocol.labels.timer(move.timer)}`, `${kind} at ${name(move.node)}`];
+    return [kind, `${kind}: ${config.protocol.labels.timer(move.timer)}`, `${kind} at ${getNodeName(move.node)}`];
   }
-  return [kind, `${kind}: ${'between' in move ? move.between.map(name).join(' and ') : name(move.node)}`];
+  return [kind, `${kind}: ${'between' in move ? move.between.map(getNodeName).join(' and ') : getNodeName(move.node)}`];
 }
 
-/** What can be observed about every world, whatever its protocol. */
+/** Returns the observations that every world supports, whatever its protocol. */
 export function createWorldObservations({ budget }: RunConfig<AnyProtocol>): Observations<World<AnyProtocol>> {
-  const requestsMade = (world: World<AnyProtocol>): number => world.requestsMade.reduce((sum, count) => sum + count, 0);
-  const waiting = (world: World<AnyProtocol>): number => world.waiting.filter((operation) => operation !== null).length;
+  const countRequests = (world: World<AnyProtocol>): number =>
+    world.requestsMade.reduce((sum, count) => sum + count, 0);
+  const countWaiting = (world: World<AnyProtocol>): number =>
+    world.waiting.filter((operation) => operation !== null).length;
   return {
     packets: ({ network }) => network.length,
-    'requests asked': requestsMade,
-    'operations answered': (world) => requestsMade(world) - waiting(world),
-    'operations waiting': waiting,
+    'requests asked': countRequests,
+    'operations answered': (world) => countRequests(world) - countWaiting(world),
+    'operations waiting': countWaiting,
     up: ({ nodes }) => nodes.filter(({ status }) => status === 'up').length,
     cuts: ({ cuts }) => cuts.length,
     crashes: (world) => budget.crashes - world.budget.crashes,

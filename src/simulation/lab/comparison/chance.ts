@@ -1,59 +1,72 @@
 /**
- * Carries the luck of one run over to another. A seed hands out its numbers in order, so a single extra message would
- * shift all later ones. Here each number belongs to its message, timer or request instead.
+ * Replays one run's random numbers in another run. A seeded generator produces its numbers in sequence, so one extra
+ * message would shift all the later ones. Instead, each number is tied to the message, timer or request it was drawn
+ * for.
  */
 import { groupBy } from '#base/group-by.ts';
 import { hashText, createRandom } from '#base/random.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { MovePlanningContext, RandomPurpose, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
 
-type Chance = NonNullable<ScheduleOptions<AnyProtocol>['chance']>;
+type RandomSource = NonNullable<ScheduleOptions<AnyProtocol>['chance']>;
 
-/** The numbers that a run has drawn for one message, timer or request. */
-export interface RecordedDraw extends Subject {
+/** The random numbers that a run drew for one message, timer or request. */
+export interface RecordedDraw extends DrawSubject {
+  /** The virtual time at which the move was planned. */
   readonly at: number;
   readonly numbers: Partial<Record<RandomPurpose, number>>;
 }
 
-interface Subject {
-  /** One timer of one node, the requests of one client, or the messages of one kind from one node to another. */
+/** Identifies the message, timer or request that a draw is for, in a way that can be matched across runs. */
+interface DrawSubject {
+  /** Identifies one timer on one node, one client's requests, or all messages of one kind from one node to another. */
   readonly series: string;
-  /** What tells it from others of its series: the message itself, or the number of the request. */
+  /**
+   * Distinguishes it within its series: the serialised message, or the request's sequence number. Empty for a timer.
+   */
   readonly content: string;
 }
 
-/** Leaves the run as its seed makes it, and adds what it draws to `drawn`. */
-export function createRecordingChance(names: readonly string[], drawn: RecordedDraw[]): Chance {
-  const subjectOf = createSubjects(names);
-  return (planning, seeded) => {
+/** Appends every draw to `recordedDraws`, without changing the run that the seed produces. */
+export function createRecordingChance(names: readonly string[], recordedDraws: RecordedDraw[]): RandomSource {
+  const getSubject = createSubjectResolver(names);
+  return (planning, seededRandom) => {
     const numbers: RecordedDraw['numbers'] = {};
-    drawn.push({ ...subjectOf(planning), at: planning.at, numbers });
-    return (purpose) => (numbers[purpose] = seeded());
+    recordedDraws.push({ ...getSubject(planning), at: planning.at, numbers });
+    return (purpose) => (numbers[purpose] = seededRandom());
   };
 }
 
-/** Gives everything the luck of its counterpart in `drawn`. What has no counterpart gets numbers made from `seed`. */
-export function createReplayingChance(names: readonly string[], drawn: readonly RecordedDraw[], seed: string): Chance {
-  const subjectOf = createSubjects(names);
-  const byTime = groupBy(drawn, ({ series, at }) => `${series} ${at}`);
-  const byContent = groupBy(drawn, ({ series, content }) => `${series} ${content}`);
-  const used = new Set<RecordedDraw>();
-  const counts = new Map<string, number>();
+/**
+ * Gives each move the random numbers of its counterpart in `recordedDraws`, or derives them from `seed` if it has none.
+ */
+export function createReplayingChance(
+  names: readonly string[],
+  recordedDraws: readonly RecordedDraw[],
+  seed: string,
+): RandomSource {
+  const getSubject = createSubjectResolver(names);
+  const drawsByTime = groupBy(recordedDraws, ({ series, at }) => `${series} ${at}`);
+  const drawsByContent = groupBy(recordedDraws, ({ series, content }) => `${series} ${content}`);
+  const usedDraws = new Set<RecordedDraw>();
+  const countsBySeries = new Map<string, number>();
   return (planning) => {
-    const { series, content } = subjectOf(planning);
-    const alike = byContent.get(`${series} ${content}`) ?? [];
+    const { series, content } = getSubject(planning);
+    const matchingDraws = drawsByContent.get(`${series} ${content}`) ?? [];
     const draw =
-      byTime.get(`${series} ${planning.at}`)?.shift() ??
-      (planning.move.kind === 'fire' ? longestTimerNear(alike, planning) : nearestUnused(alike, planning.at, used));
-    if (draw) used.add(draw);
-    const count = countUp(counts, series);
+      drawsByTime.get(`${series} ${planning.at}`)?.shift() ??
+      (planning.move.kind === 'fire'
+        ? findLongestRunningTimer(matchingDraws, planning)
+        : findNearestUnusedDraw(matchingDraws, planning.at, usedDraws));
+    if (draw) usedDraws.add(draw);
+    const count = incrementCount(countsBySeries, series);
     return (purpose) => draw?.numbers[purpose] ?? createRandom(hashText(`${seed} ${series} ${count} ${purpose}`))();
   };
 }
 
-/** Nodes go by their names, because a client has another number in a larger cluster. */
-function createSubjects(names: readonly string[]): (planning: MovePlanningContext<AnyProtocol>) => Subject {
-  const requests = new Map<string, number>();
+/** Identifies nodes by name, because a client's node ID is different in a larger cluster. */
+function createSubjectResolver(names: readonly string[]): (planning: MovePlanningContext<AnyProtocol>) => DrawSubject {
+  const requestCounts = new Map<string, number>();
   return ({ move }) => {
     if ('packet' in move) {
       const { from, to, message } = move.packet;
@@ -61,57 +74,57 @@ function createSubjects(names: readonly string[]): (planning: MovePlanningContex
     }
     if (move.kind === 'fire') return { series: `${names[move.node]} timer ${move.timer}`, content: '' };
     const series = `${'node' in move ? names[move.node] : ''} requests`;
-    return { series, content: `${countUp(requests, series)}` };
+    return { series, content: `${incrementCount(requestCounts, series)}` };
   };
 }
 
 /**
- * Every heartbeat sets an election timer again, and the heartbeats of two runs are seldom in step. Of the times that the
- * timer was set around this moment, the one that counts is the one that was left to run longest.
+ * Every heartbeat resets an election timer, and two runs' heartbeats are rarely in sync. So among the times the timer
+ * was set around this moment (within half its minimum duration), pick the one that ran longest before being reset.
  */
-function longestTimerNear(
-  timers: readonly RecordedDraw[],
+function findLongestRunningTimer(
+  timerDraws: readonly RecordedDraw[],
   { at, least }: MovePlanningContext<AnyProtocol>,
 ): RecordedDraw | undefined {
-  let longest: { readonly draw: RecordedDraw; readonly lasted: number } | undefined;
-  for (let index = indexAt(timers, at - least / 2); index < timers.length; index++) {
-    const draw = timers[index] as RecordedDraw;
+  let longestTimer: { readonly draw: RecordedDraw; readonly lasted: number } | undefined;
+  for (let index = findLowerBound(timerDraws, at - least / 2); index < timerDraws.length; index++) {
+    const draw = timerDraws[index] as RecordedDraw;
     if (draw.at > at + least / 2) break;
-    const lasted = (timers[index + 1]?.at ?? Infinity) - draw.at;
-    if (longest === undefined || lasted > longest.lasted) longest = { draw, lasted };
+    const lasted = (timerDraws[index + 1]?.at ?? Infinity) - draw.at;
+    if (longestTimer === undefined || lasted > longestTimer.lasted) longestTimer = { draw, lasted };
   }
-  return longest?.draw;
+  return longestTimer?.draw;
 }
 
-/** So many equal messages are looked at before a moment, and so many after it. */
-const NEIGHBOURS = 4;
+/** How many identical messages to consider on each side of the target time. */
+const SEARCH_RADIUS_DRAWS = 4;
 
-/** Each is used only once, or else one lost message would be lost with every retry. */
-function nearestUnused(
-  alike: readonly RecordedDraw[],
-  at: number,
-  used: ReadonlySet<RecordedDraw>,
+/** Each draw is only used once, because otherwise a lost message would be lost again on every retry. */
+function findNearestUnusedDraw(
+  matchingDraws: readonly RecordedDraw[],
+  time: number,
+  usedDraws: ReadonlySet<RecordedDraw>,
 ): RecordedDraw | undefined {
-  const index = indexAt(alike, at);
-  return alike
-    .slice(Math.max(0, index - NEIGHBOURS), index + NEIGHBOURS)
-    .filter((draw) => !used.has(draw))
-    .toSorted((one, other) => Math.abs(one.at - at) - Math.abs(other.at - at))[0];
+  const index = findLowerBound(matchingDraws, time);
+  return matchingDraws
+    .slice(Math.max(0, index - SEARCH_RADIUS_DRAWS), index + SEARCH_RADIUS_DRAWS)
+    .filter((draw) => !usedDraws.has(draw))
+    .toSorted((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0];
 }
 
-/** The position of the first that is not earlier than `at`. */
-function indexAt(sorted: readonly RecordedDraw[], at: number): number {
+/** Binary search for the index of the first draw that's at or after `time`. */
+function findLowerBound(sortedDraws: readonly RecordedDraw[], time: number): number {
   let low = 0;
-  let high = sorted.length;
+  let high = sortedDraws.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if ((sorted[middle] as RecordedDraw).at < at) low = middle + 1;
+    if ((sortedDraws[middle] as RecordedDraw).at < time) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-function countUp(counts: Map<string, number>, key: string): number {
+function incrementCount(counts: Map<string, number>, key: string): number {
   const count = (counts.get(key) ?? 0) + 1;
   counts.set(key, count);
   return count;

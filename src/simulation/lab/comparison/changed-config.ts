@@ -1,4 +1,6 @@
-/** The set-up of a changed run, which has the faults, the luck and the reader's moves of the original. */
+/**
+ * Builds the configuration for the changed run, which reuses the original's faults, random numbers and manual moves.
+ */
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { NetworkFault, ScheduleOptions } from '#simulation/simulator/schedule-options.ts';
@@ -22,90 +24,105 @@ export interface ChangedLabConfig extends LabConfig {
 export interface ReplayContext {
   readonly original: OriginalRun;
   readonly recordedDraws: readonly RecordedDraw[];
-  /** For each node that the change adds, a node of the original on whose side it stands. */
+  /** For each node that the change adds, a node from the original run. The new node joins its side of any partition. */
   readonly joins: readonly NodeId[];
 }
 
-/** `attempt` decides the luck of whatever the original does not have, such as the timers of a new server. */
+/**
+ * `attempt` seeds the random numbers for anything that the original run doesn't have, such as a new server's timers.
+ */
 export function buildChangedLabConfig(
   { original, recordedDraws, joins }: ReplayContext,
   change: LabChange,
   attempt: number,
 ): ChangedLabConfig {
-  const own = original.setUp;
-  const translate = createTranslation(own, change, joins);
-  const planned = (own.timed.faults ?? []).flatMap(({ at, move }) =>
-    translate(move).map((each) => ({ at, move: each })),
+  const originalConfig = original.setUp;
+  const translate = createMoveTranslator(originalConfig, change, joins);
+  const plannedFaults = (originalConfig.timed.faults ?? []).flatMap(({ at, move }) =>
+    translate(move).map((translatedMove) => ({ at, move: translatedMove })),
   );
-  const handMoves = original.manualMoves.flatMap((each): ManualMove[] =>
-    'move' in each ? translate(each.move).map((move) => ({ ...each, move })) : [each],
+  const manualMoves = original.manualMoves.flatMap((manualMove): ManualMove[] =>
+    'move' in manualMove ? translate(manualMove.move).map((move) => ({ ...manualMove, move })) : [manualMove],
   );
-  const setUp = withSurroundings(own, change, planned);
-  const seed = `${own.settings.seed} ${attempt}`;
+  const changedConfig = inheritEnvironment(originalConfig, change, plannedFaults);
+  const seed = `${originalConfig.settings.seed} ${attempt}`;
   return {
-    ...setUp,
+    ...changedConfig,
     follow: (options, onRepair) => {
-      const chance = createReplayingChance(setUp.names, recordedDraws, seed);
+      const chance = createReplayingChance(changedConfig.names, recordedDraws, seed);
       return withManualMoves(
-        startTimedRun(setUp.config, 0, { ...options, chance }, setUp.start),
-        setUp,
-        handMoves,
+        startTimedRun(changedConfig.config, 0, { ...options, chance }, changedConfig.start),
+        changedConfig,
+        manualMoves,
         onRepair,
       );
     },
   };
 }
 
-function withSurroundings(own: LabConfig, { setUp, part }: LabChange, planned: readonly TimestampedMove[]): LabConfig {
-  // The example that lacks a rule may have other clients and another network, and that would be a second change.
+/**
+ * Carries the original run's environment (network, clients, faults and clock rates) over to the changed configuration.
+ */
+function inheritEnvironment(
+  originalConfig: LabConfig,
+  { setUp, part }: LabChange,
+  plannedFaults: readonly TimestampedMove[],
+): LabConfig {
+  // The example for a broken rule may have different clients or a different network, which would be a second change.
   if ('broken' in part) {
     return {
       ...setUp,
-      timed: own.timed,
-      requestingNodes: own.requestingNodes,
-      config: { ...setUp.config, requests: own.config.requests },
+      timed: originalConfig.timed,
+      requestingNodes: originalConfig.requestingNodes,
+      config: { ...setUp.config, requests: originalConfig.config.requests },
     };
   }
   if (part.size === undefined) return setUp;
-  const faults = planned.flatMap(labFaultOf);
-  const rates = own.timed.clockRates;
-  const clockRates = rates && setUp.names.map((name) => rates[own.names.indexOf(name)] ?? 1);
+  const faults = plannedFaults.flatMap(toLabFaults);
+  const originalRates = originalConfig.timed.clockRates;
+  const clockRates = originalRates && setUp.names.map((name) => originalRates[originalConfig.names.indexOf(name)] ?? 1);
   return {
     ...setUp,
     faults,
     settings: {
       ...setUp.settings,
       ...(faults.length > 0 && { faults }),
-      ...(own.settings.clockRates && { clockRates }),
+      ...(originalConfig.settings.clockRates && { clockRates }),
     },
-    timed: { ...setUp.timed, faults: planned, ...(clockRates && { clockRates }) },
+    timed: { ...setUp.timed, faults: plannedFaults, ...(clockRates && { clockRates }) },
   };
 }
 
-/** Makes the function that says which moves of the changed cluster stand for a move of the original. */
-function createTranslation(
-  own: LabConfig,
+/** Returns a function that maps a move in the original run to the equivalent moves in the changed cluster. */
+function createMoveTranslator(
+  originalConfig: LabConfig,
   { setUp: { names }, added }: LabChange,
   joins: readonly NodeId[],
 ): (move: Move<AnyProtocol>) => readonly Move<AnyProtocol>[] {
-  const renamed = (node: NodeId): NodeId => names.indexOf(own.names[node] ?? '');
-  const withNewcomers = (node: NodeId): readonly NodeId[] =>
-    [renamed(node), ...added.flatMap((name, index) => (joins[index] === node ? [names.indexOf(name)] : []))].filter(
-      (each) => each >= 0,
-    );
+  const toChangedNodeId = (node: NodeId): NodeId => names.indexOf(originalConfig.names[node] ?? '');
+  const withJoinedNodes = (node: NodeId): readonly NodeId[] =>
+    [
+      toChangedNodeId(node),
+      ...added.flatMap((name, index) => (joins[index] === node ? [names.indexOf(name)] : [])),
+    ].filter((nodeId) => nodeId >= 0);
   return (move) => {
     if ('between' in move) {
-      const [one, other] = move.between;
-      return withNewcomers(one).flatMap((end) =>
-        withNewcomers(other).map((otherEnd) => ({ kind: move.kind, between: toNodePair(end, otherEnd) })),
+      const [nodeA, nodeB] = move.between;
+      return withJoinedNodes(nodeA).flatMap((endA) =>
+        withJoinedNodes(nodeB).map((endB) => ({ kind: move.kind, between: toNodePair(endA, endB) })),
       );
     }
-    if ('node' in move) return [{ ...move, node: renamed(move.node) }];
-    return [{ ...move, packet: { ...move.packet, from: renamed(move.packet.from), to: renamed(move.packet.to) } }];
+    if ('node' in move) return [{ ...move, node: toChangedNodeId(move.node) }];
+    return [
+      {
+        ...move,
+        packet: { ...move.packet, from: toChangedNodeId(move.packet.from), to: toChangedNodeId(move.packet.to) },
+      },
+    ];
   };
 }
 
-function labFaultOf({ at, move }: TimestampedMove): readonly LabFault[] {
+function toLabFaults({ at, move }: TimestampedMove): readonly LabFault[] {
   if (!isFaultMove(move)) return [];
   if ('between' in move) return [{ at, kind: move.kind, node: move.between[0], other: move.between[1] }];
   return [{ at, kind: move.kind, node: move.node }];

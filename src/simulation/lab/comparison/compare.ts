@@ -1,4 +1,4 @@
-/** Plays the reader's run again with one change, and puts the two runs side by side. It has no words of its own. */
+/** Replays the learner's run with one change, and compares the two runs. The wording is in `comparison-text.ts`. */
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { emptyRunPath } from '../lab-run.ts';
 import type { LabConfig } from '../lab-config.ts';
@@ -16,83 +16,114 @@ import { recordLabTimeline, type LabTimeline } from './timeline.ts';
 export interface RunComparison {
   readonly original: OriginalRun;
   readonly change: LabChange;
+  /** For each node that the change adds, a node from the original run. The new node joins its side of any partition. */
   readonly joins: readonly NodeId[];
-  /** That of the changed run. */
+  /** The changed run's configuration. */
   readonly setUp: LabConfig;
+  /** The original run's timeline. */
   readonly own: LabTimeline;
   readonly changed: LabTimeline;
+  /** The point where the two runs diverge, or `null` if they don't. */
   readonly parting: RunDivergence | null;
-  /** The times that are worth drawing. */
+  /** The time range that's worth drawing. */
   readonly span: NumericRange;
-  /** Who is in charge when the first fault comes, if that is not the same in both runs. */
+  /** The nodes in charge in each run when the first fault happens, or `null` if they're the same. */
   readonly otherRoles: { readonly own: readonly string[]; readonly changed: readonly string[] } | null;
-  /** How many of the reader's moves were not possible in the changed run. */
+  /** How many of the learner's moves weren't possible in the changed run. */
   readonly missedMoves: number;
 }
 
-/** `change` is one of `changesOf(original)`, and `joins` has a node of the original for each node that it adds. */
+/**
+ * `change` comes from `listLabChanges(original)`. `joins` has one of the original's nodes for each node that it adds.
+ */
 export function compareRuns(original: OriginalRun, change: LabChange, joins: readonly NodeId[] = []): RunComparison {
-  const { setUp: ownSetUp, past, until } = original;
-  const drawn: RecordedDraw[] = [];
-  const chance = createRecordingChance(ownSetUp.names, drawn);
-  const own = recordLabTimeline({ ...ownSetUp, timed: { ...ownSetUp.timed, chance } }, past, until);
-  const { setUp, otherRoles } = withSameRoles({ original, recordedDraws: drawn, joins }, change);
-  let followed: RunWithManualMoves | undefined;
+  const { setUp: originalConfig, past, until } = original;
+  const recordedDraws: RecordedDraw[] = [];
+  const chance = createRecordingChance(originalConfig.names, recordedDraws);
+  const own = recordLabTimeline({ ...originalConfig, timed: { ...originalConfig.timed, chance } }, past, until);
+  const { setUp, otherRoles } = findConfigWithSameRoles({ original, recordedDraws, joins }, change);
+  let changedRun: RunWithManualMoves | undefined;
   const changed = recordLabTimeline(
-    { ...setUp, follow: (...start) => (followed = setUp.follow(...start)) },
+    { ...setUp, follow: (...args) => (changedRun = setUp.follow(...args)) },
     emptyRunPath,
     until,
   );
   const parting = findRunDivergence(own, changed, until);
-  const span = spanOf(until, [own, changed], parting);
-  const missedMoves = followed?.missed().length ?? 0;
+  const span = computeVisibleSpan(until, [own, changed], parting);
+  const missedMoves = changedRun?.missed().length ?? 0;
   return { original, change, joins, setUp, own, changed, parting, span, otherRoles, missedMoves };
 }
 
-const ATTEMPTS = 30;
+const MAX_ATTEMPTS = 30;
 
 /**
- * A new server may win the first election, and then the crash of the leader would hit a follower. So this tries other luck
- * for what only the changed run has, until the same nodes are in charge at the first fault.
+ * A new server might win the first election, and then the fault that crashed the leader would hit a follower. So this
+ * retries with different random numbers for anything that only the changed run has, until the same nodes are in charge
+ * at the first fault.
  */
-function withSameRoles(
-  inheritance: ReplayContext,
+function findConfigWithSameRoles(
+  replayContext: ReplayContext,
   change: LabChange,
 ): Pick<RunComparison, 'otherRoles'> & { readonly setUp: ChangedLabConfig } {
-  const { original } = inheritance;
-  const first = buildChangedLabConfig(inheritance, change, 0);
-  const at = original.faults[0]?.at;
-  if (at === undefined) return { setUp: first, otherRoles: null };
-  const unchanged = { ...change, part: {}, setUp: original.setUp, added: [] };
-  const own = inChargeAtFault(buildChangedLabConfig(inheritance, unchanged, 0), at);
-  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    const setUp = buildChangedLabConfig(inheritance, change, attempt);
-    if (inChargeAtFault(setUp, at).join() === own.join()) return { setUp, otherRoles: null };
+  const { original } = replayContext;
+  const firstConfig = buildChangedLabConfig(replayContext, change, 0);
+  const firstFaultTime = original.faults[0]?.at;
+  if (firstFaultTime === undefined) return { setUp: firstConfig, otherRoles: null };
+  const emptyChange = { ...change, part: {}, setUp: original.setUp, added: [] };
+  const originalInCharge = findNamesInChargeAtFault(
+    buildChangedLabConfig(replayContext, emptyChange, 0),
+    firstFaultTime,
+  );
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const candidateConfig = buildChangedLabConfig(replayContext, change, attempt);
+    if (findNamesInChargeAtFault(candidateConfig, firstFaultTime).join() === originalInCharge.join())
+      return { setUp: candidateConfig, otherRoles: null };
   }
-  return { setUp: first, otherRoles: { own, changed: inChargeAtFault(first, at) } };
+  return {
+    setUp: firstConfig,
+    otherRoles: { own: originalInCharge, changed: findNamesInChargeAtFault(firstConfig, firstFaultTime) },
+  };
 }
 
-function inChargeAtFault(setUp: ChangedLabConfig, at: number): readonly string[] {
-  const run = setUp.follow(setUp.timed, (fault) => run.repairNetwork(fault));
-  let world = setUp.start;
-  for (let next = run.next(at); next && !isFaultMove(next.move); next = run.next(at)) world = next.world;
-  return findNodesInCharge(setUp, world).map((node) => setUp.names[node] ?? '');
+function findNamesInChargeAtFault(labConfig: ChangedLabConfig, faultTime: number): readonly string[] {
+  const run = labConfig.follow(labConfig.timed, (fault) => run.repairNetwork(fault));
+  let world = labConfig.start;
+  for (let timedMove = run.next(faultTime); timedMove && !isFaultMove(timedMove.move); timedMove = run.next(faultTime))
+    world = timedMove.world;
+  return findNodesInCharge(labConfig, world).map((node) => labConfig.names[node] ?? '');
 }
 
-/** The share of the picture that comes before the first thing that matters, and after the last. */
-const MARGIN = 0.25;
+/** The margin before the first interesting moment and after the last one, as a fraction of the time range. */
+const MARGIN_FRACTION = 0.25;
 
-/** A long healthy beginning is left out, and so is an end in which nothing changes, unless it shows that a cluster keeps working or stays broken. */
-function spanOf(until: number, timelines: readonly LabTimeline[], parting: RunDivergence | null): NumericRange {
-  const faults = timelines.flatMap((each) => [...each.faults, ...(each.violation ? [each.violation] : [])]);
-  const times = timelines.flatMap(({ lanes, requests }) => [
+/**
+ * Trims a long healthy start. Also trims an end where nothing changes, unless it shows that the cluster keeps working
+ * or stays broken.
+ */
+function computeVisibleSpan(
+  until: number,
+  timelines: readonly LabTimeline[],
+  divergence: RunDivergence | null,
+): NumericRange {
+  const faultsAndViolations = timelines.flatMap((timeline) => [
+    ...timeline.faults,
+    ...(timeline.violation ? [timeline.violation] : []),
+  ]);
+  const activityTimes = timelines.flatMap(({ lanes, requests }) => [
     ...lanes.map(({ stretches }) => stretches.at(-1)?.at ?? 0),
     ...requests.map(({ at, endedAt }) => endedAt ?? at),
   ]);
-  const last = Math.max(0, ...times, ...faults.map(({ at }) => at));
-  const isCounting = ({ lanes }: LabTimeline): boolean =>
+  const lastEventTime = Math.max(0, ...activityTimes, ...faultsAndViolations.map(({ at }) => at));
+  const endsGoodOrBad = ({ lanes }: LabTimeline): boolean =>
+    // The lane with an empty name represents the whole cluster.
     lanes.some(({ name, stretches }) => name === '' && ['good', 'bad'].includes(stretches.at(-1)?.tone ?? ''));
-  const end = timelines.some(isCounting) || last === 0 ? until : Math.min(until, Math.ceil(last * (1 + MARGIN)));
-  const first = faults.length === 0 ? 0 : Math.min(parting?.at ?? Infinity, ...faults.map(({ at }) => at));
-  return [Math.max(0, Math.floor(first - (end - first) * MARGIN)), end];
+  const end =
+    timelines.some(endsGoodOrBad) || lastEventTime === 0
+      ? until
+      : Math.min(until, Math.ceil(lastEventTime * (1 + MARGIN_FRACTION)));
+  const firstEventTime =
+    faultsAndViolations.length === 0
+      ? 0
+      : Math.min(divergence?.at ?? Infinity, ...faultsAndViolations.map(({ at }) => at));
+  return [Math.max(0, Math.floor(firstEventTime - (end - firstEventTime) * MARGIN_FRACTION)), end];
 }

@@ -1,4 +1,4 @@
-/** A comparison as the settings of a link, and back. The link holds the original run and the change. */
+/** Converts a comparison to and from link settings. The link contains the original run and the change. */
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { LabSettings } from '../lab-settings.ts';
 import { restoreLabRun, startLabRun, type LabStartResult } from '../start-run.ts';
@@ -12,28 +12,30 @@ export const toComparisonSettings = ({ original, change, joins }: RunComparison)
   change: { id: change.id, joins },
 });
 
-/** Starts the run that the settings name, which is the changed one if they say where that stands. */
+/**
+ * Starts the run that the settings describe. If they include a location in the changed run, starts that run instead.
+ */
 export function startRunWithComparison(
   entries: readonly CatalogEntry[],
-  wanted: LabSettings,
+  settings: LabSettings,
 ): LabStartResult & { readonly comparison: RunComparison | null } {
-  const start = startLabRun(entries, wanted);
-  if (wanted.change === undefined || start.started === null || start.error !== null) {
-    return { ...start, comparison: null };
+  const startResult = startLabRun(entries, settings);
+  if (settings.change === undefined || startResult.started === null || startResult.error !== null) {
+    return { ...startResult, comparison: null };
   }
-  const { id, joins } = wanted.change;
-  const original = captureOriginalRun(start.started);
-  const change = listLabChanges(original).find((each) => each.id === id);
+  const { id, joins } = settings.change;
+  const original = captureOriginalRun(startResult.started);
+  const change = listLabChanges(original).find((candidate) => candidate.id === id);
   if (change?.added.length !== joins.length || joins.some((node) => node >= original.setUp.names.length)) {
     return {
-      ...start,
+      ...startResult,
       comparison: null,
       error: 'The change in this link can’t be applied, so this is the run without it.',
     };
   }
   const comparison = compareRuns(original, change, joins);
-  if (wanted.changed === undefined) return { ...start, comparison };
+  if (settings.changed === undefined) return { ...startResult, comparison };
   const { setUp } = comparison;
-  const { run, error } = restoreLabRun(setUp, wanted.changed);
+  const { run, error } = restoreLabRun(setUp, settings.changed);
   return { settings: setUp.settings, started: { setUp, run }, error, comparison };
 }

@@ -1,4 +1,4 @@
-/** What a comparison says. */
+/** The text that explains a comparison to the learner. */
 import { formatList } from '#base/format-list.ts';
 import type { NodeId } from '#simulation/simulator/protocol.ts';
 import { findNetworkSplits } from '../cut-links.ts';
@@ -16,122 +16,140 @@ import type { TimelineMark, LabTimeline } from './timeline.ts';
 import { getUnsafeReason } from './warning.ts';
 
 export const comparedRunLabels: Readonly<Record<ComparisonSide, string>> = { own: 'Your run', changed: 'Changed run' };
-const inRun: Readonly<Record<ComparisonSide, string>> = { own: 'your run', changed: 'the changed run' };
+const runNouns: Readonly<Record<ComparisonSide, string>> = { own: 'your run', changed: 'the changed run' };
 
 export const formatNodeList = (setUp: LabConfig, nodes: readonly NodeId[]): string =>
   formatList(nodes.map((node) => getNodeNoun(setUp, node)));
 
 export interface ComparisonSummary {
-  /** The result that matters most, or why there is none. */
+  /** The most important result, or the reason why there isn't one. */
   readonly sentence: string;
-  /** What has happened at the moment to look at. */
+  /** Describes what happened at the key moment. */
   readonly cause: string | null;
-  /** The moment to look at. */
+  /** The run in which the key moment happens. */
   readonly side: ComparisonSide;
+  /** The key moment, which is the one the learner should look at. */
   readonly mark: TimelineMark | null;
 }
 
-/** A broken rule matters most, then what clients feel, then how the runs end, and then what happens inside the cluster. */
+/**
+ * Reports, in order of priority: an invariant violation, an effect that clients notice, a difference in how the runs
+ * end, or a difference inside the cluster.
+ */
 export function summariseComparison(comparison: RunComparison): ComparisonSummary {
-  const broken = brokenRuleOf(comparison);
-  const finding = broken ?? differenceOf(comparison);
-  if (broken || !comparison.otherRoles) return finding;
-  return { ...finding, sentence: joined(UNFAIR, finding.sentence) };
+  const violationSummary = summariseViolation(comparison);
+  const summary = violationSummary ?? summariseDifference(comparison);
+  if (violationSummary || !comparison.otherRoles) return summary;
+  return { ...summary, sentence: joinSentences(UNFAIR_COMPARISON_MESSAGE, summary.sentence) };
 }
 
-const UNFAIR = 'This comparison isn’t fair, because the nodes have different roles when your first fault happens.';
+const UNFAIR_COMPARISON_MESSAGE =
+  'This comparison isn’t fair, because the nodes have different roles when your first fault happens.';
 
-function differenceOf(comparison: RunComparison): ComparisonSummary {
+function summariseDifference(comparison: RunComparison): ComparisonSummary {
   const { parting } = comparison;
-  const result = resultOf(comparison);
-  if (parting === null) return { sentence: result ?? noEffect(comparison), cause: null, side: 'changed', mark: null };
+  const metricText = describeMetricChange(comparison);
+  if (parting === null)
+    return { sentence: metricText ?? describeNoEffect(comparison), cause: null, side: 'changed', mark: null };
   const { side } = parting;
-  const parts = partingText(comparison, parting);
-  const cause = parting[side].cause && `At that moment in ${inRun[side]}: ${parting[side].cause}`;
-  const isPartingTheResult = parting.endsAt === null || (result === null && !endAlike(comparison));
-  if (isPartingTheResult) return { sentence: joined(result, parts), cause, side, mark: parting };
-  return { sentence: result ?? noEffect(comparison), cause: joined(parts, cause), side, mark: parting };
+  const divergenceText = describeDivergence(comparison, parting);
+  const cause = parting[side].cause && `At that moment in ${runNouns[side]}: ${parting[side].cause}`;
+  const isDivergenceTheResult = parting.endsAt === null || (metricText === null && !haveSameEnding(comparison));
+  if (isDivergenceTheResult) return { sentence: joinSentences(metricText, divergenceText), cause, side, mark: parting };
+  return {
+    sentence: metricText ?? describeNoEffect(comparison),
+    cause: joinSentences(divergenceText, cause),
+    side,
+    mark: parting,
+  };
 }
 
-const joined = (...sentences: readonly (string | null)[]): string => sentences.filter(Boolean).join(' ');
+const joinSentences = (...sentences: readonly (string | null)[]): string => sentences.filter(Boolean).join(' ');
 
-function brokenRuleOf({ own, changed, setUp }: RunComparison): ComparisonSummary | null {
+function summariseViolation({ own, changed, setUp }: RunComparison): ComparisonSummary | null {
   const violation = changed.violation ?? own.violation;
   if (violation === null) return null;
   const side = changed.violation ? 'changed' : 'own';
-  const when = ({ at }: TimelineMark): string => `at ${formatVirtualTime(at, setUp.entry)}`;
+  const formatWhen = ({ at }: TimelineMark): string => `at ${formatVirtualTime(at, setUp.entry)}`;
   const sentence =
     own.violation && changed.violation
-      ? `The change doesn’t help, because the changed run violates “${violation.invariant}” ${when(violation)}, and yours violates ${own.violation.invariant === violation.invariant ? 'it' : `“${own.violation.invariant}”`} ${when(own.violation)}.`
-      : `Only ${inRun[side]} violates “${violation.invariant}”, ${when(violation)}.`;
+      ? `The change doesn’t help, because the changed run violates “${violation.invariant}” ${formatWhen(violation)}, and yours violates ${own.violation.invariant === violation.invariant ? 'it' : `“${own.violation.invariant}”`} ${formatWhen(own.violation)}.`
+      : `Only ${runNouns[side]} violates “${violation.invariant}”, ${formatWhen(violation)}.`;
   return { sentence, cause: formatViolationReason(violation.why), side, mark: violation };
 }
 
-function resultOf(comparison: RunComparison): string | null {
-  const amount = candidatesOf(comparison).find(differsNotably);
-  if (amount === undefined) return null;
-  const { subject, own, changed, text } = amount;
+/** Describes the most important metric that changed noticeably, or returns `null` if none did. */
+function describeMetricChange(comparison: RunComparison): string | null {
+  const metric = selectRelevantMetrics(comparison).find(differsNotably);
+  if (metric === undefined) return null;
+  const { subject, own, changed, text } = metric;
   return `${subject} ${changed > own ? 'rises' : 'falls'} from ${text(own)} to ${text(changed)}.`;
 }
 
-/** The amounts that may be the result of a change. The others mostly differ by chance. */
-function candidatesOf(comparison: RunComparison): readonly ComparisonMetric[] {
+/** Returns the metrics that the change could plausibly affect. The others mostly differ by chance. */
+function selectRelevantMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
   const { change, parting, own, changed } = comparison;
-  const amounts = computeComparisonMetrics(comparison);
-  const badTime = amounts.find(({ kind }) => kind === 'badTime');
+  const metrics = computeComparisonMetrics(comparison);
+  const badTime = metrics.find(({ kind }) => kind === 'badTime');
   if (badTime === undefined || isNetworkChange(change)) {
-    return amounts.filter(({ kind }) => kind !== 'inside' || parting !== null);
+    return metrics.filter(({ kind }) => kind !== 'inside' || parting !== null);
   }
-  // A switch is meant to prevent something, and it has not done so if the same things happen in both runs.
-  return change.group === 'switch' && storyOf(own) === storyOf(changed) ? [] : [badTime];
+  // A switch is meant to prevent something, so it had no effect if both runs go through the same states.
+  return change.group === 'switch' && getStateSequenceKey(own) === getStateSequenceKey(changed) ? [] : [badTime];
 }
 
-const storyOf = ({ lanes }: LabTimeline): string =>
+/** A key that's equal for two runs if they go through the same states, whatever the timing. */
+const getStateSequenceKey = ({ lanes }: LabTimeline): string =>
   lanes
     .flatMap(({ stretches }) => stretches.map(({ clause }) => clause))
-    .filter((clause, index, all) => clause !== all[index - 1])
+    .filter((clause, index, clauses) => clause !== clauses[index - 1])
     .join();
 
-function partingText({ setUp }: RunComparison, { at, endsAt, own, changed }: RunDivergence): string {
-  const time = (value: number): string => formatVirtualTime(value, setUp.entry);
-  const length = endsAt === null ? '' : ` for ${time(endsAt - at)}`;
-  return `At ${time(at)} the runs diverge${length}. In your run, ${own.clause}. In the changed run, ${changed.clause}.`;
+function describeDivergence({ setUp }: RunComparison, { at, endsAt, own, changed }: RunDivergence): string {
+  const formatTime = (value: number): string => formatVirtualTime(value, setUp.entry);
+  const durationText = endsAt === null ? '' : ` for ${formatTime(endsAt - at)}`;
+  return `At ${formatTime(at)} the runs diverge${durationText}. In your run, ${own.clause}. In the changed run, ${changed.clause}.`;
 }
 
-const endAlike = ({ own, changed }: RunComparison): boolean =>
+const haveSameEnding = ({ own, changed }: RunComparison): boolean =>
   own.lanes.every(({ name, stretches }) => {
-    const other = changed.lanes.find((lane) => lane.name === name);
-    return other === undefined || other.stretches.at(-1)?.clause === stretches.at(-1)?.clause;
+    const changedLane = changed.lanes.find((lane) => lane.name === name);
+    return changedLane === undefined || changedLane.stretches.at(-1)?.clause === stretches.at(-1)?.clause;
   });
 
-function noEffect(comparison: RunComparison): string {
-  const same = comparison.parting === null ? 'The result is the same' : 'The result is about the same';
-  return `${same}${commonResult(comparison)}. ${explainNoEffect(comparison)}`;
+function describeNoEffect(comparison: RunComparison): string {
+  const opening = comparison.parting === null ? 'The result is the same' : 'The result is about the same';
+  return `${opening}${describeCommonResult(comparison)}. ${explainNoEffect(comparison)}`;
 }
 
-/** What both runs come to, if a few words can say it. It is worth naming, because the reader may have expected something else. */
-function commonResult(comparison: RunComparison): string {
+/**
+ * Describes the outcome that both runs share, or returns `''` if a few words can't sum it up. It's worth stating
+ * because the learner may have expected something else.
+ */
+function describeCommonResult(comparison: RunComparison): string {
   const { original, own, setUp } = comparison;
   const badTime = computeComparisonMetrics(comparison).find(({ kind }) => kind === 'badTime');
   if (badTime) {
-    const [before, after] = [badTime.own, badTime.changed].map(badTime.text);
-    const lengths =
-      before === after ? `${before} in both runs` : `${before} in your run and ${after} in the changed run`;
-    return `: ${badTime.subject.toLowerCase()} is ${lengths}`;
+    const [originalText, changedText] = [badTime.own, badTime.changed].map(badTime.text);
+    const durationsText =
+      originalText === changedText
+        ? `${originalText} in both runs`
+        : `${originalText} in your run and ${changedText} in the changed run`;
+    return `: ${badTime.subject.toLowerCase()} is ${durationsText}`;
   }
-  const holders = own.lanes.filter(
+  const lanesWithValue = own.lanes.filter(
     ({ name, stretches }) => setUp.names.includes(name) && stretches.at(-1)?.tone === 'held',
   );
-  const [value, ...others] = new Set(holders.map(({ stretches }) => stretches.at(-1)?.label));
-  if (value === undefined || others.length > 0) return '';
+  const [value, ...otherValues] = new Set(lanesWithValue.map(({ stretches }) => stretches.at(-1)?.label));
+  if (value === undefined || otherValues.length > 0) return '';
   const names = formatNodeList(
     original.setUp,
-    holders.map(({ name }) => original.setUp.names.indexOf(name)),
+    lanesWithValue.map(({ name }) => original.setUp.names.indexOf(name)),
   );
-  return `: in both runs, ${names} ${holders.length > 1 ? 'end' : 'ends'} with “${value}”`;
+  return `: in both runs, ${names} ${lanesWithValue.length > 1 ? 'end' : 'ends'} with “${value}”`;
 }
 
-/** What the reader has to know to trust the comparison. */
+/** Lists the caveats that the learner needs to know about before trusting the comparison. */
 export function listComparisonCaveats({
   original,
   change,
@@ -140,18 +158,18 @@ export function listComparisonCaveats({
   missedMoves,
 }: RunComparison): readonly string[] {
   const sides = groupNodesByPartition(original);
-  const newcomers = joins.map(
-    (host, index) =>
-      `${change.added[index]} is on the same side as ${formatNodeList(original.setUp, sides.find((side) => side.includes(host)) ?? [])}.`,
+  const addedNodeNotes = joins.map(
+    (joinedNode, index) =>
+      `${change.added[index]} is on the same side as ${formatNodeList(original.setUp, sides.find((side) => side.includes(joinedNode)) ?? [])}.`,
   );
-  const who = (names: readonly string[]): string =>
+  const formatSubjectAndVerb = (names: readonly string[]): string =>
     `${formatList(names) || 'nobody'} ${names.length > 1 ? 'are' : 'is'}`;
   return [
-    ...(sides.length > 1 ? newcomers : []),
+    ...(sides.length > 1 ? addedNodeNotes : []),
     ...(change.group === 'number' && change.note ? [change.note] : []),
     ...(otherRoles
       ? [
-          `The first fault hits nodes in different roles, because ${who(otherRoles.own)} in charge in your run at that time, and ${who(otherRoles.changed)} in the changed run.`,
+          `The first fault hits nodes in different roles, because ${formatSubjectAndVerb(otherRoles.own)} in charge in your run at that time, and ${formatSubjectAndVerb(otherRoles.changed)} in the changed run.`,
         ]
       : []),
     ...(missedMoves > 0
@@ -162,28 +180,32 @@ export function listComparisonCaveats({
   ];
 }
 
-/** All faults of one moment, such as "D is cut off". */
-export function describeFaultsAt({ setUp, faults }: OriginalRun, at: number): string {
-  const moves = faults.flatMap((fault) => (fault.at === at ? [fault.move] : []));
-  const ofNodes = moves.flatMap((move) =>
+/** Describes all the faults that happen at one time, such as "D is cut off". */
+export function describeFaultsAt({ setUp, faults }: OriginalRun, time: number): string {
+  const moves = faults.flatMap((fault) => (fault.at === time ? [fault.move] : []));
+  const nodeClauses = moves.flatMap((move) =>
     isFaultMove(move) && 'node' in move ? [`${getNodeNoun(setUp, move.node)} ${labFaultVerbs[move.kind]}`] : [],
   );
-  const parts = [...ofNodes, ...linkClauses(setUp, moves, 'cut'), ...linkClauses(setUp, moves, 'heal')];
-  return formatList(parts);
+  const clauses = [
+    ...nodeClauses,
+    ...describeLinkChanges(setUp, moves, 'cut'),
+    ...describeLinkChanges(setUp, moves, 'heal'),
+  ];
+  return formatList(clauses);
 }
 
-function linkClauses(
-  setUp: LabConfig,
+function describeLinkChanges(
+  labConfig: LabConfig,
   moves: readonly TimestampedMove['move'][],
   kind: 'cut' | 'heal',
 ): readonly string[] {
   const cuts = moves.flatMap((move) => (move.kind === kind && 'between' in move ? [move.between] : []));
-  return findNetworkSplits({ cuts }, setUp.order).map(({ sides }) => {
-    const [few = [], many = []] = sides.toSorted((one, other) => one.length - other.length);
-    if (few.length === 1 && many.length > 1 && many.length === setUp.order.length - 1) {
-      return `${formatNodeList(setUp, few)} ${labFaultVerbs[kind]}`;
+  return findNetworkSplits({ cuts }, labConfig.order).map(({ sides }) => {
+    const [smallerSide = [], largerSide = []] = sides.toSorted((a, b) => a.length - b.length);
+    if (smallerSide.length === 1 && largerSide.length > 1 && largerSide.length === labConfig.order.length - 1) {
+      return `${formatNodeList(labConfig, smallerSide)} ${labFaultVerbs[kind]}`;
     }
-    return `${formatNodeList(setUp, few)} can ${kind === 'cut' ? 'no longer' : 'once again'} reach ${formatNodeList(setUp, many)}`;
+    return `${formatNodeList(labConfig, smallerSide)} can ${kind === 'cut' ? 'no longer' : 'once again'} reach ${formatNodeList(labConfig, largerSide)}`;
   });
 }
 
@@ -193,16 +215,16 @@ export interface ComparisonTotal {
   readonly changed: string;
 }
 
-/** What is known about the set-ups comes before what their two runs have shown. */
+/** Builds the rows of the totals table. Known facts about the configurations come before the two runs' results. */
 export function listComparisonTotals(comparison: RunComparison): readonly ComparisonTotal[] {
   const { original, setUp, own, changed } = comparison;
-  const unsafe = (each: LabConfig): string => (getUnsafeReason(each) === null ? 'no' : 'yes');
-  const broken = ({ violation }: LabTimeline): string => violation?.invariant ?? 'none';
-  const safety = { name: 'Known to be unsafe', own: unsafe(original.setUp), changed: unsafe(setUp) };
-  const rule = { name: 'Guarantee violated', own: broken(own), changed: broken(changed) };
+  const formatUnsafe = (labConfig: LabConfig): string => (getUnsafeReason(labConfig) === null ? 'no' : 'yes');
+  const formatViolation = ({ violation }: LabTimeline): string => violation?.invariant ?? 'none';
+  const safetyRow = { name: 'Known to be unsafe', own: formatUnsafe(original.setUp), changed: formatUnsafe(setUp) };
+  const violationRow = { name: 'Guarantee violated', own: formatViolation(own), changed: formatViolation(changed) };
   return [
-    ...(safety.own === 'yes' || safety.changed === 'yes' ? [safety] : []),
-    ...(own.violation || changed.violation ? [rule] : []),
+    ...(safetyRow.own === 'yes' || safetyRow.changed === 'yes' ? [safetyRow] : []),
+    ...(own.violation || changed.violation ? [violationRow] : []),
     ...computeComparisonMetrics(comparison).map(({ name, text, ...values }) => ({
       name,
       own: text(values.own),
@@ -215,33 +237,33 @@ export interface LabTimelineEntry extends TimelineMark {
   readonly text: string;
 }
 
-/** Everything that a timeline shows, as sentences in the order of time. */
+/** Describes everything on one run's timeline, as sentences in chronological order. */
 export function listTimelineEntries(
-  { original, setUp, span: [from], ...timelines }: RunComparison,
+  { original, setUp, span: [startTime], ...timelines }: RunComparison,
   side: ComparisonSide,
 ): readonly LabTimelineEntry[] {
   const { lanes, takeovers, faults, violation } = timelines[side];
-  const shown = lanes.flatMap(({ stretches }) =>
-    stretches.filter((_, index) => (stretches[index + 1]?.at ?? Infinity) > from),
+  const visibleSegments = lanes.flatMap(({ stretches }) =>
+    stretches.filter((_, index) => (stretches[index + 1]?.at ?? Infinity) > startTime),
   );
-  const parts = [
+  const entries = [
     ...faults.map((mark) => ({ ...mark, text: describeFaultsAt(original, mark.at) })),
     ...takeovers
-      .filter(({ at }) => at >= from)
+      .filter(({ at }) => at >= startTime)
       .map((mark) => ({ ...mark, text: `${getNodeNoun(setUp, setUp.names.indexOf(mark.name))} takes over` })),
-    ...shown.map(({ at, steps, clause }) => ({ at, steps, text: clause })),
+    ...visibleSegments.map(({ at, steps, clause }) => ({ at, steps, text: clause })),
     ...(violation ? [{ ...violation, text: `“${violation.invariant}” is violated` }] : []),
   ];
-  const byTime = new Map<number, LabTimelineEntry>();
-  for (const { at, steps, text } of parts.toSorted((one, other) => one.at - other.at)) {
-    const earlier = byTime.get(at);
-    byTime.set(at, {
+  const entriesByTime = new Map<number, LabTimelineEntry>();
+  for (const { at, steps, text } of entries.toSorted((a, b) => a.at - b.at)) {
+    const existingEntry = entriesByTime.get(at);
+    entriesByTime.set(at, {
       at,
-      steps: Math.max(steps, earlier?.steps ?? 0),
-      text: earlier ? `${earlier.text}; ${text}` : text,
+      steps: Math.max(steps, existingEntry?.steps ?? 0),
+      text: existingEntry ? `${existingEntry.text}; ${text}` : text,
     });
   }
-  return [...byTime.values()].map((entry) => ({
+  return [...entriesByTime.values()].map((entry) => ({
     ...entry,
     text: `At ${formatVirtualTime(entry.at, setUp.entry)}, ${entry.text}.`,
   }));

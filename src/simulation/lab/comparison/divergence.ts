@@ -1,52 +1,58 @@
-/** Where two timelines part. */
+/** Finds the point where two runs' timelines diverge. */
 import { findSegmentAt, type TimelineMark, type LaneSegment, type LabTimeline } from './timeline.ts';
 
+/** `own` is the learner's original run, and `changed` is its replay with one change. */
 export type ComparisonSide = 'own' | 'changed';
 
 export interface RunDivergence extends TimelineMark {
-  /** The run in which something has happened at this moment. */
+  /** The run whose state changed at this moment. */
   readonly side: ComparisonSide;
   readonly own: LaneSegment;
   readonly changed: LaneSegment;
-  /** When this lane agrees again, or `null` if it never does. */
+  /** The time at which the two runs agree on this lane again, or `null` if they never do. */
   readonly endsAt: number | null;
 }
 
-/** A difference is passed over if another one lasts this many times longer. */
-const NEGLIGIBLE = 3;
+/** A difference is ignored if another one lasts more than this many times as long. */
+const NEGLIGIBLE_DURATION_RATIO = 3;
 
 /**
- * The first difference that lasts. One after the first fault is preferred, because the reader wants to know what the fault
- * does, and not that the first election took a little longer.
+ * Finds the first lasting difference. It prefers one that extends past the first fault, because the learner wants to
+ * see the fault's effect, not that the first election took slightly longer.
  */
-export function findRunDivergence(own: LabTimeline, changed: LabTimeline, until: number): RunDivergence | null {
-  const all = own.lanes.flatMap(({ name, stretches }) =>
-    differences(stretches, changed.lanes.find((lane) => lane.name === name)?.stretches ?? []),
+export function findRunDivergence(own: LabTimeline, changed: LabTimeline, endTime: number): RunDivergence | null {
+  const divergences = own.lanes.flatMap(({ name, stretches }) =>
+    findLaneDivergences(stretches, changed.lanes.find((lane) => lane.name === name)?.stretches ?? []),
   );
-  const firstFault = own.faults[0]?.at ?? 0;
-  const afterFault = all.filter(({ endsAt }) => (endsAt ?? Infinity) > firstFault);
-  const candidates = afterFault.length > 0 ? afterFault : all;
-  const lengthOf = ({ at, endsAt }: RunDivergence): number => (endsAt ?? until) - at;
-  const longest = candidates.reduce((most, each) => Math.max(most, lengthOf(each)), 0);
-  const lasting = candidates.filter((each) => lengthOf(each) * NEGLIGIBLE >= longest);
-  return lasting.toSorted((one, other) => one.at - other.at)[0] ?? null;
+  const firstFaultTime = own.faults[0]?.at ?? 0;
+  const divergencesAfterFault = divergences.filter(({ endsAt }) => (endsAt ?? Infinity) > firstFaultTime);
+  const candidates = divergencesAfterFault.length > 0 ? divergencesAfterFault : divergences;
+  const getDuration = ({ at, endsAt }: RunDivergence): number => (endsAt ?? endTime) - at;
+  const maxDuration = candidates.reduce((max, divergence) => Math.max(max, getDuration(divergence)), 0);
+  const lastingDivergences = candidates.filter(
+    (divergence) => getDuration(divergence) * NEGLIGIBLE_DURATION_RATIO >= maxDuration,
+  );
+  return lastingDivergences.toSorted((a, b) => a.at - b.at)[0] ?? null;
 }
 
-function differences(owns: readonly LaneSegment[], changeds: readonly LaneSegment[]): readonly RunDivergence[] {
-  const times = [...new Set([...owns, ...changeds].map(({ at }) => at))].toSorted((one, other) => one - other);
-  const found: RunDivergence[] = [];
-  let open: RunDivergence | null = null;
+function findLaneDivergences(
+  originalSegments: readonly LaneSegment[],
+  changedSegments: readonly LaneSegment[],
+): readonly RunDivergence[] {
+  const times = [...new Set([...originalSegments, ...changedSegments].map(({ at }) => at))].toSorted((a, b) => a - b);
+  const divergences: RunDivergence[] = [];
+  let openDivergence: RunDivergence | null = null;
   for (const at of times) {
-    const own = findSegmentAt(owns, at);
-    const changed = findSegmentAt(changeds, at);
+    const own = findSegmentAt(originalSegments, at);
+    const changed = findSegmentAt(changedSegments, at);
     if (own === undefined || changed === undefined) return [];
     if (own.clause !== changed.clause) {
       const side = changed.at === at ? 'changed' : 'own';
-      open ??= { at, steps: { own, changed }[side].steps, side, own, changed, endsAt: null };
-    } else if (open) {
-      found.push({ ...open, endsAt: at });
-      open = null;
+      openDivergence ??= { at, steps: { own, changed }[side].steps, side, own, changed, endsAt: null };
+    } else if (openDivergence) {
+      divergences.push({ ...openDivergence, endsAt: at });
+      openDivergence = null;
     }
   }
-  return open ? [...found, open] : found;
+  return openDivergence ? [...divergences, openDivergence] : divergences;
 }

@@ -1,4 +1,4 @@
-/** The changes with which a run can be played again. */
+/** Lists the changes that a run can be replayed with. */
 import { formatList } from '#base/format-list.ts';
 import { resolveProtocolOptions, validateLabSettings, resolveClusterSize } from '../assessment.ts';
 import { buildLabConfig, type LabConfig } from '../lab-config.ts';
@@ -6,20 +6,23 @@ import { labLimits, type LabSettings } from '../lab-settings.ts';
 import { formatVirtualTime } from '../lab-text.ts';
 import { groupNodesByPartition, type OriginalRun } from './original-run.ts';
 
-export interface LabChange extends Offer {
+export interface LabChange extends ChangeOffer {
+  /** The configuration with the change applied. */
   readonly setUp: LabConfig;
-  /** The names of the nodes that it adds. */
+  /** The names of the nodes that the change adds. */
   readonly added: readonly string[];
 }
 
-interface Offer {
-  /** What links call it. */
+interface ChangeOffer {
+  /** Identifies the change in links. */
   readonly id: string;
   /** Such as "Turn on Pre-Vote". */
   readonly name: string;
+  /** A `switch` toggles options or fixes a broken rule, a `number` changes a quantity, and a `rule` breaks a rule. */
   readonly group: 'switch' | 'number' | 'rule';
-  /** What a switch does, or what else follows from the change. */
+  /** Explains what a switch does, or a side effect of the change. */
   readonly note?: string | undefined;
+  /** The settings that the change overrides. */
   readonly part: Partial<LabSettings>;
 }
 
@@ -28,116 +31,132 @@ export function listLabChanges(original: OriginalRun): readonly LabChange[] {
   const { entry, settings, names } = setUp;
   const offers =
     settings.broken === undefined
-      ? [...optionOffers(setUp), ...sizeOffers(setUp), ...networkOffers(setUp), ...ruleOffers(setUp)]
-      : [mending, ...networkOffers(setUp)];
+      ? [...listOptionOffers(setUp), ...listSizeOffers(setUp), ...listNetworkOffers(setUp), ...listRuleOffers(setUp)]
+      : [fixRuleOffer, ...listNetworkOffers(setUp)];
   return offers.flatMap((offer): LabChange[] => {
-    const changed = { ...getBaseLabSettings(setUp), ...offer.part };
-    const made = validateLabSettings(entry, changed) === null ? buildLabConfig(entry, changed) : null;
-    if (!made?.ok) return [];
-    // A rule that brings its own cluster along would be two changes.
-    const isOneChange =
+    const changedSettings = { ...getBaseLabSettings(setUp), ...offer.part };
+    const configResult =
+      validateLabSettings(entry, changedSettings) === null ? buildLabConfig(entry, changedSettings) : null;
+    if (!configResult?.ok) return [];
+    // A broken rule that comes with its own cluster would amount to two changes.
+    const isSingleChange =
       offer.part.size === undefined
-        ? made.value.names.join() === names.join()
-        : keepsFaults(original, made.value.names);
-    return isOneChange
-      ? [{ ...offer, setUp: made.value, added: made.value.names.filter((name) => !names.includes(name)) }]
+        ? configResult.value.names.join() === names.join()
+        : canReplayFaults(original, configResult.value.names);
+    return isSingleChange
+      ? [
+          {
+            ...offer,
+            setUp: configResult.value,
+            added: configResult.value.names.filter((name) => !names.includes(name)),
+          },
+        ]
       : [];
   });
 }
 
 export const isNetworkChange = ({ part }: LabChange): boolean => part.loss !== undefined || part.latency !== undefined;
 
-/** The settings without those that only said where a link opens the run. */
+/** Returns the settings without the fields that only control where and how a link opens the run. */
 export function getBaseLabSettings({ settings, faults }: LabConfig): LabSettings {
   const { position: _position, script: _script, time: _time, told, ask: _ask, ...rest } = settings;
-  const { change: _change, changed: _changed, ...own } = rest;
-  return told ? { ...own, faults } : own;
+  const { change: _change, changed: _changed, ...baseSettings } = rest;
+  return told ? { ...baseSettings, faults } : baseSettings;
 }
 
-/** A smaller cluster must still have every node that has crashed or paused, and somebody on each side of a cut. */
-function keepsFaults(original: OriginalRun, kept: readonly string[]): boolean {
-  const isKept = (node: number): boolean => kept.includes(original.setUp.names[node] ?? '');
+/**
+ * A smaller cluster must still contain every node that crashed or paused, and a node on each side of every partition.
+ */
+function canReplayFaults(original: OriginalRun, remainingNames: readonly string[]): boolean {
+  const isRemaining = (node: number): boolean => remainingNames.includes(original.setUp.names[node] ?? '');
   return (
-    original.faults.every(({ move }) => !('node' in move) || isKept(move.node)) &&
-    groupNodesByPartition(original).every((side) => side.some(isKept))
+    original.faults.every(({ move }) => !('node' in move) || isRemaining(move.node)) &&
+    groupNodesByPartition(original).every((side) => side.some(isRemaining))
   );
 }
 
-const mending: Offer = {
+const fixRuleOffer: ChangeOffer = {
   id: 'mend',
   name: 'Fix the broken rule',
   group: 'switch',
   part: { broken: undefined },
 };
 
-function optionOffers({ entry, settings, guide }: LabConfig): readonly Offer[] {
-  const values = resolveProtocolOptions(entry, settings);
-  const setting = (options: Readonly<Record<string, unknown>>): Pick<Offer, 'id' | 'part'> => ({
+function listOptionOffers({ entry, settings, guide }: LabConfig): readonly ChangeOffer[] {
+  const optionValues = resolveProtocolOptions(entry, settings);
+  const buildOverride = (options: Readonly<Record<string, unknown>>): Pick<ChangeOffer, 'id' | 'part'> => ({
     id: Object.entries(options)
       .map(([option, value]) => `${option}~${String(value)}`)
       .join('_'),
     part: { options: { ...settings.options, ...options } },
   });
-  const single = Object.entries(entry.optionFields ?? {}).flatMap(([option, field]): Offer[] => {
+  const singleOptionOffers = Object.entries(entry.optionFields ?? {}).flatMap(([option, field]): ChangeOffer[] => {
     const { label, range = [0, 20], isTime } = field;
-    const value = values[option];
+    const value = optionValues[option];
     if (typeof value !== 'number') {
       const name = `Turn ${value ? 'off' : 'on'} ${label.includes(' ') ? `“${label}”` : label}`;
-      return [{ ...setting({ [option]: !value }), name, group: 'switch', note: guide.switches?.[option] }];
+      return [{ ...buildOverride({ [option]: !value }), name, group: 'switch', note: guide.switches?.[option] }];
     }
-    const text = (number: number): string => (isTime ? formatVirtualTime(number, entry) : `${number}`);
+    const formatValue = (numericValue: number): string =>
+      isTime ? formatVirtualTime(numericValue, entry) : `${numericValue}`;
+    // Offer to step a small value by one, and to halve or double a larger one.
     return (value < 5 ? [value - 1, value + 1] : [Math.round(value / 2), value * 2])
-      .filter((to) => to >= range[0] && to <= range[1])
-      .map((to) => ({
-        ...setting({ [option]: to }),
-        name: `${label}: ${text(to)} instead of ${text(value)}`,
+      .filter((newValue) => newValue >= range[0] && newValue <= range[1])
+      .map((newValue) => ({
+        ...buildOverride({ [option]: newValue }),
+        name: `${label}: ${formatValue(newValue)} instead of ${formatValue(value)}`,
         group: 'number',
       }));
   });
-  // Some faults take several cures together.
-  const off = Object.keys(guide.switches ?? {}).filter((option) => values[option] === false);
-  if (off.length < 2) return single;
-  const name = `Turn on ${formatList(off.map((option) => entry.optionFields?.[option]?.label ?? ''))}`;
-  return [...single, { ...setting(Object.fromEntries(off.map((option) => [option, true]))), name, group: 'switch' }];
+  // Some faults are only fixed by several switches together.
+  const disabledSwitches = Object.keys(guide.switches ?? {}).filter((option) => optionValues[option] === false);
+  if (disabledSwitches.length < 2) return singleOptionOffers;
+  const name = `Turn on ${formatList(disabledSwitches.map((option) => entry.optionFields?.[option]?.label ?? ''))}`;
+  return [
+    ...singleOptionOffers,
+    { ...buildOverride(Object.fromEntries(disabledSwitches.map((option) => [option, true]))), name, group: 'switch' },
+  ];
 }
 
-function sizeOffers({ entry, settings }: LabConfig): readonly Offer[] {
+function listSizeOffers({ entry, settings }: LabConfig): readonly ChangeOffer[] {
   if (settings.requests) return [];
   const size = resolveClusterSize(entry, settings);
-  const values = resolveProtocolOptions(entry, settings);
+  const optionValues = resolveProtocolOptions(entry, settings);
   return (entry.sizes ?? [])
-    .filter((to) => to !== size && Math.abs(to - size) <= 2)
-    .toSorted((one, other) => one - other)
-    .map((to) => {
-      const then = resolveProtocolOptions(entry, { ...settings, size: to });
-      const following = Object.entries(entry.optionFields ?? {}).flatMap(([option, { label }]) =>
-        then[option] === values[option] ? [] : [`“${label}” becomes ${String(then[option])}`],
+    .filter((newSize) => newSize !== size && Math.abs(newSize - size) <= 2)
+    .toSorted((a, b) => a - b)
+    .map((newSize) => {
+      const newOptionValues = resolveProtocolOptions(entry, { ...settings, size: newSize });
+      const sideEffects = Object.entries(entry.optionFields ?? {}).flatMap(([option, { label }]) =>
+        newOptionValues[option] === optionValues[option]
+          ? []
+          : [`“${label}” becomes ${String(newOptionValues[option])}`],
       );
       return {
-        id: `size~${to}`,
-        name: `${entry.sizeLabel ?? 'Servers'}: ${to} instead of ${size}`,
+        id: `size~${newSize}`,
+        name: `${entry.sizeLabel ?? 'Servers'}: ${newSize} instead of ${size}`,
         group: 'number',
-        note: following.length > 0 ? `As a result, ${formatList(following)}.` : undefined,
-        part: { size: to },
+        note: sideEffects.length > 0 ? `As a result, ${formatList(sideEffects)}.` : undefined,
+        part: { size: newSize },
       };
     });
 }
 
-function networkOffers({ timed }: LabConfig): readonly Offer[] {
+function listNetworkOffers({ timed }: LabConfig): readonly ChangeOffer[] {
   const { latency, loss } = timed.link;
-  const losing: Offer =
+  const lossOffer: ChangeOffer =
     loss > 0
       ? { id: 'loss~0', name: 'Don’t lose any messages', group: 'number', part: { loss: 0 } }
       : { id: 'loss~0.1', name: 'Lose one message in ten', group: 'number', part: { loss: 0.1 } };
-  const slower = [latency[0] * 3, latency[1] * 3] as const;
-  if (slower[1] === 0 || slower[1] > labLimits.latency[1]) return [losing];
+  const slowerLatency = [latency[0] * 3, latency[1] * 3] as const;
+  if (slowerLatency[1] === 0 || slowerLatency[1] > labLimits.latency[1]) return [lossOffer];
   return [
-    losing,
-    { id: 'slower', name: 'Make the network three times slower', group: 'number', part: { latency: slower } },
+    lossOffer,
+    { id: 'slower', name: 'Make the network three times slower', group: 'number', part: { latency: slowerLatency } },
   ];
 }
 
-const ruleOffers = ({ entry }: LabConfig): readonly Offer[] =>
+const listRuleOffers = ({ entry }: LabConfig): readonly ChangeOffer[] =>
   Object.entries(entry.brokenRules).map(([broken, name]) => ({
     id: `without~${broken}`,
     name,

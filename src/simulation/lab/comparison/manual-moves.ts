@@ -1,4 +1,4 @@
-/** Makes the moves that the reader has made in one run again in another, at the same times. */
+/** Replays the learner's manual moves from one run in another run, at the same times. */
 import type { Move } from '#simulation/simulator/move.ts';
 import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
@@ -8,109 +8,122 @@ import type { LabConfig } from '../lab-config.ts';
 
 type AnyMove = Move<AnyProtocol>;
 
-/** A time, and how many moves the schedule has made at exactly that time. */
+/** A precise point in a run, since several moves can happen at the same virtual time. */
 export interface MoveTime {
   readonly at: number;
+  /** How many scheduled moves have been made at exactly the time `at`. */
   readonly turn: number;
 }
 
 export const startOfRun: MoveTime = { at: 0, turn: 0 };
 
-export const nextMoveTime = (last: MoveTime, at: number): MoveTime => ({
+export const nextMoveTime = (previous: MoveTime, at: number): MoveTime => ({
   at,
-  turn: at === last.at ? last.turn + 1 : 1,
+  turn: at === previous.at ? previous.turn + 1 : 1,
 });
 
 export type ManualMove = MoveTime & ({ readonly move: AnyMove } | { readonly repaired: NetworkFault });
 
 export interface RunWithManualMoves extends TimedRun<AnyProtocol> {
-  /** The reader's moves that were not possible here when their time came. */
+  /** The learner's moves that weren't possible in this run when they were due. */
   readonly missed: () => readonly AnyMove[];
 }
 
-/** To whoever drives the run, the reader's moves look like planned ones. `run` must not have begun. */
+/** Wraps `run` so that the learner's moves look like scheduled ones to the caller. `run` must not have started yet. */
 export function withManualMoves(
   run: TimedRun<AnyProtocol>,
   { config, start }: LabConfig,
-  handMoves: readonly ManualMove[],
+  manualMoves: readonly ManualMove[],
   onRepair: (fault: NetworkFault) => void,
 ): RunWithManualMoves {
   let world = start;
-  let last = startOfRun;
-  let left = handMoves;
-  let missed: readonly AnyMove[] = [];
-  const noted = (happening: TimedMove<AnyProtocol>): TimedMove<AnyProtocol> => {
-    world = happening.world;
-    return happening;
+  let lastMoveTime = startOfRun;
+  let pendingMoves = manualMoves;
+  let missedMoves: readonly AnyMove[] = [];
+  const trackWorld = (timedMove: TimedMove<AnyProtocol>): TimedMove<AnyProtocol> => {
+    world = timedMove.world;
+    return timedMove;
   };
-  const find = (wanted: AnyMove, isAlike: typeof isSame): AnyMove | undefined =>
-    listPossibleMoves(config, world).find((move) => isAlike(move, wanted));
-  const counterpartOf = (move: AnyMove): AnyMove | undefined => find(move, isSame) ?? find(move, isSameKindOfMessage);
-  /** A message that the reader has lost may be sent later here, and then it is lost as soon as it leaves. */
-  const lateLoss = (): AnyMove | undefined => missed.find((move) => move.kind === 'drop' && find(move, isSame));
-  const isDue = (until: number, kind?: AnyMove['kind']): boolean =>
-    left.some(
-      (each) =>
-        each.at <= until && 'move' in each && (kind ?? each.move.kind) === each.move.kind && counterpartOf(each.move),
+  const findPossibleMove = (target: AnyMove, isMatch: typeof isSameMove): AnyMove | undefined =>
+    listPossibleMoves(config, world).find((move) => isMatch(move, target));
+  const findCounterpart = (move: AnyMove): AnyMove | undefined =>
+    findPossibleMove(move, isSameMove) ?? findPossibleMove(move, isSameKindOfMessage);
+  /** A message that the learner dropped may be sent later in this run. If so, it's dropped as soon as it's sent. */
+  const findDelayedDrop = (): AnyMove | undefined =>
+    missedMoves.find((move) => move.kind === 'drop' && findPossibleMove(move, isSameMove));
+  const isManualMoveDue = (until: number, kind?: AnyMove['kind']): boolean =>
+    pendingMoves.some(
+      (manualMove) =>
+        manualMove.at <= until &&
+        'move' in manualMove &&
+        (kind ?? manualMove.move.kind) === manualMove.move.kind &&
+        findCounterpart(manualMove.move),
     );
-  const planned = (until: number, before: MoveTime | undefined): TimedMove<AnyProtocol> | undefined => {
-    if (before && before.at === last.at && before.turn <= last.turn) return undefined;
-    const happening = run.next(Math.min(until, before?.at ?? Infinity));
-    if (happening) last = nextMoveTime(last, happening.at);
-    return happening;
+  /** Makes the next scheduled move, unless it's due after `until` or the next manual move has to go first. */
+  const makeScheduledMove = (
+    until: number,
+    nextManualTime: MoveTime | undefined,
+  ): TimedMove<AnyProtocol> | undefined => {
+    if (nextManualTime && nextManualTime.at === lastMoveTime.at && nextManualTime.turn <= lastMoveTime.turn)
+      return undefined;
+    const timedMove = run.next(Math.min(until, nextManualTime?.at ?? Infinity));
+    if (timedMove) lastMoveTime = nextMoveTime(lastMoveTime, timedMove.at);
+    return timedMove;
   };
 
   const next = (until: number): TimedMove<AnyProtocol> | undefined => {
-    const lost = lateLoss();
-    if (lost) {
-      missed = missed.filter((move) => move !== lost);
-      return noted(run.make(find(lost, isSame) ?? lost));
+    const delayedDrop = findDelayedDrop();
+    if (delayedDrop) {
+      missedMoves = missedMoves.filter((move) => move !== delayedDrop);
+      return trackWorld(run.make(findPossibleMove(delayedDrop, isSameMove) ?? delayedDrop));
     }
-    // A move is given up only together with a happening, so that the run does not depend on how often it stops.
-    const skipped: AnyMove[] = [];
-    const goOn = (happening: TimedMove<AnyProtocol>, done: number): TimedMove<AnyProtocol> => {
-      if (done > 0) [left, missed] = [left.slice(done), [...missed, ...skipped]];
-      return noted(happening);
+    // Skipped moves only count as missed once another move is made, so the run doesn't depend on how often it's paused.
+    const skippedMoves: AnyMove[] = [];
+    const finishStep = (timedMove: TimedMove<AnyProtocol>, consumedCount: number): TimedMove<AnyProtocol> => {
+      if (consumedCount > 0)
+        [pendingMoves, missedMoves] = [pendingMoves.slice(consumedCount), [...missedMoves, ...skippedMoves]];
+      return trackWorld(timedMove);
     };
     for (let index = 0; ; index++) {
-      const hand = left[index];
-      const happening = planned(until, hand);
-      if (happening) return goOn(happening, index);
-      if (hand === undefined || hand.at > until) return undefined;
-      if ('repaired' in hand) {
-        onRepair(hand.repaired);
+      const manualMove = pendingMoves[index];
+      const timedMove = makeScheduledMove(until, manualMove);
+      if (timedMove) return finishStep(timedMove, index);
+      if (manualMove === undefined || manualMove.at > until) return undefined;
+      if ('repaired' in manualMove) {
+        onRepair(manualMove.repaired);
         continue;
       }
-      const move = counterpartOf(hand.move);
-      if (move) return goOn(run.make(move, hand.at), index + 1);
-      skipped.push(hand.move);
+      const move = findCounterpart(manualMove.move);
+      if (move) return finishStep(run.make(move, manualMove.at), index + 1);
+      skippedMoves.push(manualMove.move);
     }
   };
   return {
     next,
-    make: (move, at) => noted(run.make(move, at)),
+    make: (move, at) => trackWorld(run.make(move, at)),
     repairNetwork: run.repairNetwork,
-    isDue: (until, kind) => run.isDue(until, kind) || isDue(until, kind),
-    hasEnded: () => run.hasEnded() && !isDue(Infinity),
-    missed: () => [...missed, ...left.flatMap((each) => ('move' in each ? [each.move] : []))],
+    isDue: (until, kind) => run.isDue(until, kind) || isManualMoveDue(until, kind),
+    hasEnded: () => run.hasEnded() && !isManualMoveDue(Infinity),
+    missed: () => [
+      ...missedMoves,
+      ...pendingMoves.flatMap((manualMove) => ('move' in manualMove ? [manualMove.move] : [])),
+    ],
   };
 }
 
-function isSame(one: AnyMove, other: AnyMove): boolean {
-  if (one.kind !== other.kind) return false;
-  if ('packet' in one && 'packet' in other) {
-    return (
-      isSameKindOfMessage(one, other) && JSON.stringify(one.packet.message) === JSON.stringify(other.packet.message)
-    );
+function isSameMove(a: AnyMove, b: AnyMove): boolean {
+  if (a.kind !== b.kind) return false;
+  if ('packet' in a && 'packet' in b) {
+    return isSameKindOfMessage(a, b) && JSON.stringify(a.packet.message) === JSON.stringify(b.packet.message);
   }
-  if ('between' in one && 'between' in other) return one.between.join() === other.between.join();
-  if (one.kind === 'fire' && other.kind === 'fire' && one.timer !== other.timer) return false;
-  return 'node' in one && 'node' in other && one.node === other.node;
+  if ('between' in a && 'between' in b) return a.between.join() === b.between.join();
+  if (a.kind === 'fire' && b.kind === 'fire' && a.timer !== b.timer) return false;
+  return 'node' in a && 'node' in b && a.node === b.node;
 }
 
-function isSameKindOfMessage(one: AnyMove, other: AnyMove): boolean {
-  if (one.kind !== other.kind || !('packet' in one) || !('packet' in other)) return false;
-  const mine = one.packet;
-  const theirs = other.packet;
-  return mine.from === theirs.from && mine.to === theirs.to && mine.message.kind === theirs.message.kind;
+function isSameKindOfMessage(a: AnyMove, b: AnyMove): boolean {
+  if (a.kind !== b.kind || !('packet' in a) || !('packet' in b)) return false;
+  const packetA = a.packet;
+  const packetB = b.packet;
+  return packetA.from === packetB.from && packetA.to === packetB.to && packetA.message.kind === packetB.message.kind;
 }

@@ -1,4 +1,4 @@
-/** The numbers by which two runs are compared. */
+/** The metrics used to compare two runs. */
 import type { NumericRange } from '../lab-settings.ts';
 import { formatVirtualTime } from '../lab-text.ts';
 import type { RunComparison } from './compare.ts';
@@ -6,43 +6,49 @@ import { getTimelineTopic } from './lanes.ts';
 import type { LabTimeline } from './timeline.ts';
 
 export interface ComparisonMetric {
-  /** What the table calls it. */
+  /** The metric's label in the totals table. */
   readonly name: string;
-  /** What a sentence calls it, such as "The highest term". */
+  /** The metric's name at the start of a sentence, such as "The highest term". */
   readonly subject: string;
-  /** How long the cluster was in a bad state, what clients feel, or what happened inside the cluster. */
+  /** `badTime` is time spent in a bad state, `felt` is visible to clients, and `inside` is internal to the cluster. */
   readonly kind: 'badTime' | 'felt' | 'inside';
+  /** The value in the original run. */
   readonly own: number;
   readonly changed: number;
+  /** Formats a value for display. */
   readonly text: (value: number) => string;
 }
 
-type Measure = Omit<ComparisonMetric, 'own' | 'changed'> & { readonly of: (timeline: LabTimeline) => number };
+/** `of` measures the metric on one run's timeline. */
+type MetricDefinition = Omit<ComparisonMetric, 'own' | 'changed'> & { readonly of: (timeline: LabTimeline) => number };
 
-/** The most important comes first. Lengths of time are those within the picture, and everything else counts from the beginning. */
+/**
+ * Returns the metrics, most important first. Time spent in a bad state only covers the visible time range, while the
+ * other metrics cover the whole run.
+ */
 export function computeComparisonMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
-  return measuresOf(comparison)
-    .map(({ of, ...words }) => ({ ...words, own: of(comparison.own), changed: of(comparison.changed) }))
+  return listMetricDefinitions(comparison)
+    .map(({ of, ...definition }) => ({ ...definition, own: of(comparison.own), changed: of(comparison.changed) }))
     .filter(({ own, changed }) => own !== 0 || changed !== 0);
 }
 
-/** A smaller share of an amount is put down to chance. */
-const NOTABLE = 0.1;
+/** A relative difference up to this size is put down to chance. */
+const NOISE_THRESHOLD = 0.1;
 
 export const differsNotably = ({ own, changed }: ComparisonMetric): boolean =>
-  Math.abs(own - changed) > NOTABLE * Math.max(own, changed);
+  Math.abs(own - changed) > NOISE_THRESHOLD * Math.max(own, changed);
 
-/** Of the requests that succeeded. Giving up sooner isn't a faster response. */
-const responseTimesOf = ({ requests }: LabTimeline): readonly number[] =>
+/** Only includes successful requests, because giving up sooner isn't a faster response. */
+const listResponseTimes = ({ requests }: LabTimeline): readonly number[] =>
   requests.flatMap(({ at, endedAt, hasFailed }) => (endedAt === null || hasFailed ? [] : endedAt - at));
 
-const OUTCOMES: readonly Measure[] = [
+const REQUEST_OUTCOME_METRICS: readonly MetricDefinition[] = [
   {
     name: 'Successful requests',
     subject: 'The number of successful requests',
     kind: 'felt',
     text: String,
-    of: (timeline) => responseTimesOf(timeline).length,
+    of: (timeline) => listResponseTimes(timeline).length,
   },
   {
     name: 'Rejected or timed out',
@@ -53,40 +59,46 @@ const OUTCOMES: readonly Measure[] = [
   },
 ];
 
-function measuresOf({ setUp, span, own, changed }: RunComparison): readonly Measure[] {
+function listMetricDefinitions({ setUp, span, own, changed }: RunComparison): readonly MetricDefinition[] {
   const { guide, entry } = setUp;
   const { badTime } = getTimelineTopic(setUp);
-  const time = (value: number): string => formatVirtualTime(value, entry);
-  const wait: Measure = {
+  const formatTime = (value: number): string => formatVirtualTime(value, entry);
+  const slowestSuccessMetric: MetricDefinition = {
     name: 'Slowest success',
     subject: 'The longest response time',
     kind: 'felt',
-    text: time,
-    of: (timeline) => Math.max(...responseTimesOf(timeline)),
+    text: formatTime,
+    of: (timeline) => Math.max(...listResponseTimes(timeline)),
   };
-  const hasWaits = [own, changed].every((timeline) => responseTimesOf(timeline).length > 0);
-  const resignations: Measure = {
+  const haveBothSucceeded = [own, changed].every((timeline) => listResponseTimes(timeline).length > 0);
+  const stepDownMetric: MetricDefinition = {
     name: 'Leaders that stepped down',
     subject: 'The number of leaders that step down',
     kind: 'inside',
     text: String,
     of: (timeline) => timeline.stepDownCount,
   };
-  const ofGuide = Object.entries(guide.measures ?? {}).map(([name, measure]): Measure => {
+  const guideMetrics = Object.entries(guide.measures ?? {}).map(([name, measure]): MetricDefinition => {
     return { name, subject: `The ${name.toLowerCase()}`, kind: 'inside', text: String, of: ({ end }) => measure(end) };
   });
-  const felt: readonly Measure[] = badTime
-    ? [{ ...badTime, kind: 'badTime', text: time, of: (timeline) => badTimeOf(timeline, span) }, ...OUTCOMES]
-    : [...OUTCOMES, ...(hasWaits ? [wait] : [])];
-  return [...felt, ...(guide.picture === 'leases' ? [] : [resignations]), ...ofGuide];
+  const primaryMetrics: readonly MetricDefinition[] = badTime
+    ? [
+        { ...badTime, kind: 'badTime', text: formatTime, of: (timeline) => computeBadTime(timeline, span) },
+        ...REQUEST_OUTCOME_METRICS,
+      ]
+    : [...REQUEST_OUTCOME_METRICS, ...(haveBothSucceeded ? [slowestSuccessMetric] : [])];
+  return [...primaryMetrics, ...(guide.picture === 'leases' ? [] : [stepDownMetric]), ...guideMetrics];
 }
 
-/** In a run with faults, the time that the cluster spent starting up before them would hide their effect. */
-function badTimeOf({ lanes, faults }: LabTimeline, [from, until]: NumericRange): number {
+/**
+ * Adds up the time spent in a bad state. In a run with faults, start-up time before the first fault is excluded,
+ * because it would hide their effect.
+ */
+function computeBadTime({ lanes, faults }: LabTimeline, [from, until]: NumericRange): number {
   const stretches = lanes[0]?.stretches ?? [];
   return stretches.reduce((sum, { at, tone }, index) => {
     const start = index === 0 ? (faults[0]?.at ?? at) : at;
-    const length = Math.min(stretches[index + 1]?.at ?? until, until) - Math.max(start, from);
-    return tone === 'bad' ? sum + Math.max(0, length) : sum;
+    const duration = Math.min(stretches[index + 1]?.at ?? until, until) - Math.max(start, from);
+    return tone === 'bad' ? sum + Math.max(0, duration) : sum;
   }, 0);
 }

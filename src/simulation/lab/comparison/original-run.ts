@@ -1,4 +1,4 @@
-/** The reader's run, with everything that a changed run takes over from it. */
+/** Captures the learner's run, including everything that a changed run reuses from it. */
 import { groupBy } from '#base/group-by.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
@@ -16,56 +16,66 @@ export interface TimestampedMove {
 
 export interface OriginalRun {
   readonly setUp: LabConfig;
-  /** How far the reader had taken it. */
+  /** The point that the learner had reached. */
   readonly location: RunLocation;
+  /** The path that leads to `location`. */
   readonly past: RunPath;
   readonly manualMoves: readonly ManualMove[];
-  /** Planned ones and those made by hand, in the order of time. */
+  /** Both scheduled and manual faults, in chronological order. */
   readonly faults: readonly TimestampedMove[];
   /** Both runs are played up to this time. */
   readonly until: number;
 }
 
-/** After the last fault, both runs go on for as long as this many messages take, so that its consequences show. */
-const AFTERMATH = 150;
+/**
+ * After the last fault or manual move, both runs continue for this many average message delays, to show the effects.
+ */
+const MESSAGE_DELAYS_AFTER_LAST_FAULT = 150;
 
 export function captureOriginalRun(started: StartedRun): OriginalRun {
   const { setUp, run } = started;
   const past = run.currentPath();
-  const handMoves = handMovesOf(setUp, past);
-  const byHand = handMoves.flatMap((each) => ('move' in each && isFaultMove(each.move) ? [each] : []));
-  const faults = [...(setUp.timed.faults ?? []), ...byHand].toSorted((one, other) => one.at - other.at);
-  const [least, most] = setUp.timed.link.latency;
-  const last = Math.max(faults.at(-1)?.at ?? 0, handMoves.at(-1)?.at ?? 0);
-  const until = Math.max(Math.floor(run.now()), Math.ceil(last + AFTERMATH * Math.max(1, (least + most) / 2)));
-  return { setUp, location: getRunLocation(started, null), past, manualMoves: handMoves, faults, until };
+  const manualMoves = resolveManualMoves(setUp, past);
+  const manualFaults = manualMoves.flatMap((manualMove) =>
+    'move' in manualMove && isFaultMove(manualMove.move) ? [manualMove] : [],
+  );
+  const faults = [...(setUp.timed.faults ?? []), ...manualFaults].toSorted((a, b) => a.at - b.at);
+  const [minLatency, maxLatency] = setUp.timed.link.latency;
+  const lastEventTime = Math.max(faults.at(-1)?.at ?? 0, manualMoves.at(-1)?.at ?? 0);
+  const until = Math.max(
+    Math.floor(run.now()),
+    Math.ceil(lastEventTime + MESSAGE_DELAYS_AFTER_LAST_FAULT * Math.max(1, (minLatency + maxLatency) / 2)),
+  );
+  return { setUp, location: getRunLocation(started, null), past, manualMoves, faults, until };
 }
 
-/** A past knows the reader's moves only by their numbers, so it has to be played to learn what they were. */
-function handMovesOf(setUp: LabConfig, { made }: RunPath): readonly ManualMove[] {
-  const instants = [startOfRun];
+/** A path only stores the learner's moves as indexes, so it has to be replayed to find out what they were. */
+function resolveManualMoves(labConfig: LabConfig, { made }: RunPath): readonly ManualMove[] {
+  const moveTimes = [startOfRun];
   const moves: Move<AnyProtocol>[] = [];
-  createLabRun(setUp, { steps: 0, made }, ({ at, move }, isByHand) => {
-    if (isByHand) moves.push(move);
-    else instants.push(nextMoveTime(instants.at(-1) ?? startOfRun, at));
+  createLabRun(labConfig, { steps: 0, made }, ({ at, move }, isManual) => {
+    if (isManual) moves.push(move);
+    else moveTimes.push(nextMoveTime(moveTimes.at(-1) ?? startOfRun, at));
   });
-  return made.flatMap((each): ManualMove[] => {
-    const instant = instants[each.after] ?? startOfRun;
-    if ('repaired' in each) return [{ ...instant, repaired: each.repaired }];
+  return made.flatMap((intervention): ManualMove[] => {
+    const moveTime = moveTimes[intervention.after] ?? startOfRun;
+    if ('repaired' in intervention) return [{ ...moveTime, repaired: intervention.repaired }];
     const move = moves.shift();
-    return move ? [{ ...instant, move }] : [];
+    return move ? [{ ...moveTime, move }] : [];
   });
 }
 
-/** The groups of nodes whose links are cut and repaired alike throughout the run. Without a cut, there is only one. */
+/**
+ * Groups the nodes whose links are cut and healed in the same way throughout the run. With no cuts, there's one group.
+ */
 export function groupNodesByPartition({ setUp, faults }: OriginalRun): readonly (readonly NodeId[])[] {
   const sides = groupBy(setUp.order, (node) => {
-    const changes = faults.flatMap(({ at, move }) =>
+    const linkChanges = faults.flatMap(({ at, move }) =>
       'between' in move && move.between.includes(node)
         ? [`${at} ${move.kind} ${move.between.find((end) => end !== node)}`]
         : [],
     );
-    return changes.toSorted().join();
+    return linkChanges.toSorted().join();
   });
   return [...sides.values()];
 }

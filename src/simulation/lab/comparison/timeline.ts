@@ -1,4 +1,4 @@
-/** Plays a run, and writes down how each of its lanes changes. */
+/** Plays a run and records how each of its lanes changes over time. */
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { createLabRun, type RunHistoryEntry } from '../lab-run.ts';
@@ -9,20 +9,20 @@ import { advanceRunTo } from '../start-run.ts';
 import type { LabViolation } from '../violations.ts';
 import { findNodesInCharge, getTimelineTopic, type LaneState } from './lanes.ts';
 
-/** A moment that can be opened: its time, and how many moves the schedule has made by then. */
+/** A moment that the lab can jump to: its virtual time, and the number of scheduled moves made by then. */
 export interface TimelineMark {
   readonly at: number;
   readonly steps: number;
 }
 
-/** It lasts until the next one of its lane begins. */
+/** A period in which a lane's state doesn't change. It lasts until the lane's next segment starts. */
 export interface LaneSegment extends TimelineMark, LaneState {
-  /** What the lab says about the move with which it begins. */
+  /** The lab's narration of the move that starts the segment. */
   readonly cause: string | null;
 }
 
 export interface ClientRequest {
-  /** The name of the node that made it. */
+  /** The name of the node that made the request. */
   readonly client: string;
   readonly at: number;
   /** `null` while the client is still waiting. */
@@ -32,20 +32,21 @@ export interface ClientRequest {
 
 export interface LabTimeline {
   readonly lanes: readonly { readonly name: string; readonly stretches: readonly LaneSegment[] }[];
-  /** When a node has taken charge. */
+  /** The moments when a node took charge, each with that node's name. */
   readonly takeovers: readonly (TimelineMark & { readonly name: string })[];
   readonly faults: readonly TimelineMark[];
   readonly violation: (TimelineMark & Pick<LabViolation, 'invariant' | 'why'>) | null;
-  /** How often a node has given up its charge. */
+  /** How many times a node stopped being in charge. */
   readonly stepDownCount: number;
   /** How many messages were lost. */
   readonly losses: number;
   readonly requests: readonly ClientRequest[];
+  /** The final world. */
   readonly end: World<AnyProtocol>;
 }
 
-/** The responses, or their kinds, that end a request without the result that its client wanted. */
-const FAILURES: ReadonlySet<unknown> = new Set([
+/** The responses (or response kinds) that end a request without the result that the client wanted. */
+const FAILURE_RESPONSES: ReadonlySet<unknown> = new Set([
   'gave up',
   'unknown',
   'refused',
@@ -54,53 +55,55 @@ const FAILURES: ReadonlySet<unknown> = new Set([
   'session expired',
 ]);
 
-export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number): LabTimeline {
-  const { names, start } = setUp;
-  const lanes = getTimelineTopic(setUp).lanes.map((lane) => ({
+export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: number): LabTimeline {
+  const { names, start } = labConfig;
+  const lanes = getTimelineTopic(labConfig).lanes.map((lane) => ({
     ...lane,
     stretches: [{ ...lane.getState(start), at: 0, steps: 0, cause: null }] as LaneSegment[],
   }));
-  const crowns: (TimelineMark & { readonly name: string })[] = [];
+  const takeovers: (TimelineMark & { readonly name: string })[] = [];
   const faults: TimelineMark[] = [];
   const requests: ClientRequest[] = [];
-  const stepsByCount = [0];
-  let before = start;
+  /** Maps a move count, which excludes clock ticks, to the number of scheduled moves made by then. */
+  const stepsByMoveCount = [0];
+  let previousWorld = start;
   let losses = 0;
-  const note = ({ at, world, event, move, past: { steps } }: RunHistoryEntry): void => {
-    const isFaultGoingOn = isFaultMove(move) && faults.at(-1)?.at === at;
+  const recordMove = ({ at, world, event, move, past: { steps } }: RunHistoryEntry): void => {
+    // One fault can take several moves at the same time, such as cutting all of a node's links.
+    const isSameFault = isFaultMove(move) && faults.at(-1)?.at === at;
     for (const { getState, stretches } of lanes) {
-      extend(stretches, { ...getState(world), at, steps, cause: event?.text ?? null }, isFaultGoingOn);
+      appendSegment(stretches, { ...getState(world), at, steps, cause: event?.text ?? null }, isSameFault);
     }
-    const earlier = findNodesInCharge(setUp, before);
-    for (const node of findNodesInCharge(setUp, world)) {
-      if (!earlier.includes(node)) crowns.push({ at, steps, name: names[node] ?? '' });
+    const previouslyInCharge = findNodesInCharge(labConfig, previousWorld);
+    for (const node of findNodesInCharge(labConfig, world)) {
+      if (!previouslyInCharge.includes(node)) takeovers.push({ at, steps, name: names[node] ?? '' });
     }
-    if (isFaultGoingOn) faults.pop();
+    if (isSameFault) faults.pop();
     if (isFaultMove(move)) faults.push({ at, steps });
-    for (const entry of world.history.slice(before.history.length)) {
+    for (const entry of world.history.slice(previousWorld.history.length)) {
       requests[entry.operation] = {
         client: names[entry.node] ?? '',
         at: requests[entry.operation]?.at ?? at,
         endedAt: entry.kind === 'returned' ? at : null,
-        hasFailed: entry.kind === 'returned' && FAILURES.has(entry.response?.kind ?? entry.response),
+        hasFailed: entry.kind === 'returned' && FAILURE_RESPONSES.has(entry.response?.kind ?? entry.response),
       };
     }
-    if (move.kind !== 'tick') stepsByCount.push(steps);
+    if (move.kind !== 'tick') stepsByMoveCount.push(steps);
     if (move.kind === 'drop') losses++;
-    before = world;
+    previousWorld = world;
   };
-  const run = createLabRun(setUp, past, note);
+  const run = createLabRun(labConfig, path, recordMove);
   advanceRunTo(run, until);
-  const broken = run.violation();
+  const violation = run.violation();
   return {
     lanes: lanes.map(({ name, stretches }) => ({ name, stretches })),
-    takeovers: crowns,
+    takeovers,
     faults,
-    violation: broken && {
-      at: broken.at,
-      steps: stepsByCount[broken.step] ?? 0,
-      invariant: broken.invariant,
-      why: broken.why,
+    violation: violation && {
+      at: violation.at,
+      steps: stepsByMoveCount[violation.step] ?? 0,
+      invariant: violation.invariant,
+      why: violation.why,
     },
     stepDownCount: run.countEvents('losesCharge'),
     losses,
@@ -109,15 +112,18 @@ export function recordLabTimeline(setUp: LabConfig, past: RunPath, until: number
   };
 }
 
-/** A state that lasts no time is left out, and a state that a split has caused begins with the last of its links. */
-function extend(stretches: LaneSegment[], next: LaneSegment, isFaultGoingOn: boolean): void {
-  const last = stretches.at(-1);
-  if (last?.at === next.at && (last.label !== next.label || isFaultGoingOn)) stretches.pop();
-  if (stretches.at(-1)?.label !== next.label) stretches.push(next);
+/**
+ * Adds a segment if the state has changed. Zero-length segments are dropped, and a state caused by a partition starts
+ * at the move that cuts its last link.
+ */
+function appendSegment(segments: LaneSegment[], segment: LaneSegment, isSameFault: boolean): void {
+  const lastSegment = segments.at(-1);
+  if (lastSegment?.at === segment.at && (lastSegment.label !== segment.label || isSameFault)) segments.pop();
+  if (segments.at(-1)?.label !== segment.label) segments.push(segment);
 }
 
-export const findSegmentAt = (stretches: readonly LaneSegment[], at: number): LaneSegment | undefined =>
-  stretches.findLast((stretch) => stretch.at <= at);
+export const findSegmentAt = (segments: readonly LaneSegment[], time: number): LaneSegment | undefined =>
+  segments.findLast((segment) => segment.at <= time);
 
-/** A run without faults is opened at its start. */
+/** Falls back to the start of the run if it has no faults. */
 export const getFirstFaultMark = ({ faults }: LabTimeline): TimelineMark => faults[0] ?? { at: 0, steps: 0 };

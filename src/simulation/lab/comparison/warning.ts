@@ -1,4 +1,6 @@
-/** What is known about the two set-ups of a comparison, whatever their two runs happen to show. */
+/**
+ * Warns about known problems with a comparison's two configurations, whether or not the two runs happen to show them.
+ */
 import type { LabConfig } from '../lab-config.ts';
 import type { RunComparison } from './compare.ts';
 
@@ -7,27 +9,40 @@ export interface ComparisonWarning {
   readonly label: string;
   readonly text: string;
   readonly tone: 'bad' | 'plain';
-  /** The set-up that a known run breaks. */
+  /** The configuration that is known to be unsafe, if either is. */
   readonly unsafe: LabConfig | null;
 }
 
 export function getComparisonWarning({ original, setUp, own, changed }: RunComparison): ComparisonWarning | null {
-  const before = getUnsafeReason(original.setUp);
-  const after = getUnsafeReason(setUp);
-  if (after !== null) {
-    const luck = changed.violation === null ? ' The changed run below just doesn’t happen to trigger it.' : '';
-    return { label: before === null ? 'Unsafe' : 'Still unsafe', text: after + luck, tone: 'bad', unsafe: setUp };
+  const originalReason = getUnsafeReason(original.setUp);
+  const changedReason = getUnsafeReason(setUp);
+  if (changedReason !== null) {
+    const luckNote = changed.violation === null ? ' The changed run below just doesn’t happen to trigger it.' : '';
+    return {
+      label: originalReason === null ? 'Unsafe' : 'Still unsafe',
+      text: changedReason + luckNote,
+      tone: 'bad',
+      unsafe: setUp,
+    };
   }
-  if (before !== null) {
-    const luck = own.violation === null ? ' Your run just doesn’t happen to trigger it.' : '';
-    return { label: 'Unsafe without this change', text: before + luck, tone: 'plain', unsafe: original.setUp };
+  if (originalReason !== null) {
+    const luckNote = own.violation === null ? ' Your run just doesn’t happen to trigger it.' : '';
+    return {
+      label: 'Unsafe without this change',
+      text: originalReason + luckNote,
+      tone: 'plain',
+      unsafe: original.setUp,
+    };
   }
   if (setUp.assessment?.kind !== 'stalls') return null;
   const label = original.setUp.assessment?.kind === 'stalls' ? 'Can still stall' : 'Can stall';
   return { label, text: setUp.assessment.text, tone: 'bad', unsafe: null };
 }
 
-/** Why a set-up is known to be unsafe, or `null` if it is not. Every rule that can be broken has a run that shows the harm. */
+/**
+ * Returns why a configuration is known to be unsafe, or `null` if it isn't. Every breakable rule has a run that
+ * demonstrates the problem.
+ */
 export function getUnsafeReason({ settings, assessment }: LabConfig): string | null {
   if (settings.broken !== undefined) {
     return 'With the rule broken, the lab can find a run that goes wrong in the example cluster.';

@@ -1,57 +1,74 @@
-/** What the lab must know to explain a protocol: which picture suits it, and which messages are routine. */
+/**
+ * A lab guide tells the lab how to present a protocol, such as which picture suits it and which messages are routine.
+ */
 import type { ExampleOptions } from '#simulation/protocols/kit/catalog-entry.ts';
 import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary.ts';
 import type { AnyProtocol, MessageKind, NodeId } from '#simulation/simulator/protocol.ts';
 import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/world.ts';
 
-/** Each kind has a shape of its own. Routine messages, such as heartbeats, get no label and stay out of the diagram. */
+/**
+ * Each kind is drawn with its own shape. Routine messages, such as heartbeats, have no label and aren't in the diagram.
+ */
 export type MessageDisplayKind = MessageKind | 'routine';
 
 export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
   readonly picture: 'logs' | 'replicas' | 'leases' | 'holdings';
-  /** What the lab says before anything has happened. It has to stay true when a rule is switched off. */
+  /** The introduction shown before anything has happened. It has to stay true when a rule is broken. */
   readonly about?: string;
-  /** What each option does that can be switched on. */
+  /** Explains each on/off option, by option name. */
   readonly switches?: Readonly<Record<string, string>>;
   /**
-   * All that each option, and `size`, has an effect on. A comparison gives it as the reason why changing that setting made no
-   * difference, so it has to be true of every run.
+   * For each option, and for `size`, a sentence that covers everything it affects. A comparison uses it to explain why
+   * changing that setting made no difference, so it has to be true of every run.
    */
   readonly effects?: Readonly<Record<string, string>>;
   /**
-   * By the `kind` of the message. One that is not listed has the protocol's own kind. `sync` is data if it would change the disk of its
-   * receiver, and routine otherwise.
+   * How to display each message, by its `kind`. Unlisted messages use the protocol's own classification. A `sync`
+   * message counts as `data` if it would change the receiver's durable state, and as `routine` otherwise.
    */
   readonly kinds?: Readonly<
     Record<string, MessageDisplayKind | 'sync' | ((packet: Packet<P>, receiver: NodeState<P>) => MessageDisplayKind)>
   >;
   /** Replaces the protocol's own labels, which can't change because courses quote them. */
   readonly messageLabels?: Readonly<Record<string, string>>;
-  /** For a deadline that a node reads from its clock, and that therefore has no timer: how many ticks are left of how many. */
+  /**
+   * Describes a deadline that a node checks against its clock, and which therefore has no timer. `left` is the number
+   * of ticks remaining, and `of` is the total.
+   */
   readonly deadline?: (
     node: NodeState<P>,
     options: ExampleOptions,
   ) => { readonly name: string; readonly left: number; readonly of: number } | null;
-  /** What the diagram says about a change, if the protocol's own label repeats all that the node holds. */
+  /**
+   * Overrides the diagram's label for a state change, where the protocol's own label would repeat the node's whole
+   * state.
+   */
   readonly change?: P['labels']['change'];
-  /** In the picture of replicas: the headings of the facts that are compared, in their order before the row. */
+  /**
+   * For the `replicas` picture: the column headings of the facts to compare, in order. They come before the node's row.
+   */
   readonly columns?: Readonly<Partial<Record<FactColumn, string>>>;
-  /** In the picture of leases: how much time it shows, and what a node's bar says, if not its role. */
+  /**
+   * For the `leases` picture: how much virtual time it shows, and the label of a node's bar. If `label` returns
+   * `undefined`, the node's role is used, and if it returns `null`, there's no bar.
+   */
   readonly bars?: {
     readonly span: number;
     readonly label?: (node: NodeState<P>, self: NodeId, names: readonly string[]) => string | null | undefined;
   };
-  /** The term that gives a node its colour, the words below it, and what it knows about the others. */
+  /**
+   * Returns a node's term (which decides its colour), the text shown below it, and what it knows about its followers.
+   */
   readonly standing?: (world: World<P>, self: NodeId, summary: NodeSummary) => LeadershipStatus | null;
-  /** Further numbers by which two runs are compared. */
+  /** Extra metrics for comparing two runs, by name. */
   readonly measures?: Readonly<Record<string, (world: World<P>) => number>>;
 }
 
 export interface LeadershipStatus {
   readonly term: number;
-  /** What it is doing to become the leader, such as "2/3 votes". */
+  /** The node's progress towards becoming leader, such as "2/3 votes". */
   readonly news: string | null;
-  /** At a leader: for each server, up to which index its log is known to match, and which entry it gets next. */
+  /** Only set for a leader: the highest log index known to match on each follower, and the next entry to send it. */
   readonly followers?: readonly { readonly node: NodeId; readonly match: number; readonly next: number }[];
 }
 
@@ -64,9 +81,15 @@ export function classifyMessage(
   const kind = guide.kinds?.[String(message.kind)] ?? config.protocol.labels.messageKind?.(message) ?? 'data';
   const receiver = nodes[to] as NodeState<AnyProtocol>;
   if (kind !== 'sync') return typeof kind === 'function' ? kind(packet, receiver) : kind;
+  // Simulate delivering the message, to see whether it would change the receiver's durable state.
   const context = { self: to, size: config.size, clock: receiver.clock };
-  const memory = receiver.volatile ?? config.protocol.boot(receiver.durable, context).volatile;
-  const { durable } = config.protocol.step(receiver.durable, memory, { kind: 'message', from, message }, context);
+  const volatileState = receiver.volatile ?? config.protocol.boot(receiver.durable, context).volatile;
+  const { durable } = config.protocol.step(
+    receiver.durable,
+    volatileState,
+    { kind: 'message', from, message },
+    context,
+  );
   return durable === receiver.durable || JSON.stringify(durable) === JSON.stringify(receiver.durable)
     ? 'routine'
     : 'data';
@@ -80,17 +103,17 @@ export function getMessageLabel(
   return guide.messageLabels?.[brief] ?? brief;
 }
 
-const summaries = new WeakMap<object, NodeSummary>();
+const summaryCache = new WeakMap<object, NodeSummary>();
 
-/** A node's state never changes, so it is summed up only once, however often it is drawn. */
+/** Node states are immutable, so each one is only summarised once, however often it's drawn. */
 export function getNodeSummary(
   { protocol }: RunConfig<AnyProtocol>,
   { nodes }: World<AnyProtocol>,
   self: NodeId,
 ): NodeSummary {
   const node = nodes[self] as NodeState<AnyProtocol>;
-  const summary = summaries.get(node) ?? protocol.labels.summary(node.durable, node.volatile, self, node.clock);
-  summaries.set(node, summary);
+  const summary = summaryCache.get(node) ?? protocol.labels.summary(node.durable, node.volatile, self, node.clock);
+  summaryCache.set(node, summary);
   return summary;
 }
 

@@ -1,4 +1,4 @@
-/** The guide to each protocol of the catalog. */
+/** The lab guide for each protocol in the catalogue. */
 import { describeLogChange } from '#simulation/protocols/kit/families/log-change.ts';
 import type { Heartbeats } from '#simulation/protocols/heartbeats/protocol.ts';
 import { lockServiceNode, storeNode, type LeaseLock } from '#simulation/protocols/lease-lock/protocol.ts';
@@ -7,24 +7,24 @@ import { zooKeeperNode } from '#simulation/protocols/zookeeper/protocol.ts';
 import type { LabGuide } from './guide.ts';
 import { raftGuide } from './raft-guide.ts';
 
-/** A protocol without a guide shows what each node holds. */
+/** A protocol without a guide gets the `holdings` picture, which shows each node's state. */
 export const getLabGuide = (protocol: string): LabGuide => guides[protocol] ?? { picture: 'holdings' };
 
-const ofOwnReplicas = {
+const independentReplicaEffects = {
   size: 'Each replica responds on its own, so the number of replicas only decides how many an update has to reach.',
 };
 
-const counter: LabGuide = {
+const counterGuide: LabGuide = {
   picture: 'replicas',
   about: 'Each replica counts independently, and periodically sends its whole state to the others.',
-  effects: ofOwnReplicas,
+  effects: independentReplicaEffects,
   columns: { value: 'value' },
   kinds: { state: 'sync' },
 };
-const set: LabGuide = {
+const setGuide: LabGuide = {
   picture: 'replicas',
   about: 'Each replica can be edited independently, and periodically sends its whole state to the others.',
-  effects: ofOwnReplicas,
+  effects: independentReplicaEffects,
   kinds: { state: 'sync' },
 };
 
@@ -107,10 +107,10 @@ const guides: Readonly<Record<string, LabGuide>> = {
     about: 'A primary handles all writes, and replicates its log to the backups.',
     kinds: { replicate: 'sync', replicated: 'routine' },
     messageLabels: { stored: 'ok' },
-    change: ({ durable: was }, { durable: is }) =>
-      JSON.stringify(was.log) === JSON.stringify(is.log)
+    change: ({ durable: before }, { durable: after }) =>
+      JSON.stringify(before.log) === JSON.stringify(after.log)
         ? null
-        : describeLogChange(was.log, is.log, ({ value }) => value),
+        : describeLogChange(before.log, after.log, ({ value }) => value),
   },
   paxos: {
     picture: 'replicas',
@@ -144,8 +144,8 @@ const guides: Readonly<Record<string, LabGuide>> = {
     },
     deadline: ({ durable, volatile, clock }, { duration }) => {
       const hasLease = volatile?.phase === 'holding' || volatile?.phase === 'writing';
-      const ends = hasLease ? volatile.ends : durable.lease?.ends;
-      return ends === undefined ? null : { name: 'lease', left: ends - clock, of: Number(duration) };
+      const leaseEnd = hasLease ? volatile.ends : durable.lease?.ends;
+      return leaseEnd === undefined ? null : { name: 'lease', left: leaseEnd - clock, of: Number(duration) };
     },
   } satisfies LabGuide<LeaseLock>,
   'etcd-watch': {
@@ -233,11 +233,11 @@ const guides: Readonly<Record<string, LabGuide>> = {
     columns: { detail: 'has seen' },
     kinds: { siblings: 'sync' },
   },
-  'g-counter': counter,
-  'pn-counter': counter,
-  'two-phase-set': set,
-  'or-set': set,
-  'shared-text': set,
+  'g-counter': counterGuide,
+  'pn-counter': counterGuide,
+  'two-phase-set': setGuide,
+  'or-set': setGuide,
+  'shared-text': setGuide,
   'operation-counter': {
     picture: 'replicas',
     about: 'Each replica applies an increment immediately, and then sends that increment to the other replica.',

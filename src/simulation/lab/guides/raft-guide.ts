@@ -23,7 +23,8 @@ export const raftGuide: LabGuide<Raft> = {
   },
   kinds: {
     AppendEntries: ({ message }) => ('entries' in message && message.entries.length > 0 ? 'data' : 'routine'),
-    // A response that stays below the follower's next index acknowledges no new entry, so it's as routine as a heartbeat.
+    // A response whose match index is below the follower's next index acknowledges no new entry, so it's as routine as
+    // a heartbeat.
     AppendEntriesReply: ({ from, message }, { volatile }) => {
       if (!('success' in message) || !message.success) return 'refusal';
       return volatile?.role === 'leader' && message.matchIndex >= (volatile.nextIndex[from] ?? 0)
@@ -31,7 +32,7 @@ export const raftGuide: LabGuide<Raft> = {
         : 'routine';
     },
   },
-  // A heartbeat gets the same response as an entry, although nothing is stored.
+  // A heartbeat gets the same response as an entry even though nothing is stored, so "stored" would be misleading.
   messageLabels: { stored: 'ok' },
   standing: ({ nodes }, self, { tally }) => {
     const node = nodes[self];
@@ -41,8 +42,12 @@ export const raftGuide: LabGuide<Raft> = {
     if (tally) return { term, news: `${tally.votes}/${tally.needed} votes` };
     if (volatile?.role === 'pre-candidate') return { term, news: 'asking' };
     if (volatile?.role !== 'leader') return { term, news: null };
-    const all = volatile.matchIndex.map((match, peer) => ({ node: peer, match, next: volatile.nextIndex[peer] ?? 0 }));
-    return { term, news: null, followers: all.toSpliced(self, 1) };
+    const serverProgress = volatile.matchIndex.map((match, peer) => ({
+      node: peer,
+      match,
+      next: volatile.nextIndex[peer] ?? 0,
+    }));
+    return { term, news: null, followers: serverProgress.toSpliced(self, 1) };
   },
   measures: { 'Highest term': ({ nodes }) => Math.max(...nodes.map(({ durable }) => durable.currentTerm)) },
 };

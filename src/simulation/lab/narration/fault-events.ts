@@ -1,4 +1,4 @@
-/** Tells of crashes, pauses, cuts and lost messages, which are the same for all protocols. */
+/** Narrates crashes, pauses, cut links and lost messages, which work the same way in every protocol. */
 import { formatList } from '#base/format-list.ts';
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
@@ -18,65 +18,70 @@ export type FaultMove = Move<AnyProtocol> & { readonly kind: LabFaultKind };
 export const isFaultMove = (move: Move<AnyProtocol>): move is FaultMove =>
   labFaultKinds.some((kind) => kind === move.kind);
 
-/** `moves` are of one kind and happen at one moment. The sentence about what they lead to is the protocol's own. */
+/**
+ * `moves` must all be of one kind and happen at the same time. The protocol supplies the sentence about their effect.
+ */
 export function narrateFault(
-  setUp: LabConfig,
+  labConfig: LabConfig,
   { names }: Narrator,
   moves: readonly FaultMove[],
   before: AnyWorld,
   after: AnyWorld,
 ): LabEvent {
-  const { entry, settings, order } = setUp;
+  const { entry, settings, order } = labConfig;
   const kind = moves[0]?.kind ?? 'crash';
-  const nodes = moves.flatMap((move) => ('node' in move ? [names[move.node] ?? ''] : []));
-  const outlook = settings.broken ? null : entry.cause?.(after, resolveClusterSize(entry, settings));
-  const words = (): string => {
-    if (kind === 'cut' || kind === 'heal') return linkWords({ names, order }, moves, before, after);
+  const nodeNames = moves.flatMap((move) => ('node' in move ? [names[move.node] ?? ''] : []));
+  const effectSentence = settings.broken ? null : entry.cause?.(after, resolveClusterSize(entry, settings));
+  const describeFault = (): string => {
+    if (kind === 'cut' || kind === 'heal') return describeLinkFault({ names, order }, moves, before, after);
     const { verbs, meanings } = nodeFaultPhrases[kind];
-    const form = nodes.length === 1 ? 0 : 1;
-    return `${formatList(nodes)} ${verbs[form]}${outlook ? '' : meanings[form]}`;
+    const pluralFormIndex = nodeNames.length === 1 ? 0 : 1;
+    return `${formatList(nodeNames)} ${verbs[pluralFormIndex]}${effectSentence ? '' : meanings[pluralFormIndex]}`;
   };
   return {
     kind: kind === 'crash' || kind === 'pause' || kind === 'cut' ? 'fault' : 'repair',
-    text: `${capitaliseLeadingThe(words())}.${outlook ? ` ${outlook}` : ''}`,
+    text: `${capitaliseLeadingThe(describeFault())}.${effectSentence ? ` ${effectSentence}` : ''}`,
   };
 }
 
-function linkWords(
+function describeLinkFault(
   { names, order }: Pick<LabConfig, 'names' | 'order'>,
   moves: readonly FaultMove[],
   before: AnyWorld,
   after: AnyWorld,
 ): string {
-  const list = (nodes: readonly NodeId[]): string => formatList(nodes.map((node) => names[node] ?? ''));
+  const formatNames = (nodes: readonly NodeId[]): string => formatList(nodes.map((node) => names[node] ?? ''));
   const isCutting = moves[0]?.kind === 'cut';
   const links = moves.flatMap((move) => ('between' in move ? [move.between] : []));
-  const [fewer, more] = (isCutting ? [before, after] : [after, before]).map((world) => findCutOffNodes(world, order));
-  const alone = more?.filter((node) => !fewer?.includes(node)) ?? [];
-  if (alone.length > 0 && links.every((link) => link.some((node) => alone.includes(node)))) {
-    return `${list(alone)} ${alone.length === 1 ? 'is' : 'are'} ${isCutting ? 'cut off' : 'reconnected'}`;
+  const [cutOffWithLinks, cutOffWithoutLinks] = (isCutting ? [before, after] : [after, before]).map((world) =>
+    findCutOffNodes(world, order),
+  );
+  const affectedNodes = cutOffWithoutLinks?.filter((node) => !cutOffWithLinks?.includes(node)) ?? [];
+  if (affectedNodes.length > 0 && links.every((link) => link.some((node) => affectedNodes.includes(node)))) {
+    return `${formatNames(affectedNodes)} ${affectedNodes.length === 1 ? 'is' : 'are'} ${isCutting ? 'cut off' : 'reconnected'}`;
   }
-  if (links.length === 1) return `The link between ${list(links[0] ?? [])} ${isCutting ? 'is cut' : 'is restored'}`;
-  const [split, ...further] = findNetworkSplits({ cuts: links }, order);
-  if (split === undefined || further.length > 0) {
+  if (links.length === 1)
+    return `The link between ${formatNames(links[0] ?? [])} ${isCutting ? 'is cut' : 'is restored'}`;
+  const [split, ...otherSplits] = findNetworkSplits({ cuts: links }, order);
+  if (split === undefined || otherSplits.length > 0) {
     return `${links.length} links ${isCutting ? 'are cut' : 'are restored'}`;
   }
-  const [ones, others] = split.sides;
-  return `${list(ones)} can ${isCutting ? 'no longer' : 'once again'} reach ${list(others)}`;
+  const [sideA, sideB] = split.sides;
+  return `${formatNames(sideA)} can ${isCutting ? 'no longer' : 'once again'} reach ${formatNames(sideB)}`;
 }
 
 export function narrateMessageLoss(
-  setUp: LabConfig,
+  labConfig: LabConfig,
   narrator: Narrator,
   packet: Packet<AnyProtocol>,
   world: AnyWorld,
 ): LabEvent | null {
-  if (classifyMessage(setUp, world, packet) === 'routine') return null;
+  if (classifyMessage(labConfig, world, packet) === 'routine') return null;
   const { from, to } = packet;
-  const lost = narrator.sentence(world, { kind: 'drop', packet });
+  const lossSentence = narrator.sentence(world, { kind: 'drop', packet });
   if (world.nodes[to]?.status === 'down') {
-    return { kind: 'loss', text: `${lost}, because ${narrator.names[to]} is down.`, topic: `down ${to}` };
+    return { kind: 'loss', text: `${lossSentence}, because ${narrator.names[to]} is down.`, topic: `down ${to}` };
   }
-  if (!isLinkCut(world, from, to)) return { kind: 'loss', text: `${lost}, because the network drops it.` };
-  return { kind: 'loss', text: `${lost}, because the link is cut.`, topic: `cut from ${from}` };
+  if (!isLinkCut(world, from, to)) return { kind: 'loss', text: `${lossSentence}, because the network drops it.` };
+  return { kind: 'loss', text: `${lossSentence}, because the link is cut.`, topic: `cut from ${from}` };
 }

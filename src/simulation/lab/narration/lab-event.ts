@@ -1,8 +1,8 @@
-/** A move that mattered, with its cause. Heartbeats and other moves that change nothing are no events. */
+/** A significant move and its cause. Heartbeats and other moves that change nothing aren't events. */
 export interface LabEvent {
   readonly kind: 'takesCharge' | 'losesCharge' | 'change' | 'loss' | 'fault' | 'repair';
-  /** One or two whole sentences. */
+  /** One or two complete sentences. */
   readonly text: string;
-  /** Set for what tends to happen again and again, such as a vote or a retry. It is not told again right away. */
+  /** Set for events that tend to recur, such as a vote or a retry. A recently narrated topic isn't narrated again. */
   readonly topic?: string;
 }

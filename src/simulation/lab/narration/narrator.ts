@@ -1,4 +1,4 @@
-/** Follows a run, move by move, and says which moves mattered and why. */
+/** Follows a run move by move, and narrates the significant moves and why they happened. */
 import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { TimedMove } from '#simulation/simulator/schedule.ts';
@@ -10,69 +10,82 @@ import { classifyMessage, getNodeSummary } from '#simulation/lab/guides/guide.ts
 import { narrateFault, isFaultMove, narrateMessageLoss, type FaultMove } from './fault-events.ts';
 import type { LabEvent } from './lab-event.ts';
 
-/** A topic is told again once this many other events have come in between. */
-const REMEMBERED = 8;
+/** A topic can be narrated again after this many other events. */
+const TOPIC_COOLDOWN_EVENTS = 8;
 
 export interface NarrationResult {
   readonly event: LabEvent | null;
-  /** Whether it replaces the event of the move before. Whoever cuts off a server cuts several links, which is one event. */
+  /**
+   * Whether this replaces the previous move's event. Cutting off a server cuts several links, but is a single event.
+   */
   readonly replacesLast: boolean;
 }
 
 type RunNarrator = (
   before: World<AnyProtocol>,
-  happening: TimedMove<AnyProtocol>,
-  isByHand: boolean,
+  timedMove: TimedMove<AnyProtocol>,
+  isManual: boolean,
 ) => NarrationResult;
 
-export function createLabNarrator(setUp: LabConfig): RunNarrator {
-  const narrator = createMoveNarrator(setUp.config, setUp.settings);
-  let topics: readonly (string | undefined)[] = [];
-  let faults: { readonly at: number; readonly before: World<AnyProtocol>; readonly moves: FaultMove[] } | null = null;
-  return (before, { at, move, world: after }, isByHand) => {
+export function createLabNarrator(labConfig: LabConfig): RunNarrator {
+  const narrator = createMoveNarrator(labConfig.config, labConfig.settings);
+  let recentTopics: readonly (string | undefined)[] = [];
+  /** The latest consecutive fault moves of one kind at one time, which are narrated together. */
+  let faultGroup: { readonly at: number; readonly before: World<AnyProtocol>; readonly moves: FaultMove[] } | null =
+    null;
+  return (before, { at, move, world: after }, isManual) => {
     if (isFaultMove(move)) {
-      if (faults?.at !== at || faults.moves[0]?.kind !== move.kind) faults = { at, before, moves: [] };
-      faults.moves.push(move);
-      topics = [];
+      if (faultGroup?.at !== at || faultGroup.moves[0]?.kind !== move.kind) faultGroup = { at, before, moves: [] };
+      faultGroup.moves.push(move);
+      recentTopics = [];
       return {
-        event: narrateFault(setUp, narrator, faults.moves, faults.before, after),
-        replacesLast: faults.moves.length > 1,
+        event: narrateFault(labConfig, narrator, faultGroup.moves, faultGroup.before, after),
+        replacesLast: faultGroup.moves.length > 1,
       };
     }
-    faults = null;
-    const found = eventOf(setUp, narrator, move, before, after, isByHand);
-    const isRepeated = found?.topic !== undefined && topics.includes(found.topic);
-    let event = isRepeated ? null : found;
-    // Whoever makes a move by hand, or follows a script, wants to hear about every move.
-    if (isByHand) event = found ?? { kind: 'change', text: `${narrator.sentence(before, move)}.` };
-    if (event) topics = [...topics.slice(1 - REMEMBERED), event.topic];
+    faultGroup = null;
+    const candidateEvent = narrateMove(labConfig, narrator, move, before, after, isManual);
+    const isRepeated = candidateEvent?.topic !== undefined && recentTopics.includes(candidateEvent.topic);
+    let event = isRepeated ? null : candidateEvent;
+    // Manual and scripted moves are always narrated, even if they're routine or repeated.
+    if (isManual) event = candidateEvent ?? { kind: 'change', text: `${narrator.sentence(before, move)}.` };
+    if (event) recentTopics = [...recentTopics.slice(1 - TOPIC_COOLDOWN_EVENTS), event.topic];
     return { event, replacesLast: false };
   };
 }
 
-function eventOf(
-  setUp: LabConfig,
+function narrateMove(
+  labConfig: LabConfig,
   narrator: Narrator,
   move: Move<AnyProtocol>,
   before: World<AnyProtocol>,
   after: World<AnyProtocol>,
-  isByHand: boolean,
+  isManual: boolean,
 ): LabEvent | null {
-  if (move.kind === 'drop') return narrateMessageLoss(setUp, narrator, move.packet, before);
+  if (move.kind === 'drop') return narrateMessageLoss(labConfig, narrator, move.packet, before);
   if ('between' in move || move.kind === 'tick') return null;
   const self = 'packet' in move ? move.packet.to : move.node;
-  const was = getNodeSummary(setUp.config, before, self);
-  const is = getNodeSummary(setUp.config, after, self);
-  const isChargeKept = Boolean(was.isInCharge) === Boolean(is.isInCharge);
-  const told = narrator.decision(before, move) ?? plainNews(setUp, narrator, move, before, after);
-  if (told.isRoutine && isChargeKept && !isByHand) return null;
-  if (!isChargeKept) return { kind: is.isInCharge ? 'takesCharge' : 'losesCharge', text: `${told.text}.` };
-  return { kind: 'change', text: `${told.text}.`, ...(told.topic !== undefined && { topic: told.topic }) };
+  const summaryBefore = getNodeSummary(labConfig.config, before, self);
+  const summaryAfter = getNodeSummary(labConfig.config, after, self);
+  const isLeadershipUnchanged = Boolean(summaryBefore.isInCharge) === Boolean(summaryAfter.isInCharge);
+  const narration =
+    narrator.decision(before, move) ?? narrateWithDefaultSentence(labConfig, narrator, move, before, after);
+  if (narration.isRoutine && isLeadershipUnchanged && !isManual) return null;
+  if (!isLeadershipUnchanged)
+    return { kind: summaryAfter.isInCharge ? 'takesCharge' : 'losesCharge', text: `${narration.text}.` };
+  return {
+    kind: 'change',
+    text: `${narration.text}.`,
+    ...(narration.topic !== undefined && { topic: narration.topic }),
+  };
 }
 
-/** A move that has only its own sentence. A timer is news only if it makes the node send more than routine messages. */
-function plainNews(
-  setUp: LabConfig,
+/**
+ * The fallback for a move that the narrator has no explanation for. A timer only counts as significant if it makes the
+ * node send a non-routine message.
+ */
+function narrateWithDefaultSentence(
+  labConfig: LabConfig,
   narrator: Narrator,
   move: Move<AnyProtocol>,
   before: World<AnyProtocol>,
@@ -80,11 +93,11 @@ function plainNews(
 ): Decision {
   const text = narrator.sentence(before, move);
   if (move.kind !== 'fire') return { text };
-  const isNews = after.network.some(
+  const isSignificant = after.network.some(
     (packet) =>
       !before.network.includes(packet) &&
-      setUp.guide.kinds?.[String(packet.message.kind)] !== 'sync' &&
-      classifyMessage(setUp, after, packet) !== 'routine',
+      labConfig.guide.kinds?.[String(packet.message.kind)] !== 'sync' &&
+      classifyMessage(labConfig, after, packet) !== 'routine',
   );
-  return { ...markRecurring(text), isRoutine: !isNews };
+  return { ...markRecurring(text), isRoutine: !isSignificant };
 }

@@ -1,12 +1,15 @@
-/** What each node has believed lately, as bars in time. Two holders at once are two bars above each other. */
+/**
+ * Lays out each node's recent beliefs as bars on a time axis. Two simultaneous lock holders show up as stacked bars.
+ */
 import type { AnyProtocol, NodeId } from '#simulation/simulator/protocol.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { getNodeRole, getNodeSummary } from '#simulation/lab/guides/guide.ts';
 import type { LabConfig } from '../lab-config.ts';
 import { getNodeCountdown, type LabMoment } from '../moment.ts';
 
-/** `from` and `until` are shares of the picture's width. */
+/** `from` and `until` are fractions of the picture's width. */
 export interface LeaseBar {
+  /** `stopped` means that the node is down or paused, and `left` is the time remaining on its lease or timer. */
   readonly kind: 'inCharge' | 'plain' | 'stopped' | 'left';
   readonly label: string;
   readonly from: number;
@@ -14,74 +17,81 @@ export interface LeaseBar {
 }
 
 export interface LeaseBars {
+  /** The position of the current time, as a fraction of the picture's width. */
   readonly now: number;
-  /** `state` says in words what the node believes now. */
+  /** `state` describes what the node currently believes. */
   readonly rows: readonly { readonly node: NodeId; readonly state: string; readonly bars: readonly LeaseBar[] }[];
 }
 
-/** The present stands here, which leaves room for what is left of a lease. */
-const PRESENT = 0.75;
-/** A run that is made by hand takes no time, so it is drawn by moves. */
-const MOVES_SHOWN = 16;
+/** The current time is drawn at this fraction of the width, which leaves room for the remainder of a lease. */
+const NOW_POSITION = 0.75;
+/** No time passes in a run that's played by hand, so its axis shows this many moves instead. */
+const VISIBLE_MOVE_COUNT = 16;
 
 export function layOutLeaseBars(moment: LabMoment): LeaseBars {
   const { setUp, run, cursor, world, at } = moment;
-  const isByMoves = at === 0;
-  const now = isByMoves ? cursor + 2 : at;
-  const longest = isByMoves ? MOVES_SHOWN : (setUp.guide.bars?.span ?? 100);
-  // A young run is drawn larger, so that its past fills the picture.
-  const span = Math.min(longest, now / PRESENT);
-  const start = now - PRESENT * span;
-  const shareOf = (time: number): number => (time === now ? PRESENT : Math.max(0, Math.min(1, (time - start) / span)));
-  const worlds = [{ from: shareOf(isByMoves ? now - 1 : now), world }];
-  for (let index = cursor; index >= -1 && (worlds.at(-1)?.from ?? 0) > 0; index--) {
-    const happening = run.history()[index];
-    worlds.push({
-      from: shareOf(isByMoves ? index + 1 : (happening?.at ?? 0)),
-      world: happening?.world ?? run.worldBeforeHistory(),
+  const isMoveAxis = at === 0;
+  // On a move axis, history entry `i` starts at `i + 1`, and the latest one is drawn one move wide.
+  const now = isMoveAxis ? cursor + 2 : at;
+  const maxSpan = isMoveAxis ? VISIBLE_MOVE_COUNT : (setUp.guide.bars?.span ?? 100);
+  // Zoom in on a run that has only just started, so that its history fills the picture.
+  const span = Math.min(maxSpan, now / NOW_POSITION);
+  const start = now - NOW_POSITION * span;
+  const toPosition = (time: number): number =>
+    time === now ? NOW_POSITION : Math.max(0, Math.min(1, (time - start) / span));
+  const snapshots = [{ from: toPosition(isMoveAxis ? now - 1 : now), world }];
+  for (let index = cursor; index >= -1 && (snapshots.at(-1)?.from ?? 0) > 0; index--) {
+    const historyEntry = run.history()[index];
+    snapshots.push({
+      from: toPosition(isMoveAxis ? index + 1 : (historyEntry?.at ?? 0)),
+      world: historyEntry?.world ?? run.worldBeforeHistory(),
     });
   }
-  worlds.reverse();
+  snapshots.reverse();
   const rows = setUp.order.map((node) => {
-    const barsOf = (stateOf: typeof belief) =>
-      joined(
-        worlds.map((each) => ({ from: each.from, state: stateOf(setUp, each.world, node) })),
-        shareOf(now),
+    const buildBars = (getState: typeof getBeliefState) =>
+      mergeIntoBars(
+        snapshots.map((snapshot) => ({ from: snapshot.from, state: getState(setUp, snapshot.world, node) })),
+        toPosition(now),
       );
-    const countdown = belief(setUp, world, node) && !isByMoves ? getNodeCountdown(moment, node) : null;
-    const left: LeaseBar[] = countdown?.left
-      ? [{ kind: 'left', label: '', from: shareOf(now), until: shareOf(now + countdown.left) }]
+    const countdown = getBeliefState(setUp, world, node) && !isMoveAxis ? getNodeCountdown(moment, node) : null;
+    const remainingTimeBars: LeaseBar[] = countdown?.left
+      ? [{ kind: 'left', label: '', from: toPosition(now), until: toPosition(now + countdown.left) }]
       : [];
     const state = [
-      getNodeRole(setUp.config, world, node) ?? belief(setUp, world, node)?.label,
-      stop(setUp, world, node)?.label,
+      getNodeRole(setUp.config, world, node) ?? getBeliefState(setUp, world, node)?.label,
+      getStoppedState(setUp, world, node)?.label,
     ]
       .filter(Boolean)
       .join(', ');
-    return { node, state, bars: [...barsOf(belief), ...barsOf(stop), ...left] };
+    return { node, state, bars: [...buildBars(getBeliefState), ...buildBars(getStoppedState), ...remainingTimeBars] };
   });
-  return { now: shareOf(now), rows };
+  return { now: toPosition(now), rows };
 }
 
-type State = Pick<LeaseBar, 'kind' | 'label'> | null;
+type BarState = Pick<LeaseBar, 'kind' | 'label'> | null;
 
-function belief({ config, guide, names }: LabConfig, world: World<AnyProtocol>, node: NodeId): State {
+function getBeliefState({ config, guide, names }: LabConfig, world: World<AnyProtocol>, node: NodeId): BarState {
   const summary = getNodeSummary(config, world, node);
   const state = world.nodes[node];
-  const own = state && guide.bars?.label?.(state, node, names);
-  const label = own === undefined ? getNodeRole(config, world, node) : own;
+  const guideLabel = state && guide.bars?.label?.(state, node, names);
+  const label = guideLabel === undefined ? getNodeRole(config, world, node) : guideLabel;
   return label ? { kind: summary.isInCharge ? 'inCharge' : 'plain', label } : null;
 }
 
-function stop(_: LabConfig, { nodes }: World<AnyProtocol>, node: NodeId): State {
+function getStoppedState(_: LabConfig, { nodes }: World<AnyProtocol>, node: NodeId): BarState {
   const status = nodes[node]?.status ?? 'up';
   return status === 'up' ? null : { kind: 'stopped', label: status };
 }
 
-function joined(states: readonly { readonly from: number; readonly state: State }[], end: number): readonly LeaseBar[] {
+/** Merges consecutive equal states into one bar each. A `null` state leaves a gap. */
+function mergeIntoBars(
+  states: readonly { readonly from: number; readonly state: BarState }[],
+  end: number,
+): readonly LeaseBar[] {
   const changes = states.filter(({ state }, index) => {
-    const earlier = states[index - 1]?.state;
-    return index === 0 || state?.label !== earlier?.label || state?.kind !== earlier?.kind;
+    const previousState = states[index - 1]?.state;
+    return index === 0 || state?.label !== previousState?.label || state?.kind !== previousState?.kind;
   });
   return changes.flatMap(({ from, state }, index) =>
     state ? [{ ...state, from, until: changes[index + 1]?.from ?? end }] : [],

@@ -1,6 +1,6 @@
 /**
- * Hand-written systems that puzzles can be played on, by id. Games and protocols share one set of ids, so an id may
- * only be used once.
+ * The hand-written systems that puzzles can use, by ID. Games and protocols share one namespace, so each ID must be
+ * unique across both.
  */
 import type { GameEntry } from './game-entry.ts';
 

@@ -3,45 +3,53 @@ import type { Invariant } from '#simulation/simulator/checkers/invariants.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { ForbiddenMove, MoveHandle, BoardState } from '#simulation/simulator/board.ts';
 
-/** What a step draws on the diagram when it is made. A node is given by the index of its column. */
+/** Something that a move draws on the diagram. Nodes are identified by their column index. */
 export type GameDiagramEvent =
   | { readonly kind: 'message'; readonly from: number; readonly to: number; readonly label: string }
   | { readonly kind: 'local'; readonly node: number; readonly label: string };
 
-/** How a game shows its states and names its steps. */
+/** How a game displays its states and names its moves. */
 export interface GamePresentation<State, GameMove> {
-  /** Describes a step in a sentence without its full stop. `state` is the state before the step. */
-  readonly describeMove: (state: State, step: GameMove) => string;
-  /** In a hand-written game: what a step has led to and why, without its full stop. `null` if `say` tells it all. */
-  readonly explainMove?: (before: State, step: GameMove, after: State) => string | null;
+  /** Describes a move in a sentence, without the final full stop. `state` is the state before the move. */
+  readonly describeMove: (state: State, move: GameMove) => string;
+  /**
+   * Only for hand-written games: explains a move's result and the reason for it, without the final full stop. Returns
+   * `null` if there's nothing to add to `describeMove`.
+   */
+  readonly explainMove?: (before: State, move: GameMove, after: State) => string | null;
   readonly board: (state: State) => BoardState;
-  /** Where on the board a step is made. */
-  readonly handles: (state: State, step: GameMove) => readonly MoveHandle[];
-  /** The moves that a rule forbids at the moment. The board shows them with that rule. */
+  /** Returns the places on the board where the player can make a move. */
+  readonly handles: (state: State, move: GameMove) => readonly MoveHandle[];
+  /** Lists the moves that a rule currently forbids. The board shows each one with its rule. */
   readonly forbidden?: (state: State) => readonly ForbiddenMove[];
-  /** The names by which a puzzle can allow or forbid a step, starting with its kind: `fire`, `fire: retry timer`. */
-  readonly listMoveNames: (step: GameMove) => readonly string[];
+  /**
+   * Lists the names that a puzzle can use to allow or forbid a move.
+   * Each starts with the move's kind, as in `fire` and `fire: retry timer`.
+   */
+  readonly listMoveNames: (move: GameMove) => readonly string[];
 }
 
 export interface GameRules<State, GameMove> extends GamePresentation<State, GameMove> {
   readonly system: System<State, GameMove>;
-  /** The columns of the diagram, in order. */
+  /** The node names, in the order of the diagram's columns. */
   readonly nodes: readonly string[];
-  /** The limits that keep the system finite, in words, one limit each. */
+  /** Descriptions of the limits that keep the system finite, one per limit. */
   readonly bounds: readonly string[];
   readonly observations: Observations<State>;
   readonly invariants: readonly Invariant<State>[];
-  readonly draw: (before: State, step: GameMove, after: State) => readonly GameDiagramEvent[];
+  readonly draw: (before: State, move: GameMove, after: State) => readonly GameDiagramEvent[];
 }
 
 export interface GameEntry<State = unknown, GameMove = unknown> {
   readonly id: string;
   readonly name: string;
-  /** Where the system is described. */
+  /** A citation for the system, such as a paper. */
   readonly source: string;
+  /** The rules that can be broken, each with a sentence that describes the resulting mistake. */
   readonly brokenRules: Readonly<Record<string, string>>;
+  /** The supported numbers of nodes, with the default first. */
   readonly sizes?: readonly number[];
-  /** Further options by name, with their default values. */
+  /** Additional options by name, with their default values. */
   readonly options?: ExampleOptions;
   readonly game: (broken?: string, size?: number, options?: ExampleOptions) => GameRules<State, GameMove>;
 }

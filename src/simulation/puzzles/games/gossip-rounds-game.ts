@@ -8,20 +8,26 @@ import { nodeLetter } from '#simulation/simulator/node-letter.ts';
 import type { System } from '#simulation/simulator/system.ts';
 import type { GameEntry } from './game-entry.ts';
 
-const has = (set: number, node: number): boolean => ((set >> node) & 1) === 1;
-const countOf = (set: number): number => (set === 0 ? 0 : (set & 1) + countOf(set >>> 1));
+/** Sets of nodes are bitmasks, with one bit per node. */
+const hasNode = (nodeSet: number, node: number): boolean => ((nodeSet >> node) & 1) === 1;
+const countNodes = (nodeSet: number): number => (nodeSet === 0 ? 0 : (nodeSet & 1) + countNodes(nodeSet >>> 1));
 
-/** After how many rounds the game ends. Unlike with a limit of the search, the last move of that round can be made. */
-const options = { rounds: Infinity };
+/**
+ * The game ends after `rounds` rounds. Unlike a search bound, this lets the player make the final round's last move.
+ */
+const defaultOptions = { rounds: Infinity };
 
-const endingAfter = (rounds: number, system: System<GossipRounds, GossipMove>): System<GossipRounds, GossipMove> => ({
+const withRoundLimit = (
+  rounds: number,
+  system: System<GossipRounds, GossipMove>,
+): System<GossipRounds, GossipMove> => ({
   ...system,
   moves: (state) => (state.round < rounds ? system.moves(state) : []),
 });
 
 /**
- * Gossip in synchronous rounds. In each round, every node that knew the rumour when the round began tells one other
- * node. At first only A knows it.
+ * Gossip in synchronous rounds. In each round, every node that knew the rumour at the start of the round tells one
+ * other node. Initially, only A knows it.
  */
 export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
   id: 'gossip-rounds',
@@ -29,21 +35,21 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
   source: 'Demers et al. 1987, Epidemic Algorithms for Replicated Database Maintenance',
   brokenRules: {},
   sizes: [8, 2, 3, 4, 5, 6, 7],
-  options,
-  game: (_broken, size = 8, given) => {
-    const { rounds } = { ...options, ...given };
+  options: defaultOptions,
+  game: (_broken, size = 8, overrides) => {
+    const { rounds } = { ...defaultOptions, ...overrides };
     return {
-      system: endingAfter(rounds, gossipRounds(size)),
+      system: withRoundLimit(rounds, gossipRounds(size)),
       nodes: Array.from({ length: size }, (_, node) => nodeLetter(node)),
       bounds: [`${size} nodes`, 'each that knew when a round began tells one other in it', 'no faults'],
       describeMove: (_, { from, to }) => `${nodeLetter(from)} tells ${nodeLetter(to)}`,
-      explainMove: (before, step, after) => resultOf(size, before, step, after),
+      explainMove: (before, move, after) => explainMove(size, before, move, after),
       listMoveNames: ({ from, to }) => ['tell', `tell from ${nodeLetter(from)}`, `tell to ${nodeLetter(to)}`],
       observations: {
         /** How many rounds have ended. */
         rounds: ({ round }) => round,
         /** How many nodes know the rumour by now, including those told in the current round. */
-        informed: ({ knew, told }) => countOf(knew | told),
+        informed: ({ knew, told }) => countNodes(knew | told),
         /** Whether all nodes had heard the rumour when the last round ended. */
         allKnow: (state) => isEveryoneInformed(size, state),
       },
@@ -52,7 +58,7 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
         nodes: Array.from({ length: size }, (_, node) => ({
           name: nodeLetter(node),
           status: 'up',
-          role: roleOf(state, node, rounds),
+          role: getRole(state, node, rounds),
           troubles: [],
           summary: {},
         })),
@@ -67,15 +73,15 @@ export const gossipRoundsGame: GameEntry<GossipRounds, GossipMove> = {
   },
 };
 
-function resultOf(size: number, before: GossipRounds, { from, to }: GossipMove, after: GossipRounds): string {
-  const effect = has(before.knew | before.told, to)
+function explainMove(size: number, before: GossipRounds, { from, to }: GossipMove, after: GossipRounds): string {
+  const effect = hasNode(before.knew | before.told, to)
     ? 'who knows it already, so the call is wasted'
     : 'who can pass it on from the next round';
-  const end = `. Round ${after.round} is over, and ${countOf(after.knew)} of ${size} nodes know the news`;
-  return `${nodeLetter(from)} tells ${nodeLetter(to)}, ${effect}${after.round > before.round ? end : ''}`;
+  const roundEndText = `. Round ${after.round} is over, and ${countNodes(after.knew)} of ${size} nodes know the news`;
+  return `${nodeLetter(from)} tells ${nodeLetter(to)}, ${effect}${after.round > before.round ? roundEndText : ''}`;
 }
 
-function roleOf({ round, knew, told, chooser }: GossipRounds, node: number, rounds: number): string | null {
-  if (!has(knew, node)) return has(told, node) ? 'just heard' : null;
+function getRole({ round, knew, told, chooser }: GossipRounds, node: number, rounds: number): string | null {
+  if (!hasNode(knew, node)) return hasNode(told, node) ? 'just heard' : null;
   return node === chooser && round < rounds ? 'tells next' : 'knows it';
 }

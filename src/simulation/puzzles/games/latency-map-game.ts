@@ -17,15 +17,16 @@ import {
   type ReplicaPlacement,
 } from './latency-map.ts';
 
-const options: { readonly network: LatencySource } = { network: 'cables' };
+const defaultOptions: { readonly network: LatencySource } = { network: 'cables' };
 
 const shortNames = ['Calif.', 'Virg.', 'Irel.', 'Sing.', 'Tokyo'];
 
-const nameOf = (site: number): string => latencySites[site] ?? '';
-const inWords = (waits: CustomerLatencies | null): string =>
-  waits ? `${medianLatency(waits.times)}${waits.isLowerBound ? '+' : ''}` : '?';
+const getSiteName = (site: number): string => latencySites[site] ?? '';
+/** Adds "+" if the median is only a lower bound, and returns "?" if it can't be calculated yet. */
+const formatMedian = (latencies: CustomerLatencies | null): string =>
+  latencies ? `${medianLatency(latencies.times)}${latencies.isLowerBound ? '+' : ''}` : '?';
 
-const waitsOf = (name: string, times: readonly number[], isLowerBound: boolean): CustomerLatencies | null =>
+const buildLatencies = (name: string, times: readonly number[], isLowerBound: boolean): CustomerLatencies | null =>
   times.length === 0 ? null : { name, times, median: times.indexOf(medianLatency(times)), isLowerBound };
 
 /**
@@ -37,22 +38,23 @@ export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
   name: 'A map of delays',
   source: 'Microsoft 2025, Azure network round-trip latency statistics; Grigorik 2013, chapter 1',
   brokenRules: { nearestAnswers: 'The nearest replica answers a read from its own copy, which may be behind.' },
-  options,
-  game: (broken, _size, given) => {
-    const { network } = { ...options, ...given };
-    const isNearest = broken === 'nearestAnswers';
-    const reads = (placement: ReplicaPlacement): number =>
-      (isNearest ? medianNearestReadMs : medianReadMs)(network, placement);
-    // Until W or R is chosen, a request takes at least the trip to the leader.
-    const viaLeader = (name: string, placement: ReplicaPlacement, replicas: number | null) =>
-      waitsOf(name, latenciesViaLeaderMs(network, placement, replicas ?? 1), replicas === null);
-    const writeWaits = (placement: ReplicaPlacement) => viaLeader('writes', placement, placement.write);
-    const readWaits = (placement: ReplicaPlacement) =>
-      isNearest
-        ? waitsOf('reads', nearestReplicaLatenciesMs(network, placement), false)
-        : viaLeader('reads', placement, placement.read);
+  options: defaultOptions,
+  game: (broken, _size, overrides) => {
+    const { network } = { ...defaultOptions, ...overrides };
+    const readsFromNearest = broken === 'nearestAnswers';
+    const getMedianReadMs = (placement: ReplicaPlacement): number =>
+      (readsFromNearest ? medianNearestReadMs : medianReadMs)(network, placement);
+    // Until W or R is chosen, the round trip to the leader is a lower bound on a request's latency.
+    const getLatenciesViaLeader = (name: string, placement: ReplicaPlacement, replicas: number | null) =>
+      buildLatencies(name, latenciesViaLeaderMs(network, placement, replicas ?? 1), replicas === null);
+    const getWriteLatencies = (placement: ReplicaPlacement) =>
+      getLatenciesViaLeader('writes', placement, placement.write);
+    const getReadLatencies = (placement: ReplicaPlacement) =>
+      readsFromNearest
+        ? buildLatencies('reads', nearestReplicaLatenciesMs(network, placement), false)
+        : getLatenciesViaLeader('reads', placement, placement.read);
     return {
-      system: latencyMap({ choosesRead: !isNearest }),
+      system: latencyMap({ choosesRead: !readsFromNearest }),
       nodes: latencySites,
       bounds: [
         '5 sites, one customer at each',
@@ -61,25 +63,25 @@ export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
         'no time is lost within a site',
         'no faults',
       ],
-      describeMove: (placement, step) => sentenceOf(network, placement, step),
-      explainMove: (_, step, after) => resultOf(network, step, after),
-      listMoveNames: (step) => [step.kind, `${step.kind}: ${'site' in step ? nameOf(step.site) : step.replicas}`],
+      describeMove: (placement, step) => describeStep(network, placement, step),
+      explainMove: (_, step, after) => explainStep(network, step, after),
+      listMoveNames: (step) => [step.kind, `${step.kind}: ${'site' in step ? getSiteName(step.site) : step.replicas}`],
       observations: {
-        /** The median wait of the customers for reads and writes: first in milliseconds, then in words. */
-        readMs: reads,
+        /** The customers' median read and write latencies, first in milliseconds and then as display text. */
+        readMs: getMedianReadMs,
         writeMs: (placement) => medianWriteMs(network, placement),
-        reads: (placement) => inWords(readWaits(placement)),
-        writes: (placement) => inWords(writeWaits(placement)),
+        reads: (placement) => formatMedian(getReadLatencies(placement)),
+        writes: (placement) => formatMedian(getWriteLatencies(placement)),
         /** Whether every read asks at least one replica that has the latest acknowledged write. */
         overlaps: hasOverlappingQuorums,
-        leader: ({ leader }) => (leader === null ? 'nobody' : nameOf(leader)),
+        leader: ({ leader }) => (leader === null ? 'nobody' : getSiteName(leader)),
       },
       invariants: [],
       board: (placement) => ({
         nodes: latencySites.map((name, site) => ({
           name,
           status: 'up',
-          role: roleOf(placement, site),
+          role: getRole(placement, site),
           troubles: [],
           summary: { isInCharge: placement.leader === site },
         })),
@@ -89,51 +91,52 @@ export const latencyMapGame: GameEntry<ReplicaPlacement, PlacementStep> = {
           unit: 'ms',
           shortNames,
           rows: latencySites.map((_, from) => latencySites.map((__, to) => roundTripMs(network, from, to))),
-          waits: [readWaits(placement), writeWaits(placement)].filter((waits) => waits !== null),
+          waits: [getReadLatencies(placement), getWriteLatencies(placement)].filter((latencies) => latencies !== null),
         },
       }),
       handles: (placement, step) => [
-        { on: 'node', node: 'site' in step ? step.site : (placement.leader ?? 0), verb: verbOf(step) },
+        { on: 'node', node: 'site' in step ? step.site : (placement.leader ?? 0), verb: getButtonLabel(step) },
       ],
       draw: (before, step) => drawStep(network, before, step),
     };
   },
 };
 
-/** What the site is for. For the leader, this includes how many replicas a write and a read wait for. */
-function roleOf({ leader, followers, write, read }: ReplicaPlacement, site: number): string | null {
+/** Returns the site's role. For the leader, this includes how many replicas a write and a read wait for. */
+function getRole({ leader, followers, write, read }: ReplicaPlacement, site: number): string | null {
   if (site !== leader) return followers.includes(site) ? 'replica' : null;
-  const waits = [...(write === null ? [] : [`W = ${write}`]), ...(read === null ? [] : [`R = ${read}`])];
-  return ['leader', ...waits].join(', ');
+  const quorumLabels = [...(write === null ? [] : [`W = ${write}`]), ...(read === null ? [] : [`R = ${read}`])];
+  return ['leader', ...quorumLabels].join(', ');
 }
 
-function sentenceOf(network: LatencySource, placement: ReplicaPlacement, step: PlacementStep): string {
+function describeStep(network: LatencySource, placement: ReplicaPlacement, step: PlacementStep): string {
   switch (step.kind) {
     case 'lead':
-      return `Put the leader in ${nameOf(step.site)}`;
+      return `Put the leader in ${getSiteName(step.site)}`;
     case 'place':
-      return `Put a replica in ${nameOf(step.site)}, ${roundTripMs(network, placement.leader ?? 0, step.site)} ms from the leader`;
+      return `Put a replica in ${getSiteName(step.site)}, ${roundTripMs(network, placement.leader ?? 0, step.site)} ms from the leader`;
     default: {
-      const requests = step.kind === 'write' ? 'Writes' : 'Reads';
-      if (step.replicas === 1) return `${requests} wait for no replica except the leader`;
-      return `${requests} wait for ${step.replicas} replicas, which takes ${quorumWaitMs(network, placement, step.replicas)} ms`;
+      const requestType = step.kind === 'write' ? 'Writes' : 'Reads';
+      if (step.replicas === 1) return `${requestType} wait for no replica except the leader`;
+      return `${requestType} wait for ${step.replicas} replicas, which takes ${quorumWaitMs(network, placement, step.replicas)} ms`;
     }
   }
 }
 
-function resultOf(network: LatencySource, step: PlacementStep, after: ReplicaPlacement): string {
+function explainStep(network: LatencySource, step: PlacementStep, after: ReplicaPlacement): string {
   if ('site' in step) {
-    if (step.kind === 'lead') return `${nameOf(step.site)} now leads, so every write has to travel there first`;
-    return `${nameOf(step.site)} now has a replica, and waiting for it costs the leader ${roundTripMs(network, after.leader ?? 0, step.site)} ms`;
+    if (step.kind === 'lead') return `${getSiteName(step.site)} now leads, so every write has to travel there first`;
+    return `${getSiteName(step.site)} now has a replica, and waiting for it costs the leader ${roundTripMs(network, after.leader ?? 0, step.site)} ms`;
   }
-  const requests = step.kind === 'write' ? 'Writes' : 'Reads';
-  if (step.replicas === 1) return `${requests} only take the trip to the leader, because it waits for no other replica`;
-  const slowest = step.replicas === 2 ? 'the nearer of its two followers' : 'both of its followers';
-  return `${requests} take ${quorumWaitMs(network, after, step.replicas)} ms on top of the trip to the leader, because it waits for ${slowest}`;
+  const requestType = step.kind === 'write' ? 'Writes' : 'Reads';
+  if (step.replicas === 1)
+    return `${requestType} only take the trip to the leader, because it waits for no other replica`;
+  const awaitedFollowers = step.replicas === 2 ? 'the nearer of its two followers' : 'both of its followers';
+  return `${requestType} take ${quorumWaitMs(network, after, step.replicas)} ms on top of the trip to the leader, because it waits for ${awaitedFollowers}`;
 }
 
-/** The button for the step. The distances stand beside it, so it does not repeat them. */
-function verbOf(step: PlacementStep): string {
+/** The label doesn't include the distances, because they're shown next to the button. */
+function getButtonLabel(step: PlacementStep): string {
   switch (step.kind) {
     case 'lead':
       return 'Put the leader here';
@@ -149,19 +152,31 @@ function drawStep(
   { leader, followers }: ReplicaPlacement,
   step: PlacementStep,
 ): readonly GameDiagramEvent[] {
-  const first = leader ?? 0;
+  const leaderSite = leader ?? 0;
   switch (step.kind) {
     case 'lead':
       return [{ kind: 'local', node: step.site, label: 'leads' }];
     case 'place':
-      return [{ kind: 'message', from: first, to: step.site, label: `${roundTripMs(network, first, step.site)} ms` }];
+      return [
+        {
+          kind: 'message',
+          from: leaderSite,
+          to: step.site,
+          label: `${roundTripMs(network, leaderSite, step.site)} ms`,
+        },
+      ];
     default: {
-      const asked = followers
-        .toSorted((one, other) => roundTripMs(network, first, one) - roundTripMs(network, first, other))
+      const awaitedFollowers = followers
+        .toSorted((a, b) => roundTripMs(network, leaderSite, a) - roundTripMs(network, leaderSite, b))
         .slice(0, step.replicas - 1);
       return [
-        { kind: 'local', node: first, label: `${step.kind}: ${step.replicas} of 3` },
-        ...asked.map((to): GameDiagramEvent => ({ kind: 'message', from: first, to, label: step.kind })),
+        { kind: 'local', node: leaderSite, label: `${step.kind}: ${step.replicas} of 3` },
+        ...awaitedFollowers.map((to): GameDiagramEvent => ({
+          kind: 'message',
+          from: leaderSite,
+          to,
+          label: step.kind,
+        })),
       ];
     }
   }

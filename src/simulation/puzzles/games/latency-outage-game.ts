@@ -2,7 +2,7 @@ import type { GameEntry } from './game-entry.ts';
 import { latencyMapGame } from './latency-map-game.ts';
 import { roundTripMs, latencySites, medianWriteMs, type LatencySource, type ReplicaPlacement } from './latency-map.ts';
 
-interface Outage {
+interface OutageState {
   /** The site of the follower that is down. */
   readonly down: number | null;
   readonly hasWritten: boolean;
@@ -10,32 +10,34 @@ interface Outage {
 
 type OutageStep = { readonly kind: 'crash'; readonly site: number } | { readonly kind: 'write' };
 
-/** Sites are given by their index in `sites`. */
-const options = { network: 'cables' as LatencySource, leader: 1, followers: [0, 2], write: 3, read: 1 };
+/** Sites are indexes into `latencySites`. */
+const defaultOptions = { network: 'cables' as LatencySource, leader: 1, followers: [0, 2], write: 3, read: 1 };
 
-/** A finished placement on the map of delays, in which one follower may fail before the customers write. */
-export const latencyOutageGame: GameEntry<Outage, OutageStep> = {
+/** A completed placement on the latency map, where one follower may fail before the customers write. */
+export const latencyOutageGame: GameEntry<OutageState, OutageStep> = {
   id: 'latency-outage',
   name: 'A map of delays, with an outage',
   source: latencyMapGame.source,
   brokenRules: {},
-  options,
-  game: (_broken, _size, given) => {
-    const { network, ...placement } = { ...options, ...given };
+  options: defaultOptions,
+  game: (_broken, _size, overrides) => {
+    const { network, ...placement } = { ...defaultOptions, ...overrides };
     const { leader, followers } = placement;
-    const map = latencyMapGame.game(undefined, undefined, { network });
-    const running = ({ down }: Outage): ReplicaPlacement => ({
+    const mapGame = latencyMapGame.game(undefined, undefined, { network });
+    const withoutFailedFollower = ({ down }: OutageState): ReplicaPlacement => ({
       ...placement,
       followers: followers.filter((site) => site !== down),
     });
-    const medianMs = (state: Outage): number => medianWriteMs(network, running(state));
-    const resultOf = (state: Outage): string =>
-      Number.isFinite(medianMs(state)) ? `the median write takes ${medianMs(state)} ms` : 'no write finishes';
-    const say = (state: Outage, step: OutageStep): string =>
+    const getMedianWriteMs = (state: OutageState): number => medianWriteMs(network, withoutFailedFollower(state));
+    const describeOutcome = (state: OutageState): string =>
+      Number.isFinite(getMedianWriteMs(state))
+        ? `the median write takes ${getMedianWriteMs(state)} ms`
+        : 'no write finishes';
+    const describeMove = (state: OutageState, step: OutageStep): string =>
       step.kind === 'crash'
         ? `The replica in ${latencySites[step.site]} fails`
-        : `The customers write, and ${resultOf(state)}`;
-    const siteOf = (step: OutageStep): number => (step.kind === 'crash' ? step.site : leader);
+        : `The customers write, and ${describeOutcome(state)}`;
+    const getStepSite = (step: OutageStep): number => (step.kind === 'crash' ? step.site : leader);
     return {
       system: {
         init: () => ({ down: null, hasWritten: false }),
@@ -48,30 +50,30 @@ export const latencyOutageGame: GameEntry<Outage, OutageStep> = {
           step.kind === 'crash' ? { ...state, down: step.site } : { ...state, hasWritten: true },
       },
       nodes: latencySites,
-      bounds: [...map.bounds.filter((bound) => bound !== 'no faults'), 'one follower can fail, but not the leader'],
-      describeMove: say,
+      bounds: [...mapGame.bounds.filter((bound) => bound !== 'no faults'), 'one follower can fail, but not the leader'],
+      describeMove,
       listMoveNames: ({ kind }) => [kind],
       observations: {
         hasWritten: ({ hasWritten }) => hasWritten,
         crashes: ({ down }) => (down === null ? 0 : 1),
-        /** The median wait of the customers for a write, which is infinite if too few replicas are running. */
-        writeMs: medianMs,
+        /** The customers' median write latency, which is infinite if too few replicas are running. */
+        writeMs: getMedianWriteMs,
       },
       invariants: [],
       board: (state) => ({
-        nodes: map.board(placement).nodes.map((node, site) => ({
+        nodes: mapGame.board(placement).nodes.map((node, site) => ({
           ...node,
           status: site === state.down ? 'down' : 'up',
           role: followers.includes(site) ? `replica, ${roundTripMs(network, leader, site)} ms away` : node.role,
         })),
         messages: [],
         links: followers.map((site) => [leader, site]),
-        trails: state.hasWritten ? running(state).followers.map((site) => [leader, site]) : [],
-        notes: [resultOf(state)],
+        trails: state.hasWritten ? withoutFailedFollower(state).followers.map((site) => [leader, site]) : [],
+        notes: [describeOutcome(state)],
       }),
-      handles: (state, step) => [{ on: 'node', node: siteOf(step), verb: say(state, step) }],
+      handles: (state, step) => [{ on: 'node', node: getStepSite(step), verb: describeMove(state, step) }],
       draw: (before, step) => [
-        { kind: 'local', node: siteOf(step), label: step.kind === 'crash' ? 'fails' : resultOf(before) },
+        { kind: 'local', node: getStepSite(step), label: step.kind === 'crash' ? 'fails' : describeOutcome(before) },
       ],
     };
   },

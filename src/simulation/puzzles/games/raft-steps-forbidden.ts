@@ -1,41 +1,43 @@
 import { raftSteps, type RaftStep, type RaftStepsOptions, type RaftStepsState } from './raft-steps.ts';
 
-interface RefusedStep {
+interface ForbiddenStep {
   readonly step: RaftStep;
   readonly rule: string;
 }
 
-/** Finds the steps that one rule or limit forbids, by asking a system that lacks it which further steps it has. */
+/**
+ * Finds the steps that each rule or limit forbids, by listing the extra steps in a system without that rule or limit.
+ */
 export function createForbiddenStepFinder(
   options: RaftStepsOptions,
-): (state: RaftStepsState) => readonly RefusedStep[] {
+): (state: RaftStepsState) => readonly ForbiddenStep[] {
   const { terms, entries } = options;
-  const real = raftSteps(options);
-  const looser = (action: RaftStep['action'], change: Partial<RaftStepsOptions>, rule: string) => ({
+  const actualSystem = raftSteps(options);
+  const relaxRule = (action: RaftStep['action'], overrides: Partial<RaftStepsOptions>, rule: string) => ({
     action,
-    system: raftSteps({ ...options, ...change }),
+    system: raftSteps({ ...options, ...overrides }),
     rule,
   });
-  const rules = [
-    looser(
+  const relaxedSystems = [
+    relaxRule(
       'commit',
       { broken: 'commitsOldTerms' },
       'A majority holds an entry from an earlier term, but a leader may only commit once a majority holds an entry from its own term.',
     ),
-    looser(
+    relaxRule(
       'elect',
       { broken: 'noLogCheckOnVotes' },
       'A server refuses its vote if its own log ends with a later term, or with the same term and is longer.',
     ),
-    looser('elect', { terms: terms + 1 }, `This round ends with term ${terms}.`),
-    looser('append', { entries: entries + 1 }, `In this round, a log holds at most ${entries} entries.`),
+    relaxRule('elect', { terms: terms + 1 }, `This round ends with term ${terms}.`),
+    relaxRule('append', { entries: entries + 1 }, `In this round, a log holds at most ${entries} entries.`),
   ];
   return (state) => {
-    const allowed = new Set(real.moves(state).map((step) => JSON.stringify(step)));
-    return rules.flatMap(({ action, system, rule }) =>
+    const allowedSteps = new Set(actualSystem.moves(state).map((step) => JSON.stringify(step)));
+    return relaxedSystems.flatMap(({ action, system, rule }) =>
       system
         .moves(state)
-        .filter((step) => step.action === action && !allowed.has(JSON.stringify(step)))
+        .filter((step) => step.action === action && !allowedSteps.has(JSON.stringify(step)))
         .map((step) => ({ step, rule })),
     );
   };

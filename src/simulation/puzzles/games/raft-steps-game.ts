@@ -14,17 +14,17 @@ import {
 } from './raft-steps.ts';
 import { createForbiddenStepFinder } from './raft-steps-forbidden.ts';
 
-const name = (server: number): string => `S${server + 1}`;
-const list = (servers: readonly number[]): string =>
-  `${servers.slice(0, -1).map(name).join(', ')} and ${name(servers.at(-1) ?? 0)}`;
+const getServerName = (server: number): string => `S${server + 1}`;
+const formatServerList = (servers: readonly number[]): string =>
+  `${servers.slice(0, -1).map(getServerName).join(', ')} and ${getServerName(servers.at(-1) ?? 0)}`;
 
 /**
- * The limits of the system. With `fromFigure8`, it starts in the situation of figure 8 (a), with five servers and the
- * logs that two terms have left behind.
+ * The system's limits. With `fromFigure8`, it starts from the Raft paper's figure 8 (a), with five servers and the logs
+ * left by two terms.
  */
-const options = { servers: 3, terms: 4, entries: 2, fromFigure8: false };
+const defaultOptions = { servers: 3, terms: 4, entries: 2, fromFigure8: false };
 
-/** Raft's logs, where each election, each copied entry and each commit is a single step. */
+/** Raft's log replication, where each election, each replicated entry and each commit is a single step. */
 export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
   id: 'raft-steps',
   name: 'Raft’s logs, step by step',
@@ -33,19 +33,19 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
     commitsOldTerms: 'A leader calls an entry of an earlier term committed once a majority holds it.',
     noLogCheckOnVotes: 'A server votes for a candidate whose log lacks entries that it has.',
   },
-  options,
-  game: (broken, _size, given) => {
-    const { terms, entries, fromFigure8, ...chosen } = { ...options, ...given };
-    const servers = fromFigure8 ? figure8State.terms.length : chosen.servers;
-    const rule = broken as RaftStepsOptions['broken'];
-    const refused = createForbiddenStepFinder({ servers, terms, entries, broken: rule });
+  options: defaultOptions,
+  game: (broken, _size, overrides) => {
+    const { terms, entries, fromFigure8, ...otherOptions } = { ...defaultOptions, ...overrides };
+    const servers = fromFigure8 ? figure8State.terms.length : otherOptions.servers;
+    const brokenRule = broken as RaftStepsOptions['broken'];
+    const findForbiddenSteps = createForbiddenStepFinder({ servers, terms, entries, broken: brokenRule });
     return {
-      system: raftSteps({ servers, terms, entries, broken: rule, ...(fromFigure8 && { start: figure8State }) }),
-      nodes: Array.from({ length: servers }, (_, server) => name(server)),
+      system: raftSteps({ servers, terms, entries, broken: brokenRule, ...(fromFigure8 && { start: figure8State }) }),
+      nodes: Array.from({ length: servers }, (_, server) => getServerName(server)),
       bounds: [`${servers} servers`, `${terms} terms`, `logs of at most ${entries} entries`, 'no vote is lost'],
-      describeMove: sentenceOf,
-      explainMove: (before, step, after) => resultOf(before, step, after, rule),
-      listMoveNames: (step) => [step.action, `${step.action}: ${name(step.leader)}`],
+      describeMove: describeStep,
+      explainMove: (before, step, after) => explainStep(before, step, after, brokenRule),
+      listMoveNames: (step) => [step.action, `${step.action}: ${getServerName(step.leader)}`],
       observations: {
         hasErasedCommitted: hasErasedCommittedEntry,
         hasDisagreed: hasConflictingCommits,
@@ -56,33 +56,36 @@ export const raftStepsGame: GameEntry<RaftStepsState, RaftStep> = {
       },
       invariants: [],
       board: (state) => ({
-        notes: notesOf(state.logs, state.committed),
+        notes: buildNotes(state.logs, state.committed),
         comparesLogs: true,
         nodes: state.logs.map((_, server) => ({
-          name: name(server),
+          name: getServerName(server),
           status: 'up',
           role: `${state.leads[server] ? 'leads ' : ''}term ${state.terms[server] ?? 0}`,
           troubles: [],
           summary: {
             isInCharge: state.leads[server] === true,
-            row: { name: 'log', isOnDisk: true, cells: cellsOf(state, server) },
+            row: { name: 'log', isOnDisk: true, cells: buildLogCells(state, server) },
           },
         })),
         messages: [],
       }),
-      handles: (state, step) => [{ on: 'node', node: step.leader, verb: verbOf(state, step) }],
+      handles: (state, step) => [{ on: 'node', node: step.leader, verb: getButtonLabel(state, step) }],
       forbidden: (state) =>
-        refused(state).map(({ step, rule: why }) => ({
-          handle: { on: 'node', node: step.leader, verb: verbOf(state, step) },
-          rule: why,
+        findForbiddenSteps(state).map(({ step, rule }) => ({
+          handle: { on: 'node', node: step.leader, verb: getButtonLabel(state, step) },
+          rule,
         })),
       draw: drawStep,
     };
   },
 };
 
-/** When a committed entry is erased, the follower that has just lost it ends its log with the leader's entry. */
-function cellsOf(state: RaftStepsState, server: number): readonly SummaryCell[] {
+/**
+ * When a committed entry is erased, the follower that just lost it has the leader's entry at the end of its log, so
+ * that cell is marked `overwriting`.
+ */
+function buildLogCells(state: RaftStepsState, server: number): readonly SummaryCell[] {
   const { leads, logs, committed } = state;
   const log = logs[server] ?? '';
   const hasLostEntry = hasErasedCommittedEntry(state) && !leads[server] && log.length <= committed.length;
@@ -93,88 +96,91 @@ function cellsOf(state: RaftStepsState, server: number): readonly SummaryCell[] 
   });
 }
 
-/** Once an entry is overwritten, no log shows any more that it was declared committed. */
-function notesOf(logs: readonly string[], committed: string): readonly string[] {
+/**
+ * Says how many servers hold the last committed entry, because once it's overwritten, no log shows that it was
+ * committed.
+ */
+function buildNotes(logs: readonly string[], committed: string): readonly string[] {
   if (committed === '') return [];
-  const holders = logs.flatMap((log, server) => (log.startsWith(committed) ? [name(server)] : []));
-  const where = holders.length === 1 ? `only on ${holders[0]}` : `on ${holders.length} of ${logs.length} servers`;
-  return [`committed entry ${committed.length}, of term ${committed.at(-1)}, is ${where}`];
+  const holders = logs.flatMap((log, server) => (log.startsWith(committed) ? [getServerName(server)] : []));
+  const location = holders.length === 1 ? `only on ${holders[0]}` : `on ${holders.length} of ${logs.length} servers`;
+  return [`committed entry ${committed.length}, of term ${committed.at(-1)}, is ${location}`];
 }
 
-function sentenceOf(state: RaftStepsState, step: RaftStep): string {
+function describeStep(state: RaftStepsState, step: RaftStep): string {
   switch (step.action) {
     case 'elect':
-      return `${name(step.leader)} wins an election with the votes of ${list(step.voters)}`;
+      return `${getServerName(step.leader)} wins an election with the votes of ${formatServerList(step.voters)}`;
     case 'append':
-      return `${name(step.leader)} appends a new entry to its log`;
+      return `${getServerName(step.leader)} appends a new entry to its log`;
     case 'replicate':
       return isFollowerMissingEntry(state, step.leader, step.follower)
-        ? `${name(step.leader)} copies an entry to ${name(step.follower)}`
-        : `${name(step.leader)} tells ${name(step.follower)} about its term`;
+        ? `${getServerName(step.leader)} copies an entry to ${getServerName(step.follower)}`
+        : `${getServerName(step.leader)} tells ${getServerName(step.follower)} about its term`;
     case 'commit':
-      return `${name(step.leader)} declares its log committed`;
+      return `${getServerName(step.leader)} declares its log committed`;
     default:
       return unreachable(step);
   }
 }
 
-function resultOf(
+function explainStep(
   before: RaftStepsState,
   step: RaftStep,
   after: RaftStepsState,
   broken: RaftStepsOptions['broken'],
 ): string {
-  const leader = name(step.leader);
+  const leader = getServerName(step.leader);
   const term = after.terms[step.leader] ?? 0;
   switch (step.action) {
     case 'elect': {
       const reason = broken === 'noLogCheckOnVotes' ? 'no voter looks at its log' : 'no voter has a newer log';
-      return `${leader} wins term ${term} with the votes of ${list(step.voters)}, because ${reason}`;
+      return `${leader} wins term ${term} with the votes of ${formatServerList(step.voters)}, because ${reason}`;
     }
     case 'append':
       return `${leader} appends an entry of term ${term} to its own log, because it believes that it leads that term`;
     case 'replicate': {
-      const follower = name(step.follower);
+      const follower = getServerName(step.follower);
       if (!isFollowerMissingEntry(before, step.leader, step.follower)) {
         return `${follower} moves on to term ${term}, because it hears from ${leader}, the leader of that term`;
       }
-      const earlier = before.logs[step.follower] ?? '';
-      const now = after.logs[step.follower] ?? '';
-      const entry = `${leader}’s entry of term ${now.at(-1)}`;
-      return now.startsWith(earlier)
-        ? `${follower} stores ${entry}, because ${leader} leads the newest term that ${follower} knows`
-        : `${follower} replaces its entry of term ${earlier[now.length - 1]} with ${entry}, because the leader’s log always wins`;
+      const logBefore = before.logs[step.follower] ?? '';
+      const logAfter = after.logs[step.follower] ?? '';
+      const entryText = `${leader}’s entry of term ${logAfter.at(-1)}`;
+      return logAfter.startsWith(logBefore)
+        ? `${follower} stores ${entryText}, because ${leader} leads the newest term that ${follower} knows`
+        : `${follower} replaces its entry of term ${logBefore[logAfter.length - 1]} with ${entryText}, because the leader’s log always wins`;
     }
     case 'commit': {
-      const declares = `${leader} declares its log committed`;
+      const declarationText = `${leader} declares its log committed`;
       if (after.disagreed && !before.disagreed) {
-        return `${declares}, although another leader has committed a different one`;
+        return `${declarationText}, although another leader has committed a different one`;
       }
-      const last = Number(after.committed.at(-1));
-      const upTo = `${leader} commits up to the entry in position ${after.committed.length}, because a majority has it`;
-      return last === term
-        ? `${upTo} and it is from ${leader}’s own term`
-        : `${upTo}, although it is from the earlier term ${last}`;
+      const lastEntryTerm = Number(after.committed.at(-1));
+      const commitText = `${leader} commits up to the entry in position ${after.committed.length}, because a majority has it`;
+      return lastEntryTerm === term
+        ? `${commitText} and it is from ${leader}’s own term`
+        : `${commitText}, although it is from the earlier term ${lastEntryTerm}`;
     }
     default:
       return unreachable(step);
   }
 }
 
-/** The words on a button, which are short and begin differently for each kind of step. */
-function verbOf(state: RaftStepsState, step: RaftStep): string {
+/** Button labels are short, and start with a different word for each kind of step. */
+function getButtonLabel(state: RaftStepsState, step: RaftStep): string {
   switch (step.action) {
     case 'elect': {
       const term = 1 + Math.max(...step.voters.map((voter) => state.terms[voter] ?? 0));
-      const others = step.voters.filter((voter) => voter !== step.leader).map(name);
-      return `Win term ${term} with ${others.join(', ')}${others.length === 1 ? '’s vote' : ' as voters'}`;
+      const otherVoters = step.voters.filter((voter) => voter !== step.leader).map(getServerName);
+      return `Win term ${term} with ${otherVoters.join(', ')}${otherVoters.length === 1 ? '’s vote' : ' as voters'}`;
     }
     case 'append':
       return 'Append an entry';
     case 'replicate':
       return isFollowerMissingEntry(state, step.leader, step.follower)
-        ? `Copy entry to ${name(step.follower)}`
-        : `Tell ${name(step.follower)} the term`;
+        ? `Copy entry to ${getServerName(step.follower)}`
+        : `Tell ${getServerName(step.follower)} the term`;
     case 'commit':
       return 'Commit';
     default:
@@ -184,19 +190,19 @@ function verbOf(state: RaftStepsState, step: RaftStep): string {
 
 function drawStep(before: RaftStepsState, step: RaftStep, after: RaftStepsState): readonly GameDiagramEvent[] {
   const { leader } = step;
-  const log = (server: number): string => `log ${after.logs[server] ?? ''}`;
-  const term = `term ${after.terms[leader] ?? 0}`;
+  const formatLog = (server: number): string => `log ${after.logs[server] ?? ''}`;
+  const termLabel = `term ${after.terms[leader] ?? 0}`;
   switch (step.action) {
     case 'elect':
-      return [{ kind: 'local', node: leader, label: `leads ${term}` }];
+      return [{ kind: 'local', node: leader, label: `leads ${termLabel}` }];
     case 'append':
-      return [{ kind: 'local', node: leader, label: log(leader) }];
+      return [{ kind: 'local', node: leader, label: formatLog(leader) }];
     case 'replicate': {
       const { follower } = step;
-      const isEntry = isFollowerMissingEntry(before, leader, follower);
+      const sendsEntry = isFollowerMissingEntry(before, leader, follower);
       return [
-        { kind: 'message', from: leader, to: follower, label: isEntry ? 'entry' : term },
-        { kind: 'local', node: follower, label: isEntry ? log(follower) : `in ${term}` },
+        { kind: 'message', from: leader, to: follower, label: sendsEntry ? 'entry' : termLabel },
+        { kind: 'local', node: follower, label: sendsEntry ? formatLog(follower) : `in ${termLabel}` },
       ];
     }
     case 'commit':

@@ -1,8 +1,8 @@
 /**
- * Raft in large steps: winning an election, appending an entry, copying an entry and committing are one step each
- * (Ongaro & Ousterhout 2014, §5.4.2 and figure 8). The model leaves out messages, votes that do not win an election,
- * and crashes, because a leader that takes no steps is as good as down. It is small enough to search all logs, which
- * the version with single messages is not.
+ * A coarse-grained model of Raft, where winning an election, appending an entry, replicating an entry and committing
+ * are one step each (Ongaro & Ousterhout 2014, §5.4.2 and figure 8). It omits messages, as well as votes that don't win
+ * an election. Crashes are omitted too, because a leader that takes no steps is effectively down. Unlike the
+ * message-level model, it's small enough to search every possible log.
  */
 import type { System } from '#simulation/simulator/system.ts';
 
@@ -19,8 +19,8 @@ export interface RaftStepsOptions {
 }
 
 /**
- * `leader` takes the step. An election lists the servers that vote for the leader, including itself, and a copy names
- * the follower that receives the entry.
+ * `leader` is the server that takes the step. An election's `voters` include the leader itself, and `follower` is the
+ * server that receives the replicated entry.
  */
 export type RaftStep =
   | { readonly action: 'elect'; readonly leader: number; readonly voters: readonly number[] }
@@ -28,12 +28,13 @@ export type RaftStep =
   | { readonly action: 'replicate'; readonly leader: number; readonly follower: number };
 
 export interface RaftStepsState {
+  /** Each server's current term. */
   readonly terms: readonly number[];
   /** Whether each server believes that it leads its term. */
   readonly leads: readonly boolean[];
   /**
-   * Each server's log, with one digit per entry that gives the entry's term. Index and term identify an entry (Log
-   * Matching).
+   * Each server's log, with one digit per entry that gives the entry's term. An index and a term are enough to identify
+   * an entry (the Log Matching property).
    */
   readonly logs: readonly string[];
   /** The longest log that a leader has declared committed. */
@@ -42,24 +43,24 @@ export interface RaftStepsState {
   readonly disagreed: boolean;
 }
 
-/** The term of an entry, or 0 if there is no such entry. */
+/** Returns an entry's term, or 0 if there's no such entry. */
 const termAt = (log: string, index: number): number => Number(log[index] ?? 0);
 const lastTerm = (log: string): number => termAt(log, log.length - 1);
 
 /** §5.4.1: a log is up to date if its last term is later, or if the last terms are equal and it is at least as long. */
-const isUpToDate = (log: string, other: string): boolean =>
-  lastTerm(log) > lastTerm(other) || (lastTerm(log) === lastTerm(other) && log.length >= other.length);
+const isUpToDate = (log: string, otherLog: string): boolean =>
+  lastTerm(log) > lastTerm(otherLog) || (lastTerm(log) === lastTerm(otherLog) && log.length >= otherLog.length);
 
-const commonLength = (one: string, other: string): number => {
+const commonPrefixLength = (a: string, b: string): number => {
   let length = 0;
-  while (length < one.length && length < other.length && one[length] === other[length]) length++;
+  while (length < a.length && length < b.length && a[length] === b[length]) length++;
   return length;
 };
 
 /** Whether the follower lacks an entry that the leader has. If not, the leader can only tell it the current term. */
 export const isFollowerMissingEntry = ({ logs }: RaftStepsState, leader: number, follower: number): boolean => {
   const log = logs[leader] ?? '';
-  return commonLength(logs[follower] ?? '', log) < log.length;
+  return commonPrefixLength(logs[follower] ?? '', log) < log.length;
 };
 
 export function raftSteps({
@@ -69,26 +70,28 @@ export function raftSteps({
   start,
   broken,
 }: RaftStepsOptions): System<RaftStepsState, RaftStep> {
-  const quorum = Math.floor(servers / 2) + 1;
-  const all = Array.from({ length: servers }, (_, self) => self);
-  const quorums = subsets(all, quorum);
+  const quorumSize = Math.floor(servers / 2) + 1;
+  const serverIds = Array.from({ length: servers }, (_, server) => server);
+  const quorums = listSubsets(serverIds, quorumSize);
 
-  const nextTerm = ({ terms }: RaftStepsState, voters: readonly number[]): number =>
+  const getNextTerm = ({ terms }: RaftStepsState, voters: readonly number[]): number =>
     1 + Math.max(...voters.map((voter) => terms[voter] ?? 0));
   const canWin = ({ logs }: RaftStepsState, leader: number, voters: readonly number[]): boolean =>
     broken === 'noLogCheckOnVotes' || voters.every((voter) => isUpToDate(logs[leader] ?? '', logs[voter] ?? ''));
 
   /**
-   * The part of its log that the leader may declare committed: a majority in its term holds it, and its last entry is
-   * from the leader's own term.
+   * Returns the longest prefix of the leader's log that it may declare committed: a majority of servers are in its term
+   * and hold that prefix, and the prefix's last entry is from the leader's own term.
    */
-  const committable = ({ terms, logs }: RaftStepsState, leader: number): string => {
+  const findCommittablePrefix = ({ terms, logs }: RaftStepsState, leader: number): string => {
     const log = logs[leader] ?? '';
     const term = terms[leader];
     for (let length = log.length; length > 0; length--) {
-      const isOwn = termAt(log, length - 1) === term || broken === 'commitsOldTerms';
-      const holders = all.filter((self) => terms[self] === term && commonLength(logs[self] ?? '', log) >= length);
-      if (isOwn && holders.length >= quorum) return log.slice(0, length);
+      const passesTermCheck = termAt(log, length - 1) === term || broken === 'commitsOldTerms';
+      const holders = serverIds.filter(
+        (server) => terms[server] === term && commonPrefixLength(logs[server] ?? '', log) >= length,
+      );
+      if (passesTermCheck && holders.length >= quorumSize) return log.slice(0, length);
     }
     return '';
   };
@@ -96,24 +99,24 @@ export function raftSteps({
   return {
     init: () =>
       start ?? {
-        terms: all.map(() => 0),
-        leads: all.map(() => false),
-        logs: all.map(() => ''),
+        terms: serverIds.map(() => 0),
+        leads: serverIds.map(() => false),
+        logs: serverIds.map(() => ''),
         committed: '',
         disagreed: false,
       },
     key: ({ terms, leads, logs, committed, disagreed }) => {
       let key = '';
-      for (const self of all) key += `${terms[self]}${leads[self] ? '!' : ''}${logs[self]},`;
-      // A term always has one digit, and so does each entry. So the first digit is the server's term, and the rest is
-      // its log.
+      for (const server of serverIds) key += `${terms[server]}${leads[server] ? '!' : ''}${logs[server]},`;
+      // Terms and entries are always one digit each, so the key is unambiguous: the first digit is the server's term,
+      // and the rest is its log.
       return disagreed ? `${key}${committed}?` : key + committed;
     },
     moves: (state) => {
       const steps: RaftStep[] = [];
-      for (const leader of all) {
+      for (const leader of serverIds) {
         for (const voters of quorums) {
-          if (voters.includes(leader) && nextTerm(state, voters) <= maxTerm && canWin(state, leader, voters)) {
+          if (voters.includes(leader) && getNextTerm(state, voters) <= maxTerm && canWin(state, leader, voters)) {
             steps.push({ action: 'elect', leader, voters });
           }
         }
@@ -121,14 +124,14 @@ export function raftSteps({
         const log = state.logs[leader] ?? '';
         const term = state.terms[leader] ?? 0;
         if (log.length < entries) steps.push({ action: 'append', leader });
-        for (const follower of all) {
+        for (const follower of serverIds) {
           const isBehind = (state.terms[follower] ?? 0) < term || isFollowerMissingEntry(state, leader, follower);
           if (follower !== leader && isBehind && (state.terms[follower] ?? 0) <= term) {
             steps.push({ action: 'replicate', leader, follower });
           }
         }
-        const said = committable(state, leader);
-        if (!state.committed.startsWith(said)) steps.push({ action: 'commit', leader });
+        const committablePrefix = findCommittablePrefix(state, leader);
+        if (!state.committed.startsWith(committablePrefix)) steps.push({ action: 'commit', leader });
       }
       return steps;
     },
@@ -138,40 +141,46 @@ export function raftSteps({
       const term = state.terms[leader] ?? 0;
       switch (step.action) {
         case 'elect': {
-          const won = nextTerm(state, step.voters);
-          const terms = state.terms.map((own, self) => (step.voters.includes(self) ? won : own));
-          const leads = state.leads.map((own, self) => (self === leader ? true : own && !step.voters.includes(self)));
+          const newTerm = getNextTerm(state, step.voters);
+          const terms = state.terms.map((currentTerm, server) =>
+            step.voters.includes(server) ? newTerm : currentTerm,
+          );
+          const leads = state.leads.map((wasLeader, server) =>
+            server === leader ? true : wasLeader && !step.voters.includes(server),
+          );
           return { ...state, terms, leads };
         }
         case 'append':
           return { ...state, logs: state.logs.with(leader, log + String(term)) };
         case 'replicate': {
           const { follower } = step;
-          const own = state.logs[follower] ?? '';
-          const agreed = commonLength(own, log);
+          const followerLog = state.logs[follower] ?? '';
+          const matchLength = commonPrefixLength(followerLog, log);
           // Copy the first missing entry, if there is one. It replaces a conflicting entry and everything after it
           // (figure 2).
-          const copied = agreed === log.length ? own : log.slice(0, agreed + 1);
+          const newFollowerLog = matchLength === log.length ? followerLog : log.slice(0, matchLength + 1);
           return {
             ...state,
             terms: state.terms.with(follower, term),
             leads: state.leads.with(follower, false),
-            logs: state.logs.with(follower, copied),
+            logs: state.logs.with(follower, newFollowerLog),
           };
         }
         case 'commit': {
-          const said = committable(state, leader);
-          const disagreed = state.disagreed || !said.startsWith(state.committed);
-          return { ...state, committed: disagreed ? state.committed : said, disagreed };
+          const committablePrefix = findCommittablePrefix(state, leader);
+          const disagreed = state.disagreed || !committablePrefix.startsWith(state.committed);
+          return { ...state, committed: disagreed ? state.committed : committablePrefix, disagreed };
         }
       }
     },
   };
 }
 
-function subsets(values: readonly number[], size: number): readonly (readonly number[])[] {
+function listSubsets(values: readonly number[], size: number): readonly (readonly number[])[] {
   if (size === 0) return [[]];
-  return values.flatMap((value, index) => subsets(values.slice(index + 1), size - 1).map((rest) => [value, ...rest]));
+  return values.flatMap((value, index) =>
+    listSubsets(values.slice(index + 1), size - 1).map((rest) => [value, ...rest]),
+  );
 }
 
 /** Figure 8 (a): S1 leads term 2, and has copied that term's entry only to S2. */
@@ -185,9 +194,10 @@ export const figure8State: RaftStepsState = {
 
 /** A violation of Leader Completeness: the newest leader lacks an entry that was declared committed. */
 export const isLeaderMissingCommittedEntry = ({ terms, leads, logs, committed }: RaftStepsState): boolean => {
-  const newest = Math.max(...terms.map((term, self) => (leads[self] ? term : 0)));
+  const newestLeaderTerm = Math.max(...terms.map((term, server) => (leads[server] ? term : 0)));
   return (
-    newest > 0 && !(logs[terms.findIndex((term, self) => leads[self] && term === newest)] ?? '').startsWith(committed)
+    newestLeaderTerm > 0 &&
+    !(logs[terms.findIndex((term, server) => leads[server] && term === newestLeaderTerm)] ?? '').startsWith(committed)
   );
 };
 

@@ -19,7 +19,7 @@ import {
 
 const source = 'Ongaro & Ousterhout 2014, §5.2 and §5.6';
 
-const options: SplitVoteOptions = {
+const defaultOptions: SplitVoteOptions = {
   timeouts: [
     [3, 4],
     [3, 4],
@@ -30,42 +30,49 @@ const options: SplitVoteOptions = {
   terms: 4,
 };
 
-/** Ticks that are added to the timeouts: to all of them, to each one more than to the one before, and at random. */
-const added = { longer: 0, stagger: 0, spread: 0 };
+/**
+ * Extra ticks to add to the timeouts. `longer` applies to every server, `stagger` adds that much more for each
+ * successive server, and `spread` only raises the maximum, which widens the random range.
+ */
+const defaultTimeoutAdjustments = { longer: 0, stagger: 0, spread: 0 };
 
 /**
- * Raft elections with a clock, until somebody leads. The player controls the network, and also chooses when each
- * timeout ends.
+ * Raft elections with a clock, played until a leader is elected. The player controls the network, and also chooses when
+ * each timer fires.
  */
 export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
   id: 'split-vote',
   name: 'Raft’s elections, tick by tick',
   source,
   brokenRules: {},
-  options: { ...options, ...added },
-  game: (_broken, _size, given) => {
-    const { longer, stagger, spread, ...plain } = { ...options, ...added, ...given };
-    const chosen: SplitVoteOptions = {
-      ...plain,
-      timeouts: plain.timeouts.map(([least, most], server) => {
-        const more = longer + stagger * server;
-        return [least + more, most + more + spread];
+  options: { ...defaultOptions, ...defaultTimeoutAdjustments },
+  game: (_broken, _size, overrides) => {
+    const { longer, stagger, spread, ...baseOptions } = {
+      ...defaultOptions,
+      ...defaultTimeoutAdjustments,
+      ...overrides,
+    };
+    const options: SplitVoteOptions = {
+      ...baseOptions,
+      timeouts: baseOptions.timeouts.map(([min, max], server) => {
+        const extraTicks = longer + stagger * server;
+        return [min + extraTicks, max + extraTicks + spread];
       }),
     };
-    const { timeouts, delay, losses, terms } = chosen;
+    const { timeouts, delay, losses, terms } = options;
     return {
-      system: splitVote(chosen),
+      system: splitVote(options),
       nodes: timeouts.map((_, server) => nodeLetter(server)),
       bounds: [
         `${timeouts.length} servers with empty logs`,
-        `timeouts of ${timeouts.map(([least, most]) => (least === most ? `${least}` : `${least} to ${most}`)).join(', ')} ticks`,
+        `timeouts of ${timeouts.map(([min, max]) => (min === max ? `${min}` : `${min} to ${max}`)).join(', ')} ticks`,
         `delays of at most ${formatCount(delay, 'tick', 'ticks')}`,
         losses === 0 ? 'no faults' : formatCount(losses, 'lost message', 'lost messages'),
         formatCount(terms, 'term', 'terms'),
         'until somebody leads',
       ],
-      describeMove: (_, step) => sentenceOf(step),
-      explainMove: (_, step, after) => resultOf(step, after),
+      describeMove: (_, step) => describeStep(step),
+      explainMove: (_, step, after) => explainStep(step, after),
       listMoveNames: (step) => [step.kind, ...('server' in step ? [`${step.kind}: ${nodeLetter(step.server)}`] : [])],
       observations: {
         leaderlessTerms: countLeaderlessTerms,
@@ -74,7 +81,7 @@ export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
         /** How many servers are candidates in the newest term. */
         candidates: (state) =>
           state.servers.filter(({ term, votes }) => votes > 0 && term === newestTerm(state)).length,
-        /** How long each server has waited, in words. */
+        /** How long each server has waited, as display text. */
         waits: ({ servers }) => servers.map(({ waited }, server) => `${nodeLetter(server)} ${waited}`).join(', '),
       },
       invariants: [],
@@ -82,14 +89,14 @@ export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
         nodes: servers.map(({ term, votedFor, votes, waited }, server) => ({
           name: nodeLetter(server),
           status: 'up',
-          role: roleOf(term, votes),
+          role: getRole(term, votes),
           troubles: [],
           summary: {
             isInCharge: votes >= SPLIT_VOTE_MAJORITY,
             facts: [
               { name: 'has waited', value: formatCount(waited, 'tick') },
               { name: 'timeout', value: `${[...new Set(timeouts[server])].join(' to ')} ticks` },
-              ...voteFacts(votes, votedFor),
+              ...buildVoteFacts(votes, votedFor),
             ],
           },
         })),
@@ -99,24 +106,26 @@ export const splitVoteGame: GameEntry<SplitVoteState, SplitVoteStep> = {
           to: message.to,
           kind: message.kind === 'Vote' ? 'answer' : 'question',
           brief: `${message.kind === 'Vote' ? 'yes' : 'vote?'}${message.age < delay ? '' : ' (due)'}`,
-          noun: nounOf(message),
+          noun: getMessageNoun(message),
         })),
       }),
-      handles: (_, step) => [handleOf(step)],
-      forbidden: (state) => forbiddenIn(chosen, state),
+      handles: (_, step) => [getMoveHandle(step)],
+      forbidden: (state) => listForbiddenMoves(options, state),
       draw: (before, step, after) => drawStep(timeouts, before, step, after),
     };
   },
 };
 
-function sentenceOf(step: SplitVoteStep): string {
+function describeStep(step: SplitVoteStep): string {
   if (step.kind === 'wait') return step.ticks === 1 ? '1 tick passes' : `${step.ticks} ticks pass`;
   if (step.kind === 'fire') return `${nodeLetter(step.server)}’s election timer runs out`;
   const to = nodeLetter(step.message.to);
-  return step.kind === 'drop' ? `${nounOf(step.message)} to ${to} is lost` : `${nounOf(step.message)} reaches ${to}`;
+  return step.kind === 'drop'
+    ? `${getMessageNoun(step.message)} to ${to} is lost`
+    : `${getMessageNoun(step.message)} reaches ${to}`;
 }
 
-function resultOf(step: SplitVoteStep, { servers }: SplitVoteState): string | null {
+function explainStep(step: SplitVoteStep, { servers }: SplitVoteState): string | null {
   if (step.kind === 'fire') {
     return `${nodeLetter(step.server)}’s timer runs out, so it stands for election in term ${servers[step.server]?.term} and gives its vote to itself`;
   }
@@ -131,26 +140,26 @@ function resultOf(step: SplitVoteStep, { servers }: SplitVoteState): string | nu
 
 const messageKey = ({ kind, from, to, term, age }: VoteMessage): string => `${kind} ${from} ${to} ${term} ${age}`;
 
-const nounOf = ({ kind, from, term }: VoteMessage): string =>
+const getMessageNoun = ({ kind, from, term }: VoteMessage): string =>
   `${nodeLetter(from)}’s ${kind === 'Vote' ? 'vote' : 'request for a vote'} in term ${term}`;
 
-function handleOf(step: SplitVoteStep): MoveHandle {
-  if (step.kind === 'wait') return { on: 'board', verb: sentenceOf(step) };
-  if (step.kind === 'fire') return { on: 'node', node: step.server, verb: sentenceOf(step) };
+function getMoveHandle(step: SplitVoteStep): MoveHandle {
+  if (step.kind === 'wait') return { on: 'board', verb: describeStep(step) };
+  if (step.kind === 'fire') return { on: 'node', node: step.server, verb: describeStep(step) };
   const key = messageKey(step.message);
   return { on: 'message', key, verb: step.kind === 'drop' ? 'Lose' : 'Deliver', kind: step.kind };
 }
 
-function forbiddenIn({ timeouts, terms }: SplitVoteOptions, state: SplitVoteState): readonly ForbiddenMove[] {
-  const refused = (step: SplitVoteStep, rule: string): ForbiddenMove => ({ handle: handleOf(step), rule });
+function listForbiddenMoves({ timeouts, terms }: SplitVoteOptions, state: SplitVoteState): readonly ForbiddenMove[] {
+  const forbid = (step: SplitVoteStep, rule: string): ForbiddenMove => ({ handle: getMoveHandle(step), rule });
   if (findLeaderIndex(state) >= 0) {
-    return state.messages.map((message) => refused({ kind: 'deliver', message }, 'The run ends once somebody leads.'));
+    return state.messages.map((message) => forbid({ kind: 'deliver', message }, 'The run ends once somebody leads.'));
   }
   return state.servers.flatMap(({ term, waited }, server) => {
-    const least = timeouts[server]?.[0] ?? 0;
-    if (term >= terms) return refused({ kind: 'fire', server }, `This round ends with term ${terms}.`);
-    return waited < least
-      ? refused({ kind: 'fire', server }, `This timer runs for at least ${formatCount(least, 'tick', 'ticks')}.`)
+    const minTimeout = timeouts[server]?.[0] ?? 0;
+    if (term >= terms) return forbid({ kind: 'fire', server }, `This round ends with term ${terms}.`);
+    return waited < minTimeout
+      ? forbid({ kind: 'fire', server }, `This timer runs for at least ${formatCount(minTimeout, 'tick', 'ticks')}.`)
       : [];
   });
 }
@@ -161,43 +170,45 @@ function drawStep(
   step: SplitVoteStep,
   after: SplitVoteState,
 ): readonly GameDiagramEvent[] {
-  const local = (node: number, label: string): GameDiagramEvent => ({ kind: 'local', node, label });
+  const localEvent = (node: number, label: string): GameDiagramEvent => ({ kind: 'local', node, label });
   if (step.kind === 'wait') {
-    const isDue = ({ servers }: SplitVoteState, server: number): boolean =>
+    const canFire = ({ servers }: SplitVoteState, server: number): boolean =>
       (servers[server]?.waited ?? 0) >= (timeouts[server]?.[0] ?? 0);
     return timeouts.flatMap((_, server) =>
-      isDue(after, server) && !isDue(before, server) ? [local(server, 'timer may fire')] : [],
+      canFire(after, server) && !canFire(before, server) ? [localEvent(server, 'timer may fire')] : [],
     );
   }
-  if (step.kind === 'fire') return [local(step.server, `stands for term ${after.servers[step.server]?.term ?? 0}`)];
+  if (step.kind === 'fire')
+    return [localEvent(step.server, `stands for term ${after.servers[step.server]?.term ?? 0}`)];
   const { kind, from, to, term } = step.message;
   const label = `${kind}(term ${term})`;
-  if (step.kind === 'drop') return [local(from, `${kind} to ${nodeLetter(to)} lost`)];
+  if (step.kind === 'drop') return [localEvent(from, `${kind} to ${nodeLetter(to)} lost`)];
   const arrival: GameDiagramEvent = { kind: 'message', from, to, label };
-  if (kind === 'RequestVote') return [arrival, local(to, `votes for ${nodeLetter(from)}`)];
-  return findLeaderIndex(after) === to ? [arrival, local(to, `leads term ${term}`)] : [arrival];
+  if (kind === 'RequestVote') return [arrival, localEvent(to, `votes for ${nodeLetter(from)}`)];
+  return findLeaderIndex(after) === to ? [arrival, localEvent(to, `leads term ${term}`)] : [arrival];
 }
 
-function roleOf(term: number, votes: number): string | null {
+function getRole(term: number, votes: number): string | null {
   if (term === 0) return null;
   if (votes >= SPLIT_VOTE_MAJORITY) return `leader, term ${term}`;
   return votes > 0 ? `candidate, term ${term}` : `term ${term}`;
 }
 
-function voteFacts(votes: number, votedFor: number | null): readonly { name: string; value: string }[] {
+function buildVoteFacts(votes: number, votedFor: number | null): readonly { name: string; value: string }[] {
   return [
     ...(votedFor === null ? [] : [{ name: 'voted for', value: nodeLetter(votedFor) }]),
     ...(votes > 0 ? [{ name: 'votes', value: `${votes}` }] : []),
   ];
 }
 
-/** The search stops counting at `most` terms. */
-function worstWords(terms: number, most: number): string {
-  if (terms === 0) return 'so the first term gets a leader, whatever the network does';
-  return `but the network can still keep ${terms < most ? '' : 'at least '}${formatCount(terms, 'term')} without a leader`;
+/** The search stops counting at `maxTerms`, so that result is described as "at least". */
+function describeWorstCase(leaderlessTerms: number, maxTerms: number): string {
+  if (leaderlessTerms === 0) return 'so the first term gets a leader, whatever the network does';
+  return `but the network can still keep ${leaderlessTerms < maxTerms ? '' : 'at least '}${formatCount(leaderlessTerms, 'term')} without a leader`;
 }
 
-const timeoutOptions = { servers: 3, least: 2, most: 6, delay: 1, terms: 3 };
+/** Every timeout starts at `least` ticks, and the player can raise it up to `most`. */
+const defaultTimeoutOptions = { servers: 3, least: 2, most: 6, delay: 1, terms: 3 };
 
 /** The player chooses the timeouts. A search then finds the worst that the network can do with them. */
 export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
@@ -205,15 +216,15 @@ export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
   name: 'Raft’s election timeouts',
   source,
   brokenRules: {},
-  options: timeoutOptions,
-  game: (_broken, _size, given) => {
-    const { servers, least, most, delay, terms } = { ...timeoutOptions, ...given };
-    const known = new Map<string, number>();
-    const worst = (timeouts: ServerTimeouts): number => {
+  options: defaultTimeoutOptions,
+  game: (_broken, _size, overrides) => {
+    const { servers, least, most, delay, terms } = { ...defaultTimeoutOptions, ...overrides };
+    const worstCaseCache = new Map<string, number>();
+    const getWorstCase = (timeouts: ServerTimeouts): number => {
       const key = timeouts.join();
-      const found = known.get(key) ?? findMaxLeaderlessTerms(timeouts, delay, terms);
-      known.set(key, found);
-      return found;
+      const leaderlessTerms = worstCaseCache.get(key) ?? findMaxLeaderlessTerms(timeouts, delay, terms);
+      worstCaseCache.set(key, leaderlessTerms);
+      return leaderlessTerms;
     };
     return {
       system: electionTimeouts(servers, least, most),
@@ -227,11 +238,11 @@ export const electionTimeoutsGame: GameEntry<ServerTimeouts, number> = {
       ],
       describeMove: (timeouts, server) => `Raise ${nodeLetter(server)}’s timeout to ${(timeouts[server] ?? 0) + 1}`,
       explainMove: (_, server, after) =>
-        `${nodeLetter(server)} now waits ${after[server]} ticks, ${worstWords(worst(after), terms)}`,
+        `${nodeLetter(server)} now waits ${after[server]} ticks, ${describeWorstCase(getWorstCase(after), terms)}`,
       listMoveNames: (server) => ['raise', `raise: ${nodeLetter(server)}`],
       observations: {
         /** The largest number of terms without a leader that the network can cause with these timeouts. */
-        worst,
+        worst: getWorstCase,
         shortest: (timeouts) => Math.min(...timeouts),
         spread: (timeouts) => Math.max(...timeouts) - Math.min(...timeouts),
         timeouts: (timeouts) => timeouts.map((timeout, server) => `${nodeLetter(server)} ${timeout}`).join(', '),

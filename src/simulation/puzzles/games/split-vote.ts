@@ -1,18 +1,18 @@
 /**
- * Raft elections with a clock (Ongaro & Ousterhout 2014, §5.2): three servers, with timeouts and delays in ticks. A run
- * ends when somebody leads. The model leaves out logs and crashes. It also leaves out refusals, because they bring no
- * vote, and servers learn of newer terms from the vote requests.
+ * Raft elections with a clock (Ongaro & Ousterhout 2014, §5.2): three servers, with timeouts and delays measured in
+ * ticks. A run ends when a leader is elected. The model omits logs and crashes. It also omits vote rejections, because
+ * they don't add a vote, and servers learn about newer terms from vote requests anyway.
  */
 import { search } from '#simulation/simulator/search.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
 export interface SplitVoteOptions {
   /**
-   * For each server, after how many ticks it may start an election, and after how many it must. The wait restarts when
-   * it grants a vote.
+   * For each server, the number of ticks after which it may start an election, and after which it must. Its timer
+   * restarts when it grants a vote.
    */
   readonly timeouts: readonly (readonly [least: number, most: number])[];
-  /** How many ticks a message may take at most. */
+  /** The maximum message delay, in ticks. */
   readonly delay: number;
   /** How many messages may be lost. */
   readonly losses: number;
@@ -24,7 +24,7 @@ interface Server {
   readonly term: number;
   /** The server it voted for in its current term. */
   readonly votedFor: number | null;
-  /** How many votes it has as a candidate in its current term, or 0 if it is no candidate. */
+  /** How many votes it has as a candidate in its current term, or 0 if it isn't a candidate. */
   readonly votes: number;
   /** Ticks since its timer was last set. */
   readonly waited: number;
@@ -40,6 +40,7 @@ export interface VoteMessage {
 export interface SplitVoteState {
   readonly servers: readonly Server[];
   readonly messages: readonly VoteMessage[];
+  /** How many more messages may be lost. */
   readonly losses: number;
 }
 export type SplitVoteStep =
@@ -53,7 +54,8 @@ export const findLeaderIndex = ({ servers }: SplitVoteState): number =>
   servers.findIndex(({ votes }) => votes >= SPLIT_VOTE_MAJORITY);
 export const newestTerm = ({ servers }: SplitVoteState): number => Math.max(...servers.map(({ term }) => term));
 
-const withoutOld = (servers: readonly Server[], messages: readonly VoteMessage[]): readonly VoteMessage[] =>
+/** Removes the messages that can no longer change their receiver's state. */
+const removeStaleMessages = (servers: readonly Server[], messages: readonly VoteMessage[]): readonly VoteMessage[] =>
   messages.filter(({ kind, to, term }) => {
     const { term: receiverTerm, votedFor, votes } = servers[to] as Server;
     if (receiverTerm !== term) return receiverTerm < term;
@@ -61,83 +63,84 @@ const withoutOld = (servers: readonly Server[], messages: readonly VoteMessage[]
   });
 
 /**
- * How many terms have passed without a leader and can no longer get one: every server has reached them, and no
- * candidate can still win a majority. Returns 0 once somebody leads.
+ * Counts the terms that have passed without a leader and can no longer get one, because every server has reached them
+ * and no candidate can still win a majority. Returns 0 once there's a leader.
  */
 export function countLeaderlessTerms(state: SplitVoteState): number {
   const { servers, messages } = state;
   if (findLeaderIndex(state) >= 0) return 0;
   const lowestTerm = Math.min(...servers.map(({ term }) => term));
-  // Messages that could no longer change anything have been removed, so each message counted here can still bring a
-  // vote.
-  const isOpen = servers.some(
+  // Stale messages have already been removed, so each message counted here can still produce a vote.
+  const canStillElect = servers.some(
     ({ term, votes }, server) =>
       term === lowestTerm &&
       votes > 0 &&
       votes +
-        messages.filter((each) => each.term === lowestTerm && (each.kind === 'Vote' ? each.to : each.from) === server)
-          .length >=
+        messages.filter(
+          (message) => message.term === lowestTerm && (message.kind === 'Vote' ? message.to : message.from) === server,
+        ).length >=
         SPLIT_VOTE_MAJORITY,
   );
-  return isOpen ? lowestTerm - 1 : lowestTerm;
+  return canStillElect ? lowestTerm - 1 : lowestTerm;
 }
 
 export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions): System<SplitVoteState, SplitVoteStep> {
-  const timeoutOf = (server: number): readonly [least: number, most: number] => timeouts[server] ?? [1, 1];
-  const all = timeouts.map((_, server) => server);
+  const getTimeoutRange = (server: number): readonly [least: number, most: number] => timeouts[server] ?? [1, 1];
+  const serverIds = timeouts.map((_, server) => server);
 
-  const stood = (state: SplitVoteState, server: number): SplitVoteState => {
+  const startElection = (state: SplitVoteState, server: number): SplitVoteState => {
     const term = (state.servers[server]?.term ?? 0) + 1;
     const servers = state.servers.with(server, { term, votedFor: server, votes: 1, waited: 0 });
-    const asked = all.filter((to) => to !== server);
-    const requests = asked.map((to): VoteMessage => ({ kind: 'RequestVote', from: server, to, term, age: 0 }));
+    const peers = serverIds.filter((to) => to !== server);
+    const requests = peers.map((to): VoteMessage => ({ kind: 'RequestVote', from: server, to, term, age: 0 }));
     return { ...state, servers, messages: [...state.messages, ...requests] };
   };
-  const delivered = (state: SplitVoteState, { kind, from, to, term }: VoteMessage): SplitVoteState => {
-    const own = state.servers[to] as Server;
-    if (kind === 'Vote') return { ...state, servers: state.servers.with(to, { ...own, votes: own.votes + 1 }) };
-    // Messages that would change nothing are removed, so the receiver is either in an earlier term or has not voted in
-    // this one.
+  const deliverMessage = (state: SplitVoteState, { kind, from, to, term }: VoteMessage): SplitVoteState => {
+    const receiver = state.servers[to] as Server;
+    if (kind === 'Vote')
+      return { ...state, servers: state.servers.with(to, { ...receiver, votes: receiver.votes + 1 }) };
+    // Stale messages have already been removed, so the receiver is either in an earlier term or hasn't voted in this
+    // one.
     const servers = state.servers.with(to, { term, votedFor: from, votes: 0, waited: 0 });
     return { ...state, servers, messages: [...state.messages, { kind: 'Vote', from: to, to: from, term, age: 0 }] };
   };
-  const settled = (state: SplitVoteState): SplitVoteState => ({
+  const normaliseMessages = (state: SplitVoteState): SplitVoteState => ({
     ...state,
-    messages: withoutOld(state.servers, state.messages).toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1)),
+    messages: removeStaleMessages(state.servers, state.messages).toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)),
   });
   /** How many ticks may pass before something else becomes possible or has to happen. */
-  const ticksLeft = ({ servers, messages }: SplitVoteState): number =>
+  const getTicksUntilNextEvent = ({ servers, messages }: SplitVoteState): number =>
     Math.min(
       ...messages.map(({ age }) => delay - age),
       ...servers.map(({ waited }, server) => {
-        const [least, most] = timeoutOf(server);
-        return waited < least ? least - waited : most - waited;
+        const [minTimeout, maxTimeout] = getTimeoutRange(server);
+        return waited < minTimeout ? minTimeout - waited : maxTimeout - waited;
       }),
     );
 
   return {
     init: () => ({
-      servers: all.map(() => ({ term: 0, votedFor: null, votes: 0, waited: 0 })),
+      servers: serverIds.map(() => ({ term: 0, votedFor: null, votes: 0, waited: 0 })),
       messages: [],
       losses,
     }),
     moves: (state) => {
       if (findLeaderIndex(state) >= 0) return [];
       const { servers, messages } = state;
-      const ticks = ticksLeft(state);
-      const due = all.filter((server) => {
+      const ticks = getTicksUntilNextEvent(state);
+      const timedOutServers = serverIds.filter((server) => {
         const { term, waited } = servers[server] as Server;
-        return term < terms && waited >= timeoutOf(server)[0];
+        return term < terms && waited >= getTimeoutRange(server)[0];
       });
       return [
         ...(ticks > 0 ? [{ kind: 'wait', ticks } as const] : []),
-        ...due.map((server) => ({ kind: 'fire', server }) as const),
+        ...timedOutServers.map((server) => ({ kind: 'fire', server }) as const),
         ...messages.map((message) => ({ kind: 'deliver', message }) as const),
         ...(state.losses > 0 ? messages.map((message) => ({ kind: 'drop', message }) as const) : []),
       ];
     },
     apply: (state, step) => {
-      if (step.kind === 'fire') return settled(stood(state, step.server));
+      if (step.kind === 'fire') return normaliseMessages(startElection(state, step.server));
       if (step.kind === 'wait') {
         return {
           ...state,
@@ -145,11 +148,16 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
           messages: state.messages.map((message) => ({ ...message, age: message.age + step.ticks })),
         };
       }
-      const rest = { ...state, messages: state.messages.filter((each) => keyOf(each) !== keyOf(step.message)) };
-      return step.kind === 'drop' ? { ...rest, losses: rest.losses - 1 } : settled(delivered(rest, step.message));
+      const withoutMessage = {
+        ...state,
+        messages: state.messages.filter((message) => keyOf(message) !== keyOf(step.message)),
+      };
+      return step.kind === 'drop'
+        ? { ...withoutMessage, losses: withoutMessage.losses - 1 }
+        : normaliseMessages(deliverMessage(withoutMessage, step.message));
     },
-    key: ({ servers, messages, losses: left }) =>
-      `${servers.map(({ term, votedFor, votes, waited }) => `${term} ${votedFor} ${votes} ${waited}`).join()};${messages.map(keyOf).join()};${left}`,
+    key: ({ servers, messages, losses: lossesLeft }) =>
+      `${servers.map(({ term, votedFor, votes, waited }) => `${term} ${votedFor} ${votes} ${waited}`).join()};${messages.map(keyOf).join()};${lossesLeft}`,
   };
 }
 
@@ -158,24 +166,29 @@ const keyOf = ({ kind, from, to, term, age }: VoteMessage): string => `${kind} $
 /** A fixed timeout for each server. The player raises them one tick at a time. */
 export type ServerTimeouts = readonly number[];
 
-export const electionTimeouts = (servers: number, least: number, most: number): System<ServerTimeouts, number> => ({
-  init: () => new Array<number>(servers).fill(least),
-  moves: (timeouts) => timeouts.flatMap((timeout, server) => (timeout < most ? [server] : [])),
+export const electionTimeouts = (
+  serverCount: number,
+  minTimeout: number,
+  maxTimeout: number,
+): System<ServerTimeouts, number> => ({
+  init: () => new Array<number>(serverCount).fill(minTimeout),
+  moves: (timeouts) => timeouts.flatMap((timeout, server) => (timeout < maxTimeout ? [server] : [])),
   apply: (timeouts, server) => timeouts.with(server, (timeouts[server] ?? 0) + 1),
   key: (timeouts) => timeouts.join(),
 });
 
 /**
- * The largest number of terms without a leader that the network can cause through delays alone, with these timeouts.
- * Counting stops at `atMost`.
+ * Finds the largest number of leaderless terms that the network can cause with these timeouts, using delays alone.
+ * Counting stops at `maxTerms`.
  */
-export function findMaxLeaderlessTerms(timeouts: ServerTimeouts, delay: number, atMost: number): number {
+export function findMaxLeaderlessTerms(timeouts: ServerTimeouts, delay: number, maxTerms: number): number {
   const ranges = timeouts.map((timeout) => [timeout, timeout] as const);
-  let worst = 0;
-  const isWorst = (state: SplitVoteState): boolean => {
-    worst = Math.max(worst, countLeaderlessTerms(state));
-    return worst >= atMost;
+  let maxLeaderlessTerms = 0;
+  // The search's goal test doubles as a visitor that records the maximum.
+  const hasReachedLimit = (state: SplitVoteState): boolean => {
+    maxLeaderlessTerms = Math.max(maxLeaderlessTerms, countLeaderlessTerms(state));
+    return maxLeaderlessTerms >= maxTerms;
   };
-  search(splitVote({ timeouts: ranges, delay, losses: 0, terms: atMost + 1 }), isWorst, { limit: 20_000 });
-  return worst;
+  search(splitVote({ timeouts: ranges, delay, losses: 0, terms: maxTerms + 1 }), hasReachedLimit, { limit: 20_000 });
+  return maxLeaderlessTerms;
 }

@@ -1,4 +1,4 @@
-/** Describes a position in the phrases that a guide tests with `shows` and `lacks`. */
+/** Describes a position as a list of facts, which a guide tests with its `shows` and `lacks` phrases. */
 import type { PositionTest } from '#content/puzzles/puzzle-guide.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import type { CellRow } from '#simulation/simulator/node-summary.ts';
@@ -10,58 +10,69 @@ import type { Game } from '../game.ts';
 import { matchPhrase, type PhraseValues } from '../phrases.ts';
 import { buildGuidedBoard } from './guided-board.ts';
 
-/** Tests one position. It returns the `known` values with those that the facts supply, or `undefined` if the test fails. */
-export type PositionMatcher = (test: PositionTest, known?: PhraseValues) => PhraseValues | undefined;
+/**
+ * Tests one position. Returns `boundValues` plus the placeholder values that the matching facts supply, or `undefined`
+ * if the test fails.
+ */
+export type PositionMatcher = (test: PositionTest, boundValues?: PhraseValues) => PhraseValues | undefined;
 
-export function createPositionMatcher(play: RoundInPlay, state: unknown): PositionMatcher {
+export function createPositionMatcher(roundInPlay: RoundInPlay, state: unknown): PositionMatcher {
   let facts: readonly string[] | undefined;
-  const matches = (phrase: string, known: PhraseValues): readonly PhraseValues[] =>
-    (facts ??= listPositionFacts(play, state)).flatMap<PhraseValues>((fact) => matchPhrase(fact, phrase, known) ?? []);
-  return ({ when, shows = [], lacks = [] }, known = {}) => {
-    if (when && !compileCondition(when, play.game)(state)) return undefined;
+  const matchFacts = (phrase: string, boundValues: PhraseValues): readonly PhraseValues[] =>
+    (facts ??= listPositionFacts(roundInPlay, state)).flatMap<PhraseValues>(
+      (fact) => matchPhrase(fact, phrase, boundValues) ?? [],
+    );
+  return ({ when, shows = [], lacks = [] }, boundValues = {}) => {
+    if (when && !compileCondition(when, roundInPlay.game)(state)) return undefined;
+    // Find placeholder values that satisfy every `shows` phrase and none of the `lacks` phrases.
     return shows
-      .reduce<readonly PhraseValues[]>((found, phrase) => found.flatMap((values) => matches(phrase, values)), [known])
-      .find((values) => lacks.every((phrase) => matches(phrase, values).length === 0));
+      .reduce<readonly PhraseValues[]>(
+        (candidates, phrase) => candidates.flatMap((values) => matchFacts(phrase, values)),
+        [boundValues],
+      )
+      .find((values) => lacks.every((phrase) => matchFacts(phrase, values).length === 0));
   };
 }
 
-/** Messages that no longer matter are left out, because the solver doesn't keep them either. */
-export function listPositionFacts(play: RoundInPlay, state: unknown): readonly string[] {
-  const { game } = play;
-  const { nodes, messages, cuts = [], notes = [] } = buildGuidedBoard(play, state);
-  const actions = game.system
+/** Omits idle messages, which can no longer change anything, because the solver doesn't keep them either. */
+export function listPositionFacts(roundInPlay: RoundInPlay, state: unknown): readonly string[] {
+  const { game } = roundInPlay;
+  const { nodes, messages, cuts = [], notes = [] } = buildGuidedBoard(roundInPlay, state);
+  const nonMessageMoves = game.system
     .moves(state)
     .filter((move) => game.handles(state, move)[0]?.on !== 'message' && game.isWithin(game.system.apply(state, move)));
   return [
-    ...nodes.flatMap((node) => phrasesOf(node).map((phrase) => `${node.name}: ${phrase.replaceAll('\u00A0', ' ')}`)),
+    ...nodes.flatMap((node) =>
+      listNodeFacts(node).map((phrase) => `${node.name}: ${phrase.replaceAll('\u00A0', ' ')}`),
+    ),
     ...messages.flatMap(({ noun, to, isIdle }) => (isIdle ? [] : `in flight: ${noun} to ${nodes[to]?.name}`)),
     ...cuts.map((ends) => `cut: ${ends.map((end) => nodes[end]?.name).join(' and ')}`),
     ...notes.map((note) => `note: ${note}`),
-    ...actions.map((move) => `possible: ${game.describeMove(state, move)}`),
-    ...budgetFacts(game, state),
+    ...nonMessageMoves.map((move) => `possible: ${game.describeMove(state, move)}`),
+    ...listBudgetFacts(game, state),
   ];
 }
 
-const phrasesOf = ({ status, role, clock, timing, summary: { facts = [], row } }: BoardNode): readonly string[] => [
+const listNodeFacts = ({ status, role, clock, timing, summary: { facts = [], row } }: BoardNode): readonly string[] => [
   ...new Set([
     status,
     ...(role === null ? [] : [role, ...role.split(', ')]),
     ...(clock === undefined ? [] : [`clock ${clock}`]),
     ...facts.map(({ name, value }) => `${name} ${value}`),
-    ...(row ? [rowPhrase(row)] : []),
+    ...(row ? [formatRow(row)] : []),
     ...(timing === undefined ? [] : [timing]),
   ]),
 ];
 
-function rowPhrase({ name, cells }: CellRow): string {
+function formatRow({ name, cells }: CellRow): string {
   const entries = cells.map(({ text, tag, mark }) => [text, tag && `(${tag})`, mark].filter(Boolean).join(' '));
   return `${name} ${entries.join(', ') || 'empty'}`;
 }
 
-function budgetFacts({ picture }: Game, state: unknown): readonly string[] {
+function listBudgetFacts({ picture }: Game, state: unknown): readonly string[] {
   if (picture.kind !== 'worlds') return [];
-  const whole: Readonly<Record<string, number>> = { ...picture.config.budget };
-  return Object.entries((state as World<AnyProtocol>).budget).flatMap(([kind, left]) =>
-    whole[kind] === 0 || left === Infinity ? [] : `${kind} left: ${left}`,
+  const initialBudget: Readonly<Record<string, number>> = { ...picture.config.budget };
+  return Object.entries((state as World<AnyProtocol>).budget).flatMap(([kind, remainingCount]) =>
+    initialBudget[kind] === 0 || remainingCount === Infinity ? [] : `${kind} left: ${remainingCount}`,
   );
 }

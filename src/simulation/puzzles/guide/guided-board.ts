@@ -2,7 +2,7 @@ import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { matchPhrase } from '../phrases.ts';
 
-/** The game's board, on which the messages that the guide `keeps` still matter. */
+/** Builds the game's board, except that messages listed in the guide's `keeps` are never marked as idle. */
 export function buildGuidedBoard({ game, round }: RoundInPlay, state: unknown): BoardState {
   const board = game.board(state);
   const keeps = round.guide?.keeps;
@@ -15,7 +15,7 @@ export function buildGuidedBoard({ game, round }: RoundInPlay, state: unknown): 
   return { ...board, messages };
 }
 
-/** The sentence of a message's delivery, even while that isn't possible. */
+/** Returns the sentence for delivering a message, even if it can't be delivered right now. */
 export const describeDelivery = ({ noun, to }: BoardMessage, { nodes }: BoardState): string =>
   `${noun} reaches ${nodes[to]?.name}`;
 

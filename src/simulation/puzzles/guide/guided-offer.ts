@@ -1,4 +1,4 @@
-/** Decides which moves and messages the board shows. All others are under More. */
+/** Decides which moves and messages the board shows. The rest go under "More". */
 import type { Guide, NamedAction } from '#content/puzzles/puzzle-guide.ts';
 import type { BoardMessage, BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
@@ -8,42 +8,45 @@ import { describeDelivery, matchesAnyPhrase, buildGuidedBoard } from './guided-b
 import { isActionPossible, type TapChoice } from './taps.ts';
 
 export interface GuidedOffer {
-  /** With only the messages that are shown. */
+  /** The board, with only its visible messages. */
   readonly board: BoardState;
+  /** The moves that the board shows. */
   readonly moves: readonly BoardMove[];
-  /** The named actions that are possible now. */
+  /** The named actions that are currently possible. */
   readonly actions: readonly NamedAction[];
-  /** All single moves, including those under More. */
+  /** All single moves, including those under "More". */
   readonly allMoves: readonly BoardMove[];
 }
 
-/** The move with the index `hinted` is shown in any case. */
+/** The move at `hintedIndex` is always shown. */
 export function buildGuidedOffer(
-  play: RoundInPlay,
+  roundInPlay: RoundInPlay,
   guide: Guide | undefined,
   state: unknown,
-  hinted?: number,
+  hintedIndex?: number,
 ): GuidedOffer {
-  const { game, round } = play;
-  const board = buildGuidedBoard(play, state);
+  const { game, round } = roundInPlay;
+  const board = buildGuidedBoard(roundInPlay, state);
   const allMoves = listBoardMoves(game, state, compileCondition(round.goal, game));
   if (game.picture.kind !== 'worlds') return { board, moves: allMoves, allMoves, actions: [] };
-  const [hint] = allMoves.find(({ index }) => index === hinted)?.handles ?? [];
-  const isShown = (message: BoardMessage): boolean =>
-    (hint?.on === 'message' && hint.key === message.key) ||
+  const [hintHandle] = allMoves.find(({ index }) => index === hintedIndex)?.handles ?? [];
+  const isVisible = (message: BoardMessage): boolean =>
+    (hintHandle?.on === 'message' && hintHandle.key === message.key) ||
     !(message.isIdle || matchesAnyPhrase(describeDelivery(message, board), guide?.more));
-  const shown: BoardState = { ...board, messages: board.messages.filter(isShown) };
-  const named = guide?.actions?.flatMap(({ moves }) => moves);
+  const visibleBoard: BoardState = { ...board, messages: board.messages.filter(isVisible) };
+  const actionPhrases = guide?.actions?.flatMap(({ moves }) => moves);
   const moves = allMoves.filter(({ index, sentence, handles: [handle] }) => {
-    if (index === hinted || !handle) return true;
-    const isNamed = isRecovery(handle) && matchesAnyPhrase(sentence, named);
-    return hasBoardButton(handle, guide, shown) && !isNamed && !matchesAnyPhrase(sentence, guide?.more);
+    if (index === hintedIndex || !handle) return true;
+    const isCoveredByAction = isRecovery(handle) && matchesAnyPhrase(sentence, actionPhrases);
+    return (
+      hasBoardButton(handle, guide, visibleBoard) && !isCoveredByAction && !matchesAnyPhrase(sentence, guide?.more)
+    );
   });
   return {
-    board: shown,
+    board: visibleBoard,
     moves,
     allMoves,
-    actions: (guide?.actions ?? []).filter((each) => isActionPossible(play, state, each)),
+    actions: (guide?.actions ?? []).filter((action) => isActionPossible(roundInPlay, state, action)),
   };
 }
 
@@ -52,7 +55,7 @@ export const listTapChoices = ({ actions, moves }: GuidedOffer): readonly TapCho
   ...moves.map(({ index }): TapChoice => ({ kind: 'move', index })),
 ];
 
-/** Whether moves of this kind belong on the `board`, whose messages are those that are shown. */
+/** Whether this kind of move gets a button on the board. `board` must contain only the visible messages. */
 export function hasBoardButton(handle: MoveHandle, { actions, faults }: Guide = {}, board: BoardState): boolean {
   if (handle.on === 'board' || isRecovery(handle)) return true;
   if (handle.on === 'message' && !board.messages.some(({ key }) => key === handle.key)) return false;

@@ -1,4 +1,4 @@
-/** Turns a solution in single moves into the tap that a hint points at. */
+/** Converts a solution, given as single moves, into the tap that a hint points to. */
 import { lastState, replayAll, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
 import { compileCondition } from '../game-condition.ts';
@@ -7,38 +7,53 @@ import { listTapChoices, buildGuidedOffer } from './guided-offer.ts';
 import { getActiveGuide, resolveTap, type TapChoice } from './taps.ts';
 
 /**
- * `path` leads from the end of the `replay` to the goal. A bundle may make its moves in another order or add some, so a
- * tap counts if the rest of the path still works after it. If no tap does, the hint is the path's first single move.
+ * `path` leads from the end of `replay` to the goal. A multi-move tap may reorder those moves or add others, so a tap
+ * qualifies if the rest of the path still works after it. If none qualifies, the hint is the path's first move.
  */
-export function chooseHintTap(play: RoundInPlay, replay: Replay<unknown, unknown>, path: MovePath): TapChoice {
-  const { system } = play.game;
-  const made = replay.moves.length;
-  const after = (moves: MovePath): Replay<unknown, unknown> => replayAll(system, [...replay.indexes, ...moves]).replay;
-  const plan = after(path).moves.slice(made).map(identityOf);
-  const [index = 0] = path;
-  const guide = getActiveGuide(play, replay.indexes);
-  const tried = (guide ? listTapChoices(buildGuidedOffer(play, guide, lastState(replay))) : []).flatMap((choice) => {
-    const tap = resolveTap(play, replay, choice);
-    const run = after(tap.moves);
-    const left = withoutEach(plan, run.moves.slice(made).map(identityOf));
-    const helps = !tap.mistake && left.length < plan.length && leadsToGoal(play, lastState(run), left);
-    return helps ? { choice, inOrder: tap.moves.every((each, at) => path[at] === each), left: left.length } : [];
-  });
-  const [best] = tried.toSorted((one, other) => Number(other.inOrder) - Number(one.inOrder) || one.left - other.left);
-  return best?.choice ?? { kind: 'singleMoves', moves: [index] };
+export function chooseHintTap(roundInPlay: RoundInPlay, replay: Replay<unknown, unknown>, path: MovePath): TapChoice {
+  const { system } = roundInPlay.game;
+  const playedCount = replay.moves.length;
+  const replayWith = (moves: MovePath): Replay<unknown, unknown> =>
+    replayAll(system, [...replay.indexes, ...moves]).replay;
+  const plan = replayWith(path).moves.slice(playedCount).map(getMoveKey);
+  const [firstMoveIndex = 0] = path;
+  const guide = getActiveGuide(roundInPlay, replay.indexes);
+  const candidates = (guide ? listTapChoices(buildGuidedOffer(roundInPlay, guide, lastState(replay))) : []).flatMap(
+    (choice) => {
+      const tap = resolveTap(roundInPlay, replay, choice);
+      const run = replayWith(tap.moves);
+      const remainingPlan = subtractPlayedMoves(plan, run.moves.slice(playedCount).map(getMoveKey));
+      const isHelpful =
+        !tap.mistake && remainingPlan.length < plan.length && leadsToGoal(roundInPlay, lastState(run), remainingPlan);
+      return isHelpful
+        ? {
+            choice,
+            inOrder: tap.moves.every((moveIndex, position) => path[position] === moveIndex),
+            left: remainingPlan.length,
+          }
+        : [];
+    },
+  );
+  // Prefer a tap that follows the path in order, and then the one that leaves the fewest moves.
+  const [bestCandidate] = candidates.toSorted((a, b) => Number(b.inOrder) - Number(a.inOrder) || a.left - b.left);
+  return bestCandidate?.choice ?? { kind: 'singleMoves', moves: [firstMoveIndex] };
 }
 
-const identityOf = (move: unknown): string => JSON.stringify(move);
+const getMoveKey = (move: unknown): string => JSON.stringify(move);
 
-const withoutEach = (plan: readonly string[], made: readonly string[]): readonly string[] =>
-  made.reduce((left, move) => (left.includes(move) ? left.toSpliced(left.indexOf(move), 1) : left), plan);
+const subtractPlayedMoves = (plan: readonly string[], playedMoves: readonly string[]): readonly string[] =>
+  playedMoves.reduce(
+    (remainingPlan, move) =>
+      remainingPlan.includes(move) ? remainingPlan.toSpliced(remainingPlan.indexOf(move), 1) : remainingPlan,
+    plan,
+  );
 
-function leadsToGoal({ game, round }: RoundInPlay, from: unknown, plan: readonly string[]): boolean {
+function leadsToGoal({ game, round }: RoundInPlay, startState: unknown, plan: readonly string[]): boolean {
   const isGoal = compileCondition(round.goal, game);
-  let state = from;
-  for (const wanted of plan) {
+  let state = startState;
+  for (const moveKey of plan) {
     if (isGoal(state)) break;
-    const move = game.system.moves(state).find((each) => identityOf(each) === wanted);
+    const move = game.system.moves(state).find((candidate) => getMoveKey(candidate) === moveKey);
     if (move === undefined) return false;
     state = game.system.apply(state, move);
   }

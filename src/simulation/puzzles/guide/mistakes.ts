@@ -1,4 +1,7 @@
-/** Recognises a guide's mistakes. It never searches or reads a round's truth, so it can't reveal which rounds are impossible. */
+/**
+ * Detects the mistakes that a guide describes. It never searches or reads a round's `truth`, so it can't reveal which
+ * rounds are impossible.
+ */
 import type { GuideMistake } from '#content/puzzles/puzzle-guide.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
@@ -10,45 +13,51 @@ import { buildGuidedBoard } from './guided-board.ts';
 import type { GuideStep } from './script.ts';
 
 export interface MistakeMatch {
+  /** The mistake as it's defined in the guide. */
   readonly written: GuideMistake;
   readonly values: PhraseValues;
 }
 
 export function findMistakeAfterMove(
-  play: RoundInPlay,
+  roundInPlay: RoundInPlay,
   { before, move, after }: Omit<GuideStep, 'index'>,
 ): MistakeMatch | undefined {
-  const { game, round } = play;
+  const { game, round } = roundInPlay;
   const mistakes = round.guide?.mistakes ?? [];
   if (mistakes.length === 0 || compileCondition(round.goal, game)(after)) return undefined;
   const sentence = game.describeMove(before, move);
-  const matchedBefore = createPositionMatcher(play, before);
-  const matches = createPositionMatcher(play, after);
-  for (const written of mistakes) {
-    const said = written.after ? written.after.map((phrase) => matchPhrase(sentence, phrase)).find(Boolean) : {};
-    const known = said && matchedBefore(written.before ?? {}, said);
-    const values = known && matches(written, known);
-    if (values) return isIdle(play, before, move) ? undefined : { written, values };
+  const matchBefore = createPositionMatcher(roundInPlay, before);
+  const matchAfter = createPositionMatcher(roundInPlay, after);
+  for (const mistake of mistakes) {
+    // Match the move, then the position before it, then the position after it, passing placeholder values along.
+    const moveValues = mistake.after ? mistake.after.map((phrase) => matchPhrase(sentence, phrase)).find(Boolean) : {};
+    const valuesBefore = moveValues && matchBefore(mistake.before ?? {}, moveValues);
+    const values = valuesBefore && matchAfter(mistake, valuesBefore);
+    if (values) return isIdleMessageMove(roundInPlay, before, move) ? undefined : { written: mistake, values };
   }
   return undefined;
 }
 
-/** A message that no longer matters can't lose a round, and the solver's check never sees it. */
-function isIdle(play: RoundInPlay, state: unknown, move: unknown): boolean {
-  const [handle] = play.game.handles(state, move);
+/** A move on an idle message can't lose a round, and the solver's check of the guide never sees one. */
+function isIdleMessageMove(roundInPlay: RoundInPlay, state: unknown, move: unknown): boolean {
+  const [handle] = roundInPlay.game.handles(state, move);
   return (
     handle?.on === 'message' &&
-    buildGuidedBoard(play, state).messages.some((each) => each.key === handle.key && each.isIdle)
+    buildGuidedBoard(roundInPlay, state).messages.some((message) => message.key === handle.key && message.isIdle)
   );
 }
 
-/** The first mistake of the round's example attempt, and how many moves have been made by then. */
-export function findExampleMistake(play: RoundInPlay): (MistakeMatch & { readonly made: number }) | undefined {
-  const { game, round, start } = play;
+/** Finds the first mistake in the round's example attempt. `made` is the number of moves up to and including it. */
+export function findExampleMistake(roundInPlay: RoundInPlay): (MistakeMatch & { readonly made: number }) | undefined {
+  const { game, round, start } = roundInPlay;
   const { states, moves } = replayAll(game.system, resolveNearMissPath(game, round)).replay;
-  for (let at = start.length; at < moves.length; at++) {
-    const match = findMistakeAfterMove(play, { before: states[at], move: moves[at], after: states[at + 1] });
-    if (match) return { ...match, made: at + 1 };
+  for (let index = start.length; index < moves.length; index++) {
+    const match = findMistakeAfterMove(roundInPlay, {
+      before: states[index],
+      move: moves[index],
+      after: states[index + 1],
+    });
+    if (match) return { ...match, made: index + 1 };
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** Makes the moves that a guide names by their sentences. */
+/** Plays the moves that a guide identifies by their sentences. */
 import type { RoundInPlay } from '../round-in-play.ts';
 import { compileCondition } from '../game-condition.ts';
 import { matchPhrase, type PhraseValues } from '../phrases.ts';
@@ -12,11 +12,11 @@ export interface GuideStep {
 
 export interface GuideScriptResult {
   readonly steps: readonly GuideStep[];
-  /** With the values that the sentences supplied. */
+  /** The initial placeholder values, plus those captured from the moves' sentences. */
   readonly values: PhraseValues;
 }
 
-/** Returns `undefined` if there's no such move, or if it breaks a limit of the round without reaching the goal. */
+/** Returns `undefined` if there's no such move, or if it exceeds the round's limits without reaching the goal. */
 export function tryGuideStep({ game, round }: RoundInPlay, before: unknown, index: number): GuideStep | undefined {
   const move = game.system.moves(before)[index];
   if (move === undefined) return undefined;
@@ -24,35 +24,37 @@ export function tryGuideStep({ game, round }: RoundInPlay, before: unknown, inde
   return game.isWithin(after) || compileCondition(round.goal, game)(after) ? { index, before, move, after } : undefined;
 }
 
-/** It skips a phrase that names no possible move, and stops at the goal. */
+/**
+ * Plays the move that matches each phrase in turn. Skips phrases that match no possible move, and stops at the goal.
+ */
 export function runGuideScript(
-  play: RoundInPlay,
-  from: unknown,
+  roundInPlay: RoundInPlay,
+  startState: unknown,
   phrases: readonly string[],
-  known: PhraseValues = {},
+  boundValues: PhraseValues = {},
 ): GuideScriptResult {
-  const isGoal = compileCondition(play.round.goal, play.game);
+  const isGoal = compileCondition(roundInPlay.round.goal, roundInPlay.game);
   const steps: GuideStep[] = [];
-  let state = from;
-  let values = known;
+  let state = startState;
+  let values = boundValues;
   for (const phrase of phrases) {
-    const found = isGoal(state) ? undefined : stepSaying(play, state, phrase, values);
-    if (!found) continue;
-    steps.push(found.step);
-    [state, values] = [found.step.after, found.values];
+    const match = isGoal(state) ? undefined : findStepByPhrase(roundInPlay, state, phrase, values);
+    if (!match) continue;
+    steps.push(match.step);
+    [state, values] = [match.step.after, match.values];
   }
   return { steps, values };
 }
 
-function stepSaying(
-  play: RoundInPlay,
+function findStepByPhrase(
+  roundInPlay: RoundInPlay,
   state: unknown,
   phrase: string,
-  known: PhraseValues,
+  boundValues: PhraseValues,
 ): { readonly step: GuideStep; readonly values: PhraseValues } | undefined {
-  for (const [index, move] of play.game.system.moves(state).entries()) {
-    const values = matchPhrase(play.game.describeMove(state, move), phrase, known);
-    const step = values && tryGuideStep(play, state, index);
+  for (const [index, move] of roundInPlay.game.system.moves(state).entries()) {
+    const values = matchPhrase(roundInPlay.game.describeMove(state, move), phrase, boundValues);
+    const step = values && tryGuideStep(roundInPlay, state, index);
     if (values && step) return { step, values };
   }
   return undefined;

@@ -1,4 +1,4 @@
-/** Turns a tap into single moves, and finds the taps in a stored run, which only has single moves. */
+/** Expands a tap into single moves, and reconstructs the taps in a saved run, which only stores single moves. */
 import type { MoveChain, Guide, GuideMistake, NamedAction } from '#content/puzzles/puzzle-guide.ts';
 import { truncateReplay, lastState, type Replay } from '#simulation/simulator/replay.ts';
 import type { RoundInPlay } from '../round-in-play.ts';
@@ -10,95 +10,129 @@ import { findMistakeAfterMove } from './mistakes.ts';
 import { runGuideScript, tryGuideStep, type GuideStep } from './script.ts';
 
 export type TapChoice =
-  /** A move on the board, together with the chain that follows it. */
+  /** A move on the board, plus any chain of moves that the guide makes after it. */
   | { readonly kind: 'move'; readonly index: number }
   | { readonly kind: 'singleMoves'; readonly moves: MovePath }
   | { readonly kind: 'action'; readonly action: NamedAction };
 
 export interface Tap {
-  /** How many moves came before it. */
+  /** How many moves came before this tap. */
   readonly from: number;
   readonly moves: MovePath;
+  /** The chain or named action that the tap triggered, if any. */
   readonly bundle?: MoveChain | NamedAction;
+  /** The guide's caption for the tap, with its placeholders filled in. */
   readonly says?: string;
   readonly mistake?: TapMistake;
 }
 
 export interface TapMistake {
+  /** The mistake as it's defined in the guide. */
   readonly written: GuideMistake;
   readonly why: string;
-  /** The further moves that make the failure visible. They're only shown, and never become part of the attempt. */
+  /** Extra moves that make the failure visible. They're only displayed, and never become part of the attempt. */
   readonly playsOut: MovePath;
 }
 
-type Run = Pick<Replay<unknown, unknown>, 'states' | 'indexes'>;
+type PartialReplay = Pick<Replay<unknown, unknown>, 'states' | 'indexes'>;
 
-/** A guide is only checked from the opening on, so an older attempt that left the opening plays without it. */
+/**
+ * A guide is only verified from the round's opening position, so an older attempt that deviates from the opening moves
+ * is played without it.
+ */
 export const getActiveGuide = ({ round, start }: RoundInPlay, path: MovePath): Guide | undefined =>
   pathStartsWith(path, start) ? round.guide : undefined;
 
 export const hasMultiMoveTaps = ({ actions = [], chains = [] }: Guide = {}): boolean =>
   chains.length > 0 || actions.some(({ moves, until }) => moves.length > 1 || until !== undefined);
 
-/** The tap has no moves if the choice isn't possible. Once an attempt `isLost`, it has no further mistakes. */
-export function resolveTap(play: RoundInPlay, { states, indexes }: Run, choice: TapChoice, isLost = false): Tap {
-  const guide = getActiveGuide(play, indexes);
-  const { steps, ...told } = bundleOf(play, guide, states.at(-1), choice);
-  const tap: Tap = { ...told, from: indexes.length, moves: steps.map(({ index }) => index) };
-  const end = steps.at(-1)?.after;
-  if (!guide || isLost || end === undefined || compileCondition(play.round.goal, play.game)(end)) return tap;
+/**
+ * Returns a tap with no moves if the choice isn't possible. If the attempt `isLost`, no further mistakes are reported.
+ */
+export function resolveTap(
+  roundInPlay: RoundInPlay,
+  { states, indexes }: PartialReplay,
+  choice: TapChoice,
+  isLost = false,
+): Tap {
+  const guide = getActiveGuide(roundInPlay, indexes);
+  const { steps, ...tapDetails } = expandTap(roundInPlay, guide, states.at(-1), choice);
+  const tap: Tap = { ...tapDetails, from: indexes.length, moves: steps.map(({ index }) => index) };
+  const finalState = steps.at(-1)?.after;
+  if (
+    !guide ||
+    isLost ||
+    finalState === undefined ||
+    compileCondition(roundInPlay.round.goal, roundInPlay.game)(finalState)
+  )
+    return tap;
   for (const step of steps) {
-    const match = findMistakeAfterMove(play, step);
+    const match = findMistakeAfterMove(roundInPlay, step);
     if (!match) continue;
-    const { steps: rest, values } = runGuideScript(play, end, match.written.playsOut ?? [], match.values);
+    const { steps: playOutSteps, values } = runGuideScript(
+      roundInPlay,
+      finalState,
+      match.written.playsOut ?? [],
+      match.values,
+    );
     const why = fillPhrase(match.written.why, values);
-    return { ...tap, mistake: { written: match.written, why, playsOut: rest.map(({ index }) => index) } };
+    return { ...tap, mistake: { written: match.written, why, playsOut: playOutSteps.map(({ index }) => index) } };
   }
   return tap;
 }
 
-interface Bundle extends Pick<Tap, 'bundle' | 'says'> {
+interface TapExpansion extends Pick<Tap, 'bundle' | 'says'> {
   readonly steps: readonly GuideStep[];
 }
 
-function bundleOf(play: RoundInPlay, guide: Guide | undefined, state: unknown, choice: TapChoice): Bundle {
-  if (choice.kind === 'action') return actionBundle(play, state, choice.action);
+function expandTap(
+  roundInPlay: RoundInPlay,
+  guide: Guide | undefined,
+  state: unknown,
+  choice: TapChoice,
+): TapExpansion {
+  if (choice.kind === 'action') return expandAction(roundInPlay, state, choice.action);
   const steps: GuideStep[] = [];
   for (const index of choice.kind === 'move' ? [choice.index] : choice.moves) {
-    const step = tryGuideStep(play, steps.at(-1)?.after ?? state, index);
+    const step = tryGuideStep(roundInPlay, steps.at(-1)?.after ?? state, index);
     if (!step) break;
     steps.push(step);
   }
-  const [first] = steps;
-  return (first && choice.kind === 'move' && chainAfter(play, guide?.chains ?? [], first)) || { steps };
+  const [firstStep] = steps;
+  return (firstStep && choice.kind === 'move' && expandChain(roundInPlay, guide?.chains ?? [], firstStep)) || { steps };
 }
 
-function chainAfter(play: RoundInPlay, chains: readonly MoveChain[], first: GuideStep): Bundle | undefined {
-  const sentence = play.game.describeMove(first.before, first.move);
-  const matches = createPositionMatcher(play, first.before);
-  for (const bundle of chains) {
-    const [trigger = '', ...phrases] = bundle.moves;
-    const found = matchPhrase(sentence, trigger);
-    const known = found && matches(bundle, found);
-    if (!known) continue;
-    const { steps, values } = runGuideScript(play, first.after, phrases, known);
-    const says = steps.length === phrases.length && bundle.says && fillPhrase(bundle.says, values);
-    return { steps: [first, ...steps], bundle, ...(says && { says }) };
+function expandChain(
+  roundInPlay: RoundInPlay,
+  chains: readonly MoveChain[],
+  firstStep: GuideStep,
+): TapExpansion | undefined {
+  const sentence = roundInPlay.game.describeMove(firstStep.before, firstStep.move);
+  const matchPosition = createPositionMatcher(roundInPlay, firstStep.before);
+  for (const chain of chains) {
+    const [trigger = '', ...phrases] = chain.moves;
+    const triggerValues = matchPhrase(sentence, trigger);
+    const boundValues = triggerValues && matchPosition(chain, triggerValues);
+    if (!boundValues) continue;
+    const { steps, values } = runGuideScript(roundInPlay, firstStep.after, phrases, boundValues);
+    const says = steps.length === phrases.length && chain.says && fillPhrase(chain.says, values);
+    return { steps: [firstStep, ...steps], bundle: chain, ...(says && { says }) };
   }
   return undefined;
 }
 
-/** Stops an action whose `until` never comes true. */
-const MOST_REPEATS = 20;
+/** Stops an action whose `until` condition never becomes true. */
+const MAX_ACTION_REPEATS = 20;
 
-function actionBundle(play: RoundInPlay, from: unknown, action: NamedAction): Bundle {
-  const known = createPositionMatcher(play, from)(action);
-  const isDone = action.until ? compileCondition(action.until, play.game) : undefined;
+function expandAction(roundInPlay: RoundInPlay, startState: unknown, action: NamedAction): TapExpansion {
+  const boundValues = createPositionMatcher(roundInPlay, startState)(action);
+  const isDone = action.until ? compileCondition(action.until, roundInPlay.game) : undefined;
   const steps: GuideStep[] = [];
   let says: string | undefined;
-  for (let turn = 0; turn < (isDone ? MOST_REPEATS : 1); turn++) {
-    const state = steps.at(-1)?.after ?? from;
-    const script = known && !isDone?.(state) ? runGuideScript(play, state, action.moves, known) : undefined;
+  for (let repeat = 0; repeat < (isDone ? MAX_ACTION_REPEATS : 1); repeat++) {
+    const state = steps.at(-1)?.after ?? startState;
+    const script =
+      boundValues && !isDone?.(state) ? runGuideScript(roundInPlay, state, action.moves, boundValues) : undefined;
     if (!script?.steps.length) break;
     steps.push(...script.steps);
     says =
@@ -107,38 +141,44 @@ function actionBundle(play: RoundInPlay, from: unknown, action: NamedAction): Bu
   return { steps, bundle: action, ...(says && { says }) };
 }
 
-export const isActionPossible = (play: RoundInPlay, state: unknown, action: NamedAction): boolean =>
-  actionBundle(play, state, action).steps.length > 0;
+export const isActionPossible = (roundInPlay: RoundInPlay, state: unknown, action: NamedAction): boolean =>
+  expandAction(roundInPlay, state, action).steps.length > 0;
 
-/** Groups a run's moves into the longest taps that fit. The `known` taps cover its beginning. */
+/** Groups a run's moves into the longest taps that fit. `initialTaps` already cover the start of the run. */
 export function groupMovesIntoTaps(
-  play: RoundInPlay,
+  roundInPlay: RoundInPlay,
   replay: Replay<unknown, unknown>,
-  known: readonly Tap[] = [],
+  initialTaps: readonly Tap[] = [],
 ): readonly Tap[] {
-  const taps = [...known];
+  const taps = [...initialTaps];
   for (let from = tapEndIndex(taps.at(-1)); from < replay.indexes.length; from = tapEndIndex(taps.at(-1))) {
     const isLost = taps.some(({ mistake }) => mistake);
-    taps.push(tapStarting(play, truncateReplay(replay, from), replay.indexes.slice(from), isLost));
+    taps.push(findLongestTap(roundInPlay, truncateReplay(replay, from), replay.indexes.slice(from), isLost));
   }
   return taps;
 }
 
 export const tapEndIndex = (tap: Tap | undefined): number => (tap ? tap.from + tap.moves.length : 0);
 
-function tapStarting(play: RoundInPlay, before: Replay<unknown, unknown>, rest: MovePath, isLost: boolean): Tap {
-  const [index = 0] = rest;
-  const single: Tap = { from: before.indexes.length, moves: [index] };
-  const guide = getActiveGuide(play, before.indexes);
-  if (!guide || !tryGuideStep(play, lastState(before), index)) return single;
+/** Finds the longest tap whose moves match the start of `remainingMoves`. */
+function findLongestTap(
+  roundInPlay: RoundInPlay,
+  replay: Replay<unknown, unknown>,
+  remainingMoves: MovePath,
+  isLost: boolean,
+): Tap {
+  const [index = 0] = remainingMoves;
+  const singleMoveTap: Tap = { from: replay.indexes.length, moves: [index] };
+  const guide = getActiveGuide(roundInPlay, replay.indexes);
+  if (!guide || !tryGuideStep(roundInPlay, lastState(replay), index)) return singleMoveTap;
   const choices: readonly TapChoice[] = [
     ...(guide.actions ?? []).map((action): TapChoice => ({ kind: 'action', action })),
     { kind: 'move', index },
     { kind: 'singleMoves', moves: [index] },
   ];
-  const [longest] = choices
-    .map((choice) => resolveTap(play, before, choice, isLost))
-    .filter(({ moves }) => moves.length > 0 && pathStartsWith(rest, moves))
-    .toSorted((one, other) => other.moves.length - one.moves.length);
-  return longest ?? single;
+  const [longestTap] = choices
+    .map((choice) => resolveTap(roundInPlay, replay, choice, isLost))
+    .filter(({ moves }) => moves.length > 0 && pathStartsWith(remainingMoves, moves))
+    .toSorted((a, b) => b.moves.length - a.moves.length);
+  return longestTap ?? singleMoveTap;
 }
