@@ -6,16 +6,17 @@ import { Markup } from '#view/ui/text/markup.tsx';
 interface ProseProps {
   /** Markup as in the content files: `**bold**`, `[words](concept:id)`, … */
   readonly text: string;
+  /** Renders a cloze blank, given its answer. */
   readonly blank?: (text: string) => ComponentChildren;
-  /** The element that holds only this text. Without it, the text stands inline. */
+  /** The element to wrap the text in. Without it, the text is rendered inline. */
   readonly as?: 'p' | 'li' | 'dd' | 'span' | 'strong';
   readonly class?: string | undefined;
   readonly id?: string | undefined;
 }
 
-/** Shows a text of the course. It is not one of the widgets in `ui`, because they do not parse markup. */
+/** Renders course text from its markup. It isn't in `ui`, because the components there don't parse markup. */
 export function Prose({ text, blank, as: Tag, ...attributes }: ProseProps) {
   const nodes = useMemo(() => parseMarkup(text), [text]);
-  const words = <Markup nodes={nodes} blank={blank} />;
-  return Tag ? <Tag {...attributes}>{words}</Tag> : words;
+  const content = <Markup nodes={nodes} blank={blank} />;
+  return Tag ? <Tag {...attributes}>{content}</Tag> : content;
 }

@@ -1,10 +1,10 @@
-/** Says in sentences how the messages on the board stand. */
+/** Describes the status of the board's messages in sentences. */
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
 export const isCutBetween = ({ cuts = [] }: BoardState, from: number, to: number): boolean =>
   cuts.some((cut) => cut.includes(from) && cut.includes(to));
 
-/** `isHeld` says that the player has no move that delivers the message. */
+/** `isHeld` is true if the player has no move that delivers the message. */
 export function describeMessageStatus(
   { noun, from, to, hasArrived }: BoardMessage,
   state: BoardState,
@@ -19,11 +19,13 @@ export function describeMessageStatus(
     : `${noun} is on its way to ${name}.`;
 }
 
-/** What a screen reader hears about the messages for one machine. */
+/** Describes the messages addressed to one node, for screen readers. */
 export function describeInbox(messages: readonly BoardMessage[]): string {
-  const listed = (start: string, some: readonly BoardMessage[]): string =>
-    some.length === 0 ? '' : `${start}: ${some.map(({ noun }) => noun).join('; ')}.`;
-  const arrived = messages.filter(({ hasArrived }) => hasArrived);
-  const coming = messages.filter(({ hasArrived }) => !hasArrived);
-  return [listed('Received', arrived), listed('In flight', coming)].filter(Boolean).join(' ');
+  const describeGroup = (heading: string, group: readonly BoardMessage[]): string =>
+    group.length === 0 ? '' : `${heading}: ${group.map(({ noun }) => noun).join('; ')}.`;
+  const arrivedMessages = messages.filter(({ hasArrived }) => hasArrived);
+  const inFlightMessages = messages.filter(({ hasArrived }) => !hasArrived);
+  return [describeGroup('Received', arrivedMessages), describeGroup('In flight', inFlightMessages)]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -1,26 +1,29 @@
-/** Sorts the possible moves by the node or message on which they are made. */
+/** Finds the moves that can be made on a given node or message. */
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { ForbiddenMove, MoveHandle } from '#simulation/simulator/board.ts';
 
-/** A move with the words on its button. */
+/** A move, with the label for its button. */
 export interface MoveChoice {
   readonly index: number;
   readonly verb: string;
   readonly kind: Exclude<MoveHandle, { on: 'board' }>['kind'];
 }
 
-/** A node by its number, or a message by its key. */
+/** A node's index or a message's key. */
 export type MoveTarget = number | string;
 
-export const isHandleOnTarget = (handle: MoveHandle, thing: MoveTarget): boolean =>
-  (handle.on === 'message' && handle.key === thing) || (handle.on === 'node' && handle.node === thing);
+export const isHandleOnTarget = (handle: MoveHandle, target: MoveTarget): boolean =>
+  (handle.on === 'message' && handle.key === target) || (handle.on === 'node' && handle.node === target);
 
-/** Every node and message asks this at every render, so it makes no list for each of the many moves. */
-export function listMoveChoices(moves: readonly BoardMove[], thing: MoveTarget): readonly MoveChoice[] {
+/**
+ * Lists the moves that can be made on a target. Every node and message calls this on every render, so it uses plain
+ * loops to avoid allocating an array per move.
+ */
+export function listMoveChoices(moves: readonly BoardMove[], target: MoveTarget): readonly MoveChoice[] {
   const choices: MoveChoice[] = [];
   for (const { index, handles } of moves) {
     for (const handle of handles) {
-      if (handle.on !== 'board' && isHandleOnTarget(handle, thing))
+      if (handle.on !== 'board' && isHandleOnTarget(handle, target))
         choices.push({ index, verb: handle.verb, kind: handle.kind });
     }
   }
@@ -29,14 +32,14 @@ export function listMoveChoices(moves: readonly BoardMove[], thing: MoveTarget):
 
 export const filterForbiddenMoves = (
   forbidden: readonly ForbiddenMove[],
-  thing: MoveTarget,
-): readonly ForbiddenMove[] => forbidden.filter(({ handle }) => isHandleOnTarget(handle, thing));
+  target: MoveTarget,
+): readonly ForbiddenMove[] => forbidden.filter(({ handle }) => isHandleOnTarget(handle, target));
 
 export const findDeliveryMove = (moves: readonly BoardMove[], key: string): MoveChoice | undefined =>
   listMoveChoices(moves, key).find(({ kind }) => kind === 'deliver');
 
-/** Beside A, "A’s election timer runs out" needs no name. */
+/** Removes a node's name from the start of a label. Next to node A, "A’s election timer runs out" doesn't need it. */
 export function stripSubject(verb: string, name: string): string {
-  const subject = [`${name} `, `${name}’s `, `${name}’ `].find((start) => verb.startsWith(start)) ?? '';
+  const subject = [`${name} `, `${name}’s `, `${name}’ `].find((prefix) => verb.startsWith(prefix)) ?? '';
   return verb.slice(subject.length);
 }

@@ -1,6 +1,6 @@
 /**
- * Lists the possible moves as sentences, for the keyboard and for screen readers. For everybody else it is hidden, until
- * the keyboard brings the focus there.
+ * Lists the possible moves as sentences, for keyboard and screen reader users. The list is visually hidden until it
+ * gets keyboard focus.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ForbiddenMove } from '#simulation/simulator/board.ts';
@@ -17,35 +17,35 @@ interface MoveListProps {
   readonly onMove: (index: number) => void;
 }
 
-/** The digit keys make the first nine moves. */
-const KEYS = 9;
+/** The keys 1 to 9 are shortcuts for the first nine moves. */
+const DIGIT_SHORTCUT_COUNT = 9;
 
 export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
-  const list = useRef<HTMLDivElement>(null);
-  const firstKey = useFocusInPlace(list, moves);
+  const listRef = useRef<HTMLDivElement>(null);
+  const firstItemKey = useStableFocus(listRef, moves);
   useShortcuts(createDigitShortcuts(moves, ({ index }) => onMove(index)));
   return (
     <div
       class={styles.list}
-      ref={list}
+      ref={listRef}
       role="group"
       aria-label="Possible moves"
       tabIndex={-1}
       data-moves
-      onKeyDown={walk}
+      onKeyDown={handleNavigationKey}
     >
       <ul>
-        {/* If the last move has left no button, the focus stays on the sentence that says so. */}
+        {/* If the last move left no buttons, the focus goes to this message, so it has to be focusable. */}
         {moves.length === 0 && (
           <li class="quiet" tabIndex={-1}>
             No move is possible.
           </li>
         )}
         {moves.map(({ index, sentence }, position) => (
-          <li key={firstKey + position}>
+          <li key={firstItemKey + position}>
             <button type="button" class={styles.move} data-move={index} onClick={() => onMove(index)}>
               {sentence}
-              {position < KEYS && shortcutsEnabled.value && (
+              {position < DIGIT_SHORTCUT_COUNT && shortcutsEnabled.value && (
                 <kbd class={classNames('key', styles.key)} aria-hidden="true">
                   {position + 1}
                 </kbd>
@@ -66,66 +66,78 @@ export function MoveList({ moves, forbidden, onMove }: MoveListProps) {
 }
 
 /**
- * Keeps the focus at the same position in the list after a move. If the list has become shorter, its last move gets the
- * focus, or the sentence that says that there is none. Returns the key of the first move, which is chosen so that the
- * focused button stays the same element: a screen reader would say a newly focused one before the result of the move.
+ * Keeps the focus at the same position in the list after a move. If the list has become too short for that, the focus
+ * goes to the last move, or to "No move is possible".
+ *
+ * Returns the Preact key for the first item, chosen so that the focused button keeps its DOM element. Otherwise, a
+ * screen reader would announce the newly focused button before the result of the move.
  */
-function useFocusInPlace(list: { readonly current: HTMLElement | null }, shown: readonly BoardMove[]): number {
-  const index = useRef(-1);
-  const firstKey = useRef(0);
-  const element = list.current;
-  // We look while rendering, because the button that is about to disappear still has the focus now.
+function useStableFocus(listRef: { readonly current: HTMLElement | null }, moves: readonly BoardMove[]): number {
+  const focusedIndex = useRef(-1);
+  const firstItemKey = useRef(0);
+  const element = listRef.current;
+  // Read the focus during render, while a button that's about to be removed still has it.
   if (element?.contains(document.activeElement)) {
-    index.current = buttonsOf(element).indexOf(document.activeElement as HTMLElement);
+    focusedIndex.current = listButtons(element).indexOf(document.activeElement as HTMLElement);
   }
-  const last = shown.length - 1;
-  // Messages come first and change all the time. Counted from the end, the other moves keep their elements.
-  if (index.current < 0) firstKey.current = -last;
-  else firstKey.current += Math.max(0, index.current - last);
+  const lastIndex = moves.length - 1;
+  // Message moves come first and change constantly, so count keys from the end to let the other moves keep their
+  // elements.
+  if (focusedIndex.current < 0) firstItemKey.current = -lastIndex;
+  else firstItemKey.current += Math.max(0, focusedIndex.current - lastIndex);
   useLayoutEffect(() => {
-    const now = list.current;
-    if (index.current < 0 || !now) return;
-    const buttons = buttonsOf(now);
-    const next = buttons[Math.min(index.current, last)] ?? now.querySelector('li');
-    if (next !== document.activeElement) next?.focus({ preventScroll: true });
-  }, [shown]);
+    const updatedElement = listRef.current;
+    if (focusedIndex.current < 0 || !updatedElement) return;
+    const buttons = listButtons(updatedElement);
+    const focusTarget = buttons[Math.min(focusedIndex.current, lastIndex)] ?? updatedElement.querySelector('li');
+    if (focusTarget !== document.activeElement) focusTarget?.focus({ preventScroll: true });
+  }, [moves]);
   useLayoutEffect(() => {
-    index.current = -1;
+    focusedIndex.current = -1;
   });
-  return firstKey.current;
+  return firstItemKey.current;
 }
 
-/** Adds the move that Enter would make now, because a screen reader does not notice when that button’s text changes. */
-export function appendFocusedMove(words: string): string {
-  const move = document.activeElement?.closest('[data-moves] button')?.firstChild?.textContent;
-  return move ? `${words} Now selected: ${move}.` : words;
+/**
+ * Appends the move that Enter would now make to an announcement, because screen readers don't notice when the focused
+ * button's text changes.
+ */
+export function appendFocusedMove(announcement: string): string {
+  const moveText = document.activeElement?.closest('[data-moves] button')?.firstChild?.textContent;
+  return moveText ? `${announcement} Now selected: ${moveText}.` : announcement;
 }
 
-/** Returns a function that announces what a move has done, as soon as the list shows the moves that follow it. */
-export function useMoveAnnouncer(): (words: string) => void {
-  const [said, setSaid] = useState<{ readonly words: string }>();
+/** Returns a function that announces the result of a move, once the list has rendered the next set of moves. */
+export function useMoveAnnouncer(): (text: string) => void {
+  // The text is wrapped in an object, so that repeating the same announcement still triggers the effect.
+  const [announcement, setAnnouncement] = useState<{ readonly words: string }>();
   useEffect(() => {
-    if (said) announce(appendFocusedMove(said.words));
-  }, [said]);
-  return (words) => setSaid({ words });
+    if (announcement) announce(appendFocusedMove(announcement.words));
+  }, [announcement]);
+  return (words) => setAnnouncement({ words });
 }
 
-/** Puts the focus on a move in the list, and scrolls to it there or, while the list is hidden, on the board. */
+/**
+ * Focuses a move in the list and scrolls it into view. If the list is hidden, scrolls to the move's button on the board
+ * instead.
+ */
 export function focusMove(index: number): void {
   const button = document.querySelector<HTMLElement>(`[data-moves] [data-move="${index}"]`);
   button?.focus({ preventScroll: true });
-  const seen = button?.matches(':focus-visible') ? button : document.querySelector('[data-board] [data-shown=true]');
-  seen?.scrollIntoView?.({ block: 'nearest' });
+  const visibleButton = button?.matches(':focus-visible')
+    ? button
+    : document.querySelector('[data-board] [data-shown=true]');
+  visibleButton?.scrollIntoView?.({ block: 'nearest' });
 }
 
-const buttonsOf = (list: HTMLElement): readonly HTMLElement[] => [...list.querySelectorAll('button')];
+const listButtons = (list: HTMLElement): readonly HTMLElement[] => [...list.querySelectorAll('button')];
 
-/** Up and Down move the focus by one move, and Home and End to the first and the last move. */
-function walk(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
-  const buttons = buttonsOf(event.currentTarget);
+/** The up and down arrow keys move the focus by one item. Home and End move it to the first and last item. */
+function handleNavigationKey(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
+  const buttons = listButtons(event.currentTarget);
   const index = buttons.indexOf(document.activeElement as HTMLElement);
-  const to = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: buttons.length - 1 }[event.key];
-  if (to === undefined || index === -1) return;
+  const nextIndex = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: buttons.length - 1 }[event.key];
+  if (nextIndex === undefined || index === -1) return;
   event.preventDefault();
-  buttons[Math.max(0, Math.min(buttons.length - 1, to))]?.focus();
+  buttons[Math.max(0, Math.min(buttons.length - 1, nextIndex))]?.focus();
 }

@@ -1,4 +1,4 @@
-/** Chooses the facts that stand beside a node. */
+/** Builds the tags shown next to a node, such as its role, clock and facts. */
 import { formatFactPhrase, matchesAnyMark, formatRowPhrase, type MarkPhrases } from '#view/figures/play/marks.ts';
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import type { SummaryCell, CellRow } from '#simulation/simulator/node-summary.ts';
@@ -8,25 +8,26 @@ export interface NodeTag {
   readonly kind: 'name' | 'trouble' | 'role' | 'clock' | 'fact' | 'row' | 'timing';
   readonly name: string;
   readonly value?: string;
-  /** Its row and its value in the table of facts, where these differ from its name and value. */
+  /** The row heading in the fact table, if it differs from `name`. */
   readonly heading?: string;
+  /** The value shown in the fact table, if it differs from `value`. */
   readonly brief?: string;
   readonly row?: CellRowView;
-  /** Whether the last move has changed it. */
+  /** Whether the last move changed it. */
   readonly isNew?: boolean;
   readonly isOnDisk?: boolean | undefined;
-  /** Whether the end of a run points at it. */
+  /** Whether it's highlighted as part of a finished run's explanation. */
   readonly isMarked?: boolean;
 }
 
-/** The names of the facts that take a tap on their node, or of the only ones that do not. */
+/** The names of the facts to hide, or of the only ones to show. Tapping a node reveals its hidden facts. */
 export type HiddenFacts = readonly string[] | { readonly allBut: readonly string[] };
 
-/** Among the names of facts, these stand for the roles of the servers and for the clocks. */
+/** These two pseudo-facts let a list of fact names refer to the servers' roles and clocks. */
 export const ROLE_FACT = 'role';
 export const CLOCK_FACT = 'clock';
 
-/** The names by which the facts of a node can be shown or hidden. */
+/** Lists the names that can be used to show or hide a node's facts. */
 export const listFactNames = ({ clock, summary: { facts = [], row } }: BoardNode): readonly string[] => [
   ROLE_FACT,
   ...(clock === undefined ? [] : [CLOCK_FACT]),
@@ -34,22 +35,22 @@ export const listFactNames = ({ clock, summary: { facts = [], row } }: BoardNode
   ...(row ? [row.name] : []),
 ];
 
-function isHiddenBy(hides: HiddenFacts, ...names: readonly string[]): boolean {
+function isHiddenBy(hiddenFacts: HiddenFacts, ...names: readonly string[]): boolean {
   const isListedIn = (list: readonly string[]): boolean => names.some((name) => list.includes(name));
-  return 'allBut' in hides ? !isListedIn(hides.allBut) : isListedIn(hides);
+  return 'allBut' in hiddenFacts ? !isListedIn(hiddenFacts.allBut) : isListedIn(hiddenFacts);
 }
 
-/** Such as "B: voted for A". A tag that only names its node has none. */
+/** Returns text such as "B: voted for A", or `undefined` if there's no owner or the tag is just the node's name. */
 export const formatTagWithOwner = (owner: string | undefined, tag: NodeTag): string | undefined =>
   owner === undefined || tag.kind === 'name' ? undefined : `${owner}: ${formatNodeTag(tag)}`;
 
-/** Such as "voted for A". */
+/** Returns text such as "voted for A". */
 export function formatNodeTag({ name, value, row }: NodeTag): string {
-  const said = row ? formatCellRow(row) : [name, value ?? []].flat().join(' ');
-  return said.replaceAll('\u00A0', ' ');
+  const text = row ? formatCellRow(row) : [name, value ?? []].flat().join(' ');
+  return text.replaceAll('\u00A0', ' ');
 }
 
-/** What stands before the text of a cell, as in "A:1" or "term 2: x". */
+/** Returns the prefix for a cell's text, such as the "A:" in "A:1" or the "term 2: " in "term 2: x". */
 export const formatCellPrefix = (tag: string, tagName: string | undefined): string =>
   tagName ? `${tagName} ${tag}: ` : `${tag}:`;
 
@@ -59,42 +60,50 @@ export const formatCellRow = ({ name, cells }: CellRow): string =>
 export const formatRowCell = ({ tag, text, mark }: SummaryCell): string =>
   [text, tag === undefined ? [] : `(${tag})`, mark ?? []].flat().join(' ');
 
-/** The first tag stands nearest to the node. What `hides` names is left out, unless one of the `marks` points at it. */
+/**
+ * Returns a node's tags, starting with the one closest to the node. Hidden facts are left out unless one of `marks`
+ * matches them. `previousNode` is the same node one move earlier.
+ */
 export function buildNodeTags(
   node: BoardNode,
-  before: BoardNode | undefined,
-  hides: HiddenFacts,
+  previousNode: BoardNode | undefined,
+  hiddenFacts: HiddenFacts,
   marks: MarkPhrases,
 ): readonly NodeTag[] {
-  const { clock, role, shortRole, troubles, onDisk, inMemory } = buildNodeView(node, before);
+  const { clock, role, shortRole, troubles, onDisk, inMemory } = buildNodeView(node, previousNode);
   const facts = [...onDisk.facts, ...(node.status === 'down' ? [] : inMemory.facts)];
   const row = onDisk.row ?? (node.status === 'down' ? null : inMemory.row);
   const tags: NodeTag[] = [];
-  const add = (tag: NodeTag, isHidden: boolean): void => {
+  const addTag = (tag: NodeTag, isHidden: boolean): void => {
     if (marks.some((mark) => mark === formatTagWithOwner(node.name, tag))) tags.push({ ...tag, isMarked: true });
     else if (!isHidden || tag.isMarked) tags.push(tag);
   };
-  for (const { brief, isNew } of troubles) if (brief !== undefined) add({ kind: 'trouble', name: brief, isNew }, false);
-  const shownRole =
+  for (const { brief, isNew } of troubles)
+    if (brief !== undefined) addTag({ kind: 'trouble', name: brief, isNew }, false);
+  // If the facts already cover the whole role, show the role only when a mark matches it and no fact.
+  const displayedRole =
     shortRole ??
     (matchesAnyMark(node.role, marks) && !facts.some((fact) => matchesAnyMark(formatFactPhrase(fact), marks))
       ? role
       : null);
-  if (shownRole) {
+  if (displayedRole) {
     const tag: NodeTag = {
       kind: 'role',
-      name: shownRole.text.replaceAll(' = ', '\u00A0=\u00A0'),
-      isNew: shownRole.isNew,
+      name: displayedRole.text.replaceAll(' = ', '\u00A0=\u00A0'),
+      isNew: displayedRole.isNew,
       isMarked: matchesAnyMark(node.role, marks),
     };
-    add(tag, isHiddenBy(hides, ROLE_FACT) && !node.isClient);
+    addTag(tag, isHiddenBy(hiddenFacts, ROLE_FACT) && !node.isClient);
   }
   if (clock)
-    add({ kind: 'clock', name: CLOCK_FACT, value: clock.text, isNew: clock.isNew }, isHiddenBy(hides, CLOCK_FACT));
+    addTag(
+      { kind: 'clock', name: CLOCK_FACT, value: clock.text, isNew: clock.isNew },
+      isHiddenBy(hiddenFacts, CLOCK_FACT),
+    );
   for (const fact of facts) {
-    add(
+    addTag(
       { kind: 'fact', ...fact, isMarked: matchesAnyMark(formatFactPhrase(fact), marks) },
-      isHiddenBy(hides, fact.name, fact.heading ?? fact.name),
+      isHiddenBy(hiddenFacts, fact.name, fact.heading ?? fact.name),
     );
   }
   if (row) {
@@ -105,26 +114,26 @@ export function buildNodeTags(
       isOnDisk: row.isOnDisk,
       isMarked: matchesAnyMark(formatRowPhrase(row), marks),
     };
-    add(tag, isHiddenBy(hides, row.name));
+    addTag(tag, isHiddenBy(hiddenFacts, row.name));
   }
-  if (node.timing !== undefined) add({ kind: 'timing', name: node.timing }, false);
+  if (node.timing !== undefined) addTag({ kind: 'timing', name: node.timing }, false);
   return tags;
 }
 
-/** Whether one of the `marks` points at a tag of this node. */
+/** Whether any of `marks` matches one of this node's tags. */
 export const hasMarkedTag = (node: BoardNode, marks: MarkPhrases): boolean =>
   buildNodeTags(node, undefined, [], marks).some((tag) => tag.isMarked);
 
-/** A line of its own costs a tag about as much as this many letters. */
-const LETTERS_A_TAG = 12;
-const LETTERS_A_CELL = 4;
+/** The space that a tag and a cell take up apart from their text, in characters. A tag needs a line of its own. */
+const TAG_OVERHEAD_CHARS = 12;
+const CELL_OVERHEAD_CHARS = 4;
 
-/** About how much room these tags need, in letters. */
+/** Estimates how much space these tags need, in characters. */
 export function estimateTagsLength(tags: readonly NodeTag[]): number {
-  const lengthOf = ({ name, value = '', row }: NodeTag): number =>
+  const getTagLength = ({ name, value = '', row }: NodeTag): number =>
     (row?.cells ?? []).reduce(
-      (sum, { text, tag = '' }) => sum + LETTERS_A_CELL + text.length + tag.length,
+      (sum, { text, tag = '' }) => sum + CELL_OVERHEAD_CHARS + text.length + tag.length,
       name.length + value.length,
     );
-  return tags.reduce((sum, tag) => sum + LETTERS_A_TAG + lengthOf(tag), 0);
+  return tags.reduce((sum, tag) => sum + TAG_OVERHEAD_CHARS + getTagLength(tag), 0);
 }

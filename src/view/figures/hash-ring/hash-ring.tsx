@@ -15,9 +15,9 @@ import {
   type RingState,
 } from './ring-state.ts';
 
-const rules: readonly PlacementRule[] = ['remainder', 'one-point', 'many-points'];
+const placementRules: readonly PlacementRule[] = ['remainder', 'one-point', 'many-points'];
 
-const ruleWords: Readonly<Record<PlacementRule, { readonly name: string; readonly meaning: string }>> = {
+const ruleLabels: Readonly<Record<PlacementRule, { readonly name: string; readonly meaning: string }>> = {
   remainder: { name: 'Remainder', meaning: 'The remainder of a key’s hash determines its server.' },
   'one-point': { name: 'Ring', meaning: 'A key belongs to the next server clockwise.' },
   'many-points': {
@@ -26,57 +26,57 @@ const ruleWords: Readonly<Record<PlacementRule, { readonly name: string; readonl
   },
 };
 
-/** Lets the reader add and remove servers, and shows which keys that moves under each rule. */
+/** Lets the learner add and remove servers, and shows which keys move as a result under each placement rule. */
 export function HashRing({ block }: { readonly block: HashRingBlock }) {
   const [state, setState] = useState(initialRingState);
   const keys = placeKeys(block, state);
-  const show = (next: RingState) => {
-    const placed = placeKeys(block, next);
-    const rule = next.rule === state.rule ? '' : `${ruleWords[next.rule].meaning} `;
-    setState(next);
+  const updateState = (nextState: RingState) => {
+    const nextKeys = placeKeys(block, nextState);
+    const ruleExplanation = nextState.rule === state.rule ? '' : `${ruleLabels[nextState.rule].meaning} `;
+    setState(nextState);
     announce(
-      next === state
+      nextState === state
         ? 'The last server has to stay.'
-        : `${rule}${describeRingChange(next, placed)} ${shareWords(next, placed)}`,
+        : `${ruleExplanation}${describeRingChange(nextState, nextKeys)} ${describeKeyDistribution(nextState, nextKeys)}`,
     );
   };
-  const toggle = (server: RingServer) => show(toggleServer(state, server));
+  const handleToggle = (server: RingServer) => updateState(toggleServer(state, server));
   return (
     <figure class={styles.figure} aria-label={block.title}>
       <figcaption>
         <b>{block.title}</b>
-        <span class="quiet">{ruleWords[state.rule].meaning}</span>
+        <span class="quiet">{ruleLabels[state.rule].meaning}</span>
       </figcaption>
       <HashRingDiagram
         serverPrefix={block.serverPrefix}
         state={state}
         keys={keys}
-        meaning={`A ring of keys. ${shareWords(state, keys)}`}
-        onToggle={toggle}
+        meaning={`A ring of keys. ${describeKeyDistribution(state, keys)}`}
+        onToggle={handleToggle}
       />
       <p class={styles.result}>{describeRingChange(state, keys)}</p>
       <div class={styles.servers} role="group" aria-label="Servers">
         {allRingServers.map((server) => {
-          const isIn = state.servers.includes(server);
+          const isOnRing = state.servers.includes(server);
           return (
             <button
               key={server}
               type="button"
               data-server={server}
-              data-absent={!isIn}
-              aria-disabled={(isIn && state.servers.length === 1) || undefined}
-              onClick={() => toggle(server)}
+              data-absent={!isOnRing}
+              aria-disabled={(isOnRing && state.servers.length === 1) || undefined}
+              onClick={() => handleToggle(server)}
             >
-              <span class="hidden-text">{isIn ? 'Remove' : 'Add'} </span>
-              <b>{server}</b> <span aria-hidden={!isIn}>{isIn ? keyWords(server, keys) : 'add'}</span>
+              <span class="hidden-text">{isOnRing ? 'Remove' : 'Add'} </span>
+              <b>{server}</b> <span aria-hidden={!isOnRing}>{isOnRing ? formatKeyCount(server, keys) : 'add'}</span>
             </button>
           );
         })}
       </div>
       <div class={styles.rules} role="group" aria-label="Rule">
-        {rules.map((rule) => (
-          <Button key={rule} isPressed={rule === state.rule} onClick={() => show({ ...state, rule })}>
-            {ruleWords[rule].name}
+        {placementRules.map((rule) => (
+          <Button key={rule} isPressed={rule === state.rule} onClick={() => updateState({ ...state, rule })}>
+            {ruleLabels[rule].name}
           </Button>
         ))}
       </div>
@@ -84,10 +84,10 @@ export function HashRing({ block }: { readonly block: HashRingBlock }) {
   );
 }
 
-function keyWords(server: RingServer, keys: readonly PlacedKey[]): string {
+function formatKeyCount(server: RingServer, keys: readonly PlacedKey[]): string {
   const count = keys.filter(({ owner }) => owner === server).length;
   return formatCount(count, 'key');
 }
 
-const shareWords = ({ servers }: RingState, keys: readonly PlacedKey[]): string =>
-  `${servers.map((server) => `${server} has ${keyWords(server, keys)}`).join(', ')}.`;
+const describeKeyDistribution = ({ servers }: RingState, keys: readonly PlacedKey[]): string =>
+  `${servers.map((server) => `${server} has ${formatKeyCount(server, keys)}`).join(', ')}.`;

@@ -1,51 +1,55 @@
-/** Which server owns which key, under each of three rules. It knows nothing about how the ring is drawn. */
+/** Computes which server owns each key under three placement rules, independently of how the ring is drawn. */
 import { computeChecksum } from '#base/checksum.ts';
 
 export const allRingServers = ['A', 'B', 'C', 'D', 'E'] as const;
 export type RingServer = (typeof allRingServers)[number];
 
-/** The hash modulo the number of servers, or a ring on which each server has one point or many. */
+/** The hash modulo the number of servers, or consistent hashing with one point or many (virtual nodes) per server. */
 export type PlacementRule = 'remainder' | 'one-point' | 'many-points';
 
 export const KEY_COUNT = 60;
 export const VIRTUAL_NODE_COUNT = 32;
-const HASHES = 2 ** 53;
+/** `computeChecksum` returns a 53-bit hash, written in base 36. */
+const HASH_SPACE_SIZE = 2 ** 53;
 
 export interface ServerPoint {
   readonly server: RingServer;
   readonly hash: number;
 }
 
-const hashOf = (text: string): number => parseInt(computeChecksum(text), 36);
+const computeHash = (text: string): number => parseInt(computeChecksum(text), 36);
 
-/** How far round the ring a hash lies, from 0 up to 1. */
-export const hashToRingFraction = (hash: number): number => hash / HASHES;
+/** Returns a hash's position around the ring, from 0 (inclusive) to 1 (exclusive). */
+export const hashToRingFraction = (hash: number): number => hash / HASH_SPACE_SIZE;
 
 export const computeKeyHashes = (prefix: string): readonly number[] =>
-  Array.from({ length: KEY_COUNT }, (_, index) => hashOf(`${prefix}${index + 1}`));
+  Array.from({ length: KEY_COUNT }, (_, index) => computeHash(`${prefix}${index + 1}`));
 
-/** The points of these servers in clockwise order. The remainder uses no points. */
+/** Returns the servers' points in clockwise order. The `remainder` rule has no points. */
 export function computeServerPoints(
   prefix: string,
   servers: readonly RingServer[],
   rule: PlacementRule,
 ): readonly ServerPoint[] {
-  const length = { remainder: 0, 'one-point': 1, 'many-points': VIRTUAL_NODE_COUNT }[rule];
+  const pointsPerServer = { remainder: 0, 'one-point': 1, 'many-points': VIRTUAL_NODE_COUNT }[rule];
   return servers
     .flatMap((server) =>
-      Array.from({ length }, (_, index) => ({ server, hash: hashOf(`${prefix}${server}#${index}`) })),
+      Array.from({ length: pointsPerServer }, (_, index) => ({
+        server,
+        hash: computeHash(`${prefix}${server}#${index}`),
+      })),
     )
-    .toSorted((one, other) => one.hash - other.hash);
+    .toSorted((a, b) => a.hash - b.hash);
 }
 
-/** The owner of each key. There must be at least one server. */
+/** Returns the owner of each key. There must be at least one server. */
 export function computeKeyOwners(
-  keys: readonly number[],
+  keyHashes: readonly number[],
   prefix: string,
   servers: readonly RingServer[],
   rule: PlacementRule,
 ): readonly RingServer[] {
-  if (rule === 'remainder') return keys.map((key) => servers[key % servers.length] as RingServer);
+  if (rule === 'remainder') return keyHashes.map((keyHash) => servers[keyHash % servers.length] as RingServer);
   const points = computeServerPoints(prefix, servers, rule);
-  return keys.map((key) => (points.find(({ hash }) => hash >= key) ?? (points[0] as ServerPoint)).server);
+  return keyHashes.map((keyHash) => (points.find(({ hash }) => hash >= keyHash) ?? (points[0] as ServerPoint)).server);
 }

@@ -12,23 +12,25 @@ import {
 import type { PlacedKey, RingState } from './ring-state.ts';
 
 const RING_RADIUS = 124;
-const OUTER_LANE_RADIUS = 104;
-/** The distance between two keys that just do not touch. */
-const KEY_GAP = 13;
+/** The furthest that a key is drawn from the centre of the ring. */
+const MAX_KEY_RADIUS = 104;
+/** The minimum distance between the centres of two keys, so that they don't touch. */
+const MIN_KEY_DISTANCE = 13;
 
-interface RingPictureProps {
+interface HashRingDiagramProps {
   readonly serverPrefix: string;
   readonly state: RingState;
   readonly keys: readonly PlacedKey[];
+  /** The diagram's text alternative for screen readers. */
   readonly meaning: string;
   readonly onToggle: (server: RingServer) => void;
 }
 
-/** The servers' shares are arcs of the ring, and the keys lie inside it, each at the angle of its hash. */
-export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }: RingPictureProps) {
+/** Draws each server's range as an arc of the ring, and each key inside the ring at the angle of its hash. */
+export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }: HashRingDiagramProps) {
   const { rule, servers, changed } = state;
   const points = computeServerPoints(serverPrefix, servers, rule);
-  const places = placesOf(keys);
+  const keyPositions = layOutKeys(keys);
   const movedCount = keys.filter(({ movedFrom }) => movedFrom).length;
   return (
     <svg class={`${svgCanvasClass} ${styles.picture}`} viewBox="-144 -144 288 288" role="img" aria-label={meaning}>
@@ -42,7 +44,7 @@ export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }
           class={styles.key}
           data-server={owner}
           data-moved={changed && movedFrom !== undefined}
-          transform={`translate(${places[index]?.join(' ')})`}
+          transform={`translate(${keyPositions[index]?.join(' ')})`}
         >
           <circle r="6" />
           {movedFrom && <text>{owner}</text>}
@@ -55,7 +57,7 @@ export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }
             class={styles.server}
             data-server={server}
             data-absent={!servers.includes(server)}
-            transform={`translate(${pointAt(hashToRingFraction(hash), RING_RADIUS).join(' ')})`}
+            transform={`translate(${polarToPoint(hashToRingFraction(hash), RING_RADIUS).join(' ')})`}
             onClick={() => onToggle(server)}
           >
             <circle class={styles.target} r="24" />
@@ -73,28 +75,33 @@ export function HashRingDiagram({ serverPrefix, state, keys, meaning, onToggle }
   );
 }
 
-/** The part of the ring that ends at a server's point. If it also begins there, it is the whole ring. */
+/** The segment of the ring that ends at a server's point. If it also starts there, it's the whole ring. */
 function Arc({ from, to }: { readonly from: ServerPoint; readonly to: ServerPoint }) {
   const start = hashToRingFraction(from.hash);
   const length = (hashToRingFraction(to.hash) - start + 1) % 1 || 1;
-  const halves = [0.5, 1].map((share) => pointAt(start + share * length, RING_RADIUS).join(' '));
-  const path = halves.map((end) => `A${RING_RADIUS} ${RING_RADIUS} 0 0 1 ${end}`).join('');
-  return <path class={styles.arc} data-server={to.server} d={`M${pointAt(start, RING_RADIUS).join(' ')}${path}`} />;
+  // Draw it in two halves, because a single SVG arc can't form a full circle.
+  const halfArcEnds = [0.5, 1].map((fraction) => polarToPoint(start + fraction * length, RING_RADIUS).join(' '));
+  const path = halfArcEnds.map((end) => `A${RING_RADIUS} ${RING_RADIUS} 0 0 1 ${end}`).join('');
+  return (
+    <path class={styles.arc} data-server={to.server} d={`M${polarToPoint(start, RING_RADIUS).join(' ')}${path}`} />
+  );
 }
 
-const pointAt = (turn: number, radius: number): Point => [
-  Math.round(10 * radius * Math.sin(2 * Math.PI * turn)) / 10,
-  Math.round(-10 * radius * Math.cos(2 * Math.PI * turn)) / 10,
+/** Measures clockwise from the top, and rounds to one decimal place. */
+const polarToPoint = (ringFraction: number, radius: number): Point => [
+  Math.round(10 * radius * Math.sin(2 * Math.PI * ringFraction)) / 10,
+  Math.round(-10 * radius * Math.cos(2 * Math.PI * ringFraction)) / 10,
 ];
 
-/** A key that would cover another one moves inwards, so that its angle stays true. */
-function placesOf(keys: readonly PlacedKey[]): readonly Point[] {
-  const places: Point[] = [];
-  const isTaken = ([x, y]: Point) => places.some((other) => Math.hypot(x - other[0], y - other[1]) < KEY_GAP);
+/** Positions the keys. A key that would overlap another moves inwards, which preserves its angle. */
+function layOutKeys(keys: readonly PlacedKey[]): readonly Point[] {
+  const positions: Point[] = [];
+  const isOccupied = ([x, y]: Point) =>
+    positions.some((position) => Math.hypot(x - position[0], y - position[1]) < MIN_KEY_DISTANCE);
   for (const { hash } of keys) {
-    let radius = OUTER_LANE_RADIUS;
-    while (radius > 0 && isTaken(pointAt(hashToRingFraction(hash), radius))) radius--;
-    places.push(pointAt(hashToRingFraction(hash), radius));
+    let radius = MAX_KEY_RADIUS;
+    while (radius > 0 && isOccupied(polarToPoint(hashToRingFraction(hash), radius))) radius--;
+    positions.push(polarToPoint(hashToRingFraction(hash), radius));
   }
-  return places;
+  return positions;
 }

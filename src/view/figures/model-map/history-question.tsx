@@ -9,44 +9,45 @@ import { Prose } from '../prose.tsx';
 import { DiagramWithText } from '#view/figures/player/diagram-with-text.tsx';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
-interface JudgedHistoryProps {
+interface HistoryQuestionProps {
   readonly models: readonly ConsistencyModel[];
-  /** The model by which the reader judges the history. */
+  /** The model that the learner checks the history against. */
   readonly model: ConsistencyModel;
-  /** The model to which the history belongs, which may be the same one. */
+  /** The model that provides the history. It may be the same as `model`. */
   readonly owner: ConsistencyModel;
+  /** For example, history 2 of 3. */
   readonly position: { readonly number: number; readonly of: number };
   readonly takesFocus: boolean;
-  /** Whether the reader said that the model allows the history, or `undefined` before the answer. */
+  /** Whether the learner said that the model allows the history, or `undefined` if they haven't answered yet. */
   readonly answer: boolean | undefined;
   readonly onAnswer: (isAllowed: boolean) => void;
   readonly onAnother: () => void;
 }
 
 /** Draws what the clients saw, asks whether a model allows it, and explains the answer. */
-export function HistoryQuestion(props: JudgedHistoryProps) {
+export function HistoryQuestion(props: HistoryQuestionProps) {
   const { model, owner, position, takesFocus, answer, onAnswer } = props;
-  const heading = useRef<HTMLHeadingElement>(null);
+  const headingRef = useRef<HTMLHeadingElement>(null);
   const run = useMemo(() => historyToRun(owner.history.operations), [owner]);
   useLayoutEffect(() => {
-    if (takesFocus) heading.current?.focus();
+    if (takesFocus) headingRef.current?.focus();
   }, []);
   const title = position.of > 1 ? `History ${position.number} of ${position.of}` : 'A history';
-  const isAsked = answer === undefined;
+  const isUnanswered = answer === undefined;
   const questionId = useId();
-  const options = [true, false].map((says) => ({
-    id: String(says),
-    text: says ? 'Allowed' : 'Forbidden',
-    isRight: says === answer ? says !== owner.history.forbiddenBy.includes(model.id) : undefined,
+  const options = [true, false].map((isAllowed) => ({
+    id: String(isAllowed),
+    text: isAllowed ? 'Allowed' : 'Forbidden',
+    isRight: isAllowed === answer ? isAllowed !== owner.history.forbiddenBy.includes(model.id) : undefined,
   }));
   return (
     <div class={styles.history}>
-      <h3 class={styles.title} ref={heading} tabIndex={-1}>
+      <h3 class={styles.title} ref={headingRef} tabIndex={-1}>
         {title}
       </h3>
       <p class={styles.note}>Clients are columns, and at first each register holds 0.</p>
-      <DiagramWithText run={run} title={title} isOpen={isAsked} isInText>
-        {(textSwitch) => <Button variant="quiet" {...textSwitch} />}
+      <DiagramWithText run={run} title={title} isOpen={isUnanswered} isInText>
+        {(textToggleProps) => <Button variant="quiet" {...textToggleProps} />}
       </DiagramWithText>
       <p class="ask" id={questionId}>
         {model.name}: is this history allowed?
@@ -54,38 +55,38 @@ export function HistoryQuestion(props: JudgedHistoryProps) {
       <AnswerButtons
         labelledBy={questionId}
         options={options}
-        onTap={isAsked ? (id) => onAnswer(id === 'true') : undefined}
+        onTap={isUnanswered ? (id) => onAnswer(id === 'true') : undefined}
       />
-      {!isAsked && <Outcome {...props} answer={answer} />}
+      {!isUnanswered && <Outcome {...props} answer={answer} />}
     </div>
   );
 }
 
-interface OutcomeProps extends JudgedHistoryProps {
+interface OutcomeProps extends HistoryQuestionProps {
   readonly answer: boolean;
 }
 
 function Outcome({ models, model, owner, position, answer, onAnother }: OutcomeProps) {
-  const verdict = useRef<HTMLParagraphElement>(null);
-  // The pressed button is disabled, so the verdict gets the focus.
-  useLayoutEffect(() => moveFocus(verdict.current, { scrolls: true }), []);
+  const verdictRef = useRef<HTMLParagraphElement>(null);
+  // The button that was pressed is now disabled, so move the focus to the verdict.
+  useLayoutEffect(() => moveFocus(verdictRef.current, { scrolls: true }), []);
   const isAllowed = !owner.history.forbiddenBy.includes(model.id);
-  const stronger = findStrongerModels(models, owner.id);
-  const forbidding = models.filter(({ id }) => owner.history.forbiddenBy.includes(id));
-  const allowing = models.filter((each) => !forbidding.includes(each));
+  const strongerModels = findStrongerModels(models, owner.id);
+  const forbiddingModels = models.filter(({ id }) => owner.history.forbiddenBy.includes(id));
+  const allowingModels = models.filter((candidate) => !forbiddingModels.includes(candidate));
   return (
     <>
-      <p class={styles.verdict} ref={verdict} tabIndex={-1}>
+      <p class={styles.verdict} ref={verdictRef} tabIndex={-1}>
         {answer === isAllowed ? 'Correct' : 'Not quite'}: {model.name} {isAllowed ? 'allows' : 'forbids'} it.
       </p>
       <p class="read">
-        {stronger.length > 0 &&
-          `${owner.name} allows it, and next above it ${formatModelNames(stronger)} ${stronger.length > 1 ? 'forbid' : 'forbids'} it. `}
+        {strongerModels.length > 0 &&
+          `${owner.name} allows it, and next above it ${formatModelNames(strongerModels)} ${strongerModels.length > 1 ? 'forbid' : 'forbids'} it. `}
         <Prose text={owner.history.why} />
       </p>
       <p class={styles.note}>
-        Allowed by {formatModelNames(allowing)}.{' '}
-        {forbidding.length > 0 && `Forbidden by ${formatModelNames(forbidding)}. `}The map shows it too.
+        Allowed by {formatModelNames(allowingModels)}.{' '}
+        {forbiddingModels.length > 0 && `Forbidden by ${formatModelNames(forbiddingModels)}. `}The map shows it too.
       </p>
       {position.of > 1 && <Button onClick={onAnother}>Another history</Button>}
     </>

@@ -1,6 +1,5 @@
 /**
- * Chooses the histories by which the reader gets to know a consistency model, and turns each into a run that the
- * diagram can draw.
+ * Selects the example histories that teach a consistency model, and converts each to a run that the diagram can draw.
  */
 import { formatList } from '#base/format-list.ts';
 import type { Run } from '#content/figures/figure.ts';
@@ -8,23 +7,26 @@ import { findStrongerModels } from '#content/reference/model-order.ts';
 import type { HistoryOperation, ConsistencyModel } from '#content/reference/models.ts';
 
 /**
- * The models whose histories the reader judges by `model`. They are the model itself, and models below or beside it
- * whose history it forbids. The list starts at a different place for each model, so that the first answer is not always
- * "allowed".
+ * Returns the models whose histories the learner checks against `model`: the model itself, plus any of its children or
+ * siblings whose history it forbids. The list is rotated by an amount that depends on the model, so that the first
+ * answer isn't always "allowed".
  */
 export function selectModelsToJudge(
   models: readonly ConsistencyModel[],
   model: ConsistencyModel,
 ): readonly ConsistencyModel[] {
-  const above = findStrongerModels(models, model.id);
-  const isNear = ({ id }: ConsistencyModel) => [model, ...above].some((other) => other.implies.includes(id));
-  const forbidden = models.filter((other) => isNear(other) && other.history.forbiddenBy.includes(model.id));
-  const all = [model, ...forbidden];
-  const first = models.indexOf(model) % all.length;
-  return [...all.slice(first), ...all.slice(0, first)];
+  const strongerModels = findStrongerModels(models, model.id);
+  const isChildOrSibling = ({ id }: ConsistencyModel) =>
+    [model, ...strongerModels].some((parent) => parent.implies.includes(id));
+  const forbiddenModels = models.filter(
+    (candidate) => isChildOrSibling(candidate) && candidate.history.forbiddenBy.includes(model.id),
+  );
+  const selectedModels = [model, ...forbiddenModels];
+  const startIndex = models.indexOf(model) % selectedModels.length;
+  return [...selectedModels.slice(startIndex), ...selectedModels.slice(0, startIndex)];
 }
 
-/** Draws each client as a column and each operation as a bar. */
+/** Converts a history to a run, with a column for each client and a bar for each operation. */
 export function historyToRun(operations: readonly HistoryOperation[]): Run {
   const clients = [...new Set(operations.map(({ client }) => client))].toSorted();
   return {
@@ -35,14 +37,14 @@ export function historyToRun(operations: readonly HistoryOperation[]): Run {
       until: operation.until,
       node: operation.client.toLowerCase(),
       label: operation.transaction === undefined ? operation.op : `${operation.transaction} · ${operation.op}`,
-      text: sentenceOf(operation),
+      text: describeOperation(operation),
     })),
   };
 }
 
-function sentenceOf({ client, transaction, op, from, until }: HistoryOperation): string {
-  const part = transaction === undefined ? '' : `, in ${transaction}`;
-  return `${client}${part}, from ${from} to ${until}: ${op}.`;
+function describeOperation({ client, transaction, op, from, until }: HistoryOperation): string {
+  const transactionSuffix = transaction === undefined ? '' : `, in ${transaction}`;
+  return `${client}${transactionSuffix}, from ${from} to ${until}: ${op}.`;
 }
 
 export const formatModelNames = (models: readonly ConsistencyModel[]): string =>

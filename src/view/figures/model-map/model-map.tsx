@@ -1,6 +1,6 @@
 /**
- * A map of the consistency models, with lines from each model to those that it implies. The reader judges a history by
- * a model before seeing the verdict.
+ * A map of the consistency models, with a line from each model to the models it implies. The learner decides whether a
+ * model allows a history before seeing the verdict.
  */
 import { useId, useState } from 'preact/hooks';
 import { markupToPlainText } from '#content/text/markup.ts';
@@ -19,18 +19,19 @@ interface ModelMapProps {
 
 export function ModelMap({ block: { title, models } }: ModelMapProps) {
   const titleId = useId();
-  const [chosenId, setChosen] = useState<string | null>(null);
-  const [turns, setTurns] = useState(0);
+  const [chosenId, setChosenId] = useState<string | null>(null);
+  // How many times the learner has pressed "Another history" for the chosen model.
+  const [advanceCount, setAdvanceCount] = useState(0);
   const [answers, setAnswers] = useState<Readonly<Record<string, boolean>>>({});
-  const chosen = models.find(({ id }) => id === chosenId);
-  const histories = chosen ? selectModelsToJudge(models, chosen) : [];
-  const owner = histories[turns % histories.length];
-  const prompt = `${chosenId} ${owner?.id}`;
-  const answer = answers[prompt];
+  const chosenModel = models.find(({ id }) => id === chosenId);
+  const historyOwners = chosenModel ? selectModelsToJudge(models, chosenModel) : [];
+  const owner = historyOwners[advanceCount % historyOwners.length];
+  const questionKey = `${chosenId} ${owner?.id}`;
+  const answer = answers[questionKey];
 
-  const choose = (model: ConsistencyModel) => {
-    setChosen(model.id);
-    setTurns(0);
+  const chooseModel = (model: ConsistencyModel) => {
+    setChosenId(model.id);
+    setAdvanceCount(0);
     announce(`${model.name}. ${markupToPlainText(model.meaning)}`);
   };
   return (
@@ -40,23 +41,23 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
       </figcaption>
       <ModelHierarchy
         models={models}
-        chosen={chosen}
+        chosen={chosenModel}
         judgedHistory={answer === undefined ? undefined : owner?.history}
-        onChoose={choose}
+        onChoose={chooseModel}
       />
-      {chosen && owner ? (
+      {chosenModel && owner ? (
         <>
-          <About models={models} model={chosen} />
+          <ModelDetails models={models} model={chosenModel} />
           <HistoryQuestion
-            key={prompt}
+            key={questionKey}
             models={models}
-            model={chosen}
+            model={chosenModel}
             owner={owner}
-            position={{ number: (turns % histories.length) + 1, of: histories.length }}
-            takesFocus={turns > 0}
+            position={{ number: (advanceCount % historyOwners.length) + 1, of: historyOwners.length }}
+            takesFocus={advanceCount > 0}
             answer={answer}
-            onAnswer={(isAllowed) => setAnswers({ ...answers, [prompt]: isAllowed })}
-            onAnother={() => setTurns(turns + 1)}
+            onAnswer={(isAllowed) => setAnswers({ ...answers, [questionKey]: isAllowed })}
+            onAnother={() => setAdvanceCount(advanceCount + 1)}
           />
         </>
       ) : (
@@ -69,14 +70,21 @@ export function ModelMap({ block: { title, models } }: ModelMapProps) {
   );
 }
 
-/** What the model promises, and which models it implies or is implied by. */
-function About({ models, model }: { readonly models: readonly ConsistencyModel[]; readonly model: ConsistencyModel }) {
-  const all = findImpliedModels(models, model.id);
-  const direct = models.filter(({ id }) => model.implies.includes(id));
-  const further = models.filter(({ id }) => all.has(id) && !model.implies.includes(id));
-  const stronger = findStrongerModels(models, model.id);
-  const through =
-    further.length > 0 && `, and through ${direct.length > 1 ? 'them' : 'it'} ${formatModelNames(further)}`;
+/** Shows what a model guarantees, which models it implies and which models imply it. */
+function ModelDetails({
+  models,
+  model,
+}: {
+  readonly models: readonly ConsistencyModel[];
+  readonly model: ConsistencyModel;
+}) {
+  const impliedIds = findImpliedModels(models, model.id);
+  const directlyImpliedModels = models.filter(({ id }) => model.implies.includes(id));
+  const indirectlyImpliedModels = models.filter(({ id }) => impliedIds.has(id) && !model.implies.includes(id));
+  const strongerModels = findStrongerModels(models, model.id);
+  const indirectClause =
+    indirectlyImpliedModels.length > 0 &&
+    `, and through ${directlyImpliedModels.length > 1 ? 'them' : 'it'} ${formatModelNames(indirectlyImpliedModels)}`;
   return (
     <div class={styles.about}>
       <h2 class={styles.name}>{model.name}</h2>
@@ -84,15 +92,17 @@ function About({ models, model }: { readonly models: readonly ConsistencyModel[]
         <Prose text={`${model.meaning} ${model.sources.map((id) => `[@${id}]`).join(' ')}`} />
       </p>
       <p class={styles.note}>
-        {direct.length > 0 ? (
+        {directlyImpliedModels.length > 0 ? (
           <>
-            Implies {formatModelNames(direct)}
-            {through}.
+            Implies {formatModelNames(directlyImpliedModels)}
+            {indirectClause}.
           </>
         ) : (
           'Implies none of the others.'
         )}{' '}
-        {stronger.length > 0 ? `Implied directly by ${formatModelNames(stronger)}.` : 'None of the others implies it.'}
+        {strongerModels.length > 0
+          ? `Implied directly by ${formatModelNames(strongerModels)}.`
+          : 'None of the others implies it.'}
       </p>
     </div>
   );

@@ -5,19 +5,19 @@ import { afterLayout } from '#view/ui/layout/after-layout.ts';
 import { PictureView } from './picture-view.tsx';
 import styles from './scene.module.css';
 
-interface DrawnAnswerProps {
+interface AnswerFigureViewProps {
   readonly figure: AnswerFigure;
-  /** Whether the page may scroll to show all of the figure, because the learner has just asked for this answer. */
+  /** Whether the page may scroll to show the whole figure, because the learner has just revealed this answer. */
   readonly scrolls: boolean;
 }
 
-/** Draws the figure below the answer of a card. */
-export function AnswerFigureView({ figure, scrolls }: DrawnAnswerProps) {
-  const box = useRef<HTMLDivElement>(null);
-  // A picture only has its final height once it has measured its room and drawn itself again.
-  useLayoutEffect(() => (scrolls ? afterLayout(() => clearOfFoot(box.current)) : undefined), []);
+/** Draws the figure below a card's answer. */
+export function AnswerFigureView({ figure, scrolls }: AnswerFigureViewProps) {
+  const containerRef = useRef<HTMLDivElement>(null);
+  // Wait for layout, because a picture only has its final height after it has measured its space and re-rendered.
+  useLayoutEffect(() => (scrolls ? afterLayout(() => scrollClearOfFooter(containerRef.current)) : undefined), []);
   return (
-    <div ref={box} class={styles.answer}>
+    <div ref={containerRef} class={styles.answer}>
       {figure.kind === 'drawing' ? (
         <div class={styles.picture}>
           <DrawingView drawing={figure.drawing} />
@@ -30,17 +30,17 @@ export function AnswerFigureView({ figure, scrolls }: DrawnAnswerProps) {
 }
 
 /**
- * The buttons at the foot of a phone's screen stay in place and cover whatever lies below them. Scrolls the page until
- * they no longer cover the figure, but never so far that the card's question disappears under the page's header.
+ * On a phone, the footer's buttons stay at the bottom of the screen and cover the content behind them. This scrolls the
+ * page until they no longer cover the figure, but never so far that the card's question disappears under the header.
  */
-function clearOfFoot(figure: HTMLElement | null): void {
+function scrollClearOfFooter(figure: HTMLElement | null): void {
   const page = figure?.closest('.page');
-  const foot = page?.querySelector('[data-foot]');
-  const face = figure?.parentElement;
-  if (!page || !foot || !face) return;
-  const covered = figure.getBoundingClientRect().bottom - foot.getBoundingClientRect().top;
+  const footer = page?.querySelector('[data-foot]');
+  const cardFace = figure?.parentElement;
+  if (!page || !footer || !cardFace) return;
+  const coveredPx = figure.getBoundingClientRect().bottom - footer.getBoundingClientRect().top;
   const headerBottom = Math.max(0, page.querySelector('header')?.getBoundingClientRect().bottom ?? 0);
-  const room = face.getBoundingClientRect().top - headerBottom;
-  const distance = Math.min(covered, room);
-  if (distance > 0) scrollBy(0, distance);
+  const maxScrollPx = cardFace.getBoundingClientRect().top - headerBottom;
+  const scrollPx = Math.min(coveredPx, maxScrollPx);
+  if (scrollPx > 0) scrollBy(0, scrollPx);
 }

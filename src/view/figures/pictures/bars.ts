@@ -1,4 +1,4 @@
-/** Lays out a few named amounts as level bars. A chart shares their scale and their tones. */
+/** Lays out a few labelled values as horizontal bars. Charts reuse the scale and tone helpers in this file. */
 import type { PictureOf, PictureTone } from '#content/figures/picture.ts';
 import type { SceneBar } from '#content/figures/scene.ts';
 import {
@@ -23,55 +23,76 @@ type Bars = PictureOf<'bars'>;
 type Chart = PictureOf<'chart'>;
 type Bar = Bars['bars'][number];
 
-const BAR = 16;
+const BAR_HEIGHT = 16;
 
 export function layOutBars(picture: Bars, { states, width, targets }: PictureLayoutContext<Bars>): SizedSketch {
-  const all = states.flatMap(({ bars }) => bars);
-  const nameOf = (bar: Bar | undefined) => wrapLabel(bar?.label, width * 0.34);
-  const amountOf = ({ shown, value }: Bar): string => shown ?? formatValueWithUnit(value, picture.unit);
-  const left = CANVAS_MARGIN + maxOrZero(all.map((bar) => estimateLabelWidth(...nameOf(bar)))) + 8;
-  const length = width - left - maxOrZero(all.map((bar) => estimateLabelWidth(amountOf(bar)))) - 6 - CANVAS_MARGIN;
-  const end = computeScaleMax(
+  const allBars = states.flatMap(({ bars }) => bars);
+  const wrapBarLabel = (bar: Bar | undefined) => wrapLabel(bar?.label, width * 0.34);
+  const formatBarValue = ({ shown, value }: Bar): string => shown ?? formatValueWithUnit(value, picture.unit);
+  const left = CANVAS_MARGIN + maxOrZero(allBars.map((bar) => estimateLabelWidth(...wrapBarLabel(bar)))) + 8;
+  const maxBarLength =
+    width - left - maxOrZero(allBars.map((bar) => estimateLabelWidth(formatBarValue(bar)))) - 6 - CANVAS_MARGIN;
+  const scaleMax = computeScaleMax(
     states,
-    all.map(({ value }) => value),
+    allBars.map(({ value }) => value),
   );
-  const lengthOf = (value: number): number => (Math.min(value, end) / end) * length;
-  /** An amount follows its bar, or the limit that would run through it. */
-  const amountAt = (bar: Bar): number => {
-    const start = lengthOf(bar.value) + 6;
-    const limits = (picture.limits ?? []).map(({ value }) => lengthOf(value));
+  const valueToLength = (value: number): number => (Math.min(value, scaleMax) / scaleMax) * maxBarLength;
+  /** A value's label goes after its bar, or after a limit line that would otherwise cross the label. */
+  const getValueLabelOffset = (bar: Bar): number => {
+    const start = valueToLength(bar.value) + 6;
+    const limitOffsets = (picture.limits ?? []).map(({ value }) => valueToLength(value));
     return maxOrZero([
       start,
-      ...limits.filter((x) => x > start - 6 && x < start + estimateLabelWidth(amountOf(bar)) + 3).map((x) => x + 6),
+      ...limitOffsets
+        .filter((x) => x > start - 6 && x < start + estimateLabelWidth(formatBarValue(bar)) + 3)
+        .map((x) => x + 6),
     ]);
   };
-  const slotsOf = ({ bars }: Bars) => assignPartSlots(states[0]?.bars ?? [], bars);
-  const least = targets.length > 0 ? MIN_TAP_TARGET_UNITS : BAR + 10;
-  const heights = maxPerSlot(
-    states.map((state) => slotsOf(state).map((bar) => Math.max(least, nameOf(bar).length * LINE_HEIGHT + 6))),
+  const getBarSlots = ({ bars }: Bars) => assignPartSlots(states[0]?.bars ?? [], bars);
+  const minRowHeight = targets.length > 0 ? MIN_TAP_TARGET_UNITS : BAR_HEIGHT + 10;
+  const rowHeights = maxPerSlot(
+    states.map((state) =>
+      getBarSlots(state).map((bar) => Math.max(minRowHeight, wrapBarLabel(bar).length * LINE_HEIGHT + 6)),
+    ),
   );
   const top = CANVAS_MARGIN + maxOrZero(states.map(({ limits = [] }) => limits.length)) * LINE_HEIGHT;
-  const bottom = top + sum(heights);
+  const bottom = top + sum(rowHeights);
 
   const sketch = createSketch();
-  for (const [slot, bar] of slotsOf(picture).entries()) {
+  for (const [slot, bar] of getBarSlots(picture).entries()) {
     if (!bar) continue;
-    const y = top + sum(heights.slice(0, slot)) + (heights[slot] ?? 0) / 2;
+    const y = top + sum(rowHeights.slice(0, slot)) + (rowHeights[slot] ?? 0) / 2;
     const tone = getBarTone(bar.value, bar.tone, picture);
-    drawTextLines(sketch, nameOf(bar), [CANVAS_MARGIN, y - (nameOf(bar).length * LINE_HEIGHT) / 2], undefined, 'start');
+    drawTextLines(
+      sketch,
+      wrapBarLabel(bar),
+      [CANVAS_MARGIN, y - (wrapBarLabel(bar).length * LINE_HEIGHT) / 2],
+      undefined,
+      'start',
+    );
     if (bar.value > 0) {
-      sketch.bars.push({ at: [left, y - BAR / 2], size: [Math.max(2, lengthOf(bar.value)), BAR], tone });
+      sketch.bars.push({
+        at: [left, y - BAR_HEIGHT / 2],
+        size: [Math.max(2, valueToLength(bar.value)), BAR_HEIGHT],
+        tone,
+      });
     }
-    drawTextLines(sketch, [amountOf(bar)], [left + amountAt(bar), y - LINE_HEIGHT / 2], bar.tone ?? 'strong', 'start');
+    drawTextLines(
+      sketch,
+      [formatBarValue(bar)],
+      [left + getValueLabelOffset(bar), y - LINE_HEIGHT / 2],
+      bar.tone ?? 'strong',
+      'start',
+    );
     sketch.areas.set(bar.id, { at: [width / 2, y], size: [width + 2, MIN_TAP_TARGET_UNITS - 4] });
   }
   for (const [index, { id, label, value }] of (picture.limits ?? []).entries()) {
-    const words = `${label}: ${formatValueWithUnit(value, picture.unit)}`;
-    const x = left + lengthOf(value);
+    const limitLabel = `${label}: ${formatValueWithUnit(value, picture.unit)}`;
+    const x = left + valueToLength(value);
     drawTextLines(
       sketch,
-      [words],
-      [clampToCanvas(x, estimateLabelWidth(words), width), CANVAS_MARGIN + index * LINE_HEIGHT],
+      [limitLabel],
+      [clampToCanvas(x, estimateLabelWidth(limitLabel), width), CANVAS_MARGIN + index * LINE_HEIGHT],
     );
     sketch.wires.push({ from: [x, top + 2], to: [x, bottom], state: 'dashed', tone: 'strong' });
     sketch.areas.set(id, { at: [x, (top + bottom) / 2], size: [16, bottom - top] });
@@ -79,12 +100,13 @@ export function layOutBars(picture: Bars, { states, width, targets }: PictureLay
   return { ...sketch, height: bottom + CANVAS_MARGIN };
 }
 
-/** All states share one scale, so that a bar that grows is a value that grows. */
+/** Returns the top of the scale. All states share one scale, so a bar only grows when its value does. */
 export function computeScaleMax(states: readonly (Bars | Chart)[], values: readonly number[]): number {
-  const limits = states.flatMap(({ limits: each = [] }) => each.map(({ value }) => value));
-  return states[0]?.most ?? (maxOrZero([...values, ...limits]) || 1);
+  const limitValues = states.flatMap(({ limits: stateLimits = [] }) => stateLimits.map(({ value }) => value));
+  return states[0]?.most ?? (maxOrZero([...values, ...limitValues]) || 1);
 }
 
+/** A bar without an explicit tone is marked as bad if it exceeds the first limit. */
 export function getBarTone(value: number, tone: PictureTone, { limits }: Bars | Chart): SceneBar['tone'] {
   if (tone) return tone === 'strong' ? undefined : tone;
   return value > (limits?.[0]?.value ?? Infinity) ? 'bad' : undefined;

@@ -1,4 +1,7 @@
-/** Turns a picture into a scene. It needs only a width and never asks a browser, so the content check sees what learners see. */
+/**
+ * Converts a picture to a scene. The layout depends only on a width and never measures the DOM, so the content check
+ * sees the same result as learners.
+ */
 import { isStructuredPicture } from '#content/figures/picture-changes.ts';
 import type { PictureOf, StepPicture } from '#content/figures/picture.ts';
 import type { Scene } from '#content/figures/scene.ts';
@@ -20,10 +23,13 @@ import {
 } from './sketch.ts';
 import { layOutTimeline } from './timeline.ts';
 
-/** How wide a picture is on a phone of 320 px. */
+/** A picture's width on a phone that's 320 px wide. */
 export const NARROW_PICTURE_WIDTH_PX = 280;
-/** The content check lets the card figures of earlier releases pass, which were made for this width. */
-const WIDEST_PX = 360;
+/**
+ * The fallback if no narrower width fits. Card figures from earlier releases were designed for this width, and the
+ * content check still accepts them.
+ */
+const MAX_PICTURE_WIDTH_PX = 360;
 const PIXEL_CANVAS = { width: 320, height: 150 };
 
 export type TableOrLogsPicture = PictureOf<'table' | 'logs'>;
@@ -36,15 +42,15 @@ export interface PictureLayout {
   readonly scene: Scene;
   readonly width: number;
   readonly height: number;
-  /** What a finger needs, in the units of this canvas. */
+  /** The minimum size of a tap target, in this canvas's units. */
   readonly reach: number;
-  /** Where a target stands, if this state of the picture has its part. */
+  /** Returns a target's area, or `undefined` if its part doesn't exist in this state of the picture. */
   readonly areaOf: (target: PointTarget) => PartArea | undefined;
 }
 
 export const getTargetPartId = ({ id, part }: PointTarget): string => part ?? id;
 
-const layouts = {
+const layoutsByKind = {
   sequence: layOutSequence,
   timeline: layOutTimeline,
   bars: layOutBars,
@@ -52,7 +58,7 @@ const layouts = {
   network: layOutNetwork,
 };
 
-/** `widthPx` is the width that the picture would have at the usual size of text. */
+/** Lays out one state of a picture. `widthPx` is the width that the picture would have at the default text size. */
 export function layOutPicture(
   picture: DrawablePicture,
   states: readonly StepPicture[],
@@ -66,15 +72,15 @@ export function layOutPicture(
       height,
       scene: picture,
       reach: MIN_TAP_TARGET_PX,
-      areaOf: (each) => areaInPixels(each, picture),
+      areaOf: (target) => findPixelTargetArea(target, picture),
     };
   }
   const width = Math.floor(widthPx / UNIT_PX);
-  const layout = layouts[picture.kind] as (
+  const layOut = layoutsByKind[picture.kind] as (
     picture: StepPicture,
-    setting: PictureLayoutContext<StepPicture>,
+    context: PictureLayoutContext<StepPicture>,
   ) => SizedSketch;
-  const { areas, height, ...parts } = layout(picture, { states, width, targets: targets.map(getTargetPartId) });
+  const { areas, height, ...parts } = layOut(picture, { states, width, targets: targets.map(getTargetPartId) });
   const scene = { ...parts, meaning: picture.meaning };
   return {
     scene,
@@ -86,34 +92,35 @@ export function layOutPicture(
 }
 
 /**
- * Larger words need a layout for a smaller width, which is then scaled up. This is the smallest width from `wantedPx`
- * on at which no state has labels or targets that collide, so the words grow as far as they can.
+ * Larger text is achieved by laying out the picture at a smaller width and scaling it up. Returns the smallest width,
+ * starting from `preferredWidthPx`, at which no state has colliding labels or targets, so the text is as large as it
+ * can be.
  */
 export function findFittingWidthPx(
   states: readonly DrawablePicture[],
   targets: readonly PointTarget[],
-  wantedPx: number,
+  preferredWidthPx: number,
 ): number {
-  const fits = (widthPx: number): boolean =>
+  const fitsAtWidth = (widthPx: number): boolean =>
     states.every((state) => {
-      const canvas = layOutPicture(state, states, targets, widthPx);
-      return findSceneCollisions(canvas).length + findCrowdedTargets(canvas, targets).length === 0;
+      const layout = layOutPicture(state, states, targets, widthPx);
+      return findSceneCollisions(layout).length + findCrowdedTargets(layout, targets).length === 0;
     });
-  // The content check has made sure that a picture with changes fits, and trying them all would take time.
-  if (wantedPx >= DEFAULT_PICTURE_WIDTH_PX && states.length > 1) return DEFAULT_PICTURE_WIDTH_PX;
-  const smaller = [0, 1, 2, 3, 4, 5]
-    .map((step) => wantedPx + 12 * step)
+  // The content check has already verified that a picture with several states fits, and trying them all would be slow.
+  if (preferredWidthPx >= DEFAULT_PICTURE_WIDTH_PX && states.length > 1) return DEFAULT_PICTURE_WIDTH_PX;
+  const narrowWidthsPx = [0, 1, 2, 3, 4, 5]
+    .map((step) => preferredWidthPx + 12 * step)
     .filter((widthPx) => widthPx < NARROW_PICTURE_WIDTH_PX);
   return (
     [
-      ...smaller,
-      Math.min(Math.max(wantedPx, NARROW_PICTURE_WIDTH_PX), DEFAULT_PICTURE_WIDTH_PX),
+      ...narrowWidthsPx,
+      Math.min(Math.max(preferredWidthPx, NARROW_PICTURE_WIDTH_PX), DEFAULT_PICTURE_WIDTH_PX),
       DEFAULT_PICTURE_WIDTH_PX,
-    ].find(fits) ?? WIDEST_PX
+    ].find(fitsAtWidth) ?? MAX_PICTURE_WIDTH_PX
   );
 }
 
-/** The pairs of targets that stand too close for a finger to tell them apart. */
+/** Finds the pairs of targets that are too close together to tap separately. */
 export function findCrowdedTargets(
   { areaOf, reach }: PictureLayout,
   targets: readonly PointTarget[],
@@ -128,11 +135,12 @@ export function findCrowdedTargets(
   );
 }
 
-function areaInPixels(target: PointTarget, { nodes = [] }: Scene): PartArea | undefined {
+/** Finds a target's area in a pixel-based picture, from its explicit position or from the node that it refers to. */
+function findPixelTargetArea(target: PointTarget, { nodes = [] }: Scene): PartArea | undefined {
   const { at, size, label } = target;
   if (at) return { at, size: size ?? (label ? [pillWidth(label) + 8, 28] : [34, 34]) };
   const node = nodes.find(({ id }) => id === getTargetPartId(target));
   if (!node) return undefined;
-  const [across, down] = getNodeHalfSize(node);
-  return { at: node.at, size: size ?? [2 * across + 10, 2 * down + 10] };
+  const [halfWidth, halfHeight] = getNodeHalfSize(node);
+  return { at: node.at, size: size ?? [2 * halfWidth + 10, 2 * halfHeight + 10] };
 }

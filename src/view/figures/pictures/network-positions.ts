@@ -6,41 +6,43 @@ type Network = PictureOf<'network'>;
 export interface NetworkPosition {
   readonly x: number;
   readonly row: number;
-  /** How wide its note may be. */
+  /** The width available for the node's note. */
   readonly room: number;
 }
 
-type Seat = readonly [id: string, share: number];
+/** A node's ID and its horizontal position. */
+type RowSlot = readonly [id: string, widthFraction: number];
 
-/** Where each node stands that any state of the picture has, by its id. */
+/** Returns the position of every node that appears in any state of the picture, keyed by ID. */
 export function computeNetworkPositions(
   states: readonly Network[],
   width: number,
 ): ReadonlyMap<string, NetworkPosition> {
   const ids = listDistinctParts(states.map(({ nodes }) => nodes)).map(({ id }) => id);
-  const places = new Map<string, NetworkPosition>();
-  for (const [row, seats] of rowsOf(states[0]?.places ?? 'row', ids).entries()) {
-    const taken = seats.filter(([id]) => ids.includes(id));
-    const xs = taken.map(([, share]) => share * width);
-    for (const [id, share] of taken)
-      places.set(id, { x: share * width, row, room: getAvailableWidth(share * width, xs, width) });
+  const positions = new Map<string, NetworkPosition>();
+  for (const [row, slots] of arrangeRows(states[0]?.places ?? 'row', ids).entries()) {
+    // Skip placeholders, such as the dots in "a . b".
+    const occupiedSlots = slots.filter(([id]) => ids.includes(id));
+    const xs = occupiedSlots.map(([, widthFraction]) => widthFraction * width);
+    for (const [id, widthFraction] of occupiedSlots)
+      positions.set(id, { x: widthFraction * width, row, room: getAvailableWidth(widthFraction * width, xs, width) });
   }
-  return places;
+  return positions;
 }
 
 export const parseRowIds = (row: string): readonly string[] => row.trim().split(/\s+/);
 
-function rowsOf(places: NonNullable<Network['places']>, ids: readonly string[]): readonly (readonly Seat[])[] {
-  if (places === 'ring' && ids.length > 2) return ringOf(ids);
+function arrangeRows(places: NonNullable<Network['places']>, ids: readonly string[]): readonly (readonly RowSlot[])[] {
+  if (places === 'ring' && ids.length > 2) return arrangeRing(ids);
   const rows = typeof places === 'string' ? [ids] : places.map(parseRowIds);
   return rows.map((row) => row.map((id, index) => [id, getColumnFraction(index, row.length)]));
 }
 
-/** Clockwise from the top. Two nodes that mirror each other share a row. */
-function ringOf(ids: readonly string[]): readonly (readonly Seat[])[] {
+/** Arranges the nodes clockwise from the top. Nodes that mirror each other on the left and right share a row. */
+function arrangeRing(ids: readonly string[]): readonly (readonly RowSlot[])[] {
   const sines = ids.map((_, index) => Math.sin((2 * Math.PI * index) / ids.length));
-  const seats = ids.map((id, index): Seat => [id, 0.5 + (0.31 * (sines[index] ?? 0)) / Math.max(...sines)]);
+  const slots = ids.map((id, index): RowSlot => [id, 0.5 + (0.31 * (sines[index] ?? 0)) / Math.max(...sines)]);
   return Array.from({ length: Math.floor(ids.length / 2) + 1 }, (_, row) =>
-    seats.filter((_seat, index) => index === row || index === ids.length - row),
+    slots.filter((_slot, index) => index === row || index === ids.length - row),
   );
 }

@@ -1,4 +1,6 @@
-/** Lays out nodes in rows, with their wires, notes and zones. A ring is rows too, with one or two nodes in each. */
+/**
+ * Lays out nodes in rows, with their wires, notes and zones. A ring is also laid out as rows, of one or two nodes each.
+ */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureOf, PictureServer } from '#content/figures/picture.ts';
 import { type NetworkPosition, computeNetworkPositions } from './network-positions.ts';
@@ -23,11 +25,11 @@ import {
 type Network = PictureOf<'network'>;
 type Zone = NonNullable<Network['zones']>[number];
 
-const ZONE_RIM = 6;
-const ZONE_NAME = 17;
+const ZONE_PADDING = 6;
+const ZONE_LABEL_HEIGHT = 17;
 
-/** How far a row reaches above and below the centres of its nodes. */
-interface Reach {
+/** How far a row extends above and below the centres of its nodes. */
+interface RowExtent {
   readonly above: number;
   readonly below: number;
 }
@@ -36,66 +38,76 @@ export function layOutNetwork(
   picture: Network,
   { states, width, targets }: PictureLayoutContext<Network>,
 ): SizedSketch {
-  const places = computeNetworkPositions(states, width);
-  const servers = states.flatMap(({ nodes }) => nodes);
+  const positions = computeNetworkPositions(states, width);
+  const allNodes = states.flatMap(({ nodes }) => nodes);
   const zones = states.flatMap((state) => state.zones ?? []);
-  const links = states.flatMap((state) => buildNetworkLinks(state, states, places));
-  const rowOf = (id: string): number => places.get(id)?.row ?? 0;
-  const inZone = (id: string): number => (zones.some(({ nodes }) => nodes.includes(id)) ? 2 * ZONE_RIM : 0);
-  const noteOf = ({ id, note }: PictureServer) => wrapLabel(note, (places.get(id)?.room ?? 0) - inZone(id));
+  const links = states.flatMap((state) => buildNetworkLinks(state, states, positions));
+  const getRowIndex = (id: string): number => positions.get(id)?.row ?? 0;
+  const getZonePadding = (id: string): number => (zones.some(({ nodes }) => nodes.includes(id)) ? 2 * ZONE_PADDING : 0);
+  const wrapNote = ({ id, note }: PictureServer) =>
+    wrapLabel(note, (positions.get(id)?.room ?? 0) - getZonePadding(id));
 
-  const gapOf = ({ id }: PictureServer): number => (targets.includes(id) ? 6 : 2);
+  const getNoteGap = ({ id }: PictureServer): number => (targets.includes(id) ? 6 : 2);
 
-  const reachOf = (row: number): Reach => {
-    const own = servers.filter(({ id }) => rowOf(id) === row);
-    const noted = (node: PictureServer, isAbove: boolean): number =>
-      hasNoteAbove(node.id, links) === isAbove && node.note ? noteOf(node).length * LINE_HEIGHT + gapOf(node) : 0;
-    const level = links.filter(({ from, to }) => from.row === row && to.row === row).map(measureLinkLabelSpace);
+  const measureRow = (row: number): RowExtent => {
+    const rowNodes = allNodes.filter(({ id }) => getRowIndex(id) === row);
+    const getNoteHeight = (node: PictureServer, isAbove: boolean): number =>
+      hasNoteAbove(node.id, links) === isAbove && node.note
+        ? wrapNote(node).length * LINE_HEIGHT + getNoteGap(node)
+        : 0;
+    const labelSpaces = links.filter(({ from, to }) => from.row === row && to.row === row).map(measureLinkLabelSpace);
     return {
       above: maxOrZero([
-        ...own.map((node) => NODE_RADIUS + getCrownHeight(node) + noted(node, true)),
-        ...level.map(([up]) => up),
+        ...rowNodes.map((node) => NODE_RADIUS + getCrownHeight(node) + getNoteHeight(node, true)),
+        ...labelSpaces.map(([above]) => above),
       ]),
-      below: maxOrZero([...own.map((node) => NODE_RADIUS + noted(node, false)), ...level.map(([, down]) => down)]),
+      below: maxOrZero([
+        ...rowNodes.map((node) => NODE_RADIUS + getNoteHeight(node, false)),
+        ...labelSpaces.map(([, below]) => below),
+      ]),
     };
   };
-  const rows: (Reach & { y: number })[] = [];
+  const rows: (RowExtent & { y: number })[] = [];
   let y = CANVAS_MARGIN + 2;
-  for (let row = 0; row <= maxOrZero([...places.values()].map((place) => place.row)); row++) {
-    const reach = reachOf(row);
-    const starts = zones.some(({ nodes }) => Math.min(...nodes.map(rowOf)) === row);
-    const ends = zones.some(({ nodes }) => maxOrZero(nodes.map(rowOf)) === row);
-    y += (row > 0 ? gapBefore(row, links) : 0) + (starts ? ZONE_NAME + ZONE_RIM : 0) + reach.above;
-    rows.push({ ...reach, y });
-    y += reach.below + (ends ? ZONE_RIM : 0);
+  for (let row = 0; row <= maxOrZero([...positions.values()].map((position) => position.row)); row++) {
+    const extent = measureRow(row);
+    const startsZone = zones.some(({ nodes }) => Math.min(...nodes.map(getRowIndex)) === row);
+    const endsZone = zones.some(({ nodes }) => maxOrZero(nodes.map(getRowIndex)) === row);
+    y +=
+      (row > 0 ? getGapAboveRow(row, links) : 0) + (startsZone ? ZONE_LABEL_HEIGHT + ZONE_PADDING : 0) + extent.above;
+    rows.push({ ...extent, y });
+    y += extent.below + (endsZone ? ZONE_PADDING : 0);
   }
-  const centreOf = ({ x, row }: NetworkPosition): Point => [x, rows[row]?.y ?? 0];
+  const getCentre = ({ x, row }: NetworkPosition): Point => [x, rows[row]?.y ?? 0];
 
   const sketch = createSketch();
   for (const zone of picture.zones ?? []) {
-    const members = servers.filter(({ id }) => zone.nodes.includes(id));
-    const edges = members.flatMap((node) => {
-      const half = Math.max(getServerHalfSize(node)[0], estimateLabelWidth(...noteOf(node)) / 2) + ZONE_RIM;
-      return [-half, half].map((side) => (places.get(node.id)?.x ?? 0) + side);
+    const members = allNodes.filter(({ id }) => zone.nodes.includes(id));
+    const edgeXs = members.flatMap((node) => {
+      const halfWidth = Math.max(getServerHalfSize(node)[0], estimateLabelWidth(...wrapNote(node)) / 2) + ZONE_PADDING;
+      return [-halfWidth, halfWidth].map((offset) => (positions.get(node.id)?.x ?? 0) + offset);
     });
-    const first = rows[Math.min(...zone.nodes.map(rowOf))];
-    const last = rows[maxOrZero(zone.nodes.map(rowOf))];
-    if (first && last) drawZone(sketch, zone, edges, [first.y - first.above, last.y + last.below]);
+    const firstRow = rows[Math.min(...zone.nodes.map(getRowIndex))];
+    const lastRow = rows[maxOrZero(zone.nodes.map(getRowIndex))];
+    if (firstRow && lastRow) drawZone(sketch, zone, edgeXs, [firstRow.y - firstRow.above, lastRow.y + lastRow.below]);
   }
-  for (const link of buildNetworkLinks(picture, states, places)) drawWire(sketch, link, centreOf, targets);
+  for (const link of buildNetworkLinks(picture, states, positions)) drawWire(sketch, link, getCentre, targets);
   for (const node of picture.nodes) {
-    const place = places.get(node.id);
-    if (!place) continue;
-    const [x, centreY] = centreOf(place);
-    const lines = noteOf(node);
-    const above = centreY - NODE_RADIUS - getCrownHeight(node) - gapOf(node) - lines.length * LINE_HEIGHT;
+    const position = positions.get(node.id);
+    if (!position) continue;
+    const [x, centreY] = getCentre(position);
+    const noteLines = wrapNote(node);
+    const topIfAbove = centreY - NODE_RADIUS - getCrownHeight(node) - getNoteGap(node) - noteLines.length * LINE_HEIGHT;
     drawServer(sketch, node, [x, centreY]);
-    writeNote(sketch, node, lines, [x, hasNoteAbove(node.id, links) ? above : centreY + NODE_RADIUS + gapOf(node)]);
+    drawNote(sketch, node, noteLines, [
+      x,
+      hasNoteAbove(node.id, links) ? topIfAbove : centreY + NODE_RADIUS + getNoteGap(node),
+    ]);
   }
   return { ...sketch, height: y + CANVAS_MARGIN + 2 };
 }
 
-function writeNote(sketch: Sketch, { id, tone }: PictureServer, lines: readonly string[], [x, top]: Point): void {
+function drawNote(sketch: Sketch, { id, tone }: PictureServer, lines: readonly string[], [x, top]: Point): void {
   drawTextLines(sketch, lines, [x, top], tone);
   const area = sketch.areas.get(id);
   const height = lines.length * LINE_HEIGHT;
@@ -107,30 +119,31 @@ function writeNote(sketch: Sketch, { id, tone }: PictureServer, lines: readonly 
   }
 }
 
-/** A note stands above its node if wires leave downwards and none upwards. */
+/** A node's note goes above it if the node has wires going down and none going up. */
 function hasNoteAbove(id: string, links: readonly NetworkLink[]): boolean {
-  const ways = links.flatMap(({ wire, from, to }) => {
+  const directions = links.flatMap(({ wire, from, to }) => {
     if (wire.from === id) return Math.sign(to.row - from.row);
     return wire.to === id ? Math.sign(from.row - to.row) : [];
   });
-  return ways.includes(1) && !ways.includes(-1);
+  return directions.includes(1) && !directions.includes(-1);
 }
 
-function gapBefore(row: number, links: readonly NetworkLink[]): number {
-  const crossing = links.filter(
+/** Leaves a larger gap if wires cross it, and a larger one still if any of them has a label. */
+function getGapAboveRow(row: number, links: readonly NetworkLink[]): number {
+  const crossingLinks = links.filter(
     ({ from, to }) => Math.min(from.row, to.row) < row && Math.max(from.row, to.row) >= row,
   );
-  if (crossing.length === 0) return 8;
-  return crossing.some(({ wire }) => wire.label) ? 38 : 22;
+  if (crossingLinks.length === 0) return 8;
+  return crossingLinks.some(({ wire }) => wire.label) ? 38 : 22;
 }
 
-function drawZone({ bars, areas }: Sketch, zone: Zone, edges: readonly number[], [top, bottom]: Point): void {
-  const middle = (Math.min(...edges) + Math.max(...edges)) / 2;
+function drawZone({ bars, areas }: Sketch, zone: Zone, edgeXs: readonly number[], [top, bottom]: Point): void {
+  const centreX = (Math.min(...edgeXs) + Math.max(...edgeXs)) / 2;
   const size: [number, number] = [
-    Math.max(Math.max(...edges) - Math.min(...edges), estimateLabelWidth(zone.label) + 2 * ZONE_RIM),
-    bottom - top + ZONE_NAME + 2 * ZONE_RIM,
+    Math.max(Math.max(...edgeXs) - Math.min(...edgeXs), estimateLabelWidth(zone.label) + 2 * ZONE_PADDING),
+    bottom - top + ZONE_LABEL_HEIGHT + 2 * ZONE_PADDING,
   ];
-  const y = top - ZONE_NAME - ZONE_RIM;
-  bars.push({ at: [middle - size[0] / 2, y], size, label: zone.label, tone: 'frame', rim: zone.tone ?? 'faint' });
-  areas.set(zone.id, { at: [middle, y + size[1] / 2], size });
+  const y = top - ZONE_LABEL_HEIGHT - ZONE_PADDING;
+  bars.push({ at: [centreX - size[0] / 2, y], size, label: zone.label, tone: 'frame', rim: zone.tone ?? 'faint' });
+  areas.set(zone.id, { at: [centreX, y + size[1] / 2], size });
 }

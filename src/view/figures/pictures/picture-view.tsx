@@ -1,4 +1,4 @@
-/** Shows the picture of a step or a summary on the wash of its hue, whatever its kind is. */
+/** Shows any kind of picture for a step or summary, on a background tinted with the current hue. */
 import { useMemo, useRef } from 'preact/hooks';
 import type { StepPicture } from '#content/figures/picture.ts';
 import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.ts';
@@ -18,34 +18,38 @@ import { getLastPictureSpace, type PictureSpace, usePictureSpace } from './use-p
 
 interface PictureViewProps {
   readonly picture: StepPicture;
-  /** All that this picture can turn into, beginning with the first. It leaves room for each of them. */
+  /**
+   * Every state that the picture can change to, starting with the initial one. The layout leaves room for all of them.
+   */
   readonly states?: readonly StepPicture[];
   readonly targets?: readonly TargetView[];
 }
 
 const NO_TARGETS = [] as const;
 
-export function PictureView({ picture, states: given, targets = NO_TARGETS }: PictureViewProps) {
-  const inside = useRef<HTMLDivElement>(null);
-  const room = usePictureSpace(inside);
-  // The digits count the targets in the order in which Tab reaches them.
-  const places = [...targets.filter(({ onTap }) => onTap).keys()];
-  useShortcuts(createDigitShortcuts(places, (index) => inside.current?.querySelectorAll('button')[index]?.click()));
-  const states = useMemo(() => given ?? [picture], [given ?? picture]);
-  const { label, tone } = captionOf(picture);
-  const captionLines = maxOrZero(
-    states.map((state) => wrapLabel(captionOf(state).label, room.widthPx / room.scale / UNIT_PX).length),
+export function PictureView({ picture, states: providedStates, targets = NO_TARGETS }: PictureViewProps) {
+  const contentRef = useRef<HTMLDivElement>(null);
+  const room = usePictureSpace(contentRef);
+  // The digit shortcuts number the targets in tab order.
+  const buttonIndexes = [...targets.filter(({ onTap }) => onTap).keys()];
+  useShortcuts(
+    createDigitShortcuts(buttonIndexes, (index) => contentRef.current?.querySelectorAll('button')[index]?.click()),
+  );
+  const states = useMemo(() => providedStates ?? [picture], [providedStates ?? picture]);
+  const { label, tone } = getCaption(picture);
+  const captionLineCount = maxOrZero(
+    states.map((state) => wrapLabel(getCaption(state).label, room.widthPx / room.scale / UNIT_PX).length),
   );
   return (
     <div class={styles.picture} data-scene={picture.kind ?? 'pixels'}>
-      <div ref={inside}>
+      <div ref={contentRef}>
         {isTableOrLogs(picture) ? (
           <TablePicture picture={picture} states={states as readonly TableOrLogsPicture[]} {...{ targets, room }} />
         ) : (
           <DrawnPicture picture={picture} states={states as readonly DrawablePicture[]} {...{ targets, room }} />
         )}
-        {captionLines > 0 && (
-          <p class={styles.caption} data-lines={captionLines} data-tone={tone}>
+        {captionLineCount > 0 && (
+          <p class={styles.caption} data-lines={captionLineCount} data-tone={tone}>
             {label}
           </p>
         )}
@@ -54,23 +58,29 @@ export function PictureView({ picture, states: given, targets = NO_TARGETS }: Pi
   );
 }
 
-const captionOf = ({ caption = '' }: StepPicture) =>
+const getCaption = ({ caption = '' }: StepPicture) =>
   typeof caption === 'string' ? { label: caption, tone: undefined } : caption;
 
-/** Finding the width means laying out every state, so it's remembered for a picture that was prepared. */
+/** Caches the result of `preparePicture`, because finding the width means laying out every state. */
 const preparedWidths = new WeakMap<readonly StepPicture[], { readonly room: PictureSpace; readonly widthPx: number }>();
 
-/** Does the slow part of showing these states ahead of time, assuming they get as much room as the last picture. */
+/**
+ * Does the slow part of showing these states ahead of time, assuming they get as much space as the last picture did.
+ */
 export function preparePicture(states: readonly StepPicture[]): void {
   const room = getLastPictureSpace();
   if (states.length > 0 && !states.some(isTableOrLogs)) {
-    preparedWidths.set(states, { room, widthPx: widthFor(states as readonly DrawablePicture[], [], room) });
+    preparedWidths.set(states, { room, widthPx: getLayoutWidthPx(states as readonly DrawablePicture[], [], room) });
   }
 }
 
-function widthFor(states: readonly DrawablePicture[], targets: readonly TargetView[], room: PictureSpace): number {
-  const prepared = preparedWidths.get(states);
-  if (prepared?.room === room && targets.length === 0) return prepared.widthPx;
+function getLayoutWidthPx(
+  states: readonly DrawablePicture[],
+  targets: readonly TargetView[],
+  room: PictureSpace,
+): number {
+  const cacheEntry = preparedWidths.get(states);
+  if (cacheEntry?.room === room && targets.length === 0) return cacheEntry.widthPx;
   return findFittingWidthPx(states, targets, Math.floor(room.widthPx / room.scale));
 }
 
@@ -82,15 +92,19 @@ interface DrawnPictureProps {
 }
 
 function DrawnPicture({ picture, states, targets, room }: DrawnPictureProps) {
-  const widthPx = useMemo(() => widthFor(states, targets.filter(needsTapSpace), room), [states, room]);
-  const opening = useMemo(() => layOutPicture(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);
-  const shown = picture === states[0] ? opening : layOutPicture(picture, states, targets, widthPx);
-  const { reach } = shown;
+  const widthPx = useMemo(() => getLayoutWidthPx(states, targets.filter(needsTapSpace), room), [states, room]);
+  const initialLayout = useMemo(() => layOutPicture(states[0] ?? picture, states, targets, widthPx), [states, widthPx]);
+  const layout = picture === states[0] ? initialLayout : layOutPicture(picture, states, targets, widthPx);
+  const { reach } = layout;
   return (
-    <SceneCanvas canvas={shown} before={opening.scene}>
+    <SceneCanvas canvas={layout} before={initialLayout.scene}>
       {targets.length > 0 &&
         targets.map((target) => (
-          <CanvasTarget key={target.id} {...{ target, reach }} area={shown.areaOf(target) ?? opening.areaOf(target)} />
+          <CanvasTarget
+            key={target.id}
+            {...{ target, reach }}
+            area={layout.areaOf(target) ?? initialLayout.areaOf(target)}
+          />
         ))}
     </SceneCanvas>
   );

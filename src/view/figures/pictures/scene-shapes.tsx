@@ -1,4 +1,4 @@
-/** The parts that only the pictures of steps have. They belong inside an `svg` with the class `canvas`. */
+/** The shapes that are only used in steps' pictures. They must be rendered inside an `svg` with the class `canvas`. */
 import type { SceneBar, SceneChart, SceneLog, SceneNote } from '#content/figures/scene.ts';
 import { CELL_GAP, CELL_HEIGHT, CELL_WIDTH } from './cell-size.ts';
 import { PILL_LINE_HEIGHT, pillSize } from './pill-size.ts';
@@ -13,12 +13,12 @@ export function NoteShape({ at: [x, y], text, tone, align, isPill }: SceneNote) 
     );
   }
   const [width, height] = pillSize(text);
-  const middle = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
+  const centreX = x + { start: width / 2, end: -width / 2, middle: 0 }[align ?? 'middle'];
   return (
     <g class={styles.pill} data-tone={tone}>
-      <rect x={middle - width / 2} y={y - height / 2} width={width} height={height} rx={10} />
+      <rect x={centreX - width / 2} y={y - height / 2} width={width} height={height} rx={10} />
       {text.split('\n').map((line, index, { length }) => (
-        <text key={index} x={middle} y={y + (index - (length - 1) / 2) * PILL_LINE_HEIGHT}>
+        <text key={index} x={centreX} y={y + (index - (length - 1) / 2) * PILL_LINE_HEIGHT}>
           {line}
         </text>
       ))}
@@ -40,8 +40,8 @@ export function BarShape({ at: [x, y], size: [width, height], label, tone, rim, 
   );
 }
 
-export function ChartShape({ at: [left, base], width, heights, limit }: SceneChart) {
-  const pitch = width / heights.length;
+export function ChartShape({ at: [left, baselineY], width, heights, limit }: SceneChart) {
+  const columnSpacing = width / heights.length;
   return (
     <g>
       {heights.map((height, index) => (
@@ -49,15 +49,15 @@ export function ChartShape({ at: [left, base], width, heights, limit }: SceneCha
           key={index}
           class={styles.column}
           data-over={height > (limit ?? Infinity)}
-          x={left + pitch * (index + 0.17)}
-          y={base - height}
-          width={pitch * 0.66}
+          x={left + columnSpacing * (index + 0.17)}
+          y={baselineY - height}
+          width={columnSpacing * 0.66}
           height={height}
           rx={2}
         />
       ))}
       {limit !== undefined && (
-        <path class={styles.limit} transform={`translate(${left} ${base - limit})`} d={`M0 0h${width}`} />
+        <path class={styles.limit} transform={`translate(${left} ${baselineY - limit})`} d={`M0 0h${width}`} />
       )}
     </g>
   );

@@ -10,9 +10,9 @@ import styles from './scene.module.css';
 
 interface SceneCanvasProps {
   readonly canvas: PictureLayout;
-  /** The scene before a change. What has been added since then fades in. */
+  /** The scene before it changed. Any parts that have been added since then fade in. */
   readonly before: Scene;
-  /** Drawn on the same canvas, but outside the image, so that it can hold controls. */
+  /** Drawn in the same coordinates but outside the `img` role, so that it can contain controls. */
   readonly children?: ComponentChildren;
 }
 
@@ -21,43 +21,43 @@ type PartOf<Kind extends PartKind> = NonNullable<Scene[Kind]>[number];
 
 const keyOf = (part: PartOf<PartKind>): string => part.id ?? JSON.stringify(part);
 
-/** Draws the parts of a scene, each where it says. */
+/** Draws the parts of a scene at their own coordinates, one layer at a time. */
 export function SceneCanvas({ canvas: { scene, width, height }, before, children }: SceneCanvasProps) {
   const { meaning, nodes = [] } = scene;
   const viewBox = `0 0 ${width} ${height}`;
-  const layer = <Kind extends PartKind>(kind: Kind, draw: (part: PartOf<Kind>) => ComponentChildren) => {
-    const partsOf = (each: Scene): readonly PartOf<Kind>[] => each[kind] ?? [];
-    const earlier = new Set(partsOf(before).map(keyOf));
-    const drawn = [...new Map(partsOf(scene).map((part) => [keyOf(part), part]))].map(([key, part]) => {
+  const renderLayer = <Kind extends PartKind>(kind: Kind, draw: (part: PartOf<Kind>) => ComponentChildren) => {
+    const getParts = (source: Scene): readonly PartOf<Kind>[] => source[kind] ?? [];
+    const previousKeys = new Set(getParts(before).map(keyOf));
+    const elements = [...new Map(getParts(scene).map((part) => [keyOf(part), part]))].map(([key, part]) => {
       const shape = draw(part);
       const tone = 'tone' in part ? part.tone : undefined;
       return (
         shape && (
-          <g key={key} class={earlier.has(key) ? undefined : styles.added} data-tone={tone}>
+          <g key={key} class={previousKeys.has(key) ? undefined : styles.added} data-tone={tone}>
             {shape}
           </g>
         )
       );
     });
-    return <g>{drawn}</g>;
+    return <g>{elements}</g>;
   };
   return (
     <div class={styles.scene}>
       <svg class={canvasClass} viewBox={viewBox} role="img" aria-label={meaning}>
-        {layer('bars', (bar) => bar.tone === 'frame' && <BarShape {...bar} />)}
-        {layer('wires', (wire) => (
+        {renderLayer('bars', (bar) => bar.tone === 'frame' && <BarShape {...bar} />)}
+        {renderLayer('wires', (wire) => (
           <Wire {...layOutWire(wire, nodes)} />
         ))}
-        {layer('bars', (bar) => bar.tone !== 'frame' && <BarShape {...bar} />)}
-        {layer('charts', ChartShape)}
-        {layer('logs', LogShape)}
-        {layer('nodes', NodeShape)}
-        {layer(
+        {renderLayer('bars', (bar) => bar.tone !== 'frame' && <BarShape {...bar} />)}
+        {renderLayer('charts', ChartShape)}
+        {renderLayer('logs', LogShape)}
+        {renderLayer('nodes', NodeShape)}
+        {renderLayer(
           'wires',
           (wire) => (wire.message ?? wire.state === 'cut') && <WireOverlay {...layOutWire(wire, nodes)} />,
         )}
-        {layer('crosses', Cross)}
-        {layer('notes', NoteShape)}
+        {renderLayer('crosses', Cross)}
+        {renderLayer('notes', NoteShape)}
       </svg>
       {children && (
         <svg class={canvasClass} viewBox={viewBox} role="none">

@@ -1,4 +1,7 @@
-/** Lays out messages between lanes. An event has a row of its own unless it `isBeside` another, and time runs downwards. */
+/**
+ * Lays out a sequence diagram: messages between lanes, with time running downwards. Each event gets its own row unless
+ * it has `isBeside` set.
+ */
 import type { PictureOf } from '#content/figures/picture.ts';
 import { pillWidth } from '#view/ui/drawing/geometry.ts';
 import {
@@ -27,15 +30,15 @@ import {
 } from './sketch.ts';
 
 type Sequence = PictureOf<'sequence'>;
-type Event = Sequence['events'][number];
+type SequenceEvent = Sequence['events'][number];
 
-/** The height of an arrow below its words, and of a late arrival. */
-const ARROW = 10;
-const PILL_ROW = 24;
-/** A late message waits this far from its receiver. */
-const WAIT = 11;
+/** The height needed for an arrow below its label, or for a late message's arrival. */
+const ARROW_HEIGHT = 10;
+const PILL_ROW_HEIGHT = 24;
+/** The distance between the receiver's lane and the vertical line that shows a late message waiting. */
+const LATE_MESSAGE_OFFSET = 11;
 
-interface Lanes {
+interface LaneLayout {
   readonly width: number;
   readonly xOf: (lane: string | undefined) => number;
 }
@@ -44,132 +47,148 @@ export function layOutSequence(
   picture: Sequence,
   { states, width, targets }: PictureLayoutContext<Sequence>,
 ): SizedSketch {
-  const ids = listDistinctParts(states.map(({ lanes }) => lanes)).map(({ id }) => id);
-  const xs = ids.map((_, index) => getColumnFraction(index, ids.length) * width);
-  const lanes: Lanes = { width, xOf: (lane) => xs[ids.indexOf(lane ?? '')] ?? 0 };
-  const noteOf = ({ id, note }: Sequence['lanes'][number]) =>
-    wrapLabel(note, getAvailableWidth(lanes.xOf(id), xs, width));
+  const laneIds = listDistinctParts(states.map(({ lanes }) => lanes)).map(({ id }) => id);
+  const laneXs = laneIds.map((_, index) => getColumnFraction(index, laneIds.length) * width);
+  const lanes: LaneLayout = { width, xOf: (lane) => laneXs[laneIds.indexOf(lane ?? '')] ?? 0 };
+  const wrapNote = ({ id, note }: Sequence['lanes'][number]) =>
+    wrapLabel(note, getAvailableWidth(lanes.xOf(id), laneXs, width));
   const servers = states.flatMap((state) => state.lanes);
-  const headY = CANVAS_MARGIN + maxOrZero(servers.map(getCrownHeight)) + NODE_RADIUS;
-  const top = headY + NODE_RADIUS + 3 + maxOrZero(servers.map((lane) => noteOf(lane).length)) * LINE_HEIGHT;
+  const headerY = CANVAS_MARGIN + maxOrZero(servers.map(getCrownHeight)) + NODE_RADIUS;
+  const top = headerY + NODE_RADIUS + 3 + maxOrZero(servers.map((lane) => wrapNote(lane).length)) * LINE_HEIGHT;
 
-  const slotsOf = ({ events }: Sequence) => assignPartSlots(states[0]?.events ?? [], events);
-  const heightOf = (event: Event | undefined): number =>
-    event ? Math.max(ownHeight(event, lanes), targets.includes(event.id ?? '') ? MIN_TAP_TARGET_UNITS : 0) : 0;
-  const inEachSlot = (need: (event: Event | undefined, state: Sequence) => number): readonly number[] =>
-    maxPerSlot(states.map((state) => slotsOf(state).map((event) => need(event, state))));
-  const newRows = inEachSlot((event) => (event && !event.isBeside ? 1 : 0));
-  const rows = newRows.map((_, slot) => sum(newRows.slice(1, slot + 1)));
-  const inEachRow = (needs: readonly number[]): readonly number[] =>
-    [...new Set(rows)].map((row) => maxOrZero(needs.filter((_, slot) => rows[slot] === row)));
-  const heights = inEachRow(inEachSlot(heightOf));
-  const arrivals = inEachRow(inEachSlot((event, state) => (isOvertaking(event, state) ? ARROW + 2 : 0)));
-  const topOf = (row: number): number => top + sum(heights.slice(0, row)) + sum(arrivals.slice(0, row));
-  const height = topOf(heights.length) + CANVAS_MARGIN + 2;
+  const getEventSlots = ({ events }: Sequence) => assignPartSlots(states[0]?.events ?? [], events);
+  const getSlotHeight = (event: SequenceEvent | undefined): number =>
+    event ? Math.max(getEventHeight(event, lanes), targets.includes(event.id ?? '') ? MIN_TAP_TARGET_UNITS : 0) : 0;
+  /** Measures each slot's event in every state, and keeps the largest result. */
+  const measureSlots = (measure: (event: SequenceEvent | undefined, state: Sequence) => number): readonly number[] =>
+    maxPerSlot(states.map((state) => getEventSlots(state).map((event) => measure(event, state))));
+  const rowStartFlags = measureSlots((event) => (event && !event.isBeside ? 1 : 0));
+  const rowBySlot = rowStartFlags.map((_, slot) => sum(rowStartFlags.slice(1, slot + 1)));
+  const computeMaxPerRow = (slotValues: readonly number[]): readonly number[] =>
+    [...new Set(rowBySlot)].map((row) => maxOrZero(slotValues.filter((_, slot) => rowBySlot[slot] === row)));
+  const rowHeights = computeMaxPerRow(measureSlots(getSlotHeight));
+  // A row whose event overtakes a late message needs extra space below it for that message's arrival.
+  const arrivalHeights = computeMaxPerRow(
+    measureSlots((event, state) => (isOvertaking(event, state) ? ARROW_HEIGHT + 2 : 0)),
+  );
+  const getRowTop = (row: number): number => top + sum(rowHeights.slice(0, row)) + sum(arrivalHeights.slice(0, row));
+  const height = getRowTop(rowHeights.length) + CANVAS_MARGIN + 2;
 
   const sketch = createSketch();
   for (const lane of picture.lanes) {
     const x = lanes.xOf(lane.id);
-    sketch.wires.push({ from: [x, headY], to: [x, height - CANVAS_MARGIN], state: 'faint' });
-    drawServer(sketch, lane, [clampToCanvas(x, 2 * getServerHalfSize(lane)[0], width), headY]);
-    drawTextLines(sketch, noteOf(lane), [x, headY + NODE_RADIUS + 2], lane.tone);
+    sketch.wires.push({ from: [x, headerY], to: [x, height - CANVAS_MARGIN], state: 'faint' });
+    drawServer(sketch, lane, [clampToCanvas(x, 2 * getServerHalfSize(lane)[0], width), headerY]);
+    drawTextLines(sketch, wrapNote(lane), [x, headerY + NODE_RADIUS + 2], lane.tone);
   }
-  const slots = slotsOf(picture);
-  const bottomOf = (id: string | undefined): number | undefined => {
-    const row = rows[slots.findIndex((other) => id !== undefined && other?.id === id)];
-    return row === undefined ? undefined : topOf(row + 1);
+  const slots = getEventSlots(picture);
+  const findEventBottom = (id: string | undefined): number | undefined => {
+    const row = rowBySlot[slots.findIndex((event) => id !== undefined && event?.id === id)];
+    return row === undefined ? undefined : getRowTop(row + 1);
   };
   for (const [slot, event] of slots.entries()) {
     if (!event) continue;
-    const row = rows[slot] ?? 0;
-    const y = topOf(row) + ((heights[row] ?? 0) - ownHeight(event, lanes)) / 2;
-    const end = bottomOf(event.arrivesAfter ?? event.until);
+    const row = rowBySlot[slot] ?? 0;
+    const y = getRowTop(row) + ((rowHeights[row] ?? 0) - getEventHeight(event, lanes)) / 2;
+    const endY = findEventBottom(event.arrivesAfter ?? event.until);
     if (event.from)
-      drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : end && end - 5);
-    else if (event.at) drawAtLane(sketch, event, lanes, y + crownAbove(event) + PILL_ROW / 2, end);
-    else drawTextLines(sketch, wordsOf(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
+      drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : endY && endY - 5);
+    else if (event.at) drawLaneEvent(sketch, event, lanes, y + getEventCrownHeight(event) + PILL_ROW_HEIGHT / 2, endY);
+    else drawTextLines(sketch, wrapEventLabel(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
   }
   return { ...sketch, height };
 }
 
-const isOvertaking = (event: Event | undefined, { events }: Sequence): boolean =>
+const isOvertaking = (event: SequenceEvent | undefined, { events }: Sequence): boolean =>
   event?.id !== undefined && events.some(({ arrivesAfter }) => arrivesAfter === event.id);
 
-const wordsOf = ({ from, to, label }: Event, { xOf, width }: Lanes): readonly string[] =>
+const wrapEventLabel = ({ from, to, label }: SequenceEvent, { xOf, width }: LaneLayout): readonly string[] =>
   wrapLabel(label, from ? Math.abs(xOf(to) - xOf(from)) - 8 : width - 2 * CANVAS_MARGIN);
 
-const crownAbove = ({ hasCrown }: Event): number => (hasCrown ? 11 : 0);
+const getEventCrownHeight = ({ hasCrown }: SequenceEvent): number => (hasCrown ? 11 : 0);
 
-function ownHeight(event: Event, lanes: Lanes): number {
-  if (event.at) return PILL_ROW + crownAbove(event);
-  return wordsOf(event, lanes).length * LINE_HEIGHT + (event.from ? ARROW : 5);
+function getEventHeight(event: SequenceEvent, lanes: LaneLayout): number {
+  if (event.at) return PILL_ROW_HEIGHT + getEventCrownHeight(event);
+  return wrapEventLabel(event, lanes).length * LINE_HEIGHT + (event.from ? ARROW_HEIGHT : 5);
 }
 
-/** `endY` is where a late message arrives, or where a cut ends. */
-function drawMessage(sketch: Sketch, event: Event, lanes: Lanes, top: number, endY: number | undefined): void {
+/** `endY` is the y coordinate at which a late message arrives or a cut ends. */
+function drawMessage(
+  sketch: Sketch,
+  event: SequenceEvent,
+  lanes: LaneLayout,
+  top: number,
+  endY: number | undefined,
+): void {
   const { id, state, tone } = event;
   const fromX = lanes.xOf(event.from);
   const toX = lanes.xOf(event.to);
-  const words = wordsOf(event, lanes);
-  const y = top + words.length * LINE_HEIGHT + 4;
-  const way = Math.sign(toX - fromX);
-  const middle = (fromX + toX) / 2;
-  drawTextLines(sketch, words, [middle, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
-  sketch.areas.set(id, { at: [middle, (top + y + 5) / 2], size: [Math.abs(toX - fromX) - 4, y - top + 9] });
-  const start = { from: [fromX, y] satisfies [number, number], tone };
+  const labelLines = wrapEventLabel(event, lanes);
+  const y = top + labelLines.length * LINE_HEIGHT + 4;
+  const direction = Math.sign(toX - fromX);
+  const centreX = (fromX + toX) / 2;
+  drawTextLines(sketch, labelLines, [centreX, top], tone ?? (state === 'cut' ? 'bad' : 'strong'));
+  sketch.areas.set(id, { at: [centreX, (top + y + 5) / 2], size: [Math.abs(toX - fromX) - 4, y - top + 9] });
+  const wireStart = { from: [fromX, y] satisfies [number, number], tone };
   if (state === 'lost') {
-    sketch.wires.push({ ...start, to: [toX - way * 20, y], state: 'dashed' });
-    sketch.crosses.push({ at: [toX - way * 14, y] });
+    sketch.wires.push({ ...wireStart, to: [toX - direction * 20, y], state: 'dashed' });
+    sketch.crosses.push({ at: [toX - direction * 14, y] });
   } else if (state === 'waiting') {
-    sketch.wires.push({ ...start, to: [toX - way * 20, y], state: 'dashed', hasArrow: true });
+    sketch.wires.push({ ...wireStart, to: [toX - direction * 20, y], state: 'dashed', hasArrow: true });
   } else if (endY === undefined) {
-    sketch.wires.push({ ...start, to: [toX - way * 2, y], hasArrow: true });
+    sketch.wires.push({ ...wireStart, to: [toX - direction * 2, y], hasArrow: true });
   } else if (state === 'cut') {
-    sketch.wires.push({ from: [middle, y + 3], to: [middle, endY], state: 'dashed', tone: 'bad' });
-    sketch.crosses.push({ at: [middle, y + 3] });
+    sketch.wires.push({ from: [centreX, y + 3], to: [centreX, endY], state: 'dashed', tone: 'bad' });
+    sketch.crosses.push({ at: [centreX, y + 3] });
   } else {
-    const x = toX - way * WAIT;
+    const x = toX - direction * LATE_MESSAGE_OFFSET;
     sketch.wires.push(
-      { ...start, to: [x, y], state: 'dashed' },
+      { ...wireStart, to: [x, y], state: 'dashed' },
       { from: [x, y], to: [x, endY], state: 'dashed', tone },
-      { from: [x, endY], to: [toX - way, endY], hasArrow: true, tone },
+      { from: [x, endY], to: [toX - direction, endY], hasArrow: true, tone },
     );
   }
 }
 
-/** `endY` is where something ends that goes on during later events. */
-function drawAtLane(sketch: Sketch, event: Event, { xOf, width }: Lanes, y: number, endY: number | undefined): void {
+/** Draws an event that happens on a single lane. `endY` is set if it spans later events, as a pause does. */
+function drawLaneEvent(
+  sketch: Sketch,
+  event: SequenceEvent,
+  { xOf, width }: LaneLayout,
+  y: number,
+  endY: number | undefined,
+): void {
   const { id, at, label, state, hasCrown } = event;
   const x = xOf(at);
   if (state !== 'down') {
-    const across = pillWidth(label);
-    const centre = clampToCanvas(x, across + 8, width);
+    const labelWidth = pillWidth(label);
+    const centreX = clampToCanvas(x, labelWidth + 8, width);
     const tone = event.tone === 'faint' ? undefined : event.tone;
-    // Only a node wears a crown, so a dot stands behind the words.
-    if (hasCrown) sketch.nodes.push({ id: `crown-${x}-${y}`, at: [centre, y - 3], size: 'dot', hasCrown });
-    if (endY === undefined) sketch.notes.push({ at: [centre, y], text: label, isPill: true, tone });
+    // Only nodes can have a crown, so add a dot node behind the label to carry it.
+    if (hasCrown) sketch.nodes.push({ id: `crown-${x}-${y}`, at: [centreX, y - 3], size: 'dot', hasCrown });
+    if (endY === undefined) sketch.notes.push({ at: [centreX, y], text: label, isPill: true, tone });
     else {
       sketch.bars.push({
-        at: [centre - across / 2, y - 10],
-        size: [across, endY - y + 8],
+        at: [centreX - labelWidth / 2, y - 10],
+        size: [labelWidth, endY - y + 8],
         label,
         tone: tone === 'good' || tone === 'bad' ? tone : 'faint',
       });
     }
-    sketch.areas.set(id, { at: [centre, y], size: [across + 8, PILL_ROW + 2] });
+    sketch.areas.set(id, { at: [centreX, y], size: [labelWidth + 8, PILL_ROW_HEIGHT + 2] });
     return;
   }
-  const way = x > width / 2 ? -1 : 1;
+  const direction = x > width / 2 ? -1 : 1;
   sketch.crosses.push({ at: [x, y] });
   drawTextLines(
     sketch,
     wrapLabel(label, Infinity),
-    [x + way * 11, y - LINE_HEIGHT / 2],
+    [x + direction * 11, y - LINE_HEIGHT / 2],
     event.tone ?? 'bad',
-    way > 0 ? 'start' : 'end',
+    direction > 0 ? 'start' : 'end',
   );
   sketch.areas.set(id, {
-    at: [x + (way * estimateLabelWidth(label)) / 2, y],
-    size: [estimateLabelWidth(label) + 30, PILL_ROW],
+    at: [x + (direction * estimateLabelWidth(label)) / 2, y],
+    size: [estimateLabelWidth(label) + 30, PILL_ROW_HEIGHT],
   });
 }

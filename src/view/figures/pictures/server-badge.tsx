@@ -3,7 +3,7 @@ import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import { Cross, Crown } from '#view/ui/drawing/shapes.tsx';
 import styles from './table.module.css';
 
-/** Goes inside an element with the class `server`. */
+/** A crown or cross on a server. It must be rendered inside an element with the class `server`. */
 export const ServerBadge = ({ sign }: { readonly sign: 'crown' | 'cross' }): VNode => (
   <span class={sign === 'crown' ? styles.crown : styles.cross} aria-hidden="true">
     <svg class={svgCanvasClass} viewBox="-10 -10 20 20">

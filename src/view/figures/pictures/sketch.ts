@@ -1,6 +1,7 @@
 /**
- * What the layouts of all kinds share. Each turns a picture into the parts of a scene, on a canvas whose letters are 11
- * units high. A layout sees all states of its picture, and leaves room for each, so that the parts that stay do not move.
+ * Helpers shared by all the picture layouts. Each layout converts a picture to a sketch (the parts of a scene), on a
+ * canvas with a font size of 11 units. A layout gets every state of its picture and leaves room for all of them, so
+ * parts don't move when the state changes.
  */
 import type { Point } from '#content/figures/drawing.ts';
 import type { PictureServer, PictureTone } from '#content/figures/picture.ts';
@@ -8,44 +9,44 @@ import type { Scene, SceneNote } from '#content/figures/scene.ts';
 import { getNodeHalfSize } from '#view/ui/drawing/geometry.ts';
 import { wrapBalanced, canWrapWithoutBreaking, estimateTextWidth } from './text-width.ts';
 
-/** How many pixels a unit has at the usual size of text, which makes the letters 13.2 px high. */
+/** Pixels per canvas unit at the default text size, which gives a font size of 13.2 px. */
 export const UNIT_PX = 1.2;
-/** How wide a picture is on a phone of 360 px. */
+/** A picture's width on a phone that's 360 px wide. */
 export const DEFAULT_PICTURE_WIDTH_PX = 320;
-/** What a finger needs, in pixels and in units. */
+/** The minimum size of a tap target, in pixels and in canvas units. */
 export const MIN_TAP_TARGET_PX = 44;
 export const MIN_TAP_TARGET_UNITS = Math.ceil(MIN_TAP_TARGET_PX / UNIT_PX);
 export const LINE_HEIGHT = 14;
-/** What stays free at the edges of the canvas. */
+/** The empty space at the edges of the canvas. */
 export const CANVAS_MARGIN = 4;
 export const NODE_RADIUS = 15;
-/** How far the ring of a target stands from its server. */
+/** The gap between a tappable server and the ring around it. */
 export const TARGET_RING_GAP = 4.5;
-const CROWN = 16;
+const CROWN_HEIGHT = 16;
 const FONT = { size: 11, isBold: true };
 
 export interface PartArea {
-  /** Its centre. */
+  /** The centre of the area. */
   readonly at: Point;
   readonly size: Point;
-  /** A larger area that includes the words beside the part. */
+  /** A larger area that includes the part's label. */
   readonly withLabel?: PartArea;
-  /** The note of a node. A tap on it counts as a tap on the node. */
+  /** The area of a node's note. Tapping the note counts as tapping the node. */
   readonly note?: PartArea;
 }
 
 export interface PictureLayoutContext<Kind> {
-  /** The first is the picture with which the step opens. */
+  /** Every state of the picture, starting with the one shown when the step opens. */
   readonly states: readonly Kind[];
   readonly width: number;
-  /** The ids of the parts that can be tapped, which need more room. */
+  /** The IDs of the tappable parts, which need more space. */
   readonly targets: readonly string[];
 }
 
-type Parts = { readonly [List in 'nodes' | 'wires' | 'notes' | 'bars' | 'crosses']: NonNullable<Scene[List]> };
+type SketchParts = { readonly [List in 'nodes' | 'wires' | 'notes' | 'bars' | 'crosses']: NonNullable<Scene[List]> };
 
-export interface Sketch extends Parts {
-  /** Where each part with an id stands. */
+export interface Sketch extends SketchParts {
+  /** The area of each part that has an ID. */
   readonly areas: Map<string | undefined, PartArea>;
 }
 
@@ -63,17 +64,17 @@ export const createSketch = (): Sketch => ({
 export const estimateLabelWidth = (...lines: readonly string[]): number =>
   maxOrZero(lines.map((line) => estimateTextWidth(line, FONT)));
 export const maxOrZero = (values: readonly number[]): number => Math.max(0, ...values);
-export const canWrapLabel = (text: string, room: number): boolean => canWrapWithoutBreaking(text, room, FONT);
+export const canWrapLabel = (text: string, maxWidth: number): boolean => canWrapWithoutBreaking(text, maxWidth, FONT);
 
-/** No word is broken. One that is too long for its room sticks out, which the content check then reports. */
-export const wrapLabel = (text: string | undefined, room: number): readonly string[] =>
-  text ? wrapBalanced(text, Math.max(room, estimateLabelWidth(...text.split(' ')) + 1), FONT) : [];
+/** Wraps a label without breaking words. A word wider than `maxWidth` overflows, which the content check reports. */
+export const wrapLabel = (text: string | undefined, maxWidth: number): readonly string[] =>
+  text ? wrapBalanced(text, Math.max(maxWidth, estimateLabelWidth(...text.split(' ')) + 1), FONT) : [];
 
-/** Moves the centre of something that is `size` wide, so that it stays on the canvas. */
-export const clampToCanvas = (x: number, size: number, width: number): number =>
-  Math.max(size / 2 + 1, Math.min(width - size / 2 - 1, x));
+/** Clamps an element's centre `x`, so that the whole element stays on the canvas. */
+export const clampToCanvas = (x: number, elementWidth: number, canvasWidth: number): number =>
+  Math.max(elementWidth / 2 + 1, Math.min(canvasWidth - elementWidth / 2 - 1, x));
 
-/** Writes lines downwards from `top`. */
+/** Draws lines of text downwards from `top`. */
 export function drawTextLines(
   { notes }: Sketch,
   lines: readonly string[],
@@ -87,57 +88,71 @@ export function drawTextLines(
 }
 
 export const getServerHalfSize = ({ label }: PictureServer): Point => getNodeHalfSize({ label, size: 'medium' });
-export const getCrownHeight = ({ hasCrown }: PictureServer): number => (hasCrown ? CROWN : 0);
+export const getCrownHeight = ({ hasCrown }: PictureServer): number => (hasCrown ? CROWN_HEIGHT : 0);
 
 export function drawServer({ nodes, areas }: Sketch, server: PictureServer, at: [number, number]): void {
   const { id, label, state, hasCrown, tone } = server;
-  const [across, down] = getServerHalfSize(server);
+  const [halfWidth, halfHeight] = getServerHalfSize(server);
   nodes.push({ id, at, label, state, hasCrown, tone, size: 'medium' });
-  areas.set(id, { at, size: [2 * (across + TARGET_RING_GAP), 2 * (down + TARGET_RING_GAP)] });
+  areas.set(id, { at, size: [2 * (halfWidth + TARGET_RING_GAP), 2 * (halfHeight + TARGET_RING_GAP)] });
 }
 
-type Named = { readonly id?: string | undefined };
+type PartWithOptionalId = { readonly id?: string | undefined };
 
-/** A part without an id cannot be changed, so it is the same object in every state. */
-export const isSamePart = (one: Named, other: Named): boolean =>
-  one === other || (one.id !== undefined && one.id === other.id);
+/** A part without an ID can't be changed, so it's the same object in every state. */
+export const isSamePart = (a: PartWithOptionalId, b: PartWithOptionalId): boolean =>
+  a === b || (a.id !== undefined && a.id === b.id);
 
-/** Keeps the parts that stay in the slots that they have at the opening. New parts follow the last of them. */
-export function assignPartSlots<Part extends Named>(
-  opening: readonly Part[],
+/**
+ * Assigns parts to slots, so that each part keeps its position from the initial state. A removed part leaves an empty
+ * slot, and new parts go after the last occupied one.
+ */
+export function assignPartSlots<Part extends PartWithOptionalId>(
+  initialParts: readonly Part[],
   parts: readonly Part[],
 ): (Part | undefined)[] {
-  const slots = opening.map((first) => parts.find((part) => isSamePart(first, part)));
-  const added = parts.filter((part) => !slots.includes(part));
-  return [...slots.slice(0, slots.findLastIndex(Boolean) + 1), ...added];
+  const slots = initialParts.map((initialPart) => parts.find((part) => isSamePart(initialPart, part)));
+  const addedParts = parts.filter((part) => !slots.includes(part));
+  return [...slots.slice(0, slots.findLastIndex(Boolean) + 1), ...addedParts];
 }
 
-/** The parts of all states, each once. */
-export const listDistinctParts = <Part extends Named>(lists: readonly (readonly Part[])[]): readonly Part[] =>
-  lists.flat().filter((part, index, all) => all.findIndex((other) => isSamePart(part, other)) === index);
+/** Lists the parts of all states, without duplicates. */
+export const listDistinctParts = <Part extends PartWithOptionalId>(
+  lists: readonly (readonly Part[])[],
+): readonly Part[] =>
+  lists
+    .flat()
+    .filter((part, index, allParts) => allParts.findIndex((candidate) => isSamePart(part, candidate)) === index);
 
-/** For each slot, the most that any state needs there. */
-export const maxPerSlot = (needs: readonly (readonly number[])[]): readonly number[] =>
-  Array.from({ length: maxOrZero(needs.map(({ length }) => length)) }, (_, slot) =>
-    maxOrZero(needs.map((of) => of[slot] ?? 0)),
+/** Returns the largest value that any state has in each slot. */
+export const maxPerSlot = (valuesByState: readonly (readonly number[])[]): readonly number[] =>
+  Array.from({ length: maxOrZero(valuesByState.map(({ length }) => length)) }, (_, slot) =>
+    maxOrZero(valuesByState.map((values) => values[slot] ?? 0)),
   );
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** Where the centre of a column is, as a share of the width. Two columns stand further apart than even ones would. */
+/**
+ * Returns a column's centre as a fraction of the width. Two columns are placed further apart than even spacing would
+ * put them.
+ */
 export function getColumnFraction(index: number, count: number): number {
   const margin = Math.min(0.5 / count, 0.19);
   return count === 1 ? 0.5 : margin + ((1 - 2 * margin) * index) / (count - 1);
 }
 
-/** How wide something may be that has its centre at `x`, between its neighbours and the edges. */
-export const getAvailableWidth = (x: number, all: readonly number[], width: number): number =>
-  Math.min(2 * x, 2 * (width - x), ...all.filter((other) => other !== x).map((other) => Math.abs(other - x))) -
-  CANVAS_MARGIN;
+/** Returns the maximum width of an element centred at `x`, given its neighbours and the edges of the canvas. */
+export const getAvailableWidth = (x: number, columnXs: readonly number[], canvasWidth: number): number =>
+  Math.min(
+    2 * x,
+    2 * (canvasWidth - x),
+    ...columnXs.filter((columnX) => columnX !== x).map((columnX) => Math.abs(columnX - x)),
+  ) - CANVAS_MARGIN;
 
 export function formatValueWithUnit(value: number, unit: string | undefined): string {
-  // This rounds to three decimals. With any options, the browser would build a new formatter for each call.
-  // The first use of a locale takes as long as the rest of a step, and small counts need none.
-  const number = Number.isInteger(value) && Math.abs(value) < 1000 ? String(value) : value.toLocaleString('en');
-  return unit ? `${number} ${unit}` : number;
+  // `toLocaleString` rounds to three decimal places. It gets no options, because the browser would then build a new
+  // formatter on every call. Small integers skip it, because the first use of a locale takes as long as rendering the
+  // rest of a step.
+  const numberText = Number.isInteger(value) && Math.abs(value) < 1000 ? String(value) : value.toLocaleString('en');
+  return unit ? `${numberText} ${unit}` : numberText;
 }

@@ -1,4 +1,4 @@
-/** Gives the rows and columns of a table their places, which are the same in all its states. */
+/** Lays out a table's rows and columns, so that they keep their positions in every state. */
 import type { PictureCell } from '#content/figures/picture.ts';
 import type { PointTarget } from '#content/lessons/step.ts';
 import { estimateTextWidth } from './text-width.ts';
@@ -8,109 +8,126 @@ import { assignPartSlots, MIN_TAP_TARGET_PX, maxOrZero, sum } from './sketch.ts'
 export type PictureTableRow = TableOrLogsPicture['rows'][number];
 export type PictureTableColumn = NonNullable<TableOrLogsPicture['columns']>[number];
 
-/** All widths are in pixels at this size of the letters, which is the smallest. */
+/** The smallest regular font size. All the widths in this file are in pixels at this size. */
 export const TABLE_FONT_PX = 13;
-const SERVER_PX = 34;
+const MIN_SERVER_WIDTH_PX = 34;
 const PADDING_PX = 8;
 
 export interface TableLayout {
-  /** A slot is empty if only other states have something there. */
+  /** An entry is `undefined` if only other states have a row in that slot. The same goes for `columns`. */
   readonly rows: readonly (PictureTableRow | undefined)[];
   readonly columns: readonly (PictureTableColumn | undefined)[];
   readonly hasHead: boolean;
   readonly hasNotes: boolean;
   readonly hasCrowns: boolean;
   readonly hasColumnNotes: boolean;
-  /** Of the headings, each column and the notes. The last one is empty if the cells leave room. */
+  /**
+   * The widths of the row headings, each column, and the notes. The last also takes any space that the cells don't use.
+   */
   readonly widthsPx: readonly number[];
-  /** Below this width, words would have to be broken. */
+  /** Any narrower than this, and words would have to be broken. */
   readonly minWidthPx: number;
 }
 
 export const getCellLabel = (cell: PictureCell | undefined): string =>
   typeof cell === 'object' ? cell.label : (cell ?? '');
 
+/** Returns which headings are drawn as servers. */
 export const getServerAxis = ({ kind, servers }: TableOrLogsPicture): 'columns' | 'rows' | 'none' =>
   servers ?? (kind === 'table' ? 'columns' : 'rows');
 
-const wholeOf = (text = ''): number => estimateTextWidth(text, { size: TABLE_FONT_PX, isBold: true });
-const wordOf = (text = ''): number => maxOrZero(text.split(' ').map((word) => wholeOf(word)));
+const measureText = (text = ''): number => estimateTextWidth(text, { size: TABLE_FONT_PX, isBold: true });
+const measureLongestWord = (text = ''): number => maxOrZero(text.split(' ').map((word) => measureText(word)));
 
 export function layOutTable(
   picture: TableOrLogsPicture,
   states: readonly TableOrLogsPicture[],
-  roomPx: number,
+  availableWidthPx: number,
   targets: readonly PointTarget[],
 ): TableLayout {
   const rows = states.flatMap((state): readonly PictureTableRow[] => state.rows);
-  const heads = states.flatMap((state): readonly PictureTableColumn[] => state.columns ?? []);
-  const slotsOf = (state: TableOrLogsPicture) => assignPartSlots<PictureTableRow>(states[0]?.rows ?? [], state.rows);
-  const count = Math.max(...states.map(({ columns = [] }) => columns.length), ...rows.map(({ cells }) => cells.length));
+  const columnHeadings = states.flatMap((state): readonly PictureTableColumn[] => state.columns ?? []);
+  const getRowSlots = (state: TableOrLogsPicture) =>
+    assignPartSlots<PictureTableRow>(states[0]?.rows ?? [], state.rows);
+  const columnCount = Math.max(
+    ...states.map(({ columns = [] }) => columns.length),
+    ...rows.map(({ cells }) => cells.length),
+  );
   const hasCellTargets = targets.some((target) => !rows.some(({ id }) => id === getTargetPartId(target)));
-  const needs = needsOf(picture, rows, heads, count, hasCellTargets ? MIN_TAP_TARGET_PX : 0);
-  const least = needs.map(([word]) => word);
-  // Each column gets its longest word, and then the same share of what its whole texts need beyond that.
-  const lacking = sum(needs.map(([word, whole]) => whole - word));
-  const share = Math.max(0, Math.min(1, (roomPx - sum(least)) / (lacking || 1)));
-  const widths = needs.map(([word, whole]) => word + share * (whole - word));
-  const spare = Math.max(0, roomPx - sum(widths));
-  const forEachCell = picture.kind === 'table' ? spare / count : Math.min(spare / count, 8);
+  const widthRanges = measureColumns(
+    picture,
+    rows,
+    columnHeadings,
+    columnCount,
+    hasCellTargets ? MIN_TAP_TARGET_PX : 0,
+  );
+  const minWidths = widthRanges.map(([min]) => min);
+  // Each column gets the width of its longest word, plus the same fraction of the extra width it needs to avoid
+  // wrapping.
+  const totalExtraWidth = sum(widthRanges.map(([min, max]) => max - min));
+  const extraFraction = Math.max(0, Math.min(1, (availableWidthPx - sum(minWidths)) / (totalExtraWidth || 1)));
+  const widths = widthRanges.map(([min, max]) => min + extraFraction * (max - min));
+  const spareWidth = Math.max(0, availableWidthPx - sum(widths));
+  const sparePerColumn = picture.kind === 'table' ? spareWidth / columnCount : Math.min(spareWidth / columnCount, 8);
   const widthsPx = widths.map((width, index) => {
     if (index === 0) return width;
-    return index <= count ? width + forEachCell : width + spare - forEachCell * count;
+    return index <= columnCount ? width + sparePerColumn : width + spareWidth - sparePerColumn * columnCount;
   });
   return {
     rows: Array.from(
-      { length: maxOrZero(states.map((state) => slotsOf(state).length)) },
-      (_, slot) => slotsOf(picture)[slot],
+      { length: maxOrZero(states.map((state) => getRowSlots(state).length)) },
+      (_, slot) => getRowSlots(picture)[slot],
     ),
-    columns: Array.from({ length: count }, (_, index) => picture.columns?.[index]),
-    hasHead: heads.some(({ label }) => label !== ''),
+    columns: Array.from({ length: columnCount }, (_, index) => picture.columns?.[index]),
+    hasHead: columnHeadings.some(({ label }) => label !== ''),
     hasNotes: rows.some(({ note }) => note),
-    hasCrowns: heads.some((head) => 'hasCrown' in head),
-    hasColumnNotes: heads.some((head) => 'note' in head),
+    hasCrowns: columnHeadings.some((heading) => 'hasCrown' in heading),
+    hasColumnNotes: columnHeadings.some((heading) => 'note' in heading),
     widthsPx,
-    minWidthPx: sum(least),
+    minWidthPx: sum(minWidths),
   };
 }
 
-/** For each column, the width of its longest word and that of its longest text. */
-function needsOf(
+/** Returns each column's minimum width (for its longest word) and maximum width (for its longest unwrapped text). */
+function measureColumns(
   picture: TableOrLogsPicture,
   rows: readonly PictureTableRow[],
-  heads: readonly PictureTableColumn[],
-  count: number,
-  leastCellPx: number,
-): readonly (readonly [word: number, whole: number])[] {
-  const needOf = (texts: readonly (string | undefined)[], floor: number, padding: number) => {
-    // The states of a picture repeat most of its texts.
-    const distinct = [...new Set(texts)];
-    const needBy = (width: typeof wholeOf): number => Math.max(floor, maxOrZero(distinct.map(width)) + padding);
-    return [needBy(wordOf), needBy(wholeOf)] as const;
+  columnHeadings: readonly PictureTableColumn[],
+  columnCount: number,
+  minCellWidthPx: number,
+): readonly (readonly [min: number, max: number])[] {
+  const measureColumn = (texts: readonly (string | undefined)[], minWidth: number, padding: number) => {
+    // Most texts are repeated in every state, so only measure each once.
+    const distinctTexts = [...new Set(texts)];
+    const getWidest = (measure: typeof measureText): number =>
+      Math.max(minWidth, maxOrZero(distinctTexts.map(measure)) + padding);
+    return [getWidest(measureLongestWord), getWidest(measureText)] as const;
   };
-  const pillOf = (servers: readonly PictureTableColumn[]): number =>
-    maxOrZero(servers.map(({ label }) => Math.max(SERVER_PX, wholeOf(label) + 18))) + 4;
+  const measureServerPills = (servers: readonly PictureTableColumn[]): number =>
+    maxOrZero(servers.map(({ label }) => Math.max(MIN_SERVER_WIDTH_PX, measureText(label) + 18))) + 4;
   const crownPx = rows.some(({ hasCrown }) => hasCrown) ? 6 : 0;
-  const rowHeads = getServerAxis(picture) === 'rows' ? pillOf(rows) + PADDING_PX + crownPx : 0;
-  const columnHeads = getServerAxis(picture) === 'columns' ? pillOf(heads) : 0;
-  const textsIn = (index: number) => [
+  const minRowHeadingWidth = getServerAxis(picture) === 'rows' ? measureServerPills(rows) + PADDING_PX + crownPx : 0;
+  const minColumnHeadingWidth = getServerAxis(picture) === 'columns' ? measureServerPills(columnHeadings) : 0;
+  const listColumnTexts = (index: number) => [
     ...rows.map(({ cells }) => getCellLabel(cells[index])),
     picture.columns?.[index]?.label,
   ];
-  const indexes = Array.from({ length: count }, (_, index) => index);
-  const notes = heads.map((head) => ('note' in head ? head.note : undefined));
-  // Servers and log entries have columns of one width, and facts of different kinds each have their own.
-  const isEven = picture.kind === 'logs' || getServerAxis(picture) === 'columns';
-  const floor = Math.max(columnHeads, leastCellPx, 30);
-  const even = isEven ? needOf([...indexes.flatMap(textsIn), ...notes], floor, 12) : undefined;
+  const indexes = Array.from({ length: columnCount }, (_, index) => index);
+  const notes = columnHeadings.map((heading) => ('note' in heading ? heading.note : undefined));
+  // Columns of servers or log entries all have the same width. Columns of different facts are sized individually.
+  const hasEqualColumns = picture.kind === 'logs' || getServerAxis(picture) === 'columns';
+  const minColumnWidth = Math.max(minColumnHeadingWidth, minCellWidthPx, 30);
+  const sharedWidthRange = hasEqualColumns
+    ? measureColumn([...indexes.flatMap(listColumnTexts), ...notes], minColumnWidth, 12)
+    : undefined;
   return [
-    needOf(
+    measureColumn(
       rows.map(({ label }) => label),
-      rowHeads,
+      minRowHeadingWidth,
       PADDING_PX,
     ),
-    ...indexes.map((index) => even ?? needOf(textsIn(index), floor, 12)),
-    needOf(
+    ...indexes.map((index) => sharedWidthRange ?? measureColumn(listColumnTexts(index), minColumnWidth, 12)),
+    measureColumn(
       rows.map(({ note }) => note),
       0,
       rows.some(({ note }) => note) ? PADDING_PX : 0,

@@ -1,4 +1,6 @@
-/** Draws a table of facts, which a screen reader can walk through, or logs, of which it says each as one sentence. */
+/**
+ * Draws a table of facts, which screen readers can navigate by cell, or a set of logs, each read out as one sentence.
+ */
 import { findCellIndex } from '#content/figures/picture-changes.ts';
 import type { PictureServer } from '#content/figures/picture.ts';
 import { useIsWide } from '#view/ui/layout/use-media-query.ts';
@@ -31,32 +33,35 @@ interface TablePictureProps {
   readonly room: PictureSpace;
 }
 
-/** The sizes of the letters where there is room, as in the stylesheet. */
-const USUAL_LETTERS_PX = 14;
-const WIDE_LETTERS_PX = 16;
+/** The font sizes on normal and wide screens, if the table fits. These match the stylesheet. */
+const DEFAULT_FONT_PX = 14;
+const WIDE_SCREEN_FONT_PX = 16;
 
 export function TablePicture({ picture, states, targets, room }: TablePictureProps) {
-  const tappable = targets.filter(needsTapSpace);
-  const { minWidthPx } = layOutTable(picture, states, 0, tappable);
+  const tappableTargets = targets.filter(needsTapSpace);
+  const { minWidthPx } = layOutTable(picture, states, 0, tappableTargets);
   const isWide = useIsWide() && room.isMeasured;
-  const wantedPx = (isWide ? WIDE_LETTERS_PX : USUAL_LETTERS_PX) * room.scale;
-  const lettersPx = Math.min(wantedPx, (TABLE_FONT_PX * room.widthPx) / minWidthPx);
-  const layout = layOutTable(picture, states, (room.widthPx * TABLE_FONT_PX) / lettersPx, tappable);
+  const preferredFontPx = (isWide ? WIDE_SCREEN_FONT_PX : DEFAULT_FONT_PX) * room.scale;
+  const fontPx = Math.min(preferredFontPx, (TABLE_FONT_PX * room.widthPx) / minWidthPx);
+  const layout = layOutTable(picture, states, (room.widthPx * TABLE_FONT_PX) / fontPx, tappableTargets);
   const columnIds = layout.columns.map((column) => column?.id);
   const targetAt = (id: string | undefined, index?: number) =>
     targets.find((target) => {
-      const [part, key] = getTargetPartId(target).split('.');
-      return part === id && (key === undefined ? undefined : findCellIndex(key, columnIds)) === index;
+      const [partId, cellKey] = getTargetPartId(target).split('.');
+      return partId === id && (cellKey === undefined ? undefined : findCellIndex(cellKey, columnIds)) === index;
     });
   const isLogs = picture.kind === 'logs';
-  const measures = { '--row-width': `${room.widthPx}px`, ...(lettersPx < wantedPx && { fontSize: `${lettersPx}px` }) };
+  const measuredStyle = {
+    '--row-width': `${room.widthPx}px`,
+    ...(fontPx < preferredFontPx && { fontSize: `${fontPx}px` }),
+  };
   return (
     <table
       class={styles.table}
       data-kind={picture.kind}
       {...(isLogs ? { role: 'none' } : { 'aria-label': picture.meaning })}
-      // A prerendered page may have no style attribute, so the stylesheet has to do until the room is measured.
-      style={room.isMeasured ? measures : undefined}
+      // A prerendered page can't have `style` attributes, so rely on the stylesheet until the space has been measured.
+      style={room.isMeasured ? measuredStyle : undefined}
     >
       {isLogs && <caption class="hidden-text">{picture.meaning}</caption>}
       <colgroup>
@@ -64,7 +69,7 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
           <col key={index} {...{ width: `${((100 * widthPx) / sum(layout.widthsPx)).toFixed(1)}%` }} />
         ))}
       </colgroup>
-      {layout.hasHead && <Head {...{ picture, layout, targetAt }} />}
+      {layout.hasHead && <TableHead {...{ picture, layout, targetAt }} />}
       <tbody>
         {layout.rows.map((row, slot) =>
           row ? (
@@ -80,14 +85,14 @@ export function TablePicture({ picture, states, targets, room }: TablePicturePro
   );
 }
 
-interface PartProps {
+interface TableSectionProps {
   readonly picture: TableOrLogsPicture;
   readonly layout: TableLayout;
-  /** The target on a row or a column, or on the cell of a row with this index. */
+  /** Finds the target on the row or column with this ID or, if `index` is given, on that cell of the row. */
   readonly targetAt: (id: string | undefined, index?: number) => TargetView | undefined;
 }
 
-function Head({ picture, layout, targetAt }: PartProps) {
+function TableHead({ picture, layout, targetAt }: TableSectionProps) {
   const isLogs = picture.kind === 'logs';
   return (
     <thead data-has-crowns={layout.hasCrowns || undefined}>
@@ -110,7 +115,7 @@ function Head({ picture, layout, targetAt }: PartProps) {
   );
 }
 
-function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row: PictureTableRow }) {
+function BodyRow({ picture, layout, targetAt, row }: TableSectionProps & { readonly row: PictureTableRow }) {
   const isLogs = picture.kind === 'logs';
   const hues = isLogs ? picture.hues : undefined;
   const said = isLogs ? describeLogRow(row, layout.columns) : undefined;
@@ -122,7 +127,7 @@ function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row:
       </th>
       {layout.columns.map((_, index) => (
         <td key={index} data-hue={hues?.[getCellLabel(row.cells[index])]}>
-          <CellWords row={row} index={index} said={isLogs ? '' : describeTableCell(row, index)} />
+          <CellText row={row} index={index} said={isLogs ? '' : describeTableCell(row, index)} />
           <CellTarget target={targetAt(row.id, index)} />
         </td>
       ))}
@@ -135,30 +140,31 @@ function BodyRow({ picture, layout, targetAt, row }: PartProps & { readonly row:
   );
 }
 
-function CellWords({
+function CellText({
   row,
   index,
   said,
 }: {
   readonly row: PictureTableRow;
   readonly index: number;
+  /** The text for screen readers. */
   readonly said: string;
 }) {
   const label = getCellLabel(row.cells[index]);
   const tone = getCellTone(row.cells[index]);
   if (!tone && !label) return null;
-  const isReworded = said !== label;
+  const hasDifferentSpokenText = said !== label;
   return (
     <>
       <span
         class={styles.cell}
         data-tone={tone}
         data-committed={isCellCommitted(row, index) || undefined}
-        aria-hidden={isReworded || undefined}
+        aria-hidden={hasDifferentSpokenText || undefined}
       >
         {label}
       </span>
-      {isReworded && <Said words={said} />}
+      {hasDifferentSpokenText && <ScreenReaderText words={said} />}
     </>
   );
 }
@@ -166,24 +172,29 @@ function CellWords({
 interface HeadingProps {
   readonly of: PictureServer;
   readonly isServer: boolean;
-  /** What a screen reader says in place of the heading's own words. */
+  /** The text that screen readers read instead of the heading's label. */
   readonly said: string | undefined;
 }
 
 function Heading({ of: server, isServer, said = isServer ? describeTableServer(server) : server.label }: HeadingProps) {
   const { label, state, hasCrown } = server;
-  const isReworded = said !== label;
-  if (!isServer && !isReworded) return <>{label}</>;
+  const hasDifferentSpokenText = said !== label;
+  if (!isServer && !hasDifferentSpokenText) return <>{label}</>;
   return (
     <>
-      <span class={isServer ? styles.server : undefined} data-state={state} aria-hidden={isReworded || undefined}>
+      <span
+        class={isServer ? styles.server : undefined}
+        data-state={state}
+        aria-hidden={hasDifferentSpokenText || undefined}
+      >
         {label}
         {isServer && hasCrown && <ServerBadge sign="crown" />}
         {isServer && state === 'down' && <ServerBadge sign="cross" />}
       </span>
-      {isReworded && <Said words={said} />}
+      {hasDifferentSpokenText && <ScreenReaderText words={said} />}
     </>
   );
 }
 
-const Said = ({ words }: { readonly words: string }) => (words ? <span class="hidden-text">{words}</span> : null);
+const ScreenReaderText = ({ words }: { readonly words: string }) =>
+  words ? <span class="hidden-text">{words}</span> : null;

@@ -1,32 +1,34 @@
-/** The things in a picture that can be tapped or have changed, each with an outline that says how it stands. */
+/**
+ * Outlines the parts of a picture that can be tapped or have changed. The outline's style shows the target's status.
+ */
 import type { PointTarget } from '#content/lessons/step.ts';
 import type { PartArea } from './sketch.ts';
 import styles from './targets.module.css';
 
-/** What stands in the badge of a target. */
-const SIGNS = {
+/** The SVG path for the symbol in a target's badge: a dot, a tick or a cross. */
+const BADGE_PATHS = {
   marked: 'M0 0h.01',
   right: 'M-3 0l2 2.5 4-5',
   wrong: 'M-2.5-2.5l5 5m0-5l-5 5',
 };
 
-export type TargetAppearance = keyof typeof SIGNS | 'open' | 'unchosen' | 'changed';
+export type TargetAppearance = keyof typeof BADGE_PATHS | 'open' | 'unchosen' | 'changed';
 
 export interface TargetView extends PointTarget {
   readonly look: TargetAppearance;
-  /** Absent unless the reader marks several targets. */
+  /** `undefined` unless the learner can select several targets. */
   readonly isPressed: boolean | undefined;
-  /** Absent once the step is answered. */
+  /** `undefined` once the step has been answered. */
   readonly onTap: (() => void) | undefined;
 }
 
-/** A part that is only outlined as changed needs no room for a finger, which would make the letters smaller. */
+/** A part that's only outlined as changed doesn't need a tap target's space, which would make the text smaller. */
 export const needsTapSpace = ({ look }: TargetView): boolean => look !== 'changed';
 
 interface CanvasTargetProps {
   readonly target: TargetView;
   readonly area: PartArea | undefined;
-  /** What a finger needs, in the units of the canvas. */
+  /** The minimum size of a tap target, in canvas units. */
   readonly reach: number;
 }
 
@@ -36,7 +38,7 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   const { at, size } = look === 'changed' ? (area.withLabel ?? area) : area;
   const [x, y] = at;
   const [width, height] = size;
-  // A round outline would look like a server, and would cut through the head of an arrow.
+  // Use a rectangle, because a round outline would look like a server and would cut through arrowheads.
   if (look === 'changed') {
     return (
       <g class={styles.target} data-look={look} aria-hidden="true">
@@ -44,8 +46,8 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
       </g>
     );
   }
-  const across = Math.max(reach, width);
-  const down = Math.max(reach, height);
+  const tapWidth = Math.max(reach, width);
+  const tapHeight = Math.max(reach, height);
   return (
     <g class={styles.target} data-look={look} data-labelled={label !== undefined} transform={`translate(${x} ${y})`}>
       <g aria-hidden="true">
@@ -55,9 +57,9 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
           <Badge look={look} />
         </g>
       </g>
-      {onTap && area.note && <path class={styles.note} d={outlineOf(area.note, at)} onClick={onTap} />}
+      {onTap && area.note && <path class={styles.note} d={buildRectanglePath(area.note, at)} onClick={onTap} />}
       {onTap && (
-        <foreignObject x={-across / 2} y={-down / 2} width={across} height={down}>
+        <foreignObject x={-tapWidth / 2} y={-tapHeight / 2} width={tapWidth} height={tapHeight}>
           <TargetButton target={target} />
         </foreignObject>
       )}
@@ -65,10 +67,12 @@ export function CanvasTarget({ target, area, reach }: CanvasTargetProps) {
   );
 }
 
-const outlineOf = ({ at: [x, y], size: [width, height] }: PartArea, [originX, originY]: PartArea['at']): string =>
-  `M${x - originX - width / 2} ${y - originY - height / 2}h${width}v${height}h${-width}z`;
+const buildRectanglePath = (
+  { at: [x, y], size: [width, height] }: PartArea,
+  [originX, originY]: PartArea['at'],
+): string => `M${x - originX - width / 2} ${y - originY - height / 2}h${width}v${height}h${-width}z`;
 
-/** Covers the cell of a table in which it stands, or the whole row. */
+/** A target that covers the table cell that contains it, or the whole row if `isOfRow` is set. */
 export function CellTarget({ target, isOfRow }: { readonly target: TargetView | undefined; readonly isOfRow?: true }) {
   if (!target) return null;
   return (
@@ -91,7 +95,7 @@ function Badge({ look }: { readonly look: TargetAppearance }) {
   return (
     <g class={styles.badge}>
       <circle r={7} />
-      <path d={SIGNS[look]} />
+      <path d={BADGE_PATHS[look]} />
     </g>
   );
 }

@@ -1,9 +1,9 @@
 /**
- * Estimates how wide a label will be without asking a browser. The widths are those of Noto Sans, as fractions of the
- * font size. Because Noto Sans is one of the wider system fonts and the widths are rounded up, a label may turn out a
- * little narrower than estimated, but not wider.
+ * Estimates a label's width without measuring it in a browser. The character widths come from Noto Sans, as fractions
+ * of the font size. Noto Sans is one of the wider system fonts and the widths are rounded up, so a label may turn out
+ * slightly narrower than estimated, but not wider.
  */
-const widths: readonly (readonly [RegExp, number])[] = [
+const widthsByCharacterClass: readonly (readonly [RegExp, number])[] = [
   [/[ ijlIJ.,:;!'’|·]/, 0.31],
   [/[frt()[\]/"“”-]/, 0.42],
   [/[csvxyz]/, 0.53],
@@ -12,79 +12,79 @@ const widths: readonly (readonly [RegExp, number])[] = [
   [/[\p{L}\p{N}]/u, 0.66],
 ];
 
-const widthOf = new Map<string, number>();
+const characterWidthCache = new Map<string, number>();
 
-function reckon(character: string): number {
-  const known = widthOf.get(character);
-  if (known !== undefined) return known;
-  const width = widths.find(([kind]) => kind.test(character))?.[1] ?? 1;
-  widthOf.set(character, width);
+function getCharacterWidth(character: string): number {
+  const cachedWidth = characterWidthCache.get(character);
+  if (cachedWidth !== undefined) return cachedWidth;
+  const width = widthsByCharacterClass.find(([pattern]) => pattern.test(character))?.[1] ?? 1;
+  characterWidthCache.set(character, width);
   return width;
 }
 
 interface Font {
-  /** CSS pixels. */
+  /** In CSS pixels. */
   readonly size: number;
-  /** Bold is wider. */
+  /** Bold text is about 7% wider. */
   readonly isBold?: boolean;
 }
 
-/** In CSS pixels. */
+/** Returns the width in CSS pixels. */
 export function estimateTextWidth(text: string, font: Font): number {
   let width = 0;
-  for (const character of text) width += reckon(character);
+  for (const character of text) width += getCharacterWidth(character);
   return width * font.size * (font.isBold ? 1.07 : 1);
 }
 
-/** A line may end after a space or before an opening bracket. */
-const piecesOf = (text: string): readonly string[] => text.match(/\(?[^ (]* ?/g) ?? [];
+/** Splits text wherever a line may break: after a space or before an opening parenthesis. */
+const splitAtBreakPoints = (text: string): readonly string[] => text.match(/\(?[^ (]* ?/g) ?? [];
 
 /** Whether the text can be wrapped to this width without breaking a word. */
-export const canWrapWithoutBreaking = (text: string, roomPx: number, font: Font): boolean =>
-  piecesOf(text).every((piece) => estimateTextWidth(piece.trimEnd(), font) <= roomPx);
+export const canWrapWithoutBreaking = (text: string, maxWidthPx: number, font: Font): boolean =>
+  splitAtBreakPoints(text).every((segment) => estimateTextWidth(segment.trimEnd(), font) <= maxWidthPx);
 
-/** Wraps the text into lines no wider than `roomPx`. A single word that is wider than that is broken. */
-function wrapText(text: string, roomPx: number, font: Font): string[] {
+/** Wraps text into lines no wider than `maxWidthPx`, breaking any word that's too wide to fit on a line. */
+function wrapText(text: string, maxWidthPx: number, font: Font): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const piece of piecesOf(text).flatMap((each) => broken(each, roomPx, font))) {
-    if (line !== '' && estimateTextWidth((line + piece).trimEnd(), font) > roomPx) {
+  for (const segment of splitAtBreakPoints(text).flatMap((word) => breakLongWord(word, maxWidthPx, font))) {
+    if (line !== '' && estimateTextWidth((line + segment).trimEnd(), font) > maxWidthPx) {
       lines.push(line.trimEnd());
-      line = piece;
-    } else line += piece;
+      line = segment;
+    } else line += segment;
   }
   return [...lines, line.trimEnd()];
 }
 
 /** Wraps the text into as few lines as `wrapText` does, but makes them similar in length. */
-export function wrapBalanced(text: string, roomPx: number, font: Font): string[] {
-  let best = wrapText(text, roomPx, font);
-  if (best.length === 1) return best;
-  const widestWordPx = measureWidest(piecesOf(text), font);
-  let widestLinePx = measureWidest(best, font);
-  for (let room = roomPx - 6; room > 0 && room >= widestWordPx; room -= 6) {
+export function wrapBalanced(text: string, maxWidthPx: number, font: Font): string[] {
+  let bestLines = wrapText(text, maxWidthPx, font);
+  if (bestLines.length === 1) return bestLines;
+  const widestWordPx = measureWidest(splitAtBreakPoints(text), font);
+  let widestLinePx = measureWidest(bestLines, font);
+  for (let widthPx = maxWidthPx - 6; widthPx > 0 && widthPx >= widestWordPx; widthPx -= 6) {
     // As long as every line still fits, wrapping again would give the same lines.
-    if (room >= widestLinePx) continue;
-    const narrower = wrapText(text, room, font);
-    if (narrower.length > best.length) break;
-    best = narrower;
-    widestLinePx = measureWidest(best, font);
+    if (widthPx >= widestLinePx) continue;
+    const narrowerLines = wrapText(text, widthPx, font);
+    if (narrowerLines.length > bestLines.length) break;
+    bestLines = narrowerLines;
+    widestLinePx = measureWidest(bestLines, font);
   }
-  return best;
+  return bestLines;
 }
 
 const measureWidest = (texts: readonly string[], font: Font): number =>
   Math.max(...texts.map((text) => estimateTextWidth(text.trimEnd(), font)));
 
-function broken(piece: string, roomPx: number, font: Font): string[] {
-  if (estimateTextWidth(piece.trimEnd(), font) <= roomPx) return [piece];
-  const parts: string[] = [];
-  let part = '';
-  for (const character of piece) {
-    if (part !== '' && estimateTextWidth((part + character).trimEnd(), font) > roomPx) {
-      parts.push(part);
-      part = character;
-    } else part += character;
+function breakLongWord(segment: string, maxWidthPx: number, font: Font): string[] {
+  if (estimateTextWidth(segment.trimEnd(), font) <= maxWidthPx) return [segment];
+  const chunks: string[] = [];
+  let chunk = '';
+  for (const character of segment) {
+    if (chunk !== '' && estimateTextWidth((chunk + character).trimEnd(), font) > maxWidthPx) {
+      chunks.push(chunk);
+      chunk = character;
+    } else chunk += character;
   }
-  return [...parts, part];
+  return [...chunks, chunk];
 }

@@ -1,4 +1,4 @@
-/** Lays out rows of time, to scale. Words that do not fit into their span stand above or below its row. */
+/** Lays out rows along a time axis, to scale. A label that doesn't fit inside its span goes above or below the row. */
 import type { PictureOf, PictureTone } from '#content/figures/picture.ts';
 import {
   formatValueWithUnit,
@@ -25,7 +25,7 @@ type Row = Timeline['rows'][number];
 type Span = NonNullable<Timeline['spans']>[number];
 type Mark = NonNullable<Timeline['marks']>[number];
 
-const TRACK = 20;
+const TRACK_HEIGHT = 20;
 const ROW_GAP = 6;
 
 interface Axis {
@@ -45,50 +45,62 @@ export function layOutTimeline(
   picture: Timeline,
   { states, width, targets }: PictureLayoutContext<Timeline>,
 ): SizedSketch {
-  const opening = states[0] ?? picture;
-  const nameOf = (row: Row | undefined) => wrapLabel(row?.label, width * 0.24);
+  const initialState = states[0] ?? picture;
+  const wrapRowName = (row: Row | undefined) => wrapLabel(row?.label, width * 0.24);
   const left =
-    maxOrZero(states.flatMap(({ rows }) => rows.map((row) => estimateLabelWidth(...nameOf(row))))) + CANVAS_MARGIN + 10;
-  const axis = axisOf(states, left, width);
-  const slotsOf = ({ rows }: Timeline) => assignPartSlots(opening.rows, rows);
-  const labelsOf = (state: Timeline, row: Row | undefined) => inTwoTiers(rowLabels(state, opening, row, axis));
-  const needs = (need: (state: Timeline, row: Row | undefined) => number) =>
-    maxPerSlot(states.map((state) => slotsOf(state).map((row) => need(state, row))));
-  const above = needs((state, row) => heightOf(labelsOf(state, row)[0]));
-  const below = needs((state, row) => heightOf(labelsOf(state, row)[1]));
-  const least = targets.length > 0 ? MIN_TAP_TARGET_UNITS - ROW_GAP : TRACK;
-  const tracks = needs((_, row) => Math.max(least, nameOf(row).length * LINE_HEIGHT));
-  const lineTiers = (state: Timeline) => inTwoTiers((state.lines ?? []).map((line) => labelAt(line, line.at, axis)));
-  const [near = 0, far = 0] = maxPerSlot(states.map((state) => lineTiers(state).map(heightOf)));
-  const top = CANVAS_MARGIN + near + far + (near > 0 && targets.length > 0 ? CANVAS_MARGIN : 0);
-  const topOf = (slot: number): number =>
-    top + sum([above, below, tracks].flatMap((each) => each.slice(0, slot))) + slot * ROW_GAP + 2;
-  const bottom = topOf(tracks.length);
+    maxOrZero(states.flatMap(({ rows }) => rows.map((row) => estimateLabelWidth(...wrapRowName(row))))) +
+    CANVAS_MARGIN +
+    10;
+  const axis = createAxis(states, left, width);
+  const getRowSlots = ({ rows }: Timeline) => assignPartSlots(initialState.rows, rows);
+  const getLabelTiers = (state: Timeline, row: Row | undefined) =>
+    splitIntoTiers(layOutRowLabels(state, initialState, row, axis));
+  /** Measures each slot's row in every state, and keeps the largest result. */
+  const measureSlots = (measure: (state: Timeline, row: Row | undefined) => number) =>
+    maxPerSlot(states.map((state) => getRowSlots(state).map((row) => measure(state, row))));
+  const heightsAbove = measureSlots((state, row) => getTierHeight(getLabelTiers(state, row)[0]));
+  const heightsBelow = measureSlots((state, row) => getTierHeight(getLabelTiers(state, row)[1]));
+  const minTrackHeight = targets.length > 0 ? MIN_TAP_TARGET_UNITS - ROW_GAP : TRACK_HEIGHT;
+  const trackHeights = measureSlots((_, row) => Math.max(minTrackHeight, wrapRowName(row).length * LINE_HEIGHT));
+  // `lines` are vertical lines across all rows, such as deadlines. Their labels go above the first row.
+  const getLineLabelTiers = (state: Timeline) =>
+    splitIntoTiers((state.lines ?? []).map((line) => layOutLabel(line, line.at, axis)));
+  const [nearTierHeight = 0, farTierHeight = 0] = maxPerSlot(
+    states.map((state) => getLineLabelTiers(state).map(getTierHeight)),
+  );
+  const top =
+    CANVAS_MARGIN + nearTierHeight + farTierHeight + (nearTierHeight > 0 && targets.length > 0 ? CANVAS_MARGIN : 0);
+  const getRowTop = (slot: number): number =>
+    top +
+    sum([heightsAbove, heightsBelow, trackHeights].flatMap((heights) => heights.slice(0, slot))) +
+    slot * ROW_GAP +
+    2;
+  const bottom = getRowTop(trackHeights.length);
 
   const sketch = createSketch();
-  for (const [slot, row] of slotsOf(picture).entries()) {
+  for (const [slot, row] of getRowSlots(picture).entries()) {
     if (!row) continue;
-    const y = topOf(slot) + (above[slot] ?? 0) + (tracks[slot] ?? 0) / 2;
-    const [upper, lower] = labelsOf(picture, row);
+    const y = getRowTop(slot) + (heightsAbove[slot] ?? 0) + (trackHeights[slot] ?? 0) / 2;
+    const [labelsAbove, labelsBelow] = getLabelTiers(picture, row);
     drawTextLines(
       sketch,
-      nameOf(row),
-      [CANVAS_MARGIN, y - (nameOf(row).length * LINE_HEIGHT) / 2],
+      wrapRowName(row),
+      [CANVAS_MARGIN, y - (wrapRowName(row).length * LINE_HEIGHT) / 2],
       row.tone ?? 'strong',
       'start',
     );
     sketch.wires.push({ from: [left, y], to: [axis.xOf(axis.to), y], state: 'faint' });
-    sketch.areas.set(row.id, { at: [width / 2, y], size: [width - 2, TRACK + 10] });
+    sketch.areas.set(row.id, { at: [width / 2, y], size: [width - 2, TRACK_HEIGHT + 10] });
     for (const span of picture.spans ?? []) if (span.row === row.id) drawSpan(sketch, span, y, axis);
     for (const mark of picture.marks ?? []) if (mark.row === row.id) drawMark(sketch, mark, y, axis);
-    writeAbove(sketch, upper, y - least / 2);
-    for (const { lines, x, tone } of lower) drawTextLines(sketch, lines, [x, y + least / 2], tone);
+    drawLabelsAbove(sketch, labelsAbove, y - minTrackHeight / 2);
+    for (const { lines, x, tone } of labelsBelow) drawTextLines(sketch, lines, [x, y + minTrackHeight / 2], tone);
   }
-  const [nearLabels, farLabels] = lineTiers(picture);
-  writeAbove(sketch, nearLabels, top);
-  writeAbove(sketch, farLabels, top - near);
+  const [nearLabels, farLabels] = getLineLabelTiers(picture);
+  drawLabelsAbove(sketch, nearLabels, top);
+  drawLabelsAbove(sketch, farLabels, top - nearTierHeight);
   for (const line of picture.lines ?? []) {
-    const { lines, x } = labelAt(line, line.at, axis);
+    const { lines, x } = layOutLabel(line, line.at, axis);
     const lineX = axis.xOf(line.at);
     sketch.wires.push({ from: [lineX, top + 2], to: [lineX, bottom], state: 'dashed', tone: line.tone ?? 'strong' });
     sketch.areas.set(line.id, {
@@ -100,7 +112,7 @@ export function layOutTimeline(
   return { ...sketch, height: bottom + LINE_HEIGHT + 2 * CANVAS_MARGIN };
 }
 
-function axisOf(states: readonly Timeline[], left: number, width: number): Axis {
+function createAxis(states: readonly Timeline[], left: number, width: number): Axis {
   const times = states.flatMap(({ spans = [], marks = [], lines = [], ticks = [] }) => [
     ...spans.flatMap(({ from, to }) => [from, to]),
     ...[...marks, ...lines, ...ticks].flatMap(({ at }) => at),
@@ -115,50 +127,58 @@ function axisOf(states: readonly Timeline[], left: number, width: number): Axis 
   };
 }
 
-const fitsInside = ({ from, to, label = '' }: Span, { xOf }: Axis): boolean =>
+const doesLabelFitInSpan = ({ from, to, label = '' }: Span, { xOf }: Axis): boolean =>
   estimateLabelWidth(label) + 6 <= xOf(to) - xOf(from);
 
-const middleOf = (times: readonly number[]): number => (Math.min(...times) + Math.max(...times)) / 2;
+const getMidpoint = (times: readonly number[]): number => (Math.min(...times) + Math.max(...times)) / 2;
 
-function labelAt({ label, tone }: Pick<Mark, 'label' | 'tone'>, time: number, { xOf, width }: Axis): Label {
+function layOutLabel({ label, tone }: Pick<Mark, 'label' | 'tone'>, time: number, { xOf, width }: Axis): Label {
   const lines = wrapLabel(label, width * 0.45);
   return { lines, tone, x: clampToCanvas(xOf(time), estimateLabelWidth(...lines), width) };
 }
 
-/** Those of the opening come first, so that a new label takes no place away from them. */
-function rowLabels(state: Timeline, opening: Timeline, row: Row | undefined, axis: Axis): readonly Label[] {
-  const first = [...(opening.spans ?? []), ...(opening.marks ?? [])];
-  const isNew = (part: Span | Mark): number => Number(!first.some((other) => isSamePart(part, other)));
-  return [...(state.spans ?? []).filter((span) => !fitsInside(span, axis)), ...(state.marks ?? [])]
+/** Labels from the initial state come first, so that a new label can't displace them. */
+function layOutRowLabels(state: Timeline, initialState: Timeline, row: Row | undefined, axis: Axis): readonly Label[] {
+  const initialParts = [...(initialState.spans ?? []), ...(initialState.marks ?? [])];
+  const getSortRank = (part: Span | Mark): number =>
+    Number(!initialParts.some((initialPart) => isSamePart(part, initialPart)));
+  return [...(state.spans ?? []).filter((span) => !doesLabelFitInSpan(span, axis)), ...(state.marks ?? [])]
     .filter((part) => part.row === row?.id && part.label)
-    .toSorted((one, other) => isNew(one) - isNew(other))
-    .map((part) => labelAt(part, middleOf('at' in part ? [part.at].flat() : [part.from, part.to]), axis));
+    .toSorted((a, b) => getSortRank(a) - getSortRank(b))
+    .map((part) => layOutLabel(part, getMidpoint('at' in part ? [part.at].flat() : [part.from, part.to]), axis));
 }
 
-/** A label goes into the second tier if it would touch one in the first. */
-function inTwoTiers(labels: readonly Label[]): readonly [readonly Label[], readonly Label[]] {
+/** Splits labels into two tiers. A label goes in the second tier if it would overlap a label in the first. */
+function splitIntoTiers(labels: readonly Label[]): readonly [readonly Label[], readonly Label[]] {
   const tiers: [Label[], Label[]] = [[], []];
   for (const label of labels) {
-    const touches = (other: Label): boolean =>
-      Math.abs(label.x - other.x) < (estimateLabelWidth(...label.lines) + estimateLabelWidth(...other.lines)) / 2 + 6;
-    tiers[tiers[0].some(touches) ? 1 : 0].push(label);
+    const overlaps = (placedLabel: Label): boolean =>
+      Math.abs(label.x - placedLabel.x) <
+      (estimateLabelWidth(...label.lines) + estimateLabelWidth(...placedLabel.lines)) / 2 + 6;
+    tiers[tiers[0].some(overlaps) ? 1 : 0].push(label);
   }
   return tiers;
 }
 
-const heightOf = (labels: readonly Label[]): number => maxOrZero(labels.map(({ lines }) => lines.length)) * LINE_HEIGHT;
+const getTierHeight = (labels: readonly Label[]): number =>
+  maxOrZero(labels.map(({ lines }) => lines.length)) * LINE_HEIGHT;
 
-function writeAbove(sketch: Sketch, labels: readonly Label[], bottom: number): void {
+function drawLabelsAbove(sketch: Sketch, labels: readonly Label[], bottom: number): void {
   for (const { lines, x, tone } of labels) drawTextLines(sketch, lines, [x, bottom - lines.length * LINE_HEIGHT], tone);
 }
 
 function drawSpan({ bars, areas }: Sketch, span: Span, y: number, axis: Axis): void {
   const left = axis.xOf(span.from);
   const right = axis.xOf(span.to);
-  const size: [number, number] = [Math.max(2, right - left - 1), TRACK - 2];
+  const size: [number, number] = [Math.max(2, right - left - 1), TRACK_HEIGHT - 2];
   const tone = span.tone === 'strong' ? undefined : span.tone;
-  bars.push({ at: [left, y - size[1] / 2], size, tone, label: fitsInside(span, axis) ? span.label : undefined });
-  areas.set(span.id, { at: [(left + right) / 2, y], size: [Math.max(right - left, 22), TRACK + 8] });
+  bars.push({
+    at: [left, y - size[1] / 2],
+    size,
+    tone,
+    label: doesLabelFitInSpan(span, axis) ? span.label : undefined,
+  });
+  areas.set(span.id, { at: [(left + right) / 2, y], size: [Math.max(right - left, 22), TRACK_HEIGHT + 8] });
 }
 
 function drawMark({ nodes, crosses, areas }: Sketch, { id, at, isCross, tone }: Mark, y: number, { xOf }: Axis): void {
@@ -167,31 +187,31 @@ function drawMark({ nodes, crosses, areas }: Sketch, { id, at, isCross, tone }: 
     if (isCross) crosses.push({ at: [x, y] });
     else nodes.push({ id: `${x} ${y}`, at: [x, y], size: 'dot', state: tone === 'faint' ? 'faint' : 'filled', tone });
   }
-  areas.set(id, { at: [middleOf(xs), y], size: [Math.max(...xs) - Math.min(...xs) + 24, 24] });
+  areas.set(id, { at: [getMidpoint(xs), y], size: [Math.max(...xs) - Math.min(...xs) + 24, 24] });
 }
 
 function drawAxis(sketch: Sketch, { ticks, unit }: Timeline, y: number, axis: Axis): void {
   const { xOf, from, to, width } = axis;
   sketch.wires.push({ from: [xOf(from), y], to: [xOf(to) + 7, y], state: 'faint', hasArrow: true });
   if (!ticks && !unit) drawTextLines(sketch, ['time'], [width - CANVAS_MARGIN, y + 4], undefined, 'end');
-  for (const { at, label } of ticks ?? roundTicks(axis, unit)) {
+  for (const { at, label } of ticks ?? computeRoundTicks(axis, unit)) {
     sketch.wires.push({ from: [xOf(at), y - 2], to: [xOf(at), y + 3], state: 'faint' });
     drawTextLines(sketch, [label], [clampToCanvas(xOf(at), estimateLabelWidth(label), width), y + 4]);
   }
 }
 
-/** As many round times as have room, of which the last has the unit. */
-function roundTicks({ from, to, xOf }: Axis, unit: string | undefined): NonNullable<Timeline['ticks']> {
+/** Returns as many ticks at round numbers as will fit. Only the last one shows the unit. */
+function computeRoundTicks({ from, to, xOf }: Axis, unit: string | undefined): NonNullable<Timeline['ticks']> {
   if (!unit || to <= from) return [];
-  const power = 10 ** Math.floor(Math.log10((to - from) / 6));
-  const room =
+  const magnitude = 10 ** Math.floor(Math.log10((to - from) / 6));
+  const minTickSpacing =
     estimateLabelWidth(formatValueWithUnit(to, unit)) + estimateLabelWidth(formatValueWithUnit(to, undefined)) / 2 + 8;
-  const isRoomy = (step: number): boolean => (to - from) / step <= 6 && xOf(step) - xOf(0) >= room;
-  const step = [1, 2, 5, 10, 20, 50].map((factor) => factor * power).find(isRoomy) ?? to - from;
-  const first = Math.ceil(from / step);
-  const count = Math.floor(to / step + 1e-9) - first + 1;
+  const isLargeEnough = (step: number): boolean => (to - from) / step <= 6 && xOf(step) - xOf(0) >= minTickSpacing;
+  const step = [1, 2, 5, 10, 20, 50].map((factor) => factor * magnitude).find(isLargeEnough) ?? to - from;
+  const firstMultiple = Math.ceil(from / step);
+  const count = Math.floor(to / step + 1e-9) - firstMultiple + 1;
   return Array.from({ length: count }, (_, index) => {
-    const at = (first + index) * step;
+    const at = (firstMultiple + index) * step;
     return { at, label: formatValueWithUnit(at, index === count - 1 ? unit : undefined) };
   });
 }

@@ -5,36 +5,39 @@ import { DEFAULT_PICTURE_WIDTH_PX } from './sketch.ts';
 
 export interface PictureSpace {
   readonly widthPx: number;
-  /** The size of text that the reader has chosen, where 1 is the usual size. */
+  /** The learner's text size, where 1 is the default. */
   readonly scale: number;
   readonly isMeasured: boolean;
 }
 
 export const DEFAULT_PICTURE_SPACE: PictureSpace = { widthPx: DEFAULT_PICTURE_WIDTH_PX, scale: 1, isMeasured: false };
 
-/** The next picture most likely has the room of the last one of its kind, and is then laid out only once. */
-const lastRooms = { picture: DEFAULT_PICTURE_SPACE, timeline: DEFAULT_PICTURE_SPACE, run: DEFAULT_PICTURE_SPACE };
+/**
+ * The last measured space for each kind of diagram. The next one probably gets the same space, so starting from this
+ * value usually saves a second layout.
+ */
+const lastSpaces = { picture: DEFAULT_PICTURE_SPACE, timeline: DEFAULT_PICTURE_SPACE, run: DEFAULT_PICTURE_SPACE };
 
-export const getLastPictureSpace = (): PictureSpace => lastRooms.picture;
+export const getLastPictureSpace = (): PictureSpace => lastSpaces.picture;
 
-/** How much room an element has for a picture. It is measured between the browser's layout and its paint. */
+/** Returns the space that an element has for a picture. It's measured after the browser's layout and before paint. */
 export function usePictureSpace(
-  element: RefObject<HTMLElement | null>,
-  kind: keyof typeof lastRooms = 'picture',
+  elementRef: RefObject<HTMLElement | null>,
+  kind: keyof typeof lastSpaces = 'picture',
 ): PictureSpace {
-  const [room, setRoom] = useState(lastRooms[kind]);
+  const [space, setSpace] = useState(lastSpaces[kind]);
   useLayoutEffect(
     () =>
-      observeSize(element.current, ({ clientWidth: widthPx }) => {
+      observeSize(elementRef.current, ({ clientWidth: widthPx }) => {
         if (widthPx === 0) return;
         const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1;
-        const lastRoom = lastRooms[kind];
-        if (widthPx !== lastRoom.widthPx || scale !== lastRoom.scale || !lastRoom.isMeasured) {
-          lastRooms[kind] = { widthPx, scale, isMeasured: true };
+        const lastSpace = lastSpaces[kind];
+        if (widthPx !== lastSpace.widthPx || scale !== lastSpace.scale || !lastSpace.isMeasured) {
+          lastSpaces[kind] = { widthPx, scale, isMeasured: true };
         }
-        setRoom(lastRooms[kind]);
+        setSpace(lastSpaces[kind]);
       }),
     [],
   );
-  return room;
+  return space;
 }

@@ -12,20 +12,23 @@ export interface ClaimBoard {
   readonly scenery: Scenery;
 }
 
-/** The board on which a claim asks its question: the end of the player's `own` run, or of the example attempt. `hides` are those of the puzzle. */
+/**
+ * Builds the board for the question that follows a claim that a round is impossible. It shows the end of the player's
+ * run if there is one, or else the end of the example attempt.
+ */
 export function buildClaimBoard(
   game: Game,
   round: Round,
-  hides: readonly string[] | undefined,
-  own?: Replay<unknown, unknown>,
+  puzzleHiddenFacts: readonly string[] | undefined,
+  playerReplay?: Replay<unknown, unknown>,
 ): ClaimBoard {
-  const path = own?.indexes ?? resolveNearMissPath(game, round);
+  const path = playerReplay?.indexes ?? resolveNearMissPath(game, round);
   const { replay } = replayAll(game.system, path);
   const { state } = buildFinalBoard(game, replay, round.claim?.evidence);
   return {
     replay,
-    // A message that no longer matters is no target.
+    // Idle messages can't change anything, so they aren't offered as targets.
     state: { ...state, messages: state.messages.filter(({ isIdle }) => !isIdle) },
-    scenery: withoutReservedSpace(buildGameScenery(game, path, round.claim?.hides ?? hides)),
+    scenery: withoutReservedSpace(buildGameScenery(game, path, round.claim?.hides ?? puzzleHiddenFacts)),
   };
 }

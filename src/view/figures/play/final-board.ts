@@ -3,23 +3,25 @@ import type { BoardMessage, BoardState, ForbiddenMove, MoveHandle } from '#simul
 import type { Replay } from '#simulation/simulator/replay.ts';
 import { buildReplayBoard } from './replay-board.ts';
 
-/** More messages than this would leave no room for the lesson below the board. */
-const MOST_MESSAGES = 2;
+/** Any more messages than this would leave no room for the lesson below the board. */
+const MAX_IN_FLIGHT_MESSAGES = 2;
 
 export interface FinalBoard {
   readonly state: BoardState;
-  /** How many messages are still on their way, but are not drawn. */
+  /** How many in-flight messages aren't drawn. */
   readonly leftOut: number;
-  /** The machines that sent the messages which `evidence` names. */
+  /** The nodes that sent the messages matched by `evidence`. */
   readonly senders: readonly number[];
-  /** The forbidden moves that `evidence` names, each with a verb that names its machine. */
+  /** The forbidden moves matched by `evidence`. For a node's move, `verb` is rewritten to include the node's name. */
   readonly refused: readonly ForbiddenMove[];
 }
 
 /**
- * The board when a run is over. For each piece of text in `evidence`, it shows the latest message that says it, even if
- * that has arrived. Without any such message, it shows those that are on their way, unless they are too many. A piece
- * can also name a move that a rule forbids in the last position, as in "S3 tries to commit".
+ * Builds the board for the end of a run. For each text fragment in `evidence`, it shows the latest message that
+ * contains the fragment, even if that message has already arrived. If no message matches, it shows the in-flight
+ * messages, unless there are too many.
+ *
+ * A fragment can also match a move that's forbidden in the final position, such as "S3 tries to commit".
  */
 export function buildFinalBoard(
   game: Game,
@@ -27,29 +29,33 @@ export function buildFinalBoard(
   evidence: readonly string[] = [],
 ): FinalBoard {
   const { state, forbidden = [] } = buildReplayBoard(game, replay);
-  const all = [...state.messages, ...listArrivedMessages(game, replay)];
-  const chosen = new Set<BoardMessage>();
-  for (const piece of evidence) {
-    const message = all.findLast((each) => !chosen.has(each) && formatMessageEvidence(each).includes(piece));
-    if (message) chosen.add(message);
+  const allMessages = [...state.messages, ...listArrivedMessages(game, replay)];
+  const evidenceMessages = new Set<BoardMessage>();
+  for (const fragment of evidence) {
+    const message = allMessages.findLast(
+      (candidate) => !evidenceMessages.has(candidate) && formatMessageEvidence(candidate).includes(fragment),
+    );
+    if (message) evidenceMessages.add(message);
   }
   const messages =
-    chosen.size === 0 && state.messages.length <= MOST_MESSAGES
+    evidenceMessages.size === 0 && state.messages.length <= MAX_IN_FLIGHT_MESSAGES
       ? state.messages
-      : all.filter((each) => chosen.has(each));
+      : allMessages.filter((message) => evidenceMessages.has(message));
   const refused = forbidden.flatMap(({ handle, rule }) => {
     const verb = formatForbiddenMove(state, handle);
-    return evidence.some((piece) => isStartOf(verb, piece)) ? [{ handle: { ...handle, verb }, rule }] : [];
+    return evidence.some((fragment) => matchesForbiddenMove(verb, fragment))
+      ? [{ handle: { ...handle, verb }, rule }]
+      : [];
   });
   return {
     state: { ...state, messages },
-    leftOut: state.messages.filter((each) => !messages.includes(each)).length,
-    senders: [...chosen].map(({ from }) => from),
+    leftOut: state.messages.filter((message) => !messages.includes(message)).length,
+    senders: [...evidenceMessages].map(({ from }) => from),
     refused,
   };
 }
 
-/** Every phrase that the `evidence` of this run can name, with the latest message last. */
+/** Lists every phrase that this run's `evidence` can quote, with the latest message last. */
 export function listQuotableEvidence(game: Game, replay: Replay<unknown, unknown>): readonly string[] {
   const { state, forbidden = [] } = buildReplayBoard(game, replay);
   return [
@@ -61,17 +67,17 @@ export function listQuotableEvidence(game: Game, replay: Replay<unknown, unknown
 export const formatMessageEvidence = ({ brief, noun }: BoardMessage): string => `${brief} ${noun}`;
 
 export const formatForbiddenMove = ({ nodes }: BoardState, handle: MoveHandle): string =>
-  handle.on === 'node' ? tryWords(nodes[handle.node]?.name, handle.verb) : handle.verb;
+  handle.on === 'node' ? formatAttempt(nodes[handle.node]?.name, handle.verb) : handle.verb;
 
-const isStartOf = (verb: string, piece: string): boolean =>
-  piece.includes(' tries to ') ? verb.startsWith(piece) : verb === piece;
+const matchesForbiddenMove = (verb: string, fragment: string): boolean =>
+  fragment.includes(' tries to ') ? verb.startsWith(fragment) : verb === fragment;
 
-const tryWords = (name: string | undefined, verb: string): string =>
+const formatAttempt = (name: string | undefined, verb: string): string =>
   `${name} tries to ${verb.charAt(0).toLowerCase()}${verb.slice(1)}`;
 
 export const listArrivedMessages = (game: Game, { states, moves }: Replay<unknown, unknown>): readonly BoardMessage[] =>
-  moves.flatMap((step, index) => {
-    const [handle] = game.handles(states[index], step);
+  moves.flatMap((move, index) => {
+    const [handle] = game.handles(states[index], move);
     if (handle?.on !== 'message' || handle.kind === 'drop') return [];
     const message = game.board(states[index]).messages.find(({ key }) => key === handle.key);
     return message ? [{ ...message, key: `${index} ${message.key}`, isIdle: false, hasArrived: true }] : [];

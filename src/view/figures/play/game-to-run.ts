@@ -1,4 +1,4 @@
-/** Turns the moves that were made in a game into a run for the diagram. */
+/** Converts the moves made in a game to a run that the diagram can draw. */
 import { assert } from '#base/assert.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { GameDiagramEvent } from '#simulation/puzzles/games/game-entry.ts';
@@ -11,46 +11,49 @@ import type { World } from '#simulation/simulator/world.ts';
 import { TIME_UNITS_PER_MOVE } from '#view/figures/runs/diagram-time.ts';
 import { toDrawnCells } from '#view/figures/runs/drawn-cells.ts';
 
-/** In a game written by hand, messages have no travel time of their own, so each is drawn with this length. */
-const UNITS_A_MESSAGE = 3;
+/** Messages in a hand-written game have no latency, so each is drawn as taking this many units of time. */
+const TIME_UNITS_PER_MESSAGE = 3;
 
-/** For a game that is written by hand. The run of a protocol becomes a story directly. */
+/** Only for hand-written games. A protocol's run is converted directly to a timeline `Story` instead. */
 export function gameToRun(game: Game, { states, moves }: Replay<unknown, unknown>): Run {
   assert(game.picture.kind === 'steps', 'only a game that is written by hand draws its own moves');
   const { draw } = game.picture;
-  const events = moves.flatMap((step, index) => {
+  const events = moves.flatMap((move, index) => {
     const before = states[index];
     const after = states[index + 1];
-    const text = `${game.describeMove(before, step)}.`;
-    const drawn = draw(before, step, after);
+    const text = `${game.describeMove(before, move)}.`;
+    const diagramEvents = draw(before, move, after);
     const sentAt = (index + 1) * TIME_UNITS_PER_MOVE;
-    // If a step also sends a message to this node, the change is drawn when the message arrives.
-    const isAnEffect = (event: GameDiagramEvent): boolean =>
-      event.kind === 'local' && drawn.some((cause) => cause.kind === 'message' && cause.to === event.node);
-    const was = rowsOf(game, before);
-    const is = rowsOf(game, after);
-    return drawn.map((event): RunEvent => {
-      const plain = eventOf(event, isAnEffect(event) ? sentAt + UNITS_A_MESSAGE : sentAt, text);
-      if (event.kind !== 'local' || plain.kind !== 'local') return plain;
-      // A log that has changed is drawn whole, so that one sees an entry being replaced.
-      const cells = is[event.node] ?? [];
-      const hasChanged = cells.length > 0 && JSON.stringify(cells) !== JSON.stringify(was[event.node]);
-      return hasChanged ? { ...plain, cells } : plain;
+    // If the move also sends a message to this node, draw the change when that message arrives.
+    const isCausedByMessage = (event: GameDiagramEvent): boolean =>
+      event.kind === 'local' && diagramEvents.some((cause) => cause.kind === 'message' && cause.to === event.node);
+    const cellsBefore = listCellsByNode(game, before);
+    const cellsAfter = listCellsByNode(game, after);
+    return diagramEvents.map((event): RunEvent => {
+      const runEvent = toRunEvent(event, isCausedByMessage(event) ? sentAt + TIME_UNITS_PER_MESSAGE : sentAt, text);
+      if (event.kind !== 'local' || runEvent.kind !== 'local') return runEvent;
+      // Draw the whole log when it changes, so that the learner can see an entry being replaced.
+      const cells = cellsAfter[event.node] ?? [];
+      const hasChanged = cells.length > 0 && JSON.stringify(cells) !== JSON.stringify(cellsBefore[event.node]);
+      return hasChanged ? { ...runEvent, cells } : runEvent;
     });
   });
   return { nodes: game.names.map((name, node) => ({ id: `n${node}`, name })), events };
 }
 
-const rowsOf = (game: Game, state: unknown) => game.board(state).nodes.map(({ summary }) => toDrawnCells(summary));
+const listCellsByNode = (game: Game, state: unknown) =>
+  game.board(state).nodes.map(({ summary }) => toDrawnCells(summary));
 
-function eventOf(event: GameDiagramEvent, at: number, text: string): RunEvent {
+function toRunEvent(event: GameDiagramEvent, at: number, text: string): RunEvent {
   const { kind, label } = event;
   return kind === 'message'
-    ? { kind, at, arrives: at + UNITS_A_MESSAGE, from: `n${event.from}`, to: `n${event.to}`, label, text }
+    ? { kind, at, arrives: at + TIME_UNITS_PER_MESSAGE, from: `n${event.from}`, to: `n${event.to}`, label, text }
     : { kind, at, node: `n${event.node}`, label, text };
 }
 
-/** The moves as authors write them, which is how the lab takes them over. Games written by hand have none. */
+/**
+ * Returns the moves in the script format that authors write and the lab can load. It's empty for hand-written games.
+ */
 export const replayToScript = ({ picture }: Game, { states, moves }: Replay<unknown, unknown>): readonly string[] =>
   picture.kind === 'worlds'
     ? moves.map((move, index) =>

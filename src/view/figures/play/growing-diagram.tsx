@@ -10,20 +10,26 @@ interface GrowingDiagramProps {
   readonly title: string;
 }
 
-/** Shows everything that has happened so far. The diagram grows downward, and the latest event stays in view. */
+/** Shows everything that has happened so far. The diagram grows downwards and keeps the latest event in view. */
 export function GrowingDiagram({ run, title }: GrowingDiagramProps) {
-  const [chosen, setChosen] = useState<number | null>(null);
-  useLayoutEffect(() => setChosen(null), [run]);
-  const latest = useMemo(() => latestOf(run), [run]);
+  const [chosenIndex, setChosenIndex] = useState<number | null>(null);
+  useLayoutEffect(() => setChosenIndex(null), [run]);
+  const latestIndex = useMemo(() => findLatestEventIndex(run), [run]);
   if (run.events.length === 0) return <p class="quiet">Each move will be drawn here, from top to bottom.</p>;
-  const chosenEvent = chosen === null ? undefined : run.events[chosen];
+  const chosenEvent = chosenIndex === null ? undefined : run.events[chosenIndex];
   const caption = chosenEvent && <p class={styles.says}>{markupToPlainText(chosenEvent.text)}</p>;
   return (
     <div class={styles.diagram}>
-      <DiagramWithText run={run} title={title} selected={chosen ?? latest} onSelect={setChosen} caption={caption}>
-        {(textSwitch) => (
+      <DiagramWithText
+        run={run}
+        title={title}
+        selected={chosenIndex ?? latestIndex}
+        onSelect={setChosenIndex}
+        caption={caption}
+      >
+        {(textToggleProps) => (
           <div class={styles.under}>
-            <Button variant="quiet" {...textSwitch} />
+            <Button variant="quiet" {...textToggleProps} />
           </div>
         )}
       </DiagramWithText>
@@ -31,8 +37,8 @@ export function GrowingDiagram({ run, title }: GrowingDiagramProps) {
   );
 }
 
-/** The event that the last move has added. */
-function latestOf({ events }: Run): number {
-  const ends = events.map((event) => (event.kind === 'message' ? event.arrives : event.at));
-  return ends.lastIndexOf(Math.max(...ends));
+/** Finds the event that the last move added, which is the one that ends last. */
+function findLatestEventIndex({ events }: Run): number {
+  const endTimes = events.map((event) => (event.kind === 'message' ? event.arrives : event.at));
+  return endTimes.lastIndexOf(Math.max(...endTimes));
 }

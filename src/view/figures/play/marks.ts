@@ -1,6 +1,6 @@
 /**
- * Finds what a finished round points at on the machines. A mark is a piece of text that a phrase on a machine contains,
- * or the whole words of one target, such as "B: voted for A".
+ * Matches the marks that highlight nodes at the end of a round. A mark is either a fragment of a phrase shown on a
+ * node, or the full label of one target, such as "B: voted for A".
  */
 import type { BoardNode } from '#simulation/simulator/board.ts';
 import type { CellRow, NodeFact } from '#simulation/simulator/node-summary.ts';
@@ -8,15 +8,16 @@ import type { CellRow, NodeFact } from '#simulation/simulator/node-summary.ts';
 export type MarkPhrases = readonly string[];
 
 export interface BoardMarking {
+  /** The marks that apply to every node. */
   readonly pieces: MarkPhrases;
-  /** Further pieces, which only count on the machines that sent the messages on the board. */
+  /** Additional marks, which only apply to the nodes that sent the messages on the board. */
   readonly causes?: { readonly pieces: MarkPhrases; readonly senders: readonly number[] };
-  /** Whether the marked phrases are what went wrong, or what prevented it. */
+  /** Whether the marked phrases show what went wrong or what prevented it. */
   readonly meaning: 'broken' | 'safe';
 }
 
-export const getNodeMarks = (self: number, { pieces, causes }: BoardMarking): MarkPhrases =>
-  causes?.senders.includes(self) ? [...pieces, ...causes.pieces] : pieces;
+export const getNodeMarks = (nodeIndex: number, { pieces, causes }: BoardMarking): MarkPhrases =>
+  causes?.senders.includes(nodeIndex) ? [...pieces, ...causes.pieces] : pieces;
 
 export const matchesAnyMark = (phrase: string | null | undefined, marks: MarkPhrases): boolean =>
   marks.some((mark) => phrase?.includes(mark));
@@ -26,7 +27,7 @@ export const formatFactPhrase = ({ name, value }: NodeFact): string => `${name} 
 export const formatRowPhrase = ({ name, cells }: CellRow): string =>
   `${name} ${cells.map(({ text, mark }) => (mark ? `${text} ${mark}` : text)).join(', ') || 'empty'}`;
 
-/** Every phrase on a machine that a mark can point at. */
+/** Lists every phrase on a node that a mark can match. */
 export const listMarkablePhrases = ({ role, summary: { facts = [], row } }: BoardNode): readonly string[] => [
   ...(role === null ? [] : [role]),
   ...facts.map(formatFactPhrase),

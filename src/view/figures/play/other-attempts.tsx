@@ -4,16 +4,16 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './history.module.css';
 import { commonPrefixLength, listAlternativePaths, type PlayState, type MovePath } from '#simulation/puzzles/play.ts';
 
-interface OtherPathsProps {
+interface OtherAttemptsProps {
   readonly play: PlayState;
   readonly onFollow: (path: MovePath) => void;
 }
 
 /**
- * Lists the sequences of moves that the learner has tried and left, and the one that continues from here after a step
- * back.
+ * Lists the move sequences that the learner has tried and abandoned, including the one that continues from the current
+ * position after an undo.
  */
-export function OtherAttempts({ play, onFollow }: OtherPathsProps) {
+export function OtherAttempts({ play, onFollow }: OtherAttemptsProps) {
   const paths = listAlternativePaths(play);
   if (paths.length === 0) return null;
   return (
@@ -21,7 +21,7 @@ export function OtherAttempts({ play, onFollow }: OtherPathsProps) {
       <ul class={styles.paths}>
         {paths.map((path) => (
           <li key={path.join('-')}>
-            <Button onClick={() => onFollow(path)}>{pathWords(path, play)}</Button>
+            <Button onClick={() => onFollow(path)}>{describePath(path, play)}</Button>
           </li>
         ))}
       </ul>
@@ -29,9 +29,11 @@ export function OtherAttempts({ play, onFollow }: OtherPathsProps) {
   );
 }
 
-function pathWords(path: MovePath, { replay }: PlayState): string {
-  const shared = commonPrefixLength(replay.indexes, path);
-  const length = formatCount(path.length, 'move');
-  if (shared === replay.indexes.length) return `Continues from here: ${length}`;
-  return shared === 0 ? `Different opening: ${length}` : `Branches after move ${shared}: ${length}`;
+function describePath(path: MovePath, { replay }: PlayState): string {
+  const sharedMoveCount = commonPrefixLength(replay.indexes, path);
+  const lengthText = formatCount(path.length, 'move');
+  if (sharedMoveCount === replay.indexes.length) return `Continues from here: ${lengthText}`;
+  return sharedMoveCount === 0
+    ? `Different opening: ${lengthText}`
+    : `Branches after move ${sharedMoveCount}: ${lengthText}`;
 }

@@ -6,38 +6,45 @@ import type { World } from '#simulation/simulator/world.ts';
 
 export interface ReplayBoard {
   readonly state: BoardState;
+  /** The board one move earlier. */
   readonly before: BoardState | undefined;
   readonly lastMove: MoveHandle | undefined;
   readonly forbidden: readonly ForbiddenMove[] | undefined;
 }
 
-/** What the board shows after the moves of a replay. */
+/** Builds the board that results from a replay's moves. */
 export function buildReplayBoard(game: Game, replay: Replay<unknown, unknown>): ReplayBoard {
   const { states, moves } = replay;
   const state = lastState(replay);
-  const count = moves.length;
-  // In a game written by hand, a move that is made on two nodes is one of them telling the other.
-  const trails = moves.flatMap((step, index): [number, number][] => {
-    const [from, to] = game.picture.kind === 'steps' ? game.handles(states[index], step) : [];
+  const moveCount = moves.length;
+  // In a hand-written game, a move with handles on two nodes means that the first node tells the second something.
+  const trails = moves.flatMap((move, index): [number, number][] => {
+    const [from, to] = game.picture.kind === 'steps' ? game.handles(states[index], move) : [];
     return from?.on === 'node' && to?.on === 'node' ? [[from.node, to.node]] : [];
   });
   const board = game.board(state);
   return {
-    state: { ...board, messages: withAges(board.messages, game, states), ...(trails.length > 0 && { trails }) },
-    before: count === 0 ? undefined : game.board(states[count - 1]),
-    lastMove: count === 0 ? undefined : game.handles(states[count - 1], moves[count - 1])[0],
+    state: { ...board, messages: addMessageAges(board.messages, game, states), ...(trails.length > 0 && { trails }) },
+    before: moveCount === 0 ? undefined : game.board(states[moveCount - 1]),
+    lastMove: moveCount === 0 ? undefined : game.handles(states[moveCount - 1], moves[moveCount - 1])[0],
     forbidden: game.forbidden?.(state),
   };
 }
 
-function withAges(messages: readonly BoardMessage[], game: Game, states: readonly unknown[]): readonly BoardMessage[] {
+/** Sets each message's `age`, which is the number of moves made since it was sent. */
+function addMessageAges(
+  messages: readonly BoardMessage[],
+  game: Game,
+  states: readonly unknown[],
+): readonly BoardMessage[] {
   if (messages.length === 0) return messages;
-  // The packets of a world are read directly, because a whole board for each earlier state would slow down every move.
-  const waiting = states.map((state): readonly { readonly key: string }[] =>
+  // Read a world's packets directly, because building a whole board for every earlier state would slow down each move.
+  const inFlightByState = states.map((state): readonly { readonly key: string }[] =>
     game.picture.kind === 'worlds' ? (state as World<AnyProtocol>).network : game.board(state).messages,
   );
   return messages.map((message) => {
-    const sentAt = waiting.findLastIndex((then) => then.every(({ key }) => key !== message.key)) + 1;
-    return { ...message, age: states.length - 1 - sentAt };
+    const sentStateIndex =
+      inFlightByState.findLastIndex((inFlight) => inFlight.every(({ key }) => key !== message.key)) + 1;
+    return { ...message, age: states.length - 1 - sentStateIndex };
   });
 }

@@ -1,4 +1,7 @@
-/** The rules of a step with moves: what its board shows and offers, and when its goal is won or lost. */
+/**
+ * The rules for a lesson step in which the learner makes moves: what the board shows and offers, and when the goal is
+ * won or lost.
+ */
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
@@ -14,75 +17,88 @@ import { listBoardMoves, type BoardMove } from '#simulation/puzzles/board-moves.
 export interface StepPlay {
   readonly game: Game;
   readonly ask: StepActionOf<'move'>;
-  /** The moves that are already made when the step opens. */
+  /** The moves that have already been made when the step opens. */
   readonly start: MovePath;
   readonly isGoal: (state: unknown) => boolean;
   /** The keys of the messages that the solution uses. */
   readonly needed: readonly string[];
 }
 
-export function createStepPlay(whole: Game, ask: StepActionOf<'move'>): StepPlay {
-  const start = resolveOpeningPath(whole, ask);
-  const { states, moves } = replayAll(whole.system, [...start, ...getSolutionMoveIndexes(ask)]).replay;
-  const needed = keysIn(
-    moves.flatMap((move, index) => (index < start.length ? [] : whole.handles(states[index], move))),
+export function createStepPlay(fullGame: Game, ask: StepActionOf<'move'>): StepPlay {
+  const start = resolveOpeningPath(fullGame, ask);
+  const { states, moves } = replayAll(fullGame.system, [...start, ...getSolutionMoveIndexes(ask)]).replay;
+  const solutionMessageKeys = listMessageKeys(
+    moves.flatMap((move, index) => (index < start.length ? [] : fullGame.handles(states[index], move))),
   );
-  // A step tells in its own words how the requests lie in time, and one that names its facts shows no others.
+  // Drop the requests' timing, because the step's own text explains it. If the step lists the facts to show, drop the
+  // notes too.
   const board: Game['board'] = (state) => {
-    const { nodes, notes = [], ...rest } = whole.board(state);
-    return { ...rest, nodes: nodes.map(({ timing: _told, ...node }) => node), notes: ask.shows ? [] : notes };
+    const { nodes, notes = [], ...rest } = fullGame.board(state);
+    return { ...rest, nodes: nodes.map(({ timing: _timing, ...node }) => node), notes: ask.shows ? [] : notes };
   };
-  return { game: { ...whole, board }, ask, start, isGoal: compileCondition(ask.goal, whole), needed };
+  return {
+    game: { ...fullGame, board },
+    ask,
+    start,
+    isGoal: compileCondition(ask.goal, fullGame),
+    needed: solutionMessageKeys,
+  };
 }
 
-const keysIn = (handles: readonly MoveHandle[]): readonly string[] =>
+const listMessageKeys = (handles: readonly MoveHandle[]): readonly string[] =>
   handles.flatMap((handle) => (handle.on === 'message' ? [handle.key] : []));
 
-/** `made` are the reader's own moves. */
-export const replayStepMoves = ({ game, start }: StepPlay, made: MovePath): Replay<unknown, unknown> =>
-  replayAll(game.system, [...start, ...made]).replay;
+/** Replays the step's opening moves, followed by the learner's. */
+export const replayStepMoves = ({ game, start }: StepPlay, learnerMoves: MovePath): Replay<unknown, unknown> =>
+  replayAll(game.system, [...start, ...learnerMoves]).replay;
 
 export type StepBoard = ReturnType<typeof buildReplayBoard> & { readonly moves: readonly BoardMove[] };
 
-/** It leaves out the messages that can change nothing or are stuck. The newest comes last. */
-export function buildStepBoard(play: StepPlay, made: MovePath): StepBoard {
+/**
+ * Builds the step's board, with the newest message last. Idle messages and older ones that are stuck are left out,
+ * unless the solution uses them.
+ */
+export function buildStepBoard(play: StepPlay, learnerMoves: MovePath): StepBoard {
   const { game, isGoal, needed } = play;
-  const replay = replayStepMoves(play, made);
+  const replay = replayStepMoves(play, learnerMoves);
   const { state, ...board } = buildReplayBoard(game, replay);
   const moves = listBoardMoves(game, lastState(replay), isGoal);
-  const movable = keysIn(moves.flatMap(({ handles }) => handles));
-  const matters = ({ key, isIdle, age }: BoardMessage): boolean =>
-    needed.includes(key) || (!isIdle && (age === 0 || movable.includes(key)));
-  const messages = state.messages.filter(matters).toSorted((one, other) => (other.age ?? 0) - (one.age ?? 0));
+  const movableKeys = listMessageKeys(moves.flatMap(({ handles }) => handles));
+  const isRelevant = ({ key, isIdle, age }: BoardMessage): boolean =>
+    needed.includes(key) || (!isIdle && (age === 0 || movableKeys.includes(key)));
+  const messages = state.messages.filter(isRelevant).toSorted((a, b) => (b.age ?? 0) - (a.age ?? 0));
   return {
     ...board,
-    ...(made.length === 0 && { before: undefined, lastMove: undefined }),
+    ...(learnerMoves.length === 0 && { before: undefined, lastMove: undefined }),
     state: { ...state, messages },
-    moves: moves.filter(({ handles }) => keysIn(handles).every((key) => messages.some((shown) => shown.key === key))),
+    moves: moves.filter(({ handles }) =>
+      listMessageKeys(handles).every((key) => messages.some((message) => message.key === key)),
+    ),
   };
 }
 
-/** `tooLong`: a way to the goal is left, but it takes more moves than the reader still has. */
+/** `tooLong` means that the goal is still reachable, but not with the moves that the learner has left. */
 export type StepGoalStatus = 'won' | 'open' | 'tooLong' | 'lost';
 
-export function computeStepGoalStatus(play: StepPlay, made: MovePath): StepGoalStatus {
+export function computeStepGoalStatus(play: StepPlay, learnerMoves: MovePath): StepGoalStatus {
   const { game, ask, isGoal } = play;
   const { moves, apply, key } = game.system;
-  let states = [lastState(replayStepMoves(play, made))];
+  let states = [lastState(replayStepMoves(play, learnerMoves))];
   if (states.some(isGoal)) return 'won';
-  const left = ask.moves - made.length;
-  // The move before still had a way, so after a move that was only wasted, the goal is one move too far.
-  for (let distance = 1; distance <= left + 1; distance++) {
-    const next = states.filter(game.isWithin).flatMap((state) => moves(state).map((move) => apply(state, move)));
-    if (next.some(isGoal)) return distance <= left ? 'open' : 'tooLong';
-    states = [...new Map(next.map((state) => [key(state), state])).values()];
+  const movesLeft = ask.moves - learnerMoves.length;
+  // Search breadth-first, one move beyond the limit. The goal was within reach before the last move, so if that move
+  // was merely wasted, the goal is now one move too far away.
+  for (let distance = 1; distance <= movesLeft + 1; distance++) {
+    const nextStates = states.filter(game.isWithin).flatMap((state) => moves(state).map((move) => apply(state, move)));
+    if (nextStates.some(isGoal)) return distance <= movesLeft ? 'open' : 'tooLong';
+    states = [...new Map(nextStates.map((state) => [key(state), state])).values()];
   }
   return 'lost';
 }
 
-/** The step's own reply to the last move, if that has lost the goal and was not only wasted. */
-export function findMistakeFeedback(play: StepPlay, made: MovePath): string | undefined {
-  const last = replayStepMoves(play, made).moves.at(-1);
-  const mistake = play.ask.mistakes?.find(({ moves }) => createMoveFilter(moves, play.game.listMoveNames)(last));
-  return mistake && computeStepGoalStatus(play, made) === 'lost' ? mistake.why : undefined;
+/** Returns the step's feedback on the last move, if that move lost the goal and wasn't merely wasted. */
+export function findMistakeFeedback(play: StepPlay, learnerMoves: MovePath): string | undefined {
+  const lastMove = replayStepMoves(play, learnerMoves).moves.at(-1);
+  const mistake = play.ask.mistakes?.find(({ moves }) => createMoveFilter(moves, play.game.listMoveNames)(lastMove));
+  return mistake && computeStepGoalStatus(play, learnerMoves) === 'lost' ? mistake.why : undefined;
 }

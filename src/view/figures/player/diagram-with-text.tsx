@@ -9,30 +9,31 @@ import { StepList } from './step-list.tsx';
 interface DiagramWithTextProps {
   readonly run: Run;
   readonly title: string;
-  /** How many events are shown. The default is all of them. */
+  /** How many events to show. Defaults to all of them. */
   readonly until?: number;
   /** Whether the learner has yet to predict what happens next. */
   readonly isOpen?: boolean;
+  /** Whether the diagram is embedded in body text. See `RunDiagram`. */
   readonly isInText?: boolean;
-  /** The event that is marked in the diagram and in the list. */
+  /** The index of the event that's highlighted in the diagram and the list. */
   readonly selected?: number | null;
-  readonly onSelect?: (event: number) => void;
-  /** Stands below the diagram while the list is hidden. */
+  readonly onSelect?: (eventIndex: number) => void;
+  /** Shown below the diagram while the list is hidden. */
   readonly caption?: ComponentChildren;
-  /** Draws what follows, which must include a `Button` with these props. */
-  readonly children: (textSwitch: ButtonProps) => ComponentChildren;
+  /** Renders the content below the diagram, which must include a `Button` with these props. */
+  readonly children: (textToggleProps: ButtonProps) => ComponentChildren;
 }
 
-/** The diagram of a run with the switch "As text", which lists the same events as sentences. */
+/** A run's diagram, with an "As text" toggle that lists the same events as sentences. */
 export function DiagramWithText(props: DiagramWithTextProps) {
   const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, caption } = props;
-  const [isText, setText] = useState(false);
+  const [isListVisible, setListVisible] = useState(false);
   const sentences = useMemo(() => run.events.map(({ text }) => markupToPlainText(text)), [run]);
   return (
     <>
       <RunDiagram {...{ run, until, isOpen, selected, onSelect }} title={title} isInText={props.isInText} />
-      {isText ? <StepList steps={sentences} until={until} current={selected} onChoose={onSelect} /> : caption}
-      {props.children({ children: 'As text', isPressed: isText, onClick: () => setText(!isText) })}
+      {isListVisible ? <StepList steps={sentences} until={until} current={selected} onChoose={onSelect} /> : caption}
+      {props.children({ children: 'As text', isPressed: isListVisible, onClick: () => setListVisible(!isListVisible) })}
     </>
   );
 }

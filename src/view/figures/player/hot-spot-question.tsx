@@ -8,33 +8,37 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Prose } from '../prose.tsx';
 import styles from './hot-spot-question.module.css';
 
-interface SpotsProps {
+interface HotSpotProps {
   readonly spots: ItemOf<'hot-spot'>['spots'];
   readonly chosen: string | null;
   readonly onChoose: (id: string) => void;
   readonly isAnswered: boolean;
 }
 
-interface HotSpotRunProps extends SpotsProps {
+interface HotSpotRunProps extends HotSpotProps {
   readonly run: ItemOf<'hot-spot'>['run'];
   readonly title: string;
 }
 
-const rightSpots = ({ spots, isAnswered }: SpotsProps): readonly string[] | undefined =>
+const getCorrectSpotIds = ({ spots, isAnswered }: HotSpotProps): readonly string[] | undefined =>
   isAnswered ? spots.filter((spot) => spot.isRight).map((spot) => spot.id) : undefined;
 
-/** A run in which the learner points at a place. */
+/** A run's diagram, in which the learner answers by choosing one of the numbered spots. */
 export function HotSpotRun(props: HotSpotRunProps) {
   const { run, spots, title, chosen, onChoose } = props;
-  const point = (id: string) => {
+  const chooseSpot = (id: string) => {
     onChoose(id);
     announce(`Chosen: ${markupToPlainText(spots.find((spot) => spot.id === id)?.text ?? '')}`);
   };
   return (
     <div class={styles.question}>
-      <RunDiagram run={run} title={title} choice={{ spots, chosen, right: rightSpots(props), onChoose: point }} />
+      <RunDiagram
+        run={run}
+        title={title}
+        choice={{ spots, chosen, right: getCorrectSpotIds(props), onChoose: chooseSpot }}
+      />
       <Disclosure summary="Steps as text">
-        {/* The steps have no numbers, which would be mistaken for those of the places. */}
+        {/* The steps aren't numbered, because their numbers would be confused with the spots' numbers. */}
         <ul class={`box lines ${styles.steps}`} aria-label="Steps as text">
           {run.events.map(({ text }, index) => (
             <li key={index}>{markupToPlainText(text)}</li>
@@ -45,13 +49,15 @@ export function HotSpotRun(props: HotSpotRunProps) {
   );
 }
 
-/** The same places as a list, for the keyboard and for screen readers. */
-export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasDigitShortcuts'>) {
-  const { spots, chosen, onChoose, isAnswered, ...group } = props;
+/** The same spots as a list, for keyboard and screen reader users. */
+export function HotSpotList(
+  props: HotSpotProps & Pick<OptionListProps, 'legend' | 'labelledBy' | 'hasDigitShortcuts'>,
+) {
+  const { spots, chosen, onChoose, isAnswered, ...optionListProps } = props;
   return (
     <div class={classNames(styles.question, !isAnswered && styles.open)}>
       <OptionList
-        {...group}
+        {...optionListProps}
         options={spots.map((spot, index) => ({
           id: spot.id,
           text: (
@@ -66,7 +72,7 @@ export function HotSpotList(props: SpotsProps & Pick<OptionListProps, 'legend' |
         }))}
         chosen={chosen}
         onChoose={onChoose}
-        right={rightSpots(props)}
+        right={getCorrectSpotIds(props)}
       />
       {!isAnswered && (
         <div class={styles.chosen} aria-hidden="true">

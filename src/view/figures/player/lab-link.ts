@@ -4,13 +4,16 @@ import type { Simulation } from '#content/simulations/simulation.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { computeDiagramScale, TIME_UNITS_PER_MOVE } from '#view/figures/runs/diagram-time.ts';
 
-/** A link that opens the lab at the moment that the reader is looking at: after the first `shown` events of a run. */
-export function buildRunLabLink({ events }: Pick<Run, 'events'>, simulation: Simulation, shown: number): string {
+/** Builds a link that opens the lab at the moment the learner is looking at, after the first `eventCount` events. */
+export function buildRunLabLink({ events }: Pick<Run, 'events'>, simulation: Simulation, eventCount: number): string {
   const { moves, timed } = simulation;
-  const end = Math.max(0, ...events.slice(0, shown).map((event) => ('arrives' in event ? event.arrives : event.at)));
-  return linkOf([
-    ...clusterParts(simulation),
-    ['options', written(simulation.options)],
+  const endTime = Math.max(
+    0,
+    ...events.slice(0, eventCount).map((event) => ('arrives' in event ? event.arrives : event.at)),
+  );
+  return buildLabUrl([
+    ...getClusterParams(simulation),
+    ['options', toJson(simulation.options)],
     ['seed', timed?.seed],
     ['latency', timed?.link?.latency.join('-')],
     ...(timed
@@ -18,57 +21,60 @@ export function buildRunLabLink({ events }: Pick<Run, 'events'>, simulation: Sim
           ['loss', timed.link?.loss],
           ['copies', timed.link?.duplication],
         ] as const)
-      : healthyNetwork),
+      : healthyNetworkParams),
     ['think', timed?.thinkTime?.join('-')],
     ['clocks', timed?.clockRates?.join('-')],
-    ['told', written(timed?.faults)],
-    ['script', written(moves?.slice(0, Math.ceil(end / TIME_UNITS_PER_MOVE)))],
-    ['time', timed && end / computeDiagramScale(timed)],
+    ['told', toJson(timed?.faults)],
+    ['script', toJson(moves?.slice(0, Math.ceil(endTime / TIME_UNITS_PER_MOVE)))],
+    ['time', timed && endTime / computeDiagramScale(timed)],
   ]);
 }
 
-/** A link that opens the position of a puzzle in the lab, where every fault is possible. */
+/** Builds a link that opens a puzzle's position in the lab, where every fault is allowed. */
 export const buildPuzzleLabLink = (system: PuzzleSystem, script: readonly string[]): string =>
-  linkOf([
-    ...clusterParts(system),
-    ['options', written(system.options)],
-    ...healthyNetwork,
-    ['script', written(script)],
+  buildLabUrl([
+    ...getClusterParams(system),
+    ['options', toJson(system.options)],
+    ...healthyNetworkParams,
+    ['script', toJson(script)],
   ]);
 
-/** A link that runs a protocol in the lab, perhaps without one of its rules. The lab then shows what goes wrong. */
-export const buildProtocolLabLink = (protocol: string, broken?: string): string =>
-  linkOf([['protocol', protocol], ['without', broken], ...healthyNetwork]);
+/** Builds a link that runs a protocol in the lab, optionally without one of its rules to show what goes wrong. */
+export const buildProtocolLabLink = (protocol: string, brokenRule?: string): string =>
+  buildLabUrl([['protocol', protocol], ['without', brokenRule], ...healthyNetworkParams]);
 
-type Part = readonly [name: string, value: string | number | undefined];
+type UrlParam = readonly [name: string, value: string | number | undefined];
 
-/** A link that says nothing about the network gets the losses of the protocol's example, which nobody has asked for. */
-const healthyNetwork: readonly Part[] = [
+/**
+ * Without these, the lab would use the loss and duplication rates from the protocol's example, which the learner didn't
+ * ask for.
+ */
+const healthyNetworkParams: readonly UrlParam[] = [
   ['loss', 0],
   ['copies', 0],
 ];
 
-const clusterParts = ({
+const getClusterParams = ({
   protocol,
   broken,
   size,
   requests,
   names,
-}: Pick<Simulation, 'protocol' | 'broken' | 'size' | 'requests' | 'names'>): readonly Part[] => [
+}: Pick<Simulation, 'protocol' | 'broken' | 'size' | 'requests' | 'names'>): readonly UrlParam[] => [
   ['protocol', protocol],
   ['without', broken],
   ['size', size],
-  ['requests', written(requests)],
-  ['names', written(names)],
-  // The clients make each request once, as in the picture that the reader comes from.
+  ['requests', toJson(requests)],
+  ['names', toJson(names)],
+  // The clients make each request once, as they do in the figure that links to the lab.
   ['rounds', 1],
 ];
 
-const written = (value: unknown): string | undefined => (value === undefined ? undefined : JSON.stringify(value));
+const toJson = (value: unknown): string | undefined => (value === undefined ? undefined : JSON.stringify(value));
 
-const linkOf = (parts: readonly Part[]): string =>
+const buildLabUrl = (params: readonly UrlParam[]): string =>
   href(
-    `/lab/#${parts
+    `/lab/#${params
       .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`]))
       .join('&')}`,
   );

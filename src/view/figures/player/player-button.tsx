@@ -6,10 +6,10 @@ interface PlayerButtonProps extends Omit<ButtonProps, 'children'> {
   readonly label: string;
 }
 
-/** The button has only a symbol, so that the page has no second button that reads "Back" or "Next". */
-export function PlayerButton({ symbol, label, ...button }: PlayerButtonProps) {
+/** An icon-only button, so that the page doesn't have a second button labelled "Back" or "Next". */
+export function PlayerButton({ symbol, label, ...buttonProps }: PlayerButtonProps) {
   return (
-    <Button {...button}>
+    <Button {...buttonProps}>
       <PlayerSymbol name={symbol} />
       <span class="hidden-text">{label}</span>
     </Button>

@@ -6,23 +6,23 @@ interface PlayerButtonsProps {
   readonly player: RunPlayer;
 }
 
-/** A step back, play or pause, and a step on. */
+/** The buttons for the previous step, play or pause, and the next step. */
 export function PlayerButtons({ player }: PlayerButtonsProps) {
   return (
     <>
       <PlayerButton symbol="previous" label="Previous step" onClick={player.back} isDisabled={player.until === 0} />
-      <PlayerButton {...playButtonLook(player)} onClick={player.isPlaying ? player.pause : player.play} />
+      <PlayerButton {...getPlayButtonAppearance(player)} onClick={player.isPlaying ? player.pause : player.play} />
       <PlayerButton symbol="next" label="Next step" onClick={player.step} isDisabled={player.isAtEnd} />
     </>
   );
 }
 
-interface Look {
+interface ButtonAppearance {
   readonly symbol: PlayerSymbolName;
   readonly label: string;
 }
 
-function playButtonLook({ isPlaying, isAtEnd }: RunPlayer): Look {
+function getPlayButtonAppearance({ isPlaying, isAtEnd }: RunPlayer): ButtonAppearance {
   if (isPlaying) return { symbol: 'pause', label: 'Pause' };
   return isAtEnd ? { symbol: 'replay', label: 'Replay' } : { symbol: 'play', label: 'Play' };
 }

@@ -1,9 +1,12 @@
-/** Draws a `Run` on the timeline. It doesn't know where the run comes from, and loads neither the simulator nor a board. */
+/**
+ * Draws a `Run` as a timeline. It doesn't depend on where the run came from, and doesn't import the simulator or the
+ * board.
+ */
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { formatList } from '#base/format-list.ts';
 import type { Run } from '#content/figures/figure.ts';
-import scene from '#view/figures/pictures/scene.module.css';
+import sceneStyles from '#view/figures/pictures/scene.module.css';
 import { DEFAULT_PICTURE_SPACE, usePictureSpace } from '#view/figures/pictures/use-picture-space.ts';
 import { computeTimelineWidth, areLanesCrowded, LaneNames } from '#view/figures/timeline/lane-names.tsx';
 import { createPlaybackLayout } from '#view/figures/timeline/playback.ts';
@@ -23,48 +26,55 @@ interface RunDiagramProps {
   readonly isOpen?: boolean;
   /** The index of the event to highlight and keep in view. */
   readonly selected?: number | null;
-  /** Called when an event is tapped. A list must offer the same, because not everybody can tap. */
+  /** Called when an event is tapped. The caller must offer the same choice in a list, because not everyone can tap. */
   readonly onSelect?: ((index: number) => void) | undefined;
+  /** The numbered spots to choose from in a hot-spot question. */
   readonly choice?: SpotChoice;
-  /** In running text, the diagram has its full height and keeps its prerendered layout, so that nothing below it moves. */
+  /** In body text, the diagram is shown at full height and keeps its prerendered layout, so nothing below it moves. */
   readonly isInText?: boolean | undefined;
 }
 
 export function RunDiagram(props: RunDiagramProps): VNode {
   const { run, title, until = run.events.length, isOpen = false, selected = null, onSelect, choice, isInText } = props;
-  const frame = useRef<HTMLDivElement>(null);
-  const measured = usePictureSpace(frame, 'run');
-  const room =
-    isInText && measured.widthPx / measured.scale >= DEFAULT_PICTURE_SPACE.widthPx ? DEFAULT_PICTURE_SPACE : measured;
-  const width = computeTimelineWidth(room, run.nodes.length + (run.timeAxis ? 1 : 0));
-  const known = isOpen ? until : run.events.length;
-  const story = useMemo(() => runToStory(run, known, choice?.spots), [run, known, choice?.spots]);
-  const layoutAt = useMemo(() => createPlaybackLayout(story, width), [story, width]);
-  const layout = useMemo(() => layoutAt(until), [layoutAt, until]);
-  const height = Math.max(layout.height, layoutAt(known).height) + 4;
-  const area = selected === null ? undefined : findEventArea(layout, selected);
-  const scrolls = useOverflow(frame, [room, height]);
-  const unitPx = room.widthPx / width;
-  // Playback follows the end of what is drawn, and a tap follows its event.
-  const followed = selected === until - 1 || until === 0 ? layout.height : area && area.y + area.down;
-  useKeptInView(frame, followed && followed * unitPx);
-  useNamesInWindow(isInText ? null : frame);
+  const frameRef = useRef<HTMLDivElement>(null);
+  const measuredSpace = usePictureSpace(frameRef, 'run');
+  const space =
+    isInText && measuredSpace.widthPx / measuredSpace.scale >= DEFAULT_PICTURE_SPACE.widthPx
+      ? DEFAULT_PICTURE_SPACE
+      : measuredSpace;
+  const width = computeTimelineWidth(space, run.nodes.length + (run.timeAxis ? 1 : 0));
+  const revealedEventCount = isOpen ? until : run.events.length;
+  const story = useMemo(
+    () => runToStory(run, revealedEventCount, choice?.spots),
+    [run, revealedEventCount, choice?.spots],
+  );
+  const layOutUntil = useMemo(() => createPlaybackLayout(story, width), [story, width]);
+  const layout = useMemo(() => layOutUntil(until), [layOutUntil, until]);
+  const height = Math.max(layout.height, layOutUntil(revealedEventCount).height) + 4;
+  const selectedArea = selected === null ? undefined : findEventArea(layout, selected);
+  const isScrollable = useOverflow(frameRef, [space, height]);
+  const unitPx = space.widthPx / width;
+  // During playback, keep the end of the drawing in view. After a tap, keep the tapped event in view.
+  const scrollTargetY =
+    selected === until - 1 || until === 0 ? layout.height : selectedArea && selectedArea.y + selectedArea.down;
+  useScrollToOffset(frameRef, scrollTargetY && scrollTargetY * unitPx);
+  useStickyLaneNames(isInText ? null : frameRef);
   return (
     <div
-      class={classNames(scene.picture, styles.frame, isInText && styles.inText)}
-      ref={frame}
+      class={classNames(sceneStyles.picture, styles.frame, isInText && styles.inText)}
+      ref={frameRef}
       data-run
       data-crowded={areLanesCrowded(story, width)}
-      // A prerendered page may not have a `style` attribute.
-      style={room.isMeasured ? { '--unit': `${unitPx}px` } : undefined}
-      {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
+      // A prerendered page can't have `style` attributes.
+      style={space.isMeasured ? { '--unit': `${unitPx}px` } : undefined}
+      {...(isScrollable && { tabIndex: 0, role: 'group', 'aria-label': 'Diagram' })}
     >
       <LaneNames story={story} />
       <StoryCanvas
-        layout={{ ...layout, height, scene: { ...layout.scene, meaning: runSummary(run, until, title) } }}
+        layout={{ ...layout, height, scene: { ...layout.scene, meaning: describeRun(run, until, title) } }}
         background={
           <>
-            {area && <EventHighlight area={area} width={width} />}
+            {selectedArea && <EventHighlight area={selectedArea} width={width} />}
             <path class={styles.lanes} d={layout.laneXs.map((x) => `M${x} 0V${height - 4}`).join('')} />
           </>
         }
@@ -81,35 +91,38 @@ export function RunDiagram(props: RunDiagramProps): VNode {
   );
 }
 
-function runSummary({ nodes, events }: Run, until: number, title: string): string {
-  const shown = until >= events.length ? `all ${events.length}` : `${until} of ${events.length}`;
-  return `${title}. Timeline of ${formatList(nodes.map(({ name }) => name))}, time running down, ${shown} steps shown.`;
+function describeRun({ nodes, events }: Run, until: number, title: string): string {
+  const countText = until >= events.length ? `all ${events.length}` : `${until} of ${events.length}`;
+  return `${title}. Timeline of ${formatList(nodes.map(({ name }) => name))}, time running down, ${countText} steps shown.`;
 }
 
-/** Room for the names above the canvas, and for the event that ends at the height to be shown. */
-const MARGIN_PX = 72;
+/** Leaves room for the lane names above the canvas, and for the event that ends at the target offset. */
+const SCROLL_MARGIN_PX = 72;
 
-/** Scrolls a long diagram within its frame. The page stays where it is. */
-function useKeptInView(frame: RefObject<HTMLElement | null>, heightPx: number | undefined): void {
+/** Scrolls a long diagram within its frame until `offsetPx` is visible, without scrolling the page. */
+function useScrollToOffset(frameRef: RefObject<HTMLElement | null>, offsetPx: number | undefined): void {
   useEffect(() => {
-    const element = frame.current;
-    if (!element || heightPx === undefined) return;
+    const element = frameRef.current;
+    if (!element || offsetPx === undefined) return;
     element.scrollTop = Math.max(
-      heightPx + MARGIN_PX - element.clientHeight,
-      Math.min(element.scrollTop, heightPx - MARGIN_PX),
+      offsetPx + SCROLL_MARGIN_PX - element.clientHeight,
+      Math.min(element.scrollTop, offsetPx - SCROLL_MARGIN_PX),
     );
-  }, [heightPx]);
+  }, [offsetPx]);
 }
 
-/** The names stick to the frame, so they have to move down by as much of the frame as has left the window. */
-function useNamesInWindow(frame: RefObject<HTMLElement | null> | null): void {
+/**
+ * The lane names stick to the top of the frame, so this moves them down by however much of the frame has scrolled out
+ * of the viewport.
+ */
+function useStickyLaneNames(frameRef: RefObject<HTMLElement | null> | null): void {
   useEffect(() => {
-    if (!frame) return undefined;
-    const follow = (): void => {
-      const names = frame.current?.firstElementChild as HTMLElement | undefined;
-      names?.style.setProperty('top', `${Math.max(0, -(frame.current?.getBoundingClientRect().top ?? 0))}px`);
+    if (!frameRef) return undefined;
+    const updatePosition = (): void => {
+      const laneNames = frameRef.current?.firstElementChild as HTMLElement | undefined;
+      laneNames?.style.setProperty('top', `${Math.max(0, -(frameRef.current?.getBoundingClientRect().top ?? 0))}px`);
     };
-    addEventListener('scroll', follow, true);
-    return () => removeEventListener('scroll', follow, true);
+    addEventListener('scroll', updatePosition, true);
+    return () => removeEventListener('scroll', updatePosition, true);
   }, []);
 }

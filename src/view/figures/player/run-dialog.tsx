@@ -13,12 +13,15 @@ const loadProofPanel = import.meta.env.WITHOUT_LAB
 interface RunDialogProps {
   readonly run: Run;
   readonly title: string;
-  /** How many events are drawn before it starts to play. */
+  /** How many events are already drawn when playback starts. */
   readonly from?: number | undefined;
   readonly onClose: () => void;
 }
 
-/** A run with a sentence for each event. From here the reader can take it over, or have every order tried. */
+/**
+ * Plays a run with a sentence for each event. From here, the learner can take it over in the lab or search every order
+ * of events.
+ */
 export function RunDialog({ run, title, from = 0, onClose }: RunDialogProps) {
   const player = useRunPlayer(run.events.length, from);
   useLayoutEffect(() => player.play(), []);

@@ -11,13 +11,13 @@ const loadRunDialog = async () => (await import('./run-dialog.tsx')).RunDialog;
 interface RunFigureProps {
   readonly run: Run;
   readonly title: string;
-  /** How many events are shown while the reader has yet to predict the rest. */
+  /** How many events to show until the learner has predicted the rest. */
   readonly stopsAt?: number | undefined;
   /** How many events a replay skips, because they repeat an earlier figure. */
   readonly replaysFrom?: number;
 }
 
-/** A run in running text. It's drawn all at once, and Replay steps through it in a dialog. */
+/** A run embedded in body text. It's drawn all at once, and Replay steps through it in a dialog. */
 export function RunFigure({ run, title, stopsAt, replaysFrom }: RunFigureProps): VNode {
   const [isReplaying, setReplaying] = useState(false);
   const isOpen = stopsAt !== undefined;
@@ -26,9 +26,9 @@ export function RunFigure({ run, title, stopsAt, replaysFrom }: RunFigureProps):
       <figure class={styles.figure} aria-label={title}>
         <figcaption>{title}</figcaption>
         <DiagramWithText {...{ run, title, isOpen }} until={stopsAt ?? run.events.length} isInText>
-          {(textSwitch) => (
+          {(textToggleProps) => (
             <div class={styles.actions}>
-              {stopsAt !== 0 && <Button variant="quiet" {...textSwitch} />}
+              {stopsAt !== 0 && <Button variant="quiet" {...textToggleProps} />}
               {!isOpen && (
                 <Button variant="quiet" onClick={() => setReplaying(true)}>
                   Replay

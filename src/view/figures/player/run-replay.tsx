@@ -11,27 +11,28 @@ import { useRunPlayer } from './use-run-player.ts';
 export interface RunReplayProps {
   readonly run: Run;
   readonly title: string;
-  /** What is scrolled to the top of the window when the run begins. */
+  /** The element to scroll to the top of the viewport when the run starts. */
   readonly top: RefObject<HTMLElement | null>;
   /** Shown after the learner has seen the end of the run. */
   readonly outcome: ComponentChildren;
 }
 
-/** A run whose question was answered elsewhere on the screen: it scrolls into view and plays as soon as it appears. */
+/**
+ * Replays a run after its question has been answered elsewhere on the screen. It scrolls into view and plays on mount.
+ */
 export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
   const titleId = useId();
   const player = useRunPlayer(run.events.length, 0);
-  const end = useRef<HTMLDivElement>(null);
+  const outcomeRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => player.play(), []);
-  // Wait until everything below the diagram has been drawn, because the page is too short to scroll this far before
-  // that.
+  // Wait until everything below the diagram has rendered, because until then the page is too short to scroll this far.
   useEffect(() => {
     if (player.isMoved) bringIntoView(top.current, 'start');
   }, [player.isMoved]);
   useEffect(() => {
     if (!player.hasEnded) return;
-    bringIntoView(end.current, 'nearest');
-    announce(`${markupToPlainText(run.events.at(-1)?.text ?? '')} ${end.current?.textContent}`);
+    bringIntoView(outcomeRef.current, 'nearest');
+    announce(`${markupToPlainText(run.events.at(-1)?.text ?? '')} ${outcomeRef.current?.textContent}`);
   }, [player.hasEnded]);
   return (
     <figure class={styles.figure} aria-labelledby={titleId}>
@@ -40,7 +41,7 @@ export function RunReplay({ run, title, top, outcome }: RunReplayProps) {
       </figcaption>
       <RunView run={run} title={title} player={player} isPlayable callerAnnouncesEnd />
       {player.hasEnded && (
-        <div class={styles.outcome} ref={end}>
+        <div class={styles.outcome} ref={outcomeRef}>
           {outcome}
         </div>
       )}

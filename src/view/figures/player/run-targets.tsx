@@ -1,4 +1,4 @@
-/** What can be tapped or highlighted in the diagram of a run. */
+/** The tap targets and highlights in a run's diagram. */
 import type { VNode } from 'preact';
 import type { StoryLayout } from '#view/figures/timeline/lay-out-story.ts';
 import type { EventArea } from '#view/figures/timeline/timeline-sheet.ts';
@@ -14,7 +14,7 @@ export interface SpotChoice {
   readonly onChoose: (id: string) => void;
 }
 
-/** Where the words of a run's event are. */
+/** Finds the area of the run's event at `index`. A story numbers its moves from 1. */
 export const findEventArea = ({ areas }: StoryLayout, index: number): EventArea | undefined =>
   [...areas].find(([{ move }]) => move === index + 1)?.[1];
 
@@ -73,7 +73,7 @@ export function SpotTargets({
   right,
   onChoose,
 }: SpotChoice & { readonly layout: StoryLayout }): VNode {
-  const lookOf = (id: string): string | undefined => {
+  const getAppearance = (id: string): string | undefined => {
     if (right?.includes(id)) return 'right';
     if (id !== chosen) return undefined;
     return right ? 'wrong' : 'chosen';
@@ -87,7 +87,7 @@ export function SpotTargets({
             key={id}
             class={styles.spot}
             data-spot={id}
-            data-look={lookOf(id)}
+            data-look={getAppearance(id)}
             transform={`translate(${area.left + SPOT_RADIUS} ${area.y})`}
             onClick={() => !right && onChoose(id)}
           >

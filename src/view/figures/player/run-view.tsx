@@ -14,40 +14,40 @@ interface RunViewProps {
   readonly run: Run;
   readonly title: string;
   readonly player: RunPlayer;
-  /** False until the learner has made a prediction. The run cannot be played before that. */
+  /** False until the learner has made a prediction, because the run can't be played before that. */
   readonly isPlayable: boolean;
   /**
-   * Whether the caller reads out the last step, together with what follows it, when the run first ends. The view then
-   * stays silent, because the effects of a parent and its child run in no fixed order, and the later sentence wins.
+   * Whether the caller announces the last step, along with whatever follows it, the first time the run ends. The view
+   * then stays silent, because parent and child effects run in no fixed order and the later announcement wins.
    */
   readonly callerAnnouncesEnd?: boolean;
 }
 
 /** Shows a run: the diagram, its controls, and the same steps as text. */
 export function RunView({ run, title, player, isPlayable, callerAnnouncesEnd = false }: RunViewProps) {
-  const [chosen, setChosen] = useState<number | null>(null);
+  const [chosenIndex, setChosenIndex] = useState<number | null>(null);
   const { until } = player;
   // An event that was tapped stays highlighted until the next step, which highlights the new event.
-  useLayoutEffect(() => setChosen(null), [until]);
-  const latest = isPlayable && until > 0 ? until - 1 : null;
-  const current = chosen ?? latest;
-  useSpoken(run, latest, player, callerAnnouncesEnd);
-  const currentEvent = current === null ? undefined : run.events[current];
+  useLayoutEffect(() => setChosenIndex(null), [until]);
+  const latestIndex = isPlayable && until > 0 ? until - 1 : null;
+  const currentIndex = chosenIndex ?? latestIndex;
+  useStepAnnouncement(run, latestIndex, player, callerAnnouncesEnd);
+  const currentEvent = currentIndex === null ? undefined : run.events[currentIndex];
   return (
     <div class={styles.view} data-playable={isPlayable} data-ended={player.hasEnded}>
       <DiagramWithText
         {...{ run, title, until }}
         isOpen={!isPlayable}
-        selected={current}
-        onSelect={setChosen}
+        selected={currentIndex}
+        onSelect={setChosenIndex}
         caption={currentEvent && <Prose as="p" class={styles.says} text={currentEvent.text} />}
       >
-        {(textSwitch) => (
+        {(textToggleProps) => (
           <>
-            {isPlayable && <Controls player={player} length={run.events.length} />}
+            {isPlayable && <PlaybackControls player={player} length={run.events.length} />}
             {until > 0 && (
               <div class="buttons">
-                <Button {...textSwitch} />
+                <Button {...textToggleProps} />
                 {isPlayable && run.simulation && (
                   <Button href={buildRunLabLink(run, run.simulation, until)}>Take over from here</Button>
                 )}
@@ -60,26 +60,31 @@ export function RunView({ run, title, player, isPlayable, callerAnnouncesEnd = f
   );
 }
 
-/** Reads a step out when the learner has moved to it, but not when the page opens. */
-function useSpoken({ events }: Run, latest: number | null, player: RunPlayer, callerSaysEnd: boolean): void {
+/** Announces a step to screen readers when the learner moves to it, but not when the page opens. */
+function useStepAnnouncement(
+  { events }: Run,
+  latestIndex: number | null,
+  player: RunPlayer,
+  callerAnnouncesEnd: boolean,
+): void {
   const { isMoved, hasEnded } = player;
-  const before = useRef({ latest, hasEnded });
+  const previous = useRef({ latest: latestIndex, hasEnded });
   useEffect(() => {
-    const isNew = before.current.latest !== latest;
-    const isFirstEnd = hasEnded && !before.current.hasEnded;
-    before.current = { latest, hasEnded };
-    if (isFirstEnd && callerSaysEnd) return;
-    const event = latest === null ? undefined : events[latest];
-    if (isNew && isMoved && event) announce(markupToPlainText(event.text));
-  }, [latest, isMoved]);
+    const isNewStep = previous.current.latest !== latestIndex;
+    const isFirstEnd = hasEnded && !previous.current.hasEnded;
+    previous.current = { latest: latestIndex, hasEnded };
+    if (isFirstEnd && callerAnnouncesEnd) return;
+    const event = latestIndex === null ? undefined : events[latestIndex];
+    if (isNewStep && isMoved && event) announce(markupToPlainText(event.text));
+  }, [latestIndex, isMoved]);
 }
 
-interface ControlsProps {
+interface PlaybackControlsProps {
   readonly player: RunPlayer;
   readonly length: number;
 }
 
-function Controls({ player, length }: ControlsProps) {
+function PlaybackControls({ player, length }: PlaybackControlsProps) {
   return (
     <div class={styles.controls}>
       <input

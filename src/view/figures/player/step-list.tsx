@@ -4,50 +4,51 @@ import styles from './step-list.module.css';
 import { useOverflow } from './use-overflow.ts';
 
 interface StepListProps {
-  /** The sentences of the events, in order. */
+  /** A sentence for each event, in order. */
   readonly steps: readonly ComponentChildren[];
-  /** How many of the events have happened so far. The list shows no others. */
+  /** How many events have happened so far. Later ones aren't listed. */
   readonly until?: number;
-  /** The index of the step that the picture highlights. */
+  /** The index of the step that's highlighted in the diagram. */
   readonly current: number | null;
   readonly onChoose?: ((index: number) => void) | undefined;
   readonly label?: string;
 }
 
-/** About as many steps as can be drawn in one frame. */
-const SLICE = 40;
+/** Roughly how many steps can be rendered in one frame. */
+const STEPS_PER_FRAME = 40;
 
-/** The run as a list of sentences. It tells everything that the picture shows, so a reader needs only one of them. */
+/** Shows a run as a list of sentences. It covers everything in the diagram, so a learner only needs one of the two. */
 export function StepList(props: StepListProps) {
   const { steps, until = steps.length, current, onChoose, label = 'Steps as text' } = props;
-  const list = useRef<HTMLOListElement>(null);
-  const count = useSlices(until, SLICE);
+  const listRef = useRef<HTMLOListElement>(null);
+  const renderedCount = useIncrementalCount(until, STEPS_PER_FRAME);
   useEffect(() => {
-    const element = list.current;
-    const step = current === null ? null : element?.children[current];
-    if (!element || !(step instanceof HTMLElement)) return;
-    const isSeen =
-      step.offsetTop >= element.scrollTop &&
-      step.offsetTop + step.offsetHeight <= element.scrollTop + element.clientHeight;
-    if (!isSeen) element.scrollTop = step.offsetTop - element.clientHeight / 3;
-  }, [current, count]);
-  const scrolls = useOverflow(list, [count]);
-  // Preact skips elements that are the same objects as before, so one step redraws two lines and not the whole list.
-  const all = useMemo(
+    const element = listRef.current;
+    const stepElement = current === null ? null : element?.children[current];
+    if (!element || !(stepElement instanceof HTMLElement)) return;
+    const isVisible =
+      stepElement.offsetTop >= element.scrollTop &&
+      stepElement.offsetTop + stepElement.offsetHeight <= element.scrollTop + element.clientHeight;
+    if (!isVisible) element.scrollTop = stepElement.offsetTop - element.clientHeight / 3;
+  }, [current, renderedCount]);
+  const isScrollable = useOverflow(listRef, [renderedCount]);
+  // Preact skips elements that are the same objects as before, so each step re-renders two lines instead of the whole
+  // list.
+  const allLines = useMemo(
     () => steps.map((step, index) => <StepLine key={index} {...{ step, index, onChoose }} />),
     [steps, onChoose],
   );
-  const lines = all.slice(0, count);
-  const step = current === null ? undefined : steps[current];
-  if (current !== null && current < count) {
-    lines[current] = <StepLine key={current} index={current} isCurrent {...{ step, onChoose }} />;
+  const lines = allLines.slice(0, renderedCount);
+  const currentStep = current === null ? undefined : steps[current];
+  if (current !== null && current < renderedCount) {
+    lines[current] = <StepLine key={current} index={current} isCurrent {...{ step: currentStep, onChoose }} />;
   }
   return (
     <ol
       class={`box lines ${styles.steps}`}
       aria-label={label}
-      ref={list}
-      tabIndex={scrolls && !onChoose ? 0 : undefined}
+      ref={listRef}
+      tabIndex={isScrollable && !onChoose ? 0 : undefined}
     >
       {lines}
     </ol>
@@ -62,21 +63,21 @@ interface StepLineProps {
 }
 
 function StepLine({ step, index, isCurrent = false, onChoose }: StepLineProps) {
-  const words = <Numbered number={index + 1}>{step}</Numbered>;
+  const content = <NumberedText number={index + 1}>{step}</NumberedText>;
   return (
     <li aria-current={isCurrent ? 'step' : undefined}>
       {onChoose ? (
         <button type="button" data-print="yes" onClick={() => onChoose(index)}>
-          {words}
+          {content}
         </button>
       ) : (
-        <div>{words}</div>
+        <div>{content}</div>
       )}
     </li>
   );
 }
 
-function Numbered({ number, children }: { readonly number: number; readonly children: ComponentChildren }) {
+function NumberedText({ number, children }: { readonly number: number; readonly children: ComponentChildren }) {
   return (
     <>
       <span class={styles.number} aria-hidden="true">
@@ -88,17 +89,17 @@ function Numbered({ number, children }: { readonly number: number; readonly chil
 }
 
 /**
- * How many items of a list to draw now. A long list grows by one slice per frame, so that the page still responds to
- * taps while the list is being drawn.
+ * Returns how many items of a list to render now. A long list grows by one batch per frame, so the page stays
+ * responsive while it renders.
  */
-function useSlices(length: number, slice: number): number {
-  const [allowed, setAllowed] = useState(slice);
-  const drawn = Math.min(length, allowed);
+function useIncrementalCount(length: number, batchSize: number): number {
+  const [limit, setLimit] = useState(batchSize);
+  const renderedCount = Math.min(length, limit);
   useEffect(() => {
-    // Once everything is drawn we allow one more slice, so that the next step does not have to wait for a frame.
-    if (drawn === length) return setAllowed(drawn + slice);
-    const frame = requestAnimationFrame(() => setAllowed(drawn + slice));
-    return () => cancelAnimationFrame(frame);
-  }, [drawn, length, slice]);
-  return drawn;
+    // Once everything is rendered, allow one more batch, so that the next step doesn't have to wait for a frame.
+    if (renderedCount === length) return setLimit(renderedCount + batchSize);
+    const frameId = requestAnimationFrame(() => setLimit(renderedCount + batchSize));
+    return () => cancelAnimationFrame(frameId);
+  }, [renderedCount, length, batchSize]);
+  return renderedCount;
 }

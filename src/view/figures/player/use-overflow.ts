@@ -3,19 +3,19 @@ import { useEffect, useState } from 'preact/hooks';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /**
- * Whether the element has more content than it can show at once. If nothing inside such an element can take the focus,
- * the element itself must be focusable, because otherwise some browsers do not let a keyboard scroll it. We measure
- * again when one of `content` changes or the window is resized.
+ * Returns whether an element's content overflows vertically. If nothing inside such an element is focusable, the
+ * element itself must be, or some browsers won't let it be scrolled with the keyboard. It's measured again when
+ * `dependencies` change or the window is resized.
  */
-export function useOverflow(element: RefObject<HTMLElement | null>, content: readonly unknown[]): boolean {
-  const [overflows, setOverflows] = useState(false);
+export function useOverflow(elementRef: RefObject<HTMLElement | null>, dependencies: readonly unknown[]): boolean {
+  const [isOverflowing, setOverflowing] = useState(false);
   useEffect(() => {
     const measure = () => {
-      const { scrollHeight = 0, clientHeight = 0 } = element.current ?? {};
-      setOverflows(scrollHeight > clientHeight);
+      const { scrollHeight = 0, clientHeight = 0 } = elementRef.current ?? {};
+      setOverflowing(scrollHeight > clientHeight);
     };
     measure();
     return onWindowEvents({ resize: measure });
-  }, content);
-  return overflows;
+  }, dependencies);
+  return isOverflowing;
 }

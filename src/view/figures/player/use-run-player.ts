@@ -1,42 +1,46 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** The time between two events, which is long enough to read a short sentence. */
+/** The delay between events during playback, which is long enough to read a short sentence. */
 const STEP_MS = 1100;
 
 export interface RunPlayer {
   /** How many events are shown. */
   readonly until: number;
-  /** Whether the learner has played the run or moved within it. */
+  /** Whether the learner has started playback or moved to another step. */
   readonly isMoved: boolean;
   readonly isPlaying: boolean;
   readonly isAtEnd: boolean;
-  /** Whether the end has been seen, now or earlier. */
+  /** Whether the end of the run has been reached, now or earlier. */
   readonly hasEnded: boolean;
+  /** `step` moves forward by one event, and `back` moves back by one. Both pause playback. */
   readonly step: () => void;
   readonly back: () => void;
-  /** Plays on. If the run is at its end, it starts from the beginning. */
+  /** Resumes playback, or restarts it if the run is at the end. */
   readonly play: () => void;
   readonly pause: () => void;
-  /** Shows this many events, and stops playing. */
+  /** Jumps to the point where this many events are shown, and pauses. */
   readonly seek: (until: number) => void;
 }
 
 /**
- * Plays a run of `length` events. Until the learner moves it, the player shows `rest` events, and that number may
- * change after the first paint, when the log tells whether the learner has seen the run before.
+ * Plays a run of `eventCount` events. Until the learner uses the controls, it shows `defaultPosition` events. That
+ * number can change after the first paint, once the log reveals whether the learner has seen the run before.
  */
-export function useRunPlayer(length: number, rest: number): RunPlayer {
-  const [moved, setMoved] = useState<number | null>(null);
+export function useRunPlayer(eventCount: number, defaultPosition: number): RunPlayer {
+  const [position, setPosition] = useState<number | null>(null);
   const [isPlaying, setPlaying] = useState(false);
   const [hasEnded, setEnded] = useState(false);
-  const until = moved ?? rest;
-  const isAtEnd = until >= length;
+  const until = position ?? defaultPosition;
+  const isAtEnd = until >= eventCount;
 
   useEffect(() => {
     if (!isPlaying) return;
-    const timer = setInterval(() => setMoved((before) => Math.min(length, (before ?? rest) + 1)), STEP_MS);
+    const timer = setInterval(
+      () => setPosition((previousPosition) => Math.min(eventCount, (previousPosition ?? defaultPosition) + 1)),
+      STEP_MS,
+    );
     return () => clearInterval(timer);
-  }, [isPlaying, length, rest]);
+  }, [isPlaying, eventCount, defaultPosition]);
   useEffect(() => {
     if (!isAtEnd) return;
     setPlaying(false);
@@ -45,18 +49,18 @@ export function useRunPlayer(length: number, rest: number): RunPlayer {
 
   const seek = (index: number) => {
     setPlaying(false);
-    setMoved(Math.min(length, Math.max(0, index)));
+    setPosition(Math.min(eventCount, Math.max(0, index)));
   };
   return {
     until,
-    isMoved: moved !== null,
+    isMoved: position !== null,
     isPlaying,
     isAtEnd,
     hasEnded: hasEnded || isAtEnd,
     step: () => seek(until + 1),
     back: () => seek(until - 1),
     play: () => {
-      setMoved(isAtEnd ? 0 : Math.min(length, until + 1));
+      setPosition(isAtEnd ? 0 : Math.min(eventCount, until + 1));
       setPlaying(true);
     },
     pause: () => setPlaying(false),

@@ -1,16 +1,19 @@
 import type { Simulation } from '#content/simulations/simulation.ts';
 import { canonicalJson, formatDigest, hash64 } from '#simulation/simulator/digest.ts';
 
-/** A phone can search this many worlds within seconds, and has enough memory for them. */
+/** A phone can search this many worlds in a few seconds without running out of memory. */
 export const MAX_DEVICE_SEARCH_WORLDS = 50_000;
 
-/** The moves and faults that the reader has seen in a figure, as sentences. */
+/** Lists the moves and faults that the learner has seen in a figure, as sentences. */
 export const listFigureMoves = ({ moves = [], timed }: Simulation): readonly string[] => [
   ...moves,
   ...(timed?.faults ?? []).map(({ move }) => move),
 ];
 
-/** The key of a figure's stored answer. It changes with the cluster and the run, so an edited figure finds no old answer. */
+/**
+ * Returns the key for a figure's stored answer. It depends on the cluster and the run, so editing a figure can't leave
+ * it with a stale answer.
+ */
 export function computeStoredAnswerKey(simulation: Simulation): string {
   const { protocol, broken = '', size = 0, options = {}, requests = null, names = [] } = simulation;
   const question = [broken, size, options, requests, names, listFigureMoves(simulation)];

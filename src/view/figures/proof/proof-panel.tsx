@@ -19,33 +19,33 @@ interface ProofPanelProps {
 }
 
 /**
- * Asks a question about every possible order of events, and answers it by trying them all. The panel appears after the
- * outcome of a figure, and loads the search only when the learner starts it. If a phone cannot finish the search, the
- * answer has been found ahead of time.
+ * Asks a question about every possible order of events, and answers it by trying them all. The panel appears after a
+ * figure's outcome, and only loads the search when the learner starts it. If the search is too large for a phone, a
+ * precomputed answer is used.
  */
 export function ProofPanel({ question }: ProofPanelProps) {
   const { searches } = useServices();
   const { protocol } = question;
-  const stored = findStoredAnswer(question);
+  const storedAnswer = findStoredAnswer(question);
   const { proof, start, stop } = useProof<SearchOutcome | StoredAnswer>(
     async (options) =>
-      stored ??
+      storedAnswer ??
       searches.run({ ...question, shown: listFigureMoves(question), limit: MAX_DEVICE_SEARCH_WORLDS }, options),
     describeSearchOutcome,
   );
-  const startButton = useRef<HTMLElement>(null);
+  const startButtonRef = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
   return (
     <div class={styles.proof} role="group" aria-label="Every order" aria-busy={isRunning}>
       <p class={styles.note}>
         This was one order of events.{' '}
-        {stored ? 'The solver checked the others ahead of time.' : 'Your device can try all of them.'}
+        {storedAnswer ? 'The solver checked the others ahead of time.' : 'Your device can try all of them.'}
       </p>
       <div class={classNames('buttons', styles.buttons)}>
-        <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButton}>
+        <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButtonRef}>
           {getProofQuestionText(protocol)}
         </Button>
-        {isRunning && <StopButton onClick={stop} next={startButton} />}
+        {isRunning && <StopButton onClick={stop} next={startButtonRef} />}
       </div>
       {isRunning && (
         <p class={styles.note}>
@@ -54,37 +54,38 @@ export function ProofPanel({ question }: ProofPanelProps) {
             : `Searching: ${formatLargeCount(proof.states, 'world')} so far, ${formatLargeCount(proof.depth, 'move')} deep.`}
         </p>
       )}
-      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} firings={firingsIn(question)} />}
+      {proof.kind === 'ended' && <Outcome outcome={proof.outcome} firings={countTimerFirings(question)} />}
     </div>
   );
 }
 
 interface StopButtonProps {
   readonly onClick: () => void;
-  /** The element that gets the focus when this one disappears. */
+  /** The element to focus if this button has the focus when it unmounts. */
   readonly next: { readonly current: HTMLElement | null };
 }
 
 export function StopButton({ onClick, next }: StopButtonProps) {
-  const button = useRef<HTMLElement>(null);
+  const buttonRef = useRef<HTMLElement>(null);
   useLayoutEffect(
     () => () => {
-      if (document.activeElement === button.current) next.current?.focus({ preventScroll: true });
+      if (document.activeElement === buttonRef.current) next.current?.focus({ preventScroll: true });
     },
     [],
   );
   return (
-    <Button onClick={onClick} elementRef={button}>
+    <Button onClick={onClick} elementRef={buttonRef}>
       Stop
     </Button>
   );
 }
 
-const firingsIn = ({ moves = [] }: Simulation): number => moves.filter((move) => move.endsWith(' fires')).length;
+const countTimerFirings = ({ moves = [] }: Simulation): number =>
+  moves.filter((move) => move.endsWith(' fires')).length;
 
 interface OutcomeProps {
   readonly outcome: SearchOutcome | StoredAnswer;
-  /** How often a timer fires in the figure. */
+  /** How many times timers fire in the figure. */
   readonly firings: number;
 }
 

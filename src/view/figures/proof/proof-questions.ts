@@ -1,9 +1,8 @@
 /**
- * For each protocol, the question that a search of all orders of events answers: whether the protocol's main invariant
- * can be broken. The questions are not in the protocols' own folders, because the page shows them before it loads any
- * protocol.
+ * The question that an exhaustive search answers for each protocol: can its main invariant be violated? The questions
+ * aren't in the protocols' own folders, because the page shows them before it loads any protocol.
  */
-const questions: Readonly<Record<string, string>> = {
+const questionsByProtocol: Readonly<Record<string, string>> = {
   'busy-server': 'Can the shop waste work on a customer who has left?',
   clocks: 'Can an effect be sorted before its cause?',
   'etcd-watch': 'Can a client that is up to date miss the latest value?',
@@ -28,6 +27,6 @@ const questions: Readonly<Record<string, string>> = {
   'version-vectors': 'Can a write be lost before anyone has read it?',
 };
 
-/** The question for a protocol, or a general question if the protocol has none of its own. */
+/** Returns a protocol's question, or a generic one if it doesn't have its own. */
 export const getProofQuestionText = (protocol: string): string =>
-  questions[protocol] ?? 'Can another order of events break a rule?';
+  questionsByProtocol[protocol] ?? 'Can another order of events break a rule?';

@@ -1,10 +1,10 @@
-/** Words for the result of a search. */
+/** Describes the result of a search. */
 import { pluralise } from '#base/plural.ts';
 import type { SearchOutcome } from '#device/services/simulation/search-service.ts';
 import type { StoredAnswer } from './stored-answer.ts';
 
-export const formatLargeCount = (number: number, noun: string): string =>
-  `${number.toLocaleString('en-GB')} ${pluralise(number, noun)}`;
+export const formatLargeCount = (count: number, noun: string): string =>
+  `${count.toLocaleString('en-GB')} ${pluralise(count, noun)}`;
 
 /** Answers the figure's question in one sentence. `ProofPanel` explains separately how the search found the answer. */
 export function describeSearchOutcome(outcome: SearchOutcome | StoredAnswer): string {

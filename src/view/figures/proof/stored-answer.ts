@@ -3,16 +3,16 @@ import type { SearchOutcome } from '#device/services/simulation/search-service.t
 import { computeStoredAnswerKey } from './figure-question.ts';
 import answers from './stored-answers.json' with { type: 'json' };
 
-/** What a search has found before the app was built. `npm run prove -- --figures` writes these answers. */
+/** A search result that was computed before the app was built. `npm run prove -- --figures` writes these answers. */
 export type StoredAnswer =
   | Omit<Extract<SearchOutcome, { kind: 'found' }>, 'path'>
   | (Extract<SearchOutcome, { kind: 'holds' }> & {
-      /** How the question was made small enough, in sentences. */
+      /** Sentences that explain how the search was made small enough. */
       readonly notes: readonly string[];
-      /** Whether the search has left out some runs by that. */
+      /** Whether those changes excluded some runs. */
       readonly isNarrower: boolean;
     });
 
-/** `undefined` if the device can search for the answer itself. */
+/** Returns the precomputed answer, or `undefined` if the device can run the search itself. */
 export const findStoredAnswer = (simulation: Simulation): StoredAnswer | undefined =>
   (answers as Readonly<Record<string, StoredAnswer>>)[computeStoredAnswerKey(simulation)];

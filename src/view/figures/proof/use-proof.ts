@@ -3,51 +3,55 @@ import type { SearchOptions } from '#device/services/simulation/search-service.t
 import type { SearchProgress } from '#simulation/simulator/search.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 
-interface Failed {
+interface SolverFailure {
   readonly kind: 'failed';
   readonly why: string;
 }
 
-type Proof<Outcome> =
+/** `states` and `seen` both count the states searched, as of the last progress report. */
+type ProofState<Outcome> =
   | { readonly kind: 'idle' }
   | { readonly kind: 'running'; readonly states: number; readonly depth: number }
-  | { readonly kind: 'ended'; readonly outcome: Outcome | Failed; readonly seen: number };
+  | { readonly kind: 'ended'; readonly outcome: Outcome | SolverFailure; readonly seen: number };
 
-/** A search that the reader can start and stop. Screen readers announce its start and its end, but not its progress. */
+/**
+ * Runs a search that the learner can start and stop. Its start and end are announced to screen readers, but its
+ * progress isn't.
+ */
 export function useProof<Outcome>(
   search: (options: SearchOptions) => Promise<Outcome>,
-  told: (outcome: Outcome | Failed, seen: number) => string,
+  describeOutcome: (outcome: Outcome | SolverFailure, stateCount: number) => string,
 ) {
-  const [proof, setProof] = useState<Proof<Outcome>>({ kind: 'idle' });
-  const current = useRef<AbortController | null>(null);
+  const [proof, setProof] = useState<ProofState<Outcome>>({ kind: 'idle' });
+  const controllerRef = useRef<AbortController | null>(null);
   useEffect(
     () => () => {
-      current.current?.abort();
-      current.current = null;
+      controllerRef.current?.abort();
+      controllerRef.current = null;
     },
     [],
   );
 
   const start = async () => {
     const controller = new AbortController();
-    current.current = controller;
-    let seen = 0;
+    controllerRef.current = controller;
+    let stateCount = 0;
     setProof({ kind: 'running', states: 0, depth: 0 });
     announce('Searching every order.');
     const onProgress = ({ states, depth }: SearchProgress) => {
-      seen = states;
-      if (current.current === controller) setProof({ kind: 'running', states, depth });
+      stateCount = states;
+      if (controllerRef.current === controller) setProof({ kind: 'running', states, depth });
     };
     const outcome = await search({ signal: controller.signal, onProgress }).catch(toSolverFailure);
-    // The panel has disappeared, so nobody needs the result.
-    if (current.current !== controller) return;
-    setProof({ kind: 'ended', outcome, seen });
-    announce(told(outcome, seen));
+    // The panel has unmounted, so the result is no longer needed.
+    if (controllerRef.current !== controller) return;
+    setProof({ kind: 'ended', outcome, seen: stateCount });
+    announce(describeOutcome(outcome, stateCount));
   };
-  return { proof, start, stop: () => current.current?.abort() };
+  return { proof, start, stop: () => controllerRef.current?.abort() };
 }
 
-export const toSolverFailure = (error: unknown): Failed => ({
+export const toSolverFailure = (error: unknown): SolverFailure => ({
   kind: 'failed',
   why: `The solver failed: ${String(error)}`,
 });

@@ -1,12 +1,12 @@
-/** How the time of a simulation becomes the time of its diagram. */
+/** Converts simulation time to diagram time. */
 import type { Simulation } from '#content/simulations/simulation.ts';
 
-/** The time between two moves of a script, in the diagram's units of time. */
+/** The time between two moves of a script, in diagram units. */
 export const TIME_UNITS_PER_MOVE = 4;
-/** The longest time that a diagram covers, in its own units. The scale of a timed run is chosen to stay within it. */
-const LONGEST = 400;
-const MOST_UNITS_A_TICK = 10;
+/** The longest time that a diagram covers, in diagram units. A timed run is scaled to stay within it. */
+const MAX_DIAGRAM_DURATION = 400;
+const MAX_UNITS_PER_TICK = 10;
 
-/** How many of the diagram's units correspond to one unit of virtual time. */
+/** Returns the number of diagram units per unit of virtual time, rounded down to one decimal place. */
 export const computeDiagramScale = ({ until }: NonNullable<Simulation['timed']>): number =>
-  Math.min(MOST_UNITS_A_TICK, Math.floor((LONGEST / until) * 10) / 10);
+  Math.min(MAX_UNITS_PER_TICK, Math.floor((MAX_DIAGRAM_DURATION / until) * 10) / 10);

@@ -1,7 +1,7 @@
 import type { RunCell } from '#content/figures/figure.ts';
 import type { NodeSummary } from '#simulation/simulator/node-summary.ts';
 
-/** The row of a node, such as its log, as a diagram draws it. */
+/** Converts a node's row of cells, such as its log, to the form that diagrams draw. */
 export const toDrawnCells = ({ row }: NodeSummary): RunCell[] =>
   row?.cells.map(({ text, tag, mark }) => ({
     text: tag === undefined ? text : `${tag}·${text}`,

@@ -1,4 +1,4 @@
-/** Runs a protocol as a simulation in the content describes, and turns what happened into a run for the diagram. */
+/** Runs a simulation defined in the content, and converts the result to a run that the diagram can draw. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import type { Simulation, SimulationError } from '#content/simulations/simulation.ts';
@@ -16,130 +16,146 @@ import type { RunConfig, World } from '#simulation/simulator/world.ts';
 import { computeDiagramScale, TIME_UNITS_PER_MOVE } from './diagram-time.ts';
 import { traceToRun } from './trace-to-run.ts';
 
-type Outcome<Value> = Result<Value, SimulationError>;
-type Happenings = readonly TimedMove<AnyProtocol>[];
+type SimulationResult<Value> = Result<Value, SimulationError>;
+type TimedMoves = readonly TimedMove<AnyProtocol>[];
 
 /** A figure with more moves than this would be too long to follow. */
-const MOST_MOVES = 300;
+const MAX_MOVES = 300;
 
-/** Returns the run that the simulation describes, on the cluster of `entry`. */
-export function simulate(entry: CatalogEntry, simulation: Simulation): Outcome<Run> {
-  const varied = buildExample(entry, simulation);
-  if (!varied.ok)
-    return failed({ path: variationErrorPath(varied.error), reason: describeVariationError(varied.error) });
+/** Runs the simulation on the cluster of the protocol in `entry`. */
+export function simulate(entry: CatalogEntry, simulation: Simulation): SimulationResult<Run> {
+  const exampleResult = buildExample(entry, simulation);
+  if (!exampleResult.ok)
+    return failed({
+      path: variationErrorPath(exampleResult.error),
+      reason: describeVariationError(exampleResult.error),
+    });
   const { moves: script, timed, breaks } = simulation;
-  const example = timed ? varied.value : withAnyFault(varied.value);
-  const start = initialWorld(example.config);
-  const happenings = timed ? byClock(example, start, timed) : byHand(example.config, start, script ?? []);
-  if (!happenings.ok) return happenings;
-  const verdict = verdictError(example, [start, ...happenings.value.map(({ world }) => world)], breaks);
-  if (verdict !== null) return failed({ path: 'breaks', reason: verdict });
-  const run = traceToRun(example.config, start, happenings.value, {
+  const example = timed ? exampleResult.value : withUnlimitedFaults(exampleResult.value);
+  const startWorld = initialWorld(example.config);
+  const movesResult = timed
+    ? runInVirtualTime(example, startWorld, timed)
+    : runScript(example.config, startWorld, script ?? []);
+  if (!movesResult.ok) return movesResult;
+  const violationError = checkExpectedViolation(
+    example,
+    [startWorld, ...movesResult.value.map(({ world }) => world)],
+    breaks,
+  );
+  if (violationError !== null) return failed({ path: 'breaks', reason: violationError });
+  const run = traceToRun(example.config, startWorld, movesResult.value, {
     scale: timed ? computeDiagramScale(timed) : 1,
     showsClocks: simulation.showsClocks === true,
     showsRows: simulation.showsRows === true,
     showsTimers: simulation.showsTimers ?? [],
     hides: simulation.hides ?? [],
   });
-  const ordered = inOrder(run, simulation.columns);
-  return ordered.ok ? inOtherWords(ordered.value, simulation.says ?? []) : ordered;
+  const orderedRun = applyColumnOrder(run, simulation.columns);
+  return orderedRun.ok ? applyRewordings(orderedRun.value, simulation.says ?? []) : orderedRun;
 }
 
-const withAnyFault = (example: ProtocolExample<AnyProtocol>): ProtocolExample<AnyProtocol> => ({
+const withUnlimitedFaults = (example: ProtocolExample<AnyProtocol>): ProtocolExample<AnyProtocol> => ({
   ...example,
   config: { ...example.config, budget: unlimitedFaults, sheltered: [] },
 });
 
-function byHand(
+function runScript(
   config: RunConfig<AnyProtocol>,
-  start: World<AnyProtocol>,
+  startWorld: World<AnyProtocol>,
   script: readonly string[],
-): Outcome<Happenings> {
-  const happenings: TimedMove<AnyProtocol>[] = [];
-  let world = start;
-  for (const [index, wanted] of script.entries()) {
-    const possible = listPossibleMoves(config, world);
-    const said = possible.map((move) => formatScriptLine(config, world, move));
-    const move = possible[said.indexOf(wanted)];
+): SimulationResult<TimedMoves> {
+  const timedMoves: TimedMove<AnyProtocol>[] = [];
+  let world = startWorld;
+  for (const [index, scriptLine] of script.entries()) {
+    const possibleMoves = listPossibleMoves(config, world);
+    const possibleLines = possibleMoves.map((move) => formatScriptLine(config, world, move));
+    const move = possibleMoves[possibleLines.indexOf(scriptLine)];
     if (move === undefined) {
       return failed({
         path: `moves[${index}]`,
-        reason: `“${wanted}” cannot be done here; what can: ${said.join('; ')}`,
+        reason: `“${scriptLine}” cannot be done here; what can: ${possibleLines.join('; ')}`,
       });
     }
     world = applyMove(config, world, move);
-    happenings.push({ at: (index + 1) * TIME_UNITS_PER_MOVE, move, world });
+    timedMoves.push({ at: (index + 1) * TIME_UNITS_PER_MOVE, move, world });
   }
-  return ok(happenings);
+  return ok(timedMoves);
 }
 
-function byClock(
+function runInVirtualTime(
   { config, timed }: ProtocolExample<AnyProtocol>,
-  start: World<AnyProtocol>,
+  startWorld: World<AnyProtocol>,
   { seed, until, faults, ...options }: NonNullable<Simulation['timed']>,
-): Outcome<Happenings> {
-  const made = faults?.map(({ at, move }) => ({ at, move: parseFaultLine(config, move), said: move }));
-  const unknown = made?.findIndex(({ move }) => move === undefined) ?? -1;
-  if (unknown >= 0) {
+): SimulationResult<TimedMoves> {
+  const parsedFaults = faults?.map(({ at, move }) => ({ at, move: parseFaultLine(config, move), said: move }));
+  const invalidIndex = parsedFaults?.findIndex(({ move }) => move === undefined) ?? -1;
+  if (invalidIndex >= 0) {
     return failed({
-      path: `timed.faults[${unknown}]`,
-      reason: `“${made?.[unknown]?.said}” is no fault of this cluster`,
+      path: `timed.faults[${invalidIndex}]`,
+      reason: `“${parsedFaults?.[invalidIndex]?.said}” is no fault of this cluster`,
     });
   }
-  const given = {
+  const scheduleOptions = {
     ...timed,
     ...options,
-    ...(made && { faults: made.flatMap(({ at, move }) => (move ? [{ at, move }] : [])) }),
+    ...(parsedFaults && { faults: parsedFaults.flatMap(({ at, move }) => (move ? [{ at, move }] : [])) }),
   } as ScheduleOptions<AnyProtocol>;
-  const happenings: TimedMove<AnyProtocol>[] = [];
-  for (const happening of schedule(config, seed, given, start)) {
-    if (happening.at > until) break;
-    if (happenings.length === MOST_MOVES) {
-      return failed({ path: 'timed.until', reason: `more than ${MOST_MOVES} moves happen until then` });
+  const timedMoves: TimedMove<AnyProtocol>[] = [];
+  for (const timedMove of schedule(config, seed, scheduleOptions, startWorld)) {
+    if (timedMove.at > until) break;
+    if (timedMoves.length === MAX_MOVES) {
+      return failed({ path: 'timed.until', reason: `more than ${MAX_MOVES} moves happen until then` });
     }
-    happenings.push(happening);
+    timedMoves.push(timedMove);
   }
-  return ok(happenings);
+  return ok(timedMoves);
 }
 
-/** Returns what is wrong if the run does not break exactly the invariant that its author names. */
-function verdictError(
+/**
+ * Returns an error message unless the run violates exactly the invariant that its author named (or none, if unnamed).
+ */
+function checkExpectedViolation(
   { invariants }: ProtocolExample<AnyProtocol>,
   worlds: readonly World<AnyProtocol>[],
-  breaks: string | undefined,
+  expectedInvariant: string | undefined,
 ): string | null {
   const violation = findFirstViolation(invariants, worlds);
-  if (violation?.invariant === breaks) return null;
+  if (violation?.invariant === expectedInvariant) return null;
   return violation === null
-    ? `the run does not break “${breaks}”`
+    ? `the run does not break “${expectedInvariant}”`
     : `the run breaks “${violation.invariant}”: ${violation.why}`;
 }
 
-function inOrder(run: Run, columns: readonly number[] | undefined): Outcome<Run> {
+/** Reorders the nodes as `columns` specifies, and drops the events of any node that it leaves out. */
+function applyColumnOrder(run: Run, columns: readonly number[] | undefined): SimulationResult<Run> {
   if (columns === undefined) return ok(run);
   const nodes = columns.flatMap((index) => run.nodes[index] ?? []);
   if (new Set(nodes).size !== columns.length) {
     return failed({ path: 'columns', reason: `a column is one of ${run.nodes.length} nodes, counted from 0` });
   }
   const isDrawn = (id: string): boolean => nodes.some((node) => node.id === id);
-  return ok({ nodes, events: run.events.filter((event) => nodesOf(event).every(isDrawn)) });
+  return ok({ nodes, events: run.events.filter((event) => listEventNodeIds(event).every(isDrawn)) });
 }
 
-function nodesOf(event: RunEvent): readonly string[] {
+function listEventNodeIds(event: RunEvent): readonly string[] {
   if (event.kind === 'message') return [event.from, event.to];
   return event.kind === 'cut' ? event.between : [event.node];
 }
 
-function inOtherWords(run: Run, says: NonNullable<Simulation['says']>): Outcome<Run> {
-  const texts = run.events.map(({ text }) => text);
-  const said = [...texts];
-  for (const [index, { of, text, nth }] of says.entries()) {
-    const indexes = texts.flatMap((each, index) => (each === of ? [index] : []));
-    const meant = nth === undefined ? indexes : indexes.slice(nth - 1, nth);
-    if (meant.length === 0) {
-      return failed({ path: `says[${index}].of`, reason: `no step says this; the steps: ${texts.join(' | ')}` });
+/** Replaces the simulator's sentences with the author's wording, from the simulation's `says` key. */
+function applyRewordings(run: Run, rewordings: NonNullable<Simulation['says']>): SimulationResult<Run> {
+  const originalTexts = run.events.map(({ text }) => text);
+  const newTexts = [...originalTexts];
+  for (const [rewordingIndex, { of, text, nth }] of rewordings.entries()) {
+    const matchingIndexes = originalTexts.flatMap((originalText, index) => (originalText === of ? [index] : []));
+    const targetIndexes = nth === undefined ? matchingIndexes : matchingIndexes.slice(nth - 1, nth);
+    if (targetIndexes.length === 0) {
+      return failed({
+        path: `says[${rewordingIndex}].of`,
+        reason: `no step says this; the steps: ${originalTexts.join(' | ')}`,
+      });
     }
-    for (const index of meant) said[index] = text;
+    for (const index of targetIndexes) newTexts[index] = text;
   }
-  return ok({ ...run, events: run.events.map((event, index) => ({ ...event, text: said[index] ?? event.text })) });
+  return ok({ ...run, events: run.events.map((event, index) => ({ ...event, text: newTexts[index] ?? event.text })) });
 }

@@ -1,6 +1,6 @@
 /**
- * Turns a run of the simulator into events that the timeline can draw. Everything in the diagram is read from
- * the worlds of the run, so a figure cannot show anything that its protocol does not do.
+ * Converts a simulator trace to events that the timeline can draw. Everything in the diagram is derived from the run's
+ * worlds, so a figure can't show anything that its protocol doesn't do.
  */
 import { assert } from '#base/assert.ts';
 import type { RunCell, Run, RunEvent } from '#content/figures/figure.ts';
@@ -11,20 +11,24 @@ import type { NodeState, Packet, RunConfig, World } from '#simulation/simulator/
 import { toDrawnCells } from './drawn-cells.ts';
 
 export interface TraceOptions {
-  /** How many of the diagram's units of time correspond to one unit of simulated time. */
+  /** The number of diagram units per unit of simulated time. */
   readonly scale: number;
-  /** Whether each change of a node's own clock is drawn. */
+  /** Whether to draw each change of a node's local clock. */
   readonly showsClocks: boolean;
-  /** Whether the row of a node, such as its log, is drawn whenever it changes. */
+  /** Whether to draw a node's row of cells, such as its log, whenever it changes. */
   readonly showsRows?: boolean;
-  /** Labels of the timers that are marked whenever they fire, even if that changes nothing. */
+  /** The labels of timers to mark whenever they fire, even if nothing changes as a result. */
   readonly showsTimers: readonly string[];
-  /** Messages to leave out with their marks, such as heartbeats, by the number of the happening in which they end. */
+  /**
+   * Whether to hide a message, such as a heartbeat, along with the marks that it causes. `index` is the position of the
+   * move that delivers, duplicates or drops it.
+   */
   readonly hidesMessageAt?: (index: number) => boolean;
-  /** Parts to leave out: the bars of roles or of clients’ operations, the marks for changes, or messages under way. */
+  /** What to leave out: the bars for roles or client operations, the marks for changes, or messages still in flight. */
   readonly hides?: readonly ('roles' | 'operations' | 'changes' | 'underWay')[];
 }
 
+/** A bar (a `span` event) that has started, at time `at`, but not yet ended. */
 interface OpenBar {
   readonly node: NodeId;
   readonly label: string;
@@ -32,57 +36,70 @@ interface OpenBar {
   readonly isInCharge?: boolean;
 }
 
-interface Drawing<P extends AnyProtocol> {
+/** The mutable state of a conversion. */
+interface DrawingState<P extends AnyProtocol> {
   readonly config: RunConfig<P>;
   readonly options: TraceOptions;
   readonly events: RunEvent[];
-  /** When each packet under way was sent. */
+  /** When each in-flight packet was sent, by packet key. */
   readonly sentAt: Map<string, number>;
-  /** Bars that have begun and not ended yet. The key says what the bar shows, for example `role 2`. */
+  /** The bars that haven't ended yet. The key says what the bar shows, such as `role 2`. */
   readonly open: Map<string, OpenBar>;
+  /** When each currently cut link was cut. The key is the link's two nodes, such as `0,2`. */
   readonly cutAt: Map<string, number>;
 }
 
 const isHidden = <P extends AnyProtocol>(
-  { options }: Drawing<P>,
-  what: NonNullable<TraceOptions['hides']>[number],
-): boolean => options.hides?.includes(what) === true;
+  { options }: DrawingState<P>,
+  category: NonNullable<TraceOptions['hides']>[number],
+): boolean => options.hides?.includes(category) === true;
 
-const nodeId = (node: NodeId): string => `n${node}`;
+const toRunNodeId = (node: NodeId): string => `n${node}`;
 
-/** Draws the run that begins in the world `start`. */
+/** Converts the moves made from the world `start` to a run. */
 export function traceToRun<P extends AnyProtocol>(
   config: RunConfig<P>,
   start: World<P>,
-  happenings: readonly TimedMove<P>[],
+  timedMoves: readonly TimedMove<P>[],
   options: TraceOptions,
 ): Run {
-  const drawing: Drawing<P> = { config, options, events: [], sentAt: new Map(), open: new Map(), cutAt: new Map() };
-  let before = start;
-  for (const packet of before.network) drawing.sentAt.set(packet.key, 0);
-  for (const link of before.cuts) drawing.cutAt.set(link.join(), 0);
-  before.nodes.forEach((node, self) => followRole(drawing, 0, self, null, node));
-  let end = 0;
-  for (const [index, { at, move, world }] of happenings.entries()) {
-    end = Math.round(at * options.scale);
-    const drawn = drawing.events.length;
-    drawMove(drawing, end, move, before, world);
+  const drawing: DrawingState<P> = {
+    config,
+    options,
+    events: [],
+    sentAt: new Map(),
+    open: new Map(),
+    cutAt: new Map(),
+  };
+  let currentWorld = start;
+  for (const packet of currentWorld.network) drawing.sentAt.set(packet.key, 0);
+  for (const link of currentWorld.cuts) drawing.cutAt.set(link.join(), 0);
+  currentWorld.nodes.forEach((node, nodeIndex) => updateRoleBar(drawing, 0, nodeIndex, null, node));
+  let endTime = 0;
+  for (const [index, { at, move, world }] of timedMoves.entries()) {
+    endTime = Math.round(at * options.scale);
+    const previousEventCount = drawing.events.length;
+    drawMove(drawing, endTime, move, currentWorld, world);
     if ('packet' in move && options.hidesMessageAt?.(index)) {
-      drawing.events.push(...drawing.events.splice(drawn).filter(({ kind }) => kind === 'span'));
+      // Remove the events that this move added, except for the bars that it ended.
+      drawing.events.push(...drawing.events.splice(previousEventCount).filter(({ kind }) => kind === 'span'));
     }
-    before = world;
+    currentWorld = world;
   }
-  for (const key of [...drawing.open.keys()]) closeBar(drawing, key, end + 1);
-  for (const [key, at] of drawing.cutAt) drawCut(drawing, key, at, end + 1);
+  for (const key of [...drawing.open.keys()]) closeBar(drawing, key, endTime + 1);
+  for (const [key, at] of drawing.cutAt) drawCut(drawing, key, at, endTime + 1);
   if (!isHidden(drawing, 'underWay')) {
-    for (const packet of before.network) drawMessage(drawing, packet, end + 1, 'under way');
+    for (const packet of currentWorld.network) drawMessage(drawing, packet, endTime + 1, 'under way');
   }
-  const nodes = before.nodes.map((_, self) => ({ id: nodeId(self), name: nodeName(config, self) }));
-  return { nodes, events: drawing.events.toSorted((one, other) => one.at - other.at) };
+  const nodes = currentWorld.nodes.map((_, nodeIndex) => ({
+    id: toRunNodeId(nodeIndex),
+    name: nodeName(config, nodeIndex),
+  }));
+  return { nodes, events: drawing.events.toSorted((a, b) => a.at - b.at) };
 }
 
 function drawMove<P extends AnyProtocol>(
-  drawing: Drawing<P>,
+  drawing: DrawingState<P>,
   at: number,
   move: TimedMove<P>['move'],
   before: World<P>,
@@ -107,8 +124,8 @@ function drawMove<P extends AnyProtocol>(
       drawing.events.push({
         kind: move.kind,
         at,
-        node: nodeId(move.node),
-        text: `${nameOf(drawing, move.node)} ${statusWords[move.kind]}.`,
+        node: toRunNodeId(move.node),
+        text: `${getNodeName(drawing, move.node)} ${statusVerbs[move.kind]}.`,
       });
       break;
     case 'cut':
@@ -123,139 +140,168 @@ function drawMove<P extends AnyProtocol>(
       break;
     case 'fire': {
       const timer = drawing.config.protocol.labels.timer(move.timer);
-      if (drawing.options.showsTimers.includes(timer)) drawLocal(drawing, at, move.node, timer);
+      if (drawing.options.showsTimers.includes(timer)) drawLocalEvent(drawing, at, move.node, timer);
       break;
     }
     case 'request':
       break;
   }
-  after.nodes.forEach((node, self) => {
-    const was = before.nodes[self];
-    if (was !== node && was !== undefined) followNode(drawing, at, self, was, node);
+  after.nodes.forEach((node, nodeIndex) => {
+    const previousNode = before.nodes[nodeIndex];
+    if (previousNode !== node && previousNode !== undefined)
+      drawNodeChanges(drawing, at, nodeIndex, previousNode, node);
   });
   for (const packet of after.network) if (!drawing.sentAt.has(packet.key)) drawing.sentAt.set(packet.key, at);
-  followHistory(drawing, at, before, after);
+  drawClientOperations(drawing, at, before, after);
 }
 
-const statusWords = { crash: 'crashes', restart: 'starts again', pause: 'pauses', resume: 'goes on' } as const;
+const statusVerbs = { crash: 'crashes', restart: 'starts again', pause: 'pauses', resume: 'goes on' } as const;
 
-const nameOf = <P extends AnyProtocol>({ config }: Drawing<P>, node: NodeId): string => nodeName(config, node);
+const getNodeName = <P extends AnyProtocol>({ config }: DrawingState<P>, node: NodeId): string =>
+  nodeName(config, node);
 
 /**
- * What becomes of a message. `arrives twice` means that the network has delivered a copy, while the message itself is
- * still under way.
+ * What happens to a message. `arrives twice` means that the network delivered a duplicate, and the original is still in
+ * flight.
  */
-type Fate = 'arrives' | 'arrives twice' | 'lost' | 'under way';
+type MessageFate = 'arrives' | 'arrives twice' | 'lost' | 'under way';
 
-const endWords = { arrives: '', lost: ', and it is lost', 'under way': '. It is still under way' } as const;
+const sentenceEndings = { arrives: '', lost: ', and it is lost', 'under way': '. It is still under way' } as const;
 
-function drawMessage<P extends AnyProtocol>(drawing: Drawing<P>, packet: Packet<P>, arrives: number, fate: Fate): void {
-  const at = drawing.sentAt.get(packet.key) ?? arrives;
+function drawMessage<P extends AnyProtocol>(
+  drawing: DrawingState<P>,
+  packet: Packet<P>,
+  arrivalTime: number,
+  fate: MessageFate,
+): void {
+  const at = drawing.sentAt.get(packet.key) ?? arrivalTime;
   const label = drawing.config.protocol.labels.message(packet.message);
-  const from = nameOf(drawing, packet.from);
-  const to = nameOf(drawing, packet.to);
+  const from = getNodeName(drawing, packet.from);
+  const to = getNodeName(drawing, packet.to);
   drawing.events.push({
     kind: 'message',
     at,
-    arrives: Math.max(arrives, at + 1),
-    from: nodeId(packet.from),
-    to: nodeId(packet.to),
+    arrives: Math.max(arrivalTime, at + 1),
+    from: toRunNodeId(packet.from),
+    to: toRunNodeId(packet.to),
     label: fate === 'arrives twice' ? `copy of ${label}` : label,
     ...(fate === 'lost' && { isLost: true }),
     ...(fate === 'under way' && { isUnderWay: true }),
     text:
       fate === 'arrives twice'
         ? `The network delivers a copy of ${label} from ${from} to ${to}.`
-        : `${from} sends ${label} to ${to}${endWords[fate]}.`,
+        : `${from} sends ${label} to ${to}${sentenceEndings[fate]}.`,
   });
 }
 
-/** Draws the row of a node that is up, if the step has changed it. */
-function followRow<P extends AnyProtocol>(
-  { config, options, events }: Drawing<P>,
+/** Draws a node's row of cells if the move changed it, unless the node is down. */
+function drawRowChange<P extends AnyProtocol>(
+  { config, options, events }: DrawingState<P>,
   at: number,
-  self: NodeId,
-  was: NodeState<P>,
-  is: NodeState<P>,
+  nodeIndex: NodeId,
+  before: NodeState<P>,
+  after: NodeState<P>,
 ): void {
-  if (!options.showsRows || is.status === 'down') return;
-  const cellsOf = ({ durable, volatile, clock }: NodeState<P>): readonly RunCell[] =>
-    toDrawnCells(config.protocol.labels.summary(durable, volatile, self, clock));
-  const cells = cellsOf(is);
-  if (cells.length === 0 || JSON.stringify(cells) === JSON.stringify(cellsOf(was))) return;
+  if (!options.showsRows || after.status === 'down') return;
+  const getCells = ({ durable, volatile, clock }: NodeState<P>): readonly RunCell[] =>
+    toDrawnCells(config.protocol.labels.summary(durable, volatile, nodeIndex, clock));
+  const cells = getCells(after);
+  if (cells.length === 0 || JSON.stringify(cells) === JSON.stringify(getCells(before))) return;
   const label = cells.map(({ text, isCommitted }) => (isCommitted ? `${text} committed` : text)).join(', ');
-  const text = `${nodeName(config, self)} has ${label}.`;
-  events.push({ kind: 'local', at, node: nodeId(self), label, cells: [...cells], text });
+  const text = `${nodeName(config, nodeIndex)} has ${label}.`;
+  events.push({ kind: 'local', at, node: toRunNodeId(nodeIndex), label, cells: [...cells], text });
 }
 
-function drawLocal<P extends AnyProtocol>(drawing: Drawing<P>, at: number, node: NodeId, label: string): void {
-  drawing.events.push({ kind: 'local', at, node: nodeId(node), label, text: `${nameOf(drawing, node)}: ${label}.` });
+function drawLocalEvent<P extends AnyProtocol>(
+  drawing: DrawingState<P>,
+  at: number,
+  node: NodeId,
+  label: string,
+): void {
+  drawing.events.push({
+    kind: 'local',
+    at,
+    node: toRunNodeId(node),
+    label,
+    text: `${getNodeName(drawing, node)}: ${label}.`,
+  });
 }
 
-function drawClock<P extends AnyProtocol>(drawing: Drawing<P>, at: number, node: NodeId, { nodes }: World<P>): void {
+function drawClock<P extends AnyProtocol>(
+  drawing: DrawingState<P>,
+  at: number,
+  node: NodeId,
+  { nodes }: World<P>,
+): void {
   if (!drawing.options.showsClocks) return;
-  const shows = String(nodes[node]?.clock ?? 0);
+  const reading = String(nodes[node]?.clock ?? 0);
   drawing.events.push({
     kind: 'clock',
     at,
-    node: nodeId(node),
-    shows,
-    text: `The clock of ${nameOf(drawing, node)} shows ${shows}.`,
+    node: toRunNodeId(node),
+    shows: reading,
+    text: `The clock of ${getNodeName(drawing, node)} shows ${reading}.`,
   });
 }
 
-function drawCut<P extends AnyProtocol>(drawing: Drawing<P>, key: string, at: number, until: number): void {
-  const [one, other] = key.split(',').map(Number);
-  assert(one !== undefined && other !== undefined, 'a cut has two ends');
-  const text = `The link between ${nameOf(drawing, one)} and ${nameOf(drawing, other)} carries nothing.`;
-  drawing.events.push({ kind: 'cut', at, until, between: [nodeId(one), nodeId(other)], text });
+function drawCut<P extends AnyProtocol>(drawing: DrawingState<P>, key: string, at: number, until: number): void {
+  const [nodeA, nodeB] = key.split(',').map(Number);
+  assert(nodeA !== undefined && nodeB !== undefined, 'a cut has two ends');
+  const text = `The link between ${getNodeName(drawing, nodeA)} and ${getNodeName(drawing, nodeB)} carries nothing.`;
+  drawing.events.push({ kind: 'cut', at, until, between: [toRunNodeId(nodeA), toRunNodeId(nodeB)], text });
 }
 
 /**
- * Draws what a step has changed at a node: a mark for what the protocol calls a change, and a bar for the node's role.
+ * Draws the changes that a move made to a node: a mark for anything the protocol reports as a change, the node's row of
+ * cells, and a bar for its role.
  */
-function followNode<P extends AnyProtocol>(
-  drawing: Drawing<P>,
+function drawNodeChanges<P extends AnyProtocol>(
+  drawing: DrawingState<P>,
   at: number,
-  self: NodeId,
-  was: NodeState<P>,
-  is: NodeState<P>,
+  nodeIndex: NodeId,
+  before: NodeState<P>,
+  after: NodeState<P>,
 ): void {
   const { change, role } = drawing.config.protocol.labels;
-  if (change && !isHidden(drawing, 'changes') && was.status !== 'down' && is.status !== 'down') {
+  if (change && !isHidden(drawing, 'changes') && before.status !== 'down' && after.status !== 'down') {
     const label = change(
-      { durable: was.durable, volatile: was.volatile },
-      { durable: is.durable, volatile: is.volatile },
+      { durable: before.durable, volatile: before.volatile },
+      { durable: after.durable, volatile: after.volatile },
     );
-    // If a bar with the same label begins here, a mark would look like a second change.
-    const isOnBar = !isHidden(drawing, 'roles') && label === role(is.durable, is.volatile, self);
-    if (label !== null && !isOnBar) drawLocal(drawing, at, self, label);
+    // If a role bar with the same label starts here, a mark would look like a second change.
+    const duplicatesRoleBar = !isHidden(drawing, 'roles') && label === role(after.durable, after.volatile, nodeIndex);
+    if (label !== null && !duplicatesRoleBar) drawLocalEvent(drawing, at, nodeIndex, label);
   }
-  followRow(drawing, at, self, was, is);
-  followRole(drawing, at, self, was, is);
+  drawRowChange(drawing, at, nodeIndex, before, after);
+  updateRoleBar(drawing, at, nodeIndex, before, after);
 }
 
-function followRole<P extends AnyProtocol>(
-  drawing: Drawing<P>,
+function updateRoleBar<P extends AnyProtocol>(
+  drawing: DrawingState<P>,
   at: number,
-  self: NodeId,
-  was: NodeState<P> | null,
-  is: NodeState<P>,
+  nodeIndex: NodeId,
+  before: NodeState<P> | null,
+  after: NodeState<P>,
 ): void {
   const { role, summary } = drawing.config.protocol.labels;
-  const roleOf = (node: NodeState<P> | null) =>
-    node === null || node.status === 'down' ? null : role(node.durable, node.volatile, self);
-  const label = roleOf(is);
-  if (label === roleOf(was)) return;
-  closeBar(drawing, `role ${self}`, at);
+  const getRole = (node: NodeState<P> | null) =>
+    node === null || node.status === 'down' ? null : role(node.durable, node.volatile, nodeIndex);
+  const label = getRole(after);
+  if (label === getRole(before)) return;
+  closeBar(drawing, `role ${nodeIndex}`, at);
   if (label === null || isHidden(drawing, 'roles')) return;
-  const { isInCharge } = summary(is.durable, is.volatile, self, is.clock);
-  drawing.open.set(`role ${self}`, { node: self, label, at, ...(isInCharge !== undefined && { isInCharge }) });
+  const { isInCharge } = summary(after.durable, after.volatile, nodeIndex, after.clock);
+  drawing.open.set(`role ${nodeIndex}`, {
+    node: nodeIndex,
+    label,
+    at,
+    ...(isInCharge !== undefined && { isInCharge }),
+  });
 }
 
-/** Draws each client's operation as a bar that lasts from its call to its return. */
-function followHistory<P extends AnyProtocol>(
-  drawing: Drawing<P>,
+/** Draws each client operation as a bar from its invocation to its return. */
+function drawClientOperations<P extends AnyProtocol>(
+  drawing: DrawingState<P>,
   at: number,
   before: World<P>,
   after: World<P>,
@@ -268,12 +314,12 @@ function followHistory<P extends AnyProtocol>(
       drawing.open.set(key, { node: event.node, label: request(event.request), at });
     } else {
       closeBar(drawing, key, at);
-      drawLocal(drawing, at, event.node, response(event.response));
+      drawLocalEvent(drawing, at, event.node, response(event.response));
     }
   }
 }
 
-function closeBar<P extends AnyProtocol>(drawing: Drawing<P>, key: string, until: number): void {
+function closeBar<P extends AnyProtocol>(drawing: DrawingState<P>, key: string, until: number): void {
   const bar = drawing.open.get(key);
   if (bar === undefined) return;
   drawing.open.delete(key);
@@ -282,9 +328,9 @@ function closeBar<P extends AnyProtocol>(drawing: Drawing<P>, key: string, until
     kind: 'span',
     at,
     until: Math.max(until, at + 1),
-    node: nodeId(node),
+    node: toRunNodeId(node),
     label,
     ...(isInCharge !== undefined && { isInCharge }),
-    text: `${nameOf(drawing, node)}: ${label}.`,
+    text: `${getNodeName(drawing, node)}: ${label}.`,
   });
 }

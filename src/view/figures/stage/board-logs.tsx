@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { assignTermHues } from '#content/figures/term-hues.ts';
 import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
-import table from '#view/figures/pictures/table.module.css';
+import tableStyles from '#view/figures/pictures/table.module.css';
 import styles from './board-logs.module.css';
 import { LogEntryCell } from './log-entry.tsx';
 import { NodeItem, type BoardPositionProps } from './node-item.tsx';
@@ -9,12 +9,12 @@ import { formatLogTarget, formatRoleTarget } from './target-labels.ts';
 import { BoardTarget } from './target.tsx';
 
 interface BoardLogsProps extends BoardPositionProps {
-  /** The server whose moves are on offer. Absent while the board can only be looked at. */
+  /** The server whose moves are being offered, or `undefined` if the board is read-only. */
   readonly actor: number | undefined;
   readonly onSelect: (server: number) => void;
 }
 
-/** A row for each server and its log, as in the lessons. */
+/** Shows a row for each server with its log, in the same style as the lessons. */
 export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNode {
   const { nodes } = position.state;
   const hues = assignTermHues(
@@ -23,20 +23,20 @@ export function BoardLogs({ actor, onSelect, ...position }: BoardLogsProps): VNo
   return (
     <>
       <ul class={styles.logs} aria-label="Logs" data-kind="logs" data-logs>
-        {nodes.map((node, self) => (
-          <NodeItem key={self} {...position} self={self}>
+        {nodes.map((node, nodeIndex) => (
+          <NodeItem key={nodeIndex} {...position} self={nodeIndex}>
             {actor !== undefined && (
               <button
                 type="button"
                 tabIndex={-1}
                 aria-hidden="true"
                 title={node.name}
-                data-opens={self}
-                data-chosen={self === actor}
-                onClick={() => self !== actor && onSelect(self)}
+                data-opens={nodeIndex}
+                data-chosen={nodeIndex === actor}
+                onClick={() => nodeIndex !== actor && onSelect(nodeIndex)}
               />
             )}
-            <span class={table.server} aria-hidden="true">
+            <span class={tableStyles.server} aria-hidden="true">
               {node.name}
               {node.summary.isInCharge && <ServerBadge sign="crown" />}
             </span>

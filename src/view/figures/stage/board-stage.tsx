@@ -1,4 +1,4 @@
-/** Puts a position on the stage, with a target over each node. */
+/** Draws a position on the stage, with a button over each node. */
 import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardState, MoveHandle } from '#simulation/simulator/board.ts';
 import { Wire } from '#view/ui/drawing/wire.tsx';
@@ -22,44 +22,44 @@ interface BoardStageProps extends MessageLayerProps {
 export function BoardStage(props: BoardStageProps) {
   const { state, seats, wires, marks, controls } = props;
   const { open, toggle } = controls;
-  const subject = subjectOf(props);
+  const subjectNode = findLastMoveNode(props);
   const isPointing = useIsPointing();
-  const placeOf = (self: number) => (seats[self] as NodeSeat).place;
-  const nodes = state.nodes.map((node, self): StageNode => {
-    const { place, label } = seats[self] as NodeSeat;
+  const getPlacement = (nodeIndex: number) => (seats[nodeIndex] as NodeSeat).place;
+  const nodes = state.nodes.map((node, nodeIndex): StageNode => {
+    const { place, label } = seats[nodeIndex] as NodeSeat;
     const isInCharge = node.summary.isInCharge === true && node.status !== 'down';
     return {
       place,
       label,
       status: node.status,
       isInCharge,
-      crown: isInCharge ? getCrownPosition(seats[self] as NodeSeat) : null,
-      isSubject: self === subject,
-      mark: marks && hasMarkedTag(node, getNodeMarks(self, marks)) ? marks.meaning : undefined,
+      crown: isInCharge ? getCrownPosition(seats[nodeIndex] as NodeSeat) : null,
+      isSubject: nodeIndex === subjectNode,
+      mark: marks && hasMarkedTag(node, getNodeMarks(nodeIndex, marks)) ? marks.meaning : undefined,
     };
   });
-  // A move between two nodes shows as a wire while it's possible.
-  const possible = controls.moves.flatMap(({ handles: [one, other] }): readonly StageLink[] =>
-    one?.on === 'node' && other?.on === 'node' ? [[one.node, other.node]] : [],
+  // A move between two nodes is shown as a wire for as long as it's possible.
+  const moveLinks = controls.moves.flatMap(({ handles: [fromHandle, toHandle] }): readonly StageLink[] =>
+    fromHandle?.on === 'node' && toHandle?.on === 'node' ? [[fromHandle.node, toHandle.node]] : [],
   );
-  const used = dedupeStageLinks([
+  const activeLinks = dedupeStageLinks([
     ...wires,
-    ...possible,
+    ...moveLinks,
     ...state.messages.map(({ from, to }): StageLink => [from, to]),
   ]);
   const trails = [...new Map(state.trails?.map((trail) => [trail.join(), trail])).values()];
-  const drawn = new Set(dedupeStageLinks(trails).map(String));
-  // The servers of a table stand in one row, where wires between neighbours would look like a chain.
+  const trailKeys = new Set(dedupeStageLinks(trails).map(String));
+  // The fact table's servers are all in one row, where wires between neighbours would look like a chain.
   const hasWire = (link: StageLink): boolean =>
     isWireUnobstructed(link, seats) &&
-    !link.every((self) => seats[self]?.isInTable) &&
+    !link.every((nodeIndex) => seats[nodeIndex]?.isInTable) &&
     !isCutBetween(state, ...link) &&
-    !drawn.has(String(link));
+    !trailKeys.has(String(link));
   return (
     <>
       <Stage
         nodes={nodes}
-        wires={used.filter(hasWire)}
+        wires={activeLinks.filter(hasWire)}
         cuts={(state.cuts ?? []).filter((link) => isWireUnobstructed(link, seats))}
         background={trails.map((link) => (
           <Trail key={link.join()} link={link} seats={seats} />
@@ -69,17 +69,17 @@ export function BoardStage(props: BoardStageProps) {
       </Stage>
       <div aria-hidden="true">
         {open !== null && <div class={styles.outside} onClick={() => toggle(null)} />}
-        {state.nodes.map(({ name }, self) => (
+        {state.nodes.map(({ name }, nodeIndex) => (
           <button
-            key={self}
+            key={nodeIndex}
             type="button"
             class={styles.node}
-            style={boxToStyle(getNodeHitBox(placeOf(self)))}
+            style={boxToStyle(getNodeHitBox(getPlacement(nodeIndex)))}
             tabIndex={-1}
             title={name}
-            data-opens={self}
-            data-chosen={open === self}
-            onClick={() => toggle(self)}
+            data-opens={nodeIndex}
+            data-chosen={open === nodeIndex}
+            onClick={() => toggle(nodeIndex)}
           />
         ))}
         <MessageButtons {...props} />
@@ -90,22 +90,23 @@ export function BoardStage(props: BoardStageProps) {
   );
 }
 
-/** An arrow for something that one node has told another. */
+/** An arrow showing that one node has told another something. */
 function Trail({ link, seats }: { readonly link: StageLink; readonly seats: readonly NodeSeat[] }) {
   const from = (seats[link[0]] as NodeSeat).place;
   const to = (seats[link[1]] as NodeSeat).place;
-  const at = findBendPoint(link, seats);
-  if (!at) return <Wire from={getPointBetweenNodes(from, to, 0)} tip={getPointBetweenNodes(from, to, 1)} hasArrow />;
+  const bendPoint = findBendPoint(link, seats);
+  if (!bendPoint)
+    return <Wire from={getPointBetweenNodes(from, to, 0)} tip={getPointBetweenNodes(from, to, 1)} hasArrow />;
   return (
     <>
-      <Wire from={getPointBetweenNodes(from, { at, half: 0 }, 0)} tip={at} />
-      <Wire from={at} tip={getPointBetweenNodes(to, { at, half: 0 }, 0)} hasArrow />
+      <Wire from={getPointBetweenNodes(from, { at: bendPoint, half: 0 }, 0)} tip={bendPoint} />
+      <Wire from={bendPoint} tip={getPointBetweenNodes(to, { at: bendPoint, half: 0 }, 0)} hasArrow />
     </>
   );
 }
 
-/** The node at which the last move has happened. */
-function subjectOf({ before, lastMove }: BoardStageProps): number | undefined {
+/** Finds the node where the last move happened. For a message, that's the receiver, unless the message was dropped. */
+function findLastMoveNode({ before, lastMove }: BoardStageProps): number | undefined {
   if (lastMove?.on === 'node') return lastMove.node;
   if (lastMove?.on !== 'message' || lastMove.kind === 'drop') return undefined;
   return before?.messages.find(({ key }) => key === lastMove.key)?.to;

@@ -29,30 +29,36 @@ import { useStageSize } from './use-stage-size.ts';
 
 interface BoardProps extends PlayableBoardProps {
   readonly scenery: Scenery;
-  /** The state one move earlier. If it is given, the tags mark what has changed. */
+  /** The state one move earlier. If it's provided, the tags highlight what has changed. */
   readonly before?: BoardState | undefined;
   /** Where the last move was made. */
   readonly lastMove?: MoveHandle | undefined;
-  /** What to point at when a run is over. */
+  /** What to highlight when a run is over. */
   readonly marks?: BoardMarking | undefined;
-  /** Goes below the buttons of a board that is played. */
+  /** Shown below the buttons of an interactive board. */
   readonly caption?: ComponentChildren;
-  /** Whether the buttons wait while a mistake is explained. */
+  /** Whether the buttons are temporarily inactive while a mistake is explained. */
   readonly isFrozen?: boolean;
 }
 
 /**
- * A position on the stage, with the facts of its nodes and a chip for each send. The picture is also the control. The
- * keyboard and screen readers use a list of sentences instead.
+ * Shows a position on the stage, with each node's facts and a chip for each send. The player makes moves by tapping the
+ * diagram itself. Keyboard and screen reader users get a list of sentences instead.
  */
 export function Board(props: BoardProps): VNode {
   const { state, scenery, before, marks, caption, isFrozen = false } = props;
   const controls = useBoardControls(props);
   const { isInteractive, moves, forbidden } = controls;
   const { comparesLogs, distances } = state;
-  const actor = comparesLogs && isInteractive ? actorOf(controls, props.lastMove) : undefined;
+  const actor = comparesLogs && isInteractive ? getActiveServer(controls, props.lastMove) : undefined;
   return (
-    <div class={styles.board} data-board data-over={!isInteractive} data-frozen={isFrozen} onMouseDown={keepFocus}>
+    <div
+      class={styles.board}
+      data-board
+      data-over={!isInteractive}
+      data-frozen={isFrozen}
+      onMouseDown={preventHiddenButtonFocus}
+    >
       {comparesLogs || distances ? (
         <div class={styles.panel}>
           {distances ? (
@@ -60,115 +66,129 @@ export function Board(props: BoardProps): VNode {
           ) : (
             <BoardLogs {...{ state, before, marks, actor }} onSelect={controls.toggle} />
           )}
-          <Notes state={state} scenery={scenery} />
+          <BoardNotes state={state} scenery={scenery} />
         </div>
       ) : (
-        <Panel {...props} controls={controls} />
+        <StagePanel {...props} controls={controls} />
       )}
       {isInteractive && <StageActions {...{ state, controls, caption, isFrozen, actor }} grid={scenery.grid} />}
-      <LongRows state={state} before={before} />
+      <LongRowDescriptions state={state} before={before} />
       {isInteractive && <MoveList moves={moves} forbidden={forbidden} onMove={controls.makeMove} />}
     </div>
   );
 }
 
-/** The server that the player has selected, or else the one that a hint points at, or else the one that moved last. */
-function actorOf({ open, moves, shown }: BoardControls, lastMove: MoveHandle | undefined): number {
+/**
+ * Returns the server that the player selected, or else the one that a hint points to, or else the one that moved last.
+ */
+function getActiveServer({ open, moves, shown }: BoardControls, lastMove: MoveHandle | undefined): number {
   if (typeof open === 'number') return open;
   const handle = moves.find(({ index }) => index === shown)?.handles[0] ?? lastMove;
   return handle?.on === 'node' ? handle.node : 0;
 }
 
-function Panel(props: BoardProps & { readonly controls: BoardControls }): VNode {
+function StagePanel(props: BoardProps & { readonly controls: BoardControls }): VNode {
   const { state, scenery, before, lastMove, marks, controls, isFrozen } = props;
   const isPointing = useIsPointing();
-  const middle = useRef<HTMLDivElement>(null);
+  const stageRef = useRef<HTMLDivElement>(null);
   const { open } = controls;
-  const room = useStageSize(middle);
-  const lettering = useMemo(readPageFont, [room]);
-  const table = useFactTable(props, room.width, lettering);
-  const [above, below] = splitMachineRows(state, scenery.table.servers);
+  const stageSize = useStageSize(stageRef);
+  const pageFont = useMemo(readPageFont, [stageSize]);
+  const table = useFactTable(props, stageSize.width, pageFont);
+  const [upperRow, lowerRow] = splitMachineRows(state, scenery.table.servers);
   const seats = useMemo(
-    () => layOutSeats(room, state.nodes, [above, below], scenery.wires, table.start),
-    [room, scenery, state.nodes.length, table.start],
+    () => layOutSeats(stageSize, state.nodes, [upperRow, lowerRow], scenery.wires, table.start),
+    [stageSize, scenery, state.nodes.length, table.start],
   );
-  const places = useChipLayout(room, seats, controls, state, lettering);
-  const cellsAbove = computeMaxCells(room.width / lettering.scale, above.length, false);
-  const cellsBelow = computeMaxCells(
-    (room.width - (table.start ?? 0)) / lettering.scale,
-    below.length,
+  const chipBoxes = useChipLayout(stageSize, seats, controls, state, pageFont);
+  const maxCellsAbove = computeMaxCells(stageSize.width / pageFont.scale, upperRow.length, false);
+  const maxCellsBelow = computeMaxCells(
+    (stageSize.width - (table.start ?? 0)) / pageFont.scale,
+    lowerRow.length,
     table.start !== undefined,
   );
-  const parts = buildMenuSections(state, controls, places, scenery.showsDisk);
-  // The menu of a node opens next to it, and that of a chip on the far side, so that the chip stays in view.
+  const menuSections = buildMenuSections(state, controls, chipBoxes, scenery.showsDisk);
+  // A node's menu opens next to the node. A chip's menu opens on the far side, so that the chip stays visible.
   const isMenuAbove =
-    typeof open === 'number' ? above.includes(open) : (places.get(open ?? '')?.[0][1] ?? 0) > room.height / 2;
-  const side = isMenuAbove ? 'above' : 'below';
-  const shared = { state, before, seats, marks };
-  const ticks = above.length === 0 ? getNodeTickCounts(state) : undefined;
-  const needs = isPointing ? leastRoom(state, above.length === 0) : roomFor(props, above.length === 0);
-  const isQuiet = needs === 'chips' && above.length === 0 && state.messages.length === 0;
-  const insetOf = (row: readonly number[]): string =>
-    `${Math.max(0, ...row.map((self) => (seats[self] as NodeSeat).inset))}px`;
+    typeof open === 'number'
+      ? upperRow.includes(open)
+      : (chipBoxes.get(open ?? '')?.[0][1] ?? 0) > stageSize.height / 2;
+  const menuSide = isMenuAbove ? 'above' : 'below';
+  const sharedProps = { state, before, seats, marks };
+  const ticks = upperRow.length === 0 ? getNodeTickCounts(state) : undefined;
+  const spaceNeeded = isPointing
+    ? getMinimalSpace(state, upperRow.length === 0)
+    : getReservedSpace(props, upperRow.length === 0);
+  const showsEmptyNotice = spaceNeeded === 'chips' && upperRow.length === 0 && state.messages.length === 0;
+  const getRowInset = (row: readonly number[]): string =>
+    `${Math.max(0, ...row.map((nodeIndex) => (seats[nodeIndex] as NodeSeat).inset))}px`;
   return (
-    <div class={styles.panel} style={{ '--above': insetOf(above), '--below': insetOf(below) }}>
-      {above.length > 0 && <NodeRow {...shared} scenery={scenery} maxCells={cellsAbove} row={above} side="above" />}
-      <div class={styles.middle} ref={middle} data-stage data-room={ticks ? 'chips' : needs}>
+    <div class={styles.panel} style={{ '--above': getRowInset(upperRow), '--below': getRowInset(lowerRow) }}>
+      {upperRow.length > 0 && (
+        <NodeRow {...sharedProps} scenery={scenery} maxCells={maxCellsAbove} row={upperRow} side="above" />
+      )}
+      <div class={styles.middle} ref={stageRef} data-stage data-room={ticks ? 'chips' : spaceNeeded}>
         {ticks && <TickBars ticks={ticks} seats={seats} />}
-        {isQuiet && <p class={styles.quiet}>No messages in flight</p>}
-        <BoardStage {...shared} lastMove={lastMove} places={places} wires={scenery.wires} controls={controls} />
-        {parts.length > 0 && !isFrozen && <MoveMenu parts={parts} side={side} controls={controls} />}
+        {showsEmptyNotice && <p class={styles.quiet}>No messages in flight</p>}
+        <BoardStage {...sharedProps} lastMove={lastMove} places={chipBoxes} wires={scenery.wires} controls={controls} />
+        {menuSections.length > 0 && !isFrozen && <MoveMenu parts={menuSections} side={menuSide} controls={controls} />}
       </div>
       <FactTable
-        columns={scenery.table.servers.map((self, column) => {
-          const { name } = state.nodes[self] as BoardNode;
-          return { name, isNamed: seats[self]?.label === name, tags: table.held[column] ?? [] };
+        columns={scenery.table.servers.map((nodeIndex, column) => {
+          const { name } = state.nodes[nodeIndex] as BoardNode;
+          return { name, isNamed: seats[nodeIndex]?.label === name, tags: table.held[column] ?? [] };
         })}
         rows={table.rows}
         headingWidth={table.start ?? 0}
-        maxCells={cellsBelow}
+        maxCells={maxCellsBelow}
         showsDisk={scenery.showsDisk}
         meaning={marks?.meaning}
       />
-      {below.length > 0 && (
+      {lowerRow.length > 0 && (
         <NodeRow
-          {...shared}
+          {...sharedProps}
           scenery={scenery}
-          maxCells={cellsBelow}
-          row={below}
+          maxCells={maxCellsBelow}
+          row={lowerRow}
           side="below"
           tableStart={table.start}
         />
       )}
-      <Notes state={state} scenery={scenery} />
+      <BoardNotes state={state} scenery={scenery} />
     </div>
   );
 }
 
-/** What the stage needs room for: a single row of nodes, two rows, or chips between them. */
-function roomFor(
+/** Returns what the stage needs space for: one row of nodes, two rows, or one or several chips as well. */
+function getReservedSpace(
   { state, before, moves, scenery: { wires, largestTags } }: BoardProps,
   isOneRow: boolean,
 ): 'row' | 'rows' | 'chip' | 'chips' {
-  // When a round opens, its whole goal is in view, so a single chip has to get by with less.
+  // The whole goal has to be visible when a round opens, so a single chip gets less space.
   if (moves && !before && buildMessageChips(state).length === 1) return 'chip';
   const expectsChips = wires.length > 0 && largestTags.length > 0;
   if (expectsChips || state.messages.length > 0) return 'chips';
   return isOneRow && !state.trails?.length ? 'row' : 'rows';
 }
 
-/** Targets are higher than tags, so the stage gets only the room that this one position needs. */
-function leastRoom({ messages }: BoardState, isOneRow: boolean): ReturnType<typeof roomFor> {
+/**
+ * While the player is pointing at targets, which are taller than tags, the stage only gets the space that this position
+ * needs.
+ */
+function getMinimalSpace({ messages }: BoardState, isOneRow: boolean): ReturnType<typeof getReservedSpace> {
   if (messages.length === 0) return 'rows';
   return isOneRow || messages.length === 1 ? 'chip' : 'chips';
 }
 
-/** The numbers on a log's boxes are terms, so an index would point at the wrong box. Courses quote the note itself. */
-const withoutLogIndex = (note: string): string =>
+/**
+ * Removes the log index from a note. The numbers on a log's cells are terms, so an index would seem to refer to the
+ * wrong cell. The original note can't be reworded, because courses quote it.
+ */
+const stripLogIndex = (note: string): string =>
   note.replace(/^committed entry \d+, of (term \d+),/, 'last committed entry ($1)');
 
-/** What no single node knows, and what the sign of a disk means. */
-function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'state' | 'scenery'>) {
+/** Shows the system-wide facts that no single node knows, and a legend for the disk icon. */
+function BoardNotes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'state' | 'scenery'>) {
   const hasDisk =
     scenery.showsDisk &&
     [
@@ -182,7 +202,7 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
       {notes.map((text) => (
         <BoardTarget key={text} words={text}>
           <b>
-            {withoutLogIndex(text)}
+            {stripLogIndex(text)}
             <span class="hidden-text">. </span>
           </b>
         </BoardTarget>
@@ -197,15 +217,15 @@ function Notes({ state: { nodes, notes = [] }, scenery }: Pick<BoardProps, 'stat
   );
 }
 
-/** A screen reader hears long logs after all nodes, so that it can get from one node to the next quickly. */
-const LongRows = ({ state, before }: Pick<BoardProps, 'state' | 'before'>) => (
+/** Screen readers get long logs after all the nodes, so that moving from one node to the next stays quick. */
+const LongRowDescriptions = ({ state, before }: Pick<BoardProps, 'state' | 'before'>) => (
   <>
-    {state.nodes.map((node, self) => {
-      const recited = describeLongRow(buildNodeView(node, before?.nodes[self]));
+    {state.nodes.map((node, nodeIndex) => {
+      const description = describeLongRow(buildNodeView(node, before?.nodes[nodeIndex]));
       return (
-        recited && (
-          <p key={self} class="hidden-text">
-            {recited}
+        description && (
+          <p key={nodeIndex} class="hidden-text">
+            {description}
           </p>
         )
       );
@@ -213,7 +233,7 @@ const LongRows = ({ state, before }: Pick<BoardProps, 'state' | 'before'>) => (
   </>
 );
 
-/** The buttons on the board are hidden from screen readers, so they must not take the focus either. */
-function keepFocus(event: Event): void {
+/** The buttons on the board are hidden from screen readers, so they mustn't take the focus either. */
+function preventHiddenButtonFocus(event: Event): void {
   if ((event.target as Element).closest('[aria-hidden=true]')) event.preventDefault();
 }

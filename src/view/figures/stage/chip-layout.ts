@@ -1,4 +1,4 @@
-/** Finds a free place on the stage for each chip. All numbers are pixels. */
+/** Finds a free position on the stage for each chip. All lengths are in pixels. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { NodeSeat } from './board-layout.ts';
 import type { MessageChip } from '#view/figures/board/chips.ts';
@@ -17,29 +17,30 @@ export interface ChipLayoutInput {
   readonly seats: readonly NodeSeat[];
   readonly chips: readonly MessageChip[];
   readonly selected: string | undefined;
-  /** The keys of the chips that cannot arrive now. They are the first to be folded. */
+  /** The keys of the chips that can't be delivered at the moment. They're the first to be collapsed. */
   readonly stuck: readonly string[];
-  /** Whether some messages are folded in any case, because they are old or no longer matter. */
+  /** Whether some messages are collapsed regardless of space, because they're old or idle. */
   readonly hasFolded: boolean;
-  /** What else stands on the stage, such as crowns. */
+  /** Anything else on the stage that chips must avoid, such as crowns. */
   readonly obstacles: readonly StageBox[];
-  /** Without a chip, the size of the fold. */
+  /** Returns a chip's size or, without an argument, the size of the "more messages" button. */
   readonly sizeOf: (chip?: MessageChip) => Point;
-  /** Where things stood before. They stay there if they can, so that nothing moves away from the finger. */
+  /** The previous layout. Chips stay put if they can, so that nothing moves just as the player is about to tap it. */
   readonly earlier: ReadonlyMap<string, StageBox>;
 }
 
-/** The distance between the places that are tried. */
-const GRID = 6;
-/** A chip would rather stand so much further away than cover an inbox that may be needed, or a route of the selected chip. */
-const DETOUR = 70;
-/** How far a chip has come on its way. It stays nearer to its sender than to its receivers. */
-const SHARE_OF_WAY = 0.42;
-const ASIDE = 70;
+/** The approximate spacing between candidate positions. */
+const GRID_SPACING = 6;
+/** The cost, as extra distance, of covering an inbox that may be needed or one of the selected chip's routes. */
+const OBSTRUCTION_PENALTY = 70;
+/** How far along its route a chip is placed. It stays closer to its sender than to its receivers. */
+const ROUTE_FRACTION = 0.42;
+/** How far a chip is moved to the side of the wire on a board with only two nodes. */
+const SIDEWAYS_OFFSET = 70;
 
-type Places = ReadonlyMap<string, StageBox>;
+type BoxesByKey = ReadonlyMap<string, StageBox>;
 
-/** The corners from which chips can be packed, as the directions in which they spread. */
+/** The corners that chips can be packed from, each given as the x and y directions in which the chips spread. */
 const CORNERS: readonly Point[] = [
   [1, 1],
   [-1, 1],
@@ -48,136 +49,156 @@ const CORNERS: readonly Point[] = [
 ];
 
 /**
- * By key. Chips stand near their wires if all of them fit that way, and are packed tightly otherwise. A chip for which there
- * is still no room is missing, and then the fold has a place.
+ * Returns each chip's box, by key. Chips go near their wires if they all fit that way, and are packed into a corner
+ * otherwise. Any chip that still doesn't fit is left out, and the "more messages" button gets a box instead.
  */
-export function layOutChips(plan: ChipLayoutInput): Places {
-  const ranked = byRank(plan);
-  const tried: Places[] = [];
-  for (const hasFold of plan.hasFolded ? [true] : [false, true]) {
+export function layOutChips(input: ChipLayoutInput): BoxesByKey {
+  const rankedChips = sortByPriority(input);
+  const partialLayouts: BoxesByKey[] = [];
+  for (const hasMoreButton of input.hasFolded ? [true] : [false, true]) {
     for (const corner of [undefined, ...CORNERS]) {
-      const places = placeAll(plan, ranked, hasFold, corner);
-      const hasAll = ranked.every(({ key }) => places.has(key));
-      if (hasAll && places.has(COLLAPSED_MESSAGES_KEY) === hasFold) return places;
-      if (hasFold) tried.push(places);
+      const boxes = placeChips(input, rankedChips, hasMoreButton, corner);
+      const hasAllChips = rankedChips.every(({ key }) => boxes.has(key));
+      if (hasAllChips && boxes.has(COLLAPSED_MESSAGES_KEY) === hasMoreButton) return boxes;
+      if (hasMoreButton) partialLayouts.push(boxes);
     }
   }
-  const keys = [COLLAPSED_MESSAGES_KEY, ...ranked.map(({ key }) => key)];
-  return tried.reduce((best, places) => {
-    const deciding = keys.find((key) => best.has(key) !== places.has(key));
-    return deciding !== undefined && places.has(deciding) ? places : best;
+  // No layout fits everything. Compare them by the highest-priority item that only one of the two has placed.
+  const keys = [COLLAPSED_MESSAGES_KEY, ...rankedChips.map(({ key }) => key)];
+  return partialLayouts.reduce((bestBoxes, boxes) => {
+    const decidingKey = keys.find((key) => bestBoxes.has(key) !== boxes.has(key));
+    return decidingKey !== undefined && boxes.has(decidingKey) ? boxes : bestBoxes;
   });
 }
 
-/** A chip that can arrive gets its place before one that cannot, and one that was in view before one that was not. */
-function byRank({ chips, stuck, earlier }: ChipLayoutInput): readonly MessageChip[] {
-  const rankOf = ({ key }: MessageChip): number => 2 * Number(stuck.includes(key)) + Number(!earlier.has(key));
-  return chips.toReversed().toSorted((one, other) => rankOf(one) - rankOf(other));
+/** Deliverable chips come before stuck ones, and chips that were already visible come before those that weren't. */
+function sortByPriority({ chips, stuck, earlier }: ChipLayoutInput): readonly MessageChip[] {
+  const getRank = ({ key }: MessageChip): number => 2 * Number(stuck.includes(key)) + Number(!earlier.has(key));
+  return chips.toReversed().toSorted((a, b) => getRank(a) - getRank(b));
 }
 
-function placeAll(
-  plan: ChipLayoutInput,
-  ranked: readonly MessageChip[],
-  hasFold: boolean,
+function placeChips(
+  input: ChipLayoutInput,
+  rankedChips: readonly MessageChip[],
+  hasMoreButton: boolean,
   corner: Point | undefined,
-): Places {
-  const { room, seats, chips, selected, obstacles, sizeOf, earlier } = plan;
-  const inboxesOf = (chip: MessageChip): readonly StageBox[] =>
+): BoxesByKey {
+  const { room: stageSize, seats, chips, selected, obstacles, sizeOf, earlier } = input;
+  const getInboxBoxes = (chip: MessageChip): readonly StageBox[] =>
     chip.messages.map(({ to }) => [(seats[to] as NodeSeat).inbox, [TAP_TARGET_SIZE, TAP_TARGET_SIZE]]);
-  const first = chips.find(({ key }) => key === selected);
-  const taken = [...seats.flatMap(boxesOf), ...obstacles, ...(first ? inboxesOf(first) : [])];
-  const otherInboxes = chips.flatMap(inboxesOf);
-  const placed = new Map<string, StageBox>();
-  const isFree = (box: StageBox): boolean => isInside(box, room) && !taken.some((other) => boxesOverlap(box, other));
-  const coversRoute = ([at, size]: StageBox): boolean => {
-    const start = first && placed.get(first.key)?.[0];
+  const selectedChip = chips.find(({ key }) => key === selected);
+  const occupiedBoxes = [
+    ...seats.flatMap(getSeatBoxes),
+    ...obstacles,
+    ...(selectedChip ? getInboxBoxes(selectedChip) : []),
+  ];
+  const allInboxes = chips.flatMap(getInboxBoxes);
+  const placedBoxes = new Map<string, StageBox>();
+  const isFree = (box: StageBox): boolean =>
+    isInsideStage(box, stageSize) && !occupiedBoxes.some((occupiedBox) => boxesOverlap(box, occupiedBox));
+  const coversRoute = ([centre, size]: StageBox): boolean => {
+    const routeStart = selectedChip && placedBoxes.get(selectedChip.key)?.[0];
     return (
-      start !== undefined &&
-      inboxesOf(first as MessageChip).some(([inbox]) => distanceFromLine(at, start, inbox) < size[1] * 0.7)
+      routeStart !== undefined &&
+      getInboxBoxes(selectedChip as MessageChip).some(
+        ([inbox]) => distanceFromLine(centre, routeStart, inbox) < size[1] * 0.7,
+      )
     );
   };
-  const put = (key: string, size: Point, wanted: Point): void => {
-    const kept = corner && key !== selected ? undefined : earlier.get(key)?.[0];
-    const costOf = (box: StageBox): number =>
-      Math.hypot(box[0][0] - wanted[0], box[0][1] - wanted[1]) +
-      DETOUR * (Number(otherInboxes.some((inbox) => boxesOverlap(box, inbox))) + Number(coversRoute(box)));
-    const find = () => (corner ? firstFrom(corner, room, size, isFree) : cheapest(room, size, isFree, costOf));
-    const box: StageBox | undefined = kept && isFree([kept, size]) ? [kept, size] : find();
+  const placeBox = (key: string, size: Point, preferredPosition: Point): void => {
+    const previousPosition = corner && key !== selected ? undefined : earlier.get(key)?.[0];
+    const computeCost = (box: StageBox): number =>
+      Math.hypot(box[0][0] - preferredPosition[0], box[0][1] - preferredPosition[1]) +
+      OBSTRUCTION_PENALTY * (Number(allInboxes.some((inbox) => boxesOverlap(box, inbox))) + Number(coversRoute(box)));
+    const findBox = () =>
+      corner
+        ? findFirstFreeBox(corner, stageSize, size, isFree)
+        : findCheapestBox(stageSize, size, isFree, computeCost);
+    const box: StageBox | undefined =
+      previousPosition && isFree([previousPosition, size]) ? [previousPosition, size] : findBox();
     if (!box) return;
-    placed.set(key, box);
-    taken.push(box);
+    placedBoxes.set(key, box);
+    occupiedBoxes.push(box);
   };
-  const putChip = (chip: MessageChip): void => put(chip.key, sizeOf(chip), wantedPlace(chip, seats));
-  if (first) putChip(first);
-  if (hasFold) put(COLLAPSED_MESSAGES_KEY, sizeOf(), [0, seats.some(({ isAbove }) => isAbove) ? room.height / 2 : 0]);
-  for (const chip of ranked) if (chip !== first) putChip(chip);
-  return placed;
+  const placeChip = (chip: MessageChip): void => placeBox(chip.key, sizeOf(chip), getPreferredPosition(chip, seats));
+  if (selectedChip) placeChip(selectedChip);
+  if (hasMoreButton)
+    placeBox(COLLAPSED_MESSAGES_KEY, sizeOf(), [0, seats.some(({ isAbove }) => isAbove) ? stageSize.height / 2 : 0]);
+  for (const chip of rankedChips) if (chip !== selectedChip) placeChip(chip);
+  return placedBoxes;
 }
 
-/** A node, and the tags that follow it onto the stage. */
-function boxesOf({ place, inset, isAbove }: NodeSeat): readonly StageBox[] {
+/** Returns the boxes occupied by a node and, if it's inset, by the tags that move onto the stage with it. */
+function getSeatBoxes({ place, inset, isAbove }: NodeSeat): readonly StageBox[] {
   if (inset === 0) return [getNodeHitBox(place)];
   const [x, y] = place.at;
-  const outwards = isAbove ? -1 : 1;
+  const outwardDirection = isAbove ? -1 : 1;
   return [
     getNodeHitBox(place),
     [
-      [x, y + (outwards * (TAP_TARGET_SIZE + inset)) / 2],
+      [x, y + (outwardDirection * (TAP_TARGET_SIZE + inset)) / 2],
       [3 * TAP_TARGET_SIZE, inset],
     ],
   ];
 }
 
-function wantedPlace({ from, messages }: MessageChip, seats: readonly NodeSeat[]): Point {
+function getPreferredPosition({ from, messages }: MessageChip, seats: readonly NodeSeat[]): Point {
   const { place, isInTable } = seats[from] as NodeSeat;
   const [x, y] = place.at;
-  const ends = messages.map(({ to }) => (seats[to] as NodeSeat).place.at);
-  const mean = (axis: 0 | 1): number => ends.reduce((sum, end) => sum + end[axis], 0) / ends.length;
-  // Between the servers of a table, a chip stands above their inboxes.
-  if (isInTable && mean(1) === y) return [x + SHARE_OF_WAY * (mean(0) - x), y - 2.5 * TAP_TARGET_SIZE];
-  // Between only two nodes, a chip keeps to its side of the wire, so that a request and its answer pass each other.
-  const aside = seats.length === 2 ? ASIDE * Math.sign(y - mean(1)) : 0;
-  return [x + aside + SHARE_OF_WAY * (mean(0) - x), y + SHARE_OF_WAY * (mean(1) - y)];
+  const receiverCentres = messages.map(({ to }) => (seats[to] as NodeSeat).place.at);
+  const getReceiverMean = (axis: 0 | 1): number =>
+    receiverCentres.reduce((sum, centre) => sum + centre[axis], 0) / receiverCentres.length;
+  // A chip sent between the fact table's servers goes above their inboxes.
+  if (isInTable && getReceiverMean(1) === y)
+    return [x + ROUTE_FRACTION * (getReceiverMean(0) - x), y - 2.5 * TAP_TARGET_SIZE];
+  // With only two nodes, a chip keeps to one side of the wire, so that a request and its response can pass each other.
+  const sidewaysOffset = seats.length === 2 ? SIDEWAYS_OFFSET * Math.sign(y - getReceiverMean(1)) : 0;
+  return [
+    x + sidewaysOffset + ROUTE_FRACTION * (getReceiverMean(0) - x),
+    y + ROUTE_FRACTION * (getReceiverMean(1) - y),
+  ];
 }
 
-const isInside = ([[x, y], [width, height]]: StageBox, room: StageSize): boolean =>
-  x >= width / 2 && x <= room.width - width / 2 && y >= height / 2 && y <= room.height - height / 2;
+const isInsideStage = ([[x, y], [width, height]]: StageBox, stageSize: StageSize): boolean =>
+  x >= width / 2 && x <= stageSize.width - width / 2 && y >= height / 2 && y <= stageSize.height - height / 2;
 
-function cheapest(
-  room: StageSize,
+function findCheapestBox(
+  stageSize: StageSize,
   size: Point,
   isFree: (box: StageBox) => boolean,
-  costOf: (box: StageBox) => number,
+  computeCost: (box: StageBox) => number,
 ): StageBox | undefined {
-  let best: StageBox | undefined;
-  let least = Infinity;
-  for (const y of placesAlong(room.height, size[1])) {
-    for (const x of placesAlong(room.width, size[0])) {
+  let bestBox: StageBox | undefined;
+  let minCost = Infinity;
+  for (const y of listCandidateCentres(stageSize.height, size[1])) {
+    for (const x of listCandidateCentres(stageSize.width, size[0])) {
       const box: StageBox = [[x, y], size];
-      const cost = isFree(box) ? costOf(box) : Infinity;
-      if (cost < least) [best, least] = [box, cost];
+      const cost = isFree(box) ? computeCost(box) : Infinity;
+      if (cost < minCost) [bestBox, minCost] = [box, cost];
     }
   }
-  return best;
+  return bestBox;
 }
 
-function firstFrom(
-  [across, down]: Point,
-  room: StageSize,
+function findFirstFreeBox(
+  [directionX, directionY]: Point,
+  stageSize: StageSize,
   size: Point,
   isFree: (box: StageBox) => boolean,
 ): StageBox | undefined {
-  const columns = placesAlong(room.width, size[0]).toSorted((one, other) => across * (one - other));
-  for (const y of placesAlong(room.height, size[1]).toSorted((one, other) => down * (one - other))) {
-    const x = columns.find((each) => isFree([[each, y], size]));
+  const candidateXs = listCandidateCentres(stageSize.width, size[0]).toSorted((a, b) => directionX * (a - b));
+  for (const y of listCandidateCentres(stageSize.height, size[1]).toSorted((a, b) => directionY * (a - b))) {
+    const x = candidateXs.find((candidateX) => isFree([[candidateX, y], size]));
     if (x !== undefined) return [[x, y], size];
   }
   return undefined;
 }
 
-/** The middles that something of this length can have, with both ends and the very middle among them. */
-function placesAlong(whole: number, length: number): readonly number[] {
-  const free = whole - length;
-  const steps = 2 * Math.max(1, Math.round(free / GRID / 2));
-  return free < 0 ? [] : Array.from({ length: steps + 1 }, (_, step) => length / 2 + (free * step) / steps);
+/** Lists the candidate centres for a box along one axis. They always include both ends and the exact middle. */
+function listCandidateCentres(stageLength: number, boxLength: number): readonly number[] {
+  const freeLength = stageLength - boxLength;
+  const stepCount = 2 * Math.max(1, Math.round(freeLength / GRID_SPACING / 2));
+  return freeLength < 0
+    ? []
+    : Array.from({ length: stepCount + 1 }, (_, step) => boxLength / 2 + (freeLength * step) / stepCount);
 }

@@ -1,40 +1,42 @@
-/** Shares the width of the board between the headings of the table of facts and its servers. All numbers are pixels. */
+/** Divides the board's width between the fact table's headings and its server columns. All lengths are in pixels. */
 import { getTagCellTexts, type FactRow } from './fact-rows.ts';
 import { measureTextWidth, type PageFont } from './measure-text.ts';
 
 /** These match `fact-table.module.css`. */
-const TEXT_SIZE = 13;
+const FONT_SIZE = 13;
 const CELL_PADDING = 8;
 const ENTRY_PADDING = 10;
-const DISK_WIDTH = 15;
-/** A heading wraps rather than take more than this share of the width. */
-const LARGEST_SHARE = 0.3;
+const DISK_ICON_WIDTH = 15;
+/** A heading wraps rather than taking more than this fraction of the width. */
+const MAX_HEADING_FRACTION = 0.3;
 
 /**
- * The width of the column of headings. It is 0 if a word would then not fit into its cell, as with large text on a narrow
- * phone, and each heading stands above its row instead.
+ * Returns the width of the heading column. If that column would leave too little space for a word in a cell, as with
+ * large text on a narrow phone, returns 0, and each heading goes above its row instead.
  */
 export function computeHeadingWidth(
   rows: readonly FactRow[],
-  columns: number,
+  columnCount: number,
   width: number,
   showsDisk: boolean,
-  lettering: PageFont,
+  pageFont: PageFont,
 ): number {
-  const widestWord = (text: string, weight: number): number =>
-    Math.max(...text.split(' ').map((word) => measureTextWidth(word, weight, TEXT_SIZE, lettering)));
-  const headings = rows.map((row) => {
-    const extra = CELL_PADDING / 2 + (showsDisk && isFactRowOnDisk(row) ? DISK_WIDTH * lettering.scale : 0);
-    const whole = measureTextWidth(row.heading, 400, TEXT_SIZE, lettering);
-    return { whole: whole + extra, least: widestWord(row.heading, 400) + extra };
+  const measureWidestWord = (text: string, weight: number): number =>
+    Math.max(...text.split(' ').map((word) => measureTextWidth(word, weight, FONT_SIZE, pageFont)));
+  const headingWidths = rows.map((row) => {
+    const extraWidth = CELL_PADDING / 2 + (showsDisk && isFactRowOnDisk(row) ? DISK_ICON_WIDTH * pageFont.scale : 0);
+    const unwrappedWidth = measureTextWidth(row.heading, 400, FONT_SIZE, pageFont);
+    return { whole: unwrappedWidth + extraWidth, least: measureWidestWord(row.heading, 400) + extraWidth };
   });
-  const words = rows
+  const cellWordWidths = rows
     .flatMap(({ contents }) => contents.flat())
-    .flatMap((tag) => getTagCellTexts(tag).map((text) => widestWord(text, 600) + (tag.row ? ENTRY_PADDING : 0)));
-  const left = width - columns * (CELL_PADDING + Math.max(0, ...words));
-  const least = Math.max(0, ...headings.map((heading) => heading.least));
-  const whole = Math.max(0, ...headings.map((heading) => heading.whole));
-  return least > left ? 0 : Math.ceil(Math.max(least, Math.min(whole, left, width * LARGEST_SHARE)));
+    .flatMap((tag) => getTagCellTexts(tag).map((text) => measureWidestWord(text, 600) + (tag.row ? ENTRY_PADDING : 0)));
+  const remainingWidth = width - columnCount * (CELL_PADDING + Math.max(0, ...cellWordWidths));
+  const minWidth = Math.max(0, ...headingWidths.map((heading) => heading.least));
+  const maxWidth = Math.max(0, ...headingWidths.map((heading) => heading.whole));
+  return minWidth > remainingWidth
+    ? 0
+    : Math.ceil(Math.max(minWidth, Math.min(maxWidth, remainingWidth, width * MAX_HEADING_FRACTION)));
 }
 
 export const isFactRowOnDisk = ({ contents }: FactRow): boolean => contents.flat().some((tag) => tag.isOnDisk);

@@ -1,82 +1,95 @@
-/** Decides which servers share a table of facts, and which rows that table has. */
+/** Decides which servers share the fact table, and which rows the table has. */
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { estimateTagsLength, formatCellPrefix, type NodeTag } from '#view/figures/board/node-tags.ts';
 
 export interface FactRow {
-  /** It names the row for a whole run, such as "promised". */
+  /** Identifies the row throughout a run, such as "promised". */
   readonly heading: string;
-  /** What its cells may come to hold, the bulkiest first. */
+  /** The contents that the row's cells may have during the run, largest first. */
   readonly contents: readonly (readonly NodeTag[])[];
 }
 
-/** The row for the role of a server, and for what is wrong with it. */
+/** The row for a server's role and any problems that it has. */
 export const STATE_HEADING = 'state';
-const TIMING = 'when';
+const TIMING_HEADING = 'when';
 
-/** A phone has no room for more columns. */
-const MOST_SERVERS = 5;
+/** A phone doesn't have room for any more columns. */
+const MAX_SERVER_COLUMNS = 5;
 
 /**
- * Servers are of one kind if they hold a fact of the same name at some time. Returns the most servers of one kind, or none
- * if there are no two. Where the place of a machine means something, as on a map, there is no table.
+ * Returns the largest group of servers of the same kind, or an empty list if no two are alike or there are too many.
+ * Servers are the same kind if they ever hold a fact with the same name. There's no table if the nodes' positions are
+ * meaningful, as on a map.
  */
 export function findFactTableServers(boards: readonly BoardState[]): readonly number[] {
-  const [first] = boards;
-  if (!first || first.distances) return [];
-  const servers = [...first.nodes.keys()].filter((self) => !first.nodes[self]?.isClient);
-  const held = first.nodes.map((_, self) => new Set(boards.flatMap(({ nodes }) => namesHeld(nodes[self]))));
-  const kinds = servers.map((self) =>
-    servers.filter((other) => [...(held[self] ?? [])].some((name) => held[other]?.has(name))),
+  const [firstBoard] = boards;
+  if (!firstBoard || firstBoard.distances) return [];
+  const servers = [...firstBoard.nodes.keys()].filter((nodeIndex) => !firstBoard.nodes[nodeIndex]?.isClient);
+  const factNamesByNode = firstBoard.nodes.map(
+    (_, nodeIndex) => new Set(boards.flatMap(({ nodes }) => listFactAndRowNames(nodes[nodeIndex]))),
   );
-  const [largest = []] = kinds.toSorted((one, other) => other.length - one.length);
-  // A server that never holds anything, for example because it is down, stays with the others.
-  const together = servers.filter((self) => largest.includes(self) || held[self]?.size === 0);
-  return largest.length > 1 && together.length <= MOST_SERVERS ? together : [];
+  const groups = servers.map((nodeIndex) =>
+    servers.filter((otherIndex) =>
+      [...(factNamesByNode[nodeIndex] ?? [])].some((name) => factNamesByNode[otherIndex]?.has(name)),
+    ),
+  );
+  const [largestGroup = []] = groups.toSorted((a, b) => b.length - a.length);
+  // A server that never holds any facts, for example because it's down, joins the group too.
+  const tableServers = servers.filter(
+    (nodeIndex) => largestGroup.includes(nodeIndex) || factNamesByNode[nodeIndex]?.size === 0,
+  );
+  return largestGroup.length > 1 && tableServers.length <= MAX_SERVER_COLUMNS ? tableServers : [];
 }
 
-function namesHeld(node: BoardNode | undefined): readonly string[] {
+function listFactAndRowNames(node: BoardNode | undefined): readonly string[] {
   const { facts = [], row } = node?.summary ?? {};
   return [...facts, ...(row ? [row] : [])].map(({ name }) => name);
 }
 
 export function getTagHeading({ kind, name, heading = name }: NodeTag): string {
   if (kind === 'trouble' || kind === 'role') return STATE_HEADING;
-  return kind === 'timing' ? TIMING : heading;
+  return kind === 'timing' ? TIMING_HEADING : heading;
 }
 
-/** The `known` rows, and rows for whatever else the servers hold. Each entry of `held` is one server at one time. */
+/**
+ * Returns `existingRows`, plus rows for any other facts that the servers hold. Each entry in `tagLists` is one server's
+ * tags at one moment.
+ */
 export function buildFactRows(
-  held: readonly (readonly NodeTag[])[],
-  known: readonly FactRow[] = [],
+  tagLists: readonly (readonly NodeTag[])[],
+  existingRows: readonly FactRow[] = [],
 ): readonly FactRow[] {
-  const headings = known.map(({ heading }) => heading);
-  for (const tags of held) {
-    // A new row follows the one that the server names before it, and it never comes before the state.
-    let place = Number(headings[0] === STATE_HEADING);
+  const headings = existingRows.map(({ heading }) => heading);
+  for (const tags of tagLists) {
+    // A new row goes after the row for the server's previous tag, and never before the state row.
+    let nextIndex = Number(headings[0] === STATE_HEADING);
     for (const heading of tags.map(getTagHeading)) {
-      if (!headings.includes(heading)) headings.splice(placeOf(heading, place, headings), 0, heading);
-      place = headings.indexOf(heading) + 1;
+      if (!headings.includes(heading)) headings.splice(getInsertionIndex(heading, nextIndex, headings), 0, heading);
+      nextIndex = headings.indexOf(heading) + 1;
     }
   }
   return headings.map((heading) => {
     const contents = [
-      ...(known.find((row) => row.heading === heading)?.contents ?? []),
-      ...held.map((tags) => tags.filter((tag) => getTagHeading(tag) === heading)).filter((tags) => tags.length > 0),
+      ...(existingRows.find((row) => row.heading === heading)?.contents ?? []),
+      ...tagLists.map((tags) => tags.filter((tag) => getTagHeading(tag) === heading)).filter((tags) => tags.length > 0),
     ];
-    const distinct = new Map(contents.map((tags) => [tags.flatMap(getTagCellTexts).join(), tags]));
+    const contentsByText = new Map(contents.map((tags) => [tags.flatMap(getTagCellTexts).join(), tags]));
     return {
       heading,
-      contents: [...distinct.values()].toSorted((one, other) => estimateTagsLength(other) - estimateTagsLength(one)),
+      contents: [...contentsByText.values()].toSorted((a, b) => estimateTagsLength(b) - estimateTagsLength(a)),
     };
   });
 }
 
-function placeOf(heading: string, afterPrevious: number, headings: readonly string[]): number {
+function getInsertionIndex(heading: string, defaultIndex: number, headings: readonly string[]): number {
   if (heading === STATE_HEADING) return 0;
-  return heading === TIMING ? headings.length : afterPrevious;
+  return heading === TIMING_HEADING ? headings.length : defaultIndex;
 }
 
-/** What a tag says in its cell, where the heading stands for its name. A list has a text for each of its entries. */
+/**
+ * Returns the text for a tag's cell, without the name that the row heading already shows. A list gets one text per
+ * entry.
+ */
 export function getTagCellTexts({ name, value = name, brief = value, row }: NodeTag): readonly string[] {
   if (!row) return [brief];
   return row.cells.length === 0

@@ -1,4 +1,4 @@
-/** The facts of the servers of one kind, with a column below each server and a row for each fact. */
+/** A table of facts about servers of the same kind, with a column for each server and a row for each fact. */
 import type { BoardMarking } from '#view/figures/play/marks.ts';
 import { isFactRowOnDisk } from './fact-columns.ts';
 import { getTagHeading, STATE_HEADING, type FactRow } from './fact-rows.ts';
@@ -10,7 +10,7 @@ import { formatTagWithOwner, type NodeTag } from '#view/figures/board/node-tags.
 
 interface ServerColumn {
   readonly name: string;
-  /** Whether the node above the column has room for the whole name. */
+  /** Whether the node above the column shows the server's full name. */
   readonly isNamed: boolean;
   readonly tags: readonly NodeTag[];
 }
@@ -18,18 +18,18 @@ interface ServerColumn {
 interface FactTableProps {
   readonly columns: readonly ServerColumn[];
   readonly rows: readonly FactRow[];
-  /** In pixels. At 0, each heading stands above its row. */
+  /** In pixels. If it's 0, each heading goes above its row. */
   readonly headingWidth: number;
-  /** Of a longer list, only the end is shown. */
+  /** A list with more cells than this only shows its last ones. */
   readonly maxCells: number;
   readonly showsDisk: boolean;
   readonly meaning: BoardMarking['meaning'] | undefined;
 }
 
-/** Letters differ in width, so a row keeps room for several of its bulkiest contents. */
-const SPARE_CONTENTS = 3;
+/** Characters vary in width, so a row reserves space for several of its longest contents instead of just one. */
+const SPACER_COUNT = 3;
 
-/** `data-cell` names a cell for a whole run, as in "promised of B". */
+/** `data-cell` identifies a cell throughout a run, as in "promised of B". */
 export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, meaning }: FactTableProps) {
   if (rows.length === 0) return null;
   return (
@@ -63,17 +63,17 @@ export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, me
             {columns.map(({ name, tags }, column) => (
               <td key={name} data-cell={`${row.heading} of ${name}`}>
                 <div>
-                  <Held
+                  <CellContent
                     tags={tags.filter((tag) => getTagHeading(tag) === row.heading)}
                     row={row}
                     maxCells={maxCells}
                     owner={name}
                   />
-                  {/* Nobody sees this. It keeps room for what the row will come to hold, so that no row moves. */}
+                  {/* Invisible spacers reserve room for the row's future contents, so that rows never move. */}
                   {column === 0 &&
-                    row.contents.slice(0, SPARE_CONTENTS).map((spare, index) => (
+                    row.contents.slice(0, SPACER_COUNT).map((spacerTags, index) => (
                       <div key={index} aria-hidden="true" data-spare>
-                        <Held tags={spare} row={row} maxCells={maxCells} />
+                        <CellContent tags={spacerTags} row={row} maxCells={maxCells} />
                       </div>
                     ))}
                 </div>
@@ -86,14 +86,14 @@ export function FactTable({ columns, rows, headingWidth, maxCells, showsDisk, me
   );
 }
 
-interface HeldProps extends Pick<FactTableProps, 'maxCells'> {
+interface CellContentProps extends Pick<FactTableProps, 'maxCells'> {
   readonly tags: readonly NodeTag[];
   readonly row: FactRow;
-  /** The name of their server. Only tags that have one can be targets. */
+  /** The name of the server that the tags belong to. Tags without an owner can't be targets. */
   readonly owner?: string;
 }
 
-function Held({ tags, row, maxCells, owner }: HeldProps) {
+function CellContent({ tags, row, maxCells, owner }: CellContentProps) {
   if (tags.length === 0 && row.heading === STATE_HEADING) return <div class={styles.nothing}>up</div>;
   if (tags.length === 0) {
     return (
@@ -106,22 +106,22 @@ function Held({ tags, row, maxCells, owner }: HeldProps) {
   return (
     <div>
       {tags.map((tag) => {
-        const { kind, name, value = name, brief = value, row: list, isNew, isMarked } = tag;
+        const { kind, name, value = name, brief = value, row: cellRow, isNew, isMarked } = tag;
         return (
           <BoardTarget key={`${kind} ${name}`} words={formatTagWithOwner(owner, tag)}>
             <span
               class={styles.value}
               data-tag={kind}
-              data-new={isNew || Boolean(list?.removedCount)}
+              data-new={isNew || Boolean(cellRow?.removedCount)}
               data-pointed={isMarked}
             >
-              {list ? (
+              {cellRow ? (
                 <>
                   <span aria-hidden="true">
-                    {/* A count of the entries that have gone would add a line, so the cell is only marked as new. */}
-                    <TagCells row={{ ...list, removedCount: 0 }} most={maxCells} />
+                    {/* A count of removed entries would add a line, so just mark the cell as changed. */}
+                    <TagCells row={{ ...cellRow, removedCount: 0 }} most={maxCells} />
                   </span>
-                  <span class="hidden-text">{describeCellRow(list)}</span>
+                  <span class="hidden-text">{describeCellRow(cellRow)}</span>
                 </>
               ) : (
                 brief

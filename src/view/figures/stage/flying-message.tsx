@@ -5,19 +5,24 @@ import styles from './messages.module.css';
 import type { MessageLayerProps } from './messages.tsx';
 import { boxToStyle } from './stage-geometry.ts';
 
-interface FlightProps extends MessageLayerProps {
+interface FlyingMessageProps extends MessageLayerProps {
   readonly lastMove: MoveHandle | undefined;
 }
 
-/** The message that the last move has taken off its chip. It flies only if that chip was on the screen, so not after Undo. */
-export function FlyingMessage(props: FlightProps) {
-  const seen = useRef({ now: props, before: props, count: 0 });
-  const { now, before, count } = seen.current;
-  seen.current =
+/**
+ * Animates the message that the last move took from its chip. It only does so if the chip was on screen, so not after
+ * Undo.
+ */
+export function FlyingMessage(props: FlyingMessageProps) {
+  // Tracks the props for the current and previous board states. `count` goes up with each new state, and is used as the
+  // key to restart the animation.
+  const propsHistory = useRef({ now: props, before: props, count: 0 });
+  const { now, before, count } = propsHistory.current;
+  propsHistory.current =
     now.state === props.state ? { now: props, before, count } : { now: props, before: now, count: count + 1 };
-  const { controls, places } = seen.current.before;
+  const { controls, places } = propsHistory.current.before;
   const { lastMove, seats } = props;
-  if (lastMove?.on !== 'message' || seen.current.count === 0) return null;
+  if (lastMove?.on !== 'message' || propsHistory.current.count === 0) return null;
   const chip = controls.chips.find(({ messages }) => messages.some(({ key }) => key === lastMove.key));
   const message = chip?.messages.find(({ key }) => key === lastMove.key);
   const box = chip && places.get(chip.key);
@@ -25,7 +30,7 @@ export function FlyingMessage(props: FlightProps) {
   const [x, y] = (seats[message.to] as NodeSeat).place.at;
   return (
     <div
-      key={seen.current.count}
+      key={propsHistory.current.count}
       class={styles.flight}
       style={{ ...boxToStyle(box), '--receiver': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
       data-flight={lastMove.kind === 'drop' ? 'lost' : 'arrives'}

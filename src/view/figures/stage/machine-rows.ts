@@ -1,29 +1,31 @@
-/** Decides which machines stand at the upper edge of the stage and which at the lower one. */
+/** Decides which nodes go along the top edge of the stage, and which along the bottom. */
 import type { BoardState } from '#simulation/simulator/board.ts';
 
 export type MachineRow = readonly number[];
 
 /**
- * Clients stand above their servers if a phone has room for that, because most messages then cross the stage. Otherwise
- * the rows are equally long. The servers that are `inTable` have the lower row to themselves.
+ * Returns the upper and lower rows. Clients go above their servers if that fits on a phone, because most messages then
+ * cross the stage. Otherwise, the nodes are split evenly. If there's a fact table, its servers have the lower row to
+ * themselves.
  */
 export function splitMachineRows(
   { nodes }: BoardState,
-  inTable: readonly number[] = [],
+  tableServers: readonly number[] = [],
 ): readonly [MachineRow, MachineRow] {
-  const order = [...nodes.keys()];
-  if (inTable.length > 0) return [order.filter((node) => !inTable.includes(node)), inTable];
-  const clients = order.filter((node) => nodes[node]?.isClient);
-  const servers = order.filter((node) => !clients.includes(node));
-  const longest = Math.max(clients.length, servers.length);
-  const shortest = order.length - longest;
-  // Three servers with a single client mostly talk to each other, so the first of them stands beside the client.
-  const oppositeOfOne = clients.length === 1 ? 2 : 3;
-  const hasRoom = shortest > 0 && longest <= (shortest > 1 ? MOST_SIDE_BY_SIDE : oppositeOfOne);
-  const count = hasRoom ? clients.length : Math.ceil(order.length / 2);
-  const all = shortest > 0 ? [...clients, ...servers] : order;
-  return [all.slice(0, count), all.slice(count)];
+  const nodeIndexes = [...nodes.keys()];
+  if (tableServers.length > 0) return [nodeIndexes.filter((node) => !tableServers.includes(node)), tableServers];
+  const clients = nodeIndexes.filter((node) => nodes[node]?.isClient);
+  const servers = nodeIndexes.filter((node) => !clients.includes(node));
+  const largerGroupSize = Math.max(clients.length, servers.length);
+  const smallerGroupSize = nodeIndexes.length - largerGroupSize;
+  // Three servers with a single client mostly talk to each other, so the first server goes next to the client.
+  const maxOppositeSingleNode = clients.length === 1 ? 2 : 3;
+  const canSplitByRole =
+    smallerGroupSize > 0 && largerGroupSize <= (smallerGroupSize > 1 ? MAX_NODES_PER_ROW : maxOppositeSingleNode);
+  const upperRowSize = canSplitByRole ? clients.length : Math.ceil(nodeIndexes.length / 2);
+  const orderedNodes = smallerGroupSize > 0 ? [...clients, ...servers] : nodeIndexes;
+  return [orderedNodes.slice(0, upperRowSize), orderedNodes.slice(upperRowSize)];
 }
 
-/** So many machines stand side by side on a phone without being squeezed. */
-const MOST_SIDE_BY_SIDE = 4;
+/** The number of nodes that fit comfortably side by side on a phone. */
+const MAX_NODES_PER_ROW = 4;

@@ -1,31 +1,35 @@
-/** Measures text in the font of this device, without laying out the page. */
+/** Measures text in the device's font, without triggering a page layout. */
 export interface PageFont {
-  /** The size of text, where 1 is the usual size. */
+  /** The learner's text size, where 1 is the default. */
   readonly scale: number;
   readonly fontFamily: string;
 }
 
-const USUAL_SIZE = 16;
-/** The average width of a letter, as a share of its size. It stands in where nothing can be measured. */
-const LETTER_WIDTH = 0.6;
+const DEFAULT_FONT_SIZE_PX = 16;
+/**
+ * The average character width as a fraction of the font size. It's the fallback if there's no canvas to measure with.
+ */
+const AVERAGE_CHARACTER_WIDTH = 0.6;
 
 export function readPageFont(): PageFont {
   const { fontSize } = getComputedStyle(document.documentElement);
   const { fontFamily } = getComputedStyle(document.body);
-  return { scale: (Number.parseFloat(fontSize) || USUAL_SIZE) / USUAL_SIZE, fontFamily };
+  return { scale: (Number.parseFloat(fontSize) || DEFAULT_FONT_SIZE_PX) / DEFAULT_FONT_SIZE_PX, fontFamily };
 }
 
-let pen: CanvasRenderingContext2D | null | undefined;
-const widths = new Map<string, number>();
+let canvasContext: CanvasRenderingContext2D | null | undefined;
+const widthCache = new Map<string, number>();
 
-/** In pixels. `size` is the font size at the usual size of text. */
+/** Returns the width in pixels. `size` is the font size before the learner's text scale is applied. */
 export function measureTextWidth(text: string, weight: number, size: number, { scale, fontFamily }: PageFont): number {
   const font = `${weight} ${size * scale}px ${fontFamily}`;
-  const known = widths.get(font + text);
-  if (known !== undefined) return known;
-  pen ??= document.createElement('canvas').getContext('2d');
-  if (pen) pen.font = font;
-  const width = Math.ceil(pen?.measureText(text).width ?? text.length * size * scale * LETTER_WIDTH);
-  widths.set(font + text, width);
+  const cachedWidth = widthCache.get(font + text);
+  if (cachedWidth !== undefined) return cachedWidth;
+  canvasContext ??= document.createElement('canvas').getContext('2d');
+  if (canvasContext) canvasContext.font = font;
+  const width = Math.ceil(
+    canvasContext?.measureText(text).width ?? text.length * size * scale * AVERAGE_CHARACTER_WIDTH,
+  );
+  widthCache.set(font + text, width);
   return width;
 }

@@ -1,4 +1,4 @@
-/** What the menu of a node, of a chip and of the fold holds. */
+/** Builds the contents of the menus for a node, a chip, the collapsed messages and the messages that can be dropped. */
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import styles from './move-menu.module.css';
 import { listMoveChoices, findDeliveryMove, filterForbiddenMoves } from '#view/figures/board/move-choices.ts';
@@ -9,60 +9,60 @@ import { TagList } from './tag-list.tsx';
 import { buildNodeTags } from '#view/figures/board/node-tags.ts';
 import { DROP_MENU_KEY, COLLAPSED_MESSAGES_KEY, type BoardControls } from './use-board-controls.ts';
 
-const MOST_CELLS = 16;
+const MAX_MENU_CELLS = 16;
 
-/** The messages that are old or whose chips have found no room. */
+/** Lists the messages that have no visible chip, because they're old or idle, or their chip didn't fit. */
 export function listCollapsedMessages(
   { messages }: BoardState,
   { chips }: BoardControls,
-  places: ReadonlyMap<string, StageBox>,
+  chipBoxes: ReadonlyMap<string, StageBox>,
 ): readonly BoardMessage[] {
-  const inView = new Set(chips.filter(({ key }) => places.has(key)).flatMap((chip) => chip.messages));
-  return messages.filter((message) => !inView.has(message));
+  const visibleMessages = new Set(chips.filter(({ key }) => chipBoxes.has(key)).flatMap((chip) => chip.messages));
+  return messages.filter((message) => !visibleMessages.has(message));
 }
 
-/** Empty if no menu is open. */
+/** Returns the sections of the open menu, or an empty list if no menu is open. */
 export function buildMenuSections(
   state: BoardState,
   controls: BoardControls,
-  places: ReadonlyMap<string, StageBox>,
+  chipBoxes: ReadonlyMap<string, StageBox>,
   showsDisk: boolean,
 ): readonly MoveMenuSection[] {
   const { open, chips } = controls;
-  if (typeof open === 'number') return [nodePart(open, state, controls, showsDisk)];
+  if (typeof open === 'number') return [buildNodeSection(open, state, controls, showsDisk)];
   if (open === DROP_MENU_KEY)
-    return state.messages.flatMap((message) => dropPart(messagePart(message, state, controls)));
+    return state.messages.flatMap((message) => keepOnlyDropChoices(buildMessageSection(message, state, controls)));
   const messages =
     open === COLLAPSED_MESSAGES_KEY
-      ? listCollapsedMessages(state, controls, places)
+      ? listCollapsedMessages(state, controls, chipBoxes)
       : chips.find(({ key }) => key === open)?.messages;
-  return messages?.map((message) => messagePart(message, state, controls)) ?? [];
+  return messages?.map((message) => buildMessageSection(message, state, controls)) ?? [];
 }
 
-function dropPart(part: MoveMenuSection): MoveMenuSection | [] {
-  const choices = part.choices.filter(({ kind }) => kind === 'drop');
-  return choices.length > 0 ? { ...part, choices } : [];
+function keepOnlyDropChoices(section: MoveMenuSection): MoveMenuSection | [] {
+  const choices = section.choices.filter(({ kind }) => kind === 'drop');
+  return choices.length > 0 ? { ...section, choices } : [];
 }
 
-function nodePart(
-  self: number,
+function buildNodeSection(
+  nodeIndex: number,
   state: BoardState,
   { moves, forbidden }: BoardControls,
   showsDisk: boolean,
 ): MoveMenuSection {
-  const node = state.nodes[self] as BoardNode;
+  const node = state.nodes[nodeIndex] as BoardNode;
   const { row } = node.summary;
   const legend = row?.cells.length ? row.legend : undefined;
   return {
     title: [node.name, ...node.troubles.map(({ text }) => text)].join(', '),
-    choices: listMoveChoices(moves, self),
-    forbidden: filterForbiddenMoves(forbidden, self),
+    choices: listMoveChoices(moves, nodeIndex),
+    forbidden: filterForbiddenMoves(forbidden, nodeIndex),
     facts: (
       <div class={styles.facts}>
         <TagList
           tags={buildNodeTags(node, undefined, [], []).filter(({ kind }) => kind !== 'trouble')}
           showsDisk={showsDisk}
-          maxCells={MOST_CELLS}
+          maxCells={MAX_MENU_CELLS}
         />
         {legend}
       </div>
@@ -70,7 +70,7 @@ function nodePart(
   };
 }
 
-const messagePart = (
+const buildMessageSection = (
   message: BoardMessage,
   state: BoardState,
   { isInteractive, moves, forbidden }: BoardControls,

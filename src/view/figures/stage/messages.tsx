@@ -1,4 +1,7 @@
-/** The messages on the board: a chip for each send, the routes of the selected one, and the fold with all the rest. */
+/**
+ * Draws the board's messages: a chip for each send, the selected chip's routes, and a "more messages" button for the
+ * rest.
+ */
 import { formatCount } from '#base/plural.ts';
 import type { Point } from '#content/figures/drawing.ts';
 import type { BoardMessage, BoardState } from '#simulation/simulator/board.ts';
@@ -18,42 +21,55 @@ import { COLLAPSED_MESSAGES_KEY, type BoardControls } from './use-board-controls
 export interface MessageLayerProps {
   readonly state: BoardState;
   readonly seats: readonly NodeSeat[];
+  /** The box for each chip that fits on the stage, by chip key, and for the "more messages" button. */
   readonly places: ReadonlyMap<string, StageBox>;
   readonly controls: BoardControls;
 }
 
-/** On a board that is only looked at, so many chips can all show their routes at once. */
-const MOST_WITH_ROUTES = 2;
+/** A read-only board shows every chip's routes at once, as long as it has no more chips than this. */
+const MAX_CHIPS_WITH_ROUTES = 2;
 
-function chipsWithRoutes({ chips, selected, isInteractive }: BoardControls): readonly MessageChip[] {
-  return !isInteractive && chips.length <= MOST_WITH_ROUTES ? chips : chips.filter(({ key }) => key === selected);
+function selectChipsWithRoutes({ chips, selected, isInteractive }: BoardControls): readonly MessageChip[] {
+  return !isInteractive && chips.length <= MAX_CHIPS_WITH_ROUTES ? chips : chips.filter(({ key }) => key === selected);
 }
 
 function isBlocked({ from, to }: BoardMessage, state: BoardState): boolean {
   return state.nodes[to]?.status === 'down' || isCutBetween(state, from, to);
 }
 
-/** Belongs inside the stage. A solid line is the way that a message has come, so it ends at the chip until the message arrives. */
+/**
+ * Must be rendered inside `Stage`. A solid line shows how far a message has travelled, so it ends at the chip until the
+ * message arrives.
+ */
 export function MessageRoutes({ state, seats, places, controls }: MessageLayerProps) {
   return (
     <>
-      {chipsWithRoutes(controls).map(({ key, from, messages }) => {
+      {selectChipsWithRoutes(controls).map(({ key, from, messages }) => {
         const sender = (seats[from] as NodeSeat).place;
-        const at = places.get(key)?.[0] ?? sender.at;
-        const chip = { at, half: 0 };
+        const chipCentre = places.get(key)?.[0] ?? sender.at;
+        const chipPlacement = { at: chipCentre, half: 0 };
         return (
           <g key={key} class={styles.routes} data-routes>
-            {at !== sender.at && <Wire from={getPointBetweenNodes(sender, chip, 0)} tip={at} />}
+            {chipCentre !== sender.at && (
+              <Wire from={getPointBetweenNodes(sender, chipPlacement, 0)} tip={chipCentre} />
+            )}
             {messages.map((message) => {
               const { inbox, place } = seats[message.to] as NodeSeat;
               const hasInbox = findDeliveryMove(controls.moves, message.key) !== undefined;
               if (message.hasArrived)
-                return <Wire key={message.key} from={at} tip={getPointBetweenNodes(place, chip, 0)} hasArrow />;
+                return (
+                  <Wire
+                    key={message.key}
+                    from={chipCentre}
+                    tip={getPointBetweenNodes(place, chipPlacement, 0)}
+                    hasArrow
+                  />
+                );
               if (!controls.isInteractive && !isBlocked(message, state)) return null;
               return (
                 <g key={message.key} data-stuck={!hasInbox}>
-                  <Wire from={at} tip={inbox} state="dashed" />
-                  {!hasInbox && <Stop at={inbox} isBroken={isBlocked(message, state)} />}
+                  <Wire from={chipCentre} tip={inbox} state="dashed" />
+                  {!hasInbox && <StopSign at={inbox} isBroken={isBlocked(message, state)} />}
                 </g>
               );
             })}
@@ -64,20 +80,20 @@ export function MessageRoutes({ state, seats, places, controls }: MessageLayerPr
   );
 }
 
-/** A cross if the message cannot get through, and two bars if it only has to wait. */
-const Stop = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boolean }) => (
+/** Draws a cross if the message can't get through, or a pause symbol if it only has to wait. */
+const StopSign = ({ at, isBroken }: { readonly at: Point; readonly isBroken: boolean }) => (
   <>
     <circle class={styles.stop} cx={at[0]} cy={at[1]} r={11} />
     {isBroken ? <Cross at={at} /> : <path class={styles.waits} d={`M${at[0] - 3} ${at[1] - 4}v8m6 0v-8`} />}
   </>
 );
 
-/** The buttons, which lie over the stage. */
+/** The buttons that overlay the stage: the chips, the selected chip's inboxes and "more messages". */
 export function MessageButtons(props: MessageLayerProps) {
   const { state, seats, places, controls } = props;
   const { chips, selected, moves, shown, makeMove, toggle } = controls;
-  const fold = places.get(COLLAPSED_MESSAGES_KEY);
-  const folded = listCollapsedMessages(state, controls, places);
+  const moreButtonBox = places.get(COLLAPSED_MESSAGES_KEY);
+  const collapsedMessages = listCollapsedMessages(state, controls, places);
   return (
     <>
       {chips.map((chip) => {
@@ -88,8 +104,8 @@ export function MessageButtons(props: MessageLayerProps) {
         .find(({ key }) => key === selected)
         ?.messages.map(({ key, to }) => {
           const { inbox, isAbove } = seats[to] as NodeSeat;
-          const index = findDeliveryMove(moves, key)?.index;
-          if (index === undefined) return null;
+          const moveIndex = findDeliveryMove(moves, key)?.index;
+          if (moveIndex === undefined) return null;
           return (
             <button
               key={key}
@@ -99,9 +115,9 @@ export function MessageButtons(props: MessageLayerProps) {
               tabIndex={-1}
               title={`Deliver to ${state.nodes[to]?.name}`}
               data-inbox={state.nodes[to]?.name}
-              data-makes={index}
-              data-shown={index === shown}
-              onClick={() => makeMove(index)}
+              data-makes={moveIndex}
+              data-shown={moveIndex === shown}
+              onClick={() => makeMove(moveIndex)}
             >
               <svg viewBox="-22 -22 44 44">
                 <circle r={20} />
@@ -111,23 +127,23 @@ export function MessageButtons(props: MessageLayerProps) {
             </button>
           );
         })}
-      {fold && (
+      {moreButtonBox && (
         <button
           type="button"
           class={styles.fold}
-          style={boxToStyle(fold)}
+          style={boxToStyle(moreButtonBox)}
           tabIndex={-1}
           data-fold
           onClick={() => toggle(COLLAPSED_MESSAGES_KEY)}
         >
-          <span>{formatCount(folded.length, 'more message')}</span>
+          <span>{formatCount(collapsedMessages.length, 'more message')}</span>
         </button>
       )}
     </>
   );
 }
 
-/** A target over each chip. It stands apart from the chips, because those are hidden from screen readers. */
+/** A target over each chip. The targets are rendered separately, because the chips are hidden from screen readers. */
 export const ChipTargets = ({ state, places, controls }: MessageLayerProps) => (
   <>
     {controls.chips.map((chip) => {
@@ -160,9 +176,9 @@ function ChipButton({
       class={styles.chip}
       style={{ ...boxToStyle(box), '--sender': `${Math.round(x - box[0][0])}px ${Math.round(y - box[0][1])}px` }}
       tabIndex={-1}
-      data-chip={messages.map((each) => each.key).join('\n')}
+      data-chip={messages.map((message) => message.key).join('\n')}
       data-kind={messages[0]?.kind}
-      data-selected={isSelected && (isInteractive || controls.chips.length > MOST_WITH_ROUTES)}
+      data-selected={isSelected && (isInteractive || controls.chips.length > MAX_CHIPS_WITH_ROUTES)}
       onClick={() => (isSelected ? toggle(key) : select(key))}
     >
       <span>

@@ -6,42 +6,42 @@ import type { MoveChoice } from '#view/figures/board/move-choices.ts';
 import styles from './move-menu.module.css';
 import type { BoardControls } from './use-board-controls.ts';
 
-/** One node or message, and what can and cannot be done with it. */
+/** A node or message, with the moves that are allowed and forbidden on it. */
 export interface MoveMenuSection {
   readonly title: string;
   readonly choices: readonly MoveChoice[];
   readonly forbidden: readonly ForbiddenMove[];
-  /** What stands between the title and the buttons. */
+  /** Shown between the title and the buttons. */
   readonly facts?: ComponentChildren;
 }
 
 interface MoveMenuProps {
   readonly parts: readonly MoveMenuSection[];
-  /** The side of the stage from which it opens. */
+  /** The side of the stage that the menu opens from. */
   readonly side: 'above' | 'below';
   readonly controls: BoardControls;
 }
 
-/** The moves of a node or a message. A forbidden move stands there too, with its rule. */
+/** The menu of moves for a node or message. It also lists forbidden moves, along with the rules that forbid them. */
 export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }: MoveMenuProps) {
-  const menu = useRef<HTMLDivElement>(null);
+  const menuRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const element = menu.current;
-    const board = element?.closest('[data-board]')?.getBoundingClientRect();
-    if (!element || !board) return;
-    // A menu that is higher than the stage may cover tags, but it must not leave the board.
+    const element = menuRef.current;
+    const boardRect = element?.closest('[data-board]')?.getBoundingClientRect();
+    if (!element || !boardRect) return;
+    // A menu that's taller than the stage may cover tags, but it mustn't extend beyond the board.
     element.style.translate = '';
     const { top, bottom } = element.getBoundingClientRect();
-    element.style.translate = `0 ${Math.max(board.top - top, Math.min(0, board.bottom - bottom))}px`;
+    element.style.translate = `0 ${Math.max(boardRect.top - top, Math.min(0, boardRect.bottom - bottom))}px`;
     element.scrollIntoView?.({ block: 'nearest' });
   }, [parts.map(({ title }) => title).join(), side]);
   return (
-    <div class={styles.menu} ref={menu} data-menu data-side={side} aria-hidden="true">
+    <div class={styles.menu} ref={menuRef} data-menu data-side={side} aria-hidden="true">
       <button type="button" class={styles.close} tabIndex={-1} onClick={() => toggle(null)}>
         <Icon name="cross" />
       </button>
-      {parts.map(({ title, choices, forbidden, facts }, part) => (
-        <div key={part} class={styles.part}>
+      {parts.map(({ title, choices, forbidden, facts }, sectionIndex) => (
+        <div key={sectionIndex} class={styles.part}>
           <p class={styles.title}>{title}</p>
           {facts}
           {choices.map(({ index, verb }) => (
@@ -64,7 +64,7 @@ export function MoveMenu({ parts, side, controls: { shown, makeMove, toggle } }:
   );
 }
 
-/** Each rule stands once, after all the moves that it forbids. */
+/** Groups forbidden moves by rule, so that each rule appears once, after the moves that it forbids. */
 export function ForbiddenMoveList({ moves }: { readonly moves: readonly ForbiddenMove[] }) {
   return (
     <>

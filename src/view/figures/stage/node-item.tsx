@@ -7,31 +7,33 @@ import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
 export interface BoardPositionProps {
   readonly state: BoardState;
+  /** The state one move earlier. */
   readonly before?: BoardState | undefined;
   readonly marks?: BoardMarking | undefined;
 }
 
 interface NodeItemProps extends BoardPositionProps {
+  /** The node's index. */
   readonly self: number;
-  /** The facts that a screen reader finds in a table instead. */
+  /** The names of facts to leave out of the description, because screen readers find them in the fact table. */
   readonly inTable?: readonly string[];
   readonly class?: string | undefined;
   readonly style?: Record<string, string>;
   readonly children: ComponentChildren;
 }
 
-const markWords = { broken: 'This is where it went wrong. ', safe: 'This is what prevents it. ' } as const;
+const markDescriptions = { broken: 'This is where it went wrong. ', safe: 'This is what prevents it. ' } as const;
 
-/** A node in a board's list of nodes, which starts with its state in sentences for screen readers. */
-export function NodeItem({ self, state, before, marks, inTable = [], children, ...look }: NodeItemProps): VNode {
+/** An item in a board's list of nodes. It starts with a description of the node's state for screen readers. */
+export function NodeItem({ self, state, before, marks, inTable = [], children, ...styleProps }: NodeItemProps): VNode {
   const node = state.nodes[self] as BoardNode;
   const meaning = marks && hasMarkedTag(node, getNodeMarks(self, marks)) ? marks.meaning : undefined;
   return (
-    <li {...look} data-machine={self} data-name={node.name} data-status={node.status} data-marked={meaning}>
+    <li {...styleProps} data-machine={self} data-name={node.name} data-status={node.status} data-marked={meaning}>
       <p class="hidden-text">
         {describeNodeView(omitFacts(buildNodeView(node, before?.nodes[self]), inTable))}{' '}
         {node.timing !== undefined && `Its request ${node.timing}. `}
-        {meaning && markWords[meaning]}
+        {meaning && markDescriptions[meaning]}
         {describeInbox(state.messages.filter(({ to }) => to === self))}
       </p>
       {children}

@@ -1,4 +1,6 @@
-/** What stands outside the stage, beside each node of one row: its tags, and the same in sentences. */
+/**
+ * The area above or below the stage that shows the tags for one row of nodes, and describes them for screen readers.
+ */
 import { getNodeMarks, type BoardMarking } from '#view/figures/play/marks.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { TWO_COLUMN_GAP_FRACTION, type NodeSeat } from './board-layout.ts';
@@ -18,19 +20,19 @@ export interface NodeRowProps {
   readonly seats: readonly NodeSeat[];
   readonly scenery: Scenery;
   readonly marks: BoardMarking | undefined;
-  /** How many cells of a log fit one node's column. */
+  /** How many log cells fit in one node's column. */
   readonly maxCells: number;
-  /** Where the columns begin, in pixels, if the row stands below the table that has its facts. */
+  /** Where the columns start, in pixels, if this row's facts are in the fact table above it. */
   readonly tableStart?: number | undefined;
 }
 
-const WIDEST_COLUMN = 300;
-const PIXELS_A_CELL = 45;
+const MAX_COLUMN_WIDTH_PX = 300;
+const CELL_WIDTH_PX = 45;
 
-/** How many cells fit beside one node in a row of so many. The row's `width` is in pixels at the usual size of text. */
-export function computeMaxCells(width: number, count: number, isInTable: boolean): number {
-  const share = count === 2 && !isInTable ? (1 - TWO_COLUMN_GAP_FRACTION) / 2 : 1 / count;
-  return Math.max(2, Math.floor(Math.min(WIDEST_COLUMN, width * share - 4) / PIXELS_A_CELL));
+/** Returns how many cells fit in one node's column. `width` is the row's width in pixels at the default text size. */
+export function computeMaxCells(width: number, nodeCount: number, isInTable: boolean): number {
+  const columnFraction = nodeCount === 2 && !isInTable ? (1 - TWO_COLUMN_GAP_FRACTION) / 2 : 1 / nodeCount;
+  return Math.max(2, Math.floor(Math.min(MAX_COLUMN_WIDTH_PX, width * columnFraction - 4) / CELL_WIDTH_PX));
 }
 
 export function NodeRow(props: NodeRowProps) {
@@ -43,33 +45,44 @@ export function NodeRow(props: NodeRowProps) {
       data-below-table={tableStart !== undefined}
       style={{ '--gap': `${100 * TWO_COLUMN_GAP_FRACTION}%`, paddingInlineStart: `${tableStart ?? 0}px` }}
     >
-      {row.map((self) => (
-        <Beside key={self} {...props} self={self} />
+      {row.map((nodeIndex) => (
+        <NodeColumn key={nodeIndex} {...props} self={nodeIndex} />
       ))}
     </ul>
   );
 }
 
-function Beside({ self, state, before, seats, scenery, marks, maxCells }: NodeRowProps & { readonly self: number }) {
+function NodeColumn({
+  self,
+  state,
+  before,
+  seats,
+  scenery,
+  marks,
+  maxCells,
+}: NodeRowProps & { readonly self: number }) {
   const node = state.nodes[self] as BoardNode;
   const isPointing = useIsPointing();
   const { label, inset, isInTable } = seats[self] as NodeSeat;
-  const pieces = marks ? getNodeMarks(self, marks) : [];
-  const name: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
-  const list = { showsDisk: scenery.showsDisk, maxCells };
-  const tags = buildNodeTags(node, before?.nodes[self], scenery.hides, pieces);
+  const nodeMarks = marks ? getNodeMarks(self, marks) : [];
+  // If the node's label is abbreviated, show its full name as a tag.
+  const nameTags: readonly NodeTag[] = label === node.name ? [] : [{ kind: 'name', name: node.name }];
+  const tagListProps = { showsDisk: scenery.showsDisk, maxCells };
+  const tags = buildNodeTags(node, before?.nodes[self], scenery.hides, nodeMarks);
   const inTable = isInTable ? tags.map((tag) => tag.name) : [];
-  const fullest = scenery.largestTags[self];
+  const largestTags = scenery.largestTags[self];
   return (
     <NodeItem {...{ self, state, before, marks, inTable }} class={styles.beside} style={{ '--inset': `${inset}px` }}>
       <div class={styles.column} aria-hidden={isPointing ? undefined : true}>
-        <div class={styles.tags}>{!isInTable && <TagList {...list} tags={[...name, ...tags]} owner={node.name} />}</div>
+        <div class={styles.tags}>
+          {!isInTable && <TagList {...tagListProps} tags={[...nameTags, ...tags]} owner={node.name} />}
+        </div>
       </div>
-      {/* Nobody sees this. It keeps room for what the node will come to hold, so that the nodes stay in their places. */}
-      {fullest && !isInTable && (
+      {/* An invisible spacer reserves room for the node's future tags, so that the nodes never move. */}
+      {largestTags && !isInTable && (
         <div class={styles.column} aria-hidden="true" data-spare>
           <div class={styles.tags}>
-            <TagList {...list} tags={[...name, ...fullest]} />
+            <TagList {...tagListProps} tags={[...nameTags, ...largestTags]} />
           </div>
         </div>
       )}

@@ -1,19 +1,23 @@
-/** Chooses the chips that stay in view on a busy board. The fold still offers every move on the others. */
+/**
+ * Selects the chips that stay visible on a busy board. Moves on the others are still available under "more messages".
+ */
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { MessageChip } from '#view/figures/board/chips.ts';
 import { listMoveChoices } from '#view/figures/board/move-choices.ts';
 
-/** So many chips are taken in at a glance. */
-const MOST_CHIPS = 3;
+/** The number of chips that a player can take in at a glance. Chips that were just sent are shown even beyond this. */
+const MAX_VISIBLE_CHIPS = 3;
 
-/** Only the age of a chip and its moves decide, because anything else would give the solution away. */
+/**
+ * Selects chips only by their age and whether they have any moves, because anything else would give away the solution.
+ */
 export function selectRecentChips(chips: readonly MessageChip[], moves: readonly BoardMove[]): readonly MessageChip[] {
   const isStuck = (chip: MessageChip): boolean =>
-    ageOf(chip) > 0 && chip.messages.every(({ key }) => listMoveChoices(moves, key).length === 0);
-  const kept = chips
-    .toSorted((one, other) => Number(isStuck(one)) - Number(isStuck(other)) || ageOf(one) - ageOf(other))
-    .filter((chip, rank) => rank < MOST_CHIPS || ageOf(chip) === 0);
-  return chips.filter((chip) => kept.includes(chip));
+    getChipAge(chip) > 0 && chip.messages.every(({ key }) => listMoveChoices(moves, key).length === 0);
+  const visibleChips = chips
+    .toSorted((a, b) => Number(isStuck(a)) - Number(isStuck(b)) || getChipAge(a) - getChipAge(b))
+    .filter((chip, rank) => rank < MAX_VISIBLE_CHIPS || getChipAge(chip) === 0);
+  return chips.filter((chip) => visibleChips.includes(chip));
 }
 
-const ageOf = ({ messages }: MessageChip): number => Math.min(...messages.map(({ age = 0 }) => age));
+const getChipAge = ({ messages }: MessageChip): number => Math.min(...messages.map(({ age = 0 }) => age));

@@ -1,4 +1,6 @@
-/** What stays the same on a board during a whole run, so that nothing jumps from one move to the next. */
+/**
+ * Computes a board's scenery: the layout that stays fixed throughout a run, so nothing jumps from one move to the next.
+ */
 import { createRandom } from '#base/random.ts';
 import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { Game } from '#simulation/puzzles/game.ts';
@@ -12,15 +14,16 @@ import { estimateTagsLength, buildNodeTags, type HiddenFacts, type NodeTag } fro
 export interface Scenery {
   /** The pairs of nodes that talk to each other. */
   readonly wires: readonly StageLink[];
-  /** The most that ever stands beside each node. */
+  /** The largest set of tags that each node ever has, which the board reserves space for. */
   readonly largestTags: readonly (readonly NodeTag[])[];
+  /** The grid of action buttons. */
   readonly grid: StageGrid;
-  /** The servers that share a table of facts instead of having tags, and the rows for which it keeps room. */
+  /** The servers that share the fact table instead of having tags, and the rows that the table reserves space for. */
   readonly table: { readonly servers: readonly number[]; readonly rows: readonly FactRow[] };
   readonly hides: HiddenFacts;
-  /** Whether a node can crash, so that it matters what is on disk. */
+  /** Whether any node can crash, in which case it matters what's on disk. */
   readonly showsDisk: boolean;
-  /** Whether a line below the stage is kept for the board's notes. */
+  /** Whether to reserve a line below the stage for the board's notes. */
   readonly hasNotes: boolean;
 }
 
@@ -29,86 +32,103 @@ interface Position {
   readonly moves?: readonly BoardMove[];
 }
 
-/** The scenery that has room for all `positions`, and also shows the wires and disks that matter in the `others`. */
+/**
+ * Builds scenery with enough space for all of `positions`. It also includes the wires, disk icons and notes line that
+ * `extraPositions` need.
+ */
 export function buildScenery(
   positions: readonly Position[],
-  hides: HiddenFacts = [],
-  others: readonly Position[] = [],
+  hiddenFacts: HiddenFacts = [],
+  extraPositions: readonly Position[] = [],
 ): Scenery {
-  const all = [...positions, ...others];
+  const allPositions = [...positions, ...extraPositions];
   const boards = positions.map(({ board }) => board);
   const nodes = boards[0]?.nodes ?? [];
-  const logs = boards[0]?.comparesLogs ? nodes.flatMap(({ summary }) => summary.row?.name ?? []) : [];
-  const hidden: HiddenFacts =
-    'allBut' in hides ? { allBut: hides.allBut.filter((name) => !logs.includes(name)) } : [...hides, ...logs];
-  const fullestOf = (self: number): readonly NodeTag[] =>
+  // A board that compares logs draws them separately, so they're hidden from the tags.
+  const logNames = boards[0]?.comparesLogs ? nodes.flatMap(({ summary }) => summary.row?.name ?? []) : [];
+  const allHiddenFacts: HiddenFacts =
+    'allBut' in hiddenFacts
+      ? { allBut: hiddenFacts.allBut.filter((name) => !logNames.includes(name)) }
+      : [...hiddenFacts, ...logNames];
+  const findLargestTags = (nodeIndex: number): readonly NodeTag[] =>
     positions
-      .map(({ board }) => (board.nodes[self] ? buildNodeTags(board.nodes[self], undefined, hidden, []) : []))
-      .reduce((most, tags) => (estimateTagsLength(tags) > estimateTagsLength(most) ? tags : most), []);
+      .map(({ board }) =>
+        board.nodes[nodeIndex] ? buildNodeTags(board.nodes[nodeIndex], undefined, allHiddenFacts, []) : [],
+      )
+      .reduce((largest, tags) => (estimateTagsLength(tags) > estimateTagsLength(largest) ? tags : largest), []);
   return {
     wires: dedupeStageLinks(
-      all.flatMap(({ board }) => [
+      allPositions.flatMap(({ board }) => [
         ...(board.links ?? []),
         ...board.messages.map(({ from, to }): StageLink => [from, to]),
       ]),
     ),
-    largestTags: nodes.map((_, self) => fullestOf(self)),
+    largestTags: nodes.map((_, nodeIndex) => findLargestTags(nodeIndex)),
     grid: computeStageGrid(nodes.length, [], false),
     table: { servers: [], rows: [] },
-    hides: hidden,
-    showsDisk: all.some(canCrash),
-    hasNotes: all.some(({ board: { notes = [] } }) => notes.length > 0),
+    hides: allHiddenFacts,
+    showsDisk: allPositions.some(canCrash),
+    hasNotes: allPositions.some(({ board: { notes = [] } }) => notes.length > 0),
   };
 }
 
-/** So many moves are made at random, to see which wires and facts can come into use. */
-const RANDOM_MOVES = 60;
-const MOVES_A_WALK = 12;
+/** How many random moves to make, to discover which wires and facts might be used. */
+const TOTAL_RANDOM_MOVES = 60;
+const MOVES_PER_WALK = 12;
 
-/** `path` is a way that a player is likely to take, and its first `given` moves are already made. */
-export function buildGameScenery(game: Game, path: readonly number[], hides: HiddenFacts = [], given = 0): Scenery {
+/**
+ * `path` is a sequence of moves that a player is likely to make. The first `openingMoveCount` have already been made.
+ */
+export function buildGameScenery(
+  game: Game,
+  path: readonly number[],
+  hiddenFacts: HiddenFacts = [],
+  openingMoveCount = 0,
+): Scenery {
   const { system } = game;
-  const likely = replayAll(system, path).replay.states;
-  const positionOf = (state: unknown): Position => ({
+  const likelyStates = replayAll(system, path).replay.states;
+  const toPosition = (state: unknown): Position => ({
     board: game.board(state),
-    moves: system.moves(state).map((step, index) => ({ index, sentence: '', handles: game.handles(state, step) })),
+    moves: system.moves(state).map((move, index) => ({ index, sentence: '', handles: game.handles(state, move) })),
   });
-  // No room is kept for a button that only the opening of a round has used.
-  const positions = likely.map((state, made) => (made < given ? { board: game.board(state) } : positionOf(state)));
-  // Random games keep the wires and rows from giving the likely way away.
-  const others = randomStates(game, likely[0]).map(positionOf);
-  const scenery = buildScenery(positions, hides, others);
-  const boards = [...positions, ...others].map(({ board }) => board);
+  // Don't reserve space for buttons that are only used in a round's opening moves.
+  const positions = likelyStates.map((state, moveCount) =>
+    moveCount < openingMoveCount ? { board: game.board(state) } : toPosition(state),
+  );
+  // Add positions from random play, so that the wires and rows don't give away the likely path.
+  const randomPositions = collectRandomStates(game, likelyStates[0]).map(toPosition);
+  const scenery = buildScenery(positions, hiddenFacts, randomPositions);
+  const boards = [...positions, ...randomPositions].map(({ board }) => board);
   const servers = findFactTableServers(boards);
-  const held = boards.flatMap(({ nodes }) =>
-    servers.map((self) => buildNodeTags(nodes[self] as BoardNode, undefined, scenery.hides, [])),
+  const tagLists = boards.flatMap(({ nodes }) =>
+    servers.map((nodeIndex) => buildNodeTags(nodes[nodeIndex] as BoardNode, undefined, scenery.hides, [])),
   );
-  const count = game.names.length;
+  const nodeCount = game.names.length;
   const grid = computeStageGrid(
-    count,
-    [...positions, ...others].map(({ moves = [] }) => moves),
-    servers.length === count,
+    nodeCount,
+    [...positions, ...randomPositions].map(({ moves = [] }) => moves),
+    servers.length === nodeCount,
   );
-  const size = (boards[0]?.comparesLogs && { columns: 2, rows: 3 }) || (boards[0]?.distances && { rows: 0 });
-  return { ...scenery, grid: { ...grid, ...size }, table: { servers, rows: buildFactRows(held) } };
+  const gridOverrides = (boards[0]?.comparesLogs && { columns: 2, rows: 3 }) || (boards[0]?.distances && { rows: 0 });
+  return { ...scenery, grid: { ...grid, ...gridOverrides }, table: { servers, rows: buildFactRows(tagLists) } };
 }
 
-function randomStates({ system, isWithin }: Game, first: unknown): readonly unknown[] {
+function collectRandomStates({ system, isWithin }: Game, initialState: unknown): readonly unknown[] {
   const random = createRandom(1);
   const states: unknown[] = [];
-  for (let walk = 0; walk < RANDOM_MOVES / MOVES_A_WALK; walk++) {
-    let state = first;
-    for (let count = 0; count < MOVES_A_WALK; count++) {
-      const steps = system.moves(state);
-      if (steps.length === 0) break;
-      state = system.apply(state, steps[Math.floor(random() * steps.length)]);
+  for (let walk = 0; walk < TOTAL_RANDOM_MOVES / MOVES_PER_WALK; walk++) {
+    let state = initialState;
+    for (let moveCount = 0; moveCount < MOVES_PER_WALK; moveCount++) {
+      const moves = system.moves(state);
+      if (moves.length === 0) break;
+      state = system.apply(state, moves[Math.floor(random() * moves.length)]);
       if (isWithin(state)) states.push(state);
     }
   }
   return states;
 }
 
-/** For a board on which nothing moves any more, so that no room is kept for what might come. */
+/** Removes the space reserved for later positions, for a board that won't change any more. */
 export const withoutReservedSpace = (scenery: Scenery): Scenery => ({
   ...scenery,
   largestTags: [],

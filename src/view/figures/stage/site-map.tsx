@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Point } from '#content/figures/drawing.ts';
 import { ServerBadge } from '#view/figures/pictures/server-badge.tsx';
-import table from '#view/figures/pictures/table.module.css';
+import tableStyles from '#view/figures/pictures/table.module.css';
 import type { NodeDistances } from '#simulation/simulator/board.ts';
 import { NodeItem, type BoardPositionProps } from './node-item.tsx';
 import styles from './site-map.module.css';
@@ -17,7 +17,7 @@ interface SiteMapProps extends BoardPositionProps {
   readonly isFrozen: boolean;
 }
 
-/** The sites on a ring, with the round trip on each wire. Tapping a site puts the next replica there. */
+/** Draws the sites in a ring, with the round-trip time on each wire. Tapping a site places the next replica there. */
 export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapProps): VNode {
   const { nodes } = position.state;
   return (
@@ -26,30 +26,32 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
         <Wires rows={distances.rows} leader={nodes.findIndex(({ summary }) => summary.isInCharge)} />
         <small aria-hidden="true">Round trips in {distances.unit}</small>
         <ul aria-label={distances.title}>
-          {nodes.map((node, self) => {
-            const [x, y] = placeOf(self, nodes.length);
-            const index = findPlacementMove(self, controls.moves);
+          {nodes.map((node, nodeIndex) => {
+            const [x, y] = getSitePosition(nodeIndex, nodes.length);
+            const moveIndex = findPlacementMove(nodeIndex, controls.moves);
             return (
-              <NodeItem key={self} {...position} self={self} style={{ left: `${x}%`, top: `${y}%` }}>
+              <NodeItem key={nodeIndex} {...position} self={nodeIndex} style={{ left: `${x}%`, top: `${y}%` }}>
                 <p class="hidden-text">
                   {nodes
-                    .flatMap(({ name }, to) => (to === self ? [] : `${distances.rows[self]?.[to]} to ${name}`))
+                    .flatMap(({ name }, to) =>
+                      to === nodeIndex ? [] : `${distances.rows[nodeIndex]?.[to]} to ${name}`,
+                    )
                     .join(', ')}
                 </p>
-                <span class={table.server} data-state={node.role ? 'filled' : undefined} aria-hidden="true">
+                <span class={tableStyles.server} data-state={node.role ? 'filled' : undefined} aria-hidden="true">
                   {node.name}
                   {node.role && <small>{node.role.replaceAll(' = ', '\u00a0=\u00a0')}</small>}
                   {node.summary.isInCharge && <ServerBadge sign="crown" />}
                 </span>
-                {index !== undefined && (
+                {moveIndex !== undefined && (
                   <button
                     type="button"
                     tabIndex={-1}
                     aria-hidden="true"
                     title={node.name}
-                    data-makes={index}
-                    data-shown={index === controls.shown}
-                    onClick={() => !isFrozen && controls.makeMove(index)}
+                    data-makes={moveIndex}
+                    data-shown={moveIndex === controls.shown}
+                    onClick={() => !isFrozen && controls.makeMove(moveIndex)}
                   />
                 )}
                 <BoardTarget words={formatRoleTarget(node)} />
@@ -65,20 +67,20 @@ export function SiteMap({ distances, controls, isFrozen, ...position }: SiteMapP
   );
 }
 
-/** As percentages of the map's width and height. */
-function placeOf(site: number, count: number): Point {
-  const angle = (2 * Math.PI * (site - 1)) / count;
+/** Returns a site's position as percentages of the map's width and height. */
+function getSitePosition(siteIndex: number, siteCount: number): Point {
+  const angle = (2 * Math.PI * (siteIndex - 1)) / siteCount;
   return [50 + 38 * Math.sin(angle), 54 - 43 * Math.cos(angle)];
 }
 
-/** The leader's wires stand out, because most waits start there. */
+/** The leader's wires are highlighted, because most waits start at the leader. */
 function Wires({ rows, leader }: Pick<NodeDistances, 'rows'> & { readonly leader: number }): VNode {
   return (
     <svg aria-hidden="true">
       {rows.flatMap((row, from) =>
         row.slice(0, from).map((distance, to) => {
-          const [x1, y1] = placeOf(from, rows.length);
-          const [x2, y2] = placeOf(to, rows.length);
+          const [x1, y1] = getSitePosition(from, rows.length);
+          const [x2, y2] = getSitePosition(to, rows.length);
           return (
             <g key={`${from} ${to}`} data-leads={leader === from || leader === to}>
               <line x1={`${x1}%`} y1={`${y1}%`} x2={`${x2}%`} y2={`${y2}%`} />
