@@ -5,69 +5,77 @@ import { parseField } from '#study/card-files/html-text.ts';
 import { MAX_IMPORT_COLUMNS } from '#study/card-files/limits.ts';
 import { isCustomSeparator } from '#study/card-files/separator.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
-import forms from '#view/features/cards/card-forms.module.css';
+import styles from '#view/features/cards/card-forms.module.css';
 import { SelectField } from '#view/features/cards/select-field.tsx';
 import type { ImportModel } from './import-model.ts';
 import { truncateWithEllipsis } from './import-messages.ts';
 import type { ImportChoices } from './load-preview.ts';
 import { SeparatorFields } from './separator-choices.tsx';
 
-const roles = [
+/** The roles that a column can have, each with its label. */
+const columnRoles = [
   ['question', 'Question'],
   ['answer', 'Answer'],
   ['remark', 'Below the answer'],
   ['tags', 'Tags'],
 ] as const;
 
-/** Lets the learner correct each of our guesses about a table. */
+/** Lets the learner correct our guesses about a table: each column's role, the separator, the header row and HTML. */
 export function ColumnChoices({ model, guesses }: { readonly model: ImportModel; readonly guesses: TableGuesses }) {
   const { table, samples, columns } = guesses;
-  const chosen = { ...table, ...model.choices.value };
-  const [wantedType, setType] = useState('');
-  const types = [...samples.keys()].slice(0, 100);
-  const type = samples.has(wantedType) ? wantedType : (types[0] ?? '');
-  const current = model.choices.value.columns?.get(type) ?? columns.get(type);
+  const tableWithChoices = { ...table, ...model.choices.value };
+  const [selectedNoteType, setSelectedNoteType] = useState('');
+  const noteTypes = [...samples.keys()].slice(0, 100);
+  const noteType = samples.has(selectedNoteType) ? selectedNoteType : (noteTypes[0] ?? '');
+  const mapping = model.choices.value.columns?.get(noteType) ?? columns.get(noteType);
   const choose = (change: ImportChoices) => void model.choose(change);
-  const options = table.names.map((name, column) => {
-    const example = samples.get(type)?.find(({ cells }) => cells[column]?.trim())?.cells[column] ?? '';
-    const words = name || parseField(example.slice(0, 2000), table.isHtml).text;
-    return [String(column), truncateWithEllipsis(`${column + 1}: ${words || 'no text'}`, 40)] as const;
+  const columnOptions = table.names.map((name, column) => {
+    const example = samples.get(noteType)?.find(({ cells }) => cells[column]?.trim())?.cells[column] ?? '';
+    const label = name || parseField(example.slice(0, 2000), table.isHtml).text;
+    return [String(column), truncateWithEllipsis(`${column + 1}: ${label || 'no text'}`, 40)] as const;
   });
-  const assign = (before: ColumnMapping, role: keyof ColumnMapping, column: number) => {
-    // A column has one role, so the role that had it takes the other's. That also swaps question and answer.
-    const other = roles.find(([each]) => column >= 0 && before[each] === column)?.[0];
-    const after = { ...before, ...(other && { [other]: Math.max(-1, before[role]) }), [role]: column };
-    choose({ columns: new Map(model.choices.value.columns).set(type, after) });
+  const assignRole = (oldMapping: ColumnMapping, role: keyof ColumnMapping, column: number) => {
+    // A column can only have one role, so if another role is using it, the two roles swap columns. That's also how the
+    // learner swaps question and answer. A column index of -1 means none.
+    const displacedRole = columnRoles.find(
+      ([candidateRole]) => column >= 0 && oldMapping[candidateRole] === column,
+    )?.[0];
+    const newMapping = {
+      ...oldMapping,
+      ...(displacedRole && { [displacedRole]: Math.max(-1, oldMapping[role]) }),
+      [role]: column,
+    };
+    choose({ columns: new Map(model.choices.value.columns).set(noteType, newMapping) });
   };
   return (
     <>
-      {types.length > 1 && (
+      {noteTypes.length > 1 && (
         <SelectField
           label="For the note type"
-          value={type}
-          options={types.map((each) => [each, each])}
-          onChange={setType}
+          value={noteType}
+          options={noteTypes.map((name) => [name, name])}
+          onChange={setSelectedNoteType}
         />
       )}
-      {current &&
-        roles.map(([role, label]) => (
+      {mapping &&
+        columnRoles.map(([role, label]) => (
           <SelectField
             key={role}
             label={label}
-            value={String(current[role])}
+            value={String(mapping[role])}
             options={[
-              ...options,
+              ...columnOptions,
               ...(role === 'remark' ? [[String(ALL_OTHER_COLUMNS), 'All other columns'] as const] : []),
               ['-1', 'None'],
             ]}
-            onChange={(column) => assign(current, role, Number(column))}
+            onChange={(column) => assignRole(mapping, role, Number(column))}
           />
         ))}
       {table.separators.length > 0 && <SeparatorFields model={model} table={table} />}
       {!table.ambiguousFirstRow && !table.hasKeys && (
         <LabelledCheckbox
           label="First row contains column names"
-          isChecked={chosen.hasNames}
+          isChecked={tableWithChoices.hasNames}
           onChange={(hasNames) => choose({ hasNames })}
         />
       )}
@@ -86,40 +94,40 @@ export function HtmlChoice({ model, table }: { readonly model: ImportModel; read
   );
 }
 
-interface TickProps {
+interface LabelledCheckboxProps {
   readonly label: string;
   readonly isChecked: boolean;
-  readonly onChange: (isOn: boolean) => void;
+  readonly onChange: (isChecked: boolean) => void;
 }
 
-export function LabelledCheckbox({ label, isChecked, onChange }: TickProps) {
+export function LabelledCheckbox({ label, isChecked, onChange }: LabelledCheckboxProps) {
   return (
-    <label class={forms.tick}>
+    <label class={styles.tick}>
       <input type="checkbox" checked={isChecked} onChange={(event) => onChange(event.currentTarget.checked)} />
       {label}
     </label>
   );
 }
 
-/** Says how the table was split and where its names came from, and names the columns whose text is on no card. */
+/** Describes how the table was split, where its column names came from, and which columns aren't imported. */
 export function describeTableGuesses({ table, columns, unused }: TableGuesses): string {
-  const quoted = (name: string): string => `“${truncateWithEllipsis(name, 30)}”`;
-  const names = unused.map((column) => (table.names[column] ? quoted(table.names[column]) : `${column + 1}`));
+  const quote = (name: string): string => `“${truncateWithEllipsis(name, 30)}”`;
+  const unusedNames = unused.map((column) => (table.names[column] ? quote(table.names[column]) : `${column + 1}`));
   const { question = -1, answer = -1, remark = -1 } = columns.get('') ?? {};
   const [questionKey, answerKey, remarkKey] = [question, answer, remark].map((column) => table.names[column]);
   const sentences = [
-    isCustomSeparator(table.separator) && `Each line is split at ${quoted(table.separator.trim())}.`,
+    isCustomSeparator(table.separator) && `Each line is split at ${quote(table.separator.trim())}.`,
     table.hasKeys &&
       questionKey &&
       answerKey &&
-      `Questions come from ${quoted(questionKey)} and answers from ${quoted(answerKey)}.`,
-    table.hasKeys && remarkKey && `${quoted(remarkKey)} goes below the answer.`,
+      `Questions come from ${quote(questionKey)} and answers from ${quote(answerKey)}.`,
+    table.hasKeys && remarkKey && `${quote(remarkKey)} goes below the answer.`,
     table.hasNames &&
       !table.hasKeys &&
       !table.ambiguousFirstRow &&
       'The first row of the table contains the column names.',
-    names.length === 1 && `Column ${names[0]} isn’t imported.`,
-    names.length > 1 && `Columns ${formatList(names)} aren’t imported.`,
+    unusedNames.length === 1 && `Column ${unusedNames[0]} isn’t imported.`,
+    unusedNames.length > 1 && `Columns ${formatList(unusedNames)} aren’t imported.`,
     table.hasMoreColumns && `Only the first ${MAX_IMPORT_COLUMNS} columns are read.`,
   ];
   return sentences.filter(Boolean).join(' ');

@@ -8,37 +8,39 @@ import type { ImportModel } from './import-model.ts';
 interface DeckChoicesProps {
   readonly model: ImportModel;
   readonly decks: readonly PackageDeck[];
-  /** Whether the learner has to choose before anything can be imported. */
+  /** Whether the learner has to deselect some decks before anything can be imported. */
   readonly isNeeded: boolean;
 }
 
-/** More decks than these would push the cards out of sight, so their list starts folded. */
-const MOST_OPEN = 4;
+/** A longer list of decks would push the cards out of view, so it starts collapsed. */
+const MAX_DECKS_TO_START_OPEN = 4;
 
 export function DeckChoices({ model, decks, isNeeded }: DeckChoicesProps) {
-  const leftOut = new Set(model.choices.value.leftOutDecks);
-  const [startsOpen] = useState(isNeeded || decks.length <= MOST_OPEN);
-  const leaveOut = (names: readonly string[]): void => void model.choose({ leftOutDecks: names });
-  // As in Anki, a deck includes the decks within it.
-  const choose = (deck: string, isOn: boolean): void =>
-    leaveOut(
-      decks.map(({ name }) => name).filter((name) => (`${name}::`.startsWith(`${deck}::`) ? !isOn : leftOut.has(name))),
+  const excludedDecks = new Set(model.choices.value.leftOutDecks);
+  const [startsOpen] = useState(isNeeded || decks.length <= MAX_DECKS_TO_START_OPEN);
+  const setExcludedDecks = (names: readonly string[]): void => void model.choose({ leftOutDecks: names });
+  // As in Anki, a deck includes its subdecks, which are named "Parent::Child".
+  const setDeckIncluded = (deck: string, isIncluded: boolean): void =>
+    setExcludedDecks(
+      decks
+        .map(({ name }) => name)
+        .filter((name) => (`${name}::`.startsWith(`${deck}::`) ? !isIncluded : excludedDecks.has(name))),
     );
   return (
-    <CollapsibleRow title="Decks" end={`${decks.length - leftOut.size} of ${decks.length}`} isOpen={startsOpen}>
+    <CollapsibleRow title="Decks" end={`${decks.length - excludedDecks.size} of ${decks.length}`} isOpen={startsOpen}>
       <div role="group" aria-label="Decks">
         {decks.map(({ name, cards }) => (
           <LabelledCheckbox
             key={name}
             label={`${name.replaceAll('::', ' › ')} (${cards})`}
-            isChecked={!leftOut.has(name)}
-            onChange={(isOn) => choose(name, isOn)}
+            isChecked={!excludedDecks.has(name)}
+            onChange={(isChecked) => setDeckIncluded(name, isChecked)}
           />
         ))}
       </div>
       {decks.length > 2 && (
-        <Button onClick={() => leaveOut(leftOut.size > 0 ? [] : decks.map(({ name }) => name))}>
-          {leftOut.size > 0 ? 'Select all' : 'Select none'}
+        <Button onClick={() => setExcludedDecks(excludedDecks.size > 0 ? [] : decks.map(({ name }) => name))}>
+          {excludedDecks.size > 0 ? 'Select all' : 'Select none'}
         </Button>
       )}
     </CollapsibleRow>

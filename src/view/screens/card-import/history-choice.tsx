@@ -3,21 +3,23 @@ import { OptionList } from '#view/ui/answers/option-list.tsx';
 import styles from './import-screen.module.css';
 
 interface HistoryChoiceProps {
+  /** The number of cards that have review history. */
   readonly cards: number;
   /** Where the history comes from, such as "in Anki". */
   readonly origin: string;
+  /** A description of how importing the history would affect the learner's upcoming reviews. */
   readonly outlook: string;
   readonly importsHistory: boolean;
-  readonly onChange: (isTaken: boolean) => void;
+  readonly onChange: (importsHistory: boolean) => void;
 }
 
-/** Asks whose reviews a file holds, because a shared deck often has those of its author. */
+/** Asks whether the file's review history is the learner's own, because a shared deck often includes its author's. */
 export function HistoryChoice({ cards, origin, outlook, importsHistory, onChange }: HistoryChoiceProps) {
-  const option = (id: string, title: string, words: string) => ({
+  const createOption = (id: string, title: string, description: string) => ({
     id,
     text: (
       <>
-        <strong>{title}</strong> <span class={`quiet ${styles.cells}`}>{words}</span>
+        <strong>{title}</strong> <span class={`quiet ${styles.cells}`}>{description}</span>
       </>
     ),
   });
@@ -25,8 +27,8 @@ export function HistoryChoice({ cards, origin, outlook, importsHistory, onChange
     <OptionList
       legend={`${formatCount(cards, 'card has', 'cards have')} review history ${origin}. Is it yours?`}
       options={[
-        option('mine', 'Yes, continue where I left off', outlook),
-        option('new', 'No, start them as new', 'A shared deck often includes its author’s reviews.'),
+        createOption('mine', 'Yes, continue where I left off', outlook),
+        createOption('new', 'No, start them as new', 'A shared deck often includes its author’s reviews.'),
       ]}
       chosen={importsHistory ? 'mine' : 'new'}
       onChoose={(id) => onChange(id === 'mine')}

@@ -5,25 +5,26 @@ import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { PlannedSchedule } from '#device/services/cards/import-plan.ts';
 
-/** Says what taking these schedules means for the learner's coming days. */
+/** Describes how importing these schedules would affect the learner's reviews over the next few days. */
 export function describeHistoryOutlook(
   schedules: readonly PlannedSchedule[],
   settings: Settings,
   today: StudyDay,
 ): string {
-  const active = schedules.flatMap(({ after }) => (after.memory && !after.isSuspended ? after.memory : []));
-  const away = schedules.filter(({ after }) => after.isSuspended).length;
-  const kept = `Each card keeps its due date${away > 0 ? `, and ${formatCount(away, 'card stays', 'cards stay')} suspended` : ''}.`;
-  const due = active.filter(({ dueDay }) => dueDay <= today).length;
-  if (due === 0) return kept;
-  const waiting = `${kept} ${formatCount(due, 'card is', 'cards are')} due now`;
-  const minutes = getReviewMinutes(settings, today);
-  if (estimateReviewMinutes(2 * due) <= minutes) return `${waiting}.`;
-  const limit = `${formatCount(minutes, 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
-  return `${waiting}. Catching up may take a while, because your limit is ${limit} and the course keeps up to half of that.`;
+  const activeMemories = schedules.flatMap(({ after }) => (after.memory && !after.isSuspended ? after.memory : []));
+  const suspendedCount = schedules.filter(({ after }) => after.isSuspended).length;
+  const dueDatesText = `Each card keeps its due date${suspendedCount > 0 ? `, and ${formatCount(suspendedCount, 'card stays', 'cards stay')} suspended` : ''}.`;
+  const dueCount = activeMemories.filter(({ dueDay }) => dueDay <= today).length;
+  if (dueCount === 0) return dueDatesText;
+  const backlogText = `${dueDatesText} ${formatCount(dueCount, 'card is', 'cards are')} due now`;
+  const limitMinutes = getReviewMinutes(settings, today);
+  // The count is doubled because course cards can take up to half of the review time.
+  if (estimateReviewMinutes(2 * dueCount) <= limitMinutes) return `${backlogText}.`;
+  const limitText = `${formatCount(limitMinutes, 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
+  return `${backlogText}. Catching up may take a while, because your limit is ${limitText} and the course keeps up to half of that.`;
 }
 
-/** Says how fast the imported cards that are new join the reviews. */
+/** Describes how quickly the imported cards that have no history will be added to the reviews. */
 export function describeNewCardPace(settings: Settings, today: StudyDay): string {
   if (settings.newCardsPerDay === 0) {
     return 'Your reviews won’t include any new cards, because your limit in Settings is 0.';

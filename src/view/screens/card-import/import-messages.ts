@@ -1,3 +1,4 @@
+/** The text that the import screen shows: errors, warnings about rows, and summaries of the preview and the result. */
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import {
@@ -25,11 +26,11 @@ import { describeStorageError } from '#view/features/saving/describe-storage-err
 
 export type ImportError = ImageError | ImportSourceError | SourcePreviewError;
 
-const number = (count: number): string => count.toLocaleString('en');
+const formatNumber = (count: number): string => count.toLocaleString('en');
 
-export const TOO_MANY_CARDS_MESSAGE = `This has more than ${number(MAX_IMPORT_CARDS)} cards, the limit for one import, so choose some of its decks now and the others afterwards. If one deck is too large, split it in Anki.`;
+export const TOO_MANY_CARDS_MESSAGE = `This has more than ${formatNumber(MAX_IMPORT_CARDS)} cards, the limit for one import, so choose some of its decks now and the others afterwards. If one deck is too large, split it in Anki.`;
 
-const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
+const errorMessages: Readonly<Record<Extract<ImportError, string>, string>> = {
   notPackage: 'This is a ZIP file, but not an Anki package. Unzip it, and choose the files inside.',
   textAsPackage:
     'This file is named like a package but contains only text, which is usually a server’s error message from a failed download. Download it again. If it does contain cards as text, change its extension to “.txt”.',
@@ -39,7 +40,7 @@ const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
   damagedPackage: 'This package is damaged or incomplete, so nothing was changed. Download or export it again.',
   newerPackage:
     'This package has a newer format than Quorum can read. Export it again in Anki, with “Support older Anki versions” ticked.',
-  packageTooLarge: `This package is larger than ${number(MAX_PACKAGE_BYTES / 1e6)} MB, the limit for one import. Export its decks one by one in Anki.`,
+  packageTooLarge: `This package is larger than ${formatNumber(MAX_PACKAGE_BYTES / 1e6)} MB, the limit for one import. Export its decks one by one in Anki.`,
   collectionTooLarge: `The notes and reviews in this package take up more than ${MAX_COLLECTION_BYTES / 2 ** 20} MB. Export its decks one by one in Anki.`,
   noReader:
     'The Anki package parser couldn’t run. It’s downloaded when you first need it, so check your connection and try again.',
@@ -48,8 +49,8 @@ const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
     'No cards were found in this Markdown, because no line has an answer below it. A card can be a heading with its answer below, “Q:” and “A:”, or a line with :: between its two sides.',
   severalFiles: 'Only Markdown files and their images can be imported together, so choose any other file by itself.',
   onlyPictures: 'These are only images. Choose them together with the file whose cards show them.',
-  tooManyRows: `This has more than ${number(MAX_IMPORT_ROWS)} rows, the limit for one import. Split it, and import the parts one at a time.`,
-  longHeader: `A header at the top of this file, such as #tags, is longer than ${number(MAX_HEADER_CHARACTERS)} characters. Shorten it, and try again.`,
+  tooManyRows: `This has more than ${formatNumber(MAX_IMPORT_ROWS)} rows, the limit for one import. Split it, and import the parts one at a time.`,
+  longHeader: `A header at the top of this file, such as #tags, is longer than ${formatNumber(MAX_HEADER_CHARACTERS)} characters. Shorten it, and try again.`,
   workbook: 'This is a spreadsheet file, so save or download the sheet as CSV, or copy its rows and paste them here.',
   backup: 'This is a Quorum backup, which you can restore under Progress, Settings.',
   syncFile: 'This is one of Quorum’s encrypted sync files. To get the cards in it, set up sync in Settings.',
@@ -57,17 +58,17 @@ const refusals: Readonly<Record<Extract<ImportError, string>, string>> = {
   noJsonCards:
     'This JSON doesn’t contain a list of cards. Quorum expects a list such as [{"question": "…", "answer": "…"}].',
   tooLarge: `This is larger than ${MAX_IMPORT_FILE_MEGABYTES} MB, the limit for one import. Split it, and import the parts one at a time.`,
-  tooMany: `This has more than ${number(MAX_IMPORT_CARDS)} cards, the limit for one import. Split it, and import the parts one at a time.`,
+  tooMany: `This has more than ${formatNumber(MAX_IMPORT_CARDS)} cards, the limit for one import. Split it, and import the parts one at a time.`,
   unreadable: 'Couldn’t read the file. Save a copy on this device, and choose that.',
   empty: 'There’s nothing to import, because this is empty.',
 };
 
 export function describeImportError(error: ImportError): string {
-  if (typeof error === 'string') return refusals[error];
+  if (typeof error === 'string') return errorMessages[error];
   if (error.kind === 'invalidJson') {
     return error.isCutOff
       ? 'This JSON ends too early, so it may have been cut off. Download or copy it again.'
-      : `This JSON has a syntax error at line ${number(error.line)}, column ${number(error.column)}. Look for a missing comma, bracket or double quote there.`;
+      : `This JSON has a syntax error at line ${formatNumber(error.line)}, column ${formatNumber(error.column)}. Look for a missing comma, bracket or double quote there.`;
   }
   if (error.kind === 'quota') {
     return 'Nothing was changed, because this device is out of space. Free up some space, then try again.';
@@ -81,7 +82,8 @@ export function describeImportError(error: ImportError): string {
   return error.kind === 'too-many-images' ? describeBackupError(error) : describeStorageError(error);
 }
 
-const leftOut: Readonly<Record<SkippedRowKind, string>> = {
+/** Why a row was skipped. Each phrase follows the row's location, as in "Row 3 has no answer". */
+const skippedRowReasons: Readonly<Record<SkippedRowKind, string>> = {
   title: 'looks like a title',
   names: 'repeats the column names',
   comment: 'starts with #, which makes it a comment',
@@ -99,10 +101,11 @@ const leftOut: Readonly<Record<SkippedRowKind, string>> = {
   ofCourse: 'is a course card, which you already have',
   known: 'belongs to a card you already have or have deleted',
   repeated: 'repeats an earlier row',
-  tooLong: `is longer than a card’s limit of ${number(MAX_CARD_CHARACTERS)} characters, or has too many tags`,
+  tooLong: `is longer than a card’s limit of ${formatNumber(MAX_CARD_CHARACTERS)} characters, or has too many tags`,
 };
 
-const changes: Readonly<Record<AlteredRowKind, string>> = {
+/** How an imported card differs from its row. These phrases follow the row's location too. */
+const alteredRowReasons: Readonly<Record<AlteredRowKind, string>> = {
   media: 'is imported without',
   webPicture: 'has an image on a website, which its card only links to',
   sameName: 'may show the wrong image, because one in another folder has the same name. Rename one of them',
@@ -135,30 +138,32 @@ const changes: Readonly<Record<AlteredRowKind, string>> = {
   cut: 'has more cells than the other rows, and is imported without the rest',
 };
 
-export const isSkippedRowWarning = ({ kind }: ImportWarning): boolean => kind in leftOut;
+export const isSkippedRowWarning = ({ kind }: ImportWarning): boolean => kind in skippedRowReasons;
 
-const places = { table: 'Row', json: 'Item', package: 'Note', markdown: 'Line' } as const;
-const units = { table: 'row', json: 'item', package: 'note', markdown: 'passage' } as const;
+/** What a row is called in each kind of source when it's followed by its number, as in "Note 12". */
+const capitalisedRowNouns = { table: 'Row', json: 'Item', package: 'Note', markdown: 'Line' } as const;
+/** What a row is called in each kind of source when rows are counted, as in "3 notes". */
+const rowNouns = { table: 'row', json: 'item', package: 'note', markdown: 'passage' } as const;
 
-const LARGE = `larger than ${MAX_IMAGE_BYTES / 1e6} MB`;
-const lossWordsByKind = {
+const TOO_LARGE_TEXT = `larger than ${MAX_IMAGE_BYTES / 1e6} MB`;
+const mediaLossPhrases = {
   sound: 'its sound or video',
-  large: `an image that is ${LARGE}`,
+  large: `an image that is ${TOO_LARGE_TEXT}`,
   missing: 'an image that is missing or can’t be read',
 };
 
-const isSound = (name: string): boolean =>
+const isAudioOrVideo = (name: string): boolean =>
   name.startsWith(SPOKEN_TEXT) ||
   /\.(?:mp[34]|m4[av]|og[agv]|opus|wav|flac|aac|spx|3gp|webm|mov|mkv|avi|mpe?g)$|youtu\.?be|vimeo/i.test(name);
 
-/** `large` has the names of the pictures that are too large. */
-function lossOf(name: string, large: ReadonlySet<string>): keyof typeof lossWordsByKind {
-  if (isSound(name)) return 'sound';
-  return large.has(name) ? 'large' : 'missing';
+/** Returns why a media file was left out. `largeImages` holds the names of the images that are over the size limit. */
+function getMediaLossKind(name: string, largeImages: ReadonlySet<string>): keyof typeof mediaLossPhrases {
+  if (isAudioOrVideo(name)) return 'sound';
+  return largeImages.has(name) ? 'large' : 'missing';
 }
 
-/** What may make a card wrong or incomplete comes before any other kind, and what only changes its look comes last. */
-const ranks: Partial<Record<ImportWarning['kind'], number>> = {
+/** Warnings that a card may be wrong or incomplete come first, and those that only affect its appearance come last. */
+const warningRanks: Partial<Record<ImportWarning['kind'], number>> = {
   openCode: 0,
   field: 0,
   ambiguousOption: 0,
@@ -176,93 +181,104 @@ const ranks: Partial<Record<ImportWarning['kind'], number>> = {
   oneColour: 6,
   script: 7,
 };
-const USUAL_RANK = 3;
-const RANK_OF_SOUND = 4;
+const DEFAULT_RANK = 3;
+const AUDIO_OR_VIDEO_RANK = 4;
 
-/** The lower it is, the more the remark matters. */
+/** Returns a warning's sort order. The lower the rank, the more important the warning. */
 export function getWarningRank({ kind, media = [] }: ImportWarning): number {
-  if (kind === 'media' && media.every(isSound)) return RANK_OF_SOUND;
-  return ranks[kind] ?? USUAL_RANK;
+  if (kind === 'media' && media.every(isAudioOrVideo)) return AUDIO_OR_VIDEO_RANK;
+  return warningRanks[kind] ?? DEFAULT_RANK;
 }
 
 export function describeImportWarning(
-  { row, kind, detail, media = [], others = 0 }: ImportWarning,
+  { row, kind, detail, media = [], others: similarCount = 0 }: ImportWarning,
   source: ImportSource,
-  large: ReadonlySet<string>,
+  largeImages: ReadonlySet<string>,
 ): string {
-  const file = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
+  const fileSuffix = source.kind !== 'package' && source.files.length > 1 ? ` of ${row.file}` : '';
   if (kind === 'otherList') {
-    return `${detail ? `The list “${truncateWithEllipsis(detail, 60)}”` : 'Another list'} ${leftOut[kind]}.`;
+    return `${detail ? `The list “${truncateWithEllipsis(detail, 60)}”` : 'Another list'} ${skippedRowReasons[kind]}.`;
   }
-  if (kind === 'around') return `Line ${row.number} ${changes[kind]}.`;
-  const unit = units[source.kind];
-  const place = kind === 'unknownFile' ? row.file || 'The text' : `${places[source.kind]} ${row.number}${file}`;
-  const words = { ...leftOut, ...changes }[kind].replace(/ row$/, ` ${unit}`);
-  const losses =
-    kind === 'media' ? ` ${formatList([...new Set(media.map((name) => lossWordsByKind[lossOf(name, large)]))])}` : '';
-  const alike = others > 0 ? ` The same goes for ${formatCount(others, `more ${unit}`)}.` : '';
-  return `${place} ${words}${losses}${detail ? ` (${truncateWithEllipsis(detail, 200)})` : ''}.${alike}`;
+  if (kind === 'around') return `Line ${row.number} ${alteredRowReasons[kind]}.`;
+  const rowNoun = rowNouns[source.kind];
+  const rowLocation =
+    kind === 'unknownFile' ? row.file || 'The text' : `${capitalisedRowNouns[source.kind]} ${row.number}${fileSuffix}`;
+  const reason = { ...skippedRowReasons, ...alteredRowReasons }[kind].replace(/ row$/, ` ${rowNoun}`);
+  const mediaLosses =
+    kind === 'media'
+      ? ` ${formatList([...new Set(media.map((name) => mediaLossPhrases[getMediaLossKind(name, largeImages)]))])}`
+      : '';
+  const similarRowsText = similarCount > 0 ? ` The same goes for ${formatCount(similarCount, `more ${rowNoun}`)}.` : '';
+  return `${rowLocation} ${reason}${mediaLosses}${detail ? ` (${truncateWithEllipsis(detail, 200)})` : ''}.${similarRowsText}`;
 }
 
-/** Sums up what cannot be shown, the worst first, because the list of remarks may be long. */
+/** Summarises what the import loses, most serious first, because the full list of warnings may be long. */
 export function summariseImportLosses(
-  remarks: readonly ImportWarning[],
-  pictures: number,
+  warnings: readonly ImportWarning[],
+  imageCount: number,
   source: ImportSource,
-  large: ReadonlySet<string>,
+  largeImages: ReadonlySet<string>,
 ): string {
-  const count = (...kinds: readonly ImportWarning['kind'][]): number =>
-    new Set(remarks.filter(({ kind }) => kinds.includes(kind)).map(({ row }) => row)).size;
-  const losing = (loss: keyof typeof lossWordsByKind): number =>
-    remarks.filter(({ media = [] }) => media.some((name) => lossOf(name, large) === loss)).length;
-  const unit = units[source.kind];
-  const have = (rows: number, what: string): string | false =>
-    rows > 0 && `${formatCount(rows, `${unit} has`, `${unit}s have`)} ${what}.`;
-  const scripts = count('script');
-  const occlusions = count('occlusion');
-  const open = remarks.find(({ kind }) => kind === 'openCode');
+  const countRows = (...kinds: readonly ImportWarning['kind'][]): number =>
+    new Set(warnings.filter(({ kind }) => kinds.includes(kind)).map(({ row }) => row)).size;
+  const countMediaLosses = (lossKind: keyof typeof mediaLossPhrases): number =>
+    warnings.filter(({ media = [] }) => media.some((name) => getMediaLossKind(name, largeImages) === lossKind)).length;
+  const rowNoun = rowNouns[source.kind];
+  const describeRows = (rowCount: number, problem: string): string | false =>
+    rowCount > 0 && `${formatCount(rowCount, `${rowNoun} has`, `${rowNoun}s have`)} ${problem}.`;
+  const scriptCount = countRows('script');
+  const occlusionCount = countRows('occlusion');
+  const openCodeWarning = warnings.find(({ kind }) => kind === 'openCode');
   const sentences = [
-    open && describeImportWarning(open, source, large),
-    have(count('ambiguousOption'), 'an answer that could mean more than one option'),
-    have(count('unknownOption', 'noCorrectOption'), 'no option that’s marked as correct'),
-    have(count('openFold'), 'collapsed text that stays visible in a question'),
-    have(count('movedFold'), 'collapsed text in the question, which is shown with the answer instead'),
-    count('around') > 0 && 'The text around the block of cards is left out.',
-    have(losing('missing'), lossWordsByKind.missing),
-    losing('missing') > 0 && source.kind !== 'package' && 'To import images, choose them together with the file.',
-    have(count('webPicture'), 'images on a website, which Quorum never fetches and only links to'),
-    have(losing('large'), lossWordsByKind.large),
-    have(count('missing'), 'text that isn’t imported, as listed under “Worth checking”'),
-    occlusions > 0 && `Image occlusion isn’t supported, which affects ${formatCount(occlusions, unit)}.`,
-    have(losing('sound'), 'sound or video, which Quorum doesn’t play'),
-    have(count('hidden'), 'hidden text, which is left out'),
-    have(count('colours', 'oneColour'), 'colours that Quorum doesn’t show'),
-    scripts > 0 && `The scripts in ${formatCount(scripts, unit)} don’t run here.`,
-    pictures > 0 && `${formatCount(pictures, 'image is', 'images are')} included.`,
+    openCodeWarning && describeImportWarning(openCodeWarning, source, largeImages),
+    describeRows(countRows('ambiguousOption'), 'an answer that could mean more than one option'),
+    describeRows(countRows('unknownOption', 'noCorrectOption'), 'no option that’s marked as correct'),
+    describeRows(countRows('openFold'), 'collapsed text that stays visible in a question'),
+    describeRows(countRows('movedFold'), 'collapsed text in the question, which is shown with the answer instead'),
+    countRows('around') > 0 && 'The text around the block of cards is left out.',
+    describeRows(countMediaLosses('missing'), mediaLossPhrases.missing),
+    countMediaLosses('missing') > 0 &&
+      source.kind !== 'package' &&
+      'To import images, choose them together with the file.',
+    describeRows(countRows('webPicture'), 'images on a website, which Quorum never fetches and only links to'),
+    describeRows(countMediaLosses('large'), mediaLossPhrases.large),
+    describeRows(countRows('missing'), 'text that isn’t imported, as listed under “Worth checking”'),
+    occlusionCount > 0 && `Image occlusion isn’t supported, which affects ${formatCount(occlusionCount, rowNoun)}.`,
+    describeRows(countMediaLosses('sound'), 'sound or video, which Quorum doesn’t play'),
+    describeRows(countRows('hidden'), 'hidden text, which is left out'),
+    describeRows(countRows('colours', 'oneColour'), 'colours that Quorum doesn’t show'),
+    scriptCount > 0 && `The scripts in ${formatCount(scriptCount, rowNoun)} don’t run here.`,
+    imageCount > 0 && `${formatCount(imageCount, 'image is', 'images are')} included.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }
 
-export const truncateWithEllipsis = (text: string, length: number): string =>
-  text.length > length ? `${text.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : text;
+/** If the cut would split a surrogate pair, such as an emoji, its first half is dropped too. */
+export const truncateWithEllipsis = (text: string, maxLength: number): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength).replace(/[\ud800-\udbff]$/, '')}…` : text;
 
-/** While the preview awaits the learner's answer, the plan holds the cards that the file may change among the new ones. */
+/**
+ * Summarises what the import would do. Until the learner says whether the file is a newer version of a deck, the plan
+ * counts the cards that it might change as added, so they're described as "new or changed".
+ */
 export function describeImportPreview(
-  { texts, doubt }: ImportPlan,
-  leftOutRows: number,
+  { texts, doubt: possibleUpdate }: ImportPlan,
+  skippedRowCount: number,
   { kind }: ImportSource,
 ): string {
   const total = texts.reduce((sum, { cards }) => sum + cards, 0);
   const { added, restored, updated, unchanged, kept, deleted } = countCardsByOutcome(
     texts.filter(({ conflict }) => !conflict),
   );
-  const rows =
-    leftOutRows === 0 ? '' : ` ${formatCount(leftOutRows, `${units[kind]} is`, `${units[kind]}s are`)} skipped.`;
-  if (total === 0) return `Found no cards to import.${rows}`;
-  const unknown = doubt && doubt.changed + doubt.reworded > 0 ? 'new or changed' : 'new';
-  if (total === added) return `Found ${formatCount(added, `${unknown} card`)}.${rows}`;
-  const parts = Object.entries({
-    [unknown]: added,
+  const skippedRowsText =
+    skippedRowCount === 0
+      ? ''
+      : ` ${formatCount(skippedRowCount, `${rowNouns[kind]} is`, `${rowNouns[kind]}s are`)} skipped.`;
+  if (total === 0) return `Found no cards to import.${skippedRowsText}`;
+  const addedLabel = possibleUpdate && possibleUpdate.changed + possibleUpdate.reworded > 0 ? 'new or changed' : 'new';
+  if (total === added) return `Found ${formatCount(added, `${addedLabel} card`)}.${skippedRowsText}`;
+  const labelledCounts = Object.entries({
+    [addedLabel]: added,
     'previously removed': restored,
     changed: updated,
     unchanged,
@@ -270,23 +286,24 @@ export function describeImportPreview(
     'deleted by you': deleted,
     'changed both here and in the file': total - added - restored - updated - unchanged - kept - deleted,
   }).filter(([, count]) => count > 0);
-  return `Found ${formatCount(total, 'card')}: ${formatList(parts.map(([word, count]) => `${count} ${word}`))}.${rows}`;
+  return `Found ${formatCount(total, 'card')}: ${formatList(labelledCounts.map(([label, count]) => `${count} ${label}`))}.${skippedRowsText}`;
 }
 
 export function describeImportResult(plan: ImportPlan): string {
   const { added, restored, updated, kept, deleted } = countCardsByOutcome(plan.texts);
   const { cardsToSuspend = [] } = plan;
-  const { length: schedules } = listPlannedSchedules(plan);
-  const away = plan.texts.filter(({ suspensionChanges }) =>
+  const { length: scheduleCount } = listPlannedSchedules(plan);
+  const unansweredCount = plan.texts.filter(({ suspensionChanges }) =>
     suspensionChanges.some(({ after }) => after.isSuspended),
   ).length;
   const sentences = [
-    added > away && `Added ${formatCount(added - away, 'card')} to your reviews.`,
-    away > 0 && `Added ${formatCount(away, 'card')} without an answer, and suspended ${away === 1 ? 'it' : 'them'}.`,
+    added > unansweredCount && `Added ${formatCount(added - unansweredCount, 'card')} to your reviews.`,
+    unansweredCount > 0 &&
+      `Added ${formatCount(unansweredCount, 'card')} without an answer, and suspended ${unansweredCount === 1 ? 'it' : 'them'}.`,
     restored > 0 && `Restored ${formatCount(restored, 'card')}.`,
     updated > 0 &&
       `Updated ${formatCount(updated, 'card')} and kept ${updated === 1 ? 'its schedule' : 'their schedules'}.`,
-    schedules > 0 && `Imported the history of ${formatCount(schedules, 'card')}.`,
+    scheduleCount > 0 && `Imported the history of ${formatCount(scheduleCount, 'card')}.`,
     kept > 0 && `Kept your version of ${formatCount(kept, 'card')}.`,
     cardsToSuspend.length > 0 && `Suspended ${formatCount(cardsToSuspend.length, 'card')}.`,
     deleted > 0 && `${formatCount(deleted, 'card stays', 'cards stay')} deleted.`,

@@ -1,4 +1,7 @@
-/** The steps of an import: choosing files or pasting text, the preview, and the result, which can be undone. */
+/**
+ * The model for the import screen's steps: choosing files or pasting text, the preview, and the result, which can be
+ * undone.
+ */
 import { signal } from '@preact/signals';
 import { describeDownloadFailure } from '#view/features/page/download-failure.tsx';
 import { withInterruptionTracking } from '#device/services/backup/interruptions.ts';
@@ -15,6 +18,7 @@ import { type ImportChoices, type ImportPreviewData, loadImportPreview } from '.
 
 export interface PreviewStep {
   readonly kind: 'preview';
+  /** The files that the learner chose, or the text that they pasted. */
   readonly chosen: ImportInput;
   readonly source: ImportSource;
   readonly preview: ImportPreviewData;
@@ -24,32 +28,35 @@ export interface ImportedStep {
   readonly kind: 'imported';
   readonly chosen: ImportInput;
   readonly plan: ImportPlan;
-  /** The ids of the pictures that were new. */
+  /** The IDs of the images that this import added to the device. */
   readonly images: readonly string[];
   readonly pace: ImportPreviewData['pace'];
 }
 
-type ImportStage = { readonly kind: 'start' } | PreviewStep | ImportedStep | { readonly kind: 'undone' };
+type ImportStep = { readonly kind: 'start' } | PreviewStep | ImportedStep | { readonly kind: 'undone' };
 
-interface Work {
+interface RunningOperation {
+  /** Also shown to the learner, as the progress bar's label. */
   readonly doing: 'Reading' | 'Importing' | 'Undoing';
+  /** The progress so far, from 0 to 1. */
   readonly fraction: number;
 }
 
 export type ImportModel = ReturnType<typeof createImportModel>;
 
 export function createImportModel(services: Services) {
-  /** The id of the import whose Update has led here. */
+  /** The ID of the import to update, if the learner came here from a deck's "Update from a file" link. */
   const updates = signal<string | undefined>(undefined);
-  const step = signal<ImportStage>({ kind: 'start' });
-  const work = signal<Work | null>(null);
-  /** A new object each time, so that the same refusal is spoken again. */
+  const step = signal<ImportStep>({ kind: 'start' });
+  /** The operation in progress, or `null` if there is none. */
+  const work = signal<RunningOperation | null>(null);
+  /** The error message to show. It's wrapped in a new object each time, so that a repeated error is announced again. */
   const refusal = signal<{ readonly words: string } | null>(null);
   const choices = signal<ImportChoices>({});
-  /** A newer reading replaces one that is still under way. */
-  let reading = new AbortController();
+  /** Aborts the read in progress when a newer one starts. */
+  let readController = new AbortController();
 
-  /** The pasted text stays on the device until it is imported, because Back leaves the screen even from the preview. */
+  /** Pasted text is saved as a draft until it's imported, because Back leaves the screen, even from the preview. */
   const draft = openDraft<string>('pasted rows');
   const pasted = signal('');
   const paste = (text: string): void => {
@@ -58,78 +65,97 @@ export function createImportModel(services: Services) {
     else draft.save(text);
   };
 
-  const refuse = async (error: ImportError) => {
-    const { signal: stop } = reading;
-    const isMissingPart = error === 'noReader' || error === 'noTextReader';
-    const words = isMissingPart
+  const showError = async (error: ImportError) => {
+    const { signal: abortSignal } = readController;
+    const isParserMissing = error === 'noReader' || error === 'noTextReader';
+    const message = isParserMissing
       ? await describeDownloadFailure(services.device, describeImportError(error))
       : describeImportError(error);
-    // The learner may have chosen another file while the host was asked.
-    if (isMissingPart && stop.aborted) return;
+    // The learner may have chosen another file while we were asking the host whether it has a new version.
+    if (isParserMissing && abortSignal.aborted) return;
     work.value = null;
-    refusal.value = { words };
+    refusal.value = { words: message };
   };
 
-  const read = async (chosen: ImportInput, wanted: ImportChoices, knownImages: ImportPreviewData['images'] = []) => {
-    reading.abort();
-    reading = new AbortController();
-    const stop = reading.signal;
-    const onProgress = (fraction: number) => void (!stop.aborted && (work.value = { doing: 'Reading', fraction }));
-    [choices.value, refusal.value] = [wanted, null];
+  const readAndPreview = async (
+    input: ImportInput,
+    newChoices: ImportChoices,
+    knownImages: ImportPreviewData['images'] = [],
+  ) => {
+    readController.abort();
+    readController = new AbortController();
+    const abortSignal = readController.signal;
+    const onProgress = (fraction: number) =>
+      void (!abortSignal.aborted && (work.value = { doing: 'Reading', fraction }));
+    [choices.value, refusal.value] = [newChoices, null];
     onProgress(0);
-    const source = await openImportSource(chosen, wanted.legacyEncoding);
-    if (!source.ok) return void (!stop.aborted && refuse(source.error));
-    const preview = await loadImportPreview(services, source.value, wanted, { knownImages, onProgress, signal: stop });
-    if (stop.aborted) return;
-    if (!preview.ok) return refuse(preview.error);
-    step.value = { kind: 'preview', chosen, source: source.value, preview: preview.value };
+    const source = await openImportSource(input, newChoices.legacyEncoding);
+    if (!source.ok) return void (!abortSignal.aborted && showError(source.error));
+    const preview = await loadImportPreview(services, source.value, newChoices, {
+      knownImages,
+      onProgress,
+      signal: abortSignal,
+    });
+    if (abortSignal.aborted) return;
+    if (!preview.ok) return showError(preview.error);
+    step.value = { kind: 'preview', chosen: input, source: source.value, preview: preview.value };
     work.value = null;
   };
 
-  /** Returns what reports the progress between two fractions. */
-  const begin = (doing: Work['doing'], from = 0, to = 1) => {
-    [refusal.value, work.value] = [null, { doing, fraction: from }];
-    return (fraction: number) => void (work.value = { doing, fraction: from + (to - from) * fraction });
+  /**
+   * Shows an operation as running, and returns a callback that maps its progress (0 to 1) onto the range `from`–`to`.
+   */
+  const startProgress = (label: RunningOperation['doing'], from = 0, to = 1) => {
+    [refusal.value, work.value] = [null, { doing: label, fraction: from }];
+    return (fraction: number) => void (work.value = { doing: label, fraction: from + (to - from) * fraction });
   };
 
-  const apply = async ({ chosen, source, preview }: PreviewStep, plan: ImportPlan) => {
+  const apply = async ({ chosen: input, source, preview }: PreviewStep, plan: ImportPlan) => {
     if (work.value) return;
-    begin('Importing');
-    const wanted = selectPlanImages(plan, preview.images);
-    const fileName = typeof chosen === 'string' ? '' : source.name;
-    const imageIds = wanted.map(({ id }) => id);
-    const images = await withInterruptionTracking({ kind: 'import', fileName, imageIds }, () =>
-      write(source, plan, wanted),
+    startProgress('Importing');
+    const imagesToStore = selectPlanImages(plan, preview.images);
+    const fileName = typeof input === 'string' ? '' : source.name;
+    const imageIds = imagesToStore.map(({ id }) => id);
+    const newImageIds = await withInterruptionTracking({ kind: 'import', fileName, imageIds }, () =>
+      writeImport(source, plan, imagesToStore),
     );
-    if (!images.ok) {
-      // Another page may have changed the cards since the plan was made.
-      if (typeof images.error === 'object' && images.error.kind === 'interrupted') {
-        await read(chosen, choices.value, preview.images);
+    if (!newImageIds.ok) {
+      // Another page may have changed the cards since the plan was made, so build the preview again.
+      if (typeof newImageIds.error === 'object' && newImageIds.error.kind === 'interrupted') {
+        await readAndPreview(input, choices.value, preview.images);
       }
-      return refuse(images.error);
+      return showError(newImageIds.error);
     }
-    if (typeof chosen === 'string') paste('');
-    [step.value, work.value] = [{ kind: 'imported', chosen, plan, images: images.value, pace: preview.pace }, null];
+    if (typeof input === 'string') paste('');
+    [step.value, work.value] = [
+      { kind: 'imported', chosen: input, plan, images: newImageIds.value, pace: preview.pace },
+      null,
+    ];
   };
 
-  /** Resolves with the ids of the pictures that were new. */
-  const write = async (source: ImportSource, plan: ImportPlan, wanted: readonly NamedImage[]) => {
-    // A picture takes about as long as twenty cards.
-    const share = (20 * wanted.length) / Math.max(1, 20 * wanted.length + plan.texts.length);
-    const images = await storeImportImages(services, source, wanted, begin('Importing', 0, share));
-    if (!images.ok) return images;
-    const written = await applyImport(services, plan, begin('Importing', share));
-    if (written.ok) return images;
-    await services.images.remove(images.value);
-    return written;
+  /** Stores the images and then the cards. Resolves with the IDs of the images that weren't already on the device. */
+  const writeImport = async (source: ImportSource, plan: ImportPlan, imagesToStore: readonly NamedImage[]) => {
+    // Split the progress bar between the two phases. Storing an image takes about as long as writing twenty cards.
+    const imageShare = (20 * imagesToStore.length) / Math.max(1, 20 * imagesToStore.length + plan.texts.length);
+    const newImageIds = await storeImportImages(
+      services,
+      source,
+      imagesToStore,
+      startProgress('Importing', 0, imageShare),
+    );
+    if (!newImageIds.ok) return newImageIds;
+    const writeResult = await applyImport(services, plan, startProgress('Importing', imageShare));
+    if (writeResult.ok) return newImageIds;
+    await services.images.remove(newImageIds.value);
+    return writeResult;
   };
 
-  const undo = async ({ chosen, plan, images }: ImportedStep) => {
+  const undo = async ({ chosen: input, plan, images }: ImportedStep) => {
     if (work.value) return;
-    const written = await runInterruptibleAction(() => undoImport(services, plan, begin('Undoing')));
-    if (!written.ok) return refuse(written.error);
+    const undoResult = await runInterruptibleAction(() => undoImport(services, plan, startProgress('Undoing')));
+    if (!undoResult.ok) return showError(undoResult.error);
     await removeUnusedImages(services, images);
-    if (typeof chosen === 'string') paste(chosen);
+    if (typeof input === 'string') paste(input);
     [step.value, work.value] = [{ kind: 'undone' }, null];
   };
 
@@ -142,20 +168,21 @@ export function createImportModel(services: Services) {
     choices,
     pasted,
     paste,
-    /** Call this after the first render, because the prerendered page has an empty field. */
+    /** Restores the draft. Call this after the first render, because the field is empty in the prerendered page. */
     restorePasted: () => void (pasted.value = draft.restored ?? ''),
-    open: (chosen: ImportInput) => read(chosen, { updates: updates.value }),
+    open: (input: ImportInput) => readAndPreview(input, { updates: updates.value }),
+    /** Changes some of the learner's choices, and rebuilds the preview with them. */
     choose: async (change: ImportChoices) => {
-      const shown = step.value;
-      if (shown.kind === 'preview' && !isWriting()) {
-        await read(shown.chosen, { ...choices.value, ...change }, shown.preview.images);
+      const currentStep = step.value;
+      if (currentStep.kind === 'preview' && !isWriting()) {
+        await readAndPreview(currentStep.chosen, { ...choices.value, ...change }, currentStep.preview.images);
       }
     },
     apply,
     undo,
     startAgain: () => {
       if (isWriting()) return;
-      reading.abort();
+      readController.abort();
       [step.value, work.value, refusal.value] = [{ kind: 'start' }, null, null];
     },
   };

@@ -36,47 +36,55 @@ import { ChangedCards, NewerVersionChoice, RewordedCardChoices } from './update-
 
 export function ImportPreview({ model, step }: { readonly model: ImportModel; readonly step: PreviewStep }) {
   const { source, preview } = step;
-  const { remarks, guesses, decks = [], isTooMany = false } = preview;
-  const [taken, setTaken] = useState<ReadonlySet<string>>(new Set());
-  // Nobody shares a whole collection, so its history is most likely the learner's.
-  const [takesHistory, setTakesHistory] = useState(/\.colpkg$/i.test(source.name));
-  const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const [putsAway, setPutsAway] = useState(false);
-  // This is a signal so that typing doesn't render the preview's cards again.
+  const { remarks: warnings, guesses, decks = [], isTooMany: hasTooManyCards = false } = preview;
+  const [overriddenKeys, setOverriddenKeys] = useState<ReadonlySet<string>>(new Set());
+  // People don't share a whole Anki collection (.colpkg), so its history is most likely the learner's own.
+  const [importsHistory, setImportsHistory] = useState(/\.colpkg$/i.test(source.name));
+  const [isSameCardByKey, setIsSameCardByKey] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [suspendsUnmatched, setSuspendsUnmatched] = useState(false);
+  // This is a signal so that typing doesn't re-render the preview's cards.
   const typedName = useSignal<string | null>(null);
-  const reworded = useMemo(() => listRewordedTexts(preview.plan), [preview]);
-  const parted = useMemo(() => findUnpairedKeys(preview.plan, ticks), [preview, ticks]);
-  const plan = useMemo(() => unpairTexts(preview.plan, parted), [preview, parted]);
-  const chosen = useMemo(
-    () => applyAlternativeOutcomes(putsAway ? suspendUnmatchedCards(plan) : plan, taken),
-    [plan, taken, putsAway],
+  const rewordedTexts = useMemo(() => listRewordedTexts(preview.plan), [preview]);
+  const unpairedKeys = useMemo(() => findUnpairedKeys(preview.plan, isSameCardByKey), [preview, isSameCardByKey]);
+  const plan = useMemo(() => unpairTexts(preview.plan, unpairedKeys), [preview, unpairedKeys]);
+  const planWithChoices = useMemo(
+    () => applyAlternativeOutcomes(suspendsUnmatched ? suspendUnmatchedCards(plan) : plan, overriddenKeys),
+    [plan, overriddenKeys, suspendsUnmatched],
   );
-  const final = useMemo(() => (takesHistory ? chosen : withoutSchedules(chosen)), [chosen, takesHistory]);
-  const schedules = useMemo(() => listPlannedSchedules(chosen), [chosen]);
-  const pictures = useMemo(() => selectPlanImages(chosen, preview.images).length, [chosen]);
-  const { updated, kept } = useMemo(() => countCardsByOutcome(chosen.texts), [chosen]);
-  const changed = useMemo(() => listChangedTexts(chosen), [chosen]);
+  const finalPlan = useMemo(
+    () => (importsHistory ? planWithChoices : withoutSchedules(planWithChoices)),
+    [planWithChoices, importsHistory],
+  );
+  const schedules = useMemo(() => listPlannedSchedules(planWithChoices), [planWithChoices]);
+  const imageCount = useMemo(() => selectPlanImages(planWithChoices, preview.images).length, [planWithChoices]);
+  const { updated, kept } = useMemo(() => countCardsByOutcome(planWithChoices.texts), [planWithChoices]);
+  const changedTexts = useMemo(() => listChangedTexts(planWithChoices), [planWithChoices]);
   const awaitsAnswer = plan.doubt?.needsAnswer === true;
-  const found = useMemo(() => describeImportPreview(plan, remarks.filter(isSkippedRowWarning).length, source), [plan]);
-  const unmatched = getUnmatchedTexts(step, plan).flatMap(({ cards }) => cards).length;
-  const changesGaps = plan.texts.some(({ mine, outcome }) => mine && outcome.edit?.texts?.['prompt']?.includes('{{c'));
+  const summary = useMemo(
+    () => describeImportPreview(plan, warnings.filter(isSkippedRowWarning).length, source),
+    [plan],
+  );
+  const unmatchedCount = getUnmatchedTexts(step, plan).flatMap(({ cards }) => cards).length;
+  const changesClozes = plan.texts.some(
+    ({ mine, outcome }) => mine && outcome.edit?.texts?.['prompt']?.includes('{{c'),
+  );
   const [startsOpen] = useState(plan.texts.length === 0);
   return (
     <>
       <div class="stack tight">
         <p class="kicker">{source.name}</p>
-        <AnnouncedResult>{isTooMany ? TOO_MANY_CARDS_MESSAGE : found}</AnnouncedResult>
+        <AnnouncedResult>{hasTooManyCards ? TOO_MANY_CARDS_MESSAGE : summary}</AnnouncedResult>
         {plan.continuedName !== undefined && <p>This updates your deck “{plan.continuedName}”.</p>}
         {updated > 0 && (
           <p>
             Changed cards keep their schedules and your edits
-            {changesGaps && ', but a blank with a different answer starts over'}.
+            {changesClozes && ', but a blank with a different answer starts over'}.
           </p>
         )}
         {updated === 0 && kept > 0 && <p>Your edits and tags stay as they are.</p>}
         <p class="quiet">
           {guesses && describeTableGuesses(guesses)} {decks.length > 0 && 'Decks become tags.'}{' '}
-          {summariseImportLosses(remarks, pictures, source, new Set(preview.largeImages))}
+          {summariseImportLosses(warnings, imageCount, source, new Set(preview.largeImages))}
           {source.kind !== 'package' &&
             source.legacyEncoding !== '' &&
             ' If characters look wrong, choose another encoding below.'}
@@ -84,11 +92,11 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       </div>
       <NewerVersionChoice model={model} plan={plan} />
       {plan.texts.length > 0 && <NameField typed={typedName} suggested={plan.deckName} />}
-      {unmatched > 0 && (
+      {unmatchedCount > 0 && (
         <LabelledCheckbox
-          label={`Suspend ${formatCount(unmatched, 'card')} no longer in this version`}
-          isChecked={putsAway}
-          onChange={setPutsAway}
+          label={`Suspend ${formatCount(unmatchedCount, 'card')} no longer in this version`}
+          isChecked={suspendsUnmatched}
+          onChange={setSuspendsUnmatched}
         />
       )}
       <ParsingChoices model={model} preview={preview} />
@@ -97,22 +105,22 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
           cards={schedules.length}
           origin={source.kind === 'package' ? 'in Anki' : 'from Obsidian or Logseq'}
           outlook={preview.outlook}
-          importsHistory={takesHistory}
-          onChange={setTakesHistory}
+          importsHistory={importsHistory}
+          onChange={setImportsHistory}
         />
       )}
       <PreviewImagesProvider step={step}>
         <RewordedCardChoices
-          reworded={reworded}
-          unpairedKeys={parted}
-          onChange={(said) => setTicks(new Map([...ticks, ...said]))}
+          reworded={rewordedTexts}
+          unpairedKeys={unpairedKeys}
+          onChange={(newChoices) => setIsSameCardByKey(new Map([...isSameCardByKey, ...newChoices]))}
         />
-        <MergeChoices plan={plan} overriddenKeys={taken} onChange={setTaken} />
-        <ChangedCards changed={changed} />
+        <MergeChoices plan={plan} overriddenKeys={overriddenKeys} onChange={setOverriddenKeys} />
+        <ChangedCards changed={changedTexts} />
       </PreviewImagesProvider>
       {(decks.length > 1 || guesses || hasWarningLists(step, plan)) && (
         <RowList>
-          {decks.length > 1 && <DeckChoices model={model} decks={decks} isNeeded={isTooMany} />}
+          {decks.length > 1 && <DeckChoices model={model} decks={decks} isNeeded={hasTooManyCards} />}
           {guesses && (
             <CollapsibleRow title="Choose columns" isOpen={startsOpen}>
               <ColumnChoices model={model} guesses={guesses} />
@@ -124,11 +132,12 @@ export function ImportPreview({ model, step }: { readonly model: ImportModel; re
       )}
       {!guesses && <FileChoices model={model} step={step} />}
       <PreviewCards step={step} />
-      <PreviewFooter model={model} step={step} plan={final} typedName={typedName} awaitsAnswer={awaitsAnswer} />
+      <PreviewFooter model={model} step={step} plan={finalPlan} typedName={typedName} awaitsAnswer={awaitsAnswer} />
     </>
   );
 }
 
+/** Reads the signal in a component of its own, so that typing doesn't re-render the whole preview. */
 function NameField({ typed, suggested }: { readonly typed: Signal<string | null>; readonly suggested: string }) {
   return (
     <DeckNameField value={typed.value ?? suggested} placeholder={suggested} onInput={(name) => (typed.value = name)} />
@@ -170,7 +179,7 @@ function FileChoices({
         <LabelledCheckbox
           label="Import copies of the course’s cards too"
           isChecked={includesCourseCards}
-          onChange={(isOn) => void model.choose({ includesCourseCards: isOn })}
+          onChange={(isChecked) => void model.choose({ includesCourseCards: isChecked })}
         />
       )}
     </>

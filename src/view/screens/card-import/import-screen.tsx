@@ -19,7 +19,7 @@ import { ImportStatus, AnnouncedResult } from './import-status.tsx';
 import { describeImportResult } from './import-messages.ts';
 
 export const importScreen: Screen<null> = {
-  // The preview needs the deck. It is loaded here, so that the page says so if the deck is unavailable.
+  // The preview needs the course's deck. Loading it here means that the page shows an error if it's unavailable.
   load: (_params, content) => content.deck().then(() => null),
   title: () => 'Import cards',
   View: ImportView,
@@ -33,22 +33,24 @@ function ImportView() {
     model.restorePasted();
   }, []);
   const step = model.step.value;
-  const header = useRef<HTMLElement>(null);
+  const pageRef = useRef<HTMLElement>(null);
   const hasLeftStart = useRef(false);
+  // When the learner returns to the first step, move the focus to the page's heading.
   useLayoutEffect(() => {
     if (step.kind !== 'start') hasLeftStart.current = true;
-    else if (hasLeftStart.current) header.current?.querySelector('h1')?.focus();
+    else if (hasLeftStart.current) pageRef.current?.querySelector('h1')?.focus();
   }, [step.kind]);
   return (
-    // Orca jumps to any `select` that appears, unless it shares an article with the focus.
-    <article class={`page ${styles.page}`} ref={header}>
+    // The Orca screen reader jumps to any `select` that appears, unless it's in the same article as the focused
+    // element.
+    <article class={`page ${styles.page}`} ref={pageRef}>
       <PageHeader
         title={model.updates.value ? 'Update cards' : 'Import cards'}
         back={{ path: '/cards/', name: 'Flashcards' }}
       />
       {step.kind === 'start' && <ImportStart model={model} />}
       {step.kind === 'preview' && <ImportPreview model={model} step={step} />}
-      {step.kind === 'imported' && <Imported model={model} step={step} />}
+      {step.kind === 'imported' && <ImportResult model={model} step={step} />}
       {step.kind === 'undone' && (
         <>
           <AnnouncedResult>{`${model.updates.value ? 'Update' : 'Import'} undone. Your cards are back as they were.`}</AnnouncedResult>
@@ -63,25 +65,25 @@ function ImportView() {
   );
 }
 
-/** The ring has a node for each card, up to so many. */
-const MOST_NODES = 24;
+/** The ring has one node per imported card, up to this limit. */
+const MAX_RING_NODES = 24;
 const hues = ['indigo', 'amber', 'teal'] as const;
 
-function Imported({ model, step }: { readonly model: ImportModel; readonly step: ImportedStep }) {
+function ImportResult({ model, step }: { readonly model: ImportModel; readonly step: ImportedStep }) {
   const { plan } = step;
   const isBusy = useComputed(() => model.work.value !== null).value;
   const { added, restored, updated } = countCardsByOutcome(plan.texts);
   const isUpdate = model.updates.value !== undefined && plan.continuedName !== undefined;
-  const count = added + restored + updated;
+  const cardCount = added + restored + updated;
   return (
     <>
       <div class={`stack ${styles.end}`}>
         <ProgressRing
-          nodes={Array.from({ length: Math.min(count, MOST_NODES) }, (_, index) => ({
+          nodes={Array.from({ length: Math.min(cardCount, MAX_RING_NODES) }, (_, index) => ({
             isLit: true,
             hue: hues[index % hues.length],
           }))}
-          centre={count > 0 ? { count: String(count), unit: pluralise(count, 'card') } : { seal: true }}
+          centre={cardCount > 0 ? { count: String(cardCount), unit: pluralise(cardCount, 'card') } : { seal: true }}
           isLighting
         />
         <AnnouncedResult>{describeImportResult(plan)}</AnnouncedResult>

@@ -11,7 +11,8 @@ import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { ImportStatus } from './import-status.tsx';
 
-const sources = [
+/** Each entry is a format's name, its hue in the drawing, and its description. */
+const supportedFormats = [
   ['Anki', 'indigo', 'A package (.apkg or .colpkg) with its images and your history, or a text export.'],
   [
     'Markdown',
@@ -29,17 +30,22 @@ const drawing: Drawing = {
   meaning: 'Anki, Markdown and spreadsheets can all be imported as cards.',
   isWide: true,
   nodes: [
-    ...sources.map(([id, hue], index) => ({ id, label: id, hue, at: [62, 18 + 32 * index] as [number, number] })),
+    ...supportedFormats.map(([id, hue], index) => ({
+      id,
+      label: id,
+      hue,
+      at: [62, 18 + 32 * index] as [number, number],
+    })),
     { id: 'cards', at: [256, 44], state: 'filled', size: 'large', name: 'your cards' },
   ],
-  wires: sources.map(([from, hue]) => ({ from, to: 'cards', hue, isCurved: true, message: { along: 0.4 } })),
+  wires: supportedFormats.map(([from, hue]) => ({ from, to: 'cards', hue, isCurved: true, message: { along: 0.4 } })),
 };
 
 export function ImportStart({ model }: { readonly model: ImportModel }) {
-  const isOff = model.work.value !== null;
-  const pasted = model.pasted.value;
+  const isBusy = model.work.value !== null;
+  const pastedText = model.pasted.value;
   const [hadText, setHadText] = useState(false);
-  if (pasted !== '' && !hadText) setHadText(true);
+  if (pastedText !== '' && !hadText) setHadText(true);
   useDroppedFiles((files) => void model.open(files));
   return (
     <>
@@ -56,9 +62,9 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
       </div>
       <RowList>
         <CollapsibleRow title="Supported files">
-          {sources.map(([name, , words]) => (
+          {supportedFormats.map(([name, , description]) => (
             <p key={name}>
-              <strong>{name}.</strong> {words}
+              <strong>{name}.</strong> {description}
             </p>
           ))}
         </CollapsibleRow>
@@ -69,18 +75,18 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
               rows={6}
               wrap="off"
               spellcheck={false}
-              value={pasted}
+              value={pastedText}
               onInput={(event) => model.paste(event.currentTarget.value)}
             />
           </label>
-          <Button isDisabled={isOff || pasted.trim() === ''} onClick={() => void model.open(pasted)}>
+          <Button isDisabled={isBusy || pastedText.trim() === ''} onClick={() => void model.open(pastedText)}>
             Preview rows
           </Button>
         </CollapsibleRow>
       </RowList>
       <Footer>
         <ImportStatus model={model} />
-        <FileButton isDisabled={isOff} isMultiple isPrimary onChoose={(_, all) => void model.open(all)}>
+        <FileButton isDisabled={isBusy} isMultiple isPrimary onChoose={(_, files) => void model.open(files)}>
           Choose a file
         </FileButton>
       </Footer>
@@ -88,13 +94,13 @@ export function ImportStart({ model }: { readonly model: ImportModel }) {
   );
 }
 
-/** Otherwise the browser would leave the app to show a file that is dropped on it. */
+/** Handles files dropped anywhere in the window. Otherwise, the browser would leave the app to display them. */
 function useDroppedFiles(onDrop: (files: readonly File[]) => void): void {
-  const take = (event: Event): void => {
-    const data = (event as DragEvent).dataTransfer;
-    if (!data?.types.includes('Files')) return;
+  const handleDragEvent = (event: Event): void => {
+    const dataTransfer = (event as DragEvent).dataTransfer;
+    if (!dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
-    if (event.type === 'drop') onDrop([...data.files]);
+    if (event.type === 'drop') onDrop([...dataTransfer.files]);
   };
-  useEffect(() => onWindowEvents({ dragover: take, drop: take }), []);
+  useEffect(() => onWindowEvents({ dragover: handleDragEvent, drop: handleDragEvent }), []);
 }

@@ -6,50 +6,50 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
 
-/** The progress of the work that is under way, or why it has failed. */
+/** Shows the progress of the running operation, or the error that it failed with. */
 export function ImportStatus({ model }: { readonly model: ImportModel }) {
-  const work = model.work.value;
-  const refusal = model.refusal.value;
-  const words = useRef<HTMLParagraphElement>(null);
-  // Work that ends at once never reports a fraction, so it shows no bar that would only flicker.
-  const doing = work && (work.fraction > 0 || work.doing !== 'Reading') ? work.doing : null;
-  useLayoutEffect(() => moveFocus(words.current, { scrolls: true }), [refusal]);
+  const operation = model.work.value;
+  const error = model.refusal.value;
+  const messageRef = useRef<HTMLParagraphElement>(null);
+  // A read that finishes immediately never reports any progress, so it gets no bar, which would only flicker.
+  const progressLabel = operation && (operation.fraction > 0 || operation.doing !== 'Reading') ? operation.doing : null;
+  useLayoutEffect(() => moveFocus(messageRef.current, { scrolls: true }), [error]);
   useEffect(() => {
-    // Short work is not announced, because a screen reader would name it after its result.
-    const timer = doing ? setTimeout(() => announce(`${doing}…`), 500) : undefined;
+    // Don't announce a quick operation, because a screen reader would read it out after its result.
+    const timer = progressLabel ? setTimeout(() => announce(`${progressLabel}…`), 500) : undefined;
     return () => clearTimeout(timer);
-  }, [doing]);
-  if (refusal) {
+  }, [progressLabel]);
+  if (error) {
     return (
       <Notice tone="bad">
-        <p ref={words} tabIndex={-1}>
-          {refusal.words}
+        <p ref={messageRef} tabIndex={-1}>
+          {error.words}
         </p>
       </Notice>
     );
   }
   return (
-    doing && (
+    progressLabel && (
       <div class="stack tight">
-        <p class="quiet">{doing}…</p>
-        <ProgressBar value={work?.fraction ?? 0} label={doing} />
+        <p class="quiet">{progressLabel}…</p>
+        <ProgressBar value={operation?.fraction ?? 0} label={progressLabel} />
       </div>
     )
   );
 }
 
-/** The result of a step. It takes the focus when it appears, and is announced when it changes. */
+/** Shows the result of a step. It takes the focus when it appears, and is announced when its text changes. */
 export function AnnouncedResult({ children }: { readonly children: string }) {
-  const words = useRef<HTMLParagraphElement>(null);
-  const isShown = useRef(false);
+  const paragraphRef = useRef<HTMLParagraphElement>(null);
+  const hasMounted = useRef(false);
   useLayoutEffect(() => {
-    if (isShown.current) return announce(children);
-    isShown.current = true;
+    if (hasMounted.current) return announce(children);
+    hasMounted.current = true;
     scrollTo(0, 0);
-    moveFocus(words.current);
+    moveFocus(paragraphRef.current);
   }, [children]);
   return (
-    <p ref={words} tabIndex={-1} class={styles.result}>
+    <p ref={paragraphRef} tabIndex={-1} class={styles.result}>
       {children}
     </p>
   );

@@ -1,4 +1,4 @@
-/** What importing a source would do, with the learner's choices. */
+/** Works out what importing a source would do, given the learner's choices. */
 import { ok, type Result } from '#base/result.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { listPlannedSchedules } from '#device/services/cards/import-plan.ts';
@@ -16,13 +16,14 @@ import { readSettings } from '#device/services/study/read-settings.ts';
 import { describeNewCardPace, describeHistoryOutlook } from './history-outlook.ts';
 
 export interface ImportChoices extends SourceChoices {
+  /** The encoding that the learner has chosen for a text file that isn't valid Unicode. */
   readonly legacyEncoding?: string;
 }
 
 export interface ImportPreviewData extends CardsPreview {
-  /** What taking the history of these cards would mean. */
+  /** A description of how importing these cards' history would affect the upcoming reviews. */
   readonly outlook: string;
-  /** How fast the cards without a history would join the reviews. */
+  /** A description of how quickly the cards without a history would be added to the reviews. */
   readonly pace: string;
 }
 
@@ -30,12 +31,12 @@ export async function loadImportPreview(
   services: Services,
   source: ImportSource,
   choices: ImportChoices,
-  reading: SourcePreviewOptions,
+  options: SourcePreviewOptions,
 ): Promise<Result<ImportPreviewData, StorageError | SourcePreviewError>> {
-  const found = await previewSource(services, source, choices, reading);
-  if (!found.ok) return found;
+  const preview = await previewSource(services, source, choices, options);
+  if (!preview.ok) return preview;
   const settings = await readSettings(services.progress);
   const today = toStudyDay(services.clock.now());
-  const outlook = describeHistoryOutlook(listPlannedSchedules(found.value.plan), settings, today);
-  return ok({ ...found.value, outlook, pace: describeNewCardPace(settings, today) });
+  const outlook = describeHistoryOutlook(listPlannedSchedules(preview.value.plan), settings, today);
+  return ok({ ...preview.value, outlook, pace: describeNewCardPace(settings, today) });
 }

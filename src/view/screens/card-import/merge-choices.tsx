@@ -18,49 +18,54 @@ import { LabelledCheckbox } from './column-choices.tsx';
 import styles from './import-screen.module.css';
 import { truncateWithEllipsis } from './import-messages.ts';
 
-const CONFLICTS_AT_ONCE = 20;
+const CONFLICTS_PER_PAGE = 20;
 
 interface MergeChoicesProps {
   readonly plan: ImportPlan;
-  /** The keys of the texts for which the learner has chosen the other outcome. */
+  /** The keys of the card texts for which the learner has chosen the alternative outcome. */
   readonly overriddenKeys: ReadonlySet<string>;
-  readonly onChange: (taken: ReadonlySet<string>) => void;
+  readonly onChange: (overriddenKeys: ReadonlySet<string>) => void;
 }
 
-/** Offers deleted cards back, and asks about those that both sides have changed. Until then, the learner's side wins. */
+/**
+ * Offers to restore deleted cards and to keep text that the file shortens, and asks about cards that both the learner
+ * and the file have changed. In a conflict, the learner's version wins by default.
+ */
 export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesProps) {
-  const [shown, setShown] = useState(CONFLICTS_AT_ONCE);
+  const [visibleCount, setVisibleCount] = useState(CONFLICTS_PER_PAGE);
   const conflicts = plan.texts.filter(({ conflict }) => conflict);
-  const deleted = plan.texts.filter(({ conflict, outcome }) => !conflict && outcome.kind === 'deleted');
-  const shorter = listShortenedTexts(plan);
-  const choose = (texts: readonly PlannedText[], isTaken: boolean): void => {
+  const deletedTexts = plan.texts.filter(({ conflict, outcome }) => !conflict && outcome.kind === 'deleted');
+  const shortenedTexts = listShortenedTexts(plan);
+  const setOverridden = (texts: readonly PlannedText[], isOverridden: boolean): void => {
     const keys = new Set(texts.map(({ key }) => key));
-    onChange(new Set(isTaken ? [...overriddenKeys, ...keys] : [...overriddenKeys].filter((key) => !keys.has(key))));
+    onChange(
+      new Set(isOverridden ? [...overriddenKeys, ...keys] : [...overriddenKeys].filter((key) => !keys.has(key))),
+    );
   };
-  const areAllTaken = conflicts.every(({ key }) => overriddenKeys.has(key));
-  const chooseAll = (): void => {
-    choose(conflicts, !areAllTaken);
-    announce(areAllTaken ? 'Your version is selected for all.' : 'The file’s version is selected for all.');
+  const areAllOverridden = conflicts.every(({ key }) => overriddenKeys.has(key));
+  const toggleAllConflicts = (): void => {
+    setOverridden(conflicts, !areAllOverridden);
+    announce(areAllOverridden ? 'Your version is selected for all.' : 'The file’s version is selected for all.');
   };
   return (
     <>
-      {deleted.length > 0 && (
+      {deletedTexts.length > 0 && (
         <LabelledCheckbox
-          label={`Restore ${formatCount(countCardsByOutcome(deleted).deleted, 'deleted card')}`}
-          isChecked={deleted.every(({ key }) => overriddenKeys.has(key))}
-          onChange={(isOn) => choose(deleted, isOn)}
+          label={`Restore ${formatCount(countCardsByOutcome(deletedTexts).deleted, 'deleted card')}`}
+          isChecked={deletedTexts.every(({ key }) => overriddenKeys.has(key))}
+          onChange={(isChecked) => setOverridden(deletedTexts, isChecked)}
         />
       )}
-      {shorter.length > 0 && (
+      {shortenedTexts.length > 0 && (
         <div class="stack tight">
           <p>
-            This file makes {formatCount(countCardsByOutcome(shorter).updated, 'card')} much shorter. Is it older than
-            the one you imported before?
+            This file makes {formatCount(countCardsByOutcome(shortenedTexts).updated, 'card')} much shorter. Is it older
+            than the one you imported before?
           </p>
           <LabelledCheckbox
             label="Keep the longer text"
-            isChecked={shorter.every(({ key }) => overriddenKeys.has(key))}
-            onChange={(isOn) => choose(shorter, isOn)}
+            isChecked={shortenedTexts.every(({ key }) => overriddenKeys.has(key))}
+            onChange={(isChecked) => setOverridden(shortenedTexts, isChecked)}
           />
         </div>
       )}
@@ -68,19 +73,21 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
         <section class="stack loose">
           <h2 class={styles.heading}>Which version do you want to keep?</h2>
           {conflicts.length > 1 && (
-            <Button onClick={chooseAll}>{areAllTaken ? 'Keep mine for all' : 'Use the file’s for all'}</Button>
+            <Button onClick={toggleAllConflicts}>
+              {areAllOverridden ? 'Keep mine for all' : 'Use the file’s for all'}
+            </Button>
           )}
-          {conflicts.slice(0, shown).map((text) => (
-            <Conflict
+          {conflicts.slice(0, visibleCount).map((text) => (
+            <ConflictChoice
               key={text.key}
               text={text}
               isTaken={overriddenKeys.has(text.key)}
-              onChoose={(is) => choose([text], is)}
+              onChoose={(usesFileVersion) => setOverridden([text], usesFileVersion)}
             />
           ))}
-          {conflicts.length > shown && (
-            <Button onClick={() => setShown(shown + CONFLICTS_AT_ONCE)}>
-              Show more ({conflicts.length - shown} left)
+          {conflicts.length > visibleCount && (
+            <Button onClick={() => setVisibleCount(visibleCount + CONFLICTS_PER_PAGE)}>
+              Show more ({conflicts.length - visibleCount} left)
             </Button>
           )}
         </section>
@@ -89,25 +96,28 @@ export function MergeChoices({ plan, overriddenKeys, onChange }: MergeChoicesPro
   );
 }
 
-interface ConflictProps {
+interface ConflictChoiceProps {
   readonly text: PlannedText;
+  /** Whether the file's version is selected. */
   readonly isTaken: boolean;
-  readonly onChoose: (isTaken: boolean) => void;
+  readonly onChoose: (usesFileVersion: boolean) => void;
 }
 
-function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoose }: ConflictProps) {
+function ConflictChoice({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoose }: ConflictChoiceProps) {
   const isDeleted = outcome.kind === 'deleted';
-  const fields = Object.keys(fieldNames).filter((field) => field in conflict && conflict[field] !== mine[field]);
-  const question = sideOf(mine, 'prompt');
-  const files = { ...mine, ...outcome.edit?.texts, ...conflict };
-  const version = (title: string, texts: FieldTexts, other: FieldTexts) => (
+  const conflictingFields = Object.keys(fieldLabels).filter(
+    (field) => field in conflict && conflict[field] !== mine[field],
+  );
+  const question = getSideVersion(mine, 'prompt');
+  const fileVersion = { ...mine, ...outcome.edit?.texts, ...conflict };
+  const renderVersion = (title: string, texts: FieldTexts, otherTexts: FieldTexts) => (
     <>
       <strong>{title}</strong>{' '}
-      {fields.map((field) => (
+      {conflictingFields.map((field) => (
         <div key={field} class={styles.version}>
-          <span class="quiet">{fieldNames[field]}:</span>{' '}
+          <span class="quiet">{fieldLabels[field]}:</span>{' '}
           {['prompt', 'answer'].includes(field) && texts[field] ? (
-            <CardSideDiffView side={sideOf(texts, field)} other={sideOf(other, field)} />
+            <CardSideDiffView side={getSideVersion(texts, field)} other={getSideVersion(otherTexts, field)} />
           ) : (
             texts[field] || 'none'
           )}{' '}
@@ -123,8 +133,8 @@ function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoo
         </bdi>
       }
       options={[
-        { id: 'mine', text: isDeleted ? <strong>Leave it deleted</strong> : version('Mine', mine, files) },
-        { id: 'file', text: version(isDeleted ? 'Restore with changes' : 'The file’s', files, mine) },
+        { id: 'mine', text: isDeleted ? <strong>Leave it deleted</strong> : renderVersion('Mine', mine, fileVersion) },
+        { id: 'file', text: renderVersion(isDeleted ? 'Restore with changes' : 'The file’s', fileVersion, mine) },
       ]}
       chosen={isTaken ? 'file' : 'mine'}
       onChoose={(id) => onChoose(id === 'file')}
@@ -132,12 +142,12 @@ function Conflict({ text: { mine = {}, conflict = {}, outcome }, isTaken, onChoo
   );
 }
 
-const sideOf = (texts: FieldTexts, field: string): SideVersion => ({
+const getSideVersion = (texts: FieldTexts, field: string): SideVersion => ({
   text: texts[field] ?? '',
   markup: texts['markup'] === 'markdown' ? 'markdown' : '',
 });
 
-const fieldNames: FieldTexts = {
+const fieldLabels: FieldTexts = {
   prompt: 'Question',
   answer: 'Answer',
   reversed: 'Asked both ways',

@@ -1,4 +1,7 @@
-/** The questions about a file that only the learner can answer for certain. Our guess is chosen until they do. */
+/**
+ * Questions about how to parse a file that only the learner can answer for certain. Until they do, our guess is
+ * selected.
+ */
 import { formatCount } from '#base/plural.ts';
 import type { StyleGuess } from '#study/card-files/markdown/markdown-cards.ts';
 import { type MarkdownStyle, markdownStyles } from '#study/card-files/markdown/card-styles.ts';
@@ -12,7 +15,7 @@ import { truncateWithEllipsis } from './import-messages.ts';
 import type { ImportPreviewData } from './load-preview.ts';
 import { SeparatorChoice } from './separator-choices.tsx';
 
-const styleNames: Readonly<Record<MarkdownStyle, string>> = {
+const styleLabels: Readonly<Record<MarkdownStyle, string>> = {
   headings: 'Headings',
   lines: 'Lines or list items',
   labels: 'Q: and A:',
@@ -32,43 +35,43 @@ export function ParsingChoices({
   readonly model: ImportModel;
   readonly preview: ImportPreviewData;
 }) {
-  const { styles, guesses, unanswered } = preview;
+  const { styles: styleGuess, guesses, unanswered: unansweredCount } = preview;
   return (
     <>
-      {styles && <StyleChoice model={model} styles={styles} />}
-      <DoubtfulLinesChoice model={model} remarks={preview.remarks} />
+      {styleGuess && <StyleChoice model={model} styles={styleGuess} />}
+      <AmbiguousLinesChoice model={model} remarks={preview.remarks} />
       <NotationChoice model={model} remarks={preview.remarks} />
       {guesses && <SeparatorChoice model={model} table={guesses.table} />}
       {guesses && <FirstRowChoice model={model} table={guesses.table} />}
       {guesses?.table.isHtmlGuessed && <HtmlChoice model={model} table={guesses.table} />}
-      {unanswered > 0 && (
+      {unansweredCount > 0 && (
         <LabelledCheckbox
-          label={`Import ${formatCount(unanswered, 'card')} without an answer (suspended)`}
+          label={`Import ${formatCount(unansweredCount, 'card')} without an answer (suspended)`}
           isChecked={model.choices.value.includesUnanswered === true}
-          onChange={(takesUnanswered) => void model.choose({ includesUnanswered: takesUnanswered })}
+          onChange={(includesUnanswered) => void model.choose({ includesUnanswered })}
         />
       )}
     </>
   );
 }
 
-function StyleChoice({ model, styles }: { readonly model: ImportModel; readonly styles: StyleGuess }) {
-  const { guessed, counts } = styles;
-  const only = guessed.length === 1 ? guessed[0] : undefined;
-  const without = guessed.length === 0 ? 'None, as in a document' : 'A different one in each file';
+function StyleChoice({ model, styles: styleGuess }: { readonly model: ImportModel; readonly styles: StyleGuess }) {
+  const { guessed: guessedStyles, counts: cardCounts } = styleGuess;
+  const onlyStyle = guessedStyles.length === 1 ? guessedStyles[0] : undefined;
+  const noStyleLabel = guessedStyles.length === 0 ? 'None, as in a document' : 'A different one in each file';
   return (
     <>
-      {guessed.length === 0 && !model.choices.value.style && (
+      {guessedStyles.length === 0 && !model.choices.value.style && (
         <p>This reads like a document. If it does contain cards, choose their style.</p>
       )}
       <SelectField
         label="Card style"
-        value={model.choices.value.style ?? only ?? ''}
+        value={model.choices.value.style ?? onlyStyle ?? ''}
         options={[
-          ...(only ? [] : [['', without] as const]),
+          ...(onlyStyle ? [] : [['', noStyleLabel] as const]),
           ...Array.from(
-            counts,
-            ([style, count]) => [style, `${styleNames[style]} (${formatCount(count, 'card')})`] as const,
+            cardCounts,
+            ([style, count]) => [style, `${styleLabels[style]} (${formatCount(count, 'card')})`] as const,
           ),
         ]}
         onChange={(value) => void model.choose({ style: markdownStyles.find((style) => style === value) })}
@@ -77,21 +80,22 @@ function StyleChoice({ model, styles }: { readonly model: ImportModel; readonly 
   );
 }
 
-function DoubtfulLinesChoice({
+function AmbiguousLinesChoice({
   model,
-  remarks,
+  remarks: warnings,
 }: {
   readonly model: ImportModel;
   readonly remarks: ImportPreviewData['remarks'];
 }) {
-  const doubtful = remarks.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
+  const ambiguousLines = warnings.filter(({ kind }) => kind === 'readAsQuestion' || kind === 'readAsAnswer');
   const { doubtfulLines } = model.choices.value;
-  if (doubtful.length === 0 && doubtfulLines === undefined) return null;
-  const example = `“${truncateWithEllipsis(doubtful[0]?.row.cells[0] ?? '', 60)}”`;
-  const lines = doubtful.length === 1 ? example : `${formatCount(doubtful.length, 'line')}, such as ${example},`;
+  if (ambiguousLines.length === 0 && doubtfulLines === undefined) return null;
+  const example = `“${truncateWithEllipsis(ambiguousLines[0]?.row.cells[0] ?? '', 60)}”`;
+  const linesText =
+    ambiguousLines.length === 1 ? example : `${formatCount(ambiguousLines.length, 'line')}, such as ${example},`;
   return (
     <OptionList
-      legend={`${doubtful.length > 0 ? `${lines} could start a card or continue an answer. ` : ''}How should lines like this be read?`}
+      legend={`${ambiguousLines.length > 0 ? `${linesText} could start a card or continue an answer. ` : ''}How should lines like this be read?`}
       options={[
         { id: '', text: 'As listed under “Worth checking”' },
         { id: 'questions', text: 'Always as a question' },
@@ -103,6 +107,7 @@ function DoubtfulLinesChoice({
   );
 }
 
+/** The ways in which a multiple-choice file can identify the correct option. */
 const notations = [
   { id: 'fromZero', text: 'An option, counting from 0' },
   { id: 'fromOne', text: 'An option, counting from 1 or A' },
@@ -111,19 +116,19 @@ const notations = [
 
 function NotationChoice({
   model,
-  remarks,
+  remarks: warnings,
 }: {
   readonly model: ImportModel;
   readonly remarks: ImportPreviewData['remarks'];
 }) {
   const { notation } = model.choices.value;
-  if (notation === undefined && !remarks.some(({ kind }) => kind === 'ambiguousOption')) return null;
+  if (notation === undefined && !warnings.some(({ kind }) => kind === 'ambiguousOption')) return null;
   return (
     <OptionList
       legend="What does an answer such as “1” mean in this file?"
       options={[{ id: '', text: 'Not sure, so show each possibility' }, ...notations]}
       chosen={notation ?? ''}
-      onChoose={(chosen) => void model.choose({ notation: notations.find(({ id }) => id === chosen)?.id })}
+      onChoose={(chosenId) => void model.choose({ notation: notations.find(({ id }) => id === chosenId)?.id })}
     />
   );
 }

@@ -37,43 +37,50 @@ export function PreviewImagesProvider({
   readonly children: ComponentChildren;
 }) {
   const services = useServices();
-  const withPictures = useMemo(() => withImagesOf(step, services), [step]);
-  return <ServicesContext.Provider value={withPictures}>{children}</ServicesContext.Provider>;
+  const previewServices = useMemo(() => withPreviewImages(step, services), [step]);
+  return <ServicesContext.Provider value={previewServices}>{children}</ServicesContext.Provider>;
 }
 
-/** The pictures are not stored yet, so they come from the files, one after the other. */
-function withImagesOf({ source, preview }: PreviewStep, services: Services): Services {
-  let last: Promise<unknown> = Promise.resolve();
+/**
+ * Returns services that load the preview's images from the chosen files, one at a time, because they aren't stored yet.
+ */
+function withPreviewImages({ source, preview }: PreviewStep, services: Services): Services {
+  let previousLoad: Promise<unknown> = Promise.resolve();
   const get: Services['images']['get'] = (id) => {
     const name = preview.images.find((image) => image.id === id)?.name;
     if (name === undefined) return services.images.get(id);
-    const image = last.then(async () => ok(await loadPreviewImage(source, name)));
-    last = image;
-    return image;
+    const imageLoad = previousLoad.then(async () => ok(await loadPreviewImage(source, name)));
+    previousLoad = imageLoad;
+    return imageLoad;
   };
   return { ...services, images: { ...services.images, get } };
 }
 
 function PreviewCard({ card: { text } }: { readonly card: FileCard }) {
-  const parts = listCardVariants(text);
-  const about = [
-    parts.length > 1 ? `Creates ${parts.length} cards` : '',
+  const variants = listCardVariants(text);
+  const details = [
+    variants.length > 1 ? `Creates ${variants.length} cards` : '',
     text.tags.length > 0 ? `Tags: ${text.tags.join(', ')}` : '',
   ];
-  const shown = { ...text, prompt: beginning(text.prompt, 1000), answer: beginning(text.answer, 500) };
+  const truncatedText = { ...text, prompt: truncateSide(text.prompt, 1000), answer: truncateSide(text.answer, 500) };
   return (
     <li class={`stack ${styles.card}`}>
       <CardFace
-        card={{ id: ownCardId('preview', parts[0] ?? 'front'), text: shown, concept: '', module: '' }}
+        card={{ id: ownCardId('preview', variants[0] ?? 'front'), text: truncatedText, concept: '', module: '' }}
         isShown
       />
-      {about.some(Boolean) && <p class="quiet">{truncateWithEllipsis(dropBlankCells(about).join(' · '), 200)}</p>}
+      {details.some(Boolean) && <p class="quiet">{truncateWithEllipsis(dropBlankCells(details).join(' · '), 200)}</p>}
     </li>
   );
 }
 
-/** Ends with a line if it can, because half a link or formula would show as signs. */
-function beginning(side: string, length: number): string {
-  const end = side.indexOf('\n', length);
-  return end >= 0 && end < 3 * length ? `${side.slice(0, end)}\n…` : truncateWithEllipsis(side, 3 * length);
+/**
+ * Shortens a card side to between `minLength` and three times that. It cuts at a line break if it can, because half a
+ * link or formula would show up as raw markup.
+ */
+function truncateSide(side: string, minLength: number): string {
+  const lineEnd = side.indexOf('\n', minLength);
+  return lineEnd >= 0 && lineEnd < 3 * minLength
+    ? `${side.slice(0, lineEnd)}\n…`
+    : truncateWithEllipsis(side, 3 * minLength);
 }

@@ -15,19 +15,21 @@ import type { ImportModel, PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { ImportStatus } from './import-status.tsx';
 
-interface PreviewFootProps {
+interface PreviewFooterProps {
   readonly model: ImportModel;
   readonly step: PreviewStep;
-  /** With all of the learner's choices, except for the deck's name. */
+  /** The plan with all of the learner's choices applied, except for the deck's name. */
   readonly plan: ImportPlan;
+  /** The deck name that the learner has typed, or `null` if they haven't touched the suggested one. */
   readonly typedName: ReadonlySignal<string | null>;
+  /** Whether the learner still has to say if the file is a newer version of an existing deck. */
   readonly awaitsAnswer: boolean;
 }
 
-export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: PreviewFootProps) {
+export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: PreviewFooterProps) {
   const isBusy = useComputed(() => model.work.value !== null).value;
-  const named = { ...plan, deckName: normaliseDeckName(typedName.value ?? '') || plan.deckName };
-  const label = labelOf(plan) ?? (renamesDeck(named) ? 'Rename deck' : null);
+  const namedPlan = { ...plan, deckName: normaliseDeckName(typedName.value ?? '') || plan.deckName };
+  const label = getImportButtonLabel(plan) ?? (renamesDeck(namedPlan) ? 'Rename deck' : null);
   return (
     <Footer>
       <ImportStatus model={model} />
@@ -36,8 +38,8 @@ export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: Pr
         <Button onClick={model.startAgain}>Cancel</Button>
         <Button
           variant="go"
-          isDisabled={label === null || isBusy || awaitsAnswer || isDeckNameTooLong(named.deckName)}
-          onClick={() => void model.apply(step, named)}
+          isDisabled={label === null || isBusy || awaitsAnswer || isDeckNameTooLong(namedPlan.deckName)}
+          onClick={() => void model.apply(step, namedPlan)}
         >
           {model.updates.value && plan.continuedName !== undefined ? 'Update' : (label ?? 'Import')}
         </Button>
@@ -46,8 +48,8 @@ export function PreviewFooter({ model, step, plan, typedName, awaitsAnswer }: Pr
   );
 }
 
-/** `null` if the plan would change nothing. */
-function labelOf(plan: ImportPlan): string | null {
+/** Returns the label for the main button, or `null` if the plan would change nothing. */
+function getImportButtonLabel(plan: ImportPlan): string | null {
   const { texts, cardsToSuspend = [] } = plan;
   const { added, restored, updated } = countCardsByOutcome(texts);
   if (added + restored + updated > 0) return `Import ${formatCount(added + restored + updated, 'card')}`;

@@ -1,4 +1,4 @@
-/** Lets the learner choose the separator of a table, or type one that we haven't found. */
+/** Lets the learner choose a table's separator, or type one that we didn't detect. */
 import { standardSeparators } from '#study/card-files/separator.ts';
 import type { TableGuesses } from '#device/services/cards/source-preview.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
@@ -10,10 +10,12 @@ interface SeparatorProps {
   readonly table: TableGuesses['table'];
 }
 
-const nameOf = (separator: string): string =>
-  [...standardSeparators].find(([, each]) => each === separator)?.[0] ?? `“${separator.trim()}”`;
+const formatSeparator = (separator: string): string =>
+  [...standardSeparators].find(([, character]) => character === separator)?.[0] ?? `“${separator.trim()}”`;
 
-const choose = (model: ImportModel, separator: string): void => void model.choose({ separator, columns: new Map() });
+/** Also clears the learner's column choices, because a new separator produces different columns. */
+const chooseSeparator = (model: ImportModel, separator: string): void =>
+  void model.choose({ separator, columns: new Map() });
 
 /** Only appears if several separators fit the file. */
 export function SeparatorChoice({ model, table }: SeparatorProps) {
@@ -21,23 +23,23 @@ export function SeparatorChoice({ model, table }: SeparatorProps) {
   return (
     <OptionList
       legend="More than one separator fits this file. Which one comes between question and answer?"
-      options={table.separators.map((separator) => ({ id: separator, text: `The ${nameOf(separator)}` }))}
+      options={table.separators.map((separator) => ({ id: separator, text: `The ${formatSeparator(separator)}` }))}
       chosen={model.choices.value.separator ?? table.separator}
-      onChoose={(separator) => choose(model, separator)}
+      onChoose={(separator) => chooseSeparator(model, separator)}
     />
   );
 }
 
 export function SeparatorFields({ model, table }: SeparatorProps) {
-  const chosen = model.choices.value.separator ?? table.separator;
-  const offered = new Set([...standardSeparators.values(), ...table.separators, chosen]);
+  const currentSeparator = model.choices.value.separator ?? table.separator;
+  const separators = new Set([...standardSeparators.values(), ...table.separators, currentSeparator]);
   return (
     <>
       <SelectField
         label="Separator"
-        value={chosen}
-        options={Array.from(offered, (separator) => [separator, nameOf(separator)])}
-        onChange={(separator) => choose(model, separator)}
+        value={currentSeparator}
+        options={Array.from(separators, (separator) => [separator, formatSeparator(separator)])}
+        onChange={(separator) => chooseSeparator(model, separator)}
       />
       <label class="field">
         <span>Or type another separator</span>
@@ -46,7 +48,9 @@ export function SeparatorFields({ model, table }: SeparatorProps) {
           autocapitalize="off"
           autocomplete="off"
           spellcheck={false}
-          onChange={({ currentTarget: { value } }) => choose(model, value || (table.separators[0] ?? chosen))}
+          onChange={({ currentTarget: { value } }) =>
+            chooseSeparator(model, value || (table.separators[0] ?? currentSeparator))
+          }
         />
       </label>
     </>

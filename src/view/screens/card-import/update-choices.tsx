@@ -1,4 +1,4 @@
-/** What the learner decides about a file that is a newer version of an earlier import. */
+/** The learner's choices about a file that's a newer version of an earlier import. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
@@ -15,82 +15,89 @@ import type { ImportModel } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { truncateWithEllipsis } from './import-messages.ts';
 
-/** No answer is chosen beforehand, because a stored card only changes without an id once the learner has said yes. */
+/**
+ * Asks whether the file updates an existing deck. Neither answer is preselected, because a stored card that isn't
+ * matched by its ID may only be changed once the learner has said yes.
+ */
 export function NewerVersionChoice({ model, plan }: { readonly model: ImportModel; readonly plan: ImportPlan }) {
   const { continues } = model.choices.value;
-  const [asked, setAsked] = useState<ImportPlan['doubt']>();
-  const doubt = continues === undefined ? plan.doubt : asked;
-  if (!doubt) return null;
+  // Once the learner has answered, the new plan may no longer contain the question, so remember it to keep it on
+  // screen.
+  const [answeredUpdate, setAnsweredUpdate] = useState<ImportPlan['doubt']>();
+  const possibleUpdate = continues === undefined ? plan.doubt : answeredUpdate;
+  if (!possibleUpdate) return null;
   return (
     <OptionList
-      legend={`${reasonsOf(doubt)}Is this a newer version of “${doubt.deckName}”?`}
+      legend={`${describeUpdateEvidence(possibleUpdate)}Is this a newer version of “${possibleUpdate.deckName}”?`}
       options={[
-        { id: doubt.id, text: 'Yes, update those cards' },
+        { id: possibleUpdate.id, text: 'Yes, update those cards' },
         { id: '', text: 'No, it’s a different deck' },
       ]}
       chosen={continues ?? null}
       onChoose={(id) => {
-        setAsked(doubt);
+        setAnsweredUpdate(possibleUpdate);
         void model.choose({ continues: id });
       }}
     />
   );
 }
 
-function reasonsOf({
+function describeUpdateEvidence({
   changed,
   changedById,
   reworded,
-  lacking,
+  lacking: missingCount,
   hasIds,
   hasMatch,
 }: NonNullable<ImportPlan['doubt']>): string {
-  const change = hasIds ? 'the same ID or question but different text' : 'the same question but a different answer';
+  const changeText = hasIds ? 'the same ID or question but different text' : 'the same question but a different answer';
   const reasons = [
     !hasMatch && 'No card matches exactly. ',
-    changed + changedById > 0 && `${formatCount(changed + changedById, 'card has', 'cards have')} ${change}. `,
+    changed + changedById > 0 && `${formatCount(changed + changedById, 'card has', 'cards have')} ${changeText}. `,
     reworded > 0 && `${formatCount(reworded, 'card looks', 'cards look')} reworded. `,
-    hasMatch && lacking > 0 && `The file is missing ${formatCount(lacking, 'card')} from an earlier import. `,
+    hasMatch && missingCount > 0 && `The file is missing ${formatCount(missingCount, 'card')} from an earlier import. `,
   ];
   return reasons.filter(Boolean).join('');
 }
 
-interface PairChoicesProps {
+interface RewordedCardChoicesProps {
   readonly reworded: readonly PlannedText[];
-  /** The keys of the texts that are parted from their rows. */
+  /** The keys of the card texts that are treated as different cards from the file rows they were paired with. */
   readonly unpairedKeys: ReadonlySet<string>;
-  /** Gets the ticks that have changed, by the key of each text. */
-  readonly onChange: (ticks: ReadonlyMap<string, boolean>) => void;
+  /** Called with the new state of each checkbox that has changed, by the card text's key. */
+  readonly onChange: (isSameCardByKey: ReadonlyMap<string, boolean>) => void;
 }
 
-export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: PairChoicesProps) {
+export function RewordedCardChoices({ reworded, unpairedKeys, onChange }: RewordedCardChoicesProps) {
   if (reworded.length === 0) return null;
-  const isDoubtful = ({ pair }: PlannedText): boolean => pair?.rewording?.isDoubtful === true;
-  const doubtful = reworded.filter(isDoubtful);
-  const areAllTicked = doubtful.every(({ key }) => !unpairedKeys.has(key));
-  const tickAll = (): void => {
-    onChange(new Map(doubtful.map(({ key }) => [key, !areAllTicked])));
-    announce(`${formatCount(doubtful.length, 'pair is', 'pairs are')} ${areAllTicked ? 'unticked' : 'ticked'}.`);
+  const isAmbiguous = ({ pair }: PlannedText): boolean => pair?.rewording?.isDoubtful === true;
+  const ambiguousTexts = reworded.filter(isAmbiguous);
+  const areAllChecked = ambiguousTexts.every(({ key }) => !unpairedKeys.has(key));
+  const toggleAll = (): void => {
+    onChange(new Map(ambiguousTexts.map(({ key }) => [key, !areAllChecked])));
+    announce(`${formatCount(ambiguousTexts.length, 'pair is', 'pairs are')} ${areAllChecked ? 'unticked' : 'ticked'}.`);
   };
   return (
     <section class="stack">
       <h2 class={styles.heading}>{formatCount(reworded.length, 'reworded card')}</h2>
       <p class="quiet">
-        {doubtful.length > 0 && 'A pair starts unticked if it may well be two different cards. '}
+        {ambiguousTexts.length > 0 && 'A pair starts unticked if it may well be two different cards. '}
         If a pair is unticked, your card stays as it is, and the file’s card is added.
       </p>
-      {doubtful.length > 1 && (
-        <Button onClick={tickAll}>{`${areAllTicked ? 'Untick' : 'Tick'} those ${doubtful.length} pairs`}</Button>
+      {ambiguousTexts.length > 1 && (
+        <Button
+          onClick={toggleAll}
+        >{`${areAllChecked ? 'Untick' : 'Tick'} those ${ambiguousTexts.length} pairs`}</Button>
       )}
-      <LongList name="Reworded cards" texts={[...doubtful, ...reworded.filter((text) => !isDoubtful(text))]}>
+      <PagedList name="Reworded cards" texts={[...ambiguousTexts, ...reworded.filter((text) => !isAmbiguous(text))]}>
         {(text) => (
-          <Pair
+          <RewordedPair
             text={text}
             isSame={!unpairedKeys.has(text.key)}
-            onChoose={(is) => onChange(new Map([[text.key, is]]))}
+            onChoose={(isSame) => onChange(new Map([[text.key, isSame]]))}
           />
         )}
-      </LongList>
+      </PagedList>
     </section>
   );
 }
@@ -100,52 +107,57 @@ export function ChangedCards({ changed }: { readonly changed: readonly PlannedTe
   return (
     <section class="stack">
       <h2 class={styles.heading}>What changes</h2>
-      <LongList name="Changed cards" texts={changed}>
-        {({ mine = {}, outcome }) => <Versions before={mine} now={{ ...mine, ...outcome.edit?.texts }} />}
-      </LongList>
+      <PagedList name="Changed cards" texts={changed}>
+        {({ mine = {}, outcome }) => <VersionDiff before={mine} now={{ ...mine, ...outcome.edit?.texts }} />}
+      </PagedList>
     </section>
   );
 }
 
-const TEXTS_AT_ONCE = 10;
+const INITIAL_TEXT_COUNT = 10;
 
-interface LongListProps {
+interface PagedListProps {
   readonly name: string;
   readonly texts: readonly PlannedText[];
   readonly children: (text: PlannedText) => ComponentChildren;
 }
 
-function LongList({ name, texts, children }: LongListProps) {
-  const [shown, setShown] = useState(TEXTS_AT_ONCE);
+function PagedList({ name, texts, children }: PagedListProps) {
+  const [visibleCount, setVisibleCount] = useState(INITIAL_TEXT_COUNT);
   return (
     <>
       <ul class="stack" aria-label={name}>
-        {texts.slice(0, shown).map((text) => (
+        {texts.slice(0, visibleCount).map((text) => (
           <li key={text.key} class={`stack ${styles.card}`}>
             {children(text)}
           </li>
         ))}
       </ul>
-      {texts.length > shown && (
-        <Button onClick={() => setShown(shown + 5 * TEXTS_AT_ONCE)}>Show more ({texts.length - shown} left)</Button>
+      {texts.length > visibleCount && (
+        <Button onClick={() => setVisibleCount(visibleCount + 5 * INITIAL_TEXT_COUNT)}>
+          Show more ({texts.length - visibleCount} left)
+        </Button>
       )}
     </>
   );
 }
 
-interface PairProps {
+interface RewordedPairProps {
   readonly text: PlannedText;
   readonly isSame: boolean;
   readonly onChoose: (isSame: boolean) => void;
 }
 
-function Pair({ text: { pair, outcome }, isSame, onChoose }: PairProps) {
+function RewordedPair({ text: { pair, outcome }, isSame, onChoose }: RewordedPairProps) {
   if (!pair?.rewording) return null;
-  const { last, now, isShared } = pair.rewording;
-  const question = truncateWithEllipsis(cardSideToPlainText(fillClozes(parseClozes(now.prompt)), now.markup), 80);
+  const { last: previousVersion, now: newVersion, isShared } = pair.rewording;
+  const question = truncateWithEllipsis(
+    cardSideToPlainText(fillClozes(parseClozes(newVersion.prompt)), newVersion.markup),
+    80,
+  );
   return (
     <>
-      <Versions before={last} now={now} isDeleted={outcome.kind === 'deleted'} />
+      <VersionDiff before={previousVersion} now={newVersion} isDeleted={outcome.kind === 'deleted'} />
       {isShared && <p class="quiet">Another import has this card too, so ticking it also changes it there.</p>}
       <div role="group" aria-label={question}>
         <LabelledCheckbox label="This is the same card" isChecked={isSame} onChange={onChoose} />
@@ -154,28 +166,30 @@ function Pair({ text: { pair, outcome }, isSame, onChoose }: PairProps) {
   );
 }
 
-interface VersionsProps {
+interface VersionDiffProps {
   readonly before: FieldTexts;
   readonly now: FieldTexts;
   readonly isDeleted?: boolean;
 }
 
-/** Two versions of a card, with the words marked in which they differ. */
-function Versions({ before, now, isDeleted = false }: VersionsProps) {
+/** Shows two versions of a card, with the words that differ highlighted. */
+function VersionDiff({ before, now, isDeleted = false }: VersionDiffProps) {
   const hasSameAnswer = before['answer'] === now['answer'];
-  const sideOf = (version: FieldTexts, side: string) =>
+  const getSideVersion = (version: FieldTexts, side: string) =>
     ({ text: version[side] ?? '', markup: version['markup'] ? 'markdown' : '' }) as const;
-  const compared = (title: string, version: FieldTexts, other: FieldTexts) => (
+  const renderVersion = (title: string, version: FieldTexts, otherVersion: FieldTexts) => (
     <div>
       <span class="quiet">{title}</span>
-      <CardSideDiffView side={sideOf(version, 'prompt')} other={sideOf(other, 'prompt')} />
-      {!hasSameAnswer && <CardSideDiffView side={sideOf(version, 'answer')} other={sideOf(other, 'answer')} />}
+      <CardSideDiffView side={getSideVersion(version, 'prompt')} other={getSideVersion(otherVersion, 'prompt')} />
+      {!hasSameAnswer && (
+        <CardSideDiffView side={getSideVersion(version, 'answer')} other={getSideVersion(otherVersion, 'answer')} />
+      )}
     </div>
   );
   return (
     <>
-      {compared(isDeleted ? 'Before (deleted by you)' : 'Before', before, now)}
-      {compared(hasSameAnswer && now['answer'] ? 'Now, with the same answer' : 'Now', now, before)}
+      {renderVersion(isDeleted ? 'Before (deleted by you)' : 'Before', before, now)}
+      {renderVersion(hasSameAnswer && now['answer'] ? 'Now, with the same answer' : 'Now', now, before)}
     </>
   );
 }

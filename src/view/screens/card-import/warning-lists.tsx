@@ -1,4 +1,4 @@
-/** The folded lists of what an import leaves out, changes or cannot match. */
+/** The collapsible lists of what an import skips, alters or can't match. */
 import { useState } from 'preact/hooks';
 import type { ImportWarning } from '#study/card-files/import-warning.ts';
 import { dropBlankCells } from '#study/card-files/source-rows.ts';
@@ -10,8 +10,8 @@ import type { PreviewStep } from './import-model.ts';
 import styles from './import-screen.module.css';
 import { isSkippedRowWarning, getWarningRank, describeImportWarning, truncateWithEllipsis } from './import-messages.ts';
 
-const FIRST_REMARKS = 10;
-const MORE_REMARKS = 200;
+const INITIAL_ITEM_COUNT = 10;
+const ITEMS_PER_PAGE = 200;
 
 export const getUnmatchedTexts = ({ preview }: PreviewStep, plan: ImportPlan): ImportPlan['unmatched'] =>
   preview.isTooMany ? [] : plan.unmatched;
@@ -19,25 +19,30 @@ export const getUnmatchedTexts = ({ preview }: PreviewStep, plan: ImportPlan): I
 export const hasWarningLists = (step: PreviewStep, plan: ImportPlan): boolean =>
   step.preview.remarks.length > 0 || getUnmatchedTexts(step, plan).length > 0 || listShortenedTexts(plan).length > 0;
 
-interface RemarkListsProps {
+interface WarningListsProps {
   readonly step: PreviewStep;
-  /** With the pairs that the learner has parted. */
+  /** The plan after the learner's choices about reworded cards have been applied. */
   readonly plan: ImportPlan;
   readonly startsOpen: boolean;
 }
 
-export function WarningLists({ step, plan, startsOpen }: RemarkListsProps) {
-  const { remarks, largeImages } = step.preview;
-  const large = new Set(largeImages);
-  const itemOf = (remark: ImportWarning): Item => [
-    describeImportWarning(remark, step.source, large),
-    dropBlankCells(remark.row.cells).join(' · '),
+export function WarningLists({ step, plan, startsOpen }: WarningListsProps) {
+  const { remarks: warnings, largeImages } = step.preview;
+  const largeImageNames = new Set(largeImages);
+  const toListItem = (warning: ImportWarning): ListItem => [
+    describeImportWarning(warning, step.source, largeImageNames),
+    dropBlankCells(warning.row.cells).join(' · '),
   ];
   return (
     <>
-      <Remarks title="Skipped" remarks={remarks.filter(isSkippedRowWarning)} itemOf={itemOf} isOpen={startsOpen} />
-      <Remarks title="Worth checking" remarks={worthChecking(remarks)} itemOf={itemOf} />
-      <Remarks
+      <WarningList
+        title="Skipped"
+        remarks={warnings.filter(isSkippedRowWarning)}
+        itemOf={toListItem}
+        isOpen={startsOpen}
+      />
+      <WarningList title="Worth checking" remarks={listWarningsWorthChecking(warnings)} itemOf={toListItem} />
+      <WarningList
         title="Much shorter"
         remarks={listShortenedTexts(plan)}
         itemOf={({ mine = {}, outcome }) => {
@@ -46,7 +51,7 @@ export function WarningLists({ step, plan, startsOpen }: RemarkListsProps) {
           return [question, answer && `The file’s answer: ${cardSideToPlainText(answer, 'markdown')}`];
         }}
       />
-      <Remarks
+      <WarningList
         title="No longer in the file"
         remarks={getUnmatchedTexts(step, plan)}
         itemOf={({ prompt }) => [truncateWithEllipsis(cardSideToPlainText(prompt, 'markdown'), 120), '']}
@@ -55,45 +60,45 @@ export function WarningLists({ step, plan, startsOpen }: RemarkListsProps) {
   );
 }
 
-/** The first of the added remarks takes the focus, because the button that added them may be gone. */
-const focus = (item: HTMLElement | null) => item?.focus();
+/** Focuses the first item that "Show more" has added, because the button itself may have disappeared. */
+const focusItem = (item: HTMLElement | null) => item?.focus();
 
-const worthChecking = (remarks: readonly ImportWarning[]): readonly ImportWarning[] =>
-  remarks
-    .filter((remark) => !isSkippedRowWarning(remark))
-    .sort((one, other) => getWarningRank(one) - getWarningRank(other));
+const listWarningsWorthChecking = (warnings: readonly ImportWarning[]): readonly ImportWarning[] =>
+  warnings.filter((warning) => !isSkippedRowWarning(warning)).sort((a, b) => getWarningRank(a) - getWarningRank(b));
 
-type Item = readonly [words: string, cells: string];
+type ListItem = readonly [message: string, detail: string];
 
-interface RemarksProps<Listed> {
+interface WarningListProps<Entry> {
   readonly title: string;
-  readonly remarks: readonly Listed[];
-  readonly itemOf: (remark: Listed) => Item;
+  readonly remarks: readonly Entry[];
+  readonly itemOf: (entry: Entry) => ListItem;
   readonly isOpen?: boolean;
 }
 
-function Remarks<Listed>({ title, remarks, itemOf, isOpen = false }: RemarksProps<Listed>) {
-  const [shown, setShown] = useState(FIRST_REMARKS);
-  if (remarks.length === 0) return null;
-  const rest = remarks.length - shown;
+function WarningList<Entry>({ title, remarks: entries, itemOf: toListItem, isOpen = false }: WarningListProps<Entry>) {
+  const [visibleCount, setVisibleCount] = useState(INITIAL_ITEM_COUNT);
+  if (entries.length === 0) return null;
+  const remainingCount = entries.length - visibleCount;
   return (
-    <CollapsibleRow title={title} end={remarks.length} isOpen={isOpen}>
+    <CollapsibleRow title={title} end={entries.length} isOpen={isOpen}>
       <ul class="stack" aria-label={title}>
-        {remarks
-          .slice(0, shown)
-          .map(itemOf)
-          .map(([words, cells], index) => (
-            <li key={index} {...(index === shown - MORE_REMARKS && { tabIndex: -1, ref: focus })}>
-              {words}
+        {entries
+          .slice(0, visibleCount)
+          .map(toListItem)
+          .map(([message, detail], index) => (
+            <li key={index} {...(index === visibleCount - ITEMS_PER_PAGE && { tabIndex: -1, ref: focusItem })}>
+              {message}
               <span class={`quiet ${styles.cells}`} dir="auto">
-                {truncateWithEllipsis(cells, 120)}
+                {truncateWithEllipsis(detail, 120)}
               </span>
             </li>
           ))}
       </ul>
-      {rest > 0 && (
-        <Button onClick={() => setShown(shown + MORE_REMARKS)}>
-          {rest > MORE_REMARKS ? `Show ${MORE_REMARKS} more of ${rest}` : `Show ${rest} more`}
+      {remainingCount > 0 && (
+        <Button onClick={() => setVisibleCount(visibleCount + ITEMS_PER_PAGE)}>
+          {remainingCount > ITEMS_PER_PAGE
+            ? `Show ${ITEMS_PER_PAGE} more of ${remainingCount}`
+            : `Show ${remainingCount} more`}
         </Button>
       )}
     </CollapsibleRow>

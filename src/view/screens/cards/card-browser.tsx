@@ -19,51 +19,54 @@ import { CramButton } from './cram-button.tsx';
 import { findRetiredMatches, RetiredMatches } from './retired-matches.tsx';
 import { SelectionBar } from './selection-bar.tsx';
 
-interface CardBrowserProps {
+interface CardListProps {
   readonly model: CardsModel;
   readonly modules: readonly ModuleSummary[];
   readonly onPress: (id: string) => void;
 }
 
-/** What an empty list says, by the query of its filter. */
+/** The title to show when the list is empty, by the filter's query string. */
 const emptyTitles: Readonly<Record<string, string>> = {
   '?from=mine': 'You have no cards of your own yet',
   '?show=due': 'No cards are left in today’s review',
 };
 
-interface SearchedProps extends CardBrowserProps {
-  /** Shown instead of the list until the learner searches. The field is the same in both, so it keeps the focus. */
+interface CardBrowserProps extends CardListProps {
+  /**
+   * The deck list, which is shown instead of the cards until the learner searches. Both views use the same search
+   * field, so it keeps the focus.
+   */
   readonly decks: VNode | false;
-  /** Called when a filter is used, after which an empty search no longer brings the decks back. */
+  /** Called when the learner uses a filter. After that, clearing the search no longer brings the decks back. */
   readonly onFilter: () => void;
 }
 
 /** All cards in one list, with a search field and filters. */
-export function CardBrowser({ model, modules, onPress, decks, onFilter }: SearchedProps): VNode {
+export function CardBrowser({ model, modules, onPress, decks, onFilter }: CardBrowserProps): VNode {
   const list = model.list.value;
   const filter = model.filter.value;
-  const find = (part: Partial<CardFilter>): void => {
-    model.filter.value = { ...model.filter.value, ...part };
+  const updateFilter = (change: Partial<CardFilter>): void => {
+    model.filter.value = { ...model.filter.value, ...change };
     model.outcome.value = null;
     const retiredCount = findRetiredMatches(list, model.filter.value.q).length;
-    const retiredWords = retiredCount > 0 ? ` and ${formatCount(retiredCount, 'retired card')}` : '';
-    announce(formatCount(model.found.value.length, 'card') + retiredWords);
+    const retiredText = retiredCount > 0 ? ` and ${formatCount(retiredCount, 'retired card')}` : '';
+    announce(formatCount(model.found.value.length, 'card') + retiredText);
   };
-  const onChange = (part: Partial<CardFilter>): void => {
+  const onChange = (change: Partial<CardFilter>): void => {
     onFilter();
-    find(part);
+    updateFilter(change);
   };
   return (
     <div class={styles.columns} data-decks={decks ? true : undefined}>
       <div class={styles.filters} data-print="no">
-        <FilterField isCompact label="Search cards" value={filter.q} onInput={(q) => find({ q })} />
+        <FilterField isCompact label="Search cards" value={filter.q} onInput={(q) => updateFilter({ q })} />
         {!decks && <CardFilters {...{ modules, list, filter, onChange }} />}
       </div>
       <div class={`page ${styles.results}`}>
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
         {decks || (
           <>
-            <FoundCards {...{ model, modules, onPress }} onShowAll={() => onChange(emptyCardFilter)} />
+            <MatchingCards {...{ model, modules, onPress }} onShowAll={() => onChange(emptyCardFilter)} />
             <CardsFooter model={model} />
           </>
         )}
@@ -72,22 +75,22 @@ export function CardBrowser({ model, modules, onPress, decks, onFilter }: Search
   );
 }
 
-function FoundCards({
+function MatchingCards({
   model,
   modules,
   onPress,
   onShowAll,
-}: CardBrowserProps & { readonly onShowAll: () => void }): VNode {
+}: CardListProps & { readonly onShowAll: () => void }): VNode {
   const list = model.list.value;
-  const found = model.found.value;
-  const ticked = model.ticked.value;
+  const matchingCards = model.found.value;
+  const selectedIds = model.ticked.value;
   const query = serialiseCardFilter(model.filter.value);
   if (!list) return <FirstRows {...{ model, modules, onPress }} />;
-  const matches = findRetiredMatches(list, model.filter.value.q);
-  const retired = matches.length > 0 ? <RetiredMatches matches={matches} /> : null;
-  if (found.length === 0) {
+  const retiredMatches = findRetiredMatches(list, model.filter.value.q);
+  const retiredSection = retiredMatches.length > 0 ? <RetiredMatches matches={retiredMatches} /> : null;
+  if (matchingCards.length === 0) {
     return (
-      retired ?? (
+      retiredSection ?? (
         <EmptyState
           title={emptyTitles[query] ?? 'No matching cards'}
           action={<Button onClick={onShowAll}>Show all cards</Button>}
@@ -97,47 +100,52 @@ function FoundCards({
   }
   return (
     <>
-      {retired}
+      {retiredSection}
       <SelectionBar model={model}>
         <ReviewButton model={model} />
         <CramButton model={model} />
       </SelectionBar>
       <CardRows
-        {...{ found, query, ticked, modules }}
+        {...{ found: matchingCards, query, ticked: selectedIds, modules }}
         collection={list.collection}
-        onPress={ticked ? model.toggle : onPress}
+        onPress={selectedIds ? model.toggle : onPress}
       />
     </>
   );
 }
 
-function ReviewButton({ model }: Pick<CardBrowserProps, 'model'>): VNode | null {
+function ReviewButton({ model }: Pick<CardListProps, 'model'>): VNode | null {
   const list = model.list.value;
-  const found = model.found.value;
-  const action = useMemo(() => list && getReviewAction(list, model.filter.value, found), [found]);
+  const matchingCards = model.found.value;
+  const action = useMemo(() => list && getReviewAction(list, model.filter.value, matchingCards), [matchingCards]);
   if (!action) return null;
-  // A phone has no room for the label's last word in this row.
-  const cut = action.label.lastIndexOf(' ');
+  // This row is too narrow on a phone for the label's last word, so only screen readers get it.
+  const lastSpaceIndex = action.label.lastIndexOf(' ');
   return (
     <Button variant="quiet" href={href(action.path)}>
-      {action.label.slice(0, cut)}
-      <span class="hidden-text">{action.label.slice(cut)}</span>
+      {action.label.slice(0, lastSpaceIndex)}
+      <span class="hidden-text">{action.label.slice(lastSpaceIndex)}</span>
     </Button>
   );
 }
 
-/** The top of a very long list, until all of it is read. */
-function FirstRows({ model, modules, onPress }: CardBrowserProps): VNode | null {
-  const first = model.first.value;
+/** Shows the top of a very long list while the rest is loading. */
+function FirstRows({ model, modules, onPress }: CardListProps): VNode | null {
+  const firstPage = model.first.value;
   const query = serialiseCardFilter(model.filter.value);
-  if (first === null || model.error.value) return null;
+  if (firstPage === null || model.error.value) return null;
   if (query !== '' && query !== '?from=mine') return <p class="quiet">Searching your cards…</p>;
   return (
     <>
       <div class={`row ${styles.bar}`}>
-        <h2>{formatCount(first.count + (query === '' ? first.collection.deck.cards.length : 0), 'card')}</h2>
+        <h2>{formatCount(firstPage.count + (query === '' ? firstPage.collection.deck.cards.length : 0), 'card')}</h2>
       </div>
-      <CardRows found={first.own} ticked={null} collection={first.collection} {...{ query, modules, onPress }} />
+      <CardRows
+        found={firstPage.own}
+        ticked={null}
+        collection={firstPage.collection}
+        {...{ query, modules, onPress }}
+      />
     </>
   );
 }

@@ -1,4 +1,6 @@
-/** What can be done to many cards at once. Each change knows the events that undo it, except for a reset. */
+/**
+ * The changes that can be applied to many cards at once. A change that offers Undo also supplies the events for that.
+ */
 import { formatCount } from '#base/plural.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
@@ -8,80 +10,86 @@ import { listCardVariants } from '#content/own-cards/own-card.ts';
 import type { ListedCard } from '#device/services/cards/card-list.ts';
 
 export interface CardChange {
-  /** The words on its button. */
+  /** The label on the change's button. */
   readonly label: string;
-  /** Asked before a change that cannot be undone. */
+  /** If set, the learner has to confirm this warning first, because the change can't be undone. */
   readonly warning?: string;
+  /** The message to show once the change has been made. */
   readonly done: string;
-  /** `version` names the change, and must be the same in both calls. */
+  /** Returns the events to write. `version` identifies the change, so `undo` must be given the same one. */
   readonly events: (version: string) => readonly EventBody[];
   readonly undo?: (version: string) => readonly EventBody[];
 }
 
-/** The changes that apply to at least one of these cards. */
+/** Returns the changes that apply to at least one of these cards. */
 export function listCardChanges(
-  chosen: readonly ListedCard[],
+  cards: readonly ListedCard[],
   rows: ReadonlyMap<string, CardRow>,
 ): readonly CardChange[] {
-  const present = chosen.filter(({ isDeleted }) => !isDeleted);
-  const idsWhere = (test: (row: CardRow | undefined) => boolean) =>
-    present.map(({ card }) => card.id).filter((id) => test(rows.get(id)));
-  const active = idsWhere((row) => row?.isSuspended !== true);
-  const away = idsWhere((row) => row?.isSuspended === true);
-  const started = idsWhere((row) => Boolean(row?.memory));
-  const own = ownTexts(present);
-  const deleted = ownTexts(chosen.filter(({ isDeleted }) => isDeleted));
-  /** A single card needs no count on its buttons. */
-  const label = (verb: string, count: number) =>
-    chosen.length === 1 && count === 1 ? verb : `${verb} (${formatCount(count, 'card')})`;
+  const existingCards = cards.filter(({ isDeleted }) => !isDeleted);
+  const selectIds = (predicate: (row: CardRow | undefined) => boolean) =>
+    existingCards.map(({ card }) => card.id).filter((id) => predicate(rows.get(id)));
+  const activeIds = selectIds((row) => row?.isSuspended !== true);
+  const suspendedIds = selectIds((row) => row?.isSuspended === true);
+  const startedIds = selectIds((row) => Boolean(row?.memory));
+  const ownTexts = collectOwnTexts(existingCards);
+  const deletedTexts = collectOwnTexts(cards.filter(({ isDeleted }) => isDeleted));
+  /** Adds the count to a button's label, unless the change is for a single card. */
+  const formatLabel = (verb: string, count: number) =>
+    cards.length === 1 && count === 1 ? verb : `${verb} (${formatCount(count, 'card')})`;
   const changes: readonly (CardChange | false)[] = [
-    active.length > 0 && {
-      label: label('Suspend', active.length),
-      done: `Suspended ${formatCount(active.length, 'card')}.`,
-      events: () => forEach('cardSuspended', active),
-      undo: () => forEach('cardResumed', active),
+    activeIds.length > 0 && {
+      label: formatLabel('Suspend', activeIds.length),
+      done: `Suspended ${formatCount(activeIds.length, 'card')}.`,
+      events: () => buildCardEvents('cardSuspended', activeIds),
+      undo: () => buildCardEvents('cardResumed', activeIds),
     },
-    away.length > 0 && {
-      label: label('Unsuspend', away.length),
-      done: `Unsuspended ${formatCount(away.length, 'card')}.`,
-      events: () => forEach('cardResumed', away),
-      undo: () => forEach('cardSuspended', away),
+    suspendedIds.length > 0 && {
+      label: formatLabel('Unsuspend', suspendedIds.length),
+      done: `Unsuspended ${formatCount(suspendedIds.length, 'card')}.`,
+      events: () => buildCardEvents('cardResumed', suspendedIds),
+      undo: () => buildCardEvents('cardSuspended', suspendedIds),
     },
-    started.length > 0 && {
-      label: label('Reset', started.length),
-      warning: `This resets ${formatCount(started.length, 'card')} to new. You can’t undo this.`,
-      done: `Reset ${formatCount(started.length, 'card')}.`,
-      events: () => forEach('cardReset', started),
+    startedIds.length > 0 && {
+      label: formatLabel('Reset', startedIds.length),
+      warning: `This resets ${formatCount(startedIds.length, 'card')} to new. You can’t undo this.`,
+      done: `Reset ${formatCount(startedIds.length, 'card')}.`,
+      events: () => buildCardEvents('cardReset', startedIds),
     },
-    own.cards > 0 && {
-      label: label('Delete', own.cards),
-      done: `Deleted ${formatCount(own.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
-      events: (version) => buildTextsWrittenEvents('ownCard', own.writings.map(buildDeleteEdit), version),
+    ownTexts.cards > 0 && {
+      label: formatLabel('Delete', ownTexts.cards),
+      done: `Deleted ${formatCount(ownTexts.cards, 'card')}. You can restore deleted cards later under “More filters”.`,
+      events: (version) => buildTextsWrittenEvents('ownCard', ownTexts.writings.map(buildDeleteEdit), version),
       undo: (version) =>
         buildTextsWrittenEvents(
           'ownCard',
-          own.writings.map(({ key }) => ({ key, revives: [version] })),
+          ownTexts.writings.map(({ key }) => ({ key, revives: [version] })),
           `${version}-undone`,
         ),
     },
-    deleted.cards > 0 && {
-      label: label('Restore', deleted.cards),
-      done: `Restored ${formatCount(deleted.cards, 'card')}.`,
-      events: (version) => buildTextsWrittenEvents('ownCard', deleted.writings.map(buildUndeleteEdit), version),
+    deletedTexts.cards > 0 && {
+      label: formatLabel('Restore', deletedTexts.cards),
+      done: `Restored ${formatCount(deletedTexts.cards, 'card')}.`,
+      events: (version) => buildTextsWrittenEvents('ownCard', deletedTexts.writings.map(buildUndeleteEdit), version),
     },
   ];
   return changes.filter((change) => change !== false);
 }
 
-const forEach = (kind: 'cardSuspended' | 'cardResumed' | 'cardReset', ids: readonly string[]): readonly EventBody[] =>
-  ids.map((card) => ({ kind, card }));
+const buildCardEvents = (
+  kind: 'cardSuspended' | 'cardResumed' | 'cardReset',
+  ids: readonly string[],
+): readonly EventBody[] => ids.map((card) => ({ kind, card }));
 
-/** The texts of the own cards, each once, and how many cards they give. A text is deleted with all of its cards. */
-function ownTexts(listed: readonly ListedCard[]) {
-  const byKey = new Map(
-    listed.flatMap(({ card }) => ('text' in card ? [[getOwnCardKey(card.id), card] as const] : [])),
+/**
+ * Returns the distinct texts behind the learner's own cards in this list, and how many cards those texts produce in
+ * total. Deleting a text deletes all of its cards.
+ */
+function collectOwnTexts(listedCards: readonly ListedCard[]) {
+  const cardsByKey = new Map(
+    listedCards.flatMap(({ card }) => ('text' in card ? [[getOwnCardKey(card.id), card] as const] : [])),
   );
-  const cards = [...byKey.values()];
+  const cards = [...cardsByKey.values()];
   return {
     writings: cards.map(({ writing }) => writing),
     cards: cards.reduce((sum, { text }) => sum + listCardVariants(text).length, 0),

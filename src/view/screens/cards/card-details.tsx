@@ -30,7 +30,7 @@ interface CardDetailsProps {
   readonly onClose: () => void;
 }
 
-const labels = {
+const fieldLabels = {
   prompt: 'Question',
   answer: 'Answer',
   tags: 'Tags',
@@ -39,18 +39,20 @@ const labels = {
   import: 'Import',
 };
 
-/** One card with its answer, its history and the paragraph that teaches it, and what can be done with it. */
+/** A dialog for one card, with its answer, its history, the paragraph that teaches it, and its actions. */
 export function CardDetails({ listed, collection, deckNames, onApply, onClose }: CardDetailsProps) {
   const { card, isDeleted, fromImport } = listed;
   const { progress } = useServices();
   const row = collection.rows.get(card.id);
   const status = getCardStatus(card, row, collection.today);
-  const [saved, setSaved] = useState('');
-  const { open, dialog } = useCardDialog(setSaved);
+  const [savedMessage, setSavedMessage] = useState('');
+  const { open, dialog } = useCardDialog(setSavedMessage);
   const [history, setHistory] = useState<CardHistory>([]);
   useEffect(() => {
+    // Hide the history if the card hasn't been started, or has had a major revision since it was last graded.
     if (!row?.memory || row.major < getMajorRevision(card)) setHistory([]);
-    else void progress.cardHistories([card.id]).then((read) => read.ok && setHistory(read.value.get(card.id) ?? []));
+    else
+      void progress.cardHistories([card.id]).then((result) => result.ok && setHistory(result.value.get(card.id) ?? []));
   }, [row?.reps]);
   const isOwn = 'text' in card;
   return (
@@ -72,7 +74,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
         <ConflictResolver
           kind={isOwn ? 'ownCard' : 'wording'}
           row={isOwn ? card.writing : row?.wording}
-          labels={labels}
+          labels={fieldLabels}
         />
         {isOwn && <CardOrigin card={card} row={row} sources={[]} isShown />}
         <div class="lines">
@@ -98,7 +100,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
         </div>
         <ChangeButtons changes={listCardChanges([listed], collection.rows)} onApply={onApply} />
         <p class="quiet" role="status">
-          {saved}
+          {savedMessage}
         </p>
       </Dialog>
       {dialog}
@@ -106,7 +108,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
   );
 }
 
-/** The grades of a card, and how long its memory lasted after each. */
+/** Lists a card's grades, each with the memory's stability afterwards. */
 function HistoryTable({ history, today }: { readonly history: CardHistory; readonly today: StudyDay }) {
   return (
     <table class={styles.history}>

@@ -10,7 +10,7 @@ import { SelectField, toConceptOptions } from '#view/features/cards/select-field
 import styles from './cards-screen.module.css';
 import { getImportDeckName, writtenDeck } from './named-decks.ts';
 
-const stateNames: Readonly<Record<CardState, string>> = {
+const stateLabels: Readonly<Record<CardState, string>> = {
   due: 'For today',
   missed: 'Often missed',
   new: 'Not started',
@@ -20,13 +20,13 @@ const stateNames: Readonly<Record<CardState, string>> = {
   deleted: 'Deleted',
 };
 
-const courseParts = [
+const coursePartOptions = [
   ['core', 'Core'],
   ['optional', 'Go deeper'],
 ] as const;
 
-/** An imported deck can have thousands of tags. The search finds those that the menu leaves out. */
-const MOST_TAGS = 200;
+/** An imported deck can have thousands of tags. The learner can still search for the ones that the menu leaves out. */
+const MAX_MENU_TAGS = 200;
 
 interface CardFiltersProps {
   readonly modules: readonly ModuleSummary[];
@@ -35,38 +35,38 @@ interface CardFiltersProps {
   readonly onChange: (change: Partial<CardFilter>) => void;
 }
 
-/** The menus have hundreds of options, so a keystroke in the search does not draw them again. */
+/** Memoised so that typing in the search field doesn't re-render the menus, which have hundreds of options. */
 export function CardFilters(props: CardFiltersProps) {
   const { module, concept, tag, from, show } = props.filter;
-  return useMemo(() => <Filters {...props} />, [props.list, module, concept, tag, from, show]);
+  return useMemo(() => <FilterControls {...props} />, [props.list, module, concept, tag, from, show]);
 }
 
-function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
+function FilterControls({ modules, list, filter, onChange }: CardFiltersProps) {
   const isWide = useMediaQuery('(min-width: 1100px)');
   // A wide window opens the menus, but narrowing it doesn't close them.
   const wasWide = useRef(false);
   wasWide.current ||= isWide;
-  const tags = useMemo(() => mostUsedTags(list?.own ?? []), [list?.own]);
+  const tags = useMemo(() => listMostUsedTags(list?.own ?? []), [list?.own]);
   const concepts = useMemo(() => toConceptOptions(list?.collection.deck.concepts ?? []), [list?.collection.deck]);
   const hasOptionalCards = list?.collection.deck.cards.some(({ isDeeper }) => isDeeper);
-  const imported = list?.imports.find((each) => importDeckId(each) === filter.from);
-  const toggle = (name: keyof typeof filter, value: string, words: string, isFromMenu = false) => (
+  const selectedImport = list?.imports.find((deckImport) => importDeckId(deckImport) === filter.from);
+  const renderToggle = (name: keyof typeof filter, value: string, label: string, isFromMenu = false) => (
     <Button
       isPressed={filter[name] === value}
       onClick={() => onChange({ [name]: filter[name] === value ? '' : value })}
     >
-      {words}
+      {label}
       {isFromMenu && <Icon name="cross" />}
     </Button>
   );
   const menus = {
-    show: { label: 'Show', options: [['', 'All cards'], ...Object.entries(stateNames)] },
+    show: { label: 'Show', options: [['', 'All cards'], ...Object.entries(stateLabels)] },
     from: {
       label: 'From',
       options: [
         ['', 'Anywhere'],
         ['course', 'The course'],
-        ...courseParts.filter(([from]) => hasOptionalCards || from === filter.from),
+        ...coursePartOptions.filter(([from]) => hasOptionalCards || from === filter.from),
         ['mine', 'Mine'],
         [writtenDeck.id, writtenDeck.name],
         ...modules
@@ -74,7 +74,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
           .map(({ id, title }) => [`section:${id}`, title] as const)
           .filter(([from]) => from === filter.from),
         ...concepts.map(([id, name]) => [`concept:${id}`, name] as const).filter(([from]) => from === filter.from),
-        ...(list && imported ? [[filter.from, getImportDeckName(imported, list)] as const] : []),
+        ...(list && selectedImport ? [[filter.from, getImportDeckName(selectedImport, list)] as const] : []),
       ],
     },
     concept: { label: 'Concept', options: [['', 'Any concept'], ...concepts] },
@@ -86,9 +86,9 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
       ],
     },
   } as const;
-  const names = (['show', 'from', 'concept', 'tag'] as const).filter((name) => menus[name].options.length > 1);
-  // The folded menus must not hide a filter that is on.
-  const others = names.filter(
+  const menuNames = (['show', 'from', 'concept', 'tag'] as const).filter((name) => menus[name].options.length > 1);
+  // An active filter mustn't be hidden in the collapsed menus, so each gets a toggle unless it already has one.
+  const activeMenuNames = menuNames.filter(
     (name) => filter[name] !== '' && !['from=mine', 'show=due'].includes(`${name}=${filter[name]}`),
   );
   return (
@@ -96,14 +96,14 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
       <div class={styles.toggles} role="group" aria-label="Filters">
         {modules.map(({ id, hue }) => (
           <div key={id} data-hue={hue}>
-            {toggle('module', id, id)}
+            {renderToggle('module', id, id)}
           </div>
         ))}
-        <div>{toggle('from', 'mine', 'Mine')}</div>
-        <div>{toggle('show', 'due', stateNames.due)}</div>
-        {others.map((name) => (
+        <div>{renderToggle('from', 'mine', 'Mine')}</div>
+        <div>{renderToggle('show', 'due', stateLabels.due)}</div>
+        {activeMenuNames.map((name) => (
           <div key={name} class={styles.fromMenu}>
-            {toggle(
+            {renderToggle(
               name,
               filter[name],
               menus[name].options.find(([value]) => value === filter[name])?.[1] ?? filter[name],
@@ -118,7 +118,7 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
           <Icon name="filters" />
         </summary>
         <div class={styles.menus}>
-          {names.map((name) => (
+          {menuNames.map((name) => (
             <SelectField
               key={name}
               {...menus[name]}
@@ -126,21 +126,21 @@ function Filters({ modules, list, filter, onChange }: CardFiltersProps) {
               onChange={(value) => onChange({ [name]: value })}
             />
           ))}
-          {list && <YourCards list={list} onChoose={(part) => onChange({ ...emptyCardFilter, ...part })} />}
+          {list && <YourCards list={list} onChoose={(change) => onChange({ ...emptyCardFilter, ...change })} />}
         </div>
       </details>
     </>
   );
 }
 
-function mostUsedTags(own: CardList['own']): readonly string[] {
-  const uses = new Map<string, number>();
-  for (const { card, isDeleted } of own) {
+function listMostUsedTags(ownCards: CardList['own']): readonly string[] {
+  const countsByTag = new Map<string, number>();
+  for (const { card, isDeleted } of ownCards) {
     if (isDeleted || !('text' in card)) continue;
-    for (const tag of card.text.tags) uses.set(tag, (uses.get(tag) ?? 0) + 1);
+    for (const tag of card.text.tags) countsByTag.set(tag, (countsByTag.get(tag) ?? 0) + 1);
   }
-  const mostUsed = [...uses].sort((one, other) => other[1] - one[1]).slice(0, MOST_TAGS);
-  return mostUsed.map(([tag]) => tag).sort();
+  const topEntries = [...countsByTag].sort((a, b) => b[1] - a[1]).slice(0, MAX_MENU_TAGS);
+  return topEntries.map(([tag]) => tag).sort();
 }
 
 interface YourCardsProps {
@@ -148,11 +148,11 @@ interface YourCardsProps {
   readonly onChoose: (filter: Partial<CardFilter>) => void;
 }
 
-/** Leads to the cards that the learner has written, edited or taken out of the reviews, if there are any. */
-function YourCards({ list: { cards, own, collection }, onChoose }: YourCardsProps) {
+/** Shortcuts to the cards that the learner has written, edited or suspended, if there are any. */
+function YourCards({ list: { cards, own: ownCards, collection }, onChoose }: YourCardsProps) {
   const rows = cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : (collection.rows.get(card.id) ?? [])));
   const groups = [
-    { name: 'Your own cards', filter: { from: 'mine' }, count: own.filter(({ isDeleted }) => !isDeleted).length },
+    { name: 'Your own cards', filter: { from: 'mine' }, count: ownCards.filter(({ isDeleted }) => !isDeleted).length },
     { name: 'Edited cards', filter: { show: 'edited' }, count: rows.filter(({ reworded }) => reworded).length },
     { name: 'Suspended cards', filter: { show: 'away' }, count: rows.filter(({ isSuspended }) => isSuspended).length },
   ].filter(({ count }) => count > 0);

@@ -8,60 +8,69 @@ import { describeListedCard } from './describe-card.ts';
 import styles from './cards-screen.module.css';
 import type { NamedDeck } from './named-decks.ts';
 
-/** Only this many cards are drawn at first, however many there are. */
+/** Only this many cards are rendered at first, however long the list is. */
 const CARDS_PER_PAGE = 20;
 
 interface CardRowsProps {
+  /** The cards to list. */
   readonly found: readonly ListedCard[];
   readonly modules: readonly ModuleSummary[];
   readonly collection: CardList['collection'];
-  /** Changes with the filter, which begins the list anew. */
+  /** Identifies the current filter. When it changes, the list goes back to its first page. */
   readonly query: string;
-  /** `null` unless the learner is selecting cards. */
+  /** The IDs of the selected cards, or `null` if the learner isn't selecting cards. */
   readonly ticked: ReadonlySet<string> | null;
   readonly onPress: (id: string) => void;
-  /** The deck whose page this is. Its rows don't repeat what the page already says. */
+  /** Set on a deck's page, so that the rows don't repeat what the page already says. */
   readonly deck?: NamedDeck;
 }
 
-export function CardRows({ found, modules, collection, query, ticked, onPress, deck }: CardRowsProps) {
-  const { list, count, showMore } = useVisibleRows<HTMLUListElement>(query, CARDS_PER_PAGE);
-  const shown = found.slice(0, count);
-  const next = Math.min(found.length - shown.length, 5 * CARDS_PER_PAGE);
+export function CardRows({
+  found: cards,
+  modules,
+  collection,
+  query,
+  ticked: selectedIds,
+  onPress,
+  deck,
+}: CardRowsProps) {
+  const { list: listRef, count, showMore } = useVisibleRows<HTMLUListElement>(query, CARDS_PER_PAGE);
+  const visibleCards = cards.slice(0, count);
+  const nextPageSize = Math.min(cards.length - visibleCards.length, 5 * CARDS_PER_PAGE);
   return (
     <>
-      <ul class={styles.cards} ref={list} aria-label="Cards">
-        {shown.map((listed) => {
-          const { id } = listed.card;
-          const words = (
+      <ul class={styles.cards} ref={listRef} aria-label="Cards">
+        {visibleCards.map((listedCard) => {
+          const { id } = listedCard.card;
+          const content = (
             <span>
-              <CardLine card={listed.card} row={collection.rows.get(id)} />{' '}
-              <span class={`quiet ${styles.about}`}>{describeListedCard(listed, collection, deck)}</span>
+              <CardLine card={listedCard.card} row={collection.rows.get(id)} />{' '}
+              <span class={`quiet ${styles.about}`}>{describeListedCard(listedCard, collection, deck)}</span>
             </span>
           );
           return (
-            <li key={id} data-hue={modules.find((module) => module.id === listed.card.module)?.hue}>
-              {ticked ? (
+            <li key={id} data-hue={modules.find((module) => module.id === listedCard.card.module)?.hue}>
+              {selectedIds ? (
                 <label class={styles.card}>
-                  <input type="checkbox" checked={ticked.has(id)} onChange={() => onPress(id)} />
-                  {words}
+                  <input type="checkbox" checked={selectedIds.has(id)} onChange={() => onPress(id)} />
+                  {content}
                 </label>
               ) : (
                 <button class={styles.card} type="button" data-print="yes" onClick={() => onPress(id)}>
-                  <i data-status={getCardStatus(listed.card, collection.rows.get(id), collection.today).kind} />
-                  {words}
+                  <i data-status={getCardStatus(listedCard.card, collection.rows.get(id), collection.today).kind} />
+                  {content}
                 </button>
               )}
             </li>
           );
         })}
       </ul>
-      {next > 0 && (
+      {nextPageSize > 0 && (
         <p class={`quiet ${styles.onPaper}`}>
-          These are the first {shown.length} of {found.length} cards. To print more, show more before you print.
+          These are the first {visibleCards.length} of {cards.length} cards. To print more, show more before you print.
         </p>
       )}
-      {next > 0 && <Button onClick={() => showMore(next)}>Show {next} more</Button>}
+      {nextPageSize > 0 && <Button onClick={() => showMore(nextPageSize)}>Show {nextPageSize} more</Button>}
     </>
   );
 }

@@ -14,27 +14,27 @@ import styles from './cards-screen.module.css';
 import { ChangeButtons } from './change-buttons.tsx';
 import { CramButton } from './cram-button.tsx';
 
-interface CardsFootProps {
+interface CardsFooterProps {
   readonly model: CardsModel;
-  /** The page's own buttons, which give way while the learner is selecting. */
+  /** The page's own buttons, which are hidden while the learner is selecting cards. */
   readonly children?: ComponentChildren;
 }
 
-/** Says what a change has done, and has the actions for the ticked cards while the learner is selecting. */
-export function CardsFooter({ model, children }: CardsFootProps) {
-  const [isActing, setActing] = useState(false);
+/** Shows the outcome of the last change and, while the learner is selecting, the actions for the selected cards. */
+export function CardsFooter({ model, children }: CardsFooterProps) {
+  const [isDialogOpen, setDialogOpen] = useState(false);
   const isSelecting = model.ticked.value !== null;
   return (
     <>
       {(children || isSelecting || model.isWriting.value || model.outcome.value) && (
         <div class={styles.foot}>
           <Footer isOneRow={!isSelecting && !model.outcome.value}>
-            <Outcome model={model} />
+            <OutcomeNotice model={model} />
             {!isSelecting && children}
             {isSelecting && (
               <div class="buttons even">
                 <CramButton model={model} />
-                <Button variant="go" isDisabled={model.chosen.value.length === 0} onClick={() => setActing(true)}>
+                <Button variant="go" isDisabled={model.chosen.value.length === 0} onClick={() => setDialogOpen(true)}>
                   Actions
                 </Button>
               </div>
@@ -42,16 +42,19 @@ export function CardsFooter({ model, children }: CardsFootProps) {
           </Footer>
         </div>
       )}
-      {isActing && <SelectionDialog model={model} onClose={() => setActing(false)} />}
+      {isDialogOpen && <SelectionDialog model={model} onClose={() => setDialogOpen(false)} />}
     </>
   );
 }
 
-/** Says what a change has done, without moving the list. It takes the focus, because the pressed button has disappeared. */
-function Outcome({ model }: { readonly model: CardsModel }) {
+/**
+ * Shows the outcome of a change without shifting the list. It takes the focus, because the button that was pressed has
+ * disappeared.
+ */
+function OutcomeNotice({ model }: { readonly model: CardsModel }) {
   const outcome = model.outcome.value;
-  const words = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => moveFocus(words.current), [outcome]);
+  const messageRef = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => moveFocus(messageRef.current), [outcome]);
   if (model.isWriting.value) return model.error.value ? null : <Notice>Saving…</Notice>;
   if (outcome === null) return null;
   const { undo, deckPath } = outcome;
@@ -59,26 +62,26 @@ function Outcome({ model }: { readonly model: CardsModel }) {
     document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true });
     model.outcome.value = null;
   };
-  const openDeck = deckPath && <Button href={href(deckPath)}>Open deck</Button>;
+  const openDeckButton = deckPath && <Button href={href(deckPath)}>Open deck</Button>;
   return (
-    <Notice onDismiss={dismiss} actions={undo ? <Button onClick={() => void undo()}>Undo</Button> : openDeck}>
-      <p key={outcome} ref={words} tabIndex={-1}>
+    <Notice onDismiss={dismiss} actions={undo ? <Button onClick={() => void undo()}>Undo</Button> : openDeckButton}>
+      <p key={outcome} ref={messageRef} tabIndex={-1}>
         {outcome.words}
       </p>
     </Notice>
   );
 }
 
-/** What can be done with the ticked cards. */
+/** Lists the actions for the selected cards. */
 function SelectionDialog({ model, onClose }: { readonly model: CardsModel; readonly onClose: () => void }) {
-  const chosen = model.chosen.value;
+  const selectedCards = model.chosen.value;
   const rows = model.list.value?.collection.rows ?? new Map<string, never>();
   const [isExporting, setExporting] = useState(false);
   if (isExporting) return <ExportSelectionDialog {...{ model, onClose }} />;
   return (
-    <Dialog title={`${formatCount(chosen.length, 'card')} selected`} isOpen onClose={onClose}>
+    <Dialog title={`${formatCount(selectedCards.length, 'card')} selected`} isOpen onClose={onClose}>
       <ChangeButtons
-        changes={listCardChanges(chosen, rows)}
+        changes={listCardChanges(selectedCards, rows)}
         onApply={(change) => {
           onClose();
           void model.apply(change);
@@ -89,7 +92,7 @@ function SelectionDialog({ model, onClose }: { readonly model: CardsModel; reado
   );
 }
 
-/** Exports the ticked cards or, if the learner isn't selecting, all that are listed. */
+/** Exports the selected cards or, if the learner isn't selecting, all the cards in the list. */
 export function ExportSelectionDialog({
   model,
   onClose,

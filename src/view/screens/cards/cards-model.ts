@@ -1,4 +1,4 @@
-/** The list of cards: its filter, the cards that the learner has ticked, and the changes that they make. */
+/** The model for the card list: its filter, the selected cards, and the changes that the learner makes to them. */
 import { computed, signal } from '@preact/signals';
 import { ok } from '#base/result.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
@@ -14,78 +14,81 @@ import { describeStorageError } from '#view/features/saving/describe-storage-err
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import type { CardChange } from './card-changes.ts';
 
-/** Says what has just happened. */
-interface Outcome {
+/** The notice shown after a change. */
+interface ChangeOutcome {
   readonly words: string;
-  /** Where the new card went, unless that deck is already open. */
+  /** The path of the deck that a new card was added to, unless that deck is already open. */
   readonly deckPath?: string | undefined;
   readonly undo?: (() => Promise<void>) | undefined;
 }
 
-/** The journal is in localStorage, which has little room, so a change to more cards than this goes straight to the log. */
-const MOST_JOURNAL_CHARACTERS = 50_000;
+/**
+ * The journal lives in localStorage, which has a small quota. If a change's JSON is longer than this, it skips the
+ * journal and goes straight to the log.
+ */
+const MAX_JOURNAL_CHARACTERS = 50_000;
 
 export type CardsModel = ReturnType<typeof createCardsModel>;
 
 export function createCardsModel(services: Services) {
   const { progress, clock } = services;
   const list = signal<CardList | null>(null);
-  /** What a very long list begins with. It is shown until `list` has been read. */
-  const first = signal<FirstCardPage | null>(null);
+  /** The first page of a very long list. It's shown until `list` has loaded. */
+  const firstPage = signal<FirstCardPage | null>(null);
   const filter = signal<CardFilter>(emptyCardFilter);
-  /** `null` unless the learner is selecting cards. */
-  const ticked = signal<ReadonlySet<string> | null>(null);
-  const outcome = signal<Outcome | null>(null);
+  /** The IDs of the selected cards, or `null` if the learner isn't selecting cards. */
+  const selectedIds = signal<ReadonlySet<string> | null>(null);
+  const outcome = signal<ChangeOutcome | null>(null);
   const error = signal<StorageError | null>(null);
   const isWriting = signal(false);
-  const found = computed(() => (list.value ? filterCards(list.value, filter.value) : []));
+  const matchingCards = computed(() => (list.value ? filterCards(list.value, filter.value) : []));
   const queue = createWriteQueue(services, (failure) => (error.value = failure));
 
-  let own: CardList['own'] | undefined;
+  let cachedOwnCards: CardList['own'] | undefined;
   const load = createLatestLoader(async (isLatest) => {
     await queue.leftoversWritten;
-    if (first.value === null && list.value === null) first.value = await readFirstCardPage(services);
-    const read = await readCardList(services, own);
+    if (firstPage.value === null && list.value === null) firstPage.value = await readFirstCardPage(services);
+    const result = await readCardList(services, cachedOwnCards);
     if (!isLatest()) return;
-    if (!read.ok) error.value = read.error;
-    else [list.value, own] = [read.value, read.value.own];
+    if (!result.ok) error.value = result.error;
+    else [list.value, cachedOwnCards] = [result.value, result.value.own];
   });
 
-  const write = (events: readonly EventBody[], after: Outcome): Promise<unknown> => {
+  const write = (events: readonly EventBody[], successOutcome: ChangeOutcome): Promise<unknown> => {
     isWriting.value = true;
     const finish = () => {
       isWriting.value = false;
-      outcome.value = after;
+      outcome.value = successOutcome;
     };
-    if (JSON.stringify(events).length <= MOST_JOURNAL_CHARACTERS) return queue.write(events, finish);
+    if (JSON.stringify(events).length <= MAX_JOURNAL_CHARACTERS) return queue.write(events, finish);
     return queue.add(async () => {
-      const written = await runInterruptibleAction(() => progress.append(events, clock.now()));
-      if (written.ok) finish();
-      if (written.ok || written.error.kind !== 'interrupted') return written;
-      // The change has to leave the queue, or the next write would repeat it.
-      [isWriting.value, outcome.value] = [false, { words: describeStorageError(written.error) }];
+      const result = await runInterruptibleAction(() => progress.append(events, clock.now()));
+      if (result.ok) finish();
+      if (result.ok || result.error.kind !== 'interrupted') return result;
+      // Report success so that the change leaves the queue. Otherwise, the next write would repeat it.
+      [isWriting.value, outcome.value] = [false, { words: describeStorageError(result.error) }];
       return ok(null);
     });
   };
 
   return {
     list,
-    first,
+    first: firstPage,
     filter,
-    found,
-    ticked,
+    found: matchingCards,
+    ticked: selectedIds,
     outcome,
     error,
     isWriting,
-    /** The cards that an action applies to: the ticked ones that the filter shows or, outside selecting, all it shows. */
+    /** The cards that an action applies to: all that match the filter or, while selecting, just the selected ones. */
     chosen: computed(() => {
-      const ids = ticked.value;
-      return ids ? found.value.filter(({ card }) => ids.has(card.id)) : found.value;
+      const ids = selectedIds.value;
+      return ids ? matchingCards.value.filter(({ card }) => ids.has(card.id)) : matchingCards.value;
     }),
     watch: () => {
-      // This listener comes first, so the load that follows a change to the texts reads them again.
+      // Subscribe first, so that the cache is cleared before the reload that follows a change to the learner's cards.
       const stopListening = progress.subscribe((kinds) => {
-        if (kinds.has('ownCard')) own = undefined;
+        if (kinds.has('ownCard')) cachedOwnCards = undefined;
       });
       const stopLoading = loadAndWatch(progress, load);
       return () => {
@@ -94,15 +97,15 @@ export function createCardsModel(services: Services) {
       };
     },
     toggle: (id: string) => {
-      const ids = new Set(ticked.value);
+      const ids = new Set(selectedIds.value);
       if (!ids.delete(id)) ids.add(id);
-      ticked.value = ids;
+      selectedIds.value = ids;
     },
-    apply: async ({ events, undo, done }: CardChange) => {
+    apply: async ({ events, undo, done: doneMessage }: CardChange) => {
       const version = createVersionId(services);
-      ticked.value = null;
-      const takeBack = undo && (async () => void (await write(undo(version), { words: 'Undone.' })));
-      await write(events(version), { words: done, undo: takeBack });
+      selectedIds.value = null;
+      const undoChange = undo && (async () => void (await write(undo(version), { words: 'Undone.' })));
+      await write(events(version), { words: doneMessage, undo: undoChange });
     },
     retry: async () => {
       await queue.flush();

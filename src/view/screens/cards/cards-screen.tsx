@@ -1,4 +1,6 @@
-/** Flashcards has three views: the decks, one deck, and all cards. They share a route, so the cards are read only once. */
+/**
+ * Flashcards has three views: the deck list, one deck, and all cards. They share a route, so the cards only load once.
+ */
 import type { VNode } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
@@ -28,7 +30,7 @@ import { useCardsUrl } from './use-cards-url.ts';
 
 export const cardsScreen: Screen<CardsData> = {
   load: async (_params, content) => {
-    // The model reads the deck itself. It is loaded here too, so that the page says so if the deck is unavailable.
+    // The model reads the deck itself. Loading it here too means that the page shows an error if it's unavailable.
     const [{ modules }, { concepts }] = await Promise.all([content.track(), content.concepts(), content.deck()]);
     return { modules, keyConcepts: concepts.filter(({ isKey }) => isKey) };
   },
@@ -50,10 +52,11 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
   const title = { decks: 'Flashcards', deck: deck?.name ?? 'Deck', browser: 'All cards' }[view];
   useEffect(() => void (document.title = formatDocumentTitle(title)), [title]);
   const newCard = useNewCard(model, deck);
-  const { collection, own } = list ?? model.first.value ?? {};
-  const opened = openId === '' ? undefined : (list?.cards ?? own)?.find(({ card }) => card.id === openId);
+  const { collection, own: ownCards } = list ?? model.first.value ?? {};
+  const openCard = openId === '' ? undefined : (list?.cards ?? ownCards)?.find(({ card }) => card.id === openId);
   return (
-    // Orca jumps to any `select` that appears, unless it shares an article with the focus.
+    // The Orca screen reader jumps to any `select` that appears, unless it's in the same article as the focused
+    // element.
     <article
       class={`page ${styles.screen}`}
       data-hue={deck?.hue ?? modules.find(({ id }) => id === filter.module)?.hue}
@@ -87,16 +90,16 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
         />
       )}
       {newCard.dialog}
-      {collection && opened && (
+      {collection && openCard && (
         <CardDetails
           key={openId}
-          listed={opened}
+          listed={openCard}
           collection={collection}
-          deckNames={list ? listCardDeckNames(opened.card, list) : []}
+          deckNames={list ? listCardDeckNames(openCard.card, list) : []}
           onClose={() => setOpenId('')}
-          onApply={(chosen) => {
+          onApply={(change) => {
             setOpenId('');
-            void model.apply(chosen);
+            void model.apply(change);
           }}
         />
       )}
@@ -104,14 +107,14 @@ function CardsView({ data }: { readonly data: CardsData }): VNode {
   );
 }
 
-/** A new card takes the concept and the tag of the list that it was written in. */
+/** Provides the "New card" dialog, which is prefilled with the concept and tag of the current list. */
 function useNewCard(
   model: CardsModel,
   deck: NamedDeck | undefined,
 ): { readonly open: () => void; readonly dialog: VNode | null } {
   const { from, concept, tag } = model.filter.value;
-  const { open, dialog } = useCardDialog((words) => {
-    // The other filters would hide the new card.
+  const { open, dialog } = useCardDialog((message) => {
+    // Clear the other filters, because they could hide the new card.
     if (!deck) {
       model.filter.value = {
         ...emptyCardFilter,
@@ -120,9 +123,9 @@ function useNewCard(
         tag,
       };
     }
-    model.outcome.value = { words, deckPath: deck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
+    model.outcome.value = { words: message, deckPath: deck === writtenDeck ? undefined : getDeckPath(writtenDeck) };
     scrollTo(0, 0);
   });
-  const start = { concept: deck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };
-  return { open: () => open({ kind: 'new', start }), dialog };
+  const initialValues = { concept: deck?.concept?.id ?? concept, tags: tag === '' ? [] : [tag] };
+  return { open: () => open({ kind: 'new', start: initialValues }), dialog };
 }

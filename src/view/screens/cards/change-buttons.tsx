@@ -8,26 +8,26 @@ interface ChangeButtonsProps {
   readonly onApply: (change: CardChange) => void;
 }
 
-/** A button for each change. One that cannot be undone asks first. */
+/** Shows a button for each change. A change that has a warning asks for confirmation first. */
 export function ChangeButtons({ changes, onApply }: ChangeButtonsProps) {
-  const [asked, setAsked] = useState<CardChange | null>(null);
-  const warning = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => moveFocus(warning.current, { scrolls: true }), [asked]);
+  const [pendingChange, setPendingChange] = useState<CardChange | null>(null);
+  const warningRef = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => moveFocus(warningRef.current, { scrolls: true }), [pendingChange]);
   return (
     <>
       <div class="ways">
         {changes.map((change) => (
-          <Button key={change.label} onClick={() => (change.warning ? setAsked(change) : onApply(change))}>
+          <Button key={change.label} onClick={() => (change.warning ? setPendingChange(change) : onApply(change))}>
             {change.label}
           </Button>
         ))}
       </div>
-      {asked && (
+      {pendingChange && (
         <>
-          <p ref={warning} tabIndex={-1}>
-            {asked.warning}
+          <p ref={warningRef} tabIndex={-1}>
+            {pendingChange.warning}
           </p>
-          <Button variant="go" onClick={() => onApply(asked)}>
+          <Button variant="go" onClick={() => onApply(pendingChange)}>
             Yes, reset
           </Button>
         </>

@@ -10,62 +10,62 @@ import { Milestone } from '#view/ui/layout/milestone.tsx';
 import styles from './cards-screen.module.css';
 import type { CramModel } from './cram-model.ts';
 
-interface BatchProps {
+interface CramProgressProps {
   readonly cram: CramState;
   readonly model: CramModel;
 }
 
-const timeWords = (cards: number): string =>
-  `about ${formatCount(Math.ceil((cards * SECONDS_PER_CARD) / 60), 'minute')}`;
+const formatTimeEstimate = (cardCount: number): string =>
+  `about ${formatCount(Math.ceil((cardCount * SECONDS_PER_CARD) / 60), 'minute')}`;
 
-function leftWords(cram: CramState): string {
-  const left = cram.size - countFinishedCramCards(cram);
-  return `${formatCount(left, 'card')} to go, ${timeWords(left)}${hasCramBatches(left) ? ` in batches of ${CRAM_BATCH_SIZE}` : ''}.`;
+function describeRemainingCards(cram: CramState): string {
+  const remainingCount = cram.size - countFinishedCramCards(cram);
+  return `${formatCount(remainingCount, 'card')} to go, ${formatTimeEstimate(remainingCount)}${hasCramBatches(remainingCount) ? ` in batches of ${CRAM_BATCH_SIZE}` : ''}.`;
 }
 
-/** Stands above the first card of a visit, and says how long the round will take. */
-export function CramOutlook({ cram, model }: BatchProps) {
+/** Appears above the first card of a visit, and says how long the rest of the round will take. */
+export function CramOutlook({ cram, model }: CramProgressProps) {
   if (cram.answered === 0) {
     return (
       <div class={styles.outlook}>
-        <p class="quiet">{leftWords(cram)} Your place is saved if you leave.</p>
+        <p class="quiet">{describeRemainingCards(cram)} Your place is saved if you leave.</p>
         <AddOptionalCardsButton model={model} />
       </div>
     );
   }
   return (
     <div class={styles.outlook}>
-      <p class="quiet">Picking up where you left off. {leftWords(cram)}</p>
+      <p class="quiet">Picking up where you left off. {describeRemainingCards(cram)}</p>
       <Button onClick={model.startAgain}>Start again</Button>
     </div>
   );
 }
 
-/** Offers the cards that a round of the core leaves out. */
+/** Offers to add the cards from optional sections, if the round only has core cards. */
 export function AddOptionalCardsButton({ model }: { readonly model: CramModel }) {
-  const { round, optional } = model.state.value;
-  if (!round?.isCore || optional.size === 0) return null;
-  const add = () => {
+  const { round, optional: optionalIds } = model.state.value;
+  if (!round?.isCore || optionalIds.size === 0) return null;
+  const addCards = () => {
     model.addOptional();
-    announce(`Added ${formatCount(optional.size, 'card')} at the end.`);
+    announce(`Added ${formatCount(optionalIds.size, 'card')} at the end.`);
   };
-  return <Button onClick={add}>Add the {formatCount(optional.size, 'card')} from “Go deeper”</Button>;
+  return <Button onClick={addCards}>Add the {formatCount(optionalIds.size, 'card')} from “Go deeper”</Button>;
 }
 
-/** The place to stop between two batches. */
-export function CramBreak({ cram, model }: BatchProps) {
-  const heading = useFocus<HTMLHeadingElement>();
-  const known = countFinishedCramCards(cram);
+/** The screen between two batches, where the learner can stop or continue. */
+export function CramBreak({ cram, model }: CramProgressProps) {
+  const headingRef = useFocus<HTMLHeadingElement>();
+  const finishedCount = countFinishedCramCards(cram);
   const nodes = Array.from({ length: CRAM_BATCH_SIZE }, () => ({ isLit: true }));
   return (
     <>
       <div class={styles.ending}>
         <Milestone
-          ring={{ nodes, centre: { count: String(known), unit: `of ${cram.size}` } }}
+          ring={{ nodes, centre: { count: String(finishedCount), unit: `of ${cram.size}` } }}
           title="A good place to stop"
-          headingRef={heading}
+          headingRef={headingRef}
         >
-          {leftWords(cram)} Your place is saved if you stop.
+          {describeRemainingCards(cram)} Your place is saved if you stop.
         </Milestone>
       </div>
       <Footer keys="Z: undo">

@@ -11,35 +11,37 @@ import {
   SELECTED_CARDS_QUERY,
 } from './cram-round.ts';
 
-/** Crams the ticked cards while the learner is selecting, and otherwise those that the filter shows. */
+/**
+ * Links to a cram round of the selected cards or, if the learner isn't selecting, of the cards that match the filter.
+ */
 export function CramButton({ model }: { readonly model: CardsModel }) {
   const { navigation } = useServices();
   const list = model.list.value;
   const filter = model.filter.value;
-  const chosen = model.chosen.value;
+  const targetCards = model.chosen.value;
   const isSelecting = model.ticked.value !== null;
-  const cards = list ? filterCrammableCards(chosen, list.collection, isSelecting || filter.show === 'away') : [];
+  const cards = list ? filterCrammableCards(targetCards, list.collection, isSelecting || filter.show === 'away') : [];
   if (isSelecting) {
-    const handOver = () =>
+    const handOverSelection = () =>
       handOverSelectedCards(
         navigation,
-        chosen.map(({ card }) => card.id),
+        targetCards.map(({ card }) => card.id),
       );
     return cards.length === 0 ? (
       <Button isDisabled>Cram</Button>
     ) : (
-      <Button href={href(`/cards/cram/${SELECTED_CARDS_QUERY}`)} onClick={handOver}>
+      <Button href={href(`/cards/cram/${SELECTED_CARDS_QUERY}`)} onClick={handOverSelection}>
         Cram {formatCount(cards.length, 'card')}
       </Button>
     );
   }
   if (cards.length === 0) return null;
-  const asked = shouldStartWithCore(filter) ? cards.filter(({ card }) => !('isDeeper' in card)) : cards;
+  const initialCards = shouldStartWithCore(filter) ? cards.filter(({ card }) => !('isDeeper' in card)) : cards;
   return (
     <Button variant="quiet" href={href(`/cards/cram/${serialiseCardFilter(filter)}`)}>
-      {/* A phone has no room for another number in this row. */}
+      {/* This row is too narrow on a phone for another number, so only screen readers get the count. */}
       Cram
-      <span class="hidden-text"> {formatCount(asked.length, 'card')}</span>
+      <span class="hidden-text"> {formatCount(initialCards.length, 'card')}</span>
     </Button>
   );
 }

@@ -1,4 +1,6 @@
-/** A round of cramming. It changes no schedule, and is kept on the device so that it can be continued. */
+/**
+ * The model for a cram round. It doesn't change any schedules, and is saved on the device so that it can be resumed.
+ */
 import { computed } from '@preact/signals';
 import { answerCram, endsCramBatch, getCurrentCramIndex, startCram } from '#study/scheduling/cram.ts';
 import { type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
@@ -16,30 +18,34 @@ import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 import { selectCardsToCram, shouldStartWithCore, SELECTED_CARDS_KEY, SELECTED_CARDS_QUERY } from './cram-round.ts';
 import { saveCramRound, loadCramRound, type CramRound } from './saved-rounds.ts';
 
-interface CramState {
+interface CramScreenState {
   readonly collection: CardList['collection'] | null;
   readonly cards: ReadonlyMap<string, StudyCard>;
   readonly round: CramRound | null;
-  /** The cards of optional sections that the address selects. */
+  /** The IDs of the cards that the URL selects and that belong to optional sections. */
   readonly optional: ReadonlySet<string>;
-  /** The states before the last answers, the latest last. */
+  /** The undo stack: earlier states of the round, most recent last. */
   readonly past: readonly CramRound[];
+  /** Whether the current card's answer has been revealed. */
   readonly isShown: boolean;
-  /** Set between two batches. */
+  /** True between two batches. */
   readonly isOnBreak: boolean;
   readonly error: StorageError | null;
 }
 
-const MOST_UNDOS = 20;
+const MAX_UNDO_STEPS = 20;
 
-/** Only unfinished rounds are kept on the device, so this lets the result of a finished round survive a reload too. */
-const ROUND: HistoryStateKey<CramRound> = { name: 'cramRound' };
+/**
+ * Only unfinished rounds are saved on the device, so the history entry is what lets a finished round's result survive a
+ * reload.
+ */
+const ROUND_KEY: HistoryStateKey<CramRound> = { name: 'cramRound' };
 
 export type CramModel = ReturnType<typeof createCramModel>;
 
 export function createCramModel(services: Services) {
   const { navigation } = services;
-  const { state, set } = createModelState<CramState>({
+  const { state, set } = createModelState<CramScreenState>({
     collection: null,
     cards: new Map(),
     round: null,
@@ -49,33 +55,36 @@ export function createCramModel(services: Services) {
     isOnBreak: false,
     error: null,
   });
-  let shownAtMs = 0;
-  let isOpen = true;
+  /** When the learner last revealed or answered a card. It's used to ignore double taps. */
+  let lastTapAtMs = 0;
+  let isScreenOpen = true;
   let query = '';
-  let chosen: readonly string[] = [];
-  /** The place that the device had kept when this tab last looked. Another tab may have moved it since. */
-  let seenPlace: string | undefined;
-  const keep = (round: CramRound, past: readonly CramRound[], isResting = false) => {
-    set({ round, past, isShown: false, isOnBreak: isResting });
+  /** The IDs of all the cards that the URL selects, in cramming order. */
+  let candidateIds: readonly string[] = [];
+  /** The saved round as JSON, as this tab last saw it. Another tab may have changed it since. */
+  let lastSeenRoundJson: string | undefined;
+  const updateRound = (round: CramRound, past: readonly CramRound[], isOnBreak = false) => {
+    set({ round, past, isShown: false, isOnBreak });
     saveCramRound(query, round);
-    seenPlace = JSON.stringify(loadCramRound(query));
-    navigation.setEntryState(ROUND, round);
+    lastSeenRoundJson = JSON.stringify(loadCramRound(query));
+    navigation.setEntryState(ROUND_KEY, round);
   };
-  const hasMovedElsewhere = (): boolean => {
-    const kept = loadCramRound(query);
-    return kept !== undefined && JSON.stringify(kept) !== seenPlace;
+  const hasChangedInOtherTab = (): boolean => {
+    const savedRound = loadCramRound(query);
+    return savedRound !== undefined && JSON.stringify(savedRound) !== lastSeenRoundJson;
   };
-  const begin = (ids: readonly string[], past: readonly CramRound[] = []) =>
-    keep({ ids, cram: startCram(ids.length), followsFilter: false }, past);
-  const selected = (isCore = false) => (isCore ? chosen.filter((id) => !state.value.optional.has(id)) : chosen);
-  const beginFiltered = (isCore = false, past: readonly CramRound[] = []) => {
-    const ids = selected(isCore);
-    keep({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, past);
+  const startFixedRound = (ids: readonly string[], past: readonly CramRound[] = []) =>
+    updateRound({ ids, cram: startCram(ids.length), followsFilter: false }, past);
+  const selectIds = (isCore = false) =>
+    isCore ? candidateIds.filter((id) => !state.value.optional.has(id)) : candidateIds;
+  const startFilteredRound = (isCore = false, past: readonly CramRound[] = []) => {
+    const ids = selectIds(isCore);
+    updateRound({ ids, cram: startCram(ids.length), followsFilter: true, isCore }, past);
   };
 
   const writeQueue = createWriteQueue(services, (error) => set({ error }));
   let markedDay: StudyDay | undefined;
-  /** Makes today a day of study in the calendar, unless another answer already has. */
+  /** Marks today as a study day in the calendar, unless another answer has already done so. */
   const markStudyDay = async (): Promise<void> => {
     const today = toStudyDay(services.clock.now());
     if (markedDay === today) return;
@@ -86,26 +95,28 @@ export function createCramModel(services: Services) {
 
   const load = async () => {
     const list = await readCardList(services);
-    if (!isOpen) return;
+    if (!isScreenOpen) return;
     if (!list.ok) return set({ error: list.error });
     const cards = new Map(list.value.cards.flatMap(({ card, isDeleted }) => (isDeleted ? [] : [[card.id, card]])));
     if (!state.value.round) query = navigation.currentUrl().query;
     const ids = selectCardsToCram(list.value, query, navigation.entryState(SELECTED_CARDS_KEY));
     // A formatted card is blank until its parser has loaded.
     await preloadCardRenderers([...ids, ...(loadCramRound(query)?.ids ?? [])].flatMap((id) => cards.get(id) ?? []));
-    if (!isOpen) return;
-    chosen = ids;
-    const optional = new Set(chosen.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
-    set({ collection: list.value.collection, cards, optional, error: null });
-    const kept = loadCramRound(query);
-    if (hasMovedElsewhere()) set({ round: null, past: [], isShown: false, isOnBreak: false });
-    seenPlace = JSON.stringify(kept);
-    const round = state.value.round ?? (kept ? continued(kept, selected(kept.isCore)) : navigation.entryState(ROUND));
-    if (!round && query === SELECTED_CARDS_QUERY) begin(chosen);
-    else if (!round) beginFiltered(shouldStartWithCore(parseCardFilter(query)));
-    else if (unfinished(round).every((id) => cards.has(id))) set({ round });
-    // A card was deleted in the meantime, so a new round takes over the cards that do not stick yet.
-    else begin(unfinished(round).filter((id) => cards.has(id)));
+    if (!isScreenOpen) return;
+    candidateIds = ids;
+    const optionalIds = new Set(candidateIds.filter((id) => 'isDeeper' in (cards.get(id) ?? {})));
+    set({ collection: list.value.collection, cards, optional: optionalIds, error: null });
+    const savedRound = loadCramRound(query);
+    if (hasChangedInOtherTab()) set({ round: null, past: [], isShown: false, isOnBreak: false });
+    lastSeenRoundJson = JSON.stringify(savedRound);
+    const round =
+      state.value.round ??
+      (savedRound ? extendRound(savedRound, selectIds(savedRound.isCore)) : navigation.entryState(ROUND_KEY));
+    if (!round && query === SELECTED_CARDS_QUERY) startFixedRound(candidateIds);
+    else if (!round) startFilteredRound(shouldStartWithCore(parseCardFilter(query)));
+    else if (listUnfinishedIds(round).every((id) => cards.has(id))) set({ round });
+    // A card has been deleted in the meantime, so start a new round with the remaining unfinished cards.
+    else startFixedRound(listUnfinishedIds(round).filter((id) => cards.has(id)));
   };
 
   return {
@@ -119,66 +130,68 @@ export function createCramModel(services: Services) {
       return round ? cards.get(round.ids[getCurrentCramIndex(round.cram) ?? -1] ?? '') : undefined;
     }),
     watch: () => {
-      const stop = loadAndWatch(services.progress, load, ['ownCard', 'wording']);
-      const stopFollowing = onWindowEvents({ storage: () => void (hasMovedElsewhere() && load()) });
+      const stopWatchingLog = loadAndWatch(services.progress, load, ['ownCard', 'wording']);
+      const stopWatchingStorage = onWindowEvents({ storage: () => void (hasChangedInOtherTab() && load()) });
       return () => {
-        isOpen = false;
-        stop();
-        stopFollowing();
+        isScreenOpen = false;
+        stopWatchingLog();
+        stopWatchingStorage();
       };
     },
     show: () => {
-      shownAtMs = services.pageAgeMs();
+      lastTapAtMs = services.pageAgeMs();
       set({ isShown: true });
     },
     answer: (isKnown: boolean) => {
       const { round, past, isShown } = state.value;
-      if (!round || !isShown || isDoubleTap(shownAtMs, services.pageAgeMs())) return;
+      if (!round || !isShown || isDoubleTap(lastTapAtMs, services.pageAgeMs())) return;
       const cram = answerCram(round.cram, isKnown);
-      shownAtMs = services.pageAgeMs();
-      keep({ ...round, cram }, [...past, round].slice(-MOST_UNDOS), endsCramBatch(round.cram, cram));
+      lastTapAtMs = services.pageAgeMs();
+      updateRound({ ...round, cram }, [...past, round].slice(-MAX_UNDO_STEPS), endsCramBatch(round.cram, cram));
       void markStudyDay();
     },
     nextBatch: () => {
-      if (!isDoubleTap(shownAtMs, services.pageAgeMs())) set({ isOnBreak: false });
+      if (!isDoubleTap(lastTapAtMs, services.pageAgeMs())) set({ isOnBreak: false });
     },
     undo: () => {
       const { past, cards } = state.value;
       const round = past.at(-1);
-      if (round && unfinished(round).every((id) => cards.has(id))) keep(round, past.slice(0, -1));
+      if (round && listUnfinishedIds(round).every((id) => cards.has(id))) updateRound(round, past.slice(0, -1));
     },
-    /** Undo takes this back, like an answer. */
+    /** Restarts the round. This can be undone, just like an answer. */
     startAgain: () => {
       const { round, cards } = state.value;
       if (!round) return;
-      if (query !== SELECTED_CARDS_QUERY) beginFiltered(round.isCore, [round]);
+      if (query !== SELECTED_CARDS_QUERY) startFilteredRound(round.isCore, [round]);
       else {
-        begin(
+        startFixedRound(
           round.ids.filter((id) => cards.has(id)),
           [round],
         );
       }
     },
-    /** Keeps the place, and adds the cards of the optional sections at the end. */
+    /** Appends the cards from optional sections to the round, without losing the learner's position. */
     addOptional: () => {
       const { round, past } = state.value;
-      if (round) keep(continued({ ...round, isCore: false }, chosen), [...past, round].slice(-MOST_UNDOS));
+      if (round)
+        updateRound(extendRound({ ...round, isCore: false }, candidateIds), [...past, round].slice(-MAX_UNDO_STEPS));
     },
     repeatMissed: () => {
       const { round, cards } = state.value;
-      if (round) begin(round.cram.missed.flatMap((index) => round.ids[index] ?? []).filter((id) => cards.has(id)));
+      if (round)
+        startFixedRound(round.cram.missed.flatMap((index) => round.ids[index] ?? []).filter((id) => cards.has(id)));
     },
   };
 }
 
-/** A kept round goes on with the cards that its address selects now and that it has not asked yet. */
-function continued(round: CramRound, chosen: readonly string[]): CramRound {
+/** If the round follows a filter, appends any of `matchingIds` that it doesn't contain yet. */
+function extendRound(round: CramRound, matchingIds: readonly string[]): CramRound {
   if (!round.followsFilter) return round;
-  const ids = [...new Set([...round.ids, ...chosen])];
+  const ids = [...new Set([...round.ids, ...matchingIds])];
   return { ...round, ids, cram: { ...round.cram, size: ids.length } };
 }
 
-const unfinished = ({ ids, cram }: CramRound): readonly string[] => [
-  ...cram.retries.flatMap(({ place }) => ids[place] ?? []),
+const listUnfinishedIds = ({ ids, cram }: CramRound): readonly string[] => [
+  ...cram.retries.flatMap(({ place: index }) => ids[index] ?? []),
   ...ids.slice(cram.next),
 ];

@@ -1,4 +1,4 @@
-/** Which cards a round of cramming asks, and in which order. */
+/** Decides which cards a cram round includes, and in what order. */
 import { isOwnCardId, getOwnCardVariant } from '#content/own-cards/own-card-id.ts';
 import { isWeakCard } from '#study/progress/memory/weak-card.ts';
 import {
@@ -12,55 +12,70 @@ import { getCardStatus } from '#device/services/cards/card-status.ts';
 import type { HistoryStateKey, NavigationService } from '#device/services/device/navigation-service.ts';
 import { saveCramRound, loadCramRound } from './saved-rounds.ts';
 
-/** Ticked cards are too many for an address, so the list hands them over to the history entry of the round. */
+/** A selection can be too long for a URL, so the card list passes the IDs in the round's history entry instead. */
 export const SELECTED_CARDS_QUERY = '?ticked';
 export const SELECTED_CARDS_KEY: HistoryStateKey<readonly string[]> = { name: 'tickedCards' };
 
+/** Passes the selection to the next history entry, and discards the saved round if it was for different cards. */
 export function handOverSelectedCards(navigation: NavigationService, ids: readonly string[]): void {
   navigation.setNextEntryState(SELECTED_CARDS_KEY, ids);
-  const handedOver = new Set(ids);
-  const kept = loadCramRound(SELECTED_CARDS_QUERY)?.ids ?? [];
-  if (kept.length !== handedOver.size || kept.some((id) => !handedOver.has(id)))
+  const selectedIds = new Set(ids);
+  const savedIds = loadCramRound(SELECTED_CARDS_QUERY)?.ids ?? [];
+  if (savedIds.length !== selectedIds.size || savedIds.some((id) => !selectedIds.has(id)))
     saveCramRound(SELECTED_CARDS_QUERY, null);
 }
 
-/** Cards that are put away are only crammed if the learner has asked for exactly them. */
+/** Drops deleted cards. Suspended cards are only included if the learner has asked for them specifically. */
 export const filterCrammableCards = (
   cards: readonly ListedCard[],
   { rows }: CardList['collection'],
-  withPutAway: boolean,
-) => cards.filter(({ card, isDeleted }) => !isDeleted && (withPutAway || rows.get(card.id)?.isSuspended !== true));
+  includesSuspended: boolean,
+) =>
+  cards.filter(({ card, isDeleted }) => !isDeleted && (includesSuspended || rows.get(card.id)?.isSuspended !== true));
 
-/** Whoever crams a whole module or everything gets the core first, because the checks ask nothing else. */
+/**
+ * A round for a whole module or for everything starts with just the core cards, because the checks only cover those.
+ */
 export const shouldStartWithCore = (filter: CardFilter): boolean =>
   serialiseCardFilter({ ...filter, module: '' }) === '';
 
-/** Each group of cards has a range of ranks that is 1 wide: often missed from 0, unseen from 2, and seen from 3. */
+/**
+ * Lower ranks go first. Each group has a range that's 1 wide: often missed cards start at 0, unseen cards at 2, and
+ * other seen cards at 3.
+ */
 const SEEN_RANK = 3;
 const OPTIONAL_RANK = 5;
 
 /**
- * The ids of the cards that an address asks for. Time may run out, so the weakest come first: those that are often missed,
- * then unseen ones, then the others by how far they have faded, and last the unseen cards of optional sections.
+ * Returns the IDs of the cards that a query string selects. The learner may run out of time, so the weakest come first:
+ * often missed cards, then unseen cards, then the rest by lowest recall, and finally unseen cards from optional
+ * sections.
  */
-export function selectCardsToCram(list: CardList, query: string, ticked: readonly string[] = []): readonly string[] {
-  const handedOver = new Set(ticked);
+export function selectCardsToCram(
+  list: CardList,
+  query: string,
+  selectedIds: readonly string[] = [],
+): readonly string[] {
+  const selectedIdSet = new Set(selectedIds);
   const { rows, today } = list.collection;
   const filter = parseCardFilter(query);
-  const isTicked = query === SELECTED_CARDS_QUERY;
-  const chosen = isTicked ? list.cards.filter(({ card }) => handedOver.has(card.id)) : filterCards(list, filter);
-  const rankOf = ({ card }: ListedCard): number => {
+  const isSelection = query === SELECTED_CARDS_QUERY;
+  const matchingCards = isSelection
+    ? list.cards.filter(({ card }) => selectedIdSet.has(card.id))
+    : filterCards(list, filter);
+  const getRank = ({ card }: ListedCard): number => {
     const row = rows.get(card.id);
     const status = getCardStatus(card, row, today);
     if (status.kind === 'learning') return status.recall + (isWeakCard(row) ? 0 : SEEN_RANK);
     if ('isDeeper' in card) return OPTIONAL_RANK;
-    // The cards of one text give each other away, so they are kept apart.
-    const part = isOwnCardId(card.id) ? getOwnCardVariant(card.id) : 'front';
-    const place = typeof part === 'number' ? part : { front: 1, back: 2 }[part];
-    return SEEN_RANK - 1 / place;
+    // Cards from the same text give away each other's answers, so keep them apart: every text's first card comes
+    // before any second card, and so on.
+    const variant = isOwnCardId(card.id) ? getOwnCardVariant(card.id) : 'front';
+    const variantNumber = typeof variant === 'number' ? variant : { front: 1, back: 2 }[variant];
+    return SEEN_RANK - 1 / variantNumber;
   };
-  return filterCrammableCards(chosen, list.collection, isTicked || filter.show === 'away')
-    .map((listed) => ({ id: listed.card.id, rank: rankOf(listed) }))
-    .sort((one, other) => one.rank - other.rank)
+  return filterCrammableCards(matchingCards, list.collection, isSelection || filter.show === 'away')
+    .map((listedCard) => ({ id: listedCard.card.id, rank: getRank(listedCard) }))
+    .sort((a, b) => a.rank - b.rank)
     .map(({ id }) => id);
 }

@@ -32,7 +32,7 @@ import type { CramRound } from './saved-rounds.ts';
 
 export const cramScreen: Screen<TrackIndex> = {
   isFocused: true,
-  // The model reads the deck itself. It is loaded here too, so that the page says so if the deck is unavailable.
+  // The model reads the deck itself. Loading it here too means that the page shows an error if it's unavailable.
   load: async (_params, content) => (await Promise.all([content.track(), content.deck()]))[0],
   title: () => 'Cram',
   View: CramView,
@@ -41,13 +41,13 @@ export const cramScreen: Screen<TrackIndex> = {
 function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
   const { navigation } = useServices();
   const model = useScreenModel(createCramModel);
-  const { round, past, isOnBreak, error } = model.state.value;
+  const { round, past: undoStack, isOnBreak, error } = model.state.value;
   const card = model.card.value;
-  // The prerendered page has no round, and must not depend on the address.
-  const origin = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
+  // The prerendered page has no round, and mustn't depend on the URL.
+  const returnPage = getFilterReturnPage(parseCardFilter(round ? navigation.currentUrl().query : ''));
   useEffect(() => (card ? navigation.holdUpdates() : undefined), [card !== undefined]);
   const undo = () => {
-    if (past.length > 0) announceUndo();
+    if (undoStack.length > 0) announceUndo();
     model.undo();
   };
   useShortcuts({ ...(card && isOnBreak && { ' ': model.nextBatch }), u: undo, z: undo });
@@ -61,42 +61,44 @@ function CramView({ data: { modules } }: { readonly data: TrackIndex }) {
           <PageHeader
             title={round && card ? `${countFinishedCramCards(round.cram)} of ${round.cram.size} known` : 'Cram'}
             isHeading={false}
-            back={origin}
-            end={round && <IconButton icon="undo" label="Undo" isDisabled={past.length === 0} onClick={undo} />}
+            back={returnPage}
+            end={round && <IconButton icon="undo" label="Undo" isDisabled={undoStack.length === 0} onClick={undo} />}
           />
         </>
       }
-      progress={round && card && <ProgressDots dots={batchBeads(round.cram)} />}
+      progress={round && card && <ProgressDots dots={buildBatchDots(round.cram)} />}
     >
       <StorageNotice error={error} onRetry={() => void model.retry()} />
-      {round && card && (past.length === 0 || round.cram.answered === 0) && (
+      {round && card && (undoStack.length === 0 || round.cram.answered === 0) && (
         <CramOutlook cram={round.cram} model={model} />
       )}
       {round && isOnBreak && <CramBreak cram={round.cram} model={model} />}
-      {round && card && !isOnBreak && <OpenCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />}
-      {round && !card && <CramOver round={round} backTo={origin.path} model={model} />}
+      {round && card && !isOnBreak && (
+        <CurrentCard key={`${card.id} ${round.cram.answered}`} card={card} model={model} />
+      )}
+      {round && !card && <CramResult round={round} backTo={returnPage.path} model={model} />}
     </StudyFrame>
   );
 }
 
-/** One bead for each card of the open batch, of which as many are lit as are known. */
-function batchBeads(cram: CramState): readonly ProgressDot[] {
-  const done = countFinishedCramCards(cram);
-  const first = hasCramBatches(cram.size) ? done - (done % CRAM_BATCH_SIZE) : 0;
-  const length = hasCramBatches(cram.size) ? Math.min(CRAM_BATCH_SIZE, cram.size - first) : cram.size;
-  return Array.from({ length }, (_, index) => ({ isLit: first + index < done }));
+/** Returns a dot for each card in the current batch, with one lit for each finished card. */
+function buildBatchDots(cram: CramState): readonly ProgressDot[] {
+  const finishedCount = countFinishedCramCards(cram);
+  const batchStart = hasCramBatches(cram.size) ? finishedCount - (finishedCount % CRAM_BATCH_SIZE) : 0;
+  const batchSize = hasCramBatches(cram.size) ? Math.min(CRAM_BATCH_SIZE, cram.size - batchStart) : cram.size;
+  return Array.from({ length: batchSize }, (_, index) => ({ isLit: batchStart + index < finishedCount }));
 }
 
-function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
-  const { collection, isShown, round, past } = model.state.value;
+function CurrentCard({ card, model }: { readonly card: StudyCard; readonly model: CramModel }) {
+  const { collection, isShown, round, past: undoStack } = model.state.value;
   const { open, dialog } = useCardDialog();
   const row = collection?.rows.get(card.id);
-  const isRetry = round?.cram.retries.some(({ place }) => round.ids[place] === card.id);
-  // The name of the concept is often the answer.
-  const concept = isShown ? collection?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
+  const isRetry = round?.cram.retries.some(({ place: index }) => round.ids[index] === card.id);
+  // The concept's name often gives away the answer, so it's hidden until the answer is revealed.
+  const conceptName = isShown ? collection?.deck.concepts.find(({ id }) => id === card.concept)?.name : undefined;
   return (
     <>
-      <CardSurface kicker={concept ?? (isRetry ? 'Retry' : 'Question')}>
+      <CardSurface kicker={conceptName ?? (isRetry ? 'Retry' : 'Question')}>
         <CardFace card={getCardWording(card, row)} isShown={isShown} takesFocus />
         <CardOrigin card={card} row={row} isShown={isShown} sources={collection?.deck.sources ?? []} />
         {isShown && (
@@ -113,41 +115,43 @@ function OpenCard({ card, model }: { readonly card: StudyCard; readonly model: C
         )}
       </CardSurface>
       {dialog}
-      <Footer hint="Cramming doesn’t affect your schedule" keys={past.length > 0 && 'Z: undo'}>
+      <Footer hint="Cramming doesn’t affect your schedule" keys={undoStack.length > 0 && 'Z: undo'}>
         <div class="buttons even" data-whole>
-          <RecallButtons isShown={isShown} isFirst={past.length === 0} show={model.show} answer={model.answer} />
+          <RecallButtons isShown={isShown} isFirst={undoStack.length === 0} show={model.show} answer={model.answer} />
         </div>
       </Footer>
     </>
   );
 }
 
-/** A ring of more nodes than this would be a blur. */
-const MOST_NODES = 400;
+/** With more nodes than this, the ring would be a blur. */
+const MAX_RING_NODES = 400;
 
-interface CramOverProps {
+interface CramResultProps {
   readonly round: CramRound;
   readonly model: CramModel;
   readonly backTo: string;
 }
 
-function CramOver({ round, model, backTo }: CramOverProps) {
+function CramResult({ round, model, backTo }: CramResultProps) {
   const { size, missed } = round.cram;
-  const known = `${size - missed.length} of ${formatCount(size, 'card')}`;
-  // A round with a fixed list of cards may be repeating an earlier round's misses, so it can't speak of a first try.
-  const score = round.followsFilter
-    ? `You knew ${known} on the first try`
-    : `In this round, you knew ${known} straight away`;
-  const heading = useFocus<HTMLHeadingElement>();
-  const nodes = Array.from({ length: Math.min(size, MOST_NODES) }, (_, index) => ({ isLit: !missed.includes(index) }));
+  const knownText = `${size - missed.length} of ${formatCount(size, 'card')}`;
+  // A round with a fixed list of cards may be repeating an earlier round's misses, so we can't say "on the first try".
+  const scoreText = round.followsFilter
+    ? `You knew ${knownText} on the first try`
+    : `In this round, you knew ${knownText} straight away`;
+  const headingRef = useFocus<HTMLHeadingElement>();
+  const nodes = Array.from({ length: Math.min(size, MAX_RING_NODES) }, (_, index) => ({
+    isLit: !missed.includes(index),
+  }));
   return (
     <>
       {size === 0 ? (
         <EmptyState title="No cards to cram">Choose other cards in the list.</EmptyState>
       ) : (
         <div class={styles.ending}>
-          <Milestone ring={{ nodes, centre: { seal: true } }} title="All done" headingRef={heading}>
-            {score}
+          <Milestone ring={{ nodes, centre: { seal: true } }} title="All done" headingRef={headingRef}>
+            {scoreText}
             {missed.length > 0 &&
               `, and ${missed.length === size ? 'each of them' : 'the rest'} twice in a row afterwards`}
             . Your schedule hasn’t changed.

@@ -6,7 +6,7 @@ import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { STUDY_MORE_LINK } from '#view/features/day/task-labels.ts';
 import { LevelMeter } from '#view/features/memory/level-meter.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
-import grid from '#view/features/page/tile-grid.module.css';
+import gridStyles from '#view/features/page/tile-grid.module.css';
 import { listStartedCardRows, computeConceptLevels } from '#study/progress/memory/concept-level.ts';
 import { isDueBy } from '#study/scheduling/next-day.ts';
 import { getConceptCards } from '#study/planner/concept-cards.ts';
@@ -38,12 +38,15 @@ interface DeckListProps {
   readonly data: CardsData;
 }
 
-/** All decks, each with its share of today's review. While a very long list is still being read, they have no counts. */
+/**
+ * Lists all decks, each with its share of today's review. The counts are left out while a very long card list is still
+ * loading.
+ */
 export function DeckList({ model, data }: DeckListProps): VNode | null {
   const list = model.list.value;
   const counts = useMemo(() => (list ? countCardsByDeck(list) : new Map<string, DeckCounts>()), [list]);
   if (!list && !model.first.value) return null;
-  const deeper = counts.get(deeperDeck.id);
+  const deeperCounts = counts.get(deeperDeck.id);
   const total = [...counts.values()].reduce((sum, { cards }) => sum + cards, 0);
   return (
     <>
@@ -53,10 +56,10 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
         </RowList>
         <ConceptTiles {...{ data, list, counts }} />
         <RowList>
-          {deeper && (
-            <DeckRow deck={deeperDeck} today={deeper.today}>
-              {formatCount(deeper.cards, 'optional card')}
-              {deeper.started > 0 && ` · ${deeper.started} started`}
+          {deeperCounts && (
+            <DeckRow deck={deeperDeck} today={deeperCounts.today}>
+              {formatCount(deeperCounts.cards, 'optional card')}
+              {deeperCounts.started > 0 && ` · ${deeperCounts.started} started`}
             </DeckRow>
           )}
           <LinkRow href={href(`/cards/${ALL_CARDS_QUERY}`)}>
@@ -70,22 +73,22 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
   );
 }
 
-interface CountedProps {
+interface OwnDecksProps {
   readonly list: CardList;
   readonly counts: ReadonlyMap<string, DeckCounts>;
 }
 
-function OwnDecks({ list, counts }: CountedProps): VNode {
-  const imports = useMemo(() => toNamedImportDecks(list), [list]);
-  const decks = counts.has(writtenDeck.id) ? [writtenDeck, ...imports] : imports;
+function OwnDecks({ list, counts }: OwnDecksProps): VNode {
+  const importedDecks = useMemo(() => toNamedImportDecks(list), [list]);
+  const decks = counts.has(writtenDeck.id) ? [writtenDeck, ...importedDecks] : importedDecks;
   return (
     <>
       {decks.map((deck) => {
-        const { today, cards } = counts.get(deck.id) ?? emptyDeckCounts;
+        const { today, cards: cardCount } = counts.get(deck.id) ?? emptyDeckCounts;
         return (
           <DeckRow key={deck.id} {...{ deck, today }}>
             {deck.imported && 'Imported · '}
-            {cards > 0 ? formatCount(cards, 'card') : 'all its cards count in older decks'}
+            {cardCount > 0 ? formatCount(cardCount, 'card') : 'all its cards count in older decks'}
           </DeckRow>
         );
       })}
@@ -93,24 +96,25 @@ function OwnDecks({ list, counts }: CountedProps): VNode {
   );
 }
 
-interface ConceptTilesProps extends Pick<CountedProps, 'counts'> {
+interface ConceptTilesProps extends Pick<OwnDecksProps, 'counts'> {
   readonly data: CardsData;
   readonly list: CardList | null;
 }
 
 function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
   const levels = useMemo(() => list && computeConceptLevels(list.collection), [list]);
-  const labelOf = (concept: string, { today, cards }: DeckCounts): ComponentChildren => {
+  const renderStatus = (conceptId: string, { today: todayCount, cards: cardCount }: DeckCounts): ComponentChildren => {
     if (!list || !levels) return null;
-    // An earlier module can bring in a few of a concept's cards, and "Not started" would contradict their being due.
-    if (levels.has(concept) || (today === 0 && !hasDueCard(concept, list))) {
-      return <LevelMeter level={levels.get(concept)} />;
+    // An earlier module can introduce a few of a concept's cards. If any are due, "Not started" would be misleading, so
+    // show the number of cards instead.
+    if (levels.has(conceptId) || (todayCount === 0 && !hasDueCard(conceptId, list))) {
+      return <LevelMeter level={levels.get(conceptId)} />;
     }
-    return formatCount(cards, 'card');
+    return formatCount(cardCount, 'card');
   };
   const decks = listConceptDecks(data).filter(({ id }) => !list || counts.has(id));
   return (
-    <ul class={grid.above}>
+    <ul class={gridStyles.above}>
       {decks.map((deck) => (
         <li key={deck.id}>
           <Tile
@@ -121,7 +125,7 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
             title={deck.name}
             note={
               <span class={styles.standing}>
-                {labelOf(deck.concept?.id ?? '', counts.get(deck.id) ?? emptyDeckCounts)}
+                {renderStatus(deck.concept?.id ?? '', counts.get(deck.id) ?? emptyDeckCounts)}
                 <TodayBadge count={counts.get(deck.id)?.today ?? 0} />
               </span>
             }
@@ -132,13 +136,14 @@ function ConceptTiles({ data, list, counts }: ConceptTilesProps): VNode {
   );
 }
 
-const hasDueCard = (concept: string, { collection: { deck, rows, today } }: CardList): boolean =>
-  listStartedCardRows(getConceptCards(deck, concept), rows).some(
+const hasDueCard = (conceptId: string, { collection: { deck, rows, today } }: CardList): boolean =>
+  listStartedCardRows(getConceptCards(deck, conceptId), rows).some(
     (row) => !row.isSuspended && isDueBy(row, today, today),
   );
 
 interface DeckRowProps {
   readonly deck: NamedDeck;
+  /** How many of the deck's cards are in today's review. */
   readonly today: number;
   readonly children: ComponentChildren;
 }
@@ -162,11 +167,11 @@ function TodayBadge({ count }: { readonly count: number }): VNode | null {
   );
 }
 
-/** Today's review or, once there's none, what comes next and a way to keep studying. */
+/** Offers today's review. If there isn't one, says what's coming up and offers a way to keep studying. */
 function TodayActions({ list }: { readonly list: CardList }): VNode {
   const { action, coming } = useMemo(() => {
-    const found = getReviewAction(list, emptyCardFilter) ?? getCramAction(list, emptyCardFilter, list.cards);
-    return { action: found, coming: found?.kind === 'review' ? '' : describeUpcomingPlan(list.collection) };
+    const studyAction = getReviewAction(list, emptyCardFilter) ?? getCramAction(list, emptyCardFilter, list.cards);
+    return { action: studyAction, coming: studyAction?.kind === 'review' ? '' : describeUpcomingPlan(list.collection) };
   }, [list]);
   if (action?.kind === 'review') {
     return (
@@ -177,13 +182,13 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
       </div>
     );
   }
-  const { tasks, open } = getDayPlan(list.collection);
+  const { tasks, open: openTasks } = getDayPlan(list.collection);
   const isReviewed = tasks.some(({ kind }) => kind === 'reviewDone');
-  const state = isReviewed ? 'Today’s review is done' : 'Nothing to review now';
+  const reviewStatus = isReviewed ? 'Today’s review is done' : 'Nothing to review now';
   return (
     <div class={styles.actions}>
       <p>
-        <b class={styles.name}>{tasks.length > 0 && open.length === 0 ? 'Done for today' : state} </b>
+        <b class={styles.name}>{tasks.length > 0 && openTasks.length === 0 ? 'Done for today' : reviewStatus} </b>
         <span class="quiet">{coming || 'Read a section to add cards.'}</span>
       </p>
       {action && <Button href={href(action.path)}>{action.kind === 'more' ? STUDY_MORE_LINK.label : 'Cram'}</Button>}

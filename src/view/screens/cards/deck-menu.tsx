@@ -23,36 +23,36 @@ interface DeckMenuProps {
 
 const importDialogs = { remove: RemoveDeckDialog, split: SplitDeckDialog };
 
-/** What else can be done with a deck. */
+/** The "Deck options" menu, and the dialogs that it opens. */
 export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProps): VNode {
   const { navigation } = useServices();
-  const [asked, ask] = useState<'export' | 'rename' | keyof typeof importDialogs>();
+  const [activeDialog, ask] = useState<'export' | 'rename' | keyof typeof importDialogs>();
   const { imported } = deck;
-  if (asked === 'export') return <ExportSelectionDialog {...{ model, onClose }} />;
-  if (asked && imported) {
-    if (asked === 'rename') return <RenameDeckDialog {...{ model, imported, onClose }} name={deck.name} />;
-    const ImportDialog = importDialogs[asked];
+  if (activeDialog === 'export') return <ExportSelectionDialog {...{ model, onClose }} />;
+  if (activeDialog && imported) {
+    if (activeDialog === 'rename') return <RenameDeckDialog {...{ model, imported, onClose }} name={deck.name} />;
+    const ImportDialog = importDialogs[activeDialog];
     return (
       <ImportDialog
         {...{ list, onClose }}
         chosen={imported}
         onApply={(change) => {
-          // Either change ends this deck, so its Undo is offered among the decks.
+          // Removing and splitting both end this deck, so go to the deck list, which offers Undo.
           navigation.replace('/cards/');
           void model.apply(change);
         }}
       />
     );
   }
-  const closeAnd = (act: () => void) => (): void => {
+  const closeThen = (action: () => void) => (): void => {
     onClose();
-    act();
+    action();
   };
   return (
     <Dialog title="Deck options" isOpen closesOnBackdropClick onClose={onClose}>
-      <Button onClick={closeAnd(onNewCard)}>New card</Button>
-      {!model.ticked.value && <Button onClick={closeAnd(() => toggleSelecting(model))}>Select cards</Button>}
-      <Button href={href(`/cards/${serialiseCardFilter(browseFilterOf(deck))}`)}>Search and filter</Button>
+      <Button onClick={closeThen(onNewCard)}>New card</Button>
+      {!model.ticked.value && <Button onClick={closeThen(() => toggleSelecting(model))}>Select cards</Button>}
+      <Button href={href(`/cards/${serialiseCardFilter(getBrowseFilter(deck))}`)}>Search and filter</Button>
       <Button onClick={() => ask('export')}>Export for Anki</Button>
       {imported && <Button onClick={() => ask('rename')}>Rename deck</Button>}
       {imported?.isJoined && <Button onClick={() => ask('split')}>Split deck</Button>}
@@ -61,7 +61,7 @@ export function DeckMenu({ model, list, deck, onNewCard, onClose }: DeckMenuProp
   );
 }
 
-/** The ids of the other decks are also values of the filter `from`. */
-function browseFilterOf({ id }: NamedDeck): Partial<CardFilter> {
+/** Returns the filter for a deck's cards. Except for "Go deeper", a deck's ID is also a valid value for `from`. */
+function getBrowseFilter({ id }: NamedDeck): Partial<CardFilter> {
   return { from: id === deeperDeck.id ? 'optional' : id };
 }

@@ -28,22 +28,26 @@ import { SelectionBar } from './selection-bar.tsx';
 interface DeckPageProps {
   readonly model: CardsModel;
   readonly data: CardsData;
-  /** `undefined` until the imports have been read, and if the deck doesn't exist. */
+  /** `undefined` until the imports have loaded, or if the deck doesn't exist. */
   readonly deck: NamedDeck | undefined;
   readonly onOpenCard: (id: string) => void;
   readonly onNewCard: () => void;
 }
 
-/** One deck: its counts, one primary button and its cards. */
+/** A deck's page, with its counts, its main action and its cards. */
 export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageProps): VNode {
   const list = model.list.value;
-  const found = model.found.value;
-  const ticked = model.ticked.value;
+  const matchingCards = model.found.value;
+  const selectedIds = model.ticked.value;
   const [isMenuOpen, setMenuOpen] = useState(false);
-  const todayFirst = useMemo(() => {
-    const asked = new Set(list ? getPlannedReviewCards(list.collection).map(({ card }) => card) : []);
-    return [...found.filter(({ card }) => asked.has(card.id)), ...found.filter(({ card }) => !asked.has(card.id))];
-  }, [found]);
+  // The cards in today's review come first.
+  const sortedCards = useMemo(() => {
+    const plannedIds = new Set(list ? getPlannedReviewCards(list.collection).map(({ card }) => card) : []);
+    return [
+      ...matchingCards.filter(({ card }) => plannedIds.has(card.id)),
+      ...matchingCards.filter(({ card }) => !plannedIds.has(card.id)),
+    ];
+  }, [matchingCards]);
   return (
     <>
       <PageHeader
@@ -56,23 +60,23 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
       <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
       {deck?.imported && <DeckNameConflictNotice model={model} imported={deck.imported} />}
       {!list && model.first.value && <p class="quiet">Loading this deck…</p>}
-      {list && deck && found.length > 0 && (
+      {list && deck && matchingCards.length > 0 && (
         <div class={styles.deck}>
-          <DeckSummary {...{ deck, list }} listed={found.length} />
+          <DeckSummary {...{ deck, list }} listed={matchingCards.length} />
           <div class="stack">
-            {ticked && <SelectionBar model={model} />}
+            {selectedIds && <SelectionBar model={model} />}
             <CardRows
-              found={todayFirst}
+              found={sortedCards}
               query={deck.id}
               collection={list.collection}
               modules={data.modules}
-              onPress={ticked ? model.toggle : onOpenCard}
-              {...{ ticked, deck }}
+              onPress={selectedIds ? model.toggle : onOpenCard}
+              {...{ ticked: selectedIds, deck }}
             />
           </div>
         </div>
       )}
-      {list && (!deck || found.length === 0) && (
+      {list && (!deck || matchingCards.length === 0) && (
         <EmptyState
           title={deck ? 'This deck has no cards' : 'This deck isn’t on this device'}
           action={<Button href={href('/cards/')}>See all decks</Button>}
@@ -81,7 +85,7 @@ export function DeckPage({ model, data, deck, onOpenCard, onNewCard }: DeckPageP
         </EmptyState>
       )}
       <CardsFooter model={model}>
-        {list && deck && found.length > 0 && <DeckActions {...{ model, list, deck }} />}
+        {list && deck && matchingCards.length > 0 && <DeckActions {...{ model, list, deck }} />}
       </CardsFooter>
       {list && deck && isMenuOpen && (
         <DeckMenu {...{ model, list, deck, onNewCard }} onClose={() => setMenuOpen(false)} />
@@ -95,11 +99,13 @@ interface DeckProps {
   readonly list: CardList;
 }
 
-/** `listed` is more than the deck's own count if it shares cards with an older import. */
-function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: number }): VNode {
+/**
+ * `listed` is the number of cards in the list. It exceeds the deck's own count if an older import shares some of them.
+ */
+function DeckSummary({ deck, list, listed: listedCount }: DeckProps & { readonly listed: number }): VNode {
   const { today, started, cards } = useMemo(() => countCardsByDeck(list), [list]).get(deck.id) ?? emptyDeckCounts;
   const { concept, imported } = deck;
-  const shared = listed - cards;
+  const sharedCount = listedCount - cards;
   return (
     <div class={styles.summary}>
       {concept?.drawing && (
@@ -115,9 +121,10 @@ function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: numb
             </li>
           ))}
         </ul>
-        {shared > 0 && (
+        {sharedCount > 0 && (
           <p class={`quiet ${styles.shared}`}>
-            Plus {formatCount(shared, 'card')} that an older deck also has. Shared cards are counted and reviewed there.
+            Plus {formatCount(sharedCount, 'card')} that an older deck also has. Shared cards are counted and reviewed
+            there.
           </p>
         )}
         {concept && <LinkRow href={href(`/concepts/${concept.id}/`)}>See the concept card</LinkRow>}
@@ -128,6 +135,7 @@ function DeckSummary({ deck, list, listed }: DeckProps & { readonly listed: numb
 }
 
 function UpdateRow({ imported: { id, label } }: { readonly imported: DeckImport }): VNode {
+  // Keep just the YYYY-MM-DD part.
   const date = parseImportLabelTime(label).slice(0, 10);
   return (
     <LinkRow href={href(`/cards/import/?update=${id}`)}>
@@ -142,20 +150,22 @@ function UpdateRow({ imported: { id, label } }: { readonly imported: DeckImport 
 
 function DeckActions({ model, list, deck: { concept } }: DeckProps & { readonly model: CardsModel }): VNode | null {
   const filter = model.filter.value;
-  const found = model.found.value;
-  const [primary, cram] = useMemo(() => {
-    const cramming = getCramAction(list, filter, found);
+  const matchingCards = model.found.value;
+  const [primaryAction, cramAction] = useMemo(() => {
+    const availableCramAction = getCramAction(list, filter, matchingCards);
     return [
-      concept ? getConceptAction(concept, list, filter) : (getReviewAction(list, filter, found) ?? cramming),
-      cramming,
+      concept
+        ? getConceptAction(concept, list, filter)
+        : (getReviewAction(list, filter, matchingCards) ?? availableCramAction),
+      availableCramAction,
     ];
-  }, [found]);
-  if (!primary) return null;
+  }, [matchingCards]);
+  if (!primaryAction) return null;
   return (
     <div class={styles.actions}>
-      {cram && primary.kind !== 'cram' && <Button href={href(cram.path)}>Cram</Button>}
-      <Button variant="go" href={href(primary.path)}>
-        {primary.label}
+      {cramAction && primaryAction.kind !== 'cram' && <Button href={href(cramAction.path)}>Cram</Button>}
+      <Button variant="go" href={href(primaryAction.path)}>
+        {primaryAction.label}
       </Button>
     </div>
   );

@@ -10,50 +10,51 @@ import { Notice } from '#view/ui/layout/notice.tsx';
 import type { CardsModel } from './cards-model.ts';
 import { buildRenameChange } from './import-changes.ts';
 
-interface RenamingProps {
+interface ImportedDeckProps {
   readonly model: CardsModel;
   readonly imported: DeckImport;
 }
 
-interface RenameDialogProps extends RenamingProps {
+interface RenameDeckDialogProps extends ImportedDeckProps {
   readonly name: string;
   readonly onClose: () => void;
 }
 
-const NAME_MISSING = 'Enter a name for the deck.';
+const NAME_MISSING_MESSAGE = 'Enter a name for the deck.';
 
-export function RenameDeckDialog({ model, imported, name, onClose }: RenameDialogProps): VNode {
-  // A name that sync brings in while the learner is typing hasn't been seen, so saving must not replace it.
-  const [seen] = useState({ imported, name: getStoredDeckName(imported) ?? name });
-  const [typed, setTyped] = useState(seen.name);
+export function RenameDeckDialog({ model, imported, name, onClose }: RenameDeckDialogProps): VNode {
+  // Snapshot the deck when the dialog opens. If sync brings in another name while the learner is typing, they haven't
+  // seen it, so saving mustn't replace it.
+  const [snapshot] = useState({ imported, name: getStoredDeckName(imported) ?? name });
+  const [typedName, setTypedName] = useState(snapshot.name);
   const [wasSubmitted, setSubmitted] = useState(false);
-  const field = useRef<HTMLInputElement>(null);
+  const inputRef = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
-    field.current?.focus();
-    field.current?.select();
+    inputRef.current?.focus();
+    inputRef.current?.select();
   }, []);
-  const wanted = normaliseDeckName(typed);
-  const change = buildRenameChange(seen.imported, wanted);
+  const newName = normaliseDeckName(typedName);
+  const change = buildRenameChange(snapshot.imported, newName);
   const save = (event: Event): void => {
     event.preventDefault();
     setSubmitted(true);
-    if (wanted === '') return announce(NAME_MISSING);
-    if (isDeckNameTooLong(wanted)) return;
+    if (newName === '') return announce(NAME_MISSING_MESSAGE);
+    if (isDeckNameTooLong(newName)) return;
     onClose();
-    if (wanted !== seen.name) void model.apply(change);
+    if (newName !== snapshot.name) void model.apply(change);
   };
   return (
     <Dialog title="Rename deck" isOpen onClose={onClose}>
       <form class="stack loose" onSubmit={save}>
-        <DeckNameField value={typed} onInput={setTyped} elementRef={field} />
-        {wasSubmitted && wanted === '' && (
+        <DeckNameField value={typedName} onInput={setTypedName} elementRef={inputRef} />
+        {wasSubmitted && newName === '' && (
           <Notice tone="bad">
-            <p>{NAME_MISSING}</p>
+            <p>{NAME_MISSING_MESSAGE}</p>
           </Notice>
         )}
         <div class="buttons even">
           <Button onClick={onClose}>Cancel</Button>
-          <Button variant="go" type="submit" isDisabled={isDeckNameTooLong(wanted)}>
+          <Button variant="go" type="submit" isDisabled={isDeckNameTooLong(newName)}>
             {change.label}
           </Button>
         </div>
@@ -63,7 +64,7 @@ export function RenameDeckDialog({ model, imported, name, onClose }: RenameDialo
 }
 
 /** Shown only if devices gave the deck different names before they synced. */
-export function DeckNameConflictNotice({ model, imported }: RenamingProps): VNode | null {
+export function DeckNameConflictNotice({ model, imported }: ImportedDeckProps): VNode | null {
   const names = [...new Set(imported.names.map(({ name }) => name).toReversed())];
   if (names.length < 2) return null;
   const buttons = names.map((name) => (

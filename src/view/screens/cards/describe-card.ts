@@ -11,28 +11,31 @@ import type { NamedDeck } from './named-decks.ts';
 export const findConceptName = ({ concepts }: Deck, id: string): string | undefined =>
   concepts.find((concept) => concept.id === id)?.name;
 
-/** The line below a card in the list: "Mine · Leases · missed on 3 days · due tomorrow". */
+/**
+ * Returns the line below a card in the list, such as "Mine · Leases · missed on 3 days · due tomorrow". On a deck's
+ * page, pass `currentDeck` to leave out what that page already says.
+ */
 export function describeListedCard(
   { card, isDeleted }: ListedCard,
   collection: CardList['collection'],
-  shownIn?: NamedDeck,
+  currentDeck?: NamedDeck,
 ): string {
   const { rows, today, deck } = collection;
   const row = rows.get(card.id);
   const status = getCardStatus(card, row, today);
   const writing = 'text' in card ? card.writing : row?.wording;
-  const asNew = isInPlannedReview(collection, card.id) ? 'new today' : 'new';
-  const outOfReviews = status.kind === 'suspended' ? 'suspended' : asNew;
+  const newLabel = isInPlannedReview(collection, card.id) ? 'new today' : 'new';
+  const unscheduledLabel = status.kind === 'suspended' ? 'suspended' : newLabel;
   const topic = findConceptName(deck, card.concept) ?? formatDeckTag(card);
-  const standing = row && status.kind === 'learning' ? describeDueStatus(collection, row) : outOfReviews;
+  const statusLabel = row && status.kind === 'learning' ? describeDueStatus(collection, row) : unscheduledLabel;
   return [
-    !shownIn && 'text' in card && 'Mine',
-    topic?.toLowerCase() !== shownIn?.name.toLowerCase() && topic,
-    !shownIn && 'isDeeper' in card && 'Go deeper',
+    !currentDeck && 'text' in card && 'Mine',
+    topic?.toLowerCase() !== currentDeck?.name.toLowerCase() && topic,
+    !currentDeck && 'isDeeper' in card && 'Go deeper',
     row?.reworded && 'edited',
     writing && hasWritingConflict(writing) && 'changed on two devices',
     row && isWeakCard(row) && `missed on ${row.missedDays} days`,
-    isDeleted ? 'deleted' : standing,
+    isDeleted ? 'deleted' : statusLabel,
   ]
     .filter(Boolean)
     .join(' · ');

@@ -1,4 +1,4 @@
-/** What can be done to an import as a whole. Every change can be undone. */
+/** The changes that apply to a whole import: removing, splitting and renaming it. All of them can be undone. */
 import { computeChecksum } from '#base/checksum.ts';
 import { formatCount } from '#base/plural.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
@@ -15,29 +15,29 @@ import { type CardList, type ListedCard, getOwnCardWritings } from '#device/serv
 import type { CardChange } from './card-changes.ts';
 import { getImportDeckName } from './named-decks.ts';
 
-export const listImportCards = ({ keys }: DeckImport, { own }: CardList): readonly ListedCard[] =>
-  own.filter(({ card, isDeleted }) => !isDeleted && keys.has(getOwnCardKey(card.id)));
+export const listImportCards = ({ keys }: DeckImport, { own: ownCards }: CardList): readonly ListedCard[] =>
+  ownCards.filter(({ card, isDeleted }) => !isDeleted && keys.has(getOwnCardKey(card.id)));
 
 export interface ImportRemoval extends CardChange {
   readonly deleted: readonly ListedCard[];
-  /** How many of its cards stay, because another import holds them too. */
+  /** How many of the import's cards are kept because another import has them too. */
   readonly sharedCount: number;
 }
 
-export function buildRemovalChange(removed: DeckImport, list: CardList): ImportRemoval {
-  const cards = listImportCards(removed, list);
-  const ownKeys = new Set(listExclusiveImportKeys(removed, list.imports));
-  const deleted = cards.filter(({ card }) => ownKeys.has(getOwnCardKey(card.id)));
-  const writings = getOwnCardWritings(deleted);
-  const withCards = deleted.length > 0 ? ` and ${formatCount(deleted.length, 'card')}` : '';
+export function buildRemovalChange(deckImport: DeckImport, list: CardList): ImportRemoval {
+  const cards = listImportCards(deckImport, list);
+  const exclusiveKeys = new Set(listExclusiveImportKeys(deckImport, list.imports));
+  const deletedCards = cards.filter(({ card }) => exclusiveKeys.has(getOwnCardKey(card.id)));
+  const writings = getOwnCardWritings(deletedCards);
+  const cardsSuffix = deletedCards.length > 0 ? ` and ${formatCount(deletedCards.length, 'card')}` : '';
   return {
-    deleted,
-    sharedCount: cards.length - deleted.length,
+    deleted: deletedCards,
+    sharedCount: cards.length - deletedCards.length,
     label: 'Remove',
-    done: `Removed “${getImportDeckName(removed, list)}”${withCards}.`,
+    done: `Removed “${getImportDeckName(deckImport, list)}”${cardsSuffix}.`,
     events: (version) => [
       ...buildTextsWrittenEvents('ownCard', writings.map(buildDeleteEdit), version),
-      ...buildImportChangedEvents(removed, version, 'releases', [...removed.keys]),
+      ...buildImportChangedEvents(deckImport, version, 'releases', [...deckImport.keys]),
     ],
     undo: (version) => [
       ...buildTextsWrittenEvents(
@@ -50,10 +50,10 @@ export function buildRemovalChange(removed: DeckImport, list: CardList): ImportR
   };
 }
 
-/** The texts of an import by the file that first brought them. */
-export function splitImportByFile({ keys, order }: DeckImport, { own }: CardList): readonly DeckImport[] {
+/** Splits an import into parts, grouping its card texts by the file that first added them. */
+export function splitImportByFile({ keys, order }: DeckImport, { own: ownCards }: CardList): readonly DeckImport[] {
   const parts = new Map<string, DeckImport & { readonly keys: Set<string> }>();
-  for (const writing of getOwnCardWritings(own).filter(({ key }: WritingRow) => keys.has(key))) {
+  for (const writing of getOwnCardWritings(ownCards).filter(({ key }: WritingRow) => keys.has(key))) {
     const { version = '', text: label = '' } = findImportLabel(writing) ?? {};
     const part = parts.get(version) ?? {
       id: computeChecksum(`part ${version}`),
@@ -70,27 +70,27 @@ export function splitImportByFile({ keys, order }: DeckImport, { own }: CardList
 }
 
 /** If the deck has a stored name, its parts keep that name and are numbered. */
-export function buildSplitChange(whole: DeckImport, list: CardList): CardChange {
-  const name = getImportDeckName(whole, list);
-  const parts = splitImportByFile(whole, list);
-  const named = whole.names.length > 0 ? parts : [];
+export function buildSplitChange(deckImport: DeckImport, list: CardList): CardChange {
+  const name = getImportDeckName(deckImport, list);
+  const parts = splitImportByFile(deckImport, list);
+  const partsToName = deckImport.names.length > 0 ? parts : [];
   return {
     label: 'Split',
     done: `Split “${name}” into ${parts.length} decks.`,
     events: (version) => [
-      ...buildImportChangedEvents(whole, version, 'releases', [...whole.keys]),
+      ...buildImportChangedEvents(deckImport, version, 'releases', [...deckImport.keys]),
       ...parts.flatMap((part) => buildImportChangedEvents(part, version, 'holds', [...part.keys])),
-      ...named.map((part, index) =>
-        buildDeckNamedEvent(part, formatNumberedName(getStoredDeckName(whole) ?? name, index + 1), version),
+      ...partsToName.map((part, index) =>
+        buildDeckNamedEvent(part, formatNumberedName(getStoredDeckName(deckImport) ?? name, index + 1), version),
       ),
     ],
     undo: (version) => [{ kind: 'importUndone', version }],
   };
 }
 
-export const buildRenameChange = (renamed: DeckImport, name: string): CardChange => ({
+export const buildRenameChange = (deckImport: DeckImport, name: string): CardChange => ({
   label: 'Save',
   done: `The deck is now called “${name}”.`,
-  events: (version) => [buildDeckNamedEvent(renamed, name, version)],
+  events: (version) => [buildDeckNamedEvent(deckImport, name, version)],
   undo: (version) => [{ kind: 'importUndone', version }],
 });

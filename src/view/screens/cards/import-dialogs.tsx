@@ -12,52 +12,60 @@ import { listImportCards, splitImportByFile, buildRemovalChange, buildSplitChang
 import { getImportDeckName } from './named-decks.ts';
 
 interface ImportDialogProps {
+  /** The import to remove or split. */
   readonly chosen: DeckImport;
   readonly list: CardList;
   readonly onApply: (change: CardChange) => void;
   readonly onClose: () => void;
 }
 
-export function RemoveDeckDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
+export function RemoveDeckDialog({ chosen: deckImport, list, onApply, onClose }: ImportDialogProps) {
   const { progress } = useServices();
-  const removal = useMemo(() => buildRemovalChange(chosen, list), [chosen]);
-  const [edited, setEdited] = useState<ReadonlySet<string> | 'unknown'>();
-  useEffect(() => void readEditedKeys(progress).then((read) => setEdited(read.ok ? read.value : 'unknown')), []);
-  if (edited === undefined) return null;
-  const { deleted, sharedCount } = removal;
-  const reviewed = deleted.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
-  const edits = edited === 'unknown' ? '' : editWords(deleted.filter(({ card }) => edited.has(getOwnCardKey(card.id))));
+  const removal = useMemo(() => buildRemovalChange(deckImport, list), [deckImport]);
+  // `undefined` while loading, and 'unknown' if the log couldn't be read.
+  const [editedKeys, setEditedKeys] = useState<ReadonlySet<string> | 'unknown'>();
+  useEffect(
+    () => void readEditedKeys(progress).then((result) => setEditedKeys(result.ok ? result.value : 'unknown')),
+    [],
+  );
+  if (editedKeys === undefined) return null;
+  const { deleted: deletedCards, sharedCount } = removal;
+  const reviewedCount = deletedCards.filter(({ card }) => list.collection.rows.get(card.id)?.memory).length;
+  const editedText =
+    editedKeys === 'unknown'
+      ? ''
+      : formatEditedCount(deletedCards.filter(({ card }) => editedKeys.has(getOwnCardKey(card.id))));
   const sentences = [
-    deleted.length === 0 && 'No cards will be deleted.',
-    deleted.length > 0 &&
-      `This deletes ${formatCount(deleted.length, 'card')}, of which ${reviewWords(reviewed)}${edits}.`,
+    deletedCards.length === 0 && 'No cards will be deleted.',
+    deletedCards.length > 0 &&
+      `This deletes ${formatCount(deletedCards.length, 'card')}, of which ${formatReviewedCount(reviewedCount)}${editedText}.`,
     sharedCount > 0 &&
       `${formatCount(sharedCount, 'card stays', 'cards stay')}, because another import has ${sharedCount === 1 ? 'it' : 'them'} too.`,
-    deleted.length > 0 && 'If you import the file again, its cards return with their schedules and your edits.',
+    deletedCards.length > 0 && 'If you import the file again, its cards return with their schedules and your edits.',
   ];
   return (
     <Dialog
-      title={`Remove “${getImportDeckName(chosen, list)}”?`}
+      title={`Remove “${getImportDeckName(deckImport, list)}”?`}
       isOpen
       onClose={onClose}
-      actions={<Actions change={removal} {...{ onApply, onClose }} />}
+      actions={<DialogActions change={removal} {...{ onApply, onClose }} />}
     >
       <p>{sentences.filter(Boolean).join(' ')}</p>
     </Dialog>
   );
 }
 
-const reviewWords = (count: number): string => `you’ve reviewed ${count === 0 ? 'none' : count}`;
-const editWords = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
+const formatReviewedCount = (count: number): string => `you’ve reviewed ${count === 0 ? 'none' : count}`;
+const formatEditedCount = ({ length }: readonly unknown[]): string => ` and edited ${length === 0 ? 'none' : length}`;
 
-export function SplitDeckDialog({ chosen, list, onApply, onClose }: ImportDialogProps) {
-  const parts = useMemo(() => splitImportByFile(chosen, list), [chosen]);
+export function SplitDeckDialog({ chosen: deckImport, list, onApply, onClose }: ImportDialogProps) {
+  const parts = useMemo(() => splitImportByFile(deckImport, list), [deckImport]);
   return (
     <Dialog
-      title={`Split “${getImportDeckName(chosen, list)}”?`}
+      title={`Split “${getImportDeckName(deckImport, list)}”?`}
       isOpen
       onClose={onClose}
-      actions={<Actions change={buildSplitChange(chosen, list)} {...{ onApply, onClose }} />}
+      actions={<DialogActions change={buildSplitChange(deckImport, list)} {...{ onApply, onClose }} />}
     >
       <p>These files share a deck because they have the same name. Splitting gives each file its own deck.</p>
       <ul class="stack tight">
@@ -71,9 +79,9 @@ export function SplitDeckDialog({ chosen, list, onApply, onClose }: ImportDialog
   );
 }
 
-type ActionsProps = Pick<ImportDialogProps, 'onApply' | 'onClose'> & { readonly change: CardChange };
+type DialogActionsProps = Pick<ImportDialogProps, 'onApply' | 'onClose'> & { readonly change: CardChange };
 
-const Actions = ({ change, onApply, onClose }: ActionsProps) => (
+const DialogActions = ({ change, onApply, onClose }: DialogActionsProps) => (
   <>
     <Button onClick={onClose}>Cancel</Button>
     <Button variant="go" onClick={() => onApply(change)}>

@@ -1,4 +1,4 @@
-/** The decks as Flashcards shows them, with their names and pictures. */
+/** The decks as the Flashcards screen shows them, with their names and drawings. */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { DEEPER_DECK_NAME, WRITTEN_DECK_NAME } from '#view/features/cards/deck-names.ts';

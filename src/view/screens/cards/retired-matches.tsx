@@ -1,4 +1,4 @@
-/** A search of the cards also finds the learner's wording of a retired card, which isn't in the list any more. */
+/** A card search also covers the learner's own wording of retired cards, which are no longer in the list. */
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';

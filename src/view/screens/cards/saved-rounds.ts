@@ -1,35 +1,47 @@
-/** Keeps the learner's place in unfinished rounds of cramming on this device, outside the log. */
+/** Saves the learner's position in unfinished cram rounds. They're stored in localStorage, outside the log. */
 import { type CramState, getCurrentCramIndex } from '#study/scheduling/cram.ts';
 import { writeWebStorage, readWebStorage } from '#device/services/device/web-storage.ts';
 
 export interface CramRound {
+  /** The IDs of the round's cards, in order. The indexes in `cram` refer to this list. */
   readonly ids: readonly string[];
   readonly cram: CramState;
-  /** Whether it asks whatever its address selects. The cards that it has not asked yet are then found anew each time. */
+  /**
+   * Whether the round covers whatever its URL's filter selects. If so, only the IDs of the cards asked so far are
+   * saved, and the rest are looked up again each time the round is resumed.
+   */
   readonly followsFilter?: boolean;
-  /** Whether it leaves out the cards of optional sections. */
+  /** Whether the round leaves out the cards from optional sections. */
   readonly isCore?: boolean;
 }
 
-type Kept = readonly [query: string, round: CramRound];
+type SavedRound = readonly [query: string, round: CramRound];
 
-const MOST_KEPT = 8;
+const MAX_SAVED_ROUNDS = 8;
 
 export const loadCramRound = (query: string): CramRound | undefined =>
-  keptRounds().find(([each]) => each === query)?.[1];
+  readSavedRounds().find(([savedQuery]) => savedQuery === query)?.[1];
 
-/** Forgets the round of this address if there is no place to return to, because it is over or has not begun. */
+/**
+ * Saves the round under its query string. If it's `null`, finished or not yet started, there's nothing to resume, so
+ * any saved round for that query is deleted instead.
+ */
 export function saveCramRound(query: string, round: CramRound | null): void {
-  const kept = keptRounds().filter(([each]) => each !== query);
+  const savedRounds = readSavedRounds().filter(([savedQuery]) => savedQuery !== query);
   if (round && round.cram.answered > 0 && getCurrentCramIndex(round.cram) !== undefined) {
-    kept.unshift([query, round.followsFilter ? { ...round, ids: round.ids.slice(0, round.cram.next) } : round]);
+    savedRounds.unshift([query, round.followsFilter ? { ...round, ids: round.ids.slice(0, round.cram.next) } : round]);
   }
-  writeWebStorage('localStorage', 'cramRounds', kept.length > 0 ? JSON.stringify(kept.slice(0, MOST_KEPT)) : null);
+  writeWebStorage(
+    'localStorage',
+    'cramRounds',
+    savedRounds.length > 0 ? JSON.stringify(savedRounds.slice(0, MAX_SAVED_ROUNDS)) : null,
+  );
 }
 
-function keptRounds(): readonly Kept[] {
+/** Returns the saved rounds, most recent first, ignoring malformed data. */
+function readSavedRounds(): readonly SavedRound[] {
   try {
-    return (JSON.parse(readWebStorage('localStorage', 'cramRounds') ?? '[]') as readonly Kept[]).filter(
+    return (JSON.parse(readWebStorage('localStorage', 'cramRounds') ?? '[]') as readonly SavedRound[]).filter(
       ([, { ids, cram }]) => [ids, cram.retries, cram.missed].every(Array.isArray) && cram.next <= ids.length,
     );
   } catch {

@@ -12,30 +12,31 @@ interface SelectionBarProps {
 }
 
 export function SelectionBar({ model, children }: SelectionBarProps): VNode {
-  const { found, ticked, chosen } = model;
-  const isAll = chosen.value.length === found.value.length;
-  const tickAll = () => (ticked.value = new Set(isAll ? [] : found.value.map(({ card }) => card.id)));
+  const { found: matchingCards, ticked: selectedIds, chosen: selectedCards } = model;
+  const areAllSelected = selectedCards.value.length === matchingCards.value.length;
+  const toggleAll = () =>
+    (selectedIds.value = new Set(areAllSelected ? [] : matchingCards.value.map(({ card }) => card.id)));
   return (
     <div class={`row ${styles.bar}`}>
       <h2>
-        {ticked.value
-          ? `${chosen.value.length} of ${found.value.length} selected`
-          : formatCount(found.value.length, 'card')}
+        {selectedIds.value
+          ? `${selectedCards.value.length} of ${matchingCards.value.length} selected`
+          : formatCount(matchingCards.value.length, 'card')}
       </h2>
-      {!ticked.value && children}
-      {ticked.value && (
-        <Button variant="quiet" onClick={tickAll}>
-          {isAll ? 'None' : 'All'}
+      {!selectedIds.value && children}
+      {selectedIds.value && (
+        <Button variant="quiet" onClick={toggleAll}>
+          {areAllSelected ? 'None' : 'All'}
         </Button>
       )}
       <Button key="mode" variant="quiet" onClick={() => toggleSelecting(model)}>
-        {ticked.value ? 'Cancel' : 'Select'}
+        {selectedIds.value ? 'Cancel' : 'Select'}
       </Button>
     </div>
   );
 }
 
-export function toggleSelecting({ ticked }: CardsModel): void {
-  ticked.value = ticked.value ? null : new Set();
-  announce(ticked.value ? 'Each card now has a checkbox.' : 'Selection cleared.');
+export function toggleSelecting({ ticked: selectedIds }: CardsModel): void {
+  selectedIds.value = selectedIds.value ? null : new Set();
+  announce(selectedIds.value ? 'Each card now has a checkbox.' : 'Selection cleared.');
 }

@@ -7,46 +7,56 @@ import { useServices } from '#device/services/services.ts';
 import type { CardsModel } from './cards-model.ts';
 import { SELECTED_CARDS_KEY } from './cram-round.ts';
 
-/** The list without a filter needs a query too, because the address without one shows the decks. */
+/** The unfiltered card list needs a query string too, because a URL without one shows the decks. */
 export const ALL_CARDS_QUERY = '?all';
 
-interface CardsAddress {
+interface CardsUrlState {
   readonly view: 'decks' | 'deck' | 'browser';
-  /** Keeps the list of all cards open even if its filter is emptied. */
+  /** Keeps the card list open even if its filter is cleared. */
   readonly stayInList: () => void;
-  /** The card whose details are shown, or an empty text. */
+  /** The ID of the card whose details are shown, or an empty string. */
   readonly openId: string;
   readonly setOpenId: (id: string) => void;
 }
 
-/** Keeps the filter and the open card in the address, and the ticked cards in its entry, so that going back finds them. */
-export function useCardsUrl(model: CardsModel): CardsAddress {
+/**
+ * Syncs the filter and the open card with the URL, and the selection with the history entry, so that Back restores
+ * them.
+ */
+export function useCardsUrl(model: CardsModel): CardsUrlState {
   const { navigation } = useServices();
   const [openId, setOpenId] = useState<string>();
   const [hasQuery, setHasQuery] = useState(false);
-  const follow = ({ query }: UrlParts): void => {
-    const ticked = navigation.entryState(SELECTED_CARDS_KEY);
+  const applyUrl = ({ query }: UrlParts): void => {
+    const selectedIds = navigation.entryState(SELECTED_CARDS_KEY);
     model.filter.value = parseCardFilter(query);
     model.outcome.value = null;
     setHasQuery(query !== '');
-    model.ticked.value = ticked ? new Set(ticked) : null;
+    model.ticked.value = selectedIds ? new Set(selectedIds) : null;
     setOpenId(new URLSearchParams(query).get('card') ?? '');
   };
-  useLayoutEffect(() => follow(navigation.currentUrl()), []);
-  const isRead = openId !== undefined;
-  const ticked = model.ticked.value;
-  const named = { ...model.filter.value, card: openId ?? '' };
-  const query = serialiseCardFilter(named) || (hasQuery || ticked ? ALL_CARDS_QUERY : '');
-  useUrlSync({ query: isRead ? query : undefined, onChange: follow });
+  useLayoutEffect(() => applyUrl(navigation.currentUrl()), []);
+  const hasReadUrl = openId !== undefined;
+  const selectedIds = model.ticked.value;
+  const urlParams = { ...model.filter.value, card: openId ?? '' };
+  const query = serialiseCardFilter(urlParams) || (hasQuery || selectedIds ? ALL_CARDS_QUERY : '');
+  useUrlSync({ query: hasReadUrl ? query : undefined, onChange: applyUrl });
   useLayoutEffect(() => {
-    if (isRead) navigation.setEntryState(SELECTED_CARDS_KEY, ticked ? [...ticked] : undefined);
-  }, [ticked]);
-  useRetiredCardRedirect(model, named.card);
-  const view = named.deck === '' ? 'browser' : 'deck';
-  return { view: query === '' ? 'decks' : view, stayInList: () => setHasQuery(true), openId: named.card, setOpenId };
+    if (hasReadUrl) navigation.setEntryState(SELECTED_CARDS_KEY, selectedIds ? [...selectedIds] : undefined);
+  }, [selectedIds]);
+  useRetiredCardRedirect(model, urlParams.card);
+  const view = urlParams.deck === '' ? 'browser' : 'deck';
+  return {
+    view: query === '' ? 'decks' : view,
+    stayInList: () => setHasQuery(true),
+    openId: urlParams.card,
+    setOpenId,
+  };
 }
 
-/** A link to a card that an update has retired leads to Progress, which has the reason and the learner's wording. */
+/**
+ * Redirects a link to a card that a course update has retired. The Progress tab shows why, and the learner's wording.
+ */
 function useRetiredCardRedirect(model: CardsModel, openId: string): void {
   const { navigation } = useServices();
   const collection = model.list.value?.collection;

@@ -13,34 +13,37 @@ interface AnswerListProps {
   readonly attempt: CheckRow;
 }
 
-const TO_REMEMBER = 'What to remember';
+const MISSED_HEADING = 'What to remember';
 
-/** Every question of an attempt, named by the idea that it tests. The right answers are folded away. */
+/** Lists every question in an attempt, labelled with the idea that it tests. The correct answers start collapsed. */
 export function AnswerList(props: AnswerListProps): VNode {
   const { answers } = props.attempt;
-  const right = answers.filter(({ isRight }) => isRight).length;
+  const correctCount = answers.filter(({ isRight }) => isRight).length;
   return (
     <>
-      {right < answers.length && (
+      {correctCount < answers.length && (
         <div>
-          <h2>{TO_REMEMBER}</h2>
-          <Answers {...props} areRight={false} />
+          <h2>{MISSED_HEADING}</h2>
+          <AnswerGroup {...props} areRight={false} />
         </div>
       )}
-      {right > 0 && (
-        <Disclosure summary={formatCount(right, 'correct answer')}>
-          <Answers {...props} areRight />
+      {correctCount > 0 && (
+        <Disclosure summary={formatCount(correctCount, 'correct answer')}>
+          <AnswerGroup {...props} areRight />
         </Disclosure>
       )}
     </>
   );
 }
 
-/** An idea is a true sentence, so a miss has no cross and no label such as "wrong", which would seem to deny it. */
-function Answers({ model, attempt, areRight }: AnswerListProps & { readonly areRight: boolean }): VNode {
+/**
+ * Lists either the correct or the missed answers. Each idea is a true statement, so a miss gets no cross or "wrong"
+ * label, which would make the statement look false.
+ */
+function AnswerGroup({ model, attempt, areRight }: AnswerListProps & { readonly areRight: boolean }): VNode {
   const { bank } = model.state.value;
   return (
-    <ul class="lines" aria-label={areRight ? 'What you got right' : TO_REMEMBER}>
+    <ul class="lines" aria-label={areRight ? 'What you got right' : MISSED_HEADING}>
       {attempt.answers.map(({ item: id, isRight }, index) => {
         if (isRight !== areRight) return null;
         const item = model.itemWithId(id);

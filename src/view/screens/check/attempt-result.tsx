@@ -15,21 +15,22 @@ import { findModuleFailedToday } from './failed-today.ts';
 import { describeCheckResult, describeTestedOut } from './result-messages.ts';
 import { getResultReadingList, CheckResultActions, type CheckResultProps } from './result-actions.tsx';
 
-/** The result of an attempt: the score, each missed idea, and the ways on. */
+/** Shows an attempt's result: the score, the ideas that were missed, and what to do next. */
 export function AttemptResult(props: CheckResultProps): VNode {
   const { unread, model, attempt } = props;
-  const heading = useRef<HTMLHeadingElement>(null);
-  const { right, of, passed } = getAttemptResult(attempt);
-  const verdict = right === of ? 'A perfect score' : 'Passed';
-  const isAfterPass = !passed && followsPass(attempt, model.state.value.attempts ?? []);
-  const failure = isAfterPass ? 'Below the pass mark' : 'Not passed yet';
-  const words = describeCheckResult(attempt.answers, passed) + (isAfterPass ? ' Your earlier pass still counts.' : '');
-  const list = getResultReadingList(props);
+  const headingRef = useRef<HTMLHeadingElement>(null);
+  const { right: correctCount, of: questionCount, passed } = getAttemptResult(attempt);
+  const passTitle = correctCount === questionCount ? 'A perfect score' : 'Passed';
+  const isAfterPass = !passed && hasPassedEarlier(attempt, model.state.value.attempts ?? []);
+  const failTitle = isAfterPass ? 'Below the pass mark' : 'Not passed yet';
+  const summary =
+    describeCheckResult(attempt.answers, passed) + (isAfterPass ? ' Your earlier pass still counts.' : '');
+  const readingList = getResultReadingList(props);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
-    // Whoever comes back from a miss goes on at that place in the list.
-    const miss = document.querySelector<HTMLElement>(`[data-miss="${model.state.value.previousPage}"]`);
-    (miss ?? heading.current)?.focus({ preventScroll: !miss });
+    // If the learner is coming back from a missed question, return to its place in the list.
+    const missedLink = document.querySelector<HTMLElement>(`[data-miss="${model.state.value.previousPage}"]`);
+    (missedLink ?? headingRef.current)?.focus({ preventScroll: !missedLink });
   }, []);
   return (
     <>
@@ -37,21 +38,21 @@ export function AttemptResult(props: CheckResultProps): VNode {
         <Milestone
           ring={{
             nodes: attempt.answers.map(({ isRight }) => ({ isLit: isRight })),
-            centre: passed ? { seal: attempt.module } : { count: String(right) },
+            centre: passed ? { seal: attempt.module } : { count: String(correctCount) },
           }}
-          title={`${passed ? verdict : failure}: ${right} of ${of}`}
-          headingRef={heading}
+          title={`${passed ? passTitle : failTitle}: ${correctCount} of ${questionCount}`}
+          headingRef={headingRef}
         >
-          {passed && unread.length > 0 ? describeTestedOut(attempt.module, unread) : words}
+          {passed && unread.length > 0 ? describeTestedOut(attempt.module, unread) : summary}
           {!passed && <RetakeNotice attempt={attempt} />}
         </Milestone>
       </div>
       <div class={`box lines ${styles.answers}`}>
         <AnswerList model={model} attempt={attempt} />
-        {list.toRead.length > 0 && (
-          <Disclosure summary={`Your reading list: ${formatCount(list.toRead.length, 'section')}`}>
+        {readingList.toRead.length > 0 && (
+          <Disclosure summary={`Your reading list: ${formatCount(readingList.toRead.length, 'section')}`}>
             <div class="lines">
-              {list.toRead.map(({ id, title, missed }) => (
+              {readingList.toRead.map(({ id, title, missed }) => (
                 <LinkRow
                   key={id}
                   href={href(`/learn/${attempt.module}/${id}/`)}
@@ -69,15 +70,15 @@ export function AttemptResult(props: CheckResultProps): VNode {
   );
 }
 
-/** It's a live region, because the plan only knows of the result once that has been saved. */
+/** This is a live region because its text appears late: the plan only reflects the result once it has been saved. */
 function RetakeNotice({ attempt }: { readonly attempt: CheckRow }): VNode {
   const day = useDay();
   const module = day && findModuleFailedToday(attempt, day);
   return <span aria-live="polite">{module && ` ${describeRetake(module, day)}`}</span>;
 }
 
-/** `attempts` has the latest first. */
-function followsPass({ attempt }: CheckRow, attempts: readonly CheckRow[]): boolean {
-  const first = attempts.findLast((each) => each.attempt === attempt || each.result?.passed);
-  return first?.result?.passed === true;
+/** Whether the learner had already passed by the time of this attempt. `attempts` is sorted newest first. */
+function hasPassedEarlier({ attempt: attemptId }: CheckRow, attempts: readonly CheckRow[]): boolean {
+  const oldestMatch = attempts.findLast((row) => row.attempt === attemptId || row.result?.passed);
+  return oldestMatch?.result?.passed === true;
 }

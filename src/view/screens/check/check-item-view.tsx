@@ -14,25 +14,25 @@ import { findNextItem } from '#study/assessment/check-attempt.ts';
 import type { OpenCheckItem } from './check-item.ts';
 import type { CheckModel } from './check-model.ts';
 
-interface ItemViewProps {
+interface CheckItemViewProps {
   readonly bank: CheckBank;
   readonly model: CheckModel;
   readonly open: OpenCheckItem;
-  /** Goes on from a question that has its answer. */
+  /** Called when the learner continues after answering. */
   readonly onNext: () => void;
 }
 
-/** One question of the check. When it has been answered, it shows the verdict and the reasons. */
-export function CheckItemView({ bank, model, open, onNext }: ItemViewProps) {
-  const { given, isVariant } = open;
-  const items = model.state.value.attempt?.items ?? [];
-  const position = `Question ${items.indexOf(open.item.id) + 1} of ${items.length}`;
+/** Shows one question in the check. Once it's been answered, it also shows the verdict and the explanation. */
+export function CheckItemView({ bank, model, open, onNext }: CheckItemViewProps) {
+  const { given: submittedAnswer, isVariant } = open;
+  const itemIds = model.state.value.attempt?.items ?? [];
+  const position = `Question ${itemIds.indexOf(open.item.id) + 1} of ${itemIds.length}`;
   const submit = () => {
     if (isVariant) model.answerVariant();
     else if (model.response.value !== undefined) focusConfidenceButtons();
   };
-  useShortcuts(given || isVariant ? { ' ': given ? onNext : submit } : {});
-  const comesBack = useComesBack(open);
+  useShortcuts(submittedAnswer || isVariant ? { ' ': submittedAnswer ? onNext : submit } : {});
+  const comesBack = useReturnDescription(open);
   return (
     <>
       <ItemQuestion
@@ -43,48 +43,51 @@ export function CheckItemView({ bank, model, open, onNext }: ItemViewProps) {
         onChange={model.change}
         onSubmit={submit}
       />
-      {given ? (
-        <Afterwards bank={bank} model={model} open={open} onNext={onNext} />
+      {submittedAnswer ? (
+        <AfterAnswerActions bank={bank} model={model} open={open} onNext={onNext} />
       ) : (
-        <Answering model={model} isVariant={isVariant} />
+        <SubmitButtons model={model} isVariant={isVariant} />
       )}
     </>
   );
 }
 
-/** A question that is opened with its answer may have been missed days ago. An extra question is not saved at all. */
-function useComesBack({ item, given, isVariant }: OpenCheckItem): string | null {
+/**
+ * Describes when a missed question will come back in a review, or returns `null`. A question that was already answered
+ * when it opened may have been missed days ago. Extra questions aren't saved, so they never come back.
+ */
+function useReturnDescription({ item, given: submittedAnswer, isVariant }: OpenCheckItem): string | null {
   const collection = useCollection();
-  const wasAnswered = useMemo(() => given !== null, [item.id]);
-  if (!collection || isVariant || given?.isRight !== false) return null;
+  const wasAnswered = useMemo(() => submittedAnswer !== null, [item.id]);
+  if (!collection || isVariant || submittedAnswer?.isRight !== false) return null;
   return wasAnswered ? describeCardReturn(collection, item.card) : describeMissedQuestionReturn(collection, item.card);
 }
 
 /**
- * The buttons that give the answer. The learner answers by saying how sure they are. An extra question does not ask for
- * that, so it has a single button.
+ * The buttons that submit the answer. The learner submits by saying how sure they are. An extra question doesn't ask
+ * for that, so it has a single Submit button.
  */
-function Answering({ model, isVariant }: { readonly model: CheckModel; readonly isVariant: boolean }) {
-  const isOff = model.response.value === undefined;
+function SubmitButtons({ model, isVariant }: { readonly model: CheckModel; readonly isVariant: boolean }) {
+  const isDisabled = model.response.value === undefined;
   if (isVariant) {
     return (
       <StudyFooter canScroll>
-        <Button variant="go" isDisabled={isOff} onClick={model.answerVariant}>
+        <Button variant="go" isDisabled={isDisabled} onClick={model.answerVariant}>
           Submit
         </Button>
       </StudyFooter>
     );
   }
-  return <ConfidenceButtons isDisabled={isOff} onChoose={model.answer} />;
+  return <ConfidenceButtons isDisabled={isDisabled} onChoose={model.answer} />;
 }
 
 /**
- * The ways to go on after an answer: to the paragraph that explains it, to an extra question if the answer was wrong,
- * or to the next question.
+ * The actions after an answer: see the paragraph that explains it, try an extra question if the answer was wrong, or go
+ * to the next question.
  */
-function Afterwards({ bank, model, open: { item }, onNext }: ItemViewProps) {
+function AfterAnswerActions({ bank, model, open: { item }, onNext }: CheckItemViewProps) {
   const { attempt } = model.state.value;
-  // This may generate a drill, which is too slow to repeat whenever the log is written.
+  // Memoised because this may generate a drill, which is too slow to repeat on every write to the log.
   const variant = useMemo(model.variant, [item.id]);
   const isLast = attempt !== null && findNextItem(attempt, bank) === undefined;
   return (

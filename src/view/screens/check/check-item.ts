@@ -15,25 +15,32 @@ export interface OpenCheckItem extends OpenItem {
   readonly isVariant: boolean;
 }
 
-/** The id of the attempt decides how the parts are shuffled, so the item looks the same whenever it is shown again. */
+/** The choices are shuffled with the attempt's ID as the seed, so the item looks the same every time it's shown. */
 export function createOpenCheckItem(attempt: CheckRow, item: Item, isVariant: boolean): OpenCheckItem {
-  const shown = arrangeItemChoices(item, hashText(attempt.attempt));
-  return { item, isVariant, shown, draft: emptyAnswerDraft, given: null };
+  const arrangedChoices = arrangeItemChoices(item, hashText(attempt.attempt));
+  return { item, isVariant, shown: arrangedChoices, draft: emptyAnswerDraft, given: null };
 }
 
 /**
- * The options are marked by today's key, so the verdict above them must be too. There is nothing to show if the id now
- * belongs to another kind of question.
+ * Reopens an item with its stored answer. The options are marked with the current answer key, so the answer is marked
+ * again to make the verdict agree with them. Returns `undefined` if the ID now belongs to a different kind of question.
  */
 export function restoreAnsweredItem(attempt: CheckRow, item: Item, answer: CheckAnswer): OpenCheckItem | undefined {
-  // Up to 1.5.0, the drills about linearizable reads offered the same options as hot spots.
+  // Up to release 1.5.0, the linearizable-reads drills were hot-spot questions with the same options.
   const wasHotSpot = !import.meta.env.WITHOUT_LAB && item.id.startsWith('linearizable-reads/');
-  const stored = answer.response;
+  const storedResponse = answer.response;
   const response =
-    wasHotSpot && stored.kind === 'hot-spot' && item.kind === 'single' ? { ...stored, kind: item.kind } : stored;
+    wasHotSpot && storedResponse.kind === 'hot-spot' && item.kind === 'single'
+      ? { ...storedResponse, kind: item.kind }
+      : storedResponse;
   if (response.kind !== item.kind) return undefined;
-  const today = markResponse(item, response);
+  const currentMark = markResponse(item, response);
   const countsAs = answer.isRight ? 'right' : 'wrong';
-  const given = today.isRight === answer.isRight ? answer : ({ ...answer, ...today, countsAs } as const);
-  return { ...createOpenCheckItem(attempt, item, false), draft: responseToDraft(answer.response), given };
+  const submittedAnswer =
+    currentMark.isRight === answer.isRight ? answer : ({ ...answer, ...currentMark, countsAs } as const);
+  return {
+    ...createOpenCheckItem(attempt, item, false),
+    draft: responseToDraft(answer.response),
+    given: submittedAnswer,
+  };
 }

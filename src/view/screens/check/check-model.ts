@@ -1,4 +1,6 @@
-/** Runs the transitions of a check, and reads and writes the log for them. */
+/**
+ * The model for the check screen. It runs the transitions in `check-state.ts`, and does all their log reads and writes.
+ */
 import { computed } from '@preact/signals';
 import type { Confidence } from '#study/assessment/response.ts';
 import type { CheckBank, SectionSummary } from '#content/compiled.ts';
@@ -41,114 +43,133 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
   const { state, set } = createModelState(createInitialCheckState(bank));
   const queue = createWriteQueue(services, (error) => set({ error }));
 
-  // Only the open question matters, and the visit has a digest of that.
-  const record = openVisitRecord<CheckVisit>(services.navigation, `check ${module}`, null);
-  state.subscribe((now) => {
-    const visit = toCheckVisit(now);
-    if (visit) record.save(visit);
+  // No content is passed for the checksum, because only the open question matters and the visit has its own digest of
+  // that.
+  const visitRecord = openVisitRecord<CheckVisit>(services.navigation, `check ${module}`, null);
+  state.subscribe((currentState) => {
+    const visit = toCheckVisit(currentState);
+    if (visit) visitRecord.save(visit);
   });
 
-  /** The write counts towards `unkept` until it has succeeded. */
-  const apply = ([next, ...events]: CheckTransition) => {
-    if (events.length === 0) return set(next);
-    set({ ...next, unsavedCount: next.unsavedCount + 1 });
-    void queue.write(events, (written) => {
-      if (state.value.attempt?.attempt === next.attempt?.attempt) set({ unsavedCount: state.value.unsavedCount - 1 });
-      if (written.length === 0) void followLog(takeOverStoredAttempt);
+  /** Applies a transition and queues its events. The write counts towards `unsavedCount` until it succeeds. */
+  const applyTransition = ([nextState, ...events]: CheckTransition) => {
+    if (events.length === 0) return set(nextState);
+    set({ ...nextState, unsavedCount: nextState.unsavedCount + 1 });
+    void queue.write(events, (writtenEvents) => {
+      if (state.value.attempt?.attempt === nextState.attempt?.attempt)
+        set({ unsavedCount: state.value.unsavedCount - 1 });
+      // Nothing is written if the item was already answered, or the check finished, in another tab or on another
+      // device.
+      if (writtenEvents.length === 0) void syncWithLog(adoptStoredAttempt);
     });
   };
 
-  /** Reads the attempt on the screen again, because another tab or device may have gone on with it. */
-  const followLog = async (reducer = followStoredAttempt): Promise<void> => {
+  /** Reloads the current attempt from the log, because another tab or device may have continued it. */
+  const syncWithLog = async (reducer = mergeStoredAttempt): Promise<void> => {
     const { attempts, attempt } = state.value;
     if (attempts === null) return;
     if (attempt === null) return readAttempts();
     const standing = await readStanding(services);
-    const stored = standing.ok && standing.value.checks.find((each) => each.attempt === attempt.attempt);
-    // An answer that is still on its way changes the log, and so leads here again.
-    if (!stored || state.value.unsavedCount > 0) return;
-    if (state.value.attempt?.attempt === attempt.attempt) apply(reducer(state.value, stored, clock.now().at));
+    const storedAttempt = standing.ok && standing.value.checks.find((row) => row.attempt === attempt.attempt);
+    // If an answer is still being saved, that write will change the log and trigger this function again.
+    if (!storedAttempt || state.value.unsavedCount > 0) return;
+    if (state.value.attempt?.attempt === attempt.attempt)
+      applyTransition(reducer(state.value, storedAttempt, clock.now().at));
   };
 
   const readAttempts = async () => {
     const [standing, days] = await Promise.all([readStanding(services), progress.rows('day')]);
     // The learner can take a check even if the log cannot be read. A notice explains the error.
     if (!standing.ok) return set({ attempts: [], error: standing.error });
-    const { sections: rows, checks, passed } = standing.value;
+    const { sections: sectionRows, checks, passed } = standing.value;
     const attempts = checks.filter((row) => row.module === module).map((row) => replaceRemovedItems(row, bank));
     set({
       attempts: attempts.toReversed(),
       history: { checks, days: days.ok ? days.value : [] },
       passedModules: passed,
-      readSections: new Set(rows.filter(({ isRead }) => isRead).map(({ section }) => section)),
-      skippedSections: new Set(rows.filter(({ isSkipped }) => isSkipped).map(({ section }) => section)),
+      readSections: new Set(sectionRows.filter(({ isRead }) => isRead).map(({ section }) => section)),
+      skippedSections: new Set(sectionRows.filter(({ isSkipped }) => isSkipped).map(({ section }) => section)),
       error: null,
     });
   };
 
-  const follow = (fragment: string) => set(openCheckFragment(state.value, fragment));
+  const openFragment = (fragment: string) => set(openCheckFragment(state.value, fragment));
 
-  /** False if the next item of the attempt is a drill, and the drills could not be loaded. */
+  /** False if the attempt's next item is a drill and the drills failed to load. */
   const canResume = (attempt: CheckRow) =>
     findNextItem(attempt, getUsableBank(state.value))?.id === findNextItem(attempt, bank)?.id;
   const resume = () => {
     const attempt = findOpenAttempt(state.value.attempts ?? []);
     if (!attempt || !canResume(attempt)) return;
-    const [next, ...events] = askNextItem({ ...state.value, attempt, unsavedCount: 0 }, clock.now().at);
-    apply([restoreCheckVisit(next, record.read()), ...events]);
+    const [nextState, ...events] = askNextItem({ ...state.value, attempt, unsavedCount: 0 }, clock.now().at);
+    applyTransition([restoreCheckVisit(nextState, visitRecord.read()), ...events]);
   };
 
-  /** After Back or a reload, the address names the last answer, or nothing while a question is open. */
-  const arrive = (fragment: string) => {
-    const visit = record.isReturn() ? record.read() : undefined;
+  /**
+   * Shows what the URL's fragment refers to when the screen opens. After Back or a reload, the fragment is the last
+   * answered item's ID, or empty if a question was waiting for its answer.
+   */
+  const openInitialFragment = (fragment: string) => {
+    const visit = visitRecord.isReturn() ? visitRecord.read() : undefined;
     const wasAsking = fragment === '' && isVisitForAttempt(findOpenAttempt(state.value.attempts ?? []), visit);
     if (fragment === 'continue' || wasAsking) return resume();
-    const named = openCheckFragment(state.value, fragment);
-    set(named.attempt?.answers.at(-1)?.item === fragment ? restoreCheckVisit(named, visit) : named);
+    const fragmentState = openCheckFragment(state.value, fragment);
+    set(
+      fragmentState.attempt?.answers.at(-1)?.item === fragment
+        ? restoreCheckVisit(fragmentState, visit)
+        : fragmentState,
+    );
   };
 
   return {
     state,
     fragment: computed(() => getCheckFragment(state.value)),
     response: computed(() => getDraftResponse(state.value)),
-    /** Loads the drills and reads the log, then shows what the fragment of the address names. */
+    /** Loads the drills and reads the log, then shows whatever the URL's fragment refers to. */
     load: async (fragment: string) => {
-      const [drillOf] = await Promise.all([bank.drills.length > 0 ? loadDrills() : null, queue.leftoversWritten]);
-      set({ drillOf });
+      const [drillFactory] = await Promise.all([bank.drills.length > 0 ? loadDrills() : null, queue.leftoversWritten]);
+      set({ drillOf: drillFactory });
       await readAttempts();
-      arrive(fragment);
+      openInitialFragment(fragment);
     },
-    /** Follows the log until the function that it returns is called. */
-    watch: () => loadAndWatch(progress, followLog, ['check']),
-    openFragment: follow,
+    /** Keeps the state in sync with the log. Returns a function that stops watching. */
+    watch: () => loadAndWatch(progress, syncWithLog, ['check']),
+    openFragment,
     itemWithId: (id: string) => findCheckItem(state.value, id),
     missedItems: ({ answers }: CheckRow): readonly Item[] =>
       answers.flatMap(({ item, isRight }) => (isRight ? [] : (findCheckItem(state.value, item) ?? []))),
+    /** Records an answer from retrying the missed questions. It's practice, so the attempt's score doesn't change. */
     answerAgain: ({ id, card }: Item, isRight: boolean) =>
       void queue.write([{ kind: 'questionAnswered', item: id, module, card, isRight }]),
-    markKnown: (known: readonly string[]) =>
+    markKnown: (sectionIds: readonly string[]) =>
       void queue.write([
-        ...known.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: true }) as const),
-        ...buildSplitSectionEvents(sections, known),
+        ...sectionIds.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: true }) as const),
+        ...buildSplitSectionEvents(sections, sectionIds),
       ]),
     /** Starts a new attempt with newly drawn items, and shows the first one. */
     begin: () => {
       const { attempts } = state.value;
       if (attempts === null) return;
-      const { drillOf } = state.value;
-      const attempt = startAttempt(getUsableBank(state.value), attempts, services.newSeed(), clock.now().at, drillOf);
+      const { drillOf: drillFactory } = state.value;
+      const attempt = startAttempt(
+        getUsableBank(state.value),
+        attempts,
+        services.newSeed(),
+        clock.now().at,
+        drillFactory,
+      );
       void queue.write([{ kind: 'checkStarted', attempt: attempt.attempt, module, items: attempt.items }]);
-      apply(enterAttempt(state.value, attempt, clock.now().at));
+      applyTransition(enterAttempt(state.value, attempt, clock.now().at));
     },
     canResume,
     resume,
-    change: (part: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, part)),
-    answer: (confidence: Confidence) => apply(submitCheckAnswer(state.value, confidence, clock.now().at)),
+    change: (draftChange: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, draftChange)),
+    answer: (confidence: Confidence) => applyTransition(submitCheckAnswer(state.value, confidence, clock.now().at)),
     variant: () => findOfferedVariant(state.value),
     askVariant: (item: Item) => set(askVariant(state.value, item)),
     answerVariant: () => set(answerVariant(state.value)),
     next: () => {
-      if (state.value.open?.given) apply(askNextItem(state.value, clock.now().at));
+      if (state.value.open?.given) applyTransition(askNextItem(state.value, clock.now().at));
     },
     retry: async () => {
       await queue.flush();
@@ -158,29 +179,38 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
 }
 
 /**
- * Brings the screen in line with the log, when another tab or device has gone on with the same attempt.
- * The answers on the screen stay, so that a device whose events arrive late cannot spoil an attempt that goes well.
- * Call this only while every answer on the screen is saved.
+ * Updates the screen when another tab or device has continued the same attempt. The answers on screen are kept, so that
+ * events arriving late from another device can't spoil an attempt that's going well.
+ *
+ * Only call this when every answer on screen has been saved.
  */
-function followStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckTransition {
+function mergeStoredAttempt(state: CheckState, storedAttempt: CheckRow, nowMs: number): CheckTransition {
   const { attempt, open, bank } = state;
-  if (attempt?.attempt !== stored.attempt) return [state];
-  if (stored.result !== null) {
-    return hasSameResult(attempt, stored) ? [state] : takeOverStoredAttempt(state, stored, nowMs);
+  if (attempt?.attempt !== storedAttempt.attempt) return [state];
+  if (storedAttempt.result !== null) {
+    return hasSameResult(attempt, storedAttempt) ? [state] : adoptStoredAttempt(state, storedAttempt, nowMs);
   }
-  const added = stored.answers.filter(({ item }) => !attempt.answers.some((answer) => answer.item === item));
-  if (attempt.result !== null || added.length === 0) return [state];
-  const next = withAttempt(state, replaceRemovedItems({ ...attempt, answers: [...attempt.answers, ...added] }, bank));
-  const isOpenItemAnswered = added.some(({ item }) => item === open?.item.id);
-  return isOpenItemAnswered ? askNextItem({ ...next, isContinuedElsewhere: true }, nowMs) : [next];
+  const addedAnswers = storedAttempt.answers.filter(
+    ({ item }) => !attempt.answers.some((answer) => answer.item === item),
+  );
+  if (attempt.result !== null || addedAnswers.length === 0) return [state];
+  const nextState = withAttempt(
+    state,
+    replaceRemovedItems({ ...attempt, answers: [...attempt.answers, ...addedAnswers] }, bank),
+  );
+  const isOpenItemAnswered = addedAnswers.some(({ item }) => item === open?.item.id);
+  return isOpenItemAnswered ? askNextItem({ ...nextState, isContinuedElsewhere: true }, nowMs) : [nextState];
 }
 
-/** Shows the attempt as the log has it: its result, or else its first unanswered item. */
-function takeOverStoredAttempt(state: CheckState, stored: CheckRow, nowMs: number): CheckTransition {
-  const next = { ...withAttempt(state, replaceRemovedItems(stored, state.bank)), isContinuedElsewhere: true };
-  return stored.result === null ? askNextItem(next, nowMs) : [{ ...next, open: null }];
+/** Replaces the attempt on screen with the log's version, and shows its result or its first unanswered item. */
+function adoptStoredAttempt(state: CheckState, storedAttempt: CheckRow, nowMs: number): CheckTransition {
+  const nextState = {
+    ...withAttempt(state, replaceRemovedItems(storedAttempt, state.bank)),
+    isContinuedElsewhere: true,
+  };
+  return storedAttempt.result === null ? askNextItem(nextState, nowMs) : [{ ...nextState, open: null }];
 }
 
-function hasSameResult({ result: one }: CheckRow, { result: other }: CheckRow): boolean {
-  return one?.right === other?.right && one?.of === other?.of && one?.passed === other?.passed;
+function hasSameResult({ result: a }: CheckRow, { result: b }: CheckRow): boolean {
+  return a?.right === b?.right && a?.of === b?.of && a?.passed === b?.passed;
 }

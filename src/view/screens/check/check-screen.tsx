@@ -24,6 +24,7 @@ import { CheckStart } from './check-start.tsx';
 interface CheckData {
   readonly bank: CheckBank;
   readonly sections: ModuleSummary['sections'];
+  /** The module's optional "Go deeper" sections. */
   readonly deeper: ModuleSummary['deeper'];
   readonly hasRevisionSheet: boolean;
   /** The other modules that have a check. */
@@ -35,34 +36,38 @@ export const checkScreen: Screen<CheckData> = {
   load: async ({ module = '' }, content) => {
     const [bank, { modules }] = await Promise.all([content.check(module), content.track()]);
     if (!bank) return undefined;
-    const at = modules.findIndex(({ id }) => id === module);
-    const others = modules.filter(({ id, items }) => id !== module && items > 0);
+    const moduleIndex = modules.findIndex(({ id }) => id === module);
+    const otherModules = modules.filter(({ id, items }) => id !== module && items > 0);
     return {
       bank,
-      sections: modules[at]?.sections ?? [],
-      deeper: modules[at]?.deeper ?? [],
-      hasRevisionSheet: modules[at]?.hasRevisionSheet === true,
-      others,
+      sections: modules[moduleIndex]?.sections ?? [],
+      deeper: modules[moduleIndex]?.deeper ?? [],
+      hasRevisionSheet: modules[moduleIndex]?.hasRevisionSheet === true,
+      others: otherModules,
     };
   },
   title: ({ bank }) => `Check ${bank.module.id}: ${bank.module.title}`,
   View: CheckView,
 };
 
-function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } }: { readonly data: CheckData }) {
+function CheckView({
+  data: { bank, sections, deeper, hasRevisionSheet, others: otherModules },
+}: {
+  readonly data: CheckData;
+}) {
   const services = useServices();
   const model = useScreenModel(() => createCheckModel(services, bank, [...sections, ...deeper]));
   const { open, attempt, unsavedCount, page, passedModules, readSections, error } = model.state.value;
-  const isLastCheck = others.every(({ id }) => passedModules.has(id));
+  const isLastCheck = otherModules.every(({ id }) => passedModules.has(id));
   const unread = sections.filter(({ id }) => readSections?.has(id) === false);
   const isOpen = open !== null;
   const isSaving = !isOpen && unsavedCount > 0 && error === null;
-  const finished = !open && !isSaving ? attempt : null;
-  const isInAttempt = finished !== null && page !== 'result';
-  const goOn =
+  const finishedAttempt = !open && !isSaving ? attempt : null;
+  const isRevisitingQuestions = finishedAttempt !== null && page !== 'result';
+  const handleNext =
     isLastCheck && isFirstPassSaved(model.state.value) ? () => services.navigation.go('/you/finished/') : model.next;
-  usePageInAddress(model);
-  const showsQuestion = isOpen || isInAttempt;
+  useCheckFragmentSync(model);
+  const showsQuestion = isOpen || isRevisitingQuestions;
   useEffect(() => (showsQuestion ? services.navigation.holdUpdates() : undefined), [showsQuestion]);
 
   return (
@@ -71,35 +76,39 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
       header={
         <PageHeader
           title={`Check ${bank.module.id}`}
-          isHeading={!open && !isInAttempt}
+          isHeading={!open && !isRevisitingQuestions}
           back={{ path: `/learn/${bank.module.id}/`, name: bank.module.title }}
-          end={finished ? undefined : `pass mark ${MIN_CORRECT_TO_PASS} of ${ITEMS_PER_CHECK}`}
+          end={finishedAttempt ? undefined : `pass mark ${MIN_CORRECT_TO_PASS} of ${ITEMS_PER_CHECK}`}
         />
       }
-      progress={open && <Progress model={model} open={open} />}
+      progress={open && <AttemptProgress model={model} open={open} />}
     >
-      <ContinuedElsewhere model={model} />
+      <ContinuedElsewhereNotice model={model} />
       {open && (
         <CheckItemView
           key={`${attempt?.attempt} ${open.item.id}`}
           bank={bank}
           model={model}
           open={open}
-          onNext={goOn}
+          onNext={handleNext}
         />
       )}
-      {/*
-        The result appears when it has been saved. If saving fails, it appears together with a notice that says so.
-      */}
+      {/* The result appears once it's been saved. If saving fails, it appears with a notice that says so. */}
       {isSaving && <p class="quiet">Saving your answers.</p>}
-      {finished && page === 'result' && (
-        <AttemptResult key={finished.attempt} unread={unread} model={model} attempt={finished} />
+      {finishedAttempt && page === 'result' && (
+        <AttemptResult key={finishedAttempt.attempt} unread={unread} model={model} attempt={finishedAttempt} />
       )}
-      {finished && page === 'retry' && (
-        <RetryMissed key={finished.attempt} unread={unread} model={model} attempt={finished} />
+      {finishedAttempt && page === 'retry' && (
+        <RetryMissed key={finishedAttempt.attempt} unread={unread} model={model} attempt={finishedAttempt} />
       )}
-      {finished && typeof page === 'number' && (
-        <PastAnswer key={`${finished.attempt} ${page}`} bank={bank} model={model} attempt={finished} number={page} />
+      {finishedAttempt && typeof page === 'number' && (
+        <PastAnswer
+          key={`${finishedAttempt.attempt} ${page}`}
+          bank={bank}
+          model={model}
+          attempt={finishedAttempt}
+          number={page}
+        />
       )}
       {!open && !attempt && <CheckStart {...{ unread, bank, hasRevisionSheet, model }} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
@@ -107,39 +116,39 @@ function CheckView({ data: { bank, sections, deeper, hasRevisionSheet, others } 
   );
 }
 
-/** Explains why the screen has moved on by itself. */
-function ContinuedElsewhere({ model }: { readonly model: CheckModel }) {
+/** Explains why the screen has moved on by itself: the attempt was continued in another tab or on another device. */
+function ContinuedElsewhereNotice({ model }: { readonly model: CheckModel }) {
   const { isContinuedElsewhere, attempt, page } = model.state.value;
   const isShown = isContinuedElsewhere && attempt !== null && page === 'result';
-  const words = attempt?.result
+  const message = attempt?.result
     ? 'You finished this check in another tab or on another device.'
     : 'You continued in another tab or on another device, and those answers count.';
-  useEffect(() => void (isShown && announce(words)), [isShown, words]);
-  return isShown ? <Notice>{words}</Notice> : null;
+  useEffect(() => void (isShown && announce(message)), [isShown, message]);
+  return isShown ? <Notice>{message}</Notice> : null;
 }
 
-/** Shows how far the attempt is. The beads only count answers that have been saved. */
-function Progress({ model, open }: { readonly model: CheckModel; readonly open: OpenCheckItem }) {
+/** Shows the attempt's progress. The dots only count answers that have been saved. */
+function AttemptProgress({ model, open }: { readonly model: CheckModel; readonly open: OpenCheckItem }) {
   const { attempt, unsavedCount } = model.state.value;
   if (!attempt) return null;
   const index = attempt.items.indexOf(open.item.id);
-  const number = index < 0 ? attempt.answers.length : index + 1;
-  const kept = attempt.answers.length - unsavedCount;
+  const questionNumber = index < 0 ? attempt.answers.length : index + 1;
+  const savedCount = attempt.answers.length - unsavedCount;
   return (
     <QuestionBeads
       count={attempt.items.length}
-      answers={attempt.answers.slice(0, kept).map(({ isRight }) => isRight)}
-      at={number - 1}
-      label={`Question ${number} of ${attempt.items.length}, ${kept} answered`}
+      answers={attempt.answers.slice(0, savedCount).map(({ isRight }) => isRight)}
+      at={questionNumber - 1}
+      label={`Question ${questionNumber} of ${attempt.items.length}, ${savedCount} answered`}
     />
   );
 }
 
 /**
- * Keeps the #hash of the address in step with the screen. It names an answered item or the result of an attempt, so the
- * learner returns to the same position after reading a section, and a reload does not change what is shown.
+ * Keeps the URL's fragment in sync with the screen. The fragment identifies an answered item or an attempt's result, so
+ * the learner returns to the same place after reading a section or reloading.
  */
-function usePageInAddress(model: CheckModel) {
+function useCheckFragmentSync(model: CheckModel) {
   const { navigation } = useServices();
   const isLoaded = model.state.value.attempts !== null;
   useEffect(() => void model.load(navigation.currentUrl().fragment), []);

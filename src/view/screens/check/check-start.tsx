@@ -16,62 +16,63 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { DrillsUnavailable } from '#view/features/item/drills-unavailable.tsx';
 import { ConceptTile } from '#view/features/modules/concept-tile.tsx';
-import grid from '#view/features/page/tile-grid.module.css';
+import styles from '#view/features/page/tile-grid.module.css';
 import { findOpenAttempt } from '#study/assessment/check-attempt.ts';
 import { formatFullDate } from '#view/features/formatting/format-date.ts';
 import type { CheckModel } from './check-model.ts';
 
 interface CheckStartProps {
   readonly bank: CheckBank;
-  /** The sections of the module that the learner has not read. */
+  /** The module's sections that the learner hasn't read. */
   readonly unread: ModuleSummary['sections'];
   readonly hasRevisionSheet: boolean;
   readonly model: CheckModel;
 }
 
-/** The first page of a check. It explains the rules, and lists the key concepts, the objectives and the earlier attempts. */
+/** A check's start page. It explains the rules, and lists the key concepts, the objectives and previous attempts. */
 export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStartProps) {
   const { attempts, history } = model.state.value;
-  const all = attempts ?? [];
-  const drawn = findOpenAttempt(all);
-  // An attempt without an answer is not mentioned, but its questions stay, with anything that was typed into the first.
-  const open = drawn?.answers.length ? drawn : undefined;
-  const finished = all.filter(({ result }) => result !== null);
-  const startLabel = finished.length > 0 ? 'New attempt' : 'Start';
-  const passed = finished.some(({ result }) => result?.passed);
-  const isLost = open !== undefined && !canStillPass(open);
-  const isStuck = open !== undefined && !model.canResume(open);
-  const count = Math.min(ITEMS_PER_CHECK, dedupeTwins(selectMainStepItems(bank)).length);
+  const loadedAttempts = attempts ?? [];
+  const openAttempt = findOpenAttempt(loadedAttempts);
+  // An attempt with no answers isn't shown as being in progress. Start still resumes it, with the same questions and
+  // anything that was typed into the first one.
+  const attemptInProgress = openAttempt?.answers.length ? openAttempt : undefined;
+  const finishedAttempts = loadedAttempts.filter(({ result }) => result !== null);
+  const startLabel = finishedAttempts.length > 0 ? 'New attempt' : 'Start';
+  const hasPassed = finishedAttempts.some(({ result }) => result?.passed);
+  const isPassOutOfReach = attemptInProgress !== undefined && !canStillPass(attemptInProgress);
+  const isBlockedByDrills = attemptInProgress !== undefined && !model.canResume(attemptInProgress);
+  const questionCount = Math.min(ITEMS_PER_CHECK, dedupeTwins(selectMainStepItems(bank)).length);
   const { navigation } = useServices();
   return (
     <>
       <div class="stack tight">
-        {passed && <p class="kicker">Passed</p>}
+        {hasPassed && <p class="kicker">Passed</p>}
         <h2>{bank.module.title}</h2>
         <p>
-          {open
-            ? `Check in progress: ${open.answers.length} of ${open.items.length} answered.`
-            : `Get ${MIN_CORRECT_TO_PASS} of ${count} right to pass. There’s no time limit.`}
-          {isLost &&
+          {attemptInProgress
+            ? `Check in progress: ${attemptInProgress.answers.length} of ${attemptInProgress.items.length} answered.`
+            : `Get ${MIN_CORRECT_TO_PASS} of ${questionCount} right to pass. There’s no time limit.`}
+          {isPassOutOfReach &&
             ` You can no longer reach ${MIN_CORRECT_TO_PASS} correct answers, but you can start a new attempt.`}
         </p>
       </div>
-      <ul class={grid.beside} aria-label="Key concepts">
+      <ul class={styles.beside} aria-label="Key concepts">
         {bank.conceptTiles.map((concept) => (
           <li key={concept.id}>
             <ConceptTile concept={concept} onClick={() => navigation.setNextEntryState(CAME_FROM, 'check')} />
           </li>
         ))}
       </ul>
-      {isStuck && <DrillsUnavailable />}
+      {isBlockedByDrills && <DrillsUnavailable />}
       <Sheet tone="list">
-        {hasRevisionSheet && !open && (
+        {hasRevisionSheet && !attemptInProgress && (
           <LinkRow href={href(`/revise/${bank.module.id}/`)} end="read it first">
             Revision sheet
           </LinkRow>
         )}
         <Objectives bank={bank} />
-        {!open && !passed && unread[0] && (
+        {!attemptInProgress && !hasPassed && unread[0] && (
           <Disclosure summary={`It covers ${formatCount(unread.length, 'unread section')}`}>
             <p>
               If you pass, you can skip {unread.length === 1 ? 'it' : 'them'}, and a near miss gives you a short reading
@@ -81,20 +82,20 @@ export function CheckStart({ bank, unread, hasRevisionSheet, model }: CheckStart
           </Disclosure>
         )}
       </Sheet>
-      {finished.length > 0 && <History attempts={finished} history={history} />}
+      {finishedAttempts.length > 0 && <AttemptHistory attempts={finishedAttempts} history={history} />}
       <Footer isOneRow hint="You can stop and continue later">
         <div class="buttons even">
-          {open && (
-            <Button variant={isLost ? 'go' : 'plain'} onClick={model.begin}>
+          {attemptInProgress && (
+            <Button variant={isPassOutOfReach ? 'go' : 'plain'} onClick={model.begin}>
               New attempt
             </Button>
           )}
           <Button
-            variant={isLost ? 'plain' : 'go'}
-            isDisabled={attempts === null || isStuck}
-            onClick={drawn && model.canResume(drawn) ? model.resume : model.begin}
+            variant={isPassOutOfReach ? 'plain' : 'go'}
+            isDisabled={attempts === null || isBlockedByDrills}
+            onClick={openAttempt && model.canResume(openAttempt) ? model.resume : model.begin}
           >
-            {open ? 'Continue' : startLabel}
+            {attemptInProgress ? 'Continue' : startLabel}
           </Button>
         </div>
       </Footer>
@@ -121,8 +122,14 @@ const Objectives = ({ bank }: { readonly bank: CheckBank }) => (
   </Disclosure>
 );
 
-/** Lists the finished attempts. Each entry is a link to the result. */
-function History({ attempts, history }: { readonly attempts: readonly CheckRow[]; readonly history: CheckHistory }) {
+/** Lists the finished attempts, each with a link to its result. */
+function AttemptHistory({
+  attempts,
+  history,
+}: {
+  readonly attempts: readonly CheckRow[];
+  readonly history: CheckHistory;
+}) {
   const { offset } = useServices().clock.now();
   return (
     <section class="stack">

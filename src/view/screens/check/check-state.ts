@@ -1,4 +1,7 @@
-/** The state of the screen of a check and its transitions. They are pure, so the model does all reading and writing. */
+/**
+ * The check screen's state and its transitions. The transitions are pure, so the model does all the reading and
+ * writing.
+ */
 import { markResponse } from '#study/assessment/mark.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import { listAnswersBySection } from '#study/assessment/reading-list.ts';
@@ -25,35 +28,36 @@ import { restoreAnsweredItem, createOpenCheckItem, type OpenCheckItem } from './
 
 export interface CheckState {
   readonly bank: CheckBank;
-  /** `null` until the code of the drills has been loaded. */
+  /** Generates drills. `null` until the drills' code has loaded. */
   readonly drillOf: DrillFactory | null;
-  /** All attempts at the check of this module, newest first. `null` until the log has been read. */
+  /** All attempts at this module's check, newest first. `null` until the log has been read. */
   readonly attempts: readonly CheckRow[] | null;
-  /** The attempt on the screen. It has every answer that the learner has given, even if the answer is not saved yet. */
+  /** The attempt on screen. It includes every answer that the learner has given, even those that aren't saved yet. */
   readonly attempt: CheckRow | null;
-  /** How many answers of this attempt are not saved yet. */
+  /** How many of this attempt's answers aren't saved yet. */
   readonly unsavedCount: number;
+  /** The question on screen, if there is one. */
   readonly open: OpenCheckItem | null;
-  /** What is shown of a finished attempt. */
+  /** Which page of a finished attempt is shown. */
   readonly page: AttemptPage;
-  /** The page of that attempt from which the learner has come. */
+  /** The page of that attempt that the learner was on before. */
   readonly previousPage: AttemptPage;
-  /** The modules whose checks had been passed when the screen was opened. */
+  /** The modules whose checks had already been passed when the screen opened. */
   readonly passedModules: ReadonlySet<string>;
-  /** Gives the attempts their dates. */
+  /** Used to work out the date of each attempt. */
   readonly history: CheckHistory;
-  /** The ids of the sections that the learner has read, or `null` if that is not known. */
+  /** The IDs of the sections that the learner has read, or `null` if that isn't known. */
   readonly readSections: ReadonlySet<string> | null;
-  /** Those of them that are only marked as known. */
+  /** The subset of `readSections` that the learner only marked as known. */
   readonly skippedSections: ReadonlySet<string>;
-  /** Whether another tab or device has led to the question or result on the screen. */
+  /** Whether the screen moved to this question or result because the attempt was continued in another tab or device. */
   readonly isContinuedElsewhere: boolean;
   readonly error: StorageError | null;
-  /** The ids of the extra questions that were asked in this attempt. */
+  /** The IDs of the extra questions that have been asked in this attempt. */
   readonly variantsSeen: ReadonlySet<string>;
 }
 
-/** The next state, and the events of the attempt that are to be written in one transaction. */
+/** The next state, followed by the events to write to the log in one transaction. */
 export type CheckTransition = readonly [state: CheckState, ...events: PendingEvent[]];
 
 export const createInitialCheckState = (bank: CheckBank): CheckState => ({
@@ -74,68 +78,75 @@ export const createInitialCheckState = (bank: CheckBank): CheckState => ({
   variantsSeen: new Set(),
 });
 
-/** If the drills could not be loaded, new questions are drawn from the written ones alone. */
-export const getUsableBank = ({ bank, drillOf }: CheckState): CheckBank => (drillOf ? bank : { ...bank, drills: [] });
+/** If the drills failed to load, new questions are only drawn from the handwritten ones. */
+export const getUsableBank = ({ bank, drillOf: drillFactory }: CheckState): CheckBank =>
+  drillFactory ? bank : { ...bank, drills: [] };
 
-const itemOf = (
-  { bank, drillOf }: CheckState,
-  head: ItemMetadata | undefined,
+/** Returns the full item for some metadata, by finding it in the bank or generating it as a drill. */
+const resolveItem = (
+  { bank, drillOf: drillFactory }: CheckState,
+  metadata: ItemMetadata | undefined,
   options?: DrillOptions,
-): Item | undefined => head && (bank.items.find(({ id }) => id === head.id) ?? drillOf?.(head, options));
+): Item | undefined =>
+  metadata && (bank.items.find(({ id }) => id === metadata.id) ?? drillFactory?.(metadata, options));
 
 export const findCheckItem = (state: CheckState, id: string): Item | undefined =>
-  itemOf(state, findItemMetadata(id, state.bank));
+  resolveItem(state, findItemMetadata(id, state.bank));
 
-/** The answer that the learner is about to give, or `undefined` while something is missing. */
+/** Returns the response that the learner is about to submit, or `undefined` if it's incomplete. */
 export const getDraftResponse = ({ open }: CheckState): ItemResponse | undefined =>
   open && !open.given ? draftToResponse(open.item, open.draft) : undefined;
 
-/** `passedModules` was read before the attempt, so this is false for a later pass, and after a return to this one. */
+/**
+ * Whether the learner has just passed this check for the first time, and the result is saved. `passedModules` was read
+ * before the attempt, so this is false for later passes, and when the learner comes back to this one.
+ */
 export const isFirstPassSaved = ({ attempt, passedModules, unsavedCount }: CheckState): boolean =>
   attempt?.result?.passed === true && !passedModules.has(attempt.module) && unsavedCount === 0;
 
-/** An extra question about what the learner has just missed, or `null` if there is none. */
+/** Returns an extra question on the item that the learner has just missed, or `null` if there isn't one. */
 export function findOfferedVariant(state: CheckState): Item | null {
   const { open, attempt, variantsSeen } = state;
   if (!open || !attempt || open.given?.isRight !== false) return null;
-  const head = findFollowUpItem(open.item, attempt, getUsableBank(state), variantsSeen);
-  return itemOf(state, head, { isFresh: true }) ?? null;
+  const metadata = findFollowUpItem(open.item, attempt, getUsableBank(state), variantsSeen);
+  return resolveItem(state, metadata, { isFresh: true }) ?? null;
 }
 
-/** What the address should name: an answered item, or a page of a finished attempt. Empty if there is neither. */
+/** Returns the URL fragment for this state: an answered item's ID, a page of a finished attempt, or an empty string. */
 export function getCheckFragment({ open, attempt, page }: CheckState): string {
-  if (open === null) return attempt ? fragmentOfPage(attempt.attempt, page) : '';
+  if (open === null) return attempt ? formatPageFragment(attempt.attempt, page) : '';
   if (open.isVariant) return attempt?.answers.at(-1)?.item ?? '';
   return open.given ? open.item.id : '';
 }
 
 /**
- * Shows what a fragment names. An empty one leads from a result back to the start. Any other is ignored, so that it
- * cannot take the learner away from an open question.
+ * Shows the answered item or the page of a finished attempt that a fragment refers to. An empty fragment goes from a
+ * result back to the start page. Any other fragment is ignored, so it can't take the learner away from an open
+ * question.
  */
 export function openCheckFragment(state: CheckState, fragment: string): CheckState {
   const { attempts, open } = state;
-  const [id, page] = fragment.split('/');
-  const finished = attempts?.find(({ attempt, result }) => attempt === id && result !== null);
-  if (finished) {
-    const isContinuedElsewhere = state.isContinuedElsewhere && finished.attempt === state.attempt?.attempt;
+  const [attemptId, pageName] = fragment.split('/');
+  const finishedAttempt = attempts?.find(({ attempt: id, result }) => id === attemptId && result !== null);
+  if (finishedAttempt) {
+    const isContinuedElsewhere = state.isContinuedElsewhere && finishedAttempt.attempt === state.attempt?.attempt;
     return {
       ...state,
-      attempt: finished,
-      previousPage: finished.attempt === state.attempt?.attempt ? state.page : 'result',
-      page: pageNamed(page, finished),
+      attempt: finishedAttempt,
+      previousPage: finishedAttempt.attempt === state.attempt?.attempt ? state.page : 'result',
+      page: parseAttemptPage(pageName, finishedAttempt),
       unsavedCount: 0,
       open: null,
       isContinuedElsewhere,
     };
   }
   const attempt = attempts
-    ?.filter((each) => each.result !== null || each === findOpenAttempt(attempts))
+    ?.filter((row) => row.result !== null || row === findOpenAttempt(attempts))
     .find(({ answers }) => answers.some(({ item }) => item === fragment));
   const answer = attempt?.answers.find(({ item }) => item === fragment);
   const item = findCheckItem(state, fragment);
-  const answered = attempt && answer && item && restoreAnsweredItem(attempt, item, answer);
-  if (answered && open?.item.id !== fragment) return { ...state, attempt, unsavedCount: 0, open: answered };
+  const answeredItem = attempt && answer && item && restoreAnsweredItem(attempt, item, answer);
+  if (answeredItem && open?.item.id !== fragment) return { ...state, attempt, unsavedCount: 0, open: answeredItem };
   return fragment === '' && state.attempt?.result && open === null ? { ...state, attempt: null } : state;
 }
 
@@ -146,43 +157,43 @@ export const enterAttempt = (state: CheckState, attempt: CheckRow, nowMs: number
 export function askNextItem(state: CheckState, nowMs: number): CheckTransition {
   const { attempt, bank } = state;
   if (!attempt) return [state];
-  const head = findNextItem(attempt, bank);
-  const item = itemOf(state, head);
+  const metadata = findNextItem(attempt, bank);
+  const item = resolveItem(state, metadata);
   if (item) return [{ ...state, open: createOpenCheckItem(attempt, item, false) }];
-  // The attempt stays open until its drills can be loaded, which the first page explains.
-  if (head) return [{ ...state, attempt: null, open: null }];
-  // If the bank has no substitutes for items that were removed, only the answers that were given count.
-  return attempt.result ? [{ ...state, open: null }] : finish({ ...state, open: null }, attempt, nowMs);
+  // The next item is a drill that failed to load. The attempt stays open, and the start page explains the problem.
+  if (metadata) return [{ ...state, attempt: null, open: null }];
+  // If the bank has no substitutes for removed items, only the answers given so far count.
+  return attempt.result ? [{ ...state, open: null }] : finishAttempt({ ...state, open: null }, attempt, nowMs);
 }
 
-/** Changes parts of the answer. This has no effect once the answer has been given. */
-export function updateAnswerDraft(state: CheckState, part: Partial<AnswerDraft>): CheckState {
+/** Updates part of the draft answer. This has no effect once the answer has been submitted. */
+export function updateAnswerDraft(state: CheckState, draftChange: Partial<AnswerDraft>): CheckState {
   const { open } = state;
-  return open && !open.given ? { ...state, open: { ...open, draft: { ...open.draft, ...part } } } : state;
+  return open && !open.given ? { ...state, open: { ...open, draft: { ...open.draft, ...draftChange } } } : state;
 }
 
-/** Gives the answer. The learner does this by saying how sure they are, and cannot change the answer afterwards. */
+/** Submits the answer. The learner does this by saying how sure they are, and can't change the answer afterwards. */
 export function submitCheckAnswer(state: CheckState, confidence: Confidence, nowMs: number): CheckTransition {
   const { open, attempt, bank } = state;
   const response = getDraftResponse(state);
   if (!open || open.isVariant || !attempt || !response) return [state];
   const { id: item, objective, card } = open.item;
   const answer: CheckAnswer = { item, objective, response, ...markResponse(open.item, response), confidence };
-  const { attempt: id, module } = attempt;
+  const { attempt: attemptId, module } = attempt;
   const event = {
     kind: 'itemAnswered',
-    attempt: id,
+    attempt: attemptId,
     module,
     ...answer,
     card,
     major: bank.cardMajors[card] ?? 1,
   } as const;
-  const shown = { ...state, open: { ...open, given: answer } };
-  const answered = addCheckAnswer(attempt, answer);
-  if (findNextItem(answered, bank)) return [withAttempt(shown, answered), event];
+  const stateWithAnswer = { ...state, open: { ...open, given: answer } };
+  const updatedAttempt = addCheckAnswer(attempt, answer);
+  if (findNextItem(updatedAttempt, bank)) return [withAttempt(stateWithAnswer, updatedAttempt), event];
   // The result is written with the last answer, so the log never has an attempt with all its answers but no result.
-  const [finished, ...ending] = finish(shown, answered, nowMs);
-  return [finished, event, ...ending];
+  const [finishedState, ...finishEvents] = finishAttempt(stateWithAnswer, updatedAttempt, nowMs);
+  return [finishedState, event, ...finishEvents];
 }
 
 export function askVariant(state: CheckState, item: Item): CheckState {
@@ -201,33 +212,37 @@ export function answerVariant(state: CheckState): CheckState {
   return { ...state, open: { ...open, given: { response, ...markResponse(open.item, response), confidence: null } } };
 }
 
-function finish(state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition {
+function finishAttempt(state: CheckState, attempt: CheckRow, nowMs: number): CheckTransition {
   const { module } = attempt;
   const { right, of, passed } = getAttemptResult(attempt);
-  const unskipped = passed ? [] : findSectionsToUnskip(state, attempt);
-  const without = (ids: ReadonlySet<string>): ReadonlySet<string> =>
-    new Set([...ids].filter((id) => !unskipped.includes(id)));
+  const sectionsToUnskip = passed ? [] : findSectionsToUnskip(state, attempt);
+  const removeUnskipped = (ids: ReadonlySet<string>): ReadonlySet<string> =>
+    new Set([...ids].filter((id) => !sectionsToUnskip.includes(id)));
   return [
     {
       ...withAttempt(state, { ...attempt, result: { right, of, passed, at: nowMs } }),
-      readSections: state.readSections && without(state.readSections),
-      skippedSections: without(state.skippedSections),
+      readSections: state.readSections && removeUnskipped(state.readSections),
+      skippedSections: removeUnskipped(state.skippedSections),
     },
-    ...unskipped.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: false }) as const),
+    ...sectionsToUnskip.map((section) => ({ kind: 'sectionMarked', section, module, isKnown: false }) as const),
     { kind: 'checkFinished', attempt: attempt.attempt, module, right, of, passed },
   ];
 }
 
-/** A failed check shows that a skipped section with a missed question wasn't known after all. */
+/**
+ * Failing the check shows that a skipped section with a missed question wasn't known after all. This doesn't apply if
+ * the learner has passed the check before.
+ */
 function findSectionsToUnskip({ bank, attempts, skippedSections }: CheckState, attempt: CheckRow): readonly string[] {
   if (attempts?.some(({ result }) => result?.passed)) return [];
   const answers = listAnswersBySection(attempt, bank);
   return [...skippedSections].filter((id) => answers.some(({ section, isRight }) => section === id && !isRight));
 }
 
+/** Puts `attempt` on screen, and adds it to `attempts` or replaces its older version there. */
 export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {
   const attempts = state.attempts ?? [];
-  const index = attempts.findIndex((each) => each.attempt === attempt.attempt);
+  const index = attempts.findIndex((row) => row.attempt === attempt.attempt);
   return {
     ...state,
     attempt,
@@ -239,18 +254,18 @@ export function withAttempt(state: CheckState, attempt: CheckRow): CheckState {
 }
 
 /**
- * The pages of a finished attempt, as the fragment of the address names them: the result, the retry of the missed
- * questions, or the number of one question, from 1.
+ * A page of a finished attempt, as it appears in the URL's fragment: the result, the retry of the missed questions, or
+ * a question's 1-based number.
  */
 type AttemptPage = 'result' | 'retry' | number;
 
-/** `name` is what follows the attempt's id and a slash. "answers" begins with the first mistake. */
-function pageNamed(name: string | undefined, { answers }: CheckRow): AttemptPage {
-  const firstMissed = answers.findIndex(({ isRight }) => !isRight);
-  if (name === 'retry') return firstMissed < 0 ? 'result' : 'retry';
-  const number = name === 'answers' ? Math.max(0, firstMissed) + 1 : Number(name);
-  return answers[number - 1] ? number : 'result';
+/** `name` is the part of the fragment after the attempt's ID and a slash. "answers" opens the first missed question. */
+function parseAttemptPage(name: string | undefined, { answers }: CheckRow): AttemptPage {
+  const firstMissedIndex = answers.findIndex(({ isRight }) => !isRight);
+  if (name === 'retry') return firstMissedIndex < 0 ? 'result' : 'retry';
+  const questionNumber = name === 'answers' ? Math.max(0, firstMissedIndex) + 1 : Number(name);
+  return answers[questionNumber - 1] ? questionNumber : 'result';
 }
 
-const fragmentOfPage = (attempt: string, page: AttemptPage): string =>
-  page === 'result' ? attempt : `${attempt}/${page}`;
+const formatPageFragment = (attemptId: string, page: AttemptPage): string =>
+  page === 'result' ? attemptId : `${attemptId}/${page}`;

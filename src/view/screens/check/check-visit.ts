@@ -1,4 +1,6 @@
-/** What the device keeps of a visit to a check: the question on the screen, with what the learner has entered there. */
+/**
+ * What the device saves about a visit to a check: the question on screen, and whatever the learner has entered there.
+ */
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { computeContentDigest } from '#device/services/device/visits.ts';
 import { emptyAnswerDraft } from '#view/features/item/answer-draft.ts';
@@ -6,16 +8,18 @@ import { restoreAnsweredItem, createOpenCheckItem, type OpenCheckItem } from './
 import { findCheckItem, type CheckState } from './check-state.ts';
 
 export interface CheckVisit extends Pick<OpenCheckItem, 'isVariant' | 'draft' | 'given'> {
+  /** The attempt's ID. */
   readonly attempt: string;
-  /** How many answers the attempt had. If it has more by now, the learner has gone on elsewhere. */
+  /** How many answers the attempt had. If it has more now, the learner has continued it elsewhere. */
   readonly answered: number;
+  /** The ID of the question on screen. */
   readonly item: string;
-  /** Tells whether the question has been edited since. */
+  /** A hash of the question, to detect whether it has been edited since. */
   readonly digest: string;
   readonly variantsSeen: readonly string[];
 }
 
-/** `undefined` while there is no question, or while the learner only looks at an earlier answer. */
+/** Returns `undefined` if no question is open, or if the learner is only looking at an earlier answer. */
 export function toCheckVisit({ attempt, attempts, open, variantsSeen }: CheckState): CheckVisit | undefined {
   if (!attempt || !open || attempt.attempt !== attempts?.[0]?.attempt) return undefined;
   const { item, isVariant, draft, given } = open;
@@ -38,20 +42,20 @@ export const isVisitForAttempt = (
 ): visit is CheckVisit =>
   visit !== undefined && attempt?.attempt === visit.attempt && attempt.answers.length === visit.answered;
 
-/** Goes back to the question of the visit. Of a question that has changed, only a typed number is left. */
+/** Reopens the visit's question. If the question has changed since, only a typed number is restored. */
 export function restoreCheckVisit(state: CheckState, visit: CheckVisit | undefined): CheckState {
   const { attempt, open } = state;
   if (!attempt || !open || !isVisitForAttempt(attempt, visit)) return state;
   const item = findCheckItem(state, visit.item);
   if (!item) return state;
   const { isVariant, draft, given } = visit;
-  const restored = { ...state, variantsSeen: new Set(visit.variantsSeen) };
-  const answer = attempt.answers.find((each) => each.item === item.id);
-  if (answer && !isVariant) return { ...restored, open: restoreAnsweredItem(attempt, item, answer) ?? open };
+  const restoredState = { ...state, variantsSeen: new Set(visit.variantsSeen) };
+  const answer = attempt.answers.find((storedAnswer) => storedAnswer.item === item.id);
+  if (answer && !isVariant) return { ...restoredState, open: restoreAnsweredItem(attempt, item, answer) ?? open };
   if (!isVariant && item.id !== open.item.id) return state;
-  const work =
+  const savedInput =
     computeContentDigest(item) === visit.digest
       ? { draft, given }
       : { draft: { ...emptyAnswerDraft, typed: draft.typed } };
-  return { ...restored, open: { ...createOpenCheckItem(attempt, item, isVariant), ...work } };
+  return { ...restoredState, open: { ...createOpenCheckItem(attempt, item, isVariant), ...savedInput } };
 }

@@ -4,13 +4,16 @@ import { isAttemptListed } from '#study/progress/course/standing.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 
-/** Only the latest attempt, on the day that it was failed, says what the plan does next. */
+/**
+ * Returns the attempt's module if this is its latest attempt, it finished today and the module still isn't passed. Only
+ * such an attempt affects what the plan does next.
+ */
 export function findModuleFailedToday(
-  { attempt, module }: CheckRow,
+  { attempt: attemptId, module: moduleId }: CheckRow,
   { modules, rows, today }: DayOverview,
 ): ModuleSummary | undefined {
-  const latest = rows.checks.findLast((row) => row.module === module && isAttemptListed(row));
-  if (latest?.attempt !== attempt || !latest.result || rows.passed.has(module)) return undefined;
-  const isToday = toStudyDay({ at: latest.result.at, offset: rows.offset }) === today;
-  return isToday ? modules.find(({ id }) => id === module) : undefined;
+  const latestAttempt = rows.checks.findLast((row) => row.module === moduleId && isAttemptListed(row));
+  if (latestAttempt?.attempt !== attemptId || !latestAttempt.result || rows.passed.has(moduleId)) return undefined;
+  const isToday = toStudyDay({ at: latestAttempt.result.at, offset: rows.offset }) === today;
+  return isToday ? modules.find(({ id }) => id === moduleId) : undefined;
 }

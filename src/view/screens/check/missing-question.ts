@@ -1,7 +1,9 @@
 import type { CheckBank } from '#content/compiled.ts';
 import { parseDrillId } from '#study/assessment/drill-metadata.ts';
 
-/** Why a stored attempt cannot show one of its questions: an update has retired it, or its drill did not load. */
+/**
+ * Explains why a stored attempt can't show one of its questions: an update has retired it, or its drill failed to load.
+ */
 export function describeMissingQuestion(id: string, bank: CheckBank): string {
   return parseDrillId(id, bank.drills) ? 'Couldn’t load this question' : 'This question has been replaced';
 }

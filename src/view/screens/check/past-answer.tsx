@@ -13,21 +13,21 @@ interface PastAnswerProps {
   readonly bank: CheckBank;
   readonly model: CheckModel;
   readonly attempt: CheckRow;
-  /** The number of the question, from 1. */
+  /** The question's 1-based number. */
   readonly number: number;
 }
 
-/** One question of a finished attempt, with the answer given, the right one and the reasons. */
+/** Shows one question from a finished attempt, with the learner's answer, the correct answer and the explanation. */
 export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
   const answer = attempt.answers[number - 1];
   const item = answer && model.itemWithId(answer.item);
-  const open = item && restoreAnsweredItem(attempt, item, answer);
-  const [words, place] = onward(attempt, number, model.missedItems(attempt).length);
+  const openItem = item && restoreAnsweredItem(attempt, item, answer);
+  const [nextLabel, nextSuffix] = getNextLink(attempt, number, model.missedItems(attempt).length);
   return (
     <>
-      {open ? (
+      {openItem ? (
         <ItemQuestion
-          open={open}
+          open={openItem}
           kicker={`Question ${number} of ${attempt.answers.length}`}
           isPast
           onChange={() => {}}
@@ -38,7 +38,7 @@ export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
           <p>Your score is unchanged.</p>
         </>
       )}
-      {place !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>}
+      {nextSuffix !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>}
       <StudyFooter
         canScroll
         secondary={
@@ -47,21 +47,28 @@ export function PastAnswer({ bank, model, attempt, number }: PastAnswerProps) {
           )
         }
       >
-        <Button variant="go" href={`#${attempt.attempt}${place}`}>
-          {words}
+        <Button variant="go" href={`#${attempt.attempt}${nextSuffix}`}>
+          {nextLabel}
         </Button>
       </StudyFooter>
     </>
   );
 }
 
-/** A mistake leads to the next mistake, and the last one to trying them all again. */
-function onward({ answers }: CheckRow, number: number, retries: number): readonly [words: string, place: string] {
-  if (answers[number - 1]?.isRight === false) {
-    const next = answers.findIndex(({ isRight }, index) => index >= number && !isRight);
-    if (next >= 0) return ['Next mistake', `/${next + 1}`];
-  } else if (number < answers.length) return ['Next question', `/${number + 1}`];
-  return retries > 0
-    ? [retries === 1 ? 'Retry missed question' : 'Retry missed questions', '/retry']
+/**
+ * Returns the main button's label, and the suffix to add to the attempt's fragment. A mistake leads to the next
+ * mistake, and a correct answer to the next question. The last one leads to retrying the mistakes, if there are any.
+ */
+function getNextLink(
+  { answers }: CheckRow,
+  questionNumber: number,
+  missedCount: number,
+): readonly [label: string, fragmentSuffix: string] {
+  if (answers[questionNumber - 1]?.isRight === false) {
+    const nextMissedIndex = answers.findIndex(({ isRight }, index) => index >= questionNumber && !isRight);
+    if (nextMissedIndex >= 0) return ['Next mistake', `/${nextMissedIndex + 1}`];
+  } else if (questionNumber < answers.length) return ['Next question', `/${questionNumber + 1}`];
+  return missedCount > 0
+    ? [missedCount === 1 ? 'Retry missed question' : 'Retry missed questions', '/retry']
     : ['Back to results', ''];
 }

@@ -21,20 +21,22 @@ import { findModuleFailedToday } from './failed-today.ts';
 import { formatRetryLabel } from './result-messages.ts';
 
 export interface CheckResultProps {
-  /** The sections of the module that the learner has not read. */
+  /** The module's sections that the learner hasn't read. */
   readonly unread: ModuleSummary['sections'];
   readonly model: CheckModel;
   readonly attempt: CheckRow;
 }
 
-interface ResultWay {
+interface ResultAction {
   readonly label: string;
   readonly href?: string;
   readonly onClick?: () => void;
   readonly hint?: string;
 }
 
-/** The ways on from a result. They are the same after its misses have been retried, except for that retry. */
+/**
+ * The footer with the actions to take after a result. Once the misses have been retried, it no longer offers the retry.
+ */
 export function CheckResultActions({
   isRetried = false,
   ...props
@@ -42,34 +44,39 @@ export function CheckResultActions({
   const day = useDay();
   const { attempt, model } = props;
   const isPass = attempt.result?.passed;
-  // The result is shown before it's saved, and until then the plan still asks for this check.
+  // The result can be shown before it's saved, and until then the plan still includes this check.
   const isSaved = day?.rows.checks.some((row) => row.attempt === attempt.attempt && row.result);
   if (day === undefined || (day && !isSaved && model.state.value.error === null)) return null;
   const failedModule = day && findModuleFailedToday(attempt, day);
-  const onward = isPass ? wayAfterPass(day) : undefined;
+  const actionAfterPass = isPass ? getActionAfterPass(day) : undefined;
   const hasReadingList = getResultReadingList(props).toRead.length > 0;
-  const afterFailure = failedModule && !hasReadingList ? findWayAfterFailure(day, failedModule) : undefined;
-  const [main, other, third] = [
-    ...(onward ? waysOnward(onward, props.unread.length > 0) : []),
-    ...(afterFailure ? [afterFailure] : []),
-    ...waysToImprove(props, isRetried),
+  const actionAfterFailure = failedModule && !hasReadingList ? getActionAfterFailure(day, failedModule) : undefined;
+  const [mainAction, secondAction, thirdAction] = [
+    ...(actionAfterPass ? listContinueActions(actionAfterPass, props.unread.length > 0) : []),
+    ...(actionAfterFailure ? [actionAfterFailure] : []),
+    ...listImprovementActions(props, isRetried),
   ];
-  // A phone has room for three actions.
-  const quiet = (onward?.ahead ?? afterFailure) && third;
-  const secondary = quiet ? (
-    <FooterAction href={quiet.href} onClick={quiet.onClick}>
-      {quiet.label}
+  // A phone only has room for three actions.
+  const quietAction = (actionAfterPass?.ahead ?? actionAfterFailure) && thirdAction;
+  const secondary = quietAction ? (
+    <FooterAction href={quietAction.href} onClick={quietAction.onClick}>
+      {quietAction.label}
     </FooterAction>
   ) : (
-    <StopStudyingButton day={day} way={afterFailure} />
+    <StopStudyingButton day={day} way={actionAfterFailure} />
   );
   return (
-    <StudyFooter canScroll secondary={secondary} hint={main?.hint ?? other?.hint ?? quiet?.hint}>
-      {[other, main].map(
-        (way) =>
-          way && (
-            <Button key={way.label} variant={way === main ? 'go' : 'plain'} href={way.href} onClick={way.onClick}>
-              {way.label}
+    <StudyFooter canScroll secondary={secondary} hint={mainAction?.hint ?? secondAction?.hint ?? quietAction?.hint}>
+      {[secondAction, mainAction].map(
+        (action) =>
+          action && (
+            <Button
+              key={action.label}
+              variant={action === mainAction ? 'go' : 'plain'}
+              href={action.href}
+              onClick={action.onClick}
+            >
+              {action.label}
             </Button>
           ),
       )}
@@ -83,50 +90,56 @@ export const getResultReadingList = ({ attempt, unread, model }: CheckResultProp
 const hasPassedModule = ({ state }: CheckModel): boolean =>
   state.value.attempts?.some(({ result }) => result?.passed) ?? false;
 
-const wayAfterPass = (day: DayOverview | null): NextAction =>
+const getActionAfterPass = (day: DayOverview | null): NextAction =>
   day?.rows.isCoursePassed ? { label: 'See where you stand', path: '/you/finished/' } : getNextCourseAction(day);
 
-/** Follows Today, which never asks for the same check again on that day. */
-function findWayAfterFailure(day: DayOverview, module: ModuleSummary): ResultWay & ActionLink {
-  const through = getNextCourseAction(day);
-  const isSameCheck = through.step?.kind === 'check' && through.step.module.id === module.id;
-  const way = isSameCheck ? getNextDayAction(day) : through;
-  return { label: getShortActionLabel(way), path: way.path, href: href(way.path) };
+/** Follows Today's plan, which never offers the same check again on the day it was failed. */
+function getActionAfterFailure(day: DayOverview, module: ModuleSummary): ResultAction & ActionLink {
+  const courseAction = getNextCourseAction(day);
+  const isSameCheck = courseAction.step?.kind === 'check' && courseAction.step.module.id === module.id;
+  const action = isSameCheck ? getNextDayAction(day) : courseAction;
+  return { label: getShortActionLabel(action), path: action.path, href: href(action.path) };
 }
 
-/** Somebody who has passed without reading may want to do the same with the next module. */
-function waysOnward({ label, path, step, ahead }: NextAction, hasTestedOut: boolean): readonly ResultWay[] {
-  if (ahead) return [{ label, href: href(path) }, ...waysOnward(ahead, hasTestedOut)];
+/**
+ * Lists the ways to continue the course. A learner who has passed without reading may want to test out of the next
+ * module too, so its check is also offered.
+ */
+function listContinueActions({ label, path, step, ahead }: NextAction, hasTestedOut: boolean): readonly ResultAction[] {
+  if (ahead) return [{ label, href: href(path) }, ...listContinueActions(ahead, hasTestedOut)];
   if (step?.kind !== 'section') return [{ label, href: href(path) }];
-  const { id, items } = step.module;
-  const check = { label: `Take check ${id}`, href: href(`/check/${id}/`) };
-  return [{ label: `Continue to ${id}`, href: href(path) }, ...(hasTestedOut && items > 0 ? [check] : [])];
+  const { id: moduleId, items: itemCount } = step.module;
+  const checkAction = { label: `Take check ${moduleId}`, href: href(`/check/${moduleId}/`) };
+  return [
+    { label: `Continue to ${moduleId}`, href: href(path) },
+    ...(hasTestedOut && itemCount > 0 ? [checkAction] : []),
+  ];
 }
 
-/** What the learner can do about this attempt, the best first. */
-function waysToImprove(props: CheckResultProps, isRetried: boolean): readonly ResultWay[] {
+/** Lists what the learner can do to improve on this attempt, best first. */
+function listImprovementActions(props: CheckResultProps, isRetried: boolean): readonly ResultAction[] {
   const { attempt, model } = props;
   const { toRead, toSkip } = getResultReadingList(props);
-  const retries = isRetried ? 0 : model.missedItems(attempt).length;
-  const ways: ResultWay[] = [];
+  const retryCount = isRetried ? 0 : model.missedItems(attempt).length;
+  const actions: ResultAction[] = [];
   // Retrying can't teach a section that the learner has never read.
   if (toRead[0] && !attempt.result?.passed && (isRetried || !hasPassedModule(model))) {
-    const skips = `The reading list skips the ${formatCount(toSkip.length, 'section')} you got right.`;
-    ways.push({
+    const skipHint = `The reading list skips the ${formatCount(toSkip.length, 'section')} you got right.`;
+    actions.push({
       label: `Read ${formatCount(toRead.length, 'section')}`,
       href: href(`/learn/${attempt.module}/${toRead[0].id}/`),
       ...(toSkip.length > 0 && {
         onClick: () => model.markKnown(toSkip),
-        hint: retries > 0 ? `Retrying is only practice. ${skips}` : skips,
+        hint: retryCount > 0 ? `Retrying is only practice. ${skipHint}` : skipHint,
       }),
     });
   }
-  if (retries > 0) {
-    ways.push({
-      label: formatRetryLabel(retries),
+  if (retryCount > 0) {
+    actions.push({
+      label: formatRetryLabel(retryCount),
       href: `#${attempt.attempt}/retry`,
       hint: 'Retrying is practice, so your score won’t change.',
     });
   }
-  return [...ways, { label: 'New attempt', onClick: model.begin }];
+  return [...actions, { label: 'New attempt', onClick: model.begin }];
 }

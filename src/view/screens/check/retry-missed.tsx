@@ -11,78 +11,92 @@ import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { CheckResultActions, type CheckResultProps } from './result-actions.tsx';
 
-interface Round {
+/** One pass through the missed questions. It's saved in web storage, so its keys mustn't be renamed. */
+interface RetryRound {
   readonly number: number;
-  /** The ids of its questions. */
+  /** The IDs of the round's questions. */
   readonly items: readonly string[];
+  /** The index of the current question in `items`. */
   readonly at: number;
-  /** Whether each answer so far was right. */
+  /** Whether each answer so far was correct. */
   readonly done: readonly boolean[];
+  /** What the learner has done so far on the current question. */
   readonly work?: QuestionProgress | undefined;
 }
 
-/** Asks the missed questions of an attempt again, and then those that are still wrong. The score stays as it is. */
+/** Asks an attempt's missed questions again, and then repeats any that are still wrong. The score doesn't change. */
 export function RetryMissed(props: CheckResultProps) {
   const { model, attempt } = props;
-  const missed = useMemo(() => model.missedItems(attempt), []);
-  const [{ number, items, at, done, work }, change] = useRound(attempt, missed);
-  const item = missed.find(({ id }) => id === items[at]);
+  const missedItems = useMemo(() => model.missedItems(attempt), []);
+  const [
+    { number: roundNumber, items: itemIds, at: currentIndex, done: results, work: questionProgress },
+    updateRound,
+  ] = useRetryRound(attempt, missedItems);
+  const item = missedItems.find(({ id }) => id === itemIds[currentIndex]);
   if (!item) {
-    const left = items.filter((_, index) => !done[index]);
-    const again = () => change({ number: number + 1, items: left, at: 0, done: [] });
-    return <RoundOver done={done} left={left.length} onAgain={again} {...props} />;
+    const remainingIds = itemIds.filter((_, index) => !results[index]);
+    const startNextRound = () => updateRound({ number: roundNumber + 1, items: remainingIds, at: 0, done: [] });
+    return <RoundResult done={results} left={remainingIds.length} onAgain={startNextRound} {...props} />;
   }
-  const answer = (isRight: boolean) => {
+  const recordAnswer = (isRight: boolean) => {
     model.answerAgain(item, isRight);
-    change({ done: [...done, isRight] });
+    updateRound({ done: [...results, isRight] });
   };
   return (
     <RepeatOnMissQuestion
-      key={`${number} ${item.id}`}
+      key={`${roundNumber} ${item.id}`}
       item={item}
       module={attempt.module}
-      kicker={`Retry ${at + 1} of ${items.length} · practice, not scored`}
-      restored={work}
-      onWork={(changed) => change({ work: changed })}
-      onCorrect={() => answer(true)}
-      onMissed={() => answer(false)}
-      onNext={() => change({ at: at + 1, work: undefined })}
+      kicker={`Retry ${currentIndex + 1} of ${itemIds.length} · practice, not scored`}
+      restored={questionProgress}
+      onWork={(newProgress) => updateRound({ work: newProgress })}
+      onCorrect={() => recordAnswer(true)}
+      onMissed={() => recordAnswer(false)}
+      onNext={() => updateRound({ at: currentIndex + 1, work: undefined })}
     />
   );
 }
 
-/** The round, and a function that changes some of its fields. Whoever ends it with everything corrected begins anew next time. */
-function useRound(attempt: CheckRow, missed: readonly Item[]): readonly [Round, (part: Partial<Round>) => void] {
+/**
+ * Returns the current round, and a function that updates some of its fields. If the learner leaves with every mistake
+ * corrected, the saved round is reset, so that the next visit starts from the beginning.
+ */
+function useRetryRound(
+  attempt: CheckRow,
+  missedItems: readonly Item[],
+): readonly [RetryRound, (change: Partial<RetryRound>) => void] {
   const { navigation } = useServices();
-  const first: Round = { number: 1, items: missed.map(({ id }) => id), at: 0, done: [] };
-  const record = useMemo(
-    () => openVisitRecord<Round>(navigation, `retry ${attempt.module}`, [attempt.attempt, missed]),
+  const firstRound: RetryRound = { number: 1, items: missedItems.map(({ id }) => id), at: 0, done: [] };
+  const visitRecord = useMemo(
+    () => openVisitRecord<RetryRound>(navigation, `retry ${attempt.module}`, [attempt.attempt, missedItems]),
     [],
   );
-  const { state, set } = useMemo(() => createModelState(record.read() ?? first), []);
+  const { state, set } = useMemo(() => createModelState(visitRecord.read() ?? firstRound), []);
   useLayoutEffect(() => {
-    const stop = state.subscribe(record.save);
+    const unsubscribe = state.subscribe(visitRecord.save);
     return () => {
-      stop();
-      const { items, at, done } = state.value;
-      if (at === items.length && items.every((_, index) => done[index])) record.save(first);
+      unsubscribe();
+      const { items: itemIds, at: currentIndex, done: results } = state.value;
+      if (currentIndex === itemIds.length && itemIds.every((_, index) => results[index])) visitRecord.save(firstRound);
     };
   }, []);
   return [state.value, set];
 }
 
-interface RoundOverProps extends CheckResultProps {
+interface RoundResultProps extends CheckResultProps {
+  /** Whether each answer in the round was correct. */
   readonly done: readonly boolean[];
+  /** How many questions are still wrong. */
   readonly left: number;
   readonly onAgain: () => void;
 }
 
-function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
-  const { attempt } = result;
-  const heading = useRef<HTMLHeadingElement>(null);
+function RoundResult({ done: results, left: remainingCount, onAgain, ...resultProps }: RoundResultProps) {
+  const { attempt } = resultProps;
+  const headingRef = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
-    heading.current?.focus({ preventScroll: true });
+    headingRef.current?.focus({ preventScroll: true });
   }, []);
   const advice = attempt.result?.passed
     ? ''
@@ -91,19 +105,21 @@ function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
     <>
       <Milestone
         ring={{
-          nodes: done.map((isLit) => ({ isLit })),
-          centre: left > 0 ? { count: String(left), unit: 'to go' } : { seal: true },
+          nodes: results.map((isLit) => ({ isLit })),
+          centre: remainingCount > 0 ? { count: String(remainingCount), unit: 'to go' } : { seal: true },
         }}
         heading="h1"
-        title={`${done.length - left} of ${done.length} right this time`}
-        headingRef={heading}
+        title={`${results.length - remainingCount} of ${results.length} right this time`}
+        headingRef={headingRef}
       >
-        {left > 0 ? 'Try the others again while the explanation is fresh.' : `You’ve corrected every mistake.${advice}`}
+        {remainingCount > 0
+          ? 'Try the others again while the explanation is fresh.'
+          : `You’ve corrected every mistake.${advice}`}
       </Milestone>
-      {left > 0 ? (
+      {remainingCount > 0 ? (
         <StudyFooter secondary={<FooterAction href={`#${attempt.attempt}`}>Back to results</FooterAction>}>
           <Button variant="go" onClick={onAgain}>
-            {left === 1 ? 'Retry the last one' : `Retry the other ${left}`}
+            {remainingCount === 1 ? 'Retry the last one' : `Retry the other ${remainingCount}`}
           </Button>
         </StudyFooter>
       ) : (
@@ -111,7 +127,7 @@ function RoundOver({ done, left, onAgain, ...result }: RoundOverProps) {
           <Button variant="quiet" href={`#${attempt.attempt}`}>
             Back to results
           </Button>
-          <CheckResultActions {...result} isRetried />
+          <CheckResultActions {...resultProps} isRetried />
         </>
       )}
     </>

@@ -1,4 +1,4 @@
-/** The cards of a concept as its page shows them. */
+/** A concept's cards, with the status that its page shows for each. */
 import type { DeckCard } from '#content/compiled.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import type { Collection } from '#study/planner/collection.ts';
@@ -30,7 +30,7 @@ export function toCardWithStatus(
   };
 }
 
-export const formatRecallPercent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
+export const formatRecallPercent = (fraction: number): string => `${Math.round(fraction * 100)}\u00a0%`;
 
 export function formatConceptCardStatus(
   { status, row }: Pick<CardWithStatus, 'status' | 'row'>,
@@ -46,12 +46,12 @@ export function formatConceptCardStatus(
   }
 }
 
-/** "2 new, 1 begun, 1 put away" */
+/** Returns a summary such as "2 new, 1 started, 1 suspended". */
 export function formatStatusCounts(cards: readonly CardWithStatus[]): string {
-  const names = { new: 'new', learning: 'started', suspended: 'suspended' } as const;
+  const labels = { new: 'new', learning: 'started', suspended: 'suspended' } as const;
   return (['new', 'learning', 'suspended'] as const)
     .map((kind) => ({ kind, count: cards.filter(({ status }) => status.kind === kind).length }))
     .filter(({ count }) => count > 0)
-    .map(({ kind, count }) => `${count} ${names[kind]}`)
+    .map(({ kind, count }) => `${count} ${labels[kind]}`)
     .join(', ');
 }

@@ -8,7 +8,10 @@ import type { ConceptModel } from './concept-model.ts';
 import { ConceptReviewToggle } from './concept-review-toggle.tsx';
 import { ConceptMemory } from './concept-memory.tsx';
 
-/** The learner's memory of a concept, and its flashcards with their status. Shows nothing until the log has been read. */
+/**
+ * Shows how well the learner remembers a concept, and the status of its cards. Renders nothing until the log has been
+ * read.
+ */
 export function ConceptCards({ concept, model }: { readonly concept: Concept; readonly model: ConceptModel }) {
   const state = model.state.value;
   if (state === null) return null;

@@ -10,28 +10,28 @@ export interface ConceptData {
   readonly module: ModuleSummary | undefined;
   /** All modules, which are needed to link to the sections that teach the concept. */
   readonly modules: readonly ModuleSummary[];
-  /** The ids of the sections that teach one of its cards. */
+  /** The IDs of the sections that teach any of the concept's cards. */
   readonly taughtIn: readonly (string | undefined)[];
-  /** The id of the section that introduces a glossary term. */
+  /** For a glossary term, the ID of the section that introduces it. */
   readonly lesson: string | undefined;
   /** The key concepts, in the order of their cards. */
   readonly keyConcepts: readonly Concept[];
   readonly questions: readonly QuestionSummary[];
   readonly childConcepts: readonly Concept[];
-  /** Names of all concepts by id. */
+  /** The names of all concepts, by ID. */
   readonly names: Readonly<Record<string, string>>;
-  /** In the order in which they are cited. */
+  /** In citation order. */
   readonly sources: readonly Source[];
-  /** Runs on real servers that show the concept. */
+  /** Recorded runs on real servers that demonstrate the concept. */
   readonly records: readonly RecordSummary[];
   /** Whether the concept has cards that the learner could add to the reviews. */
   readonly hasCards: boolean;
-  /** The families that practise the concept, one of its cards, or a concept below it. */
+  /** The drill families that practise the concept, one of its cards, or one of its child concepts. */
   readonly drills: readonly DrillFamilySummary[];
 }
 
 export async function loadConcept(
-  { concept: id }: RouteParams,
+  { concept: conceptId }: RouteParams,
   content: ContentService,
 ): Promise<ConceptData | undefined> {
   const [{ concepts, questions, sources, records, introducedIn }, { modules }, { cards, drills }] = await Promise.all([
@@ -39,27 +39,29 @@ export async function loadConcept(
     content.track(),
     content.deck(),
   ]);
-  const concept = concepts.find((each) => each.id === id);
-  const own = cards.filter((card) => card.concept === id || card.keyConcept === id);
+  const concept = concepts.find((candidate) => candidate.id === conceptId);
+  const conceptCards = cards.filter((card) => card.concept === conceptId || card.keyConcept === conceptId);
   const isPractisedBy = (family: DrillFamilySummary) =>
-    family.concept === id ||
-    cards.some((card) => card.concept === id && family.cards.includes(card.id)) ||
-    concepts.some((each) => each.id === family.concept && each.below === id);
+    family.concept === conceptId ||
+    cards.some((card) => card.concept === conceptId && family.cards.includes(card.id)) ||
+    concepts.some((candidate) => candidate.id === family.concept && candidate.below === conceptId);
   return (
     concept && {
       concept,
-      module: modules.find((each) => each.id === concept.module),
+      module: modules.find((module) => module.id === concept.module),
       modules,
-      taughtIn: own.map(({ section }) => section),
-      lesson: concept.isKey ? undefined : (introducedIn[concept.id] ?? own.find(({ section }) => section)?.section),
+      taughtIn: conceptCards.map(({ section }) => section),
+      lesson: concept.isKey
+        ? undefined
+        : (introducedIn[concept.id] ?? conceptCards.find(({ section }) => section)?.section),
       keyConcepts: concepts.filter(({ isKey }) => isKey),
       questions,
-      childConcepts: concepts.filter((each) => each.below === id),
-      names: Object.fromEntries(concepts.map((each) => [each.id, each.name])),
+      childConcepts: concepts.filter((candidate) => candidate.below === conceptId),
+      names: Object.fromEntries(concepts.map((namedConcept) => [namedConcept.id, namedConcept.name])),
       sources: listCitedSources([concept.summary, concept.explanation, concept.lookAlikes, concept.sources], sources),
-      records: records.filter(({ id: record }) => concept.records?.includes(record)),
+      records: records.filter(({ id: recordId }) => concept.records?.includes(recordId)),
       drills: drills.filter(isPractisedBy),
-      hasCards: own.length > 0,
+      hasCards: conceptCards.length > 0,
     }
   );
 }

@@ -18,7 +18,10 @@ export interface ConceptProps {
   readonly model: ConceptModel;
 }
 
-/** All that a page says below the card or the definition. Without three sentences above it, the explanation is the page's own text. */
+/**
+ * Everything on a concept's page below its card or definition. If the concept has a summary, the explanation starts
+ * collapsed. Otherwise, it's the page's main text.
+ */
 export function ConceptDetails({ data, model }: ConceptProps) {
   const { concept, childConcepts, sources, hasCards } = data;
   const hasDetail = [concept.aliases, concept.explanation, concept.lookAlikes, childConcepts, sources].some(
@@ -29,16 +32,16 @@ export function ConceptDetails({ data, model }: ConceptProps) {
       {hasDetail && !concept.summary && (
         <>
           <h2 class="hidden-text">In more detail</h2>
-          <Detail {...data} />
+          <ConceptExplanation {...data} />
         </>
       )}
       <RowList>
-        {lessonsOf(data, [data.lesson]).map(({ path, title, minutes }) =>
-          row(path, `Lesson: ${title}`, `${minutes} min`),
+        {listLessons(data, [data.lesson]).map(({ path, title, minutes }) =>
+          renderLinkRow(path, `Lesson: ${title}`, `${minutes} min`),
         )}
         {hasDetail && concept.summary && (
           <CollapsibleRow title="In more detail">
-            <Detail {...data} />
+            <ConceptExplanation {...data} />
           </CollapsibleRow>
         )}
         {hasCards && (
@@ -48,22 +51,27 @@ export function ConceptDetails({ data, model }: ConceptProps) {
             </div>
           </CollapsibleRow>
         )}
-        <Practice data={data} model={model} />
+        <PracticeLinks data={data} model={model} />
         <PuzzleRows {...data} />
       </RowList>
     </>
   );
 }
 
-const Part = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+const Subsection = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <section class="stack">
     <h3>{title}</h3>
     {children}
   </section>
 );
 
-function Detail({ concept: { explanation, aliases, lookAlikes }, childConcepts, names, sources }: ConceptData) {
-  const linkTo = (id: string) => <a href={href(`/concepts/${id}/`)}>{names[id] ?? id}</a>;
+function ConceptExplanation({
+  concept: { explanation, aliases, lookAlikes },
+  childConcepts,
+  names,
+  sources,
+}: ConceptData) {
+  const renderConceptLink = (id: string) => <a href={href(`/concepts/${id}/`)}>{names[id] ?? id}</a>;
   return (
     <div class={`prose stack loose ${styles.detail}`}>
       {explanation.map(({ id, text }) => (
@@ -71,70 +79,80 @@ function Detail({ concept: { explanation, aliases, lookAlikes }, childConcepts, 
       ))}
       {aliases.length > 0 && <p class="quiet">Also: {aliases.join(', ')}</p>}
       {lookAlikes.length > 0 && (
-        <Part title="Often confused with">
+        <Subsection title="Often confused with">
           <dl class={`named ${styles.lookAlikes}`}>
-            {lookAlikes.map(({ concept: other, difference }) => (
-              <div key={other}>
-                <dt>{linkTo(other)}</dt>
+            {lookAlikes.map(({ concept: lookAlikeId, difference }) => (
+              <div key={lookAlikeId}>
+                <dt>{renderConceptLink(lookAlikeId)}</dt>
                 <Prose as="dd" class="read" text={difference} />
               </div>
             ))}
           </dl>
-        </Part>
+        </Subsection>
       )}
       {childConcepts.length > 0 && (
-        <Part title="Related concepts">
+        <Subsection title="Related concepts">
           <ul class="chips">
             {childConcepts.map(({ id }) => (
-              <li key={id}>{linkTo(id)}</li>
+              <li key={id}>{renderConceptLink(id)}</li>
             ))}
           </ul>
-        </Part>
+        </Subsection>
       )}
       {sources.length > 0 && (
-        <Part title="Sources">
+        <Subsection title="Sources">
           <SourceList sources={sources} />
-        </Part>
+        </Subsection>
       )}
     </div>
   );
 }
 
-function Practice({ data, model }: ConceptProps) {
+function PracticeLinks({ data, model }: ConceptProps) {
   const { concept, taughtIn, drills, records } = data;
-  const items = model.items.value;
+  const checkItemCount = model.items.value;
   const groups = Object.entries({
-    'Related lessons': lessonsOf(data, taughtIn).map(({ path, module, title, minutes }) =>
-      row(path, `${module} ${title}`, `${minutes} min`),
+    'Related lessons': listLessons(data, taughtIn).map(({ path, module, title, minutes }) =>
+      renderLinkRow(path, `${module} ${title}`, `${minutes} min`),
     ),
-    Quiz: drills.map(({ id, title }) => row(`/practise/drills/${id}/`, title)),
+    Quiz: drills.map(({ id, title }) => renderLinkRow(`/practise/drills/${id}/`, title)),
     'In the check':
-      items > 0 ? [row(`/check/${concept.module}/`, `Check ${concept.module}`, formatCount(items, 'question'))] : [],
+      checkItemCount > 0
+        ? [
+            renderLinkRow(
+              `/check/${concept.module}/`,
+              `Check ${concept.module}`,
+              formatCount(checkItemCount, 'question'),
+            ),
+          ]
+        : [],
     'Look it up': useReferencePages({ concept: concept.id }).map(renderReferenceRow),
     ...(!import.meta.env.WITHOUT_LAB && {
-      'Recorded on real servers': records.map(({ id, title, system }) => row(`/learn/records/${id}/`, title, system)),
+      'Recorded on real servers': records.map(({ id, title, system }) =>
+        renderLinkRow(`/learn/records/${id}/`, title, system),
+      ),
     }),
   }).filter(([, rows]) => rows.length > 0);
   if (groups.length === 0) return null;
   return (
     <CollapsibleRow title="Lessons and practice">
       {groups.map(([title, rows]) => (
-        <Part key={title} title={title}>
+        <Subsection key={title} title={title}>
           <div class="lines">{rows}</div>
-        </Part>
+        </Subsection>
       ))}
     </CollapsibleRow>
   );
 }
 
-const lessonsOf = ({ modules }: ConceptData, ids: ConceptData['taughtIn']) =>
+const listLessons = ({ modules }: ConceptData, sectionIds: ConceptData['taughtIn']) =>
   modules.flatMap(({ id: module, sections, deeper }) =>
     [...sections, ...deeper]
-      .filter(({ id }) => ids.includes(id))
+      .filter(({ id }) => sectionIds.includes(id))
       .map(({ id, title, minutes }) => ({ path: `/learn/${module}/${id}/`, module, title, minutes })),
   );
 
-const row = (path: string, title: string, end?: string) => (
+const renderLinkRow = (path: string, title: string, end?: string) => (
   <LinkRow key={path} href={href(path)} end={end}>
     {title}
   </LinkRow>

@@ -1,12 +1,15 @@
 import { buildRecallCurve, type RecallCurve, type RecallPoint } from '#study/scheduling/recall-curve.ts';
-import chart from '#view/ui/charts/chart.module.css';
+import styles from '#view/ui/charts/chart.module.css';
 import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import { formatConceptLevel } from '#view/features/memory/memory-labels.ts';
 import { formatRecallPercent } from './concept-card-status.ts';
 import type { ConceptState } from './concept-model.ts';
 import { LevelExplanation } from './level-explanation.tsx';
 
-/** How the cards of a concept have faded and been refreshed, and how they would fade from now on. */
+/**
+ * Shows the concept's forgetting curve: how recall has faded and been refreshed by reviews, and its forecast from
+ * today.
+ */
 export function ConceptMemory({
   state: {
     cards,
@@ -24,7 +27,7 @@ export function ConceptMemory({
       {level && <LevelExplanation level={level} />}
       {curve ? (
         <>
-          <CurveChart curve={curve} />
+          <RecallChart curve={curve} />
           <p class="quiet">
             The line is your chance of recall. Each dot is a review, and the dashed part is the forecast.
           </p>
@@ -36,46 +39,59 @@ export function ConceptMemory({
   );
 }
 
-const LEFT = 40;
-const RIGHT = 316;
-const TOP = 22;
-const BASE = 120;
+/** The edges of the plot area, in the SVG's `viewBox` units. */
+const PLOT_LEFT = 40;
+const PLOT_RIGHT = 316;
+const PLOT_TOP = 22;
+const PLOT_BOTTOM = 120;
 
-function CurveChart({ curve: { past, ahead, reviews, first, now, last } }: { readonly curve: RecallCurve }) {
-  const lowest = Math.min(0.8, Math.floor(10 * Math.min(last.recall, ...past.map(({ recall }) => recall))) / 10);
-  const xOf = ({ day }: RecallPoint) => LEFT + ((RIGHT - LEFT) * (day - first.day)) / (last.day - first.day);
-  const yOf = ({ recall }: RecallPoint) => TOP + ((BASE - TOP) * (1 - recall)) / (1 - lowest);
-  const pathOf = (points: readonly RecallPoint[]) =>
-    `M${points.map((point) => `${xOf(point)} ${yOf(point)}`).join('L')}`;
+function RecallChart({
+  curve: { past, ahead: forecast, reviews, first: firstPoint, now: todayPoint, last: lastPoint },
+}: {
+  readonly curve: RecallCurve;
+}) {
+  // The y-axis starts at the lowest recall, rounded down to a multiple of 10%, but never above 80%.
+  const minRecall = Math.min(
+    0.8,
+    Math.floor(10 * Math.min(lastPoint.recall, ...past.map(({ recall }) => recall))) / 10,
+  );
+  const getX = ({ day }: RecallPoint) =>
+    PLOT_LEFT + ((PLOT_RIGHT - PLOT_LEFT) * (day - firstPoint.day)) / (lastPoint.day - firstPoint.day);
+  const getY = ({ recall }: RecallPoint) => PLOT_TOP + ((PLOT_BOTTOM - PLOT_TOP) * (1 - recall)) / (1 - minRecall);
+  const buildPath = (points: readonly RecallPoint[]) =>
+    `M${points.map((point) => `${getX(point)} ${getY(point)}`).join('L')}`;
   return (
-    <div class={chart.chart}>
+    <div class={styles.chart}>
       <svg
         viewBox="0 0 320 140"
         role="img"
-        aria-label={`About ${formatRecallPercent(now.recall)} today, and ${formatRecallPercent(last.recall)} in ${last.day - now.day} days without a review`}
+        aria-label={`About ${formatRecallPercent(todayPoint.recall)} today, and ${formatRecallPercent(lastPoint.recall)} in ${lastPoint.day - todayPoint.day} days without a review`}
       >
-        <path class={chart.grid} d={`M${LEFT} ${TOP}H${RIGHT}M${xOf(now)} ${TOP - 8}V${BASE}`} />
-        <path class={chart.axis} d={`M${LEFT} ${BASE}H${RIGHT}`} />
-        <path class={chart.line} d={pathOf(past)} />
-        <path class={chart.line} d={pathOf(ahead)} stroke-dasharray="3 4" />
+        <path
+          class={styles.grid}
+          d={`M${PLOT_LEFT} ${PLOT_TOP}H${PLOT_RIGHT}M${getX(todayPoint)} ${PLOT_TOP - 8}V${PLOT_BOTTOM}`}
+        />
+        <path class={styles.axis} d={`M${PLOT_LEFT} ${PLOT_BOTTOM}H${PLOT_RIGHT}`} />
+        <path class={styles.line} d={buildPath(past)} />
+        <path class={styles.line} d={buildPath(forecast)} stroke-dasharray="3 4" />
         {reviews.map((point) => (
-          <circle key={point.day} class={chart.point} cx={xOf(point)} cy={yOf(point)} r="3.5" />
+          <circle key={point.day} class={styles.point} cx={getX(point)} cy={getY(point)} r="3.5" />
         ))}
-        <text class={chart.value} x={xOf(now)} y="10" text-anchor="middle">
+        <text class={styles.value} x={getX(todayPoint)} y="10" text-anchor="middle">
           today
         </text>
-        <g class={chart.tick} text-anchor="end">
-          <text x={LEFT - 6} y={TOP + 4}>
+        <g class={styles.tick} text-anchor="end">
+          <text x={PLOT_LEFT - 6} y={PLOT_TOP + 4}>
             {formatRecallPercent(1)}
           </text>
-          <text x={LEFT - 6} y={BASE + 4}>
-            {formatRecallPercent(lowest)}
+          <text x={PLOT_LEFT - 6} y={PLOT_BOTTOM + 4}>
+            {formatRecallPercent(minRecall)}
           </text>
-          <text x={LEFT} y={BASE + 16} text-anchor="start">
-            {first.day < now.day && formatRelativeDate(first.day, now.day)}
+          <text x={PLOT_LEFT} y={PLOT_BOTTOM + 16} text-anchor="start">
+            {firstPoint.day < todayPoint.day && formatRelativeDate(firstPoint.day, todayPoint.day)}
           </text>
-          <text x={RIGHT} y={BASE + 16}>
-            {formatRelativeDate(last.day, now.day)}
+          <text x={PLOT_RIGHT} y={PLOT_BOTTOM + 16}>
+            {formatRelativeDate(lastPoint.day, todayPoint.day)}
           </text>
         </g>
       </svg>

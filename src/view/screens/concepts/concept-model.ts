@@ -16,35 +16,36 @@ import { emptyCardFilter } from '#device/services/cards/card-filter.ts';
 import { loadAndWatch, createLatestLoader } from '#view/features/page/screen-model.ts';
 
 export interface ConceptState {
+  /** Whether the learner has added the concept's cards to their reviews. */
   readonly isKept: boolean;
   readonly collection: Collection;
-  /** Only a key concept has these two. */
+  /** `level` and `action` are only set for a key concept. */
   readonly level: ConceptLevel | undefined;
   readonly action: StudyAction | undefined;
-  /** In the order in which the course teaches them. */
+  /** In teaching order. */
   readonly cards: readonly CardWithStatus[];
   /**
-   * The number of new cards whose section has not been read, or whose extra step has not been played. They join the
-   * reviews early if the learner keeps the concept.
+   * The number of new cards whose section hasn't been read, or whose extra step hasn't been played. They join the
+   * reviews early if the learner adds the concept to their reviews.
    */
   readonly untaughtCardCount: number;
 }
 
 export type ConceptModel = ReturnType<typeof createConceptModel>;
 
-/** The cards of a concept and their status. They are updated whenever the log changes. */
+/** Loads a concept's cards and their status, and updates them whenever the log changes. */
 export function createConceptModel(services: Services, concept: Concept) {
   const { progress, content } = services;
   const state = signal<ConceptState | null>(null);
   const error = signal<StorageError | null>(null);
-  /** How many questions about the concept there are in the check of its module. */
-  const items = signal(0);
-  const writeQueue = createWriteQueue(services, (found) => {
-    error.value = found;
+  /** The number of questions about the concept in its module's check. */
+  const checkItemCount = signal(0);
+  const writeQueue = createWriteQueue(services, (writeError) => {
+    error.value = writeError;
   });
 
   const load = createLatestLoader(async (isLatest) => {
-    // The learner's own cards are not listed here, so their texts are not read.
+    // The learner's own cards aren't listed here, so pass an empty list to skip loading them.
     const list = await readCardList(services, []);
     if (!list.ok) {
       error.value = list.error;
@@ -52,29 +53,29 @@ export function createConceptModel(services: Services, concept: Concept) {
     }
     const { collection } = list.value;
     const { deck, rows, today, studyRows } = collection;
-    const own = getConceptCards(deck, concept.id);
-    const histories = await progress.cardHistories(own.map(({ id }) => id).filter((id) => rows.has(id)));
+    const conceptCards = getConceptCards(deck, concept.id);
+    const histories = await progress.cardHistories(conceptCards.map(({ id }) => id).filter((id) => rows.has(id)));
     if (!isLatest()) return;
     if (!histories.ok) error.value = histories.error;
-    const read = new Set(studyRows.sections.filter(({ isRead }) => isRead).map(({ section }) => section));
+    const readSections = new Set(studyRows.sections.filter(({ isRead }) => isRead).map(({ section }) => section));
     const cardsFromPuzzles = new Set(studyRows.puzzles.flatMap((puzzle) => puzzle.cards));
     state.value = {
       isKept: studyRows.concepts.some((row) => row.concept === concept.id && row.isKept),
       collection,
       level: computeConceptLevels(collection).get(concept.id),
       action: getConceptAction(concept, list.value, { ...emptyCardFilter, from: `concept:${concept.id}` }),
-      cards: own.map((card) =>
+      cards: conceptCards.map((card) =>
         toCardWithStatus(card, rows.get(card.id), today, histories.ok ? histories.value.get(card.id) : []),
       ),
-      untaughtCardCount: own
+      untaughtCardCount: conceptCards
         .filter((card) => toCardWithStatus(card, rows.get(card.id), today).status.kind === 'new')
-        .filter((card) => !isTaught(card, read, studyRows.played) && !cardsFromPuzzles.has(card.id)).length,
+        .filter((card) => !isTaught(card, readSections, studyRows.played) && !cardsFromPuzzles.has(card.id)).length,
     };
   });
 
-  const loadItems = async () => {
+  const loadCheckItemCount = async () => {
     const bank = await content.check(concept.module);
-    items.value = dedupeTwins(bank ? selectMainStepItems(bank) : []).filter(
+    checkItemCount.value = dedupeTwins(bank ? selectMainStepItems(bank) : []).filter(
       (item) => item.concept === concept.id,
     ).length;
   };
@@ -82,12 +83,15 @@ export function createConceptModel(services: Services, concept: Concept) {
   return {
     state,
     error,
-    items,
+    items: checkItemCount,
     watch: () => {
-      void loadItems();
+      void loadCheckItemCount();
       return loadAndWatch(progress, load);
     },
-    /** Resolves to whether the change has been written. */
+    /**
+     * `keep` starts adding the concept's cards to the reviews, and `drop` stops. Both resolve to whether the write
+     * succeeded.
+     */
     keep: () => writeQueue.write([{ kind: 'conceptKept', concept: concept.id }]),
     drop: () => writeQueue.write([{ kind: 'conceptDropped', concept: concept.id }]),
     retry: async () => {

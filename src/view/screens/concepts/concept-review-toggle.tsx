@@ -8,10 +8,10 @@ import type { ConceptModel } from './concept-model.ts';
 export function ConceptReviewToggle({ model }: { readonly model: ConceptModel }) {
   const state = model.state.value;
   const isKept = state?.isKept === true;
-  const { button, toggled } = useFocusKept(isKept);
+  const { button: buttonRef, toggled: wasToggled } = useFocusAfterToggle(isKept);
   const toggle = async () => {
     if (state === null) return;
-    toggled.current = true;
+    wasToggled.current = true;
     const isWritten = await (isKept ? model.drop() : model.keep());
     if (isWritten) announce(isKept ? 'No more new cards will be added.' : 'Added to your reviews.');
   };
@@ -22,7 +22,7 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
           This concept’s cards are being added to your reviews, up to your new-card limit. If you stop, you keep the
           ones you’ve started.
         </p>
-        <Button onClick={() => void toggle()} elementRef={button}>
+        <Button onClick={() => void toggle()} elementRef={buttonRef}>
           Stop adding cards
         </Button>
       </div>
@@ -35,20 +35,20 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
         You can add {formatCount(state.untaughtCardCount, 'card')} from lessons you haven’t done, up to your new-card
         limit.
       </p>
-      <Button onClick={() => void toggle()} elementRef={button}>
+      <Button onClick={() => void toggle()} elementRef={buttonRef}>
         Add to my reviews
       </Button>
     </div>
   );
 }
 
-/** The pressed button is replaced by one that undoes it, so the focus moves to the new button. */
-function useFocusKept(isKept: boolean) {
-  const button = useRef<HTMLElement>(null);
-  const toggled = useRef(false);
+/** Toggling replaces the pressed button with its opposite, so this moves the focus to the new button. */
+function useFocusAfterToggle(isKept: boolean) {
+  const buttonRef = useRef<HTMLElement>(null);
+  const wasToggled = useRef(false);
   useLayoutEffect(() => {
-    if (toggled.current) button.current?.focus({ preventScroll: true });
-    toggled.current = false;
+    if (wasToggled.current) buttonRef.current?.focus({ preventScroll: true });
+    wasToggled.current = false;
   }, [isKept]);
-  return { button, toggled };
+  return { button: buttonRef, toggled: wasToggled };
 }

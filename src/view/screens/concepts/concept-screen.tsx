@@ -19,7 +19,7 @@ import { GlossaryDefinition } from './glossary-definition.tsx';
 import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
 import { useSwipe } from './use-swipe.ts';
 
-const BACK = { path: '/concepts/', name: 'Key concepts' };
+const BACK_LINK = { path: '/concepts/', name: 'Key concepts' };
 
 export const conceptScreen: Screen<ConceptData> = {
   isFocused: true,
@@ -30,7 +30,7 @@ export const conceptScreen: Screen<ConceptData> = {
 
 function ConceptView({ data }: { readonly data: ConceptData }) {
   const { concept, module, questions, sources } = data;
-  const turning = useTurning(data);
+  const paging = useConceptPaging(data);
   const model = useScreenModel((services) => createConceptModel(services, concept));
   return (
     <ReferencesProvider sources={sources}>
@@ -39,15 +39,15 @@ function ConceptView({ data }: { readonly data: ConceptData }) {
         hue={module?.hue}
         header={
           <PageHeader
-            title={concept.isKey ? BACK.name : 'Glossary'}
+            title={concept.isKey ? BACK_LINK.name : 'Glossary'}
             isHeading={false}
-            back={BACK}
-            end={turning.buttons}
+            back={BACK_LINK}
+            end={paging.buttons}
           />
         }
       >
         {concept.isKey ? (
-          <div {...turning.swipe}>
+          <div {...paging.swipe}>
             <KeyConceptCard
               concept={concept}
               questions={questions.filter(({ id }) => id === concept.question)}
@@ -65,37 +65,40 @@ function ConceptView({ data }: { readonly data: ConceptData }) {
   );
 }
 
-/** The first card follows the last. Turning adds no entry to the history, so Back leaves the cards at once. */
-function useTurning({ concept, keyConcepts }: ConceptData): {
+/**
+ * Lets the learner page through the key concepts, wrapping around at either end. Paging doesn't add history entries, so
+ * Back leaves the concept cards in one step.
+ */
+function useConceptPaging({ concept, keyConcepts }: ConceptData): {
   readonly buttons: VNode | false;
   readonly swipe: ReturnType<typeof useSwipe>;
 } {
   const { navigation } = useServices();
-  const at = keyConcepts.findIndex(({ id }) => id === concept.id);
-  const neighbour = (by: number) => keyConcepts.at((at + by) % keyConcepts.length) ?? concept;
-  const turn = (by: number): void => {
+  const index = keyConcepts.findIndex(({ id }) => id === concept.id);
+  const getNeighbour = (offset: number) => keyConcepts.at((index + offset) % keyConcepts.length) ?? concept;
+  const goToNeighbour = (offset: number): void => {
     const cameFrom = navigation.entryState(CAME_FROM);
     if (cameFrom) navigation.setNextEntryState(CAME_FROM, cameFrom);
-    navigation.replace(`/concepts/${neighbour(by).id}/`);
+    navigation.replace(`/concepts/${getNeighbour(offset).id}/`);
   };
-  useShortcuts(concept.isKey ? { ArrowLeft: () => turn(-1), ArrowRight: () => turn(1) } : {});
+  useShortcuts(concept.isKey ? { ArrowLeft: () => goToNeighbour(-1), ArrowRight: () => goToNeighbour(1) } : {});
   const buttons = concept.isKey && keyConcepts.length > 1 && (
     <span class={styles.turn}>
-      <IconButton icon="back" label={`Previous: ${neighbour(-1).name}`} onClick={() => turn(-1)} />
+      <IconButton icon="back" label={`Previous: ${getNeighbour(-1).name}`} onClick={() => goToNeighbour(-1)} />
       <span>
-        {at + 1} of {keyConcepts.length}
+        {index + 1} of {keyConcepts.length}
       </span>
-      <IconButton icon="back" label={`Next: ${neighbour(1).name}`} onClick={() => turn(1)} />
+      <IconButton icon="back" label={`Next: ${getNeighbour(1).name}`} onClick={() => goToNeighbour(1)} />
     </span>
   );
-  return { buttons, swipe: useSwipe(turn) };
+  return { buttons, swipe: useSwipe(goToNeighbour) };
 }
 
 function MainButton({ model }: Pick<ConceptProps, 'model'>) {
   const { navigation } = useServices();
   const { action } = model.state.value ?? {};
   if (!action) return null;
-  // A review and a cram find the way back by their filter.
+  // A review or a cram round finds its way back from its filter, so only a section needs to be told where we came from.
   const offerReturn = action.kind === 'section' ? () => navigation.setNextEntryState(CAME_FROM, 'concept') : undefined;
   return (
     <Footer isOneRow>

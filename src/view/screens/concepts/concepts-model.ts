@@ -7,11 +7,11 @@ import { readCollection } from '#device/services/study/read-collection.ts';
 
 export interface ConceptsState {
   readonly levels: ConceptLevels;
-  /** The concepts whose cards the learner has added to the reviews. */
+  /** The IDs of the concepts whose cards the learner has added to their reviews. */
   readonly kept: ReadonlySet<string>;
 }
 
-/** How well the learner knows each concept. It is updated whenever the log changes. */
+/** Loads how well the learner knows each concept, and updates that whenever the log changes. */
 export function createConceptsModel(services: Services) {
   const state = signal<ConceptsState | null>(null);
 

@@ -38,14 +38,14 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
   const { concepts, modules } = data;
   const model = useScreenModel(createConceptsModel);
   const [query, setQuery] = useFilterText();
-  const found = useMemo(() => filterConcepts(concepts, query), [concepts, query]);
-  const find = (words: string) => {
-    setQuery(words);
-    announce(formatCount(filterConcepts(concepts, words).length, 'concept'));
+  const matches = useMemo(() => filterConcepts(concepts, query), [concepts, query]);
+  const search = (newQuery: string) => {
+    setQuery(newQuery);
+    announce(formatCount(filterConcepts(concepts, newQuery).length, 'concept'));
   };
   const isFiltered = query.trim() !== '';
   const hasQuestions = data.questions.length > 0;
-  const terms = found.filter(({ isKey }) => !isKey);
+  const glossaryTerms = matches.filter(({ isKey }) => !isKey);
   return (
     <>
       <div class={`page ${styles.page}`} data-columns>
@@ -61,19 +61,19 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
         <FilterField
           label="Find a concept"
           value={query}
-          onInput={find}
-          count={isFiltered ? `${found.length} of ${concepts.length}` : undefined}
+          onInput={search}
+          count={isFiltered ? `${matches.length} of ${concepts.length}` : undefined}
         />
-        <KeyConcepts found={found} modules={modules} state={model.state.value} />
+        <KeyConcepts found={matches} modules={modules} state={model.state.value} />
         <RowList>
           {!isFiltered && hasQuestions && <LinkRow href={href('/questions/')}>Questions to ask</LinkRow>}
-          {terms.length > 0 && (
-            <CollapsibleRow title="Glossary" end={formatCount(terms.length, 'term')} isOpen={isFiltered}>
-              <Glossary found={terms} all={concepts} modules={modules} state={model.state.value} />
+          {glossaryTerms.length > 0 && (
+            <CollapsibleRow title="Glossary" end={formatCount(glossaryTerms.length, 'term')} isOpen={isFiltered}>
+              <Glossary found={glossaryTerms} all={concepts} modules={modules} state={model.state.value} />
             </CollapsibleRow>
           )}
         </RowList>
-        {found.length === 0 && <NothingFound query={query} />}
+        {matches.length === 0 && <NoMatches query={query} />}
       </div>
       <PrintOnly load={loadPrintedCards} props={data} />
     </>
@@ -81,18 +81,19 @@ function ConceptsView({ data }: { readonly data: ConceptsData }) {
 }
 
 interface KeyConceptsProps {
+  /** The concepts that match the search. */
   readonly found: readonly Concept[];
   readonly modules: readonly ModuleSummary[];
   /** `null` until the log has been read. */
   readonly state: ConceptsState | null;
 }
 
-function KeyConcepts({ found, modules, state }: KeyConceptsProps) {
-  const keys = found.filter(({ isKey }) => isKey);
-  if (keys.length === 0) return null;
+function KeyConcepts({ found: matches, modules, state }: KeyConceptsProps) {
+  const keyConcepts = matches.filter(({ isKey }) => isKey);
+  if (keyConcepts.length === 0) return null;
   return (
     <ul class={styles.keys} aria-label="Key concepts">
-      {keys.map((concept) => {
+      {keyConcepts.map((concept) => {
         const level = state?.levels.get(concept.id);
         const kicker = level ? <LevelMeter level={level} /> : `Module ${concept.module}`;
         return (
@@ -106,19 +107,20 @@ function KeyConcepts({ found, modules, state }: KeyConceptsProps) {
 }
 
 interface GlossaryProps extends KeyConceptsProps {
+  /** Every concept, to look up the name of the one that a term is listed under. */
   readonly all: readonly Concept[];
 }
 
-function Glossary({ found, all, modules, state }: GlossaryProps) {
-  const names = new Map(all.map(({ id, name }) => [id, name]));
+function Glossary({ found: matches, all: allConcepts, modules, state }: GlossaryProps) {
+  const names = new Map(allConcepts.map(({ id, name }) => [id, name]));
   const hues = new Map(modules.map(({ id, hue }) => [id, hue]));
   return (
     <div id="glossary" class={styles.glossary} tabIndex={-1}>
-      {groupByFirstLetter(found).map(({ letter, concepts }) => (
+      {groupByFirstLetter(matches).map(({ letter, concepts }) => (
         <section key={letter} class={styles.letter}>
           <h3>{letter}</h3>
           <ul class="lines">
-            {concepts.map(({ id, name, meaning, module, below = '' }) => (
+            {concepts.map(({ id, name, meaning, module, below: parentId = '' }) => (
               <li key={id} class="entry" data-hue={hues.get(module)}>
                 <div class="row">
                   <a href={href(`/concepts/${id}/`)}>{name}</a>
@@ -128,7 +130,7 @@ function Glossary({ found, all, modules, state }: GlossaryProps) {
                   <Prose text={meaning} />
                   <span class={styles.below}>
                     <span class="hidden-text">. Listed under{WORD_SEPARATOR}</span>
-                    {names.get(below)}
+                    {names.get(parentId)}
                   </span>
                 </p>
               </li>
@@ -140,7 +142,7 @@ function Glossary({ found, all, modules, state }: GlossaryProps) {
   );
 }
 
-function NothingFound({ query }: { readonly query: string }) {
+function NoMatches({ query }: { readonly query: string }) {
   return (
     <EmptyState
       title="No matching concepts"

@@ -4,16 +4,18 @@ import { href } from '#device/services/device/navigation-service.ts';
 import type { ConceptData } from './concept-data.ts';
 import styles from './concept-screen.module.css';
 
-/** The top of a glossary term's page. It has no picture, because its lesson's drawing may show the opposite idea. */
+/**
+ * The header of a glossary term's page. It has no drawing, because the one in its lesson may show the opposite idea.
+ */
 export function GlossaryDefinition({ concept, module, names }: ConceptData): VNode {
-  const { name, meaning, below = '' } = concept;
+  const { name, meaning, below: parentId = '' } = concept;
   return (
     <header class={`stack ${styles.head}`}>
       <p class="kicker">{module && <a href={href(`/learn/${module.id}/`)}>{`${module.id} ${module.title}`}</a>}</p>
       <h1 tabIndex={-1}>{name}</h1>
       <Prose as="p" class={styles.meaning} text={meaning} />
       <p class="quiet">
-        Listed under <a href={href(`/concepts/${below}/`)}>{names[below] ?? below}</a>
+        Listed under <a href={href(`/concepts/${parentId}/`)}>{names[parentId] ?? parentId}</a>
       </p>
     </header>
   );

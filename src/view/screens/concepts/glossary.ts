@@ -1,19 +1,17 @@
-/**
- * Sorts and filters the concepts for their page, which lists the ten key concepts by module and all others by letter.
- */
+/** Filters and sorts the concepts for their page, which lists the ten key concepts by module and the rest by letter. */
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { normaliseForSearch, hasWordWithPrefix, splitQueryWords } from '#study/text-search/find-words.ts';
 
 export interface LetterGroup {
-  /** In upper case, or "#" if the name does not begin with a letter. */
+  /** In upper case, or "#" for names that don't start with a letter. */
   readonly letter: string;
   readonly concepts: readonly Concept[];
 }
 
 /**
- * Finds the concepts that match a query. Each word of the query must begin a word in the name, the aliases or the
- * meaning of the concept.
+ * Returns the concepts that match a query. Each word in the query must be a prefix of a word in the concept's name,
+ * aliases or meaning.
  */
 export function filterConcepts(concepts: readonly Concept[], query: string): readonly Concept[] {
   const words = splitQueryWords(query);
@@ -26,16 +24,16 @@ export function filterConcepts(concepts: readonly Concept[], query: string): rea
 
 /** Sorts the concepts alphabetically, and groups them by first letter. */
 export function groupByFirstLetter(concepts: readonly Concept[]): readonly LetterGroup[] {
-  const sorted = concepts.toSorted((one, other) =>
-    normaliseForSearch(one.name).localeCompare(normaliseForSearch(other.name), 'en'),
+  const sortedConcepts = concepts.toSorted((a, b) =>
+    normaliseForSearch(a.name).localeCompare(normaliseForSearch(b.name), 'en'),
   );
-  const letters = new Map<string, Concept[]>();
-  for (const concept of sorted) {
-    const first = normaliseForSearch(concept.name).charAt(0).toUpperCase();
-    const letter = /\p{L}/u.test(first) ? first : '#';
-    const own = letters.get(letter);
-    if (own) own.push(concept);
-    else letters.set(letter, [concept]);
+  const conceptsByLetter = new Map<string, Concept[]>();
+  for (const concept of sortedConcepts) {
+    const firstCharacter = normaliseForSearch(concept.name).charAt(0).toUpperCase();
+    const letter = /\p{L}/u.test(firstCharacter) ? firstCharacter : '#';
+    const group = conceptsByLetter.get(letter);
+    if (group) group.push(concept);
+    else conceptsByLetter.set(letter, [concept]);
   }
-  return [...letters].map(([letter, own]) => ({ letter, concepts: own }));
+  return [...conceptsByLetter].map(([letter, group]) => ({ letter, concepts: group }));
 }

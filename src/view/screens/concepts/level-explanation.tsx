@@ -8,7 +8,7 @@ import {
   strengths,
 } from '#study/progress/memory/concept-level.ts';
 
-/** Why a concept has its level, and what the next one needs, in numbers that the learner can check. */
+/** Explains why a concept has its level and what the next level requires, with numbers that the learner can check. */
 export function LevelExplanation({ level }: { readonly level: ConceptLevel }): VNode {
   if (level.isFading) {
     return (
@@ -18,15 +18,15 @@ export function LevelExplanation({ level }: { readonly level: ConceptLevel }): V
       </p>
     );
   }
-  const next = level.requirements[strengths.indexOf(level.strength)];
+  const nextRequirement = level.requirements[strengths.indexOf(level.strength)];
   return (
     <>
-      <p>{formatReason(level)}</p>
-      {next ? (
+      <p>{describeLevelReason(level)}</p>
+      {nextRequirement ? (
         <div class="stack tight">
-          <p>To reach {strengthLabels[next.strength]}:</p>
+          <p>To reach {strengthLabels[nextRequirement.strength]}:</p>
           <ul class="bullets">
-            {listUnmetRequirements(level, next).map((text) => (
+            {listUnmetRequirements(level, nextRequirement).map((text) => (
               <li key={text}>{text}</li>
             ))}
           </ul>
@@ -38,27 +38,27 @@ export function LevelExplanation({ level }: { readonly level: ConceptLevel }): V
   );
 }
 
-function formatReason({ strength, hasCardAnswers, recent, requirements, cardCount }: ConceptLevel): string {
+function describeLevelReason({ strength, hasCardAnswers, recent, requirements, cardCount }: ConceptLevel): string {
   if (!hasCardAnswers) return 'You haven’t reviewed any of its cards yet.';
-  const recall = `You recalled ${recent.recalled} of the last ${formatCount(recent.total, 'different card')} you were asked.`;
-  const earned = requirements.find((requirement) => requirement.strength === strength);
-  if (!earned) return recall;
-  const cards = `${earned.heldCards} of its ${formatCount(cardCount, 'main card')}`;
-  return `${recall} You’ve remembered ${cards} for at least ${earned.heldDays} days without a miss.`;
+  const recallText = `You recalled ${recent.recalled} of the last ${formatCount(recent.total, 'different card')} you were asked.`;
+  const metRequirement = requirements.find((requirement) => requirement.strength === strength);
+  if (!metRequirement) return recallText;
+  const cardsText = `${metRequirement.heldCards} of its ${formatCount(cardCount, 'main card')}`;
+  return `${recallText} You’ve remembered ${cardsText} for at least ${metRequirement.heldDays} days without a miss.`;
 }
 
-function listUnmetRequirements(level: ConceptLevel, next: LevelRequirement): readonly string[] {
-  const { heldDays, heldCards, minHeldCards, minRecalled } = next;
-  const cards = `${minHeldCards} of its ${formatCount(level.cardCount, 'main card')}`;
+function listUnmetRequirements(level: ConceptLevel, nextRequirement: LevelRequirement): readonly string[] {
+  const { heldDays, heldCards, minHeldCards, minRecalled } = nextRequirement;
+  const cardsText = `${minHeldCards} of its ${formatCount(level.cardCount, 'main card')}`;
   return [
     level.hasMissStreak &&
-      next.strength !== 'familiar' &&
+      nextRequirement.strength !== 'familiar' &&
       `Recall any of its cards at the first try. Your last ${MISS_STREAK_THRESHOLD} first tries were all misses.`,
     level.hasCardAnswers &&
       level.recent.recalled < minRecalled &&
       `Recall at least ${minRecalled} of the last ${formatCount(level.recent.total, 'card')}. A missed card counts again once you recall it on a later day.`,
     heldCards < minHeldCards &&
-      `Remember ${cards} for ${heldDays} days without a miss. So far, your reviews have shown that for ${heldCards || 'none'}.`,
+      `Remember ${cardsText} for ${heldDays} days without a miss. So far, your reviews have shown that for ${heldCards || 'none'}.`,
   ].filter((text) => text !== false);
 }
 

@@ -7,7 +7,7 @@ export interface ConceptsData extends Pick<ConceptPages, 'concepts' | 'questions
   readonly modules: readonly ModuleSummary[];
 }
 
-/** The cards of all key concepts and the table of questions, as one handout. */
+/** A printable handout with every key concept's card and the table of questions. */
 export function PrintedCards({ concepts, questions, modules }: ConceptsData) {
   return (
     <div class={styles.sheets}>

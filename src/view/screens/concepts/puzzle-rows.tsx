@@ -11,24 +11,24 @@ import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { CollapsibleRow } from '#view/features/page/collapsible-row.tsx';
 import type { ConceptData } from './concept-data.ts';
 
-type PlayedPuzzle = Pick<PuzzleSummary, 'id' | 'title' | 'isExtra'> & PuzzleProgress;
+type PuzzleWithProgress = Pick<PuzzleSummary, 'id' | 'title' | 'isExtra'> & PuzzleProgress;
 
 /**
- * The puzzles of a concept and of the concepts below it, core puzzles first. The fold only appears once the puzzles and
- * the learner's progress have been read, so it's the page's last row.
+ * Lists the puzzles for a concept and its child concepts, core puzzles first. This row only appears once the puzzles
+ * and the learner's progress have loaded, which is why it comes last on the page.
  */
 export function PuzzleRows({ concept, childConcepts }: ConceptData): VNode | null {
   const { content, progress } = useServices();
-  const [puzzles, setPuzzles] = useState<readonly PlayedPuzzle[]>([]);
+  const [puzzles, setPuzzles] = useState<readonly PuzzleWithProgress[]>([]);
   useEffect(() => {
     const load = async () => {
       const [index, rows] = await Promise.all([content.puzzles().catch(nullIfUnavailable), progress.rows('puzzle')]);
-      const own = (index?.puzzles ?? []).filter((puzzle) =>
+      const conceptPuzzles = (index?.puzzles ?? []).filter((puzzle) =>
         [concept, ...childConcepts].some(({ id }) => id === puzzle.concept),
       );
-      const listed = [...listCorePuzzles(own), ...listExtraPuzzles(own)];
-      const played = rows.ok ? rows.value : [];
-      setPuzzles(listed.map((puzzle) => ({ ...puzzle, ...computePuzzleProgress(puzzle, played) })));
+      const orderedPuzzles = [...listCorePuzzles(conceptPuzzles), ...listExtraPuzzles(conceptPuzzles)];
+      const puzzleRows = rows.ok ? rows.value : [];
+      setPuzzles(orderedPuzzles.map((puzzle) => ({ ...puzzle, ...computePuzzleProgress(puzzle, puzzleRows) })));
     };
     void load();
   }, []);

@@ -24,10 +24,10 @@ interface ArticleBlockProps {
 
 export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNode {
   const isAnswered = getStepRecord(model.state.value, block.id).answer !== undefined;
-  const question = (ending: string): VNode | null => questionOf(block, model, ending);
+  const renderQuestion = (ending: string): VNode | null => renderPrediction(block, model, ending);
   switch (block.kind) {
     case 'figure':
-      return <PredictedFigure figure={block} {...{ isAnswered, question }} />;
+      return <PredictedFigure figure={block} {...{ isAnswered, question: renderQuestion }} />;
     case 'hash-ring':
       return (
         <div id={block.id} class={styles.figure}>
@@ -52,19 +52,22 @@ export function ArticleBlock({ block, content, model }: ArticleBlockProps): VNod
       return (
         <TextBlock
           content={withoutShownRecords(content, model.state.value.section)}
-          {...{ block, isAnswered, question }}
+          {...{ block, isAnswered, question: renderQuestion }}
         />
       );
   }
 }
 
-/** A paragraph doesn't need to link to a run that the article shows, and the link's title could answer a question. */
+/**
+ * Removes the recorded runs that the article already shows. A paragraph doesn't need to link to those, and the link's
+ * title could give away the answer to a question.
+ */
 function withoutShownRecords(content: LessonContent, section: Lesson): LessonContent {
-  const shown = getLessonBlocks(section).flatMap(({ kind, id }) => (kind === 'record' ? id : []));
-  return { ...content, records: content.records.filter(({ id }) => !shown.includes(id)) };
+  const shownIds = getLessonBlocks(section).flatMap(({ kind, id }) => (kind === 'record' ? id : []));
+  return { ...content, records: content.records.filter(({ id }) => !shownIds.includes(id)) };
 }
 
-function questionOf(block: ScreenBlock, model: LessonModel, ending: string): VNode | null {
+function renderPrediction(block: ScreenBlock, model: LessonModel, ending: string): VNode | null {
   const prediction = getBlockPrediction(block);
   if (!prediction) return null;
   const options = prediction.options.map((option) => ({ ...option, isRight: option.id === prediction.answer }));
@@ -74,22 +77,28 @@ function questionOf(block: ScreenBlock, model: LessonModel, ending: string): VNo
 interface PredictedFigureProps {
   readonly figure: Figure;
   readonly isAnswered: boolean;
+  /** Renders the prediction question. `ending` tells a screen reader how the run ends. */
   readonly question: (ending: string) => VNode | null;
 }
 
-/** The outcome follows the second run, because it compares the two. */
-function PredictedFigure({ figure, isAnswered, question }: PredictedFigureProps): VNode {
-  const { id, title, shownBefore, again, outcome } = figure;
-  const [first, second] = [figure, again].map((run) => run?.events.at(-1)?.text);
+/**
+ * A figure that pauses until the reader has predicted what happens. The outcome goes after the second run, if there is
+ * one, because it compares the two.
+ */
+function PredictedFigure({ figure, isAnswered, question: renderQuestion }: PredictedFigureProps): VNode {
+  const { id, title, shownBefore, again: secondRun, outcome } = figure;
+  const [firstEnding, secondEnding] = [figure, secondRun].map((run) => run?.events.at(-1)?.text);
   return (
     <div id={id} class={`stack loose ${styles.figure}`}>
       <RunFigure run={figure} title={title} stopsAt={isAnswered ? undefined : shownBefore} />
-      {question(`The diagram now ends with: ${first}${again ? ` A second run below ends with: ${second}` : ''}`)}
-      {isAnswered && again && (
+      {renderQuestion(
+        `The diagram now ends with: ${firstEnding}${secondRun ? ` A second run below ends with: ${secondEnding}` : ''}`,
+      )}
+      {isAnswered && secondRun && (
         <RunFigure
-          run={again}
-          title={/^Run\b/.test(again.title) ? again.title : `Second run: ${again.title}`}
-          replaysFrom={countRepeatedSteps(figure, again)}
+          run={secondRun}
+          title={/^Run\b/.test(secondRun.title) ? secondRun.title : `Second run: ${secondRun.title}`}
+          replaysFrom={countRepeatedSteps(figure, secondRun)}
         />
       )}
       {isAnswered && <Prose as="p" class="read" text={outcome} />}

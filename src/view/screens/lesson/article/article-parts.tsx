@@ -24,11 +24,11 @@ interface StepProps extends OnePageProps {
 export function OpeningQuestion({ section, step, model, bookmarks }: StepProps): VNode | null {
   const { id, text, ask, why } = step;
   if (!ask) return null;
-  const written = getActionRules(ask).marking?.options?.(ask) ?? [];
-  const options = written.map((option) => (option.isRight ? { ...option, why } : option));
+  const sourceOptions = getActionRules(ask).marking?.options?.(ask) ?? [];
+  const options = sourceOptions.map((option) => (option.isRight ? { ...option, why } : option));
   return (
     <div class={`stack ${styles.part}`} data-lesson-text>
-      {bannerOf(step)}
+      {renderBanner(step)}
       <div id={id} class="stack loose">
         {text && <Prose as="p" class="read" text={text} />}
         <ArticleQuestion id={id} prompt={ask.prompt} options={options} model={model} />
@@ -38,25 +38,28 @@ export function OpeningQuestion({ section, step, model, bookmarks }: StepProps):
   );
 }
 
-/** A learner who follows Today never opens the module's page, so its first article tells the case. One in frames is already a part. */
+/**
+ * A learner who follows Today never opens the module's page, so the module's first article includes the case study. A
+ * case study with frames is left out here, because it's already one of the article's parts.
+ */
 export const findOpeningCase = ({ content: { module }, section }: LessonData): Case | undefined =>
   section.id === module.sections[0] && !module.openingCase?.frames ? module.openingCase : undefined;
 
 export function OpeningCaseStudy(data: LessonData): VNode | null {
-  const opening = findOpeningCase(data);
-  if (!opening) return null;
+  const openingCase = findOpeningCase(data);
+  if (!openingCase) return null;
   return (
     <Sheet>
-      <h2>Case study: {opening.title}</h2>
-      <CaseStudyText openingCase={opening} />
+      <h2>Case study: {openingCase.title}</h2>
+      <CaseStudyText openingCase={openingCase} />
     </Sheet>
   );
 }
 
 export function ArticlePart(props: StepProps & { readonly page: NonNullable<LessonStep['page']> }): VNode {
   const { content, section, step, page, model, bookmarks } = props;
-  const recalled = page.recallsCase && content.module.openingCase;
-  const show = (block: ScreenBlock): VNode => (
+  const recalledCase = page.recallsCase && content.module.openingCase;
+  const renderBlock = (block: ScreenBlock): VNode => (
     <Fragment key={block.id}>
       <ArticleBlock {...{ block, content, model }} />
       <Bookmark {...{ section, block, bookmarks }} />
@@ -64,14 +67,14 @@ export function ArticlePart(props: StepProps & { readonly page: NonNullable<Less
   );
   return (
     <section class={`stack ${styles.part}`} data-lesson-text>
-      {headingOf(section, step)}
-      {bannerOf(step)}
-      {recalled && (
-        <Disclosure summary={`Case study: ${recalled.title}`}>
-          <CaseStudyText openingCase={recalled} />
+      {renderHeading(section, step)}
+      {renderBanner(step)}
+      {recalledCase && (
+        <Disclosure summary={`Case study: ${recalledCase.title}`}>
+          <CaseStudyText openingCase={recalledCase} />
         </Disclosure>
       )}
-      {page.blocks.map(show)}
+      {page.blocks.map(renderBlock)}
       {page.atWork && (
         <Disclosure
           summary={
@@ -82,26 +85,29 @@ export function ArticlePart(props: StepProps & { readonly page: NonNullable<Less
           isOpen={model.state.value.unfolded.includes(step.id)}
           onToggle={(isOpen) => model.unfold(step.id, isOpen)}
         >
-          {page.atWork.map(show)}
+          {page.atWork.map(renderBlock)}
         </Disclosure>
       )}
     </section>
   );
 }
 
-/** The heading is wrapped in an anchor for each removed block that its part replaces. A block with the same ID keeps it. */
-function headingOf(section: Lesson, step: LessonStep): VNode {
+/**
+ * The heading is wrapped in an anchor for each removed block that this part replaces, so that old links still work. An
+ * ID is left off if an existing block already uses it.
+ */
+function renderHeading(section: Lesson, step: LessonStep): VNode {
   const blocks = getLessonBlocks(section);
-  const unlessTaken = (id: string): string | undefined => (blocks.some((block) => block.id === id) ? undefined : id);
+  const getIdIfUnused = (id: string): string | undefined => (blocks.some((block) => block.id === id) ? undefined : id);
   return (step.replaces ?? []).reduce(
-    (inner, id) => <div id={unlessTaken(id)}>{inner}</div>,
-    <h2 id={unlessTaken(step.id)} class="subhead" tabIndex={-1} data-heading={section.steps.indexOf(step)}>
+    (heading, id) => <div id={getIdIfUnused(id)}>{heading}</div>,
+    <h2 id={getIdIfUnused(step.id)} class="subhead" tabIndex={-1} data-heading={section.steps.indexOf(step)}>
       {step.page?.title}
     </h2>,
   );
 }
 
-const bannerOf = ({ drawing }: LessonStep): VNode | undefined =>
+const renderBanner = ({ drawing }: LessonStep): VNode | undefined =>
   drawing && (
     <Banner>
       <DrawingView drawing={drawing} />

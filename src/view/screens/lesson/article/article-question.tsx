@@ -17,7 +17,7 @@ import { getStepRecord, type StepRecord } from '../lesson-state.ts';
 import styles from './article.module.css';
 import { ShortcutScope } from './shortcut-scope.tsx';
 
-interface QuestionProps {
+interface ArticleQuestionProps {
   /** The ID that the answer is stored under. */
   readonly id: string;
   readonly prompt: string;
@@ -27,94 +27,104 @@ interface QuestionProps {
   readonly ending?: string;
 }
 
-/** The opening question or a prediction. As in a step, a miss gets another try, unless only one option is left. */
-export function ArticleQuestion(props: QuestionProps): VNode {
+/**
+ * The opening question or a prediction. As in a step, the reader gets another try after a miss, unless there are only
+ * two options.
+ */
+export function ArticleQuestion(props: ArticleQuestionProps): VNode {
   const { id, prompt, options, model, ending } = props;
   const record = getStepRecord(model.state.value, id);
   const isOpen = record.answer === undefined;
   const { facts, question } = splitPrompt(prompt);
   const promptId = useId();
-  const box = useRef<HTMLDivElement>(null);
-  const hold = useScrollAnchor();
-  const [turn, setTurn] = useState(0);
-  const answer = (choice?: string): void => {
-    // The figure above is about to grow.
-    hold(box.current);
-    setTurn(turn + 1);
+  const containerRef = useRef<HTMLDivElement>(null);
+  const holdScrollPosition = useScrollAnchor();
+  const [answerCount, setAnswerCount] = useState(0);
+  const submitAnswer = (choice?: string): void => {
+    // The figure above is about to grow, so keep the question where it is on screen.
+    holdScrollPosition(containerRef.current);
+    setAnswerCount(answerCount + 1);
     const isRight = options.some((option) => option.id === choice && option.isRight);
     if (choice === undefined) model.showAnswer({ id });
     else model.answerStep({ id }, { choice, isRight }, options.length > 2);
   };
-  const rows = rowsOf(props, record, turn);
-  const folded = options.filter((option) => !rows.some((row) => row.id === option.id));
+  const rows = buildOptionRows(props, record, answerCount);
+  const collapsedOptions = options.filter((option) => !rows.some((row) => row.id === option.id));
   return (
     <ShortcutScope>
-      <div class={styles.question} ref={box} data-predicts={isOpen && ending !== undefined}>
+      <div class={styles.question} ref={containerRef} data-predicts={isOpen && ending !== undefined}>
         {facts && <Prose as="p" class="read" text={facts} />}
         <p class="ask">
           <Prose as="span" id={promptId} text={question} />
         </p>
-        <AnswerButtons labelledBy={promptId} options={rows} onTap={isOpen ? answer : undefined} />
+        <AnswerButtons labelledBy={promptId} options={rows} onTap={isOpen ? submitAnswer : undefined} />
         {isOpen && (
           <div class={styles.showAnswer}>
-            <FooterAction describedBy={promptId} onClick={() => answer()}>
+            <FooterAction describedBy={promptId} onClick={() => submitAnswer()}>
               Show answer
             </FooterAction>
           </div>
         )}
-        <OtherOptions options={folded.map(rendered)} />
+        <OtherOptions options={collapsedOptions.map(toAnswerOption)} />
       </div>
     </ShortcutScope>
   );
 }
 
-const rendered = ({ id, text, why }: StepOption): AnswerOption => ({
+const toAnswerOption = ({ id, text, why }: StepOption): AnswerOption => ({
   id,
   text: <Prose text={text} />,
   why: why && <Prose text={why} />,
 });
 
-/** A closed question keeps only the right option, and the miss that closed it. */
-function rowsOf({ options, ending = '' }: QuestionProps, record: StepRecord, turn: number): readonly AnswerOption[] {
+/**
+ * Returns the options to display. Once the question is closed, that's only the correct option and the miss that closed
+ * it.
+ */
+function buildOptionRows(
+  { options, ending = '' }: ArticleQuestionProps,
+  record: StepRecord,
+  answerCount: number,
+): readonly AnswerOption[] {
   const { answer, misses = [] } = record;
-  const latest = options.find(({ id }) => id === (answer ? answer.choice : misses.at(-1)));
-  const missed = latest?.isRight ? undefined : latest;
+  const lastChoice = options.find(({ id }) => id === (answer ? answer.choice : misses.at(-1)));
+  const missedOption = lastChoice?.isRight ? undefined : lastChoice;
   const solution = `The answer is: ${describeCorrectOptions(options, 'or')}`;
   return options.flatMap((option): readonly AnswerOption[] => {
-    const row = rendered(option);
-    const judged = (isRight: boolean, words: Omit<VerdictProps, 'children'>): readonly AnswerOption[] => [
-      { ...row, isRight, why: <Verdict {...words}>{row.why}</Verdict> },
+    const row = toAnswerOption(option);
+    const addVerdict = (isRight: boolean, verdictProps: Omit<VerdictProps, 'children'>): readonly AnswerOption[] => [
+      { ...row, isRight, why: <Verdict {...verdictProps}>{row.why}</Verdict> },
     ];
-    if (option === missed) {
-      return judged(false, {
-        turn,
+    if (option === missedOption) {
+      return addVerdict(false, {
+        turn: answerCount,
         before: 'Not quite.',
         after: answer ? `${solution} ${ending}` : 'Try again, or show the answer.',
       });
     }
     if (!answer) return [{ ...row, why: undefined, isRight: misses.includes(option.id) ? false : undefined }];
     if (!option.isRight) return [];
-    if (missed) return [{ ...row, isRight: true }];
-    return judged(true, { turn, before: answer.isRight ? 'Correct.' : solution, after: ending });
+    if (missedOption) return [{ ...row, isRight: true }];
+    return addVerdict(true, { turn: answerCount, before: answer.isRight ? 'Correct.' : solution, after: ending });
   });
 }
 
 interface VerdictProps {
-  /** Counts the answers since the page opened, so that only a new verdict takes the focus. */
+  /** The number of answers since the page opened. It ensures that only a new verdict takes the focus. */
   readonly turn: number;
-  /** What a screen reader says around the reason, because it can't see the marks or the figure. */
+  /** Screen-reader text for before and after the explanation. It conveys what the marks and the figure show. */
   readonly before: string;
   readonly after: string;
   readonly children: ComponentChildren;
 }
 
-function Verdict({ turn, before, after, children }: VerdictProps): VNode {
-  const words = useFocus<HTMLDivElement>(turn > 0 && turn);
+function Verdict({ turn: answerCount, before, after, children }: VerdictProps): VNode {
+  const verdictRef = useFocus<HTMLDivElement>(answerCount > 0 && answerCount);
   useEffect(() => {
-    if (turn > 0) bringIntoView(words.current, 'nearest');
-  }, [turn]);
+    if (answerCount > 0) bringIntoView(verdictRef.current, 'nearest');
+  }, [answerCount]);
   return (
-    <div class={styles.verdict} ref={words} data-verdict="">
+    <div class={styles.verdict} ref={verdictRef} data-verdict="">
       <p>
         <span class="hidden-text">{markupToPlainText(before)} </span>
         {children}

@@ -1,4 +1,4 @@
-/** A prose section as one scrolling page. Its flashcards and its ending are the same as those of any other section. */
+/** Renders a prose section as one scrolling page. Its flashcards and wrap-up are the same as for any other section. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
@@ -9,10 +9,10 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction } from '#view/ui/layout/study-footer.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ONE_PAGE_ID } from '../lesson-positions.ts';
-import styles from '../lesson-screen.module.css';
+import lessonStyles from '../lesson-screen.module.css';
 import { hasLessonEnded } from '../lesson-state.ts';
 import type { OnePageProps } from '../one-page.tsx';
-import css from './article.module.css';
+import styles from './article.module.css';
 import { findOpeningCase, OpeningCaseStudy, OpeningQuestion, ArticlePart } from './article-parts.tsx';
 import { ReadingProgress } from './reading-progress.tsx';
 import { useReadingPosition } from './use-reading-position.ts';
@@ -22,23 +22,26 @@ export function Article(props: OnePageProps): VNode {
   const isLoaded = model.state.value.isLoaded && bookmarks.isLoaded;
   useReadingPosition(model, isLoaded);
   const sources = useMemo(() => {
-    const parts = section.steps.map((step) => [step.page?.recallsCase && content.module.openingCase, step]);
-    return listCitedSources([findOpeningCase(props), parts, section.takeaway], content.sources);
+    const citingParts = section.steps.map((step) => [step.page?.recallsCase && content.module.openingCase, step]);
+    return listCitedSources([findOpeningCase(props), citingParts, section.takeaway], content.sources);
   }, []);
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
-      <article class={`prose stack ${styles.text} ${css.article}`} data-article={isLoaded ? 'loaded' : 'loading'}>
+      <article
+        class={`prose stack ${lessonStyles.text} ${styles.article}`}
+        data-article={isLoaded ? 'loaded' : 'loading'}
+      >
         <ReadingProgress />
-        <Title {...props} />
+        <ArticleTitle {...props} />
         {section.steps.map((step) => step.isGuess && <OpeningQuestion key={step.id} {...props} step={step} />)}
-        <Contents {...props} />
+        <TableOfContents {...props} />
         <OpeningCaseStudy {...props} />
         {section.steps.map(
           (step) => step.page && <ArticlePart key={step.id} {...props} step={step} page={step.page} />,
         )}
-        <Ending {...props} />
+        <ArticleEnding {...props} />
         {sources.length > 0 && (
-          <section class={`stack ${css.sources}`}>
+          <section class={`stack ${styles.sources}`}>
             <h2>Sources</h2>
             <SourceList sources={sources} />
           </section>
@@ -48,15 +51,16 @@ export function Article(props: OnePageProps): VNode {
   );
 }
 
-function Title({ content: { summary }, section, model, turnPage }: OnePageProps): VNode {
-  const all = [...summary.sections, ...summary.deeper];
-  const index = all.findIndex(({ id }) => id === section.id);
-  const required = summary.sections.length;
+function ArticleTitle({ content: { summary }, section, model, turnPage }: OnePageProps): VNode {
+  const allSections = [...summary.sections, ...summary.deeper];
+  const index = allSections.findIndex(({ id }) => id === section.id);
+  const requiredCount = summary.sections.length;
   const isDone = hasLessonEnded(model.state.value);
   return (
-    <div class={css.title}>
+    <div class={styles.title}>
       <p class="kicker">
-        {index < required ? `Section ${index + 1} of ${required}` : 'Go deeper'} · {all[index]?.minutes} min
+        {index < requiredCount ? `Section ${index + 1} of ${requiredCount}` : 'Go deeper'} ·{' '}
+        {allSections[index]?.minutes} min
       </p>
       <h1 id={ONE_PAGE_ID} tabIndex={-1}>
         {section.title}
@@ -68,10 +72,10 @@ function Title({ content: { summary }, section, model, turnPage }: OnePageProps)
   );
 }
 
-function Contents({ section, model }: OnePageProps): VNode {
-  const { at } = model.state.value;
+function TableOfContents({ section, model }: OnePageProps): VNode {
+  const { at: currentPart } = model.state.value;
   return (
-    <nav class={css.contents} aria-label="Contents">
+    <nav class={styles.contents} aria-label="Contents">
       <p class="kicker" aria-hidden="true">
         Contents
       </p>
@@ -82,7 +86,7 @@ function Contents({ section, model }: OnePageProps): VNode {
               <li key={id}>
                 <a
                   href={`#${id}`}
-                  aria-current={index === at ? 'location' : undefined}
+                  aria-current={index === currentPart ? 'location' : undefined}
                   onClick={() => model.readPart(index)}
                 >
                   {page.title}
@@ -96,19 +100,19 @@ function Contents({ section, model }: OnePageProps): VNode {
 }
 
 /** The key point comes last, because it often answers the opening question. */
-function Ending({ section: { takeaway }, model, turnPage }: OnePageProps): VNode {
+function ArticleEnding({ section: { takeaway }, model, turnPage }: OnePageProps): VNode {
   const { isFinished, recalled } = model.state.value;
-  const cards = isFinished ? 0 : model.recallCards.length - recalled.length;
+  const remainingCardCount = isFinished ? 0 : model.recallCards.length - recalled.length;
   return (
-    <div class={`stack loose ${css.ending}`}>
+    <div class={`stack loose ${styles.ending}`}>
       {takeaway && (
-        <section class={`stack tight ${css.keyPoint}`}>
+        <section class={`stack tight ${styles.keyPoint}`}>
           <h2 class="kicker">Key point</h2>
           <Prose as="p" text={takeaway} />
         </section>
       )}
       <Button variant="go" onClick={() => turnPage(model.goToCards)}>
-        {cards > 0 ? `Finish with ${formatCount(cards, 'flashcard')}` : 'Continue'}
+        {remainingCardCount > 0 ? `Finish with ${formatCount(remainingCardCount, 'flashcard')}` : 'Continue'}
       </Button>
     </div>
   );

@@ -16,13 +16,16 @@ export const loadHashRing = import.meta.env.WITHOUT_LAB
   : async () => (await import('#view/figures/hash-ring/hash-ring.tsx')).HashRing;
 
 /**
- * Loads an article's figures before it's shown, so that they're prerendered and never move its text. Some are optional
- * downloads, and the article still opens without them.
+ * Loads an article's figures before it's shown, so that they're prerendered and never cause a layout shift. Some are
+ * optional downloads, and the article still opens without them.
  */
-export async function loadFigures({ content, section }: LessonData, files: ContentService): Promise<LessonData> {
+export async function loadFigures(
+  { content, section }: LessonData,
+  contentService: ContentService,
+): Promise<LessonData> {
   const kinds = new Set(getLessonBlocks(section).map(({ kind }) => kind));
   const [recordPages] = await Promise.all([
-    kinds.has('record') ? files.records().catch(nullIfUnavailable) : null,
+    kinds.has('record') ? contentService.records().catch(nullIfUnavailable) : null,
     Promise.allSettled([
       preloadComponent(loadBookmarkNote),
       kinds.has('record') && preloadComponent(loadRecordInText),

@@ -1,33 +1,36 @@
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
-/** A reader who leaves a part sooner than this was only passing it. */
-const STAY_MS = 5000;
+/** A reader who leaves a part sooner than this was only scrolling past it. */
+const MIN_DWELL_MS = 5000;
 
-interface PlaceSaver {
-  /** Notes the part that's being read, or with `null` that there's nothing to save. */
+interface PositionSaver {
+  /** Reports the index of the part that's being read, or `null` if there's nothing to save. */
   readonly note: (part: number | null) => void;
-  /** Saves what's waiting, and stops listening. */
+  /** Saves the pending position, if there is one, and removes the listeners. */
   readonly stop: () => void;
 }
 
-/** Saves a part once the reader has stayed in it or leaves the page, so that scrolling up and down doesn't fill the log. */
-export function createPositionSaver(save: (part: number) => void): PlaceSaver {
-  let waiting: number | null = null;
+/**
+ * Debounces saving the reading position, so that scrolling up and down doesn't fill the log. A part is saved once the
+ * reader has stayed in it for a while, or when they leave the page.
+ */
+export function createPositionSaver(save: (part: number) => void): PositionSaver {
+  let pendingPart: number | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const note = (part: number | null): void => {
-    if (part === waiting) return;
-    waiting = part;
+  const reportPart = (part: number | null): void => {
+    if (part === pendingPart) return;
+    pendingPart = part;
     clearTimeout(timer);
-    if (part !== null) timer = setTimeout(flush, STAY_MS);
+    if (part !== null) timer = setTimeout(flush, MIN_DWELL_MS);
   };
   const flush = (): void => {
-    if (waiting !== null) save(waiting);
-    note(null);
+    if (pendingPart !== null) save(pendingPart);
+    reportPart(null);
   };
   const stopListening = onWindowEvents({ pagehide: flush });
   document.addEventListener('visibilitychange', flush);
   return {
-    note,
+    note: reportPart,
     stop: () => {
       stopListening();
       document.removeEventListener('visibilitychange', flush);

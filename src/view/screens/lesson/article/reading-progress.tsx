@@ -3,16 +3,19 @@ import { useEffect, useRef } from 'preact/hooks';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import styles from './article.module.css';
 
-/** A line under the header that grows as the reader scrolls. It sets its own style, so that scrolling renders nothing. */
+/**
+ * A progress bar under the header that grows as the reader scrolls. It sets its style directly, so that scrolling
+ * doesn't cause a re-render.
+ */
 export function ReadingProgress(): VNode {
-  const bar = useRef<HTMLDivElement>(null);
+  const barRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const follow = (): void => {
+    const updateBar = (): void => {
       const scrollablePx = Math.max(1, document.documentElement.scrollHeight - innerHeight);
-      bar.current?.style.setProperty('scale', `${Math.min(1, scrollY / scrollablePx)} 1`);
+      barRef.current?.style.setProperty('scale', `${Math.min(1, scrollY / scrollablePx)} 1`);
     };
-    follow();
-    return onWindowEvents({ scroll: follow });
+    updateBar();
+    return onWindowEvents({ scroll: updateBar });
   }, []);
-  return <div class={styles.progress} ref={bar} />;
+  return <div class={styles.progress} ref={barRef} />;
 }

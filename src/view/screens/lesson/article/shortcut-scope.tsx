@@ -5,15 +5,15 @@ import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /** An article shows several questions at once, so a question's shortcuts only work while it has the focus. */
 export function ShortcutScope({ children }: { readonly children: ComponentChildren }): VNode {
-  const box = useRef<HTMLDivElement>(null);
+  const containerRef = useRef<HTMLDivElement>(null);
   const [hasFocus, setHasFocus] = useState(false);
   useLayoutEffect(() => {
-    const follow = (): void => setHasFocus(box.current?.contains(document.activeElement) === true);
-    follow();
-    return onWindowEvents({ focusin: follow, click: follow });
+    const updateHasFocus = (): void => setHasFocus(containerRef.current?.contains(document.activeElement) === true);
+    updateHasFocus();
+    return onWindowEvents({ focusin: updateHasFocus, click: updateHasFocus });
   }, []);
   return (
-    <div ref={box}>
+    <div ref={containerRef}>
       <ShortcutsActiveContext.Provider value={hasFocus}>{children}</ShortcutsActiveContext.Provider>
     </div>
   );

@@ -8,85 +8,91 @@ import type { LessonModel } from '../lesson-model.ts';
 import type { LessonState, LessonPosition } from '../lesson-state.ts';
 import { createPositionSaver } from './position-saver.ts';
 
-/** The ID of the article that this history entry has shown. */
-const OPENED: HistoryStateKey<string> = { name: 'wasArticleOpened' };
+/** Stores the ID of the article that this history entry has already shown. */
+const OPENED_ARTICLE_KEY: HistoryStateKey<string> = { name: 'wasArticleOpened' };
 
-/** Scrolling less than this after arriving is only a nudge. */
-const READING_ON_PX = 100;
+/** After arriving, the reader has to scroll at least this far to count as having moved on. */
+const MIN_READING_SCROLL_PX = 100;
 
 /**
- * Opens the article at the linked block or the saved heading, and then tells the model which part is being read. It
- * waits for the answers and notes, because they change the height of what's above.
+ * Opens the article at the linked block or the saved heading, and then keeps telling the model which part is being
+ * read. It waits for the reader's answers and notes to load, because they change the height of the content above.
  */
 export function useReadingPosition(model: LessonModel, isLoaded: boolean): void {
   const { navigation } = useServices();
   useLayoutEffect(() => {
     if (!isLoaded) return undefined;
-    let stop = afterLayout(() => {
-      if (openAtPlace(model.state.value, navigation)) model.scrollToPart(partInView());
-      stop = followScrolling(model, navigation);
+    let cleanUp = afterLayout(() => {
+      if (scrollToInitialPosition(model.state.value, navigation)) model.scrollToPart(getVisiblePart());
+      cleanUp = trackScrolling(model, navigation);
     });
-    return () => stop();
+    return () => cleanUp();
   }, [isLoaded]);
 }
 
-/** Returns whether it has scrolled to a link's target. */
-function openAtPlace({ at, hasNavigated }: LessonState, navigation: NavigationService): boolean {
-  const linked = document.getElementById(navigation.currentUrl().fragment);
-  const isReturn = !hasNavigated && navigation.entryState(OPENED) !== undefined;
-  // The router or the browser has restored the exact position, or the reader didn't wait for the app to start.
-  const isPlaced = isReturn ? linked !== null || partInView() === at : !hasNavigated && !linked;
-  if (isPlaced && (scrollY > 0 || document.activeElement?.closest('[data-option]'))) return false;
-  const target = linked ?? headingOf(at);
+/** Scrolls to the linked block or the saved heading, if necessary. Returns whether it scrolled to a link's target. */
+function scrollToInitialPosition({ at: savedPart, hasNavigated }: LessonState, navigation: NavigationService): boolean {
+  const linkTarget = document.getElementById(navigation.currentUrl().fragment);
+  const isReturn = !hasNavigated && navigation.entryState(OPENED_ARTICLE_KEY) !== undefined;
+  // Don't scroll if the router or the browser has already restored the exact position, or if the reader started
+  // scrolling or answering before the app loaded.
+  const mayKeepPosition = isReturn
+    ? linkTarget !== null || getVisiblePart() === savedPart
+    : !hasNavigated && !linkTarget;
+  if (mayKeepPosition && (scrollY > 0 || document.activeElement?.closest('[data-option]'))) return false;
+  const target = linkTarget ?? findHeading(savedPart);
   if (target) target.scrollIntoView({ block: 'start' });
   else scrollTo(0, 0);
   // The router only restores a position if nothing but the title has the focus.
   moveFocus((isReturn ? null : target) ?? document.querySelector<HTMLElement>('[data-article] h1'));
-  return linked !== null;
+  return linkTarget !== null;
 }
 
-function followScrolling(model: LessonModel, navigation: NavigationService): () => void {
+function trackScrolling(model: LessonModel, navigation: NavigationService): () => void {
   const { id } = model.state.value.section;
   const saver = createPositionSaver(model.readPart);
   let { fragment } = navigation.currentUrl();
-  let hasReadOn = watchArrival(fragment);
-  const markEntry = (): void => navigation.setEntryState(OPENED, id);
-  const scroll = (): void => {
+  let hasMovedOn = createMovedOnCheck(fragment);
+  const markEntry = (): void => navigation.setEntryState(OPENED_ARTICLE_KEY, id);
+  const handleScroll = (): void => {
     // After Back, the browser can scroll to the other page's position while the article is still shown.
-    if (navigation.entryState(OPENED) !== id) return;
-    const { at, questions } = model.state.value;
-    const part = partInView();
+    if (navigation.entryState(OPENED_ARTICLE_KEY) !== id) return;
+    const { at: previousPart, questions } = model.state.value;
+    const visiblePart = getVisiblePart();
     const isJump = navigation.currentUrl().fragment !== fragment;
-    // A reload shouldn't return to a link's target once the reader has moved on. Back needs the fragment to reopen a question.
-    if (!isJump && part !== at && !questions) navigation.rewriteUrl({ fragment: '' });
+    // Clear the fragment once the reader has moved on, so that a reload doesn't return to the link's target. Keep it
+    // during the section's questions, because Back needs it to reopen one.
+    if (!isJump && visiblePart !== previousPart && !questions) navigation.rewriteUrl({ fragment: '' });
     ({ fragment } = navigation.currentUrl());
-    if (isJump) hasReadOn = watchArrival(fragment);
-    model.scrollToPart(part);
-    saver.note(hasReadOn() ? part : null);
+    if (isJump) hasMovedOn = createMovedOnCheck(fragment);
+    model.scrollToPart(visiblePart);
+    saver.note(hasMovedOn() ? visiblePart : null);
   };
   markEntry();
-  const stops = [navigation.onUrlChange(markEntry), onWindowEvents({ scroll }), saver.stop];
+  const cleanUps = [navigation.onUrlChange(markEntry), onWindowEvents({ scroll: handleScroll }), saver.stop];
   return () => {
-    for (const stop of stops) stop();
+    for (const cleanUp of cleanUps) cleanUp();
   };
 }
 
 /**
- * Returns a test of whether the reader has left the spot where they are now. It watches an element, because the scroll
- * position also changes when the text above reflows.
+ * Returns a function that reports whether the reader has left their current position. It watches an element instead of
+ * the scroll offset, which also changes when the text above reflows.
  */
-function watchArrival(fragment: string): () => boolean {
-  const landmark = document.getElementById(fragment) ?? headingOf(partInView()) ?? document.body;
-  const { top } = landmark.getBoundingClientRect();
+function createMovedOnCheck(fragment: string): () => boolean {
+  const landmark = document.getElementById(fragment) ?? findHeading(getVisiblePart()) ?? document.body;
+  const { top: initialTop } = landmark.getBoundingClientRect();
   let hasLeft = false;
-  return () => (hasLeft ||= Math.abs(landmark.getBoundingClientRect().top - top) >= READING_ON_PX);
+  return () => (hasLeft ||= Math.abs(landmark.getBoundingClientRect().top - initialTop) >= MIN_READING_SCROLL_PX);
 }
 
-const headingOf = (part: LessonPosition): HTMLElement | null => document.querySelector(`[data-heading="${part}"]`);
+const findHeading = (part: LessonPosition): HTMLElement | null => document.querySelector(`[data-heading="${part}"]`);
 
-/** The last part whose heading is above the middle of the window. The opening question is part 0. */
-function partInView(): number {
+/**
+ * Returns the index of the last part whose heading is above the middle of the viewport. The opening question is part 0.
+ */
+function getVisiblePart(): number {
   const headings = [...document.querySelectorAll<HTMLElement>('[data-heading]')];
-  const heading = headings.findLast((each) => each.getBoundingClientRect().top < innerHeight / 2);
+  const heading = headings.findLast((element) => element.getBoundingClientRect().top < innerHeight / 2);
   return Number(heading?.dataset['heading'] ?? 0);
 }
