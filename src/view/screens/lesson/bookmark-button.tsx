@@ -14,22 +14,28 @@ interface BookmarkButtonProps {
   readonly bookmarks: Bookmarks;
 }
 
-/** Bookmarks a step, or lets the reader choose a paragraph of a text. */
+/**
+ * On a step, bookmarks the step or opens its bookmark. In an article or the one-page view, toggles the mode in which
+ * the learner picks a paragraph to bookmark.
+ */
 export function BookmarkButton({ section, model, bookmarks }: BookmarkButtonProps) {
   const { notes, isChoosing, setChoosing } = bookmarks;
   const isOnePage = model.state.value.onePageAt !== null || isInArticle(model.state.value);
   const step = model.step.value;
   if (step && !isOnePage) {
-    const kept = findBlockNotes(notes, section, { ...step, kind: 'step' });
+    const stepNotes = findBlockNotes(notes, section, { ...step, kind: 'step' });
     return (
-      <span class={styles.bookmark} data-kept={kept.length > 0}>
+      <span class={styles.bookmark} data-kept={stepNotes.length > 0}>
         <IconButton
           icon="bookmark"
-          label={kept.length > 0 ? 'Open your bookmark' : 'Bookmark this step'}
+          label={stepNotes.length > 0 ? 'Open your bookmark' : 'Bookmark this step'}
           onClick={() => setChoosing(true)}
         />
         {isChoosing && (
-          <Deferred load={loadStepNote} props={{ section, step, notes: kept, onClose: () => setChoosing(false) }} />
+          <Deferred
+            load={loadStepNote}
+            props={{ section, step, notes: stepNotes, onClose: () => setChoosing(false) }}
+          />
         )}
       </span>
     );

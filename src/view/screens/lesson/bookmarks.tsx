@@ -16,38 +16,47 @@ export const loadBookmarkNote = async () => (await import('#view/features/notes/
 
 export type Bookmarks = ReturnType<typeof useBookmarks>;
 
-/** The learner's notes, and whether a paragraph of the step `at` is being chosen for a new one. */
-export function useBookmarks(at: LessonPosition) {
+/**
+ * Loads the learner's notes, and tracks whether they're picking a paragraph to bookmark. Picking ends whenever
+ * `position` changes.
+ */
+export function useBookmarks(position: LessonPosition) {
   const { notes, error } = useNotes();
   const [isChoosing, setIsChoosing] = useState(false);
-  const hold = useScrollAnchor();
-  useLayoutEffect(() => setIsChoosing(false), [at]);
+  const anchorScroll = useScrollAnchor();
+  useLayoutEffect(() => setIsChoosing(false), [position]);
   useLayoutEffect(() => {
-    if (isChoosing) firstInView('[data-bookmark] button')?.focus();
+    if (isChoosing) findFirstInView('[data-bookmark] button')?.focus();
   }, [isChoosing]);
-  /** Every paragraph gains or loses a button, so the one that's being read is held in place. */
-  const setChoosing = (isOn: boolean, held: Element | null = firstInView('[data-lesson-text] .read')): void => {
-    if (!document.querySelector('[data-step]')) hold(held);
+  /** Every paragraph gains or loses a button, so the scroll position is anchored to the paragraph being read. */
+  const setChoosing = (isOn: boolean, anchor: Element | null = findFirstInView('[data-lesson-text] .read')): void => {
+    if (!document.querySelector('[data-step]')) anchorScroll(anchor);
     setIsChoosing(isOn);
   };
   return { notes, isLoaded: notes !== null || error !== null, isChoosing, setChoosing };
 }
 
-/** Skips what is behind the header or just below it. Past the end of the text, it returns the last match. */
-function firstInView(selector: string): HTMLElement | null {
-  const all = [...document.querySelectorAll<HTMLElement>(`${selector}:not(details:not([open]) *)`)];
-  return all.find((element) => element.getBoundingClientRect().bottom > innerHeight / 4) ?? all.at(-1) ?? null;
+/**
+ * Finds the first match that reaches below the top quarter of the viewport, which skips anything behind or just below
+ * the header. If the page is scrolled past every match, returns the last one.
+ */
+function findFirstInView(selector: string): HTMLElement | null {
+  const matches = [...document.querySelectorAll<HTMLElement>(`${selector}:not(details:not([open]) *)`)];
+  return matches.find((element) => element.getBoundingClientRect().bottom > innerHeight / 4) ?? matches.at(-1) ?? null;
 }
 
 const canBookmark = (block: Block): boolean => getQuotableTexts(block).length > 0;
 
-/** The notes on a block, also from before a split. The first block of a step has those of the paragraphs that the step has replaced. */
+/**
+ * Finds the notes on a block, including those saved before its section was split off from another. A step's first
+ * quotable block also gets the notes on the paragraphs that the step replaced.
+ */
 export function findBlockNotes(notes: Bookmarks['notes'], section: Lesson, block: Block): readonly LearnerNote[] {
   const step = section.steps.find(({ id, page }) => (page ? page.blocks.find(canBookmark)?.id : id) === block.id);
   const ids = [block.id, ...(step?.replaces ?? [])];
-  const owners = section.splitFrom === undefined ? [section.id] : [section.id, section.splitFrom];
-  const keys = ids.flatMap((id) => owners.map((owner) => `${owner}#${id}`));
-  return keys.flatMap((wanted) => notes?.find(({ key }) => key === wanted) ?? []);
+  const sectionIds = section.splitFrom === undefined ? [section.id] : [section.id, section.splitFrom];
+  const noteKeys = ids.flatMap((id) => sectionIds.map((sectionId) => `${sectionId}#${id}`));
+  return noteKeys.flatMap((noteKey) => notes?.find(({ key }) => key === noteKey) ?? []);
 }
 
 interface BookmarkProps {
@@ -56,29 +65,29 @@ interface BookmarkProps {
   readonly bookmarks: Bookmarks;
 }
 
-/** What stands below a paragraph: its notes, the offer to bookmark it, or usually nothing. */
+/** Rendered below a paragraph. Shows the paragraph's notes, or a button to bookmark it, or (usually) nothing. */
 export function Bookmark({ section, block, bookmarks: { notes, isChoosing, setChoosing } }: BookmarkProps) {
-  const kept = findBlockNotes(notes, section, block);
-  // A note stays on the screen once it has been shown, so that its removal can be undone.
-  const shown = useRef(new Set<string>()).current;
-  for (const { key } of kept) shown.add(key);
-  if (shown.size > 0) {
+  const blockNotes = findBlockNotes(notes, section, block);
+  // Once shown, a note stays on screen even if it's deleted, so that the learner can undo the deletion.
+  const visibleKeys = useRef(new Set<string>()).current;
+  for (const { key } of blockNotes) visibleKeys.add(key);
+  if (visibleKeys.size > 0) {
     const { module, title } = section;
     const quote = getQuotableTexts(block).map(markupToPlainText).join(' ');
-    const notesShown = [...shown].map((key) => {
-      const note = kept.find((each) => each.key === key);
+    const noteElements = [...visibleKeys].map((key) => {
+      const note = blockNotes.find((candidate) => candidate.key === key);
       return <Deferred key={key} load={loadBookmarkNote} props={{ place: { key, module, title, quote }, note }} />;
     });
-    return <>{notesShown}</>;
+    return <>{noteElements}</>;
   }
   if (!isChoosing || !canBookmark(block)) return null;
-  const choose = () => {
-    shown.add(`${section.id}#${block.id}`);
+  const addBookmark = () => {
+    visibleKeys.add(`${section.id}#${block.id}`);
     setChoosing(false, document.getElementById(block.id));
   };
   return (
     <div class={styles.choose} data-bookmark>
-      <Button describedBy={block.id} onClick={choose}>
+      <Button describedBy={block.id} onClick={addBookmark}>
         <Icon name="bookmark" /> Bookmark this paragraph
       </Button>
     </div>

@@ -6,83 +6,83 @@ import type { CardDialogRequest } from '#view/features/cards/card-dialog.tsx';
 import styles from './lesson-screen.module.css';
 import { useCardDialog } from '#view/features/cards/use-card-dialog.tsx';
 
-/** A tap ends the selection before it presses the button on some phones, so the button stays this much longer. */
-const LINGER_MS = 400;
+/** On some phones, a tap clears the selection before the click fires, so the button stays visible this much longer. */
+const HIDE_DELAY_MS = 400;
 
-/** Offers to make a card while words of a section's text are selected. */
+/** Shows a "Make a card" button while text in the section is selected. */
 export function CardFromSelection({ module, section }: { readonly module: string; readonly section: string }) {
   const [range, setRange] = useState<Range | null>(null);
-  const [saved, setSaved] = useState('');
-  const { open, dialog } = useCardDialog((words) => {
-    setSaved(words);
-    announce(words);
+  const [savedMessage, setSavedMessage] = useState('');
+  const { open, dialog } = useCardDialog((message) => {
+    setSavedMessage(message);
+    announce(message);
   });
   useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const follow = () => {
+    const onSelectionChange = () => {
       clearTimeout(timer);
-      const selected = selectedRange();
-      if (selected) setRange(selected);
-      else timer = setTimeout(() => setRange(null), LINGER_MS);
+      const selectedRange = getSelectedRange();
+      if (selectedRange) setRange(selectedRange);
+      else timer = setTimeout(() => setRange(null), HIDE_DELAY_MS);
     };
-    const dismiss = () => setSaved('');
-    document.addEventListener('selectionchange', follow);
+    const dismiss = () => setSavedMessage('');
+    document.addEventListener('selectionchange', onSelectionChange);
     document.addEventListener('click', dismiss);
     return () => {
       clearTimeout(timer);
-      document.removeEventListener('selectionchange', follow);
+      document.removeEventListener('selectionchange', onSelectionChange);
       document.removeEventListener('click', dismiss);
     };
   }, []);
   if (dialog) return dialog;
-  if (!range && !saved) return null;
+  if (!range && !savedMessage) return null;
   return (
     <div class={styles.cardOffer}>
-      {saved ? (
-        <Notice tone="good" onDismiss={() => setSaved('')}>
-          {saved}
+      {savedMessage ? (
+        <Notice tone="good" onDismiss={() => setSavedMessage('')}>
+          {savedMessage}
         </Notice>
       ) : (
-        <Button onClick={() => range && open(taskOf(range, module, section))}>Make a card</Button>
+        <Button onClick={() => range && open(buildCardRequest(range, module, section))}>Make a card</Button>
       )}
     </div>
   );
 }
 
-const paragraphOf = ({ startContainer: node }: Range): Element | null =>
+const findParagraph = ({ startContainer: node }: Range): Element | null =>
   (node instanceof Element ? node : node.parentElement)?.closest('main :is(p, li, td, pre):not(dialog *)') ?? null;
 
-function selectedRange(): Range | null {
+function getSelectedRange(): Range | null {
   const selection = getSelection();
   const range = selection?.rangeCount ? selection.getRangeAt(0) : null;
-  return range && paragraphOf(range) && range.toString().trim() !== '' ? range.cloneRange() : null;
+  return range && findParagraph(range) && range.toString().trim() !== '' ? range.cloneRange() : null;
 }
 
-function taskOf(range: Range, module: string, section: string): CardDialogRequest {
-  const paragraph = paragraphOf(range) ?? document.body;
+function buildCardRequest(range: Range, module: string, section: string): CardDialogRequest {
+  const paragraph = findParagraph(range) ?? document.body;
   const before = new Range();
   const after = new Range();
   before.selectNodeContents(paragraph);
   before.setEnd(range.startContainer, range.startOffset);
   after.selectNodeContents(paragraph);
   after.setStart(range.endContainer, range.endOffset);
-  const block = paragraph.closest('main [id]')?.id;
+  const blockId = paragraph.closest('main [id]')?.id;
   return {
     kind: 'fromSelection',
-    texts: [textOf(before), textOf(range), textOf(after)],
-    place: `/learn/${module}/${section}/${block ? `#${block}` : ''}`,
-    paragraph: `${section}#${block ?? ''}`,
+    texts: [getVisibleText(before), getVisibleText(range), getVisibleText(after)],
+    place: `/learn/${module}/${section}/${blockId ? `#${blockId}` : ''}`,
+    paragraph: `${section}#${blockId ?? ''}`,
   };
 }
 
-/** The words that a reader sees, without the numbers of sources and the meanings of terms. */
-function textOf(range: Range): string {
-  const copy = range.cloneContents();
-  // A non-breaking space keeps two citations apart, and the selection may begin or end between them.
-  for (const { previousSibling, nextSibling } of copy.querySelectorAll('sup')) {
-    for (const beside of [previousSibling, nextSibling]) if (beside?.textContent === '\u00a0') beside.remove();
+/** Returns the text of the range, without citation numbers, term definitions or screen-reader-only text. */
+function getVisibleText(range: Range): string {
+  const fragment = range.cloneContents();
+  // Adjacent citations are separated by a non-breaking space, and the selection may start or end between them.
+  for (const { previousSibling, nextSibling } of fragment.querySelectorAll('sup')) {
+    for (const sibling of [previousSibling, nextSibling]) if (sibling?.textContent === '\u00a0') sibling.remove();
   }
-  for (const aside of copy.querySelectorAll('sup, [role=note], .hidden-text')) aside.remove();
-  for (const block of copy.querySelectorAll('p, li')) block.append('\n');
-  return copy.textContent ?? '';
+  for (const annotation of fragment.querySelectorAll('sup, [role=note], .hidden-text')) annotation.remove();
+  for (const block of fragment.querySelectorAll('p, li')) block.append('\n');
+  return fragment.textContent ?? '';
 }

@@ -37,32 +37,35 @@ export interface LessonEndProps extends LessonData {
   readonly day: LoadedDay;
 }
 
-/** What else a learner can do with a section. Only the missed steps are in sight. */
+/**
+ * The follow-up options at the end of a section. Extra material is collapsed under "Go deeper", so that retrying missed
+ * steps stands out.
+ */
 export function LessonEndOffers(props: LessonEndProps) {
   const { model } = props;
   const state = model.state.value;
-  const toRepeat = listStepsToRepeat(state).length;
-  const repeatTitle = listMissedSteps(state).length === toRepeat ? 'Retry what you missed' : 'Try again on your own';
+  const retryCount = listStepsToRepeat(state).length;
+  const retryTitle = listMissedSteps(state).length === retryCount ? 'Retry what you missed' : 'Try again on your own';
   return (
     <div class={`box lines ${styles.offers}`}>
-      {toRepeat > 0 && offer(repeatTitle, formatCount(toRepeat, 'step'), model.repeatMissed)}
-      {isArticle(state.section) && offer('Back to the article', '', () => model.goTo(0))}
+      {retryCount > 0 && renderOffer(retryTitle, formatCount(retryCount, 'step'), model.repeatMissed)}
+      {isArticle(state.section) && renderOffer('Back to the article', '', () => model.goTo(0))}
       <GoDeeper {...props} />
     </div>
   );
 }
 
-const offer = (title: string, amount: string, onClick: () => void) => (
+const renderOffer = (title: string, detail: string, onClick: () => void) => (
   <button type="button" class={styles.offer} onClick={onClick}>
     <span>{title}</span>
     <span class="quiet">
       {WORD_SEPARATOR}
-      {amount}
+      {detail}
     </span>
   </button>
 );
 
-function practiceRow(link: PracticeLink, { model, day }: LessonEndProps) {
+function renderPracticeRow(link: PracticeLink, { model, day }: LessonEndProps) {
   const { kind, id, title } = link;
   const path = kind === 'puzzle' ? buildPuzzlePath(link, model) : `/outages/${id}/`;
   return (
@@ -72,8 +75,8 @@ function practiceRow(link: PracticeLink, { model, day }: LessonEndProps) {
   );
 }
 
-/** It is only rendered while its fold is open, because a recorded run has to be loaded. */
-function AtWork({ content, section: { atWork = [] } }: LessonEndProps) {
+/** Only render this while "Go deeper" is expanded, because it may have to load a recorded run. */
+function AtWorkBlocks({ content, section: { atWork = [] } }: LessonEndProps) {
   const sources = useMemo(() => listCitedSources(atWork, content.sources), []);
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
@@ -86,32 +89,35 @@ function AtWork({ content, section: { atWork = [] } }: LessonEndProps) {
   );
 }
 
-/** It is unfolded if the address names the question about the learner's own system, as the link of a note does. */
+/**
+ * A disclosure with the section's extra material. It expands if the URL fragment points to the question about the
+ * learner's own system, as a link from a note does.
+ */
 function GoDeeper(props: LessonEndProps) {
   const { content, section, model } = props;
   const { navigation } = useServices();
-  const [isNamed, setNamed] = useState(() => navigation.currentUrl().fragment === YOUR_SYSTEM_ID);
-  useUrlSync({ onChange: ({ fragment }) => setNamed((wasNamed) => wasNamed || fragment === YOUR_SYSTEM_ID) });
-  const isOpen = isNamed || model.state.value.unfolded.includes(section.id);
+  const [isLinked, setLinked] = useState(() => navigation.currentUrl().fragment === YOUR_SYSTEM_ID);
+  useUrlSync({ onChange: ({ fragment }) => setLinked((wasLinked) => wasLinked || fragment === YOUR_SYSTEM_ID) });
+  const isOpen = isLinked || model.state.value.unfolded.includes(section.id);
   const toggle = (isNowOpen: boolean): void => {
     model.unfold(section.id, isNowOpen);
-    setNamed(false);
+    setLinked(false);
   };
-  const unplayed = listUnplayedExtraSteps(model.state.value).length;
-  const more = unplayed > 0 ? formatCount(unplayed, 'more step') : null;
+  const unplayedCount = listUnplayedExtraSteps(model.state.value).length;
+  const unplayedLabel = unplayedCount > 0 ? formatCount(unplayedCount, 'more step') : null;
   const { id, module, title, ask, furtherReading } = section;
   const place = { key: `${id}#${YOUR_SYSTEM_ID}`, module, title, quote: markupToPlainText(ask?.text ?? '') };
   return (
     <Disclosure
-      summary={<>Go deeper {!isOpen && <span class="quiet">{more}</span>}</>}
+      summary={<>Go deeper {!isOpen && <span class="quiet">{unplayedLabel}</span>}</>}
       isOpen={isOpen}
       onToggle={toggle}
     >
       <div class="lines">
-        {section.extraTitle && offer(section.extraTitle, more ?? 'played', model.playExtra)}
+        {section.extraTitle && renderOffer(section.extraTitle, unplayedLabel ?? 'played', model.playExtra)}
         <DeeperLinks {...props} />
       </div>
-      {isOpen && section.atWork && <AtWork {...props} />}
+      {isOpen && section.atWork && <AtWorkBlocks {...props} />}
       {ask && (
         <section id={YOUR_SYSTEM_ID} class="stack">
           <h2>Ask this about your system</h2>
@@ -127,15 +133,15 @@ function GoDeeper(props: LessonEndProps) {
 
 function DeeperLinks(lesson: LessonEndProps) {
   const { content, section, day } = lesson;
-  const offered = findOfferedPuzzle(lesson, day);
+  const offeredPuzzle = findOfferedPuzzle(lesson, day);
   const { id, ask } = section;
   const { navigation } = useServices();
-  const pages = useReferencePages({ section: id });
+  const referencePages = useReferencePages({ section: id });
   return (
     <>
       {content.practice
-        .filter((link) => link.section === id && link !== offered)
-        .map((link) => practiceRow(link, lesson))}
+        .filter((link) => link.section === id && link !== offeredPuzzle)
+        .map((link) => renderPracticeRow(link, lesson))}
       {listEndingConcepts(lesson).map((concept) => (
         <LinkRow
           key={concept.id}
@@ -159,7 +165,7 @@ function DeeperLinks(lesson: LessonEndProps) {
             Try it: {link.title}
           </LinkRow>
         ))}
-      {pages.map(renderReferenceRow)}
+      {referencePages.map(renderReferenceRow)}
     </>
   );
 }

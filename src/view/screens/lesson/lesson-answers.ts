@@ -1,4 +1,4 @@
-/** The transitions that answer the questions of a section: its steps, predictions and those in one's own words. */
+/** State transitions for answering a section's questions: steps, predictions and "in your own words" questions. */
 import type { OwnWords } from '#content/lessons/own-words.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
@@ -18,13 +18,16 @@ import {
 } from './lesson-state.ts';
 import type { LessonContent } from './lesson-positions.ts';
 
-/** The prefix keeps a step's answer apart from that of a released figure with the same id, which had other options. */
+/**
+ * Returns the key under which a step's answer is logged. The `step:` prefix separates it from answers to a previously
+ * released figure that had the same ID but different options.
+ */
 export const getStepPromptKey = (section: Lesson, { id }: Pick<Step, 'id'>): string =>
   toSectionLogKey(section, isArticle(section) ? id : `step:${id}`);
 
 function answerBlock(state: LessonState, id: string, choice: string, isRight: boolean): LessonTransition {
-  const answered = updateStepRecord(state, id, { answer: { choice, isRight }, isPlayed: true });
-  return saveLessonPosition(answered, {
+  const nextState = updateStepRecord(state, id, { answer: { choice, isRight }, isPlayed: true });
+  return saveLessonPosition(nextState, {
     kind: 'promptAnswered',
     prompt: toSectionLogKey(state.section, id),
     choice,
@@ -32,27 +35,30 @@ function answerBlock(state: LessonState, id: string, choice: string, isRight: bo
   });
 }
 
-/** A miss leaves the question open if `hasAnotherTry`. Only the first try goes into the log, so that none hides a miss. */
+/**
+ * Records an answer to a step. If `hasAnotherTry` is true, a wrong answer leaves the question open. Only the first try
+ * is logged, so that a later try can't hide a miss.
+ */
 export function submitStepAnswer(
   state: LessonState,
   step: Pick<Step, 'id'>,
   answer: StepAnswer,
   hasAnotherTry = false,
 ): LessonTransition {
-  const { answer: closing, misses = [], firstTry } = getStepRecord(state, step.id);
-  if (closing) return [state];
+  const { answer: finalAnswer, misses = [], firstTry } = getStepRecord(state, step.id);
+  if (finalAnswer) return [state];
   const isRight = answer.isRight === true;
-  const isFirst = !firstTry;
-  const next = updateStepRecord(state, step.id, {
+  const isFirstTry = !firstTry;
+  const nextState = updateStepRecord(state, step.id, {
     isPlayed: true,
     firstTry: firstTry ?? answer,
     ...((isRight || !hasAnotherTry) && { answer }),
     ...(!isRight && { misses: [...withoutId(misses, answer.choice), answer.choice] }),
-    ...(isRight && !isFirst && misses.length === 0 && { isMended: true }),
+    ...(isRight && !isFirstTry && misses.length === 0 && { isMended: true }),
   });
-  // Until the log has been read, nobody knows whether this is the first try.
-  if (!state.isLoaded) return [next];
-  return saveLessonPosition(next, ...(isFirst ? buildFirstTryEvents(state.section, step, answer) : []));
+  // Until the log has loaded, we can't tell whether this is the first try, so `openSection` logs it later.
+  if (!state.isLoaded) return [nextState];
+  return saveLessonPosition(nextState, ...(isFirstTry ? buildFirstTryEvents(state.section, step, answer) : []));
 }
 
 export const buildFirstTryEvents = (
@@ -62,13 +68,13 @@ export const buildFirstTryEvents = (
 ): readonly PendingEvent[] =>
   isRight === null ? [] : [{ kind: 'promptAnswered', prompt: getStepPromptKey(section, step), choice, isRight }];
 
-/** Shows the answer to a step, or the end of a run that was to be predicted. */
+/** Reveals a step's answer. For a prediction, that's the end of the run. */
 export function revealStepAnswer(state: LessonState, { id }: Pick<Step, 'id'>): LessonTransition {
-  const shown = updateStepRecord(state, id, {
+  const nextState = updateStepRecord(state, id, {
     answer: REVEALED_ANSWER,
     firstTry: getStepRecord(state, id).firstTry ?? REVEALED_ANSWER,
   });
-  return state.isLoaded ? saveLessonPosition(...markExtraStepSeen(shown)) : [shown];
+  return state.isLoaded ? saveLessonPosition(...markExtraStepSeen(nextState)) : [nextState];
 }
 
 export const setStepDraft = (state: LessonState, { id }: Pick<Step, 'id'>, draft: string | undefined): LessonState =>
@@ -77,30 +83,30 @@ export const setStepDraft = (state: LessonState, { id }: Pick<Step, 'id'>, draft
 export const reopenStep = (state: LessonState, { id }: Step): LessonState =>
   updateStepRecord(state, id, { answer: undefined, misses: undefined, draft: undefined });
 
-/** Asks the missed steps once more. */
+/** Reopens the steps that were missed or revealed, and moves to the first of them. */
 export function startRetryRound(state: LessonState): LessonState {
   const repeated = listStepsToRepeat(state);
-  const reopened = repeated.flatMap((index) => state.section.steps[index] ?? []).reduce(reopenStep, state);
-  return { ...moveToPosition(reopened, repeated[0] ?? state.at), repeated };
+  const reopenedState = repeated.flatMap((index) => state.section.steps[index] ?? []).reduce(reopenStep, state);
+  return { ...moveToPosition(reopenedState, repeated[0] ?? state.at), repeated };
 }
 
-/** Grades the card of a question that the learner has answered in writing, by how many points the answer had. */
+/** Records a written answer, and grades its card by how many of the model answer's points the learner covered. */
 export function answerInOwnWords(
   state: LessonState,
   { id, points }: OwnWords,
   card: LessonContent['recallCards'][number] | undefined,
-  had: number,
+  coveredCount: number,
   elapsedMs: number,
 ): LessonTransition {
-  const chosen = answerBlock(state, id, String(had), had === points.length);
-  const grade = gradeCoveredPoints(had, points.length);
+  const transition = answerBlock(state, id, String(coveredCount), coveredCount === points.length);
+  const grade = gradeCoveredPoints(coveredCount, points.length);
   return card
-    ? [...chosen, { kind: 'recallAnswered', card: card.id, major: getMajorRevision(card), grade, elapsedMs }]
-    : chosen;
+    ? [...transition, { kind: 'recallAnswered', card: card.id, major: getMajorRevision(card), grade, elapsedMs }]
+    : transition;
 }
 
-/** All points are a good answer, at least half of them a hesitant one, and fewer a miss. */
-export function gradeCoveredPoints(had: number, of: number): Grade {
-  if (had === of) return 'good';
-  return had >= of / 2 ? 'hard' : 'again';
+/** Covering every point is `good`, covering at least half is `hard`, and anything less is `again`. */
+export function gradeCoveredPoints(coveredCount: number, pointCount: number): Grade {
+  if (coveredCount === pointCount) return 'good';
+  return coveredCount >= pointCount / 2 ? 'hard' : 'again';
 }

@@ -20,35 +20,38 @@ import { findOfferedPuzzle, PuzzleOffer } from './puzzle-offer.tsx';
 import { UndoRecall } from './recall-prompts.tsx';
 import { LessonSummary } from './summary-screen.tsx';
 
-/** A summary fills a phone's screen, so there the puzzle is pinned above the buttons, if that leaves room to read. */
-const TALL_PHONE = '(max-width: 599px) and (min-height: 37.5em)';
+/**
+ * The summary fills a phone's screen, so the puzzle is pinned above the buttons on phones that are tall enough to leave
+ * room for reading.
+ */
+const TALL_PHONE_QUERY = '(max-width: 599px) and (min-height: 37.5em)';
 
-/** The only ending of a section: its whole idea, what else the learner can do with it, and the way on. */
+/** The wrap-up page that ends every section: its summary, the follow-up options and a button for the next task. */
 export function LessonEnd(props: Omit<LessonEndProps, 'day'>) {
   const { content, section, model } = props;
   const day = useDay();
-  const isPinned = useMediaQuery(TALL_PHONE);
+  const isPuzzlePinned = useMediaQuery(TALL_PHONE_QUERY);
   const link = findOfferedPuzzle(props, day);
-  const puzzle = link && <PuzzleOffer {...{ link, day, model }} />;
+  const puzzleOffer = link && <PuzzleOffer {...{ link, day, model }} />;
   const isSkipped = model.state.value.markedKnown.includes(section.id);
-  const handedOver =
+  const takeawayProps =
     listEndingConcepts(props).length > 0
       ? { card: <EndingConceptCards {...props} /> }
       : { handedOver: <TakeawayQuestions {...props} /> };
   return (
     <>
       {isSkipped && <SkippedNotice onUndo={() => model.markKnown(false)} />}
-      <LessonSummary content={content} section={section} {...handedOver}>
-        {!isPinned && puzzle}
+      <LessonSummary content={content} section={section} {...takeawayProps}>
+        {!isPuzzlePinned && puzzleOffer}
         <LessonEndOffers {...props} day={day} />
         {!isSkipped && <UndoRecall model={model} />}
       </LessonSummary>
-      <LessonWays {...props} day={day} above={isPinned && puzzle} />
+      <LessonEndFooter {...props} day={day} above={isPuzzlePinned && puzzleOffer} />
     </>
   );
 }
 
-/** The focus goes to the heading below this notice, so a screen reader has to be told separately. */
+/** The focus moves to the heading below this notice, so the notice has to be announced to screen readers separately. */
 function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
   useEffect(() => announce('Section marked as known.'), []);
   return (
@@ -61,29 +64,33 @@ function SkippedNotice({ onUndo }: { readonly onUndo: () => void }): VNode {
   );
 }
 
-/** Offers nothing until the log says that the section is done, because every button's place depends on the plan. */
-function LessonWays(props: LessonEndProps & { readonly above: ComponentChildren }) {
-  const { section, model, day: loaded, above } = props;
+/**
+ * The footer's buttons all depend on the day's plan, so none is enabled until the log shows the section as read. If
+ * storage has failed, the footer falls back to course order.
+ */
+function LessonEndFooter(props: LessonEndProps & { readonly above: ComponentChildren }) {
+  const { section, model, day: loadedDay, above } = props;
   const { readBefore, error } = model.state.value;
-  const day = loaded?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loaded : undefined;
-  const unsaved = error !== null || loaded === null ? wayWithoutLog(props) : undefined;
-  const way = day ? getActionAfterSection(day, section.id, readBefore.includes(section.id)) : unsaved;
+  const day = loadedDay?.rows.sections.some((row) => row.section === section.id && row.isRead) ? loadedDay : undefined;
+  const fallbackAction = error !== null || loadedDay === null ? getFallbackAction(props) : undefined;
+  const nextAction = day ? getActionAfterSection(day, section.id, readBefore.includes(section.id)) : fallbackAction;
   return (
-    <StudyFooter above={above} secondary={way && <StopStudyingButton day={day} way={way} />}>
-      {way && <StudyAheadButton way={way} />}
-      <Button variant="go" href={way ? href(way.path) : undefined} isDisabled={!way}>
-        {way ? labelOf(way) : 'Continue'}
+    <StudyFooter above={above} secondary={nextAction && <StopStudyingButton day={day} way={nextAction} />}>
+      {nextAction && <StudyAheadButton way={nextAction} />}
+      <Button variant="go" href={nextAction ? href(nextAction.path) : undefined} isDisabled={!nextAction}>
+        {nextAction ? getActionLabel(nextAction) : 'Continue'}
       </Button>
     </StudyFooter>
   );
 }
 
-const labelOf = (way: NextAction): string => (way.step?.kind === 'section' ? `Next: ${way.label}` : way.label);
+const getActionLabel = (action: NextAction): string =>
+  action.step?.kind === 'section' ? `Next: ${action.label}` : action.label;
 
-/** The learner can read on although nothing is saved. */
-function wayWithoutLog({ content: { summary }, section }: LessonData): NextAction {
-  const next = summary.sections.find((_, index, all) => all[index - 1]?.id === section.id);
-  return next
-    ? { label: `Next: ${next.title}`, path: `/learn/${summary.id}/${next.id}/` }
+/** Returns a link to the next section that doesn't depend on the log, so the learner can continue without saving. */
+function getFallbackAction({ content: { summary }, section }: LessonData): NextAction {
+  const nextSection = summary.sections.find((_, index, sections) => sections[index - 1]?.id === section.id);
+  return nextSection
+    ? { label: `Next: ${nextSection.title}`, path: `/learn/${summary.id}/${nextSection.id}/` }
     : { label: 'Back to the module', path: `/learn/${summary.id}/` };
 }

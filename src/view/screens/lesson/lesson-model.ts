@@ -1,4 +1,4 @@
-/** Runs the transitions of a lesson, and reads and writes the log and the record of the visit for them. */
+/** Runs a lesson's pure state transitions and handles their I/O: the progress log and the saved visit. */
 import { computed } from '@preact/signals';
 import { selectMainStepItems } from '#study/assessment/main-items.ts';
 import { getItemSectionId } from '#study/assessment/mixed-draw.ts';
@@ -73,79 +73,91 @@ export type LessonModel = ReturnType<typeof createLessonModel>;
 
 export function createLessonModel(services: Services, content: LessonContent, section: Lesson) {
   const { progress, navigation } = services;
-  const today = (): StudyDay => toStudyDay(services.clock.now());
-  const cardWithId = (id: string) => content.recallCards.find((card) => card.id === id);
-  const recallCards = section.recall.flatMap((id) => cardWithId(id) ?? []);
+  const getToday = (): StudyDay => toStudyDay(services.clock.now());
+  const findRecallCard = (id: string) => content.recallCards.find((card) => card.id === id);
+  const recallCards = section.recall.flatMap((id) => findRecallCard(id) ?? []);
   const items = content.bank
     ? selectMainStepItems(content.bank).filter((item) => getItemSectionId(item) === section.id)
     : [];
-  const unloaded = createInitialLessonState(section, items.length > 0);
-  const { state, set } = createModelState(unloaded);
+  const initialState = createInitialLessonState(section, items.length > 0);
+  const { state, set } = createModelState(initialState);
 
-  const record = openVisitRecord<LessonVisit>(navigation, `section ${section.id}`, [section, items, recallCards]);
-  let keptJson = '';
-  state.subscribe((now) => {
-    // Without an ending, the reader is on the way to the page of the summary.
-    if (!now.isLoaded || (now.at === 'end' && !hasLessonEnded(now))) return;
-    const visit = toLessonVisit(now);
+  const visitRecord = openVisitRecord<LessonVisit>(navigation, `section ${section.id}`, [section, items, recallCards]);
+  let savedVisitJson = '';
+  state.subscribe((currentState) => {
+    // A learner who reaches the end without finishing the section is about to be redirected to its summary page.
+    if (!currentState.isLoaded || (currentState.at === 'end' && !hasLessonEnded(currentState))) return;
+    const visit = toLessonVisit(currentState);
     const json = JSON.stringify(visit);
-    if (json !== keptJson) record.save(visit);
-    keptJson = json;
+    if (json !== savedVisitJson) visitRecord.save(visit);
+    savedVisitJson = json;
   });
 
-  /** If something cannot be written, the screen says so, and the learner can read on. */
+  /** If a write fails, the screen shows the error but the learner can keep reading. */
   const queue = createWriteQueue(services, (error) => {
     if (error !== state.value.error) set({ error });
   });
 
-  let writing = 0;
+  let pendingWriteCount = 0;
   const write = async (
-    [next, ...events]: LessonTransition,
-    onWritten?: (written: readonly ProgressEvent[]) => void,
+    [nextState, ...events]: LessonTransition,
+    onWritten?: (writtenEvents: readonly ProgressEvent[]) => void,
   ) => {
     const wasUnread = !state.value.readBefore.includes(section.id);
-    state.value = next;
+    state.value = nextState;
     if (events.length === 0) return;
-    const ended = wasUnread && events.some(endsSection) ? [section.id] : [];
-    writing++;
+    const endedSectionIds = wasUnread && events.some(isSectionEndEvent) ? [section.id] : [];
+    pendingWriteCount++;
     await queue.write(
-      [...events, ...buildSplitSectionEvents([...content.summary.sections, ...content.summary.deeper], ended)],
-      (written) => {
-        writing--;
-        onWritten?.(written);
+      [
+        ...events,
+        ...buildSplitSectionEvents([...content.summary.sections, ...content.summary.deeper], endedSectionIds),
+      ],
+      (writtenEvents) => {
+        pendingWriteCount--;
+        onWritten?.(writtenEvents);
       },
     );
   };
-  const apply = (change: LessonTransition) => void write(change);
+  const apply = (transition: LessonTransition) => void write(transition);
 
-  const withPlace = ({ sections, prompts }: LessonRows): LessonRows => ({
+  /** Adjusts the section rows in case this section has been split since they were saved. */
+  const migrateRows = ({ sections, prompts }: LessonRows): LessonRows => ({
     sections: migrateSplitSectionRows(section, content.sections, sections),
     prompts,
   });
 
-  const open = (from: typeof unloaded, fragment: string, rows: LessonRows | null): void => {
-    const [opened, ...events] = openSection(from, fragment, withPlace(rows ?? { sections: [], prompts: [] }));
-    const restored = restoreLessonVisit(opened, record.read(), {
+  const openLesson = (baseState: typeof initialState, fragment: string, rows: LessonRows | null): void => {
+    const [openedState, ...events] = openSection(
+      baseState,
       fragment,
-      isReturn: record.isReturn(),
+      migrateRows(rows ?? { sections: [], prompts: [] }),
+    );
+    const restoredState = restoreLessonVisit(openedState, visitRecord.read(), {
+      fragment,
+      isReturn: visitRecord.isReturn(),
       isLogReadable: rows !== null,
     });
-    // Arriving leaves the record as it is, until the reader does something.
-    if (events.length === 0 && !from.hasNavigated) keptJson = JSON.stringify(toLessonVisit(restored));
-    apply([hideStaleAnswer(restored, today()), ...events]);
+    // Just opening the section mustn't overwrite the saved visit, so treat this state as already saved.
+    if (events.length === 0 && !baseState.hasNavigated) savedVisitJson = JSON.stringify(toLessonVisit(restoredState));
+    apply([hideStaleAnswer(restoredState, getToday()), ...events]);
   };
 
-  /** If another tab or device has gone on with the section, this one catches up, so that it overwrites nothing. */
+  /**
+   * Applies any progress that another tab or device has made in this section, so that this tab doesn't overwrite it.
+   */
   const catchUp = async () => {
     const rows = await readStanding(services);
-    if (!rows.ok || writing > 0) return;
+    if (!rows.ok || pendingWriteCount > 0) return;
     const { savedAt, records, isRead, isLoaded } = state.value;
-    const logged = applyLessonRows(unloaded, withPlace(rows.value));
-    const hasMoved = !isRead && logged.savedAt !== null && logged.savedAt !== savedAt;
-    const hasAnswered = Object.entries(logged.records).some(([id, { firstTry }]) => firstTry && !records[id]?.firstTry);
-    if (!isLoaded || !(hasMoved || hasAnswered)) return;
-    if (isInArticle(state.value)) set(mergeRemoteProgress(state.value, logged));
-    else open(unloaded, '', rows.value);
+    const loggedState = applyLessonRows(initialState, migrateRows(rows.value));
+    const hasMovedElsewhere = !isRead && loggedState.savedAt !== null && loggedState.savedAt !== savedAt;
+    const hasAnsweredElsewhere = Object.entries(loggedState.records).some(
+      ([id, { firstTry }]) => firstTry && !records[id]?.firstTry,
+    );
+    if (!isLoaded || !(hasMovedElsewhere || hasAnsweredElsewhere)) return;
+    if (isInArticle(state.value)) set(mergeRemoteProgress(state.value, loggedState));
+    else openLesson(initialState, '', rows.value);
   };
 
   return {
@@ -156,23 +168,27 @@ export function createLessonModel(services: Services, content: LessonContent, se
     load: (fragment: string) =>
       queue.add(async () => {
         const rows = await readStanding(services);
-        const half = rows.ok && fragment === '' && findHalfToResume(section, content.sections, rows.value.sections);
-        if (half) navigation.replace(getLessonPath(half));
-        open(state.value, fragment, rows.ok ? rows.value : null);
+        const secondHalf =
+          rows.ok && fragment === '' && findHalfToResume(section, content.sections, rows.value.sections);
+        if (secondHalf) navigation.replace(getLessonPath(secondHalf));
+        openLesson(state.value, fragment, rows.ok ? rows.value : null);
         return rows;
       }),
-    /** Returns a function that stops this. */
+    /** Watches the log for progress from other tabs and devices. Returns a function that unsubscribes. */
     followLog: () =>
       progress.subscribe((kinds) => {
-        if (writing === 0 && (kinds.has('section') || kinds.has('prompt'))) void catchUp();
+        if (pendingWriteCount === 0 && (kinds.has('section') || kinds.has('prompt'))) void catchUp();
       }),
     showBlock: (fragment: string) => set(followLessonFragment(state.value, fragment)),
-    unfold: (screen: string, isOpen: boolean) => set(setAtWorkExpanded(state.value, screen, isOpen)),
+    /** Expands or collapses a step's "At work" blocks, or "Go deeper" if `id` is the section's ID. */
+    unfold: (id: string, isOpen: boolean) => set(setAtWorkExpanded(state.value, id, isOpen)),
     forward: () => apply(goToNextStep(state.value)),
     back: () => set(goToPreviousStep(state.value)),
-    goTo: (step: number) => set(moveToPosition(state.value, step)),
-    scrollToPart: (part: number) => apply([setVisiblePart(state.value, part)]),
-    readPart: (part: number) => apply(saveReadingPart(state.value, part)),
+    goTo: (stepIndex: number) => set(moveToPosition(state.value, stepIndex)),
+    /** Tracks which part of an article is in view, without saving it. */
+    scrollToPart: (partIndex: number) => apply([setVisiblePart(state.value, partIndex)]),
+    /** Saves this part of an article as the reading position. */
+    readPart: (partIndex: number) => apply(saveReadingPart(state.value, partIndex)),
     goToCards: () => apply(goToCards(state.value)),
     goToEnd: () => set(jumpToEnd(state.value)),
     playExtra: () => set(moveToPosition(state.value, getNextExtraStepIndex(state.value))),
@@ -183,37 +199,42 @@ export function createLessonModel(services: Services, content: LessonContent, se
     showAnswer: (step: Pick<Step, 'id'>) => apply(revealStepAnswer(state.value, step)),
     keepDraft: (step: Pick<Step, 'id'>, draft: string | undefined) => set(setStepDraft(state.value, step, draft)),
     askAgain: (step: Step) => set(reopenStep(state.value, step)),
-    workInOwnWords: ({ id }: OwnWords, work: OwnWordsProgress) =>
-      set({ ownWords: { ...state.value.ownWords, [id]: work } }),
+    workInOwnWords: ({ id }: OwnWords, ownWordsProgress: OwnWordsProgress) =>
+      set({ ownWords: { ...state.value.ownWords, [id]: ownWordsProgress } }),
     workOnQuestions: (questions: SectionQuizProgress | null) => set({ questions }),
-    showCard: () => set({ cardShownOn: today() }),
-    hideOldAnswer: () => set(hideStaleAnswer(state.value, today())),
+    showCard: () => set({ cardShownOn: getToday() }),
+    hideOldAnswer: () => set(hideStaleAnswer(state.value, getToday())),
+    /** Opens the one-page view or records its scroll position. Pass `null` to go back to the steps. */
     showOnePage: (onePageAt: string | null) => {
       if (onePageAt !== state.value.onePageAt) set({ onePageAt });
     },
+    /** Grades a recall prompt. `major` is the card's major revision. */
     recall: (card: string, major: number, grade: Grade, elapsedMs: number) => {
       const answer = { kind: 'recallAnswered', card, major, grade, elapsedMs } as const;
-      const change = answerRecall(state.value, answer, recallCards.length);
-      const isLast = change[0].recalled.length >= recallCards.length;
-      return write(change, (written) => {
-        set({ ...markRecallSaved(state.value, card, buildGradeUndoEvents(written)), ...(isLast && { isRead: true }) });
+      const transition = answerRecall(state.value, answer, recallCards.length);
+      const isLast = transition[0].recalled.length >= recallCards.length;
+      return write(transition, (writtenEvents) => {
+        set({
+          ...markRecallSaved(state.value, card, buildGradeUndoEvents(writtenEvents)),
+          ...(isLast && { isRead: true }),
+        });
       });
     },
     undoRecall: () => apply(undoRecall(state.value)),
-    answerInOwnWords: (question: OwnWords, had: number, elapsedMs: number) =>
-      apply(answerInOwnWords(state.value, question, cardWithId(question.card), had, elapsedMs)),
-    /** Brings a missed question back tomorrow. */
+    answerInOwnWords: (question: OwnWords, coveredCount: number, elapsedMs: number) =>
+      apply(answerInOwnWords(state.value, question, findRecallCard(question.card), coveredCount, elapsedMs)),
+    /** Logs a missed quiz question and grades its card `again`, so that the question comes back tomorrow. */
     missed: ({ id, card }: Item, major: number, elapsedMs: number) =>
       void queue.write([
         { kind: 'recallAnswered', card, major, grade: 'again', elapsedMs },
         { kind: 'questionAnswered', item: id, module: section.module, card, isRight: false },
       ]),
-    /** Ends a section that has nothing more to recall. */
+    /** Finishes a section that has no recall prompts left. */
     finish: () => void write(finishSection(state.value), () => set({ isRead: true })),
-    /** Tries the failed write again, and then everything that waits behind it. */
+    /** Retries the failed write, followed by any that are queued behind it. */
     retry: queue.flush,
   };
 }
 
-const endsSection = (event: PendingEvent): boolean =>
+const isSectionEndEvent = (event: PendingEvent): boolean =>
   event.kind === 'sectionRead' || (event.kind === 'sectionMarked' && event.isKnown);

@@ -1,4 +1,7 @@
-/** The transitions that move through a section. The place is saved by an answer, by Next and by reading on in an article. */
+/**
+ * State transitions for moving through a section. The position is saved when the learner answers a question, presses
+ * Next or reads further in an article.
+ */
 import { isArticle } from '#content/lessons/lesson.ts';
 import { hasStepVerdict } from '#content/lessons/step-answers.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
@@ -18,38 +21,45 @@ import {
   type LessonPosition,
 } from './lesson-state.ts';
 
-export const moveToPosition = (state: LessonState, at: LessonPosition): LessonState => ({
+export const moveToPosition = (state: LessonState, position: LessonPosition): LessonState => ({
   ...state,
-  at,
+  at: position,
   onePageAt: null,
   repeated: [],
   hasNavigated: true,
 });
 
-/** Only the way through the main steps has a place in the log. Among the extra steps, it follows from those that are played. */
+/**
+ * Returns a transition with `events`, plus a `sectionReached` event if the position needs saving. Only the main steps
+ * and the recall prompts are saved as positions. The position in the extra steps is derived from which have been
+ * played.
+ */
 export function saveLessonPosition(state: LessonState, ...events: PendingEvent[]): LessonTransition {
   const { section, at, savedAt, repeated } = state;
   const step = getCurrentLessonStep(state);
-  const isOnMainWay = at === 'cards' || (step !== undefined && !isExtraStep(section, at) && repeated.length === 0);
-  // A visit may have opened at a place that was only worked out from an older one, so its first answer saves that.
+  const isOnMainPath = at === 'cards' || (step !== undefined && !isExtraStep(section, at) && repeated.length === 0);
+  // The opening position may have been inferred from an older one, so the visit's first answer saves it explicitly.
   const isSaved = at === savedAt && (state.hasNavigated || events.length === 0);
-  const isNeedless = isInArticle(state) && (!state.isLoaded || state.isRead || at === savedAt);
-  if (!isOnMainWay || isSaved || isNeedless) return [state, ...events];
-  const place = step
+  const shouldSkipArticleSave = isInArticle(state) && (!state.isLoaded || state.isRead || at === savedAt);
+  if (!isOnMainPath || isSaved || shouldSkipArticleSave) return [state, ...events];
+  const positionFields = step
     ? { screen: step.screen, step: step.id, stepIndex: section.steps.indexOf(step) }
     : { screen: section.cardsScreen, stepIndex: section.mainSteps };
-  return [{ ...state, savedAt: at }, ...events, { kind: 'sectionReached', ...getLessonIds(state), ...place }];
+  return [{ ...state, savedAt: at }, ...events, { kind: 'sectionReached', ...getLessonIds(state), ...positionFields }];
 }
 
-/** Follows the reader through an article, and saves nothing. */
-export const setVisiblePart = (state: LessonState, at: number): LessonState =>
-  isInArticle(state) && state.at !== at ? { ...state, at } : state;
+/** Tracks which part of an article the learner has scrolled to, without saving it. */
+export const setVisiblePart = (state: LessonState, partIndex: number): LessonState =>
+  isInArticle(state) && state.at !== partIndex ? { ...state, at: partIndex } : state;
 
-/** Saves the part of an article that's being read, in either direction. Staying at the top doesn't begin the article. */
-export const saveReadingPart = (state: LessonState, at: number): LessonTransition =>
-  isInArticle(state) && at !== (state.savedAt ?? 0) ? saveLessonPosition({ ...state, at }) : [state];
+/**
+ * Saves the part of an article that's being read, whether the learner scrolled down or up. Staying at the top doesn't
+ * count as starting the article.
+ */
+export const saveReadingPart = (state: LessonState, partIndex: number): LessonTransition =>
+  isInArticle(state) && partIndex !== (state.savedAt ?? 0) ? saveLessonPosition({ ...state, at: partIndex }) : [state];
 
-/** Notes that the open step is played if it is an extra one, although the reader has given no answer that would say so. */
+/** If the current step is an extra step, marks it as played, even though the learner hasn't answered it. */
 export function markExtraStepSeen(state: LessonState): LessonTransition {
   const step = getCurrentLessonStep(state);
   if (!step || !isExtraStep(state.section, state.at) || getStepRecord(state, step.id).isPlayed) return [state];
@@ -62,21 +72,21 @@ export function markExtraStepSeen(state: LessonState): LessonTransition {
 
 export function goToNextStep(state: LessonState): LessonTransition {
   const { section, at, repeated } = state;
-  if (repeated.length > 0) return [moveInRound(state, 1)];
+  if (repeated.length > 0) return [moveInRetryRound(state, 1)];
   if (typeof at !== 'number') return [moveToPosition({ ...state, hasQuestions: false }, 'end')];
   if (at + 1 === section.mainSteps) return goToCards(state);
-  const [passed, ...events] = markExtraStepSeen(state);
-  return saveLessonPosition(moveToPosition(passed, at + 1 < section.steps.length ? at + 1 : 'end'), ...events);
+  const [nextState, ...events] = markExtraStepSeen(state);
+  return saveLessonPosition(moveToPosition(nextState, at + 1 < section.steps.length ? at + 1 : 'end'), ...events);
 }
 
-/** The cards are asked once on each visit. */
+/** Moves to the recall prompts, or past them if they've already been answered in this visit. */
 export const goToCards = (state: LessonState): LessonTransition =>
   saveLessonPosition(moveToPosition(state, state.isFinished ? getPositionAfterCards(state) : 'cards'));
 
 export const getPositionAfterCards = ({ hasQuestions }: LessonState): LessonPosition =>
   hasQuestions ? 'questions' : 'end';
 
-/** A section is finished only through its cards. */
+/** Jumps to the wrap-up or quiz. An unfinished section goes to its recall prompts first, as only they can finish it. */
 export function jumpToEnd(state: LessonState): LessonState {
   if (state.isFinished) return moveToPosition(state, getPositionAfterCards(state));
   return moveToPosition(state, hasLessonEnded(state) ? 'end' : 'cards');
@@ -84,29 +94,34 @@ export function jumpToEnd(state: LessonState): LessonState {
 
 export function goToPreviousStep(state: LessonState): LessonState {
   const { section, at, repeated } = state;
-  if (repeated.length > 0) return moveInRound(state, -1);
+  if (repeated.length > 0) return moveInRetryRound(state, -1);
   if (typeof at !== 'number') return moveToPosition(state, section.mainSteps - 1);
   return moveToPosition(state, at === section.mainSteps && hasLessonEnded(state) ? 'end' : Math.max(0, at - 1));
 }
 
-/** The indexes of the steps that were wrong at the first try or had their answer shown, and are not mended yet. An article has no steps to go through again. */
+/**
+ * Lists the indexes of the steps that were wrong or revealed on the first try, and haven't been corrected since.
+ * Articles have no retry round, so their list is empty.
+ */
 export const listStepsToRepeat = (state: LessonState): readonly number[] =>
   (isArticle(state.section) ? [] : state.section.steps).flatMap((step, index) => {
     const { firstTry, isMended } = getStepRecord(state, step.id);
     return hasStepVerdict(step) && firstTry && !firstTry.isRight && !isMended ? index : [];
   });
 
-/** Those of them that were wrong, because asking for the answer is no mistake. */
+/** Like `listStepsToRepeat`, but leaves out revealed steps, because asking for the answer isn't a mistake. */
 export const listMissedSteps = (state: LessonState): readonly number[] =>
   listStepsToRepeat(state).filter(
     (index) => getStepRecord(state, state.section.steps[index]?.id ?? '').firstTry?.isRight === false,
   );
 
-/** The round of the missed steps begins and ends at the ending. */
-function moveInRound(state: LessonState, by: 1 | -1): LessonState {
+/**
+ * Moves to the next or previous step of the retry round. Leaving the round in either direction returns to the wrap-up.
+ */
+function moveInRetryRound(state: LessonState, direction: 1 | -1): LessonState {
   const { repeated } = state;
-  const at = repeated[repeated.findIndex((index) => index === state.at) + by];
-  return at === undefined ? moveToPosition(state, 'end') : { ...moveToPosition(state, at), repeated };
+  const nextIndex = repeated[repeated.findIndex((index) => index === state.at) + direction];
+  return nextIndex === undefined ? moveToPosition(state, 'end') : { ...moveToPosition(state, nextIndex), repeated };
 }
 
 export function setAtWorkExpanded(state: LessonState, id: string, isOpen: boolean): LessonState {

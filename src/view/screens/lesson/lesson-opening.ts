@@ -1,4 +1,4 @@
-/** The transitions that open a section and follow a link within it. Arriving somewhere never saves the place. */
+/** State transitions for opening a section and following links within it. Just arriving never saves the position. */
 import { getLessonBlocks, isArticle, findStepByBlockId, type Lesson } from '#content/lessons/lesson.ts';
 import { getBlockPrediction } from '#content/lessons/blocks.ts';
 import { hasStepVerdict } from '#content/lessons/step-answers.ts';
@@ -25,50 +25,57 @@ export interface LessonRows {
   readonly prompts: readonly PromptRow[];
 }
 
-/** Opens the section at what the fragment names, or else at the saved place. One that was read starts from the beginning. */
+/**
+ * Opens the section at the URL fragment's target, or else at the saved position. A section that has already been read
+ * starts from the beginning.
+ */
 export function openSection(state: LessonState, fragment: string, rows: LessonRows): LessonTransition {
-  const logged = applyLessonRows(state, rows);
-  if (state.hasNavigated) return withEarlyTries(state, { ...logged, savedAt: state.savedAt });
-  const opened = { ...reveal(logged, fragment), at: findFragmentPosition(logged, fragment) ?? logged.savedAt ?? 0 };
-  // A prerendered page shows the first step, and a tap on it does not count for somebody who is on the way to another.
-  if (!state.isLoaded && opened.at !== state.at && !isArticle(state.section)) return [opened];
-  return withEarlyTries(state, opened);
+  const loggedState = applyLessonRows(state, rows);
+  if (state.hasNavigated) return logEarlyAnswers(state, { ...loggedState, savedAt: state.savedAt });
+  const openedState = {
+    ...revealBlock(loggedState, fragment),
+    at: findFragmentPosition(loggedState, fragment) ?? loggedState.savedAt ?? 0,
+  };
+  // A prerendered page always shows the first step. If the learner is headed for another step, discard any tap on it.
+  if (!state.isLoaded && openedState.at !== state.at && !isArticle(state.section)) return [openedState];
+  return logEarlyAnswers(state, openedState);
 }
 
-/** The state as the log has it. */
+/** Returns the state with the progress from the log applied. */
 export function applyLessonRows(state: LessonState, { sections, prompts }: LessonRows): LessonState {
   const { section } = state;
-  const idsWhere = (matches: (row: SectionRow) => boolean) => sections.filter(matches).map((row) => row.section);
-  const row = sections.find((each) => each.section === section.id);
-  const logged = loggedRecords(section, prompts, row?.isRead === true);
+  const findSectionIds = (predicate: (row: SectionRow) => boolean) =>
+    sections.filter(predicate).map((row) => row.section);
+  const sectionRow = sections.find((row) => row.section === section.id);
+  const loggedRecords = buildLoggedRecords(section, prompts, sectionRow?.isRead === true);
   return {
     ...state,
-    records: state.isLoaded ? withOwnWork(logged, state.records) : logged,
-    isRead: state.isRead || row?.isRead === true,
+    records: state.isLoaded ? mergeVisitRecords(loggedRecords, state.records) : loggedRecords,
+    isRead: state.isRead || sectionRow?.isRead === true,
     markedKnown: [
       ...state.markedKnown,
-      ...idsWhere((each) => each.isSkipped === true && each.module === section.module),
+      ...findSectionIds((row) => row.isSkipped === true && row.module === section.module),
     ],
-    readBefore: idsWhere((each) => each.isRead),
-    savedAt: row && !row.isRead ? getResumePosition(section, row, logged) : null,
+    readBefore: findSectionIds((row) => row.isRead),
+    savedAt: sectionRow && !sectionRow.isRead ? getResumePosition(section, sectionRow, loggedRecords) : null,
     isLoaded: true,
   };
 }
 
-/** Takes in what another tab or device has saved, without changing anything on the page that's being read. */
-export function mergeRemoteProgress(state: LessonState, logged: LessonState): LessonState {
-  let merged = { ...state, savedAt: logged.savedAt };
-  for (const [id, { firstTry }] of Object.entries(logged.records)) {
-    if (firstTry) merged = updateStepRecord(merged, id, { firstTry });
+/** Merges in what another tab or device has saved, without changing anything on the page that's being read. */
+export function mergeRemoteProgress(state: LessonState, loggedState: LessonState): LessonState {
+  let mergedState = { ...state, savedAt: loggedState.savedAt };
+  for (const [id, { firstTry }] of Object.entries(loggedState.records)) {
+    if (firstTry) mergedState = updateStepRecord(mergedState, id, { firstTry });
   }
-  return merged;
+  return mergedState;
 }
 
-function loggedRecords(section: Lesson, prompts: readonly PromptRow[], isRead: boolean): StepRecords {
+function buildLoggedRecords(section: Lesson, prompts: readonly PromptRow[], isRead: boolean): StepRecords {
   const answers = new Map(prompts.map(({ prompt, choice, isRight }) => [prompt, { choice, isRight }]));
-  const played = getPlayedSteps(prompts);
-  const isPlayed = (id: string): boolean => played.has(toSectionLogKey(section, id));
-  const hasPlayedExtra = section.steps.slice(section.mainSteps).every(({ id }) => isPlayed(id));
+  const playedStepKeys = getPlayedSteps(prompts);
+  const isPlayed = (id: string): boolean => playedStepKeys.has(toSectionLogKey(section, id));
+  const hasPlayedAllExtraSteps = section.steps.slice(section.mainSteps).every(({ id }) => isPlayed(id));
   const records: Record<string, StepRecord> = {};
   for (const block of getLessonBlocks(section)) {
     const answer = answers.get(toSectionLogKey(section, block.id));
@@ -76,8 +83,8 @@ function loggedRecords(section: Lesson, prompts: readonly PromptRow[], isRead: b
     if (answer && getBlockPrediction(block)) records[block.id] = { answer, firstTry: answer };
   }
   for (const [index, step] of section.steps.entries()) {
-    // Whoever plays the main steps or the extra ones for a second time is asked again.
-    const isAskedAgain = index < section.mainSteps ? isRead : hasPlayedExtra;
+    // A learner who replays the main steps or the extra steps gets their questions again.
+    const isAskedAgain = index < section.mainSteps ? isRead : hasPlayedAllExtraSteps;
     const firstTry = isAskedAgain ? undefined : answers.get(getStepPromptKey(section, step));
     if (firstTry) records[step.id] = { answer: firstTry, firstTry };
     if (isPlayed(step.id)) records[step.id] = { ...records[step.id], isPlayed: true };
@@ -85,44 +92,51 @@ function loggedRecords(section: Lesson, prompts: readonly PromptRow[], isRead: b
   return records;
 }
 
-/** What the reader has done on this visit comes before the log, except that the log knows the first try. */
-function withOwnWork(logged: StepRecords, own: StepRecords): StepRecords {
-  const records = { ...logged };
-  for (const [id, record] of Object.entries(own)) {
-    records[id] = { ...logged[id], ...record, firstTry: logged[id]?.firstTry ?? record.firstTry };
+/** This visit's records override the log's, except for the first try, where the log wins. */
+function mergeVisitRecords(loggedRecords: StepRecords, visitRecords: StepRecords): StepRecords {
+  const records = { ...loggedRecords };
+  for (const [id, record] of Object.entries(visitRecords)) {
+    records[id] = { ...loggedRecords[id], ...record, firstTry: loggedRecords[id]?.firstTry ?? record.firstTry };
   }
   return records;
 }
 
-/** Until the log has been read, nobody knows whether an answer is a first try, so it is only stored now. */
-function withEarlyTries(before: LessonState, opened: LessonState): LessonTransition {
-  if (before.isLoaded) return [opened];
-  const tries = Object.entries(before.records).flatMap(([id, { firstTry }]) =>
-    firstTry && !getStepRecord(opened, id).firstTry ? buildFirstTryEvents(before.section, { id }, firstTry) : [],
+/**
+ * Logs the answers that were given before the log had loaded. Until then, we couldn't tell if they were first tries.
+ */
+function logEarlyAnswers(previousState: LessonState, openedState: LessonState): LessonTransition {
+  if (previousState.isLoaded) return [openedState];
+  const firstTryEvents = Object.entries(previousState.records).flatMap(([id, { firstTry }]) =>
+    firstTry && !getStepRecord(openedState, id).firstTry
+      ? buildFirstTryEvents(previousState.section, { id }, firstTry)
+      : [],
   );
-  const state = { ...opened, records: withOwnWork(opened.records, before.records) };
-  return tries.length > 0 ? saveLessonPosition(state, ...tries) : [state];
+  const state = { ...openedState, records: mergeVisitRecords(openedState.records, previousState.records) };
+  return firstTryEvents.length > 0 ? saveLessonPosition(state, ...firstTryEvents) : [state];
 }
 
-/** Follows a link to a part of the open section. If the fragment names none, the browser handles the link. */
+/** Follows a link within the current section. If the fragment doesn't match anything, the browser handles the link. */
 export function followLessonFragment(state: LessonState, fragment: string): LessonState {
-  // The one page has every step, and the ending lists its own sources, so the browser scrolls there.
-  const isBack = fragment === '' || (state.at === 'end' && fragment === SUMMARY_ID);
-  if (state.onePageAt !== null && !isBack) return state;
+  // The one-page view contains every step, and the wrap-up lists its own sources, so the browser can just scroll there.
+  const isLeavingOnePage = fragment === '' || (state.at === 'end' && fragment === SUMMARY_ID);
+  if (state.onePageAt !== null && !isLeavingOnePage) return state;
   if (state.at === 'end' && fragment.startsWith(sourceAnchor(''))) return state;
-  // Whoever has looked up the answer to a question at the section's end goes back to that question.
+  // A learner who left the end-of-section quiz to look up an answer returns to the same question.
   if (fragment === '' && state.questions && state.onePageAt === null) return moveToPosition(state, 'questions');
-  const place = findFragmentPosition(state, fragment);
-  return reveal(place === null ? { ...state, onePageAt: null } : moveToPosition(state, place), fragment);
+  const position = findFragmentPosition(state, fragment);
+  return revealBlock(position === null ? { ...state, onePageAt: null } : moveToPosition(state, position), fragment);
 }
 
-/** Removes whatever hides a block, because whoever follows a link to it wants to read it. Looking it up is no miss. */
-function reveal(state: LessonState, block: string): LessonState {
-  if (needsOnePageView(state.section, block)) return { ...state, onePageAt: '' };
-  const step = findStepByBlockId(state.section, block);
+/**
+ * Makes a linked block visible by opening the one-page view, expanding "At work" or revealing its step's answer.
+ * Looking up an answer this way doesn't count as a miss.
+ */
+function revealBlock(state: LessonState, blockId: string): LessonState {
+  if (needsOnePageView(state.section, blockId)) return { ...state, onePageAt: '' };
+  const step = findStepByBlockId(state.section, blockId);
   if (!step) return state;
-  if (step.page?.atWork?.some(({ id }) => id === block)) return setAtWorkExpanded(state, step.id, true);
-  // An article's questions hide none of its text, so they stay open.
+  if (step.page?.atWork?.some(({ id }) => id === blockId)) return setAtWorkExpanded(state, step.id, true);
+  // An article's questions don't hide any of its text, so they stay unanswered.
   if (!hasStepVerdict(step) || step.isGuess) return state;
   return updateStepRecord(state, step.id, { answer: getStepRecord(state, step.id).answer ?? REVEALED_ANSWER });
 }

@@ -1,4 +1,4 @@
-/** Finds the section, and the place in it, that an address or the log names. */
+/** Resolves a URL or a saved log row to a section and a position within it. */
 import type { CheckBank, ModuleContent, RecordPages } from '#content/compiled.ts';
 import { isArticle, findStepByBlockId, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import { hasStepVerdict, findStepById } from '#content/lessons/step-answers.ts';
@@ -11,16 +11,17 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import type { LessonState, LessonPosition, StepRecords } from './lesson-state.ts';
 
-/** The id of the question about the learner's own system, at the end. */
+/** The element ID of the question about the learner's own system, at the end of a section. */
 export const YOUR_SYSTEM_ID = 'your-system';
 
-/** The fragment that shows a section as one page. */
+/** The URL fragment that opens a section's one-page view. */
 export const ONE_PAGE_ID = 'one-page';
 
-/** What a section needs beside its own text. Only deeper sections have questions at the end. */
+/** The content that a section needs in addition to its own text. */
 export interface LessonContent extends ModuleContent {
+  /** The questions for the end-of-section quiz. Only deeper sections have one. */
   readonly bank?: CheckBank;
-  /** Loaded with an article that shows a recorded run, and `null` if that failed. */
+  /** Only loaded for an article that shows a recorded run. It's `null` if loading failed. */
   readonly recordPages?: RecordPages | null;
 }
 
@@ -30,114 +31,135 @@ export interface LessonData {
 }
 
 export const loadLesson: Screen<LessonData>['load'] = async ({ module, section: id }, content) => {
-  const found = await content.module(module ?? '');
-  const isDeeper = found?.summary.deeper.some((candidate) => candidate.id === id) === true;
-  const read = found && { ...found, ...(isDeeper && (await content.deeper(found.module.id))) };
-  const section = read?.sections.find((candidate) => candidate.id === id);
-  return read && section ? { content: read, section } : undefined;
+  const moduleContent = await content.module(module ?? '');
+  const isDeeper = moduleContent?.summary.deeper.some((candidate) => candidate.id === id) === true;
+  const lessonContent = moduleContent && {
+    ...moduleContent,
+    ...(isDeeper && (await content.deeper(moduleContent.module.id))),
+  };
+  const section = lessonContent?.sections.find((candidate) => candidate.id === id);
+  return lessonContent && section ? { content: lessonContent, section } : undefined;
 };
 
 export const getLessonPath = ({ module, id }: Pick<Lesson, 'module' | 'id'>): string => `/learn/${module}/${id}/`;
 
-/** The page that shows the whole idea to somebody who has not played the section. */
+/** The path of the standalone summary page, for people who haven't worked through the section. */
 export const getSummaryPath = (section: Lesson): string => `${getLessonPath(section)}summary/`;
 
 export function findFragmentPosition(state: LessonState, fragment: string): LessonPosition | null {
   const step = findStepByBlockId(state.section, fragment);
   if (step) return state.section.steps.indexOf(step);
   if (fragment === EXTRA_STEPS_FRAGMENT && state.section.extraTitle !== undefined) return getNextExtraStepIndex(state);
-  if (isArticle(state.section) && namesWholeText(fragment)) return 0;
+  if (isArticle(state.section) && isFullTextFragment(fragment)) return 0;
   return [SUMMARY_ID, YOUR_SYSTEM_ID].includes(fragment) ? 'end' : null;
 }
 
 export const listUnplayedExtraSteps = ({ section, records }: LessonState): readonly LessonStep[] =>
   section.steps.slice(section.mainSteps).filter(({ id }) => !records[id]?.isPlayed);
 
-/** Whoever has played all extra steps begins with the first again. */
+/** Returns the index of the first unplayed extra step, or of the first extra step if they've all been played. */
 export function getNextExtraStepIndex(state: LessonState): number {
   const [step] = listUnplayedExtraSteps(state);
   return step ? state.section.steps.indexOf(step) : state.section.mainSteps;
 }
 
-const namesWholeText = (fragment: string): boolean => fragment === ONE_PAGE_ID || fragment.startsWith(sourceAnchor(''));
+const isFullTextFragment = (fragment: string): boolean =>
+  fragment === ONE_PAGE_ID || fragment.startsWith(sourceAnchor(''));
 
-/** Whether a fragment names something that a section of steps only shows on its one page. */
+/** Whether the fragment points to something that a step-by-step section only shows in its one-page view. */
 export function needsOnePageView(section: Lesson, fragment: string): boolean {
   if (isArticle(section)) return false;
-  return namesWholeText(fragment) || (section.atWork ?? []).some(({ id }) => id === fragment);
+  return isFullTextFragment(fragment) || (section.atWork ?? []).some(({ id }) => id === fragment);
 }
 
 /**
- * Where the reader of an unfinished section goes on. If the steps have been rearranged since the place was saved, an
- * unanswered main step that used to come later may now stand before it, and then that step comes first.
+ * Returns the position at which to resume an unfinished section. If the steps have been reordered since the position
+ * was saved, an unanswered main step may have moved ahead of it. In that case, the learner resumes at that step.
  */
 export function getResumePosition(section: Lesson, row: SectionRow, records: StepRecords): LessonPosition {
-  const main = section.steps.slice(0, section.mainSteps);
-  const saved = findStepById(main, row.step ?? '');
-  const index = saved ? main.indexOf(saved) : main.length;
-  if (saved && index === row.stepIndex) return index;
-  const isOwed = (step: LessonStep): boolean => {
+  const mainSteps = section.steps.slice(0, section.mainSteps);
+  const savedStep = findStepById(mainSteps, row.step ?? '');
+  const savedIndex = savedStep ? mainSteps.indexOf(savedStep) : mainSteps.length;
+  if (savedStep && savedIndex === row.stepIndex) return savedIndex;
+  const isStillToDo = (step: LessonStep): boolean => {
     if (records[step.id]?.firstTry && row.step !== undefined) return false;
-    // A step that asks nothing leaves no answer, so we take it as seen if it has always shared the saved step's screen.
-    return step.screen > row.screen || (step.screen === row.screen && (!saved || hasStepVerdict(step)));
+    // A step without a question leaves no answer, so assume it was seen if it has always shared the saved step's
+    // screen.
+    return step.screen > row.screen || (step.screen === row.screen && (!savedStep || hasStepVerdict(step)));
   };
-  const owed = main.slice(0, index).findIndex(isOwed);
-  if (owed >= 0) return owed;
-  return saved ? index : 'cards';
+  const firstToDoIndex = mainSteps.slice(0, savedIndex).findIndex(isStillToDo);
+  if (firstToDoIndex >= 0) return firstToDoIndex;
+  return savedStep ? savedIndex : 'cards';
 }
 
 /**
- * Old links and bookmarks may name a block that has since moved to another section of the module. Returns its new
- * path, if the second half of its section has it now, or exactly one other section.
+ * Old links and bookmarks may point to a block that has since moved to another section of the module. Returns the
+ * block's new path if it's now in the second half of a split section, or in exactly one other section.
  */
-export async function findMovedBlockPath(content: ContentService, from: Lesson, block: string): Promise<string | null> {
-  const has = (section: Lesson) =>
-    findStepByBlockId(section, block) !== undefined || section.atWork?.some(({ id }) => id === block);
-  if (block === '' || has(from) || block === SUMMARY_ID) return null;
-  const files = [content.module(from.module), content.deeper(from.module)];
-  const loaded = await Promise.all(files.map((file) => file.catch(nullIfUnavailable)));
-  const found = loaded.flatMap((file) => file?.sections.filter(has) ?? []);
-  const halves = found.filter(({ splitFrom }) => splitFrom === from.id);
-  const [section, another] = halves.length > 0 ? halves : found;
-  return section && !another ? `/learn/${from.module}/${section.id}/#${block}` : null;
+export async function findMovedBlockPath(
+  content: ContentService,
+  linkedSection: Lesson,
+  blockId: string,
+): Promise<string | null> {
+  const hasBlock = (section: Lesson) =>
+    findStepByBlockId(section, blockId) !== undefined || section.atWork?.some(({ id }) => id === blockId);
+  if (blockId === '' || hasBlock(linkedSection) || blockId === SUMMARY_ID) return null;
+  const filePromises = [content.module(linkedSection.module), content.deeper(linkedSection.module)];
+  const files = await Promise.all(filePromises.map((filePromise) => filePromise.catch(nullIfUnavailable)));
+  const matchingSections = files.flatMap((file) => file?.sections.filter(hasBlock) ?? []);
+  const secondHalves = matchingSections.filter(({ splitFrom }) => splitFrom === linkedSection.id);
+  const [newSection, otherCandidate] = secondHalves.length > 0 ? secondHalves : matchingSections;
+  return newSection && !otherCandidate ? `/learn/${linkedSection.module}/${newSection.id}/#${blockId}` : null;
 }
 
-/** The second half of a section that was split, if the reader of `first` belongs there and has not begun it yet. */
+/**
+ * For a section that was split in two, returns the second half if the saved position is now in it and the learner
+ * hasn't started it yet.
+ */
 export function findHalfToResume(
-  first: Lesson,
+  firstHalf: Lesson,
   sections: readonly Lesson[],
   rows: readonly SectionRow[],
 ): Lesson | undefined {
-  const half = halfWithPlace(first, sections, rows);
-  return rows.some(({ section }) => section === half?.id) ? undefined : half;
+  const secondHalf = findSecondHalfAtPosition(firstHalf, sections, rows);
+  return rows.some(({ section }) => section === secondHalf?.id) ? undefined : secondHalf;
 }
 
-/** The rows as `opened` sees them. A second half takes over the place that has moved to it, and the first is at its last main step. */
+/**
+ * Adjusts the rows when `openedSection` is one half of a split section, and the saved position has moved to the second
+ * half. The second half inherits that position, and the first half resumes at its last main step.
+ */
 export function migrateSplitSectionRows(
-  opened: Lesson,
+  openedSection: Lesson,
   sections: readonly Lesson[],
   rows: readonly SectionRow[],
 ): readonly SectionRow[] {
-  const last = opened.steps[opened.mainSteps - 1];
-  if (last && halfWithPlace(opened, sections, rows)) {
-    return rows.map((row) => (row.section === opened.id ? { ...row, step: last.id } : row));
+  const lastMainStep = openedSection.steps[openedSection.mainSteps - 1];
+  if (lastMainStep && findSecondHalfAtPosition(openedSection, sections, rows)) {
+    return rows.map((row) => (row.section === openedSection.id ? { ...row, step: lastMainStep.id } : row));
   }
-  const first = sections.find(({ id }) => id === opened.splitFrom);
-  if (!first || findHalfToResume(first, sections, rows)?.id !== opened.id) return rows;
-  return rows.flatMap((row) => (row.section === first.id ? [row, { ...row, section: opened.id }] : [row]));
+  const firstHalf = sections.find(({ id }) => id === openedSection.splitFrom);
+  if (!firstHalf || findHalfToResume(firstHalf, sections, rows)?.id !== openedSection.id) return rows;
+  return rows.flatMap((row) => (row.section === firstHalf.id ? [row, { ...row, section: openedSection.id }] : [row]));
 }
 
-function halfWithPlace(first: Lesson, sections: readonly Lesson[], rows: readonly SectionRow[]): Lesson | undefined {
-  const row = rows.find(({ section }) => section === first.id);
-  // Only the place at the cards has an index without a step, and its number may be that of a step in the second half.
+/** Returns the second half of a split section if the position saved for `firstHalf` now falls in it. */
+function findSecondHalfAtPosition(
+  firstHalf: Lesson,
+  sections: readonly Lesson[],
+  rows: readonly SectionRow[],
+): Lesson | undefined {
+  const row = rows.find(({ section }) => section === firstHalf.id);
+  // Only the recall prompts are saved with an index but no step. Their screen number could match a step in the second
+  // half, so they're ruled out here.
   if (!row || row.isRead || (row.step === undefined && row.stepIndex !== undefined)) return undefined;
-  const parts = [first, ...sections.filter(({ splitFrom }) => splitFrom === first.id)];
-  const found =
-    parts.find(({ steps }) => findStepById(steps, row.step ?? '')) ??
-    parts.find(({ steps }) => steps.some(({ screen }) => screen === row.screen));
-  return found === first ? undefined : found;
+  const halves = [firstHalf, ...sections.filter(({ splitFrom }) => splitFrom === firstHalf.id)];
+  const matchingHalf =
+    halves.find(({ steps }) => findStepById(steps, row.step ?? '')) ??
+    halves.find(({ steps }) => steps.some(({ screen }) => screen === row.screen));
+  return matchingHalf === firstHalf ? undefined : matchingHalf;
 }
 
-/** The key concepts whose cards end this section. */
+/** Lists the key concepts whose cards are shown at the end of this section. */
 export const listEndingConcepts = ({ content, section }: LessonData): ModuleContent['conceptCards'] =>
   content.conceptCards.filter((concept) => concept.section === section.id);

@@ -49,8 +49,8 @@ export const lessonScreen: Screen<LessonData> = {
   load: async (params, content) => {
     const data = await loadLesson(params, content);
     if (!data || !isArticle(data.section)) return data;
-    const [withFigures] = await Promise.all([loadFigures(data, content), preloadComponent(loadArticle)]);
-    return withFigures;
+    const [dataWithFigures] = await Promise.all([loadFigures(data, content), preloadComponent(loadArticle)]);
+    return dataWithFigures;
   },
   title: ({ section }) => section.title,
   View: LessonView,
@@ -64,27 +64,27 @@ function LessonView({ data }: { readonly data: LessonData }) {
   const { at, error, onePageAt } = model.state.value;
   const step = model.step.value;
   const isOnePage = onePageAt !== null;
-  const isReading = isInArticle(model.state.value);
-  const page = useRef<HTMLDivElement>(null);
-  useStepFocus(model, page);
-  useLessonAddress(model);
-  usePreparedSteps(model);
+  const isReadingArticle = isInArticle(model.state.value);
+  const pageRef = useRef<HTMLDivElement>(null);
+  useStepFocus(model, pageRef);
+  useLessonUrl(model);
+  useStepPreloading(model);
   useEffect(() => onReturnOrDayChange(model.hideOldAnswer), []);
-  // We do not ask the learner to reload in the middle of a card, or while something cannot be saved.
-  const isHeld = error !== null || at === 'cards';
-  useEffect(() => (isHeld ? navigation.holdUpdates() : undefined), [isHeld]);
+  // Don't ask the learner to reload for an update during the recall prompts, or while a write is failing.
+  const shouldHoldUpdates = error !== null || at === 'cards';
+  useEffect(() => (shouldHoldUpdates ? navigation.holdUpdates() : undefined), [shouldHoldUpdates]);
 
-  const turnPage = (move: () => void) => {
-    // Otherwise the next step would open at the footnote or paragraph that the address names.
+  const turnPage = (navigate: () => void) => {
+    // Clear the fragment, or the next step would open at the footnote or paragraph that it points to.
     navigation.rewriteUrl({ fragment: '' });
-    move();
+    navigate();
   };
   const exits = useStepNavigation(model, turnPage);
 
-  const title = useTitle(model);
-  const bookmarks = useBookmarks(isReading ? 0 : at);
+  const title = useLessonTitle(model);
+  const bookmarks = useBookmarks(isReadingArticle ? 0 : at);
   const question = isOnePage ? undefined : content.questions.find(({ id }) => id === step?.question);
-  // The focus goes to the words of the step, which stand below the question.
+  // The focus goes to the step's text, which is below the question banner, so announce the question separately.
   useEffect(() => {
     if (question) announce(question.text);
   }, [question]);
@@ -94,16 +94,16 @@ function LessonView({ data }: { readonly data: LessonData }) {
       <StudyFrame
         class={styles.lesson}
         hue={content.module.hue}
-        isLong={isOnePage || isReading}
-        elementRef={page}
+        isLong={isOnePage || isReadingArticle}
+        elementRef={pageRef}
         header={
           <PageHeader
             isHeading={false}
-            title={isReading ? content.module.title : title}
+            title={isReadingArticle ? content.module.title : title}
             back={{ path: `/learn/${content.module.id}/`, name: content.module.title }}
             end={
               <>
-                {step && !isOnePage && !isReading && <OnePageButton model={model} />}
+                {step && !isOnePage && !isReadingArticle && <OnePageButton model={model} />}
                 {isAtEnd ? (
                   <ShareSummaryButton section={section} />
                 ) : (
@@ -121,10 +121,13 @@ function LessonView({ data }: { readonly data: LessonData }) {
           </div>
         )}
 
-        {isOnePage || isReading ? (
-          <Deferred load={isReading ? loadArticle : loadOnePage} props={{ ...data, model, bookmarks, turnPage }} />
+        {isOnePage || isReadingArticle ? (
+          <Deferred
+            load={isReadingArticle ? loadArticle : loadOnePage}
+            props={{ ...data, model, bookmarks, turnPage }}
+          />
         ) : (
-          <OpenPlace {...data} {...{ model, exits }} />
+          <CurrentPositionView {...data} {...{ model, exits }} />
         )}
 
         {(step || isOnePage) && <CardFromSelection module={content.module.id} section={section.id} />}
@@ -135,8 +138,11 @@ function LessonView({ data }: { readonly data: LessonData }) {
   );
 }
 
-/** Opens what the address names, also in the section to which it has moved, and gives the ending its address. */
-function useLessonAddress(model: LessonModel): void {
+/**
+ * Keeps the lesson and the URL in sync. Opens the fragment's target, redirects if that target has moved to another
+ * section, and gives the wrap-up its own fragment.
+ */
+function useLessonUrl(model: LessonModel): void {
   const { content, navigation } = useServices();
   const { section, at, isLoaded, onePageAt } = model.state.value;
   useEffect(() => {
@@ -149,7 +155,7 @@ function useLessonAddress(model: LessonModel): void {
   }, []);
   useUrlSync({
     onChange: ({ fragment }) => {
-      // The browser cannot scroll to a block that is still folded.
+      // The browser can't scroll to a block that isn't rendered yet, so scroll to it on the next frame.
       if (!document.getElementById(fragment)) {
         requestAnimationFrame(() => document.getElementById(fragment)?.scrollIntoView({ block: 'center' }));
       }
@@ -167,42 +173,45 @@ function useLessonAddress(model: LessonModel): void {
   }, [at, isLoaded, onePageAt]);
 }
 
-/** In the round of the missed steps, the title says how far that is, to a listener too. */
-function useTitle({ state }: LessonModel): string {
+/**
+ * Returns the header's title. During a retry round it shows the progress, which is also announced to screen readers.
+ */
+function useLessonTitle({ state }: LessonModel): string {
   const { section, at, repeated, onePageAt } = state.value;
-  const inRound = onePageAt === null ? repeated.findIndex((index) => index === at) : -1;
-  const roundTitle = inRound < 0 ? undefined : `Retry: ${inRound + 1} of ${repeated.length}`;
-  useEffect(() => void (roundTitle && announce(roundTitle)), [roundTitle]);
+  const retryIndex = onePageAt === null ? repeated.findIndex((index) => index === at) : -1;
+  const retryTitle = retryIndex < 0 ? undefined : `Retry: ${retryIndex + 1} of ${repeated.length}`;
+  useEffect(() => void (retryTitle && announce(retryTitle)), [retryTitle]);
   return (
-    roundTitle ?? (isExtraStep(section, at) && onePageAt === null ? section.extraTitle : undefined) ?? section.title
+    retryTitle ?? (isExtraStep(section, at) && onePageAt === null ? section.extraTitle : undefined) ?? section.title
   );
 }
 
-/** While the reader is at one place, loads and works out what the next one needs. */
-function usePreparedSteps({ state }: LessonModel): void {
+/** Preloads and precomputes what the current and next steps need. After the steps, preloads the quiz. */
+function useStepPreloading({ state }: LessonModel): void {
   const { section, at, hasQuestions, isLoaded } = state.value;
   useEffect(() => {
-    // On a slow network, the code of a board would hold up what the first step still needs.
+    // Wait for the log, because on a slow network a board's code would delay what the first step still needs.
     if (!isLoaded) return;
-    // If something cannot be loaded now, its step tries again when it is shown.
+    // Preload failures are ignored, because a step tries again when it's shown.
     if (typeof at === 'number') {
       for (const step of section.steps.slice(at, at + 2)) prepareStep(section, step).catch(() => {});
     } else if (hasQuestions) preloadComponent(loadQuestions).catch(() => {});
   }, [at, isLoaded]);
 }
 
-interface OpenPlaceProps extends LessonData {
+interface CurrentPositionViewProps extends LessonData {
   readonly model: LessonModel;
   readonly exits: StepNavigation;
 }
 
-function OpenPlace(props: OpenPlaceProps) {
+/** Renders the view for the learner's position: a step, the recall prompts, the quiz or the wrap-up. */
+function CurrentPositionView(props: CurrentPositionViewProps) {
   const { content, section, model, exits } = props;
   const { at } = model.state.value;
   const step = model.step.value;
   if (step) {
     return (
-      // A step has no room for the numbers of its sources, which the one page shows.
+      // A step has no room for citation numbers, so they only appear in the one-page view.
       <ReferencesProvider sources={NO_SOURCES} meanings={content.meanings}>
         <h1 class="hidden-text">{section.title}</h1>
         <StepView key={step.id} step={step} model={model} exits={exits} />

@@ -1,4 +1,4 @@
-/** The state of one visit to a section. Its transitions are pure, so the model does all reading and writing. */
+/** The state of one visit to a section. Its transitions are pure functions, and `lesson-model.ts` does all the I/O. */
 import type { Item } from '#content/questions/item.ts';
 import { isArticle, type Lesson, type LessonStep } from '#content/lessons/lesson.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
@@ -8,24 +8,27 @@ import type { StorageError } from '#device/services/study/progress-service.ts';
 import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 
-interface Recalled {
+interface GradedRecall {
   readonly card: string;
   readonly grade: Grade;
-  /** The events that undo the grade, or `null` until the grade is in the log. A visit that was restored has none. */
+  /** The events that undo the grade. It's `null` until the grade has been logged, and absent in a restored visit. */
   readonly reversal?: readonly EventBody[] | null;
 }
 
-/** How far the reader is with a question in their own words. What they type is a writing, and so not in here. */
+/** Progress on an "in your own words" question. The typed answer isn't here, because it's stored as a writing. */
 export interface OwnWordsProgress {
   readonly stage: 'write' | 'compare' | 'done';
+  /** The IDs of the model answer's points that the learner says they covered. */
   readonly ticked: readonly string[];
 }
 
-/** How far the reader is with the questions of a deeper section. */
+/** Progress through the quiz at the end of a deeper section. */
 export interface SectionQuizProgress {
-  /** Decides which of two twins is asked. */
+  /** Determines which question of each twin pair is asked. */
   readonly seed: number;
+  /** The index of the current question. */
   readonly at: number;
+  /** The learner's progress on the current question or drill. */
   readonly work?: QuestionProgress | undefined;
   /** The extra drill that is offered after a miss. */
   readonly drill?: Item;
@@ -33,74 +36,80 @@ export interface SectionQuizProgress {
 }
 
 export interface StepAnswer {
-  /** The answer as the log keeps it, which only the rules of its action can read. */
+  /** The serialised answer, as stored in the log. Only the rules for the step's action can parse it. */
   readonly choice: string;
-  /** `null` if the answer was shown, so that the reader has not given it. */
+  /** `null` if the answer was revealed rather than given by the learner. */
   readonly isRight: boolean | null;
 }
 
 export const REVEALED_ANSWER: StepAnswer = { choice: '', isRight: null };
 
-/** What the reader has done in one step, or in one block that asks something. */
+/** The learner's progress on one step, or on one block that asks a question. */
 export interface StepRecord {
-  /** The answer that has closed the question. */
+  /** The final answer. It's absent while the question is open. */
   readonly answer?: StepAnswer | undefined;
-  /** The wrong answers in their order, each as the log would keep it. */
+  /** The wrong answers, oldest first, each serialised like `StepAnswer.choice`. */
   readonly misses?: readonly string[] | undefined;
-  /** What the reader has marked, dialled or moved without submitting it. */
+  /** The serialised answer that the learner has entered but not submitted yet. */
   readonly draft?: string | undefined;
-  /** How the step went when it was first tried in this reading. No later try changes that. */
+  /** The first answer in this pass through the section. Later tries never change it. */
   readonly firstTry?: StepAnswer | undefined;
-  /** Whether the step was missed, and then right at once when it was asked again. */
+  /** True if the step was missed, but then answered correctly straight away when it was asked again. */
   readonly isMended?: boolean;
-  /** For an extra step, this covers earlier visits too. */
+  /** Whether the step has been answered or seen. For an extra step, this includes earlier visits. */
   readonly isPlayed?: boolean;
 }
 
-/** By the id of the step or block. */
+/** Keyed by step or block ID. */
 export type StepRecords = Readonly<Record<string, StepRecord>>;
 
-/** The index of a step, or a part of the ending. Only a deeper section has questions. */
+/**
+ * A step's index, or one of the stages after the steps: the recall prompts (`cards`), the quiz (`questions`, in deeper
+ * sections only) or the wrap-up (`end`).
+ */
 export type LessonPosition = number | 'cards' | 'questions' | 'end';
 
 export interface LessonState {
   readonly section: Lesson;
+  /** The learner's current position. */
   readonly at: LessonPosition;
-  /** Where the log has the reader, as far as this visit knows. */
+  /** The position that's saved in the log, as far as this visit knows. */
   readonly savedAt: LessonPosition | null;
   readonly records: StepRecords;
-  /** The indexes of the missed steps while the reader goes through them again, and otherwise none. */
+  /** The indexes of the steps in the current retry round. It's empty outside a retry round. */
   readonly repeated: readonly number[];
   readonly ownWords: Readonly<Record<string, OwnWordsProgress | undefined>>;
-  /** Whether the section has questions that this visit has not finished. */
+  /** Whether the section has a quiz that hasn't been finished in this visit. */
   readonly hasQuestions: boolean;
   readonly questions: SectionQuizProgress | null;
-  /** The day on which the answer of the open recall prompt was shown, or `null` while it is hidden. */
+  /** The day on which the current recall prompt's answer was revealed, or `null` while it's hidden. */
   readonly cardShownOn: StudyDay | null;
-  /** While the steps are shown as one page, the id of what is at the top of the window, or an empty text. */
-  readonly onePageAt: string | null;
-  /** The ids of the steps whose "At work" is open, or the id of the section for the fold at its end. */
-  readonly unfolded: readonly string[];
-  readonly recalled: readonly Recalled[];
   /**
-   * Whether the log says that the section was read. In that case, it also has everything that was answered on this
-   * visit.
+   * In the one-page view, the ID of the block at the top of the viewport, or an empty string if there's none. It's
+   * `null` outside that view.
    */
+  readonly onePageAt: string | null;
+  /** The IDs of the steps whose "At work" is expanded, plus the section's ID if "Go deeper" is expanded. */
+  readonly unfolded: readonly string[];
+  /** The recall prompts that have been graded in this visit, in order. */
+  readonly recalled: readonly GradedRecall[];
+  /** Whether the log records the section as read. If it does, every answer from this visit has been logged too. */
   readonly isRead: boolean;
-  /** The sections of this module that are only marked as known. */
+  /** The IDs of this module's sections that were marked as known without being read. */
   readonly markedKnown: readonly string[];
-  /** The ids of the sections that had been read when this visit began. */
+  /** The IDs of the sections that had already been read when this visit started. */
   readonly readBefore: readonly string[];
-  /** Why the last write failed, or `null`. `retry` tries again. */
+  /** The error from the last write, or `null`. The model's `retry` tries the write again. */
   readonly error: StorageError | null;
+  /** Whether the log has been applied to this state. */
   readonly isLoaded: boolean;
-  /** Whether the learner has gone to another step on this visit. The saved step then no longer matters. */
+  /** Whether the learner has moved to another step in this visit. If so, the saved position is ignored. */
   readonly hasNavigated: boolean;
-  /** Whether the learner has got past the recall prompts on this visit. */
+  /** Whether the learner has got past the recall prompts in this visit. */
   readonly isFinished: boolean;
 }
 
-/** The next state, and the events that are to be written for it. */
+/** The next state, followed by the events to write to the log. */
 export type LessonTransition = readonly [state: LessonState, ...events: PendingEvent[]];
 
 export const createInitialLessonState = (section: Lesson, hasQuestions = false): LessonState => ({
@@ -125,9 +134,9 @@ export const createInitialLessonState = (section: Lesson, hasQuestions = false):
   isFinished: false,
 });
 
-const UNTOUCHED: StepRecord = {};
+const EMPTY_STEP_RECORD: StepRecord = {};
 
-export const getStepRecord = ({ records }: LessonState, id: string): StepRecord => records[id] ?? UNTOUCHED;
+export const getStepRecord = ({ records }: LessonState, id: string): StepRecord => records[id] ?? EMPTY_STEP_RECORD;
 
 export const updateStepRecord = (state: LessonState, id: string, change: StepRecord): LessonState => ({
   ...state,
@@ -137,10 +146,12 @@ export const updateStepRecord = (state: LessonState, id: string, change: StepRec
 export const getCurrentLessonStep = ({ section, at }: LessonState): LessonStep | undefined =>
   typeof at === 'number' ? section.steps[at] : undefined;
 
-export const isExtraStep = ({ mainSteps }: Lesson, place: LessonPosition): boolean =>
-  typeof place === 'number' && place >= mainSteps;
+export const isExtraStep = ({ mainSteps }: Lesson, position: LessonPosition): boolean =>
+  typeof position === 'number' && position >= mainSteps;
 
-/** Whether the reader has finished or skipped the section, now or earlier. Only then does it have an ending for them. */
+/**
+ * Whether the learner has finished or skipped the section, in this visit or earlier. Only then is the wrap-up shown.
+ */
 export const hasLessonEnded = ({ section: { id }, isFinished, readBefore, markedKnown }: LessonState): boolean =>
   isFinished || readBefore.includes(id) || markedKnown.includes(id);
 
@@ -148,9 +159,10 @@ export const getLessonIds = ({ section }: LessonState): { readonly section: stri
   section: section.id,
   module: section.module,
 });
-export const withoutId = (ids: readonly string[], id: string): readonly string[] => ids.filter((each) => each !== id);
+export const withoutId = (ids: readonly string[], id: string): readonly string[] =>
+  ids.filter((otherId) => otherId !== id);
 
-/** In an article, `at` is the part that the reader has scrolled to. */
+/** Whether the learner is in the text of an article. If so, `at` is the index of the part that they've scrolled to. */
 export const isInArticle = ({ section, at }: LessonState): boolean => typeof at === 'number' && isArticle(section);
 
 /** Whether leaving the step now would skip a question. */

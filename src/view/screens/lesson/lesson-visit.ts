@@ -1,40 +1,46 @@
-/** What the device keeps of a visit to a section, and when that is restored. The log stays the truth about what was submitted. */
+/**
+ * Converts lesson state to and from the visit that's saved on the device, and decides when to restore that visit. The
+ * log remains the source of truth for submitted answers.
+ */
 import { isArticle, findStepByBlockId } from '#content/lessons/lesson.ts';
 import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import { EXTRA_STEPS_FRAGMENT } from '#study/progress/course/played-steps.ts';
 import { ONE_PAGE_ID, findFragmentPosition } from './lesson-positions.ts';
 import { isExtraStep, getStepRecord, type LessonState, type StepRecord, type StepRecords } from './lesson-state.ts';
 
-type Whereabouts = 'at' | 'savedAt' | 'repeated' | 'onePageAt';
-type Ending = 'recalled' | 'cardShownOn' | 'hasQuestions' | 'questions' | 'isFinished';
+type PositionKey = 'at' | 'savedAt' | 'repeated' | 'onePageAt';
+type EndingKey = 'recalled' | 'cardShownOn' | 'hasQuestions' | 'questions' | 'isFinished';
 
-type ById<Key extends keyof StepRecord> = Readonly<Record<string, StepRecord[Key]>>;
+type FieldByStepId<Key extends keyof StepRecord> = Readonly<Record<string, StepRecord[Key]>>;
 
-/** The records of the steps in the form in which devices have stored them. */
+/** The step records in their stored format, which has one map or list per field instead of one record per step. */
 interface StoredRecords {
-  readonly answers: ById<'answer'>;
-  readonly misses: ById<'misses'>;
-  readonly drafts: ById<'draft'>;
-  readonly firstTries: ById<'firstTry'>;
+  readonly answers: FieldByStepId<'answer'>;
+  readonly misses: FieldByStepId<'misses'>;
+  readonly drafts: FieldByStepId<'draft'>;
+  readonly firstTries: FieldByStepId<'firstTry'>;
+  /** The IDs of the steps that have `isMended` set. */
   readonly mended: readonly string[];
 }
 
-export interface LessonVisit extends Pick<LessonState, Whereabouts> {
-  readonly work: StoredRecords & Pick<LessonState, 'ownWords' | 'unfolded' | Ending>;
-  /** Whether the section had been read when the visit began, and whether it is read now. */
+export interface LessonVisit extends Pick<LessonState, PositionKey> {
+  /** The learner's progress in this visit, apart from their position. */
+  readonly work: StoredRecords & Pick<LessonState, 'ownWords' | 'unfolded' | EndingKey>;
+  /** Whether the section had already been read when the visit started. */
   readonly wasRead: boolean;
+  /** Whether the section counts as read now. */
   readonly isRead: boolean;
 }
 
+/** Describes how the learner arrived at the section. */
 export interface LessonArrival {
   readonly fragment: string;
-  /** Whether the reader has come by Back or by a reload, and not by opening the section anew. */
+  /** True if the learner came here with Back or a reload, rather than by opening the section afresh. */
   readonly isReturn: boolean;
-  /** False if the log could not be read. */
   readonly isLogReadable: boolean;
 }
 
-/** It has neither Undo, nor an answer that only a link has shown. */
+/** Returns the visit to save. It leaves out undo events, and answers that were only revealed by following a link. */
 export function toLessonVisit(state: LessonState): LessonVisit {
   const { section, at, savedAt, repeated, onePageAt, ownWords, unfolded } = state;
   const { cardShownOn, hasQuestions, questions, isFinished } = state;
@@ -44,92 +50,99 @@ export function toLessonVisit(state: LessonState): LessonVisit {
     isRead: wasRead || isFinished || state.markedKnown.includes(section.id),
     work: {
       ...{ ownWords, unfolded, cardShownOn, hasQuestions, questions, isFinished },
-      ...storedRecords(state.records),
+      ...toStoredRecords(state.records),
       recalled: state.recalled.map(({ card, grade }) => ({ card, grade })),
     },
   };
 }
 
-function storedRecords(records: StepRecords): StoredRecords {
-  const all = Object.entries(records);
-  const byId = <Value>(part: (record: StepRecord) => Value): Record<string, Value> =>
-    Object.fromEntries(all.map(([id, record]) => [id, part(record)]));
+function toStoredRecords(records: StepRecords): StoredRecords {
+  const entries = Object.entries(records);
+  const pickField = <Value>(getField: (record: StepRecord) => Value): Record<string, Value> =>
+    Object.fromEntries(entries.map(([id, record]) => [id, getField(record)]));
   return {
-    answers: byId(({ answer, firstTry }) => firstTry && answer),
-    misses: byId(({ misses }) => misses),
-    drafts: byId(({ draft }) => draft),
-    firstTries: byId(({ firstTry }) => firstTry),
-    mended: all.filter(([, { isMended }]) => isMended).map(([id]) => id),
+    answers: pickField(({ answer, firstTry }) => firstTry && answer),
+    misses: pickField(({ misses }) => misses),
+    drafts: pickField(({ draft }) => draft),
+    firstTries: pickField(({ firstTry }) => firstTry),
+    mended: entries.filter(([, { isMended }]) => isMended).map(([id]) => id),
   };
 }
 
-/** Lays a visit over the section as the log and the address have opened it, unless that visit is over. */
+/** Applies a saved visit on top of the state that was opened from the log and the URL, unless that visit is over. */
 export function restoreLessonVisit(
-  opened: LessonState,
+  openedState: LessonState,
   visit: LessonVisit | undefined,
   arrival: LessonArrival,
 ): LessonState {
-  if (!visit || !isGoingOn(opened, visit, arrival)) return opened;
+  if (!visit || !shouldResumeVisit(openedState, visit, arrival)) return openedState;
   const { at, repeated, onePageAt, wasRead } = visit;
   const { answers, misses, drafts, firstTries, mended, ...work } = visit.work;
-  const linked = findStepByBlockId(opened.section, arrival.fragment)?.id;
-  const records = { ...opened.records };
+  const linkedStepId = findStepByBlockId(openedState.section, arrival.fragment)?.id;
+  const records = { ...openedState.records };
   for (const id of Object.keys({ ...firstTries, ...drafts })) {
-    const logged = getStepRecord(opened, id);
+    const loggedRecord = getStepRecord(openedState, id);
     records[id] = {
-      ...logged,
-      // A step that the visit has left open stays open although the log has an answer, unless a link asks for that.
-      answer: answers[id] ?? (id === linked || !firstTries[id] ? logged.answer : undefined),
-      misses: misses[id] ?? logged.misses,
-      draft: logged.draft ?? drafts[id],
-      firstTry: firstTries[id] ?? logged.firstTry,
+      ...loggedRecord,
+      // A step that the visit left open stays open even if the log has an answer, unless the URL links to that step.
+      answer: answers[id] ?? (id === linkedStepId || !firstTries[id] ? loggedRecord.answer : undefined),
+      misses: misses[id] ?? loggedRecord.misses,
+      draft: loggedRecord.draft ?? drafts[id],
+      firstTry: firstTries[id] ?? loggedRecord.firstTry,
       isMended: mended.includes(id),
     };
   }
-  const restored: LessonState = {
-    ...opened,
+  const restoredState: LessonState = {
+    ...openedState,
     ...work,
     records,
-    unfolded: [...new Set([...work.unfolded, ...opened.unfolded])],
-    readBefore: opened.readBefore.filter((id) => wasRead || id !== opened.section.id),
+    unfolded: [...new Set([...work.unfolded, ...openedState.unfolded])],
+    readBefore: openedState.readBefore.filter((id) => wasRead || id !== openedState.section.id),
   };
-  if (!takesPlace(opened, visit, arrival)) return restored;
-  if (isArticle(opened.section)) {
-    // Earlier releases also had a one-page view of prose, and a round that retried its opening question.
-    const place = repeated.length > 0 ? 'end' : at;
-    return { ...restored, at: onePageAt === null ? place : (findFragmentPosition(opened, onePageAt) ?? 0) };
+  if (!shouldRestorePosition(openedState, visit, arrival)) return restoredState;
+  if (isArticle(openedState.section)) {
+    // Visits saved by earlier releases may be in an article's one-page view, or retrying its opening question.
+    const position = repeated.length > 0 ? 'end' : at;
+    return {
+      ...restoredState,
+      at: onePageAt === null ? position : (findFragmentPosition(openedState, onePageAt) ?? 0),
+    };
   }
-  return { ...restored, at, repeated, onePageAt: onePageAt ?? opened.onePageAt };
+  return { ...restoredState, at, repeated, onePageAt: onePageAt ?? openedState.onePageAt };
 }
 
-function isGoingOn(
-  opened: LessonState,
+function shouldResumeVisit(
+  openedState: LessonState,
   visit: LessonVisit,
   { fragment, isReturn, isLogReadable }: LessonArrival,
 ): boolean {
-  // Another device has finished the section, or the log has lost that it was read.
-  if (isLogReadable && opened.isRead !== visit.isRead) return false;
+  // A mismatch means that another device finished the section, or that the log no longer records it as read.
+  if (isLogReadable && openedState.isRead !== visit.isRead) return false;
   return (
-    isReturn || !visit.isRead || [SUMMARY_ID, EXTRA_STEPS_FRAGMENT].includes(fragment) || isInTheMiddle(opened, visit)
+    isReturn ||
+    !visit.isRead ||
+    [SUMMARY_ID, EXTRA_STEPS_FRAGMENT].includes(fragment) ||
+    isMidActivity(openedState, visit)
   );
 }
 
-/** Whether the reader was in the middle of something for which the log has no place. */
-function isInTheMiddle({ section }: LessonState, { at, repeated, onePageAt, work, isRead }: LessonVisit): boolean {
+/** Whether the learner was partway through something that the log's saved position can't represent. */
+function isMidActivity({ section }: LessonState, { at, repeated, onePageAt, work, isRead }: LessonVisit): boolean {
   if (repeated.length > 0 || at === 'questions') return true;
   if (at === 'cards') return work.recalled.length > 0;
   return isRead ? isExtraStep(section, at) : onePageAt !== null;
 }
 
-function takesPlace(
-  opened: LessonState,
+/** Whether the visit's position should override the one from the log or the URL. */
+function shouldRestorePosition(
+  openedState: LessonState,
   visit: LessonVisit,
   { fragment, isReturn, isLogReadable }: LessonArrival,
 ): boolean {
-  if (opened.hasNavigated) return false;
-  if (fragment === EXTRA_STEPS_FRAGMENT) return isExtraStep(opened.section, visit.at);
+  if (openedState.hasNavigated) return false;
+  if (fragment === EXTRA_STEPS_FRAGMENT) return isExtraStep(openedState.section, visit.at);
   if (fragment === ONE_PAGE_ID) return visit.onePageAt !== null;
-  if (findFragmentPosition(opened, fragment) !== null) return isReturn && visit.onePageAt !== null;
-  const hasGoneOnElsewhere = isLogReadable && !opened.isRead && opened.savedAt !== visit.savedAt;
-  return !hasGoneOnElsewhere && (isReturn || isInTheMiddle(opened, visit));
+  if (findFragmentPosition(openedState, fragment) !== null) return isReturn && visit.onePageAt !== null;
+  const hasMovedElsewhere = isLogReadable && !openedState.isRead && openedState.savedAt !== visit.savedAt;
+  return !hasMovedElsewhere && (isReturn || isMidActivity(openedState, visit));
 }

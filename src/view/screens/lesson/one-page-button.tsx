@@ -5,7 +5,7 @@ import type { LessonModel } from './lesson-model.ts';
 import { ONE_PAGE_ID } from './lesson-positions.ts';
 import styles from './lesson-screen.module.css';
 
-/** Switches from a step to the whole section as text. */
+/** Switches from the step-by-step view to the one-page view of the section. */
 export function OnePageButton({ model }: { readonly model: LessonModel }): VNode {
   const { navigation } = useServices();
   const showOnePage = (): void => {

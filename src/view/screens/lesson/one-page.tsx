@@ -22,24 +22,28 @@ import styles from './lesson-screen.module.css';
 export interface OnePageProps extends LessonData {
   readonly model: LessonModel;
   readonly bookmarks: Bookmarks;
-  readonly turnPage: (move: () => void) => void;
+  /** Clears the URL fragment and then calls `navigate`. */
+  readonly turnPage: (navigate: () => void) => void;
 }
 
-/** All steps of a section as connected text with their answers, for those who look something up or prefer to read. */
+/**
+ * Shows all of a section's steps and answers as continuous text, for looking things up or for learners who prefer
+ * reading.
+ */
 export function OnePage({ content, section, model, bookmarks, turnPage }: OnePageProps) {
   const { navigation } = useServices();
   const { title, steps, atWork, takeaway, summary } = section;
   const sources = useMemo(() => listCitedSources([getSummaryTexts(section), steps, atWork], content.sources), []);
   useLayoutEffect(() => {
-    const left = document.getElementById(model.state.value.onePageAt ?? '');
-    const named = document.getElementById(navigation.currentUrl().fragment);
-    moveFocus(left ?? named ?? document.querySelector<HTMLElement>('main h1'));
-    if (left) left.scrollIntoView({ block: 'start' });
-    else if (named) named.scrollIntoView({ block: 'center' });
+    const lastViewedBlock = document.getElementById(model.state.value.onePageAt ?? '');
+    const linkedBlock = document.getElementById(navigation.currentUrl().fragment);
+    moveFocus(lastViewedBlock ?? linkedBlock ?? document.querySelector<HTMLElement>('main h1'));
+    if (lastViewedBlock) lastViewedBlock.scrollIntoView({ block: 'start' });
+    else if (linkedBlock) linkedBlock.scrollIntoView({ block: 'center' });
     else scrollTo(0, 0);
-    return onWindowEvents({ scroll: () => model.showOnePage(idAtTop()) });
+    return onWindowEvents({ scroll: () => model.showOnePage(findTopBlockId()) });
   }, []);
-  const bookmarkOf = (block: Block) => <Bookmark section={section} block={block} bookmarks={bookmarks} />;
+  const renderBookmark = (block: Block) => <Bookmark section={section} block={block} bookmarks={bookmarks} />;
   return (
     <>
       <ReferencesProvider sources={sources} meanings={content.meanings}>
@@ -47,13 +51,13 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
           <h1>{title}</h1>
           <SectionRecap section={section} heading="h2" id={SUMMARY_ID} />
           <div class="stack loose" data-lesson-text>
-            <PrintedSteps section={section} content={content} heading="h2" renderBelowStep={bookmarkOf} />
+            <PrintedSteps section={section} content={content} heading="h2" renderBelowStep={renderBookmark} />
             {takeaway && !summary && <Prose as="p" class="ask" text={takeaway} />}
             {atWork && <h2 class="subhead">At work</h2>}
             {atWork?.map((block) => (
               <Fragment key={block.id}>
                 <TextBlock block={block} content={content} />
-                {bookmarkOf(block)}
+                {renderBookmark(block)}
               </Fragment>
             ))}
           </div>
@@ -72,8 +76,8 @@ export function OnePage({ content, section, model, bookmarks, turnPage }: OnePag
   );
 }
 
-/** The last step or paragraph that begins above the upper quarter of the window. */
-const idAtTop = (): string =>
+/** Returns the ID of the last step or paragraph that starts in or above the top quarter of the viewport. */
+const findTopBlockId = (): string =>
   [...document.querySelectorAll('[data-lesson-text] :is(p, div, ul, ol)[id]')].findLast(
     (block) => block.getBoundingClientRect().top < innerHeight / 4,
   )?.id ?? '';

@@ -14,103 +14,103 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import type { OwnWordsProgress } from './lesson-state.ts';
 
-interface OwnWordsProps {
+interface OwnWordsQuestionProps {
   readonly block: OwnWords;
   readonly model: LessonModel;
 }
 
 /**
- * A question that the learner answers in writing, or only in thought. Then the points of a good answer appear, and the
- * learner ticks those that the own answer had.
+ * A question that the learner answers in writing or in their head. They then see the points of a model answer, and tick
+ * the ones they covered.
  */
-export function OwnWordsQuestion({ block, model }: OwnWordsProps) {
+export function OwnWordsQuestion({ block, model }: OwnWordsQuestionProps) {
   const { pageAgeMs } = useServices();
   const { prompt, points } = block;
   const { section, records } = model.state.value;
-  const place = toSectionLogKey(section, block.id);
-  /** How many points the learner had when the question was last answered. */
-  const had = records[block.id]?.answer?.choice;
-  const id = useId();
-  const next = useRef<HTMLDivElement>(null);
-  const answer = useWriting('answer', place);
-  const words = answer.text('text');
+  const answerKey = toSectionLogKey(section, block.id);
+  /** How many points the learner covered in their last answer, as a string. */
+  const coveredCount = records[block.id]?.answer?.choice;
+  const labelId = useId();
+  const stageRef = useRef<HTMLDivElement>(null);
+  const answer = useWriting('answer', answerKey);
+  const answerText = answer.text('text');
   const [askedAtMs, setAskedAtMs] = useState(pageAgeMs);
-  const unbegun: OwnWordsProgress = { stage: had === undefined ? 'write' : 'done', ticked: [] };
-  const { stage: step, ticked } = model.state.value.ownWords[block.id] ?? unbegun;
-  const hasMoved = useRef(false);
-  // The button that was pressed has disappeared, so the focus goes to what has taken its place.
+  const defaultProgress: OwnWordsProgress = { stage: coveredCount === undefined ? 'write' : 'done', ticked: [] };
+  const { stage, ticked } = model.state.value.ownWords[block.id] ?? defaultProgress;
+  const hasChangedStage = useRef(false);
+  // The pressed button disappears when the stage changes, so move the focus to the content that replaces it.
   useLayoutEffect(() => {
-    if (hasMoved.current) next.current?.focus();
-  }, [step]);
-  const goTo = (stage: typeof step) => {
+    if (hasChangedStage.current) stageRef.current?.focus();
+  }, [stage]);
+  const goToStage = (nextStage: typeof stage) => {
     void answer.save();
-    hasMoved.current = true;
-    model.workInOwnWords(block, { stage, ticked: [] });
+    hasChangedStage.current = true;
+    model.workInOwnWords(block, { stage: nextStage, ticked: [] });
   };
 
   const finish = () => {
     model.answerInOwnWords(block, ticked.length, Math.round(pageAgeMs() - askedAtMs));
-    goTo('done');
+    goToStage('done');
   };
-  const again = () => {
+  const answerAgain = () => {
     setAskedAtMs(pageAgeMs());
-    goTo('write');
+    goToStage('write');
   };
 
   return (
-    <Sheet as="section" id={block.id} labelledBy={id}>
-      <p class="kicker" id={id}>
+    <Sheet as="section" id={block.id} labelledBy={labelId}>
+      <p class="kicker" id={labelId}>
         In your own words
       </p>
-      {/* Orca stays silent if this only becomes focusable at the moment when it takes the focus. */}
+      {/* The Orca screen reader stays silent if an element only becomes focusable just as it's focused. */}
       <div class="ask" tabIndex={-1} data-opens-step>
         <Prose as="p" text={prompt} />
       </div>
       <StorageNotice error={answer.error} onRetry={() => void answer.retry()} />
       <ConflictResolver kind="answer" row={answer.row} labels={{ text: 'Your answer' }} />
-      {step === 'write' ? (
+      {stage === 'write' ? (
         <label class="field">
           <span class="quiet">
             Write it down, or just think it through. What you write is saved with your progress.
           </span>
           <textarea
             rows={5}
-            value={words}
+            value={answerText}
             onInput={({ currentTarget }) => answer.type('text', currentTarget.value)}
             onBlur={() => void answer.save()}
           />
         </label>
       ) : (
-        words.trim() !== '' && <blockquote class="quiet">{words}</blockquote>
+        answerText.trim() !== '' && <blockquote class="quiet">{answerText}</blockquote>
       )}
-      <LengthNotice text={words} />
-      <div class="stack roomy" ref={next} tabIndex={-1}>
-        {step === 'write' && <Button onClick={() => goTo('compare')}>Show a model answer</Button>}
-        {step === 'compare' && (
+      <LengthNotice text={answerText} />
+      <div class="stack roomy" ref={stageRef} tabIndex={-1}>
+        {stage === 'write' && <Button onClick={() => goToStage('compare')}>Show a model answer</Button>}
+        {stage === 'compare' && (
           <>
             <ChoiceGroup
               type="checkbox"
               legend="A good answer makes these points. Which did you cover?"
               options={points.map((point) => ({ id: point.id, text: <Prose text={point.text} /> }))}
               chosen={ticked}
-              onChoose={(point) => model.workInOwnWords(block, { stage: step, ticked: toggleOptionId(ticked, point) })}
+              onChoose={(pointId) => model.workInOwnWords(block, { stage, ticked: toggleOptionId(ticked, pointId) })}
               onSubmit={ticked.length > 0 ? finish : undefined}
               hasDigitShortcuts
             />
             <Button onClick={finish}>{ticked.length === 0 ? 'None of these' : 'Done'}</Button>
           </>
         )}
-        {step === 'done' && (
+        {stage === 'done' && (
           <>
             <p>
-              You covered {had} of {points.length} points. A good answer says:
+              You covered {coveredCount} of {points.length} points. A good answer says:
             </p>
             <ul class="bullets">
               {points.map((point) => (
                 <Prose as="li" key={point.id} text={point.text} />
               ))}
             </ul>
-            <Button variant="quiet" onClick={again}>
+            <Button variant="quiet" onClick={answerAgain}>
               Answer again
             </Button>
           </>

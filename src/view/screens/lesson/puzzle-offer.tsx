@@ -1,4 +1,4 @@
-/** The core puzzle that a section's ending offers by name and goal, until it's solved. */
+/** A section's wrap-up shows its core puzzle as a tile, with the puzzle's name and goal, until the puzzle is solved. */
 import type { VNode } from 'preact';
 import type { PracticeLink } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
@@ -14,14 +14,17 @@ import type { LessonData } from './lesson-positions.ts';
 export type LoadedDay = DayOverview | null | undefined;
 
 export function isSolvedPuzzle({ kind, id }: PracticeLink, day: LoadedDay): boolean {
-  const puzzle = day?.puzzles.find((each) => kind === 'puzzle' && each.id === id);
+  const puzzle = day?.puzzles.find((candidate) => kind === 'puzzle' && candidate.id === id);
   return puzzle !== undefined && computePuzzleProgress(puzzle, day?.rows.puzzles ?? []).isSolved;
 }
 
 export const findOfferedPuzzle = ({ content, section }: LessonData, day: LoadedDay): PracticeLink | undefined =>
   content.practice.find((link) => link.tile && link.section === section.id && !isSolvedPuzzle(link, day));
 
-/** The query makes the puzzle lead back to this ending, and onwards to wherever this ending leads. */
+/**
+ * The query string makes the puzzle link back to this wrap-up, and continue to the same next task as the wrap-up does.
+ * `again` means that the learner is rereading the section.
+ */
 export const buildPuzzlePath = ({ id, section }: PracticeLink, model: LessonModel): string =>
   `/puzzles/${id}/?from=lesson${model.state.value.readBefore.includes(section) ? '&again' : ''}`;
 
@@ -31,10 +34,12 @@ interface PuzzleOfferProps {
   readonly model: LessonModel;
 }
 
-/** Until the log has loaded, the puzzle might be solved, so the tile only keeps its place. */
+/**
+ * The puzzle may turn out to be solved, so until the log has loaded the tile is invisible and only reserves its space.
+ */
 export function PuzzleOffer({ link, day, model }: PuzzleOfferProps): VNode {
   const { id, title, tile } = link;
-  const puzzle = day?.puzzles.find((each) => each.id === id);
+  const puzzle = day?.puzzles.find((candidate) => candidate.id === id);
   return (
     <div class={styles.puzzle} style={day === undefined ? { visibility: 'hidden' } : undefined}>
       <Tile

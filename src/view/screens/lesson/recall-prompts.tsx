@@ -17,16 +17,18 @@ import { RecallButtons } from '#view/features/cards/recall-buttons.tsx';
 import type { LessonModel } from './lesson-model.ts';
 import styles from './lesson-screen.module.css';
 
-/** The two or three points to remember. The learner recalls each one first, and they become the first cards. */
+/**
+ * Asks the learner to recall the section's two or three key points, one at a time. These become its first flashcards.
+ */
 export function RecallPrompts({ section, model }: { readonly section: Lesson; readonly model: LessonModel }) {
-  const asked = model.recallCards[model.state.value.recalled.length];
+  const card = model.recallCards[model.state.value.recalled.length];
   useEffect(() => {
-    if (!asked) model.finish();
-  }, [asked]);
-  if (!asked) return null;
-  const number = model.state.value.recalled.length + 1;
-  const kicker = `From memory · ${number} of ${model.recallCards.length}`;
-  return <RecallPrompt key={asked.id} card={asked} kicker={kicker} title={section.title} model={model} />;
+    if (!card) model.finish();
+  }, [card]);
+  if (!card) return null;
+  const cardNumber = model.state.value.recalled.length + 1;
+  const kicker = `From memory · ${cardNumber} of ${model.recallCards.length}`;
+  return <RecallPrompt key={card.id} card={card} kicker={kicker} title={section.title} model={model} />;
 }
 
 interface RecallPromptProps {
@@ -46,10 +48,10 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
     setAnswerShownAtMs(pageAgeMs());
     model.showCard();
   };
-  const grade = (given: Grade) => {
+  const submitGrade = (grade: Grade) => {
     const nowMs = pageAgeMs();
     if (!isShown || isDoubleTap(answerShownAtMs, nowMs)) return;
-    void model.recall(card.id, getMajorRevision(card), given, Math.round(nowMs - askedAtMs));
+    void model.recall(card.id, getMajorRevision(card), grade, Math.round(nowMs - askedAtMs));
   };
   const isFirst = model.state.value.recalled.length === 0;
 
@@ -62,28 +64,31 @@ function RecallPrompt({ card, kicker, title, model }: RecallPromptProps) {
         </CardSurface>
       </article>
       <StudyFooter onBack={model.back} secondary={<UndoRecall model={model} isIcon />}>
-        <RecallButtons {...{ isShown, isFirst, show }} answer={(isKnown) => grade(isKnown ? 'good' : 'again')} />
+        <RecallButtons {...{ isShown, isFirst, show }} answer={(isKnown) => submitGrade(isKnown ? 'good' : 'again')} />
       </StudyFooter>
     </>
   );
 }
 
 /**
- * Undoes the last answer, also with the keys U and Z as in a review. Shows nothing if no prompt was answered since the page opened.
+ * A button that undoes the last answer, with the shortcuts U and Z as in a review. Renders nothing unless a prompt has
+ * been answered since the page opened.
  */
 export function UndoRecall({ model, isIcon }: { readonly model: LessonModel; readonly isIcon?: boolean }) {
-  const last = model.state.value.recalled.at(-1);
+  const lastRecall = model.state.value.recalled.at(-1);
   const undo = () => {
-    if (last?.reversal) announceUndo();
+    if (lastRecall?.reversal) announceUndo();
     model.undoRecall();
   };
   useShortcuts({ u: undo, z: undo });
-  if (last?.reversal === undefined) return null;
+  if (lastRecall?.reversal === undefined) return null;
   if (isIcon) {
-    return <IconButton icon="undo" label="Undo my last answer" isDisabled={last.reversal === null} onClick={undo} />;
+    return (
+      <IconButton icon="undo" label="Undo my last answer" isDisabled={lastRecall.reversal === null} onClick={undo} />
+    );
   }
   return (
-    <Button variant="quiet" isDisabled={last.reversal === null} onClick={undo}>
+    <Button variant="quiet" isDisabled={lastRecall.reversal === null} onClick={undo}>
       <Icon name="undo" /> Undo my last answer
     </Button>
   );

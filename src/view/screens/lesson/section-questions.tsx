@@ -18,47 +18,50 @@ interface SectionQuestionsProps {
   readonly model: LessonModel;
 }
 
-/** The questions at the end of a deeper section, one after the other. They are not scored, and a miss may offer a drill. */
+/** The quiz at the end of a deeper section, one question at a time. It isn't scored, and a miss may offer a drill. */
 export function SectionQuestions({ bank, model }: SectionQuestionsProps) {
   const { content, newSeed } = useServices();
-  const [unbegun] = useState<SectionQuizProgress>(() => ({ seed: newSeed(), at: 0 }));
-  const now = () => model.state.value.questions ?? unbegun;
-  const change = (part: Partial<SectionQuizProgress>) => model.workOnQuestions({ ...now(), ...part });
-  const { seed, at, work, drill, isDrillOpen } = now();
+  const [initialProgress] = useState<SectionQuizProgress>(() => ({ seed: newSeed(), at: 0 }));
+  const getProgress = () => model.state.value.questions ?? initialProgress;
+  const updateProgress = (changes: Partial<SectionQuizProgress>) =>
+    model.workOnQuestions({ ...getProgress(), ...changes });
+  const { seed, at, work, drill, isDrillOpen } = getProgress();
   const items = useMemo(() => pickOnePerTwinPair(model.items, createRandom(seed)), [seed]);
   const item = items[at];
   if (item === undefined) return null;
-  const next = () => {
+  const goToNextQuestion = () => {
     const isLast = at + 1 === items.length;
     model.workOnQuestions(isLast ? null : { seed, at: at + 1 });
     if (isLast) model.forward();
   };
-  const miss = async (elapsedMs: number) => {
+  const handleMiss = async (elapsedMs: number) => {
     model.missed(item, bank.cardMajors[item.card] ?? 1, elapsedMs);
-    const core = await content.check(bank.module.id).catch(nullIfUnavailable);
-    const head = findDrillAfterMiss(item, core?.drills ?? [], newSeed() >>> 0);
-    const made = head && (await loadDrills())?.(head, { isFresh: true });
-    if (made && model.state.value.questions?.at === at) change({ drill: made });
+    const coreBank = await content.check(bank.module.id).catch(nullIfUnavailable);
+    const drillMetadata = findDrillAfterMiss(item, coreBank?.drills ?? [], newSeed() >>> 0);
+    const newDrill = drillMetadata && (await loadDrills())?.(drillMetadata, { isFresh: true });
+    if (newDrill && model.state.value.questions?.at === at) updateProgress({ drill: newDrill });
   };
-  const shared = {
+  const commonProps = {
     module: bank.module.id,
     restored: work,
-    onWork: (done: QuestionProgress) => change({ work: done }),
-    onNext: next,
+    onWork: (questionProgress: QuestionProgress) => updateProgress({ work: questionProgress }),
+    onNext: goToNextQuestion,
     onBack: model.back,
   };
   if (drill && isDrillOpen) {
-    return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...shared} />;
+    return <UnscoredQuestion key={drill.id} item={drill} kicker="Quiz · not scored" {...commonProps} />;
   }
   return (
     <RepeatOnMissQuestion
       key={item.id}
       item={item}
       kicker={`Question ${at + 1} of ${items.length} · not scored`}
-      onMissed={(elapsedMs) => void miss(elapsedMs)}
-      {...shared}
+      onMissed={(elapsedMs) => void handleMiss(elapsedMs)}
+      {...commonProps}
     >
-      {drill && <Button onClick={() => change({ isDrillOpen: true, work: undefined })}>Try a similar question</Button>}
+      {drill && (
+        <Button onClick={() => updateProgress({ isDrillOpen: true, work: undefined })}>Try a similar question</Button>
+      )}
     </RepeatOnMissQuestion>
   );
 }

@@ -5,45 +5,60 @@ import { listMissedSteps } from './lesson-navigation.ts';
 import styles from './lesson-screen.module.css';
 import { hasLessonEnded, isExtraStep } from './lesson-state.ts';
 
-interface Stop extends ProgressDot {
+/** A progress dot that the learner can press to jump to a step or to the wrap-up. */
+interface StepDot extends ProgressDot {
   readonly name: string;
+  /** Whether this is the current position. */
   readonly isOpen: boolean;
   readonly go: () => void;
 }
 
 interface StepBarProps {
   readonly model: LessonModel;
-  /** Makes a move on the reader's behalf. */
-  readonly turnPage: (move: () => void) => void;
+  /** Clears the URL fragment and then calls `navigate`. */
+  readonly turnPage: (navigate: () => void) => void;
 }
 
-/** The main steps with the ending, or the ending with the extra steps. The other steps stand beside them as dots. */
+/**
+ * The lesson's progress bar. It shows either the main steps and the wrap-up, or the wrap-up and the extra steps. The
+ * other group of steps is collapsed into one button of small dots.
+ */
 export function StepBar({ model, turnPage }: StepBarProps) {
   const state = model.state.value;
   const { section, at, repeated } = state;
-  const missedId = useId();
-  const isInExtra = isExtraStep(section, at);
-  const lastLit = typeof at === 'number' && repeated.length === 0 ? at : section.steps.length;
-  const missed = listMissedSteps(state);
-  const stops = section.steps.map((_, index): Stop => {
-    const number = isExtraStep(section, index) ? `optional step ${index - section.mainSteps + 1}` : `step ${index + 1}`;
+  const missedDescriptionId = useId();
+  const isInExtraSteps = isExtraStep(section, at);
+  const lastLitIndex = typeof at === 'number' && repeated.length === 0 ? at : section.steps.length;
+  const missedIndexes = listMissedSteps(state);
+  const stepDots = section.steps.map((_, index): StepDot => {
+    const stepLabel = isExtraStep(section, index)
+      ? `optional step ${index - section.mainSteps + 1}`
+      : `step ${index + 1}`;
     return {
-      name: `Go to ${number}`,
-      isLit: index <= lastLit,
-      isHollow: missed.includes(index),
+      name: `Go to ${stepLabel}`,
+      isLit: index <= lastLitIndex,
+      isHollow: missedIndexes.includes(index),
       isOpen: index === at,
       go: () => model.goTo(index),
     };
   });
-  const main = stops.slice(0, section.mainSteps);
-  const extra = stops.slice(section.mainSteps);
-  const isOpen = typeof at !== 'number';
-  const end: Stop = { name: 'Go to wrap-up', isSquare: true, isLit: hasLessonEnded(state), isOpen, go: model.goToEnd };
-  const row = isInExtra ? [end, ...extra] : [...main, end];
-  const open = row.findIndex((stop) => stop.isOpen);
-  const label = isInExtra ? `Optional step ${open} of ${extra.length}` : `Step ${open + 1} of ${main.length}`;
-  const dots = (name: string, count: number, go: () => void) => (
-    <button type="button" class={styles.dots} title={name} aria-label={name} onClick={() => turnPage(go)}>
+  const mainDots = stepDots.slice(0, section.mainSteps);
+  const extraDots = stepDots.slice(section.mainSteps);
+  const isAtWrapUp = typeof at !== 'number';
+  const wrapUpDot: StepDot = {
+    name: 'Go to wrap-up',
+    isSquare: true,
+    isLit: hasLessonEnded(state),
+    isOpen: isAtWrapUp,
+    go: model.goToEnd,
+  };
+  const visibleDots = isInExtraSteps ? [wrapUpDot, ...extraDots] : [...mainDots, wrapUpDot];
+  const currentIndex = visibleDots.findIndex((dot) => dot.isOpen);
+  const label = isInExtraSteps
+    ? `Optional step ${currentIndex} of ${extraDots.length}`
+    : `Step ${currentIndex + 1} of ${mainDots.length}`;
+  const renderCollapsedDots = (name: string, count: number, navigate: () => void) => (
+    <button type="button" class={styles.dots} title={name} aria-label={name} onClick={() => turnPage(navigate)}>
       {Array.from({ length: count }, (_, index) => (
         <i key={index} />
       ))}
@@ -51,27 +66,29 @@ export function StepBar({ model, turnPage }: StepBarProps) {
   );
   return (
     <nav class={styles.bar} aria-label="Steps in this section" data-step-bar>
-      {isInExtra && dots('Go to main steps', main.length, () => model.goTo(0))}
+      {isInExtraSteps && renderCollapsedDots('Go to main steps', mainDots.length, () => model.goTo(0))}
       <div class={styles.steps}>
-        <ProgressDots dots={row} currentIndex={open} label={isOpen ? 'Wrap-up' : label} />
-        <span hidden id={missedId}>
+        <ProgressDots dots={visibleDots} currentIndex={currentIndex} label={isAtWrapUp ? 'Wrap-up' : label} />
+        <span hidden id={missedDescriptionId}>
           Missed on the first try
         </span>
         <div>
-          {row.map((stop) => (
+          {visibleDots.map((dot) => (
             <button
-              key={stop.name}
+              key={dot.name}
               type="button"
-              title={stop.name}
-              aria-label={stop.name}
-              aria-describedby={stop.isHollow ? missedId : undefined}
-              aria-current={stop.isOpen ? 'step' : undefined}
-              onClick={() => turnPage(stop.go)}
+              title={dot.name}
+              aria-label={dot.name}
+              aria-describedby={dot.isHollow ? missedDescriptionId : undefined}
+              aria-current={dot.isOpen ? 'step' : undefined}
+              onClick={() => turnPage(dot.go)}
             />
           ))}
         </div>
       </div>
-      {!isInExtra && extra.length > 0 && dots('Go to optional steps', extra.length, model.playExtra)}
+      {!isInExtraSteps &&
+        extraDots.length > 0 &&
+        renderCollapsedDots('Go to optional steps', extraDots.length, model.playExtra)}
     </nav>
   );
 }

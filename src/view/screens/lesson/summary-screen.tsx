@@ -1,4 +1,4 @@
-/** The whole idea of a section on a page of its own, which is what a reader sends to a colleague. */
+/** A section's summary as a standalone page, which a learner can send to a colleague. */
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { isArticle, type Lesson } from '#content/lessons/lesson.ts';
@@ -17,7 +17,7 @@ import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
-import css from './lesson-end.module.css';
+import endStyles from './lesson-end.module.css';
 import {
   listEndingConcepts,
   loadLesson,
@@ -62,26 +62,26 @@ export const summaryScreen: Screen<LessonData> = {
   ),
 };
 
-interface SummaryProps extends LessonData {
-  /** The concept cards, which take the place of the picture. */
+interface LessonSummaryProps extends LessonData {
+  /** The concept cards, which are shown instead of the diagram. */
   readonly card?: ComponentChildren;
-  /** Stands right below the takeaway, where it is in view. */
+  /** The section's takeaway questions. They go directly below the takeaway, so that they're in view. */
   readonly handedOver?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-/** A section that has no summary shows its drawing and its takeaway. */
-export function LessonSummary({ content, section, card, handedOver, children }: SummaryProps) {
-  const onCards = card ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
+/** Renders a section's summary. A section without one shows its drawing and its takeaway instead. */
+export function LessonSummary({ content, section, card, handedOver, children }: LessonSummaryProps) {
+  const conceptSummaries = card ? listEndingConcepts({ content, section }).map(({ summary }) => summary) : [];
   const Heading = card ? 'h2' : 'h1';
-  const isOnCard = onCards.length > 0;
+  const isOnCard = conceptSummaries.length > 0;
   const texts =
     isOnCard && section.summary
       ? omitPointsRepeatingCard(section.summary)
       : [section.takeaway, getSummaryTexts(section)];
-  const sources = useMemo(() => listCitedSources([onCards, texts], content.sources), []);
+  const sources = useMemo(() => listCitedSources([conceptSummaries, texts], content.sources), []);
   const below = (
-    <div class={`stack ${css.below}`}>
+    <div class={`stack ${endStyles.below}`}>
       {!section.summary && handedOver}
       {children}
       {sources.length > 0 && <SourceList sources={sources} />}
@@ -89,15 +89,15 @@ export function LessonSummary({ content, section, card, handedOver, children }: 
   );
   return (
     <ReferencesProvider sources={sources} meanings={content.meanings}>
-      <article class={`stack loose ${css.summary}`} data-beside data-summary>
+      <article class={`stack loose ${endStyles.summary}`} data-beside data-summary>
         {section.summary ? (
           <SectionRecap section={section} heading={Heading} {...{ card, isOnCard, below }}>
             {handedOver}
           </SectionRecap>
         ) : (
-          <div class={css.plain}>
+          <div class={endStyles.plain}>
             <div
-              class={card ? `stack ${css.cards}` : css.picture}
+              class={card ? `stack ${endStyles.cards}` : endStyles.picture}
               data-diagram={card ? 'card' : section.drawing && 'picture'}
             >
               {card ?? <DrawingView drawing={section.drawing} />}

@@ -4,7 +4,7 @@ import { QuestionsTable } from '#view/features/questions/questions-table.tsx';
 import { KeyConceptCard } from '#view/features/reading/key-concept-card.tsx';
 import { listEndingConcepts, type LessonData } from './lesson-positions.ts';
 
-/** The questions to ask that a section hands over, or all of them at the close of the course. */
+/** Shows the "questions to ask" that this section introduces. The course's closing section shows all of them. */
 export function TakeawayQuestions({ content: { questions, summary }, section }: LessonData): VNode {
   if (summary.deeper.some(({ id, isClosing }) => isClosing && id === section.id)) {
     return <QuestionsTable questions={questions} />;
@@ -20,7 +20,10 @@ export function TakeawayQuestions({ content: { questions, summary }, section }: 
   );
 }
 
-/** The first card carries the question that the section hands over in place of its own, so that each question appears once. */
+/**
+ * The key concept cards at the end of a section. The cards don't list their concepts' questions here. Instead, the
+ * first card shows the section's takeaway questions, so that each question appears only once.
+ */
 export function EndingConceptCards(lesson: LessonData): VNode {
   const questions = lesson.content.questions.filter(({ section }) => section === lesson.section.id);
   return (

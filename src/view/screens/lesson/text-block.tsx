@@ -11,25 +11,25 @@ export const loadRecordInText = import.meta.env.WITHOUT_LAB
   ? rejectExcludedImport
   : async () => (await import('#view/figures/transcript/inline-record.tsx')).InlineRecord;
 
-/** Stands in for a figure that is downloaded after the core course. */
-export const renderFigurePlaceholder = (figure: string): VNode => (
+/** Renders a placeholder for a figure that isn't available yet, because it's downloaded after the core course. */
+export const renderFigurePlaceholder = (figureName: string): VNode => (
   <p class="quiet">
-    <DownloadFailureText offlineWords={`${figure} will appear here once you’re online.`} />
+    <DownloadFailureText offlineWords={`${figureName} will appear here once you’re online.`} />
   </p>
 );
 
 interface TextBlockProps {
   readonly block: NonNullable<SectionScreen['atWork']>[number];
   readonly content: LessonContent;
-  /** These two are for a recorded run that asks a question. */
+  /** `isAnswered` and `question` only apply to a recorded run that asks a question. */
   readonly isAnswered?: boolean;
   readonly question?: (ending: string) => ComponentChildren;
 }
 
-/** Shows text or a recorded run, which both articles and sections of steps can contain. */
-export function TextBlock({ block, content: { records, recordPages }, ...asking }: TextBlockProps): VNode {
+/** Renders a block of prose or a recorded run. Both articles and step-by-step sections can contain these. */
+export function TextBlock({ block, content: { records, recordPages }, ...questionProps }: TextBlockProps): VNode {
   if (block.kind !== 'record') return <ProseBlock block={block} heading="h3" records={records} />;
-  const props = { block, loaded: recordPages, ifMissing: renderFigurePlaceholder('A recorded run'), ...asking };
+  const props = { block, loaded: recordPages, ifMissing: renderFigurePlaceholder('A recorded run'), ...questionProps };
   return (
     <div id={block.id} class={styles.record}>
       <Deferred load={loadRecordInText} props={props} />

@@ -3,7 +3,7 @@ import { useWriting } from '#view/features/writing/use-writing.ts';
 import type { NoteTarget } from '#view/features/notes/note.ts';
 import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx';
 
-/** The learner's answer to the question at the end of a section, which is kept as a note. */
+/** A field for the learner's answer to the question at the end of a section. The answer is saved as a note. */
 export function YourAnswerField({ place, describedBy }: { readonly place: NoteTarget; readonly describedBy: string }) {
   const writing = useWriting('note', place.key);
   return (

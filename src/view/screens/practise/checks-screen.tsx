@@ -20,7 +20,9 @@ interface ChecksData {
   readonly drills: readonly DrillFamilySummary[];
 }
 
-/** Every way to answer questions: five mixed ones, the check of a module, or the drills of one rule. */
+/**
+ * Lists all the ways to practise with questions: a mixed quiz of five, each module's check, and drills on one topic.
+ */
 export const checksScreen: Screen<ChecksData> = {
   load: async (_params, content) => {
     const [{ modules }, deck] = await Promise.all([content.track(), content.deck().catch(nullIfUnavailable)]);
@@ -41,13 +43,16 @@ function createChecksModel(services: Services) {
 
 function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }) {
   const { standing } = useScreenModel(createChecksModel).state.value;
-  const five = Array.from({ length: 5 }, (_, index) => ({ isLit: true, hue: modules[index % modules.length]?.hue }));
+  const quizNodes = Array.from({ length: 5 }, (_, index) => ({
+    isLit: true,
+    hue: modules[index % modules.length]?.hue,
+  }));
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Quiz and checks" back={{ path: '/practise/', name: 'Practise' }} />
       <Tile
         href={href('/practise/mixed/')}
-        picture={<ProgressRing nodes={five} />}
+        picture={<ProgressRing nodes={quizNodes} />}
         title="Quiz"
         note="Five questions on what you’ve read."
       />
@@ -55,7 +60,7 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
         {modules.map((module) => (
           <div key={module.id} class="stack" data-hue={module.hue}>
             <CheckTile module={module} standing={standing} />
-            <Drills drills={drills.filter((family) => family.module === module.id)} module={module.id} />
+            <DrillList drills={drills.filter((family) => family.module === module.id)} module={module.id} />
           </div>
         ))}
       </div>
@@ -65,19 +70,19 @@ function ChecksView({ data: { modules, drills } }: { readonly data: ChecksData }
 
 function CheckTile({ module, standing }: { readonly module: ModuleSummary; readonly standing: Standing }) {
   const state = computeModuleState(module, standing);
-  const open = standing.open.get(module.id);
+  const openCheck = standing.open.get(module.id);
   return (
     <Tile
       href={href(`/check/${module.id}/`)}
       picture={<CheckRing state={state} />}
       kicker={`Check ${module.id}`}
       title={module.title}
-      note={open ? `${open.answers.length} of ${open.items.length} answered` : formatCheckStatus(state)}
+      note={openCheck ? `${openCheck.answers.length} of ${openCheck.items.length} answered` : formatCheckStatus(state)}
     />
   );
 }
 
-function Drills({ drills, module }: { readonly drills: readonly DrillFamilySummary[]; readonly module: string }) {
+function DrillList({ drills, module }: { readonly drills: readonly DrillFamilySummary[]; readonly module: string }) {
   if (drills.length === 0) return null;
   return (
     <RowList>

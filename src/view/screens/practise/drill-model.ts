@@ -16,19 +16,19 @@ import type { QuestionProgress } from '#view/features/item/open-item.ts';
 import { createModelState } from '#view/features/page/screen-model.ts';
 import { createWriteQueue } from '#view/features/saving/write-queue.ts';
 
-/** Drills never run out, so the screen pauses after this many and offers to stop. */
+/** Drills are generated endlessly, so the screen pauses after this many and offers to stop. */
 export const DRILLS_PER_SET = 5;
 
 interface DrillState {
-  /** `undefined` while the families are loading, and `null` if they are unavailable. */
+  /** Generates drills. It's `undefined` while the generators are loading, and `null` if they're unavailable. */
   readonly drillOf: DrillFactory | null | undefined;
-  /** `null` before and after a set. `number` counts from 1 within the set. */
+  /** The current drill, or `null` before and after a set. `number` is its 1-based position in the set. */
   readonly open: { readonly item: Item; readonly level: DrillLevel; readonly number: number } | null;
-  /** What the learner has done in the open drill. */
+  /** The learner's progress on the current drill. */
   readonly work: QuestionProgress | undefined;
-  /** The last answers of earlier visits, which set the level to begin with. */
+  /** The most recent answers from earlier visits, which determine the starting level. */
   readonly earlier: readonly DrillAnswer[];
-  /** All answers of this visit. */
+  /** Every answer from this visit. */
   readonly answers: readonly DrillAnswer[];
   readonly error: StorageError | null;
 }
@@ -47,28 +47,28 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
     error: null,
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
-  const record = openVisitRecord<DrillVisit>(services.navigation, `drills ${family.id}`, family);
+  const visitRecord = openVisitRecord<DrillVisit>(services.navigation, `drills ${family.id}`, family);
   state.subscribe(({ drillOf, error: _error, ...visit }) => {
-    if (drillOf && (visit.open || visit.answers.length > 0)) record.save(visit);
+    if (drillOf && (visit.open || visit.answers.length > 0)) visitRecord.save(visit);
   });
 
   /**
-   * An unfinished set goes on, unless an update has changed its open drill. The result of a finished one is only shown
-   * again after Back or a reload.
+   * Resumes an unfinished set, unless an app update has changed its current drill. A finished set's result is only
+   * shown again after Back or a reload.
    */
-  const visitToResume = (drillOf: DrillFactory): DrillVisit | undefined => {
-    const visit = record.read();
-    if (!visit?.open) return record.isReturn() ? visit : undefined;
+  const findVisitToResume = (createDrill: DrillFactory): DrillVisit | undefined => {
+    const visit = visitRecord.read();
+    if (!visit?.open) return visitRecord.isReturn() ? visit : undefined;
     const { item } = visit.open;
     const drill = parseDrillId(item.id, [family]);
     return drill &&
-      computeContentDigest(drillOf(buildDrillMetadata(family, drill.level, drill.seed))) === computeContentDigest(item)
+      computeContentDigest(createDrill(buildDrillMetadata(family, drill.level, drill.seed))) ===
+        computeContentDigest(item)
       ? visit
       : undefined;
   };
 
-  /** The level of the next drill. */
-  const level = () => chooseNextLevel([...state.value.earlier, ...state.value.answers]);
+  const getNextLevel = () => chooseNextLevel([...state.value.earlier, ...state.value.answers]);
   const addAnswer = (isRight: boolean) => {
     const { open, answers } = state.value;
     if (!open) return;
@@ -78,31 +78,36 @@ export function createDrillModel(services: Services, family: DrillFamilySummary,
 
   return {
     state,
-    level,
+    level: getNextLevel,
     load: async () => {
       const [drillOf] = await Promise.all([loadDrills(), queue.leftoversWritten]);
-      const row = await services.progress.row('practice', 'all');
-      const earlier = (row.ok ? (row.value?.drills ?? []) : []).flatMap((answer) =>
+      const practiceRow = await services.progress.row('practice', 'all');
+      // Keep this family's answers. Matching them against `drillLevels` narrows each stored level to a `DrillLevel`.
+      const earlier = (practiceRow.ok ? (practiceRow.value?.drills ?? []) : []).flatMap((answer) =>
         drillLevels
-          .filter((each) => answer.family === family.id && answer.level === each)
-          .map((each) => ({ ...answer, level: each })),
+          .filter((level) => answer.family === family.id && answer.level === level)
+          .map((level) => ({ ...answer, level })),
       );
-      set({ drillOf, earlier, ...(drillOf && visitToResume(drillOf)) });
+      set({ drillOf, earlier, ...(drillOf && findVisitToResume(drillOf)) });
     },
 
-    /** Begins a set, shows its next drill, or ends it. */
+    /** Starts a set, shows its next drill, or ends it. */
     next: () => {
       const { drillOf, open } = state.value;
       if (!drillOf || open?.number === DRILLS_PER_SET) return set({ open: null, work: undefined });
-      const item = drillOf(buildDrillMetadata(family, level(), services.newSeed()), { isFresh: true });
-      set({ open: { item, level: level(), number: (open?.number ?? 0) + 1 }, work: undefined });
+      const item = drillOf(buildDrillMetadata(family, getNextLevel(), services.newSeed()), { isFresh: true });
+      set({ open: { item, level: getNextLevel(), number: (open?.number ?? 0) + 1 }, work: undefined });
     },
 
     keepWork: (work: QuestionProgress) => set({ work }),
 
+    /** Records a correct answer. */
     right: () => addAnswer(true),
 
-    /** Only the first miss grades the card, so that practising for longer does not set the learner further back. */
+    /**
+     * Records a wrong answer. Only the visit's first miss grades the card, so that practising for longer isn't
+     * penalised.
+     */
     missed: (elapsedMs: number) => {
       const [card] = family.cards;
       const major = bank.cardMajors[card] ?? 1;

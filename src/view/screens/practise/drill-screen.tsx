@@ -23,7 +23,7 @@ interface DrillData {
   readonly bank: CheckBank;
 }
 
-/** As many drills of one family as the learner likes, in sets of five. */
+/** Lets the learner practise one drill family for as long as they like, in sets of five. */
 export const drillScreen: Screen<DrillData> = {
   isFocused: true,
   load: async (params, content) => {
@@ -39,8 +39,8 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
   const services = useServices();
   const model = useMemo(() => createDrillModel(services, family, bank), []);
   const { open, work, answers, error } = model.state.value;
-  // The last drill of a set stays open after its answer.
-  const setStart = DRILLS_PER_SET * Math.floor((answers.length - (open?.number ?? 0) + 1) / DRILLS_PER_SET);
+  // The index of this set's first answer. The `+ 1` allows for the last drill staying open after it's answered.
+  const setStartIndex = DRILLS_PER_SET * Math.floor((answers.length - (open?.number ?? 0) + 1) / DRILLS_PER_SET);
   const isOpen = open !== null;
   const collection = useCollection();
   const hasMissed = answers.some(({ isRight }) => !isRight);
@@ -57,7 +57,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
         open && (
           <QuestionBeads
             count={DRILLS_PER_SET}
-            answers={answers.slice(setStart).map(({ isRight }) => isRight)}
+            answers={answers.slice(setStartIndex).map(({ isRight }) => isRight)}
             at={open.number - 1}
             label={`Question ${open.number} of ${DRILLS_PER_SET}`}
           />
@@ -86,40 +86,46 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
 
 interface BetweenSetsProps extends DrillData {
   readonly model: DrillModel;
-  /** When the card of the family is asked again, if a drill was missed. */
+  /** A phrase saying when the family's card is next due, or `null` if no drill was missed. */
   readonly comesBack: string | null;
 }
 
-/** Introduces the family, or says how the last set went and whether this is a good moment to stop. */
+/** Introduces the drill family, or shows the last set's result and whether this is a good time to stop. */
 function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
   const { answers, drillOf } = model.state.value;
-  const heading = useRef<HTMLHeadingElement>(null);
-  const hasBegun = answers.length > 0;
+  const headingRef = useRef<HTMLHeadingElement>(null);
+  const hasStarted = answers.length > 0;
   useLayoutEffect(() => {
-    if (!hasBegun) return;
+    if (!hasStarted) return;
     window.scrollTo(0, 0);
-    heading.current?.focus({ preventScroll: true });
+    headingRef.current?.focus({ preventScroll: true });
   }, []);
-  const set = answers.slice(-DRILLS_PER_SET);
-  const right = set.filter(({ isRight }) => isRight).length;
-  const isDone = endsOnTop(answers);
-  const more = { children: hasBegun ? 'Five more' : 'Start', isDisabled: !drillOf, onClick: model.next };
-  const done = { children: 'Done', href: href('/practise/') };
+  const lastSetAnswers = answers.slice(-DRILLS_PER_SET);
+  const correctCount = lastSetAnswers.filter(({ isRight }) => isRight).length;
+  const shouldSuggestStopping = hasJustSolvedTopLevel(answers);
+  const continueButtonProps = {
+    children: hasStarted ? 'Five more' : 'Start',
+    isDisabled: !drillOf,
+    onClick: model.next,
+  };
+  const doneButtonProps = { children: 'Done', href: href('/practise/') };
   return (
     <>
       <RoundHeader
         ring={{
-          nodes: Array.from({ length: DRILLS_PER_SET }, (_, index) => ({ isLit: set[index]?.isRight === true })),
-          centre: hasBegun
-            ? { count: String(right), unit: `of ${DRILLS_PER_SET}` }
+          nodes: Array.from({ length: DRILLS_PER_SET }, (_, index) => ({
+            isLit: lastSetAnswers[index]?.isRight === true,
+          })),
+          centre: hasStarted
+            ? { count: String(correctCount), unit: `of ${DRILLS_PER_SET}` }
             : { count: String(DRILLS_PER_SET), unit: 'questions' },
         }}
         kicker={bank.concepts[family.concept]}
         heading="h1"
-        headingRef={heading}
-        title={hasBegun ? `${right} of ${DRILLS_PER_SET} right` : family.title}
+        headingRef={headingRef}
+        title={hasStarted ? `${correctCount} of ${DRILLS_PER_SET} right` : family.title}
       >
-        {advice(answers, model.level())}
+        {getAdvice(answers, model.level())}
         {comesBack && ` The card for this topic will come back ${comesBack}.`}
       </RoundHeader>
       {drillOf === null && <DrillsUnavailable />}
@@ -127,27 +133,27 @@ function BetweenSets({ family, bank, model, comesBack }: BetweenSetsProps) {
         secondary={
           <>
             <FooterAction href={href(getParagraphPath(family.teaches, family.module))}>See the lesson</FooterAction>
-            {hasBegun && <FooterAction {...(isDone ? more : done)} />}
+            {hasStarted && <FooterAction {...(shouldSuggestStopping ? continueButtonProps : doneButtonProps)} />}
           </>
         }
       >
-        <Button variant="go" {...(isDone ? done : more)} />
+        <Button variant="go" {...(shouldSuggestStopping ? doneButtonProps : continueButtonProps)} />
       </StudyFooter>
     </>
   );
 }
 
-const endsOnTop = (answers: readonly DrillAnswer[]): boolean =>
+const hasJustSolvedTopLevel = (answers: readonly DrillAnswer[]): boolean =>
   answers.slice(-1).some(({ level, isRight }) => isRight && level === drillLevels.length);
 
-function advice(answers: readonly DrillAnswer[], level: number): string {
+function getAdvice(answers: readonly DrillAnswer[], level: number): string {
   if (answers.length === 0 && level > 1) {
     return `You’ll continue at level ${level} of ${drillLevels.length}, where you left off. Each set has five new questions.`;
   }
   if (answers.length === 0) {
     return 'Each set has five new questions. They get harder after two correct answers in a row and easier after a miss.';
   }
-  if (endsOnTop(answers)) {
+  if (hasJustSolvedTopLevel(answers)) {
     return 'You solved the last question at the hardest level, so this is a good place to stop. You’ll get more out of another set in a few days.';
   }
   return `You can stop here or continue at level ${level}.`;

@@ -23,37 +23,38 @@ import { readStanding } from '#device/services/study/read-standing.ts';
 
 export interface MixedQuestion {
   readonly item: Item;
-  /** The questions that it comes from, either of a module's check or of its deeper sections. */
+  /** The question bank that the item comes from: either a module's check or its deeper sections. */
   readonly bank: CheckBank;
 }
 
 interface MixedState {
-  /** `null` until the log and the questions have been read. Empty if the learner has not read any section yet. */
+  /** `null` until the log and the questions have loaded. It's empty if the learner hasn't read any section yet. */
   readonly questions: readonly MixedQuestion[] | null;
-  /** The index of the open question. After the last one, it is the number of questions. */
+  /** The index of the current question. After the last one, it equals the number of questions. */
   readonly at: number;
   readonly missed: readonly MixedQuestion[];
-  /** The drill that is offered because the learner has missed the open question. It does not count as one of the five. */
+  /** The drill that's offered after the learner misses the current question. It doesn't count as one of the five. */
   readonly extra: { readonly item: Item; readonly isOpen: boolean } | null;
-  /** What the learner has done in the question or the drill on the screen. */
+  /** The learner's progress on the current question or drill. */
   readonly work: QuestionProgress | undefined;
   readonly error: StorageError | null;
 }
 
-/** What the device keeps of a round. It names the questions by their ids. */
+/** A quiz round as it's saved on the device, with questions referenced by ID. */
 interface MixedVisit extends Pick<MixedState, 'at' | 'extra' | 'work'> {
   readonly questions: readonly string[];
-  /** Tells whether one of the questions has been edited or removed since. */
+  /** A digest of the questions, which detects whether any has been edited or removed since the round was saved. */
   readonly digest: string;
   readonly missed: readonly string[];
+  /** The IDs of the questions drawn in this round and the earlier ones, so that the next round can avoid them. */
   readonly seen: readonly string[];
 }
 
-const idsOf = (questions: readonly MixedQuestion[]): readonly string[] => questions.map(({ item }) => item.id);
-const digestOfRound = (questions: readonly MixedQuestion[]): string =>
+const getItemIds = (questions: readonly MixedQuestion[]): readonly string[] => questions.map(({ item }) => item.id);
+const computeRoundDigest = (questions: readonly MixedQuestion[]): string =>
   computeContentDigest(questions.map(({ item }) => item));
 
-const answerEvent = ({ item, bank }: MixedQuestion, isRight: boolean) =>
+const buildAnswerEvent = ({ item, bank }: MixedQuestion, isRight: boolean) =>
   ({ kind: 'questionAnswered', item: item.id, module: bank.module.id, card: item.card, isRight }) as const;
 
 export type MixedModel = ReturnType<typeof createMixedModel>;
@@ -69,79 +70,92 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
     error: null,
   });
   const queue = createWriteQueue(services, (error) => set({ error }));
-  const seen = new Set<string>();
-  /** These banks only keep the questions and drills about what the learner has read or played. */
-  const missedIds: string[] = [];
+  const seenItemIds = new Set<string>();
+  const missedItemIds: string[] = [];
+  /** These banks only contain questions and drills on what the learner has read or played. */
   let banks: readonly CheckBank[] = [];
-  let drillOf: DrillFactory | null = null;
+  let createDrill: DrillFactory | null = null;
 
-  const record = openVisitRecord<MixedVisit>(services.navigation, 'mixed five', null);
+  const visitRecord = openVisitRecord<MixedVisit>(services.navigation, 'mixed five', null);
   state.subscribe(({ questions, at, missed, extra, work }) => {
     if (!questions?.length) return;
-    const round = { questions: idsOf(questions), digest: digestOfRound(questions), missed: idsOf(missed) };
-    record.save({ ...round, at, extra, work, seen: [...seen] });
+    const round = {
+      questions: getItemIds(questions),
+      digest: computeRoundDigest(questions),
+      missed: getItemIds(missed),
+    };
+    visitRecord.save({ ...round, at, extra, work, seen: [...seenItemIds] });
   });
 
-  /** Reads only the files with questions about something that was read. A file may be missing while the device is offline. */
-  const banksAbout = async (read: ReadonlySet<string>, played: ReadonlySet<string>): Promise<readonly CheckBank[]> => {
-    const hasRead = (sections: ModuleSummary['sections']) => sections.some(({ id }) => read.has(id));
-    const deeperBank = async (module: string) => (await content.deeper(module))?.bank;
-    const files = [
-      ...modules.filter(({ sections }) => hasRead(sections)).map(({ id }) => content.check(id)),
-      ...modules.filter(({ deeper }) => hasRead(deeper)).map(({ id }) => deeperBank(id)),
+  /** Loads only the banks that cover sections the learner has read. Banks that are unavailable offline are skipped. */
+  const loadEligibleBanks = async (
+    readSectionIds: ReadonlySet<string>,
+    playedStepKeys: ReadonlySet<string>,
+  ): Promise<readonly CheckBank[]> => {
+    const hasReadAny = (sections: ModuleSummary['sections']) => sections.some(({ id }) => readSectionIds.has(id));
+    const loadDeeperBank = async (module: string) => (await content.deeper(module))?.bank;
+    const bankPromises = [
+      ...modules.filter(({ sections }) => hasReadAny(sections)).map(({ id }) => content.check(id)),
+      ...modules.filter(({ deeper }) => hasReadAny(deeper)).map(({ id }) => loadDeeperBank(id)),
     ];
-    const whole = await Promise.all(files.map((file) => file.catch(nullIfUnavailable)));
-    return whole.flatMap((bank) => {
+    const fullBanks = await Promise.all(bankPromises.map((promise) => promise.catch(nullIfUnavailable)));
+    return fullBanks.flatMap((bank) => {
       if (!bank) return [];
-      const isFair = (asked: Pick<Item, 'teaches'>): boolean =>
-        isTaught({ section: getItemSectionId(asked), extraStep: bank.extraSteps[asked.teaches] }, read, played);
-      return { ...bank, items: bank.items.filter(isFair), drills: bank.drills.filter(isFair) };
+      const isEligible = (question: Pick<Item, 'teaches'>): boolean =>
+        isTaught(
+          { section: getItemSectionId(question), extraStep: bank.extraSteps[question.teaches] },
+          readSectionIds,
+          playedStepKeys,
+        );
+      return { ...bank, items: bank.items.filter(isEligible), drills: bank.drills.filter(isEligible) };
     });
   };
 
-  const begin = () => {
+  const startRound = () => {
     const seed = newSeed();
-    const written = banks.flatMap((bank) => bank.items.map((item) => ({ item, bank })));
+    const authoredQuestions = banks.flatMap((bank) => bank.items.map((item) => ({ item, bank })));
     const drills = banks.flatMap((bank) =>
       bank.drills.map((family) => ({ item: buildDrillMetadata(family, 2, seed), bank })),
     );
-    const drawn = drawMixedItems(
+    const drawnItems = drawMixedItems(
       excludeTwinsOf(
-        missedIds,
-        written.map(({ item }) => item),
+        missedItemIds,
+        authoredQuestions.map(({ item }) => item),
       ),
       seed,
-      seen,
-      drillOf ? drills.map(({ item }) => item) : [],
-      (head) =>
+      seenItemIds,
+      createDrill ? drills.map(({ item }) => item) : [],
+      (metadata) =>
         getFullQuestionText(
-          written.find(({ item }) => item === head)?.item ?? drillOf?.(head, { isFresh: true }) ?? { prompt: head.id },
+          authoredQuestions.find(({ item }) => item === metadata)?.item ??
+            createDrill?.(metadata, { isFresh: true }) ?? { prompt: metadata.id },
         ),
     );
-    const questions = drawn.flatMap((head) => {
-      const drill = drills.find(({ item }) => item === head);
-      return drill && drillOf
-        ? [{ ...drill, item: drillOf(head, { isFresh: true }) }]
-        : written.filter(({ item }) => item === head);
+    const questions = drawnItems.flatMap((metadata) => {
+      const drill = drills.find(({ item }) => item === metadata);
+      return drill && createDrill
+        ? [{ ...drill, item: createDrill(metadata, { isFresh: true }) }]
+        : authoredQuestions.filter(({ item }) => item === metadata);
     });
-    for (const { item } of questions) seen.add(item.id);
+    for (const { item } of questions) seenItemIds.add(item.id);
     set({ questions, at: 0, missed: [] });
   };
 
-  const questionsWithId = (id: string): readonly MixedQuestion[] =>
+  /** Returns the question with this ID, or an empty array if it's no longer available. */
+  const findQuestionsById = (id: string): readonly MixedQuestion[] =>
     banks.flatMap((bank) => {
-      const head = findItemMetadata(id, bank);
-      const item = head && (bank.items.find((each) => each === head) ?? drillOf?.(head));
+      const metadata = findItemMetadata(id, bank);
+      const item = metadata && (bank.items.find((candidate) => candidate === metadata) ?? createDrill?.(metadata));
       return item ? { item, bank } : [];
     });
 
-  /** An unfinished round goes on. The result of a finished one is only shown again after Back or a reload. */
-  const resumeOrBegin = (): void => {
-    const visit = record.read();
-    if (!visit || (visit.at >= visit.questions.length && !record.isReturn())) return begin();
-    const questions = visit.questions.flatMap(questionsWithId);
-    if (digestOfRound(questions) !== visit.digest) return begin();
-    for (const id of visit.seen) seen.add(id);
+  /** Resumes an unfinished round. A finished round's result is only shown again after Back or a reload. */
+  const resumeOrStartRound = (): void => {
+    const visit = visitRecord.read();
+    if (!visit || (visit.at >= visit.questions.length && !visitRecord.isReturn())) return startRound();
+    const questions = visit.questions.flatMap(findQuestionsById);
+    if (computeRoundDigest(questions) !== visit.digest) return startRound();
+    for (const id of visit.seen) seenItemIds.add(id);
     const { at, extra, work } = visit;
     set({ questions, at, extra, work, missed: questions.filter(({ item }) => visit.missed.includes(item.id)) });
   };
@@ -154,14 +168,14 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
       const [standing, practice] = await Promise.all([readStanding(services), progress.row('practice', 'all')]);
       if (!standing.ok) return set({ error: standing.error });
       if (!practice.ok) return set({ error: practice.error });
-      missedIds.push(...(practice.value?.missed ?? []).map(({ item }) => item));
-      banks = await banksAbout(standing.value.known, standing.value.played);
-      if (banks.some(({ drills }) => drills.length > 0)) drillOf = await loadDrills();
-      resumeOrBegin();
+      missedItemIds.push(...(practice.value?.missed ?? []).map(({ item }) => item));
+      banks = await loadEligibleBanks(standing.value.known, standing.value.played);
+      if (banks.some(({ drills }) => drills.length > 0)) createDrill = await loadDrills();
+      resumeOrStartRound();
     },
 
-    /** Draws five other questions. */
-    begin,
+    /** Starts a new round with five different questions. */
+    begin: startRound,
 
     next: () => set({ at: state.value.at + 1, extra: null, work: undefined }),
 
@@ -169,29 +183,31 @@ export function createMixedModel(services: Services, modules: readonly ModuleSum
 
     moduleOfDrill: ({ id }: Item): string => banks.find(({ drills }) => parseDrillId(id, drills))?.module.id ?? '',
 
+    /** Opens the drill that was offered after a miss. */
     askExtra: (item: Item) => set({ extra: { item, isOpen: true }, work: undefined }),
 
-    right: (question: MixedQuestion) => void queue.write([answerEvent(question, true)]),
+    /** Records a correct answer. */
+    right: (question: MixedQuestion) => void queue.write([buildAnswerEvent(question, true)]),
 
-    /** Brings a missed question back in the next review, and looks for a drill to offer. */
+    /** Records a wrong answer, so that the question comes back in the next review, and looks for a drill to offer. */
     missed: (question: MixedQuestion, elapsedMs: number) => {
       const { id, card } = question.item;
-      missedIds.push(id);
-      const head = findDrillAfterMiss(
+      missedItemIds.push(id);
+      const metadata = findDrillAfterMiss(
         question.item,
         banks.flatMap(({ drills }) => drills),
         newSeed(),
       );
-      const extra = head && drillOf ? { item: drillOf(head, { isFresh: true }), isOpen: false } : null;
+      const extra = metadata && createDrill ? { item: createDrill(metadata, { isFresh: true }), isOpen: false } : null;
       set({ missed: [...state.value.missed, question], extra });
       const major = question.bank.cardMajors[card] ?? 1;
       void queue.write([
         { kind: 'recallAnswered', card, major, grade: 'again', elapsedMs },
-        answerEvent(question, false),
+        buildAnswerEvent(question, false),
       ]);
     },
 
-    /** Tries the failed write again, and then everything that waits behind it. */
+    /** Retries the failed write, followed by any that are queued behind it. */
     retry: queue.flush,
   };
 }

@@ -20,7 +20,7 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { createMixedModel, type MixedModel } from './mixed-model.ts';
 
-/** Five questions from different sections that the learner has read. They are not scored like a check. */
+/** A quiz of five questions from different sections that the learner has read. Unlike a check, it isn't scored. */
 export const mixedScreen: Screen<TrackIndex> = {
   isFocused: true,
   load: (_params, content) => content.track(),
@@ -32,27 +32,31 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
   const services = useServices();
   const model = useMemo(() => createMixedModel(services, modules), []);
   const { questions, at, extra, work, error } = model.state.value;
-  // It is read while the questions are open, so that the last screen is complete when it appears.
+  // Load the collection during the quiz, so that the results are complete as soon as they appear.
   const collection = useCollection();
-  const open = questions?.[at];
-  const isOpen = open !== undefined;
-  const shared = { restored: work, onWork: model.keepWork, onNext: model.next };
+  const currentQuestion = questions?.[at];
+  const isQuestionOpen = currentQuestion !== undefined;
+  const commonProps = { restored: work, onWork: model.keepWork, onNext: model.next };
   useEffect(() => void model.load(), []);
-  useEffect(() => (isOpen ? services.navigation.holdUpdates() : undefined), [isOpen]);
+  useEffect(() => (isQuestionOpen ? services.navigation.holdUpdates() : undefined), [isQuestionOpen]);
   return (
     <StudyFrame
-      hue={open?.bank.module.hue}
+      hue={currentQuestion?.bank.module.hue}
       header={
-        <PageHeader title="Quiz" isHeading={!open} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
+        <PageHeader
+          title="Quiz"
+          isHeading={!currentQuestion}
+          back={{ path: '/practise/questions/', name: 'Quiz and checks' }}
+        />
       }
       progress={
-        open &&
+        currentQuestion &&
         questions && (
           <QuestionBeads
             count={questions.length}
             answers={questions
               .slice(0, work?.given || extra ? at + 1 : at)
-              .map((each) => !model.state.value.missed.includes(each))}
+              .map((question) => !model.state.value.missed.includes(question))}
             at={at}
             label={`Question ${at + 1} of ${questions.length}`}
           />
@@ -65,31 +69,31 @@ function MixedView({ data: { modules } }: { readonly data: TrackIndex }) {
           item={extra.item}
           module={model.moduleOfDrill(extra.item)}
           kicker="Quiz · not scored"
-          {...shared}
+          {...commonProps}
         />
       )}
-      {open && !extra?.isOpen && (
+      {currentQuestion && !extra?.isOpen && (
         <RepeatOnMissQuestion
-          key={open.item.id}
-          item={open.item}
-          module={open.bank.module.id}
+          key={currentQuestion.item.id}
+          item={currentQuestion.item}
+          module={currentQuestion.bank.module.id}
           kicker={`Question ${at + 1} of ${questions?.length} · not scored`}
-          onCorrect={() => model.right(open)}
-          onMissed={(elapsedMs) => model.missed(open, elapsedMs)}
-          {...shared}
+          onCorrect={() => model.right(currentQuestion)}
+          onMissed={(elapsedMs) => model.missed(currentQuestion, elapsedMs)}
+          {...commonProps}
         >
           {extra && <Button onClick={() => model.askExtra(extra.item)}>Try a similar question</Button>}
         </RepeatOnMissQuestion>
       )}
       {questions === null && <p class="read">Five questions from the sections you’ve read.</p>}
-      {questions?.length === 0 && <NothingRead />}
-      {questions && questions.length > 0 && !open && <Afterwards model={model} collection={collection} />}
+      {questions?.length === 0 && <NoQuestionsYet />}
+      {questions && questions.length > 0 && !currentQuestion && <QuizResults model={model} collection={collection} />}
       <StorageNotice error={error} onRetry={() => void model.retry()} />
     </StudyFrame>
   );
 }
 
-function NothingRead() {
+function NoQuestionsYet() {
   return (
     <>
       <RoundHeader
@@ -107,36 +111,39 @@ function NothingRead() {
   );
 }
 
-/** How many answers were right, and where to read about the others. */
-function Afterwards({ model, collection }: { readonly model: MixedModel; readonly collection: Collection | null }) {
-  const heading = useRef<HTMLHeadingElement>(null);
+/** Shows how many answers were correct, with links to the lessons on the missed questions. */
+function QuizResults({ model, collection }: { readonly model: MixedModel; readonly collection: Collection | null }) {
+  const headingRef = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
-    heading.current?.focus({ preventScroll: true });
+    headingRef.current?.focus({ preventScroll: true });
   }, []);
   const { missed, questions } = model.state.value;
-  const nodes = (questions ?? []).map((each) => ({ isLit: !missed.includes(each), hue: each.bank.module.hue }));
-  const right = nodes.length - missed.length;
-  const when =
+  const nodes = (questions ?? []).map((question) => ({
+    isLit: !missed.includes(question),
+    hue: question.bank.module.hue,
+  }));
+  const correctCount = nodes.length - missed.length;
+  const returnTime =
     collection &&
     describeAllCardsReturn(
       collection,
       missed.map(({ item }) => item.card),
     );
-  const returning = when ? `${formatCount(missed.length, 'question')} will come back ${when}. ` : '';
+  const returnSentence = returnTime ? `${formatCount(missed.length, 'question')} will come back ${returnTime}. ` : '';
   return (
     <>
       <RoundHeader
         ring={{
           nodes,
-          centre: missed.length === 0 ? { seal: true } : { count: String(right), unit: `of ${nodes.length}` },
+          centre: missed.length === 0 ? { seal: true } : { count: String(correctCount), unit: `of ${nodes.length}` },
         }}
-        title={`${right} of ${nodes.length} right`}
-        headingRef={heading}
+        title={`${correctCount} of ${nodes.length} right`}
+        headingRef={headingRef}
       >
         {missed.length === 0
           ? 'You got them all, even with the topics mixed.'
-          : `${returning}Read up on what you missed:`}
+          : `${returnSentence}Read up on what you missed:`}
       </RoundHeader>
       {missed.length > 0 && (
         <Sheet tone="list">

@@ -8,9 +8,9 @@ import { readCollection } from '#device/services/study/read-collection.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import { emptyStanding, type Standing } from '#study/progress/course/standing.ts';
 
-/** The page works without the log, and then looks as it does on the first day. */
+/** If the log can't be read, the page still works, and looks as it does for a new learner. */
 export interface PractiseState {
-  /** `null` for as long as it is not known. */
+  /** `null` while it's loading, or if it can't be read. */
   readonly collection: Collection | null;
   readonly standing: Standing;
   readonly puzzles: readonly PuzzleRow[];

@@ -1,4 +1,4 @@
-/** The pictures of the tiles on Practise. They belong to the app, so they hold no words of a course. */
+/** The illustrations on the Practise tiles. They're part of the app, so they contain no course-specific text. */
 import type { ComponentChildren } from 'preact';
 import { svgCanvasClass } from '#view/ui/drawing/canvas.ts';
 import { pointsOnCircle } from '#view/ui/drawing/geometry.ts';
@@ -12,7 +12,7 @@ const Canvas = ({ children }: { readonly children: ComponentChildren }) => (
   </svg>
 );
 
-/** A stack whose top card says how many cards today has. */
+/** A stack of cards. The top one shows the number of cards in today's review. */
 export const CardsIllustration = ({ today }: { readonly today: number }) => (
   <Canvas>
     {[-14, -6, 3].map((degrees) => (
@@ -32,18 +32,18 @@ export const CardsIllustration = ({ today }: { readonly today: number }) => (
 
 interface CheckLine {
   readonly hue: Hue;
-  /** The share of right answers in the best attempt. */
+  /** The fraction of correct answers in the best attempt. */
   readonly share: number;
   readonly isPassed: boolean;
 }
 
-/** A line for each check, which grows with the best score, behind a node that a pass fills. */
+/** One row per check: a node that's filled once the check is passed, then a bar for the best score. */
 export function ChecksIllustration({ checks }: { readonly checks: readonly CheckLine[] }) {
-  const gap = Math.min(27, 72 / Math.max(1, checks.length - 1));
+  const rowSpacing = Math.min(27, 72 / Math.max(1, checks.length - 1));
   return (
     <Canvas>
       {checks.map(({ hue, share, isPassed }, index) => (
-        <g key={index} data-hue={hue} transform={`translate(0 ${50 + gap * (index - (checks.length - 1) / 2)})`}>
+        <g key={index} data-hue={hue} transform={`translate(0 ${50 + rowSpacing * (index - (checks.length - 1) / 2)})`}>
           <NodeShape at={[36, 0]} size="small" state={isPassed ? 'filled' : undefined} />
           <path class={styles.track} d="M56 0h72" />
           {share > 0 && <path class={styles.score} d={`M56 0h${72 * share}`} />}
@@ -64,20 +64,23 @@ export const PuzzlesIllustration = () => (
 
 interface ConceptRow {
   readonly hue: Hue;
+  /** Whether the learner has started each of the module's key concepts. */
   readonly areBegun: readonly boolean[];
 }
 
-/** A row for each module, with a node for each key concept, which fills once it is begun. */
+/** One row per module, with a node for each key concept. A node is filled once its concept has been started. */
 export const ConceptsIllustration = ({ rows }: { readonly rows: readonly ConceptRow[] }) => (
   <Canvas>
-    {rows.map(({ hue, areBegun }, row) => {
-      const y = (100 * (row + 0.5)) / rows.length;
-      const xOf = (index: number): number => (160 * (index + 1)) / (areBegun.length + 1);
+    {rows.map(({ hue, areBegun }, rowIndex) => {
+      const y = (100 * (rowIndex + 0.5)) / rows.length;
+      const getNodeX = (index: number): number => (160 * (index + 1)) / (areBegun.length + 1);
       return (
-        <g key={row} data-hue={hue}>
-          {areBegun.length > 1 && <path class={styles.lines} d={`M${xOf(0)} ${y}H${xOf(areBegun.length - 1)}`} />}
-          {areBegun.map((isBegun, index) => (
-            <NodeShape key={index} at={[xOf(index), y]} size="small" state={isBegun ? 'filled' : undefined} />
+        <g key={rowIndex} data-hue={hue}>
+          {areBegun.length > 1 && (
+            <path class={styles.lines} d={`M${getNodeX(0)} ${y}H${getNodeX(areBegun.length - 1)}`} />
+          )}
+          {areBegun.map((isStarted, index) => (
+            <NodeShape key={index} at={[getNodeX(index), y]} size="small" state={isStarted ? 'filled' : undefined} />
           ))}
         </g>
       );
@@ -85,7 +88,9 @@ export const ConceptsIllustration = ({ rows }: { readonly rows: readonly Concept
   </Canvas>
 );
 
-/** The course's questions, all put to one system. It fills once the learner has reviewed one. */
+/**
+ * The course's questions as nodes around one system. The nodes are filled once the learner has written a design review.
+ */
 export function QuestionsIllustration({
   questions,
   isReviewed,
@@ -93,6 +98,7 @@ export function QuestionsIllustration({
   readonly questions: number;
   readonly isReviewed: boolean;
 }) {
+  // Rotate the circle by a quarter turn, stretch it into an ellipse, and centre it on the canvas.
   const points = pointsOnCircle(Math.min(questions, 8), 36).map(([x, y]): [number, number] => [
     80 - 1.5 * y,
     50 + 1.08 * x,
@@ -100,8 +106,8 @@ export function QuestionsIllustration({
   return (
     <Canvas>
       <path d={points.map(([x, y]) => `M80 50L${x} ${y}`).join('')} />
-      {points.map((at, index) => (
-        <NodeShape key={index} at={at} size="small" state={isReviewed ? 'filled' : undefined} />
+      {points.map((point, index) => (
+        <NodeShape key={index} at={point} size="small" state={isReviewed ? 'filled' : undefined} />
       ))}
       <NodeShape at={[80, 50]} size="large" state="filled" label="?" />
     </Canvas>

@@ -11,7 +11,7 @@ import { InstallSteps } from '#view/features/saving/install-steps.tsx';
 import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 
 export function AboutSection() {
-  // The steps depend on the device, so the prerendered page has none.
+  // The install steps depend on the device, so this is `null`, and hides them, until the disclosure is first opened.
   const [hasProgress, setHasProgress] = useState<boolean | null>(null);
   return (
     <PageSection title="About" id="about">
@@ -26,21 +26,21 @@ export function AboutSection() {
   );
 }
 
-/** Reports a mistake in a lesson or in the app. Cards and questions have a button of their own for this. */
+/** A form for reporting a mistake in a lesson or in the app. Cards and questions have their own report button. */
 function MistakeReport() {
-  const place = useFormDraft('place of a report', '');
+  const locationDraft = useFormDraft('place of a report', '');
   return (
     <Disclosure summary="Report a mistake">
       <label class="field">
         <span>Where is it?</span>
         <input
           type="text"
-          value={place.value}
-          onInput={(event) => place.change(event.currentTarget.value)}
+          value={locationDraft.value}
+          onInput={(event) => locationDraft.change(event.currentTarget.value)}
           {...enterKeyProps('next', focusNextTextarea)}
         />
       </label>
-      <ReportForm subject="in the app" place={place.value} onSubmitted={place.remove} />
+      <ReportForm subject="in the app" place={locationDraft.value} onSubmitted={locationDraft.remove} />
     </Disclosure>
   );
 }

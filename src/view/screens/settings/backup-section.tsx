@@ -15,13 +15,13 @@ import type { StorageSettingsModel } from './storage-settings-model.ts';
 import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 import styles from './settings-screen.module.css';
 
-interface BackupPartProps {
+interface BackupSectionProps {
   readonly model: BackupModel;
   readonly storageModel: StorageSettingsModel;
 }
 
-/** Lets the learner save progress to a file or send it to another device, and restore it. */
-export function BackupSection({ model, storageModel }: BackupPartProps) {
+/** Lets the learner save their progress to a file, send it to another device, or restore a backup. */
+export function BackupSection({ model, storageModel }: BackupSectionProps) {
   const { copies, isBusy } = model.state.value;
   useEffect(() => void model.chooseReceived(), []);
   return (
@@ -47,7 +47,7 @@ export function BackupSection({ model, storageModel }: BackupPartProps) {
             <SnapshotList model={model} />
           </Disclosure>
         )}
-        <ForOtherPrograms model={storageModel} />
+        <ExportOptions model={storageModel} />
       </Sheet>
       <ConfirmRestoreDialog model={model} />
     </PageSection>
@@ -57,29 +57,29 @@ export function BackupSection({ model, storageModel }: BackupPartProps) {
 const canShareFiles = (): boolean =>
   navigator.canShare?.({ files: [new File([''], 'backup.txt', { type: 'text/plain' })] }) ?? false;
 
-/** Saves a file at once, unless the device can also hand it to another app. Then it asks. */
+/** Saves the backup straight away, unless the device can also share files, in which case it asks which to do. */
 function SaveButton({ model }: { readonly model: BackupModel }) {
-  const [isAsking, setAsking] = useState(false);
-  const choose = (way: () => Promise<void>) => () => {
-    setAsking(false);
-    void way();
+  const [isDialogOpen, setDialogOpen] = useState(false);
+  const closeAndRun = (action: () => Promise<void>) => () => {
+    setDialogOpen(false);
+    void action();
   };
   return (
     <>
       <Button
         variant="go"
         isDisabled={model.state.value.isBusy}
-        onClick={() => (canShareFiles() ? setAsking(true) : void model.save())}
+        onClick={() => (canShareFiles() ? setDialogOpen(true) : void model.save())}
       >
         Save a backup
       </Button>
-      <Dialog title="Where should it go?" isOpen={isAsking} onClose={() => setAsking(false)}>
+      <Dialog title="Where should it go?" isOpen={isDialogOpen} onClose={() => setDialogOpen(false)}>
         <p>Restoring a backup only adds what is missing, so you can also use one to switch between devices.</p>
         <div class="ways">
-          <Button variant="go" onClick={choose(model.save)}>
+          <Button variant="go" onClick={closeAndRun(model.save)}>
             Save as a file
           </Button>
-          <Button onClick={choose(model.send)}>Send to another device</Button>
+          <Button onClick={closeAndRun(model.send)}>Send to another device</Button>
         </div>
       </Dialog>
     </>
@@ -88,7 +88,7 @@ function SaveButton({ model }: { readonly model: BackupModel }) {
 
 const loadExportDialog = async () => (await import('#view/features/cards/export-dialog.tsx')).ExportDialog;
 
-function ForOtherPrograms({ model }: { readonly model: StorageSettingsModel }) {
+function ExportOptions({ model }: { readonly model: StorageSettingsModel }) {
   const { exported, toExport, hasDesignReviews, isBusy } = model.state.value;
   return (
     <Disclosure summary="Export to other apps">

@@ -9,29 +9,30 @@ import { Deferred } from '#view/ui/layout/deferred.tsx';
 import type { StorageSettingsModel } from './storage-settings-model.ts';
 import styles from './settings-screen.module.css';
 
-const loadBeforeLeaving = async () => (await import('#view/features/sync/sync-entry.ts')).loadLeaveSyncWarning();
+const loadLeaveSyncWarning = async () => (await import('#view/features/sync/sync-entry.ts')).loadLeaveSyncWarning();
 
 interface DeleteEverythingProps {
   readonly model: StorageSettingsModel;
   readonly backup: BackupModel;
 }
 
-/** Deletes everything in two steps, and offers a backup and a last sync between them. */
+/** The "Delete everything" button and its confirmation dialog, which offers a backup and a final sync first. */
 export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
   const { sync } = useServices();
   const [isOpen, setOpen] = useState(false);
-  const [withCopies, setWithCopies] = useState(false);
+  const [shouldDeleteSnapshots, setShouldDeleteSnapshots] = useState(false);
   const { deleted, hasDesignReviews } = model.state.value;
   // Deleting has to wait for a backup that is still being prepared or shared.
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
+  /** Opens the confirmation dialog. */
   const ask = () => {
     model.forgetDeletion();
     backup.forgetOutcome();
-    setWithCopies(false);
+    setShouldDeleteSnapshots(false);
     setOpen(true);
   };
-  const remove = async () => {
-    await model.deleteEverything(withCopies);
+  const confirmDeletion = async () => {
+    await model.deleteEverything(shouldDeleteSnapshots);
     backup.forgetOutcome();
     setOpen(false);
     await backup.loadCopies();
@@ -54,7 +55,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
               Save a backup first
             </Button>
             <div class={styles.danger}>
-              <Button isDisabled={isBusy} onClick={() => void remove()}>
+              <Button isDisabled={isBusy} onClick={() => void confirmDeletion()}>
                 Delete everything
               </Button>
             </div>
@@ -73,7 +74,7 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
         <OtherCourseNotice isDeleting />
         <p class="quiet">This doesn’t affect the lessons, your backup files or your other devices.</p>
         {sync.isOn() && (
-          <Deferred load={loadBeforeLeaving} props={{}}>
+          <Deferred load={loadLeaveSyncWarning} props={{}}>
             <p>Some of your progress may not have reached your storage yet.</p>
           </Deferred>
         )}
@@ -87,8 +88,8 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
           <input
             type="checkbox"
             role="switch"
-            checked={withCopies}
-            onChange={(event) => setWithCopies(event.currentTarget.checked)}
+            checked={shouldDeleteSnapshots}
+            onChange={(event) => setShouldDeleteSnapshots(event.currentTarget.checked)}
           />
         </label>
         <OutcomeNotice outcome={backup.state.value.outcome} />

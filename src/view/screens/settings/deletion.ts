@@ -1,4 +1,4 @@
-/** The steps of "Delete everything", and what the learner is told about the result. */
+/** Carries out "Delete everything", and builds the message that reports the result. */
 import { failed, ok, type Result } from '#base/result.ts';
 import { defaultSettings } from '#study/progress/log/settings.ts';
 import { clearInterruption } from '#device/services/backup/interruptions.ts';
@@ -12,44 +12,51 @@ import { describeBackupError } from '#view/features/backup/backup-messages.ts';
 import type { CommandOutcome } from '#view/features/backup/outcome-notice.tsx';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 
+/** `no-copy` means that the final snapshot couldn't be taken. */
 type DeletionError = StorageError | { readonly kind: 'no-copy' };
 
-const DELETED = 'Everything has been deleted from this device.';
-const COPIES_REMAIN = ' Sync is off here, and whatever was synced remains in your storage and on your other devices.';
-const NO_COPY =
+const DELETED_MESSAGE = 'Everything has been deleted from this device.';
+const SYNC_OFF_NOTE = ' Sync is off here, and whatever was synced remains in your storage and on your other devices.';
+const SNAPSHOT_FAILED_MESSAGE =
   'Nothing was deleted, because this device couldn’t keep a last copy. Save a backup first, or delete the earlier copies as well.';
-const INTERRUPTED =
+const INTERRUPTED_MESSAGE =
   'The deletion was interrupted when you left the page, so your data may still be here. If you still want it deleted, try again.';
 
-/** Makes a last copy before deleting, unless the learner wants the copies deleted too. */
-export async function deleteEverything(services: Services, withCopies: boolean): Promise<CommandOutcome> {
+/** Takes a final snapshot before deleting, unless the learner wants the snapshots deleted too. */
+export async function deleteEverything(services: Services, shouldDeleteSnapshots: boolean): Promise<CommandOutcome> {
   const wasSyncing = services.sync.isOn();
-  const deleted = await runInterruptibleAction(() => runSteps(services, withCopies));
-  const syncNote = wasSyncing && !services.sync.isOn() ? COPIES_REMAIN : '';
-  if (deleted.ok) return { isGood: true, words: DELETED + syncNote };
-  const { error } = deleted;
-  if (error.kind === 'interrupted') return { isGood: false, words: INTERRUPTED + syncNote };
-  return { isGood: false, words: error.kind === 'no-copy' ? NO_COPY : describeBackupError(error) };
+  const result = await runInterruptibleAction(() => runDeletionSteps(services, shouldDeleteSnapshots));
+  const syncNote = wasSyncing && !services.sync.isOn() ? SYNC_OFF_NOTE : '';
+  if (result.ok) return { isGood: true, words: DELETED_MESSAGE + syncNote };
+  const { error } = result;
+  if (error.kind === 'interrupted') return { isGood: false, words: INTERRUPTED_MESSAGE + syncNote };
+  return { isGood: false, words: error.kind === 'no-copy' ? SNAPSHOT_FAILED_MESSAGE : describeBackupError(error) };
 }
 
-/** Only the databases reject the writes of an interrupted action, so the steps that change anything else check first. */
-async function runSteps(services: Services, withCopies: boolean): Promise<Result<null, DeletionError>> {
+/**
+ * Only the databases reject writes from an interrupted action, so steps that change anything else check `isInterrupted`
+ * first.
+ */
+async function runDeletionSteps(
+  services: Services,
+  shouldDeleteSnapshots: boolean,
+): Promise<Result<null, DeletionError>> {
   const { progress, images, device, snapshots, sync } = services;
-  if (!withCopies && !(await snapshots.take('deletion'))) return failed({ kind: 'no-copy' });
-  const syncing = sync.isOn() ? await sync.open() : undefined;
+  if (!shouldDeleteSnapshots && !(await snapshots.take('deletion'))) return failed({ kind: 'no-copy' });
+  const syncService = sync.isOn() ? await sync.open() : undefined;
   if (isInterrupted()) return failed({ kind: 'interrupted' });
-  // Otherwise the next sync would bring everything back.
-  await syncing?.disconnect();
-  // The last copy holds no pictures, so they stay for as long as it can bring their cards back.
-  const stored = withCopies ? await images.sizes() : null;
-  const cleared = stored?.ok ? await images.remove([...stored.value.keys()]) : stored;
-  if (cleared?.ok === false) return cleared;
+  // Disconnect first, or the next sync would bring everything back.
+  await syncService?.disconnect();
+  // Snapshots don't include images, so keep the images as long as a snapshot could restore their cards.
+  const imageSizes = shouldDeleteSnapshots ? await images.sizes() : null;
+  const imageRemoval = imageSizes?.ok ? await images.remove([...imageSizes.value.keys()]) : imageSizes;
+  if (imageRemoval?.ok === false) return imageRemoval;
   device.forgetLog();
   const result = await progress.deleteEverything();
   if (!result.ok) return result;
-  if (withCopies && !isInterrupted()) await snapshots.removeAll();
+  if (shouldDeleteSnapshots && !isInterrupted()) await snapshots.removeAll();
   if (isInterrupted()) return failed({ kind: 'interrupted' });
-  // The settings are deleted too, so the next first paint must use the defaults and show the page of a first visit.
+  // The settings are deleted too, so the next first paint must use the defaults and show the first-visit page.
   device.saveFirstPaint({ ...defaultSettings, isReturning: false });
   writeWebStorage('localStorage', 'cramRounds', null);
   removeAllDrafts();

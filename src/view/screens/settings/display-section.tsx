@@ -17,12 +17,12 @@ const textSizes = [
   ['large', 'Large'],
   ['larger', 'Larger'],
 ] as const;
-const widths = [
+const spacings = [
   ['normal', 'Normal'],
   ['wide', 'Wide'],
 ] as const;
 
-/** How the app looks, and whether single keys work. */
+/** The appearance settings, and the switch for single-key shortcuts. */
 export function DisplaySection({ model: { field } }: { readonly model: SettingsModel }) {
   const shortcuts = field('shortcuts');
   return (
@@ -33,8 +33,8 @@ export function DisplaySection({ model: { field } }: { readonly model: SettingsM
           <ChoiceSetting legend="Text size" options={textSizes} {...field('textSize')} />
         </div>
         <Disclosure summary="Spacing">
-          <ChoiceSetting legend="Line spacing" options={widths} {...field('lines')} />
-          <ChoiceSetting legend="Letter spacing" options={widths} {...field('letters')} />
+          <ChoiceSetting legend="Line spacing" options={spacings} {...field('lines')} />
+          <ChoiceSetting legend="Letter spacing" options={spacings} {...field('letters')} />
           <ReadingSample />
         </Disclosure>
         <Disclosure summary="Keyboard">
@@ -56,7 +56,7 @@ export function DisplaySection({ model: { field } }: { readonly model: SettingsM
   );
 }
 
-/** A sample text that shows the effect of the settings above at once. */
+/** Sample text that previews the settings above as they change. */
 function ReadingSample() {
   return (
     <div class={`stack loose ${styles.sample}`} role="group" aria-label="Text preview">

@@ -13,33 +13,33 @@ interface ExportFile {
   readonly type: string;
   /** Empty if there is nothing to save. */
   readonly text: string;
-  /** Tells the learner what was saved, or why nothing was. */
+  /** A message for the learner that says what was saved, or why nothing was. */
   readonly words: string;
 }
 
 type Dependencies = Pick<Services, 'progress' | 'content'>;
 
-const exports = { reviews: reviewsFile, 'design-reviews': designReviewsFile } as const;
+const exportBuilders = { reviews: buildReviewLogFile, 'design-reviews': buildDesignReviewsFile } as const;
 
-export type DataExportKind = keyof typeof exports;
+export type DataExportKind = keyof typeof exportBuilders;
 
-export const buildDataExport = (what: DataExportKind, services: Dependencies) => exports[what](services);
+export const buildDataExport = (kind: DataExportKind, services: Dependencies) => exportBuilders[kind](services);
 
-async function reviewsFile({ progress }: Dependencies): Promise<Result<ExportFile, StorageError>> {
+async function buildReviewLogFile({ progress }: Dependencies): Promise<Result<ExportFile, StorageError>> {
   const events = await progress.events();
   if (!events.ok) return events;
   const name = 'quorum-reviews.csv';
-  const words = `Saved your ratings as ${name}, one per line.`;
-  return ok({ name, type: 'text/csv', text: buildReviewLogCsv(events.value), words });
+  const message = `Saved your ratings as ${name}, one per line.`;
+  return ok({ name, type: 'text/csv', text: buildReviewLogCsv(events.value), words: message });
 }
 
-async function designReviewsFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageError>> {
-  const [pages, rows] = await Promise.all([content.questions(), progress.rows('designReview')]);
+async function buildDesignReviewsFile({ progress, content }: Dependencies): Promise<Result<ExportFile, StorageError>> {
+  const [questionsContent, rows] = await Promise.all([content.questions(), progress.rows('designReview')]);
   if (!rows.ok) return rows;
-  const reviews = rows.value.filter(hasWritingContent).sort((one, other) => other.changedAt - one.changedAt);
+  const reviews = rows.value.filter(hasWritingContent).sort((a, b) => b.changedAt - a.changedAt);
   const name = 'quorum-design-reviews.md';
   const type = 'text/markdown';
   if (reviews.length === 0) return ok({ name, type, text: '', words: 'There’s no design review to save yet.' });
-  const text = reviews.map((review) => designReviewMarkdown(review, pages.questions, fullHref)).join('\n');
+  const text = reviews.map((review) => designReviewMarkdown(review, questionsContent.questions, fullHref)).join('\n');
   return ok({ name, type, text, words: `Saved ${formatCount(reviews.length, 'design review')} as ${name}.` });
 }

@@ -5,16 +5,19 @@ import { useServices } from '#device/services/services.ts';
 import { useLastSync } from './use-last-sync.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-/** How many pictures the cards are missing, or `null` until they're counted. `isBusy` is true during a restore or a deletion. */
+/**
+ * Returns how many of the cards' images are missing, or `null` until they've been counted. `isBusy` is true during a
+ * restore or a deletion.
+ */
 export function useMissingImageCount(isBusy: boolean): number | null {
   const services = useServices();
   const lastSync = useLastSync();
-  const [missing, setMissing] = useState<number | null>(null);
+  const [missingCount, setMissingCount] = useState<number | null>(null);
   useLayoutEffect(() => {
-    // Settings has to open even if the code of the image store can't be downloaded.
-    if (!isBusy) void countMissingImages(services).then(setMissing, () => setMissing(0));
+    // Fall back to 0, because Settings has to open even if the image store's code can't be downloaded.
+    if (!isBusy) void countMissingImages(services).then(setMissingCount, () => setMissingCount(0));
   }, [isBusy, lastSync]);
-  return missing;
+  return missingCount;
 }
 
 export function MissingImagesNotice({ missing }: { readonly missing: number }) {

@@ -12,29 +12,26 @@ interface NumberSettingProps {
   readonly onChange: (value: number) => void;
 }
 
-/**
- * A field for a whole number within a range. The number is saved when the learner leaves the field or presses Enter,
- * and not after each digit.
- */
+/** A field for an integer within a range. The value is saved on blur or Enter, not after each digit. */
 export function NumberSetting({ label, unit, min, max, value, onChange }: NumberSettingProps) {
-  const [typed, setTyped] = useDraftValue(value, String);
-  const numberIn = (text: string): number | undefined => {
+  const [draftText, setDraftText] = useDraftValue(value, String);
+  const parseValidNumber = (text: string): number | undefined => {
     const number = parseNumberInput(text, { unit });
     return number !== undefined && Number.isInteger(number) && number >= min && number <= max ? number : undefined;
   };
-  const keep = (event: Event) => {
-    const number = event.target instanceof HTMLInputElement ? numberIn(event.target.value) : undefined;
+  const saveIfValid = (event: Event) => {
+    const number = event.target instanceof HTMLInputElement ? parseValidNumber(event.target.value) : undefined;
     if (number !== undefined && number !== value) onChange(number);
   };
   const error = `Enter a whole number from ${min} to ${max}. Until then it stays at ${value}.`;
   return (
-    <div class={styles.number} onChange={keep}>
+    <div class={styles.number} onChange={saveIfValid}>
       <NumberField
         label={label}
         unit={unit}
-        value={typed}
-        onInput={setTyped}
-        error={numberIn(typed) === undefined ? error : undefined}
+        value={draftText}
+        onInput={setDraftText}
+        error={parseValidNumber(draftText) === undefined ? error : undefined}
       />
     </div>
   );

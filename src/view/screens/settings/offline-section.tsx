@@ -6,27 +6,30 @@ import { type OfflineReadiness, watchOfflineReadiness } from '#device/services/u
 import { findRefusedFile } from '#device/services/updates/refused-file.ts';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-/** The service worker answers late, and its answer changes while it downloads, so this part comes last on the page. */
+/**
+ * The service worker responds late, and its status changes while it downloads, so this section comes last on the page,
+ * where it can't shift anything else.
+ */
 export function OfflineSection() {
   return (
     <PageSection title="Offline use">
       <RefusedFileNotice />
-      <OfflineUse />
+      <OfflineStatus />
     </PageSection>
   );
 }
 
-const NOT_READY = 'This device isn’t ready for offline use';
+const NOT_READY_MESSAGE = 'This device isn’t ready for offline use';
 
-const reasons: Readonly<Record<Exclude<OfflineReadiness, 'ready'>, string>> = {
+const notReadyReasons: Readonly<Record<Exclude<OfflineReadiness, 'ready'>, string>> = {
   downloading: ' yet, because Quorum is still downloading some of its files.',
   incomplete: ', because some of Quorum’s files are missing. ',
   'no-worker': ', because Quorum’s files haven’t been saved on it yet. That happens automatically while you’re online.',
   unsupported: ', because this browser doesn’t let Quorum save its files here.',
 };
 
-/** Says whether the app would work without a network. */
-function OfflineUse() {
+/** Says whether the app would work offline, and if not, why. */
+function OfflineStatus() {
   const [readiness, setReadiness] = useState<OfflineReadiness | null>(null);
   useEffect(() => watchOfflineReadiness(setReadiness), []);
   if (readiness === null) return null;
@@ -34,8 +37,8 @@ function OfflineUse() {
   const reason = offlineError.value?.kind === 'unsupported' ? 'unsupported' : readiness;
   return (
     <p>
-      <strong>{NOT_READY}</strong>
-      {reasons[reason]}
+      <strong>{NOT_READY_MESSAGE}</strong>
+      {notReadyReasons[reason]}
       {reason === 'incomplete' && (
         <DownloadFailureText offlineWords="Open Quorum while you’re online to download them again." />
       )}
@@ -43,9 +46,7 @@ function OfflineUse() {
   );
 }
 
-/**
- * Explains why this device gets no new versions, if something between it and the server changes the files of the app.
- */
+/** Explains why this device can't get updates, if something between it and the server is modifying the app's files. */
 function RefusedFileNotice() {
   const [file, setFile] = useState<string | null>(null);
   useEffect(() => void findRefusedFile().then(setFile), []);

@@ -14,7 +14,7 @@ import { RetentionSetting } from './retention-setting.tsx';
 import type { SettingsModel } from './settings-model.ts';
 import { formatReviewSchedule, WeeklySetting } from './weekly-setting.tsx';
 
-/** How much time the learner has, how much they want to remember, and by when. */
+/** The pace settings: the daily limits, desired retention, deadline, weekly review and reminder. */
 export function PaceSection({ model, settings }: { readonly model: SettingsModel; readonly settings: Settings }) {
   const { plan, field } = model;
   return (
@@ -23,21 +23,21 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
         <NumberSetting label="Daily review limit" unit="minutes" min={5} max={60} {...field('reviewMinutesPerDay')} />
         <NumberSetting label="New cards per day" unit="cards" min={0} max={50} {...field('newCardsPerDay')} />
         <RetentionSetting plan={plan.value} {...field('retention')} />
-        {plan.value && <Deadline plan={plan.value} model={model} />}
-        {plan.value && <Weekly plan={plan.value} model={model} />}
+        {plan.value && <DeadlineDisclosure plan={plan.value} model={model} />}
+        {plan.value && <WeeklyReviewDisclosure plan={plan.value} model={model} />}
         <ReminderSetting settings={settings} />
       </Sheet>
     </PageSection>
   );
 }
 
-/** The closed fold shows the date, so that it never hides why the days are fuller. */
-function Deadline({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
+/** The summary shows the date even when collapsed, so the learner can always see why their days are busier. */
+function DeadlineDisclosure({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
   const { field, deadline, hasMissedDays } = model;
   const readyBy = field('readyBy');
   const summary = readyBy.value > 0 ? `Deadline: ${formatDate(readyBy.value, plan.today)}` : 'Deadline';
   return (
-    <LinkedFold id="deadline" summary={summary}>
+    <LinkableDisclosure id="deadline" summary={summary}>
       <ReadyBySetting
         plan={plan}
         deadline={deadline.value}
@@ -45,34 +45,37 @@ function Deadline({ plan, model }: { readonly plan: OutlookInput; readonly model
         weekdays={{ ...field('readyByWeekdays'), hasMissedDays: hasMissedDays.value }}
         {...readyBy}
       />
-    </LinkedFold>
+    </LinkableDisclosure>
   );
 }
 
-/** Only offered after the course, but whoever has chosen it can always take it back. */
-function Weekly({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
+/** Only offered once the course is finished, but a learner who has turned on weekly review can always turn it off. */
+function WeeklyReviewDisclosure({ plan, model }: { readonly plan: OutlookInput; readonly model: SettingsModel }) {
   const reviewOn = model.field('reviewOn');
-  const isChosen = reviewOn.value !== 'everyDay';
-  const [wasChosen] = useState(isChosen);
-  if (!model.hasFinished.value && !isChosen && !wasChosen) return null;
+  const isEnabled = reviewOn.value !== 'everyDay';
+  const [wasEnabled] = useState(isEnabled);
+  if (!model.hasFinished.value && !isEnabled && !wasEnabled) return null;
   return (
-    <LinkedFold
+    <LinkableDisclosure
       id="weekly"
-      summary={isChosen ? `Weekly review: ${formatReviewSchedule(reviewOn.value)}` : 'Weekly review'}
+      summary={isEnabled ? `Weekly review: ${formatReviewSchedule(reviewOn.value)}` : 'Weekly review'}
     >
       <WeeklySetting plan={plan} {...reviewOn} />
-    </LinkedFold>
+    </LinkableDisclosure>
   );
 }
 
-interface LinkedFoldProps {
+interface LinkableDisclosureProps {
   readonly id: string;
   readonly summary: string;
   readonly children: ComponentChildren;
 }
 
-/** These folds appear after the page has opened, so the router cannot unfold them for a link. */
-function LinkedFold({ id, summary, children }: LinkedFoldProps) {
+/**
+ * A disclosure that expands if the URL links to it. These render after the page opens, too late for the router to
+ * expand them.
+ */
+function LinkableDisclosure({ id, summary, children }: LinkableDisclosureProps) {
   const isLinked = useServices().navigation.currentUrl().fragment === id;
   return (
     <Disclosure summary={summary} isOpen={isLinked}>

@@ -13,24 +13,26 @@ import styles from './settings-screen.module.css';
 import { useDraftValue } from './use-draft-value.ts';
 import { WeekdaysSetting, type WeekdaysSettingProps } from './weekdays-setting.tsx';
 
-const LONGEST_PLAN_DAYS = 365;
+const MAX_DAYS_TO_DEADLINE = 365;
 
 interface ReadyBySettingProps {
   readonly plan: OutlookInput;
   readonly deadline: Deadline | null;
-  /** The module that the date applies to, which is empty for the whole course. */
+  /** The ID of the module that the deadline applies to, or an empty string for the whole course. */
   readonly module: { readonly value: string; readonly onChange: (value: string) => void };
   readonly weekdays: WeekdaysSettingProps;
-  /** 0 if no date is chosen. */
+  /** The deadline, or 0 if none is set. */
   readonly value: StudyDay;
   readonly onChange: (value: StudyDay) => void;
 }
 
-/** Sets the date by which the learner wants to have started the cards of the course or of a module, and says what's left. */
+/**
+ * Sets the date by which the learner wants to have started every card in the course or a module, and shows what's left.
+ */
 export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChange }: ReadyBySettingProps) {
   const id = useId();
-  const field = useRef<HTMLInputElement>(null);
-  const [typed, setTyped] = useDraftValue(value, textOf);
+  const inputRef = useRef<HTMLInputElement>(null);
+  const [draftText, setDraftText] = useDraftValue(value, toDateInputValue);
   const { content } = useServices();
   const [modules, setModules] = useState<readonly ModuleSummary[]>([]);
   useEffect(
@@ -43,18 +45,18 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
   );
   const paragraphs = deadline ? describeDeadline(deadline, plan) : [describeNoDeadline(plan, module.value)];
   const { today } = plan;
-  const latest = today + LONGEST_PLAN_DAYS;
-  const isAllowed = (day: StudyDay) => day === 0 || day === value || (day >= today && day <= latest);
-  const isValid = isAllowed(dayOf(typed));
-  const enter = (text: string) => {
-    setTyped(text);
-    const day = dayOf(text);
+  const maxDay = today + MAX_DAYS_TO_DEADLINE;
+  const isAllowed = (day: StudyDay) => day === 0 || day === value || (day >= today && day <= maxDay);
+  const isValid = isAllowed(parseDateInputValue(draftText));
+  const updateDate = (text: string) => {
+    setDraftText(text);
+    const day = parseDateInputValue(text);
     if (day !== value && isAllowed(day)) onChange(day);
   };
   const clear = () => {
-    enter('');
-    // The pressed button is about to disappear.
-    field.current?.focus();
+    updateDate('');
+    // The Clear button is about to disappear, so move the focus to the date field.
+    inputRef.current?.focus();
   };
   return (
     <div class="stack">
@@ -64,22 +66,25 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
       <div class={styles.date}>
         <input
           id={id}
-          ref={field}
+          ref={inputRef}
           class={styles.select}
           type="date"
-          min={textOf(today)}
-          max={textOf(latest)}
-          value={typed}
+          min={toDateInputValue(today)}
+          max={toDateInputValue(maxDay)}
+          value={draftText}
           aria-invalid={!isValid}
           aria-describedby={`${id}-words`}
-          onChange={(event) => enter(event.currentTarget.value)}
+          onChange={(event) => updateDate(event.currentTarget.value)}
         />
         {value > 0 && <Button onClick={clear}>Clear</Button>}
       </div>
       {value >= today && <WeekdaysSetting {...weekdays} />}
       <SelectField
         label="What to learn by then"
-        options={[['', 'The whole course'], ...modules.map(({ id, title }) => [id, `${id} ${title}`] as const)]}
+        options={[
+          ['', 'The whole course'],
+          ...modules.map(({ id: moduleId, title }) => [moduleId, `${moduleId} ${title}`] as const),
+        ]}
         {...module}
       />
       <div class="stack tight quiet" id={`${id}-words`} aria-live="polite">
@@ -99,5 +104,6 @@ export function ReadyBySetting({ plan, deadline, module, weekdays, value, onChan
   );
 }
 
-const textOf = (day: StudyDay): string => (day === 0 ? '' : new Date(day * DAY_MS).toISOString().slice(0, 10));
-const dayOf = (text: string): StudyDay => (text === '' ? 0 : Date.parse(text) / DAY_MS);
+const toDateInputValue = (day: StudyDay): string =>
+  day === 0 ? '' : new Date(day * DAY_MS).toISOString().slice(0, 10);
+const parseDateInputValue = (text: string): StudyDay => (text === '' ? 0 : Date.parse(text) / DAY_MS);

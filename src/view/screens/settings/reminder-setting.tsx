@@ -11,32 +11,33 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './settings-screen.module.css';
 import { formatReviewSchedule } from './weekly-setting.tsx';
 
-const hours = Array.from({ length: 24 }, (_, hour) => ({ hour, words: formatHour(hour) }));
-const EVENING = 19;
+const hourOptions = Array.from({ length: 24 }, (_, hour) => ({ hour, words: formatHour(hour) }));
+const DEFAULT_REMINDER_HOUR = 19;
 
 interface ReminderSettingProps {
   readonly settings: Settings;
 }
 
-/** Offers a reminder for the learner's own calendar, which needs neither a server nor a permission. */
+/** Creates a reminder for the learner's own calendar, which doesn't need a server or a notification permission. */
 export function ReminderSetting({ settings }: ReminderSettingProps) {
   const services = useServices();
   const id = useId();
-  const [hour, setHour] = useState(EVENING);
+  const [hour, setHour] = useState(DEFAULT_REMINDER_HOUR);
   const [advice, setAdvice] = useState('');
-  useLayoutEffect(() => setHour(readReminderHour() ?? EVENING), []);
-  const hasDeadlineFirst = settings.reviewOn !== 'everyDay' && !isWeekly(settings, toStudyDay(services.clock.now()));
+  useLayoutEffect(() => setHour(readReminderHour() ?? DEFAULT_REMINDER_HOUR), []);
+  const isDailyUntilDeadline =
+    settings.reviewOn !== 'everyDay' && !isWeekly(settings, toStudyDay(services.clock.now()));
   const save = async () => {
     saveReminderHour(hour);
-    const words = await saveReminder(services, hour, settings);
-    setAdvice(words);
-    announce(words);
+    const message = await saveReminder(services, hour, settings);
+    setAdvice(message);
+    announce(message);
   };
   return (
     <Disclosure summary={settings.reviewOn === 'everyDay' ? 'Daily reminder' : 'Weekly reminder'}>
       <p>
         Quorum doesn’t send notifications, but your calendar can remind you to review.
-        {hasDeadlineFirst && ' Until your deadline, it reminds you every day.'}
+        {isDailyUntilDeadline && ' Until your deadline, it reminds you every day.'}
       </p>
       <div class={styles.reminder}>
         <label class={styles.label} for={id}>
@@ -48,9 +49,9 @@ export function ReminderSetting({ settings }: ReminderSettingProps) {
           value={hour}
           onChange={(event) => setHour(Number(event.currentTarget.value))}
         >
-          {hours.map(({ hour: each, words }) => (
-            <option key={each} value={each}>
-              {words}
+          {hourOptions.map(({ hour: optionHour, words: label }) => (
+            <option key={optionHour} value={optionHour}>
+              {label}
             </option>
           ))}
         </select>

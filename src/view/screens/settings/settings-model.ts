@@ -14,22 +14,25 @@ import { readCollection } from '#device/services/study/read-collection.ts';
 
 export type SettingsModel = ReturnType<typeof createSettingsModel>;
 
-/** The learner's settings, and the plan that follows from them. Both are updated whenever the log changes. */
+/** Holds the learner's settings and the plan derived from them. Both are updated whenever the log changes. */
 export function createSettingsModel(services: Services) {
   const { progress, device } = services;
-  const saved = signal<Settings | null>(null);
-  /** `null` if the course's cards or the log cannot be read. */
+  const savedSettings = signal<Settings | null>(null);
+  /** `null` if the course's cards or the log can't be read. */
   const plan = signal<OutlookInput | null>(null);
   const deadline = signal<Deadline | null>(null);
+  /** Whether the learner has passed the course. */
   const hasFinished = signal(false);
   const hasMissedDays = signal(false);
   const error = signal<StorageError | null>(null);
-  /** Changes that are not in the log yet, oldest first. */
-  const unwritten = signal<readonly Partial<Settings>[]>([]);
-  /** A changed setting takes effect at once, and stays in effect even while it cannot be saved. */
-  const settings = computed<Settings | null>(() => saved.value && Object.assign({}, saved.value, ...unwritten.value));
-  const writeQueue = createWriteQueue(services, (found) => {
-    error.value = found;
+  /** Changes that haven't been written to the log yet, oldest first. */
+  const pendingChanges = signal<readonly Partial<Settings>[]>([]);
+  /** Changes are applied optimistically, and stay in effect even while they can't be saved. */
+  const settings = computed<Settings | null>(
+    () => savedSettings.value && Object.assign({}, savedSettings.value, ...pendingChanges.value),
+  );
+  const writeQueue = createWriteQueue(services, (writeError) => {
+    error.value = writeError;
   });
 
   const load = createLatestLoader(async (isLatest) => {
@@ -39,14 +42,14 @@ export function createSettingsModel(services: Services) {
     ]);
     if (!isLatest()) return;
     if (!row.ok) error.value = row.error;
-    saved.value = { ...defaultSettings, ...(row.ok && row.value) };
+    savedSettings.value = { ...defaultSettings, ...(row.ok && row.value) };
     hasFinished.value = collection?.ok === true && collection.value.studyRows.isCoursePassed;
     hasMissedDays.value =
       collection?.ok === true && hasMissedChosenDays(collection.value.studyRows, collection.value.today);
     deadline.value = collection?.ok ? getDayPlan(collection.value).deadline : null;
-    const next = collection?.ok ? buildOutlookInput(collection.value) : null;
-    // A new plan is played through again, which a change of the theme should not have to wait for.
-    if (JSON.stringify(next) !== JSON.stringify(plan.peek())) plan.value = next;
+    const nextPlan = collection?.ok ? buildOutlookInput(collection.value) : null;
+    // Replacing the plan reruns the slow review simulation, so skip it for unrelated changes such as the theme.
+    if (JSON.stringify(nextPlan) !== JSON.stringify(plan.peek())) plan.value = nextPlan;
   });
 
   return {
@@ -57,17 +60,17 @@ export function createSettingsModel(services: Services) {
     hasMissedDays,
     error,
     watch: () => loadAndWatch(progress, load),
-    /** What a field needs in order to show a setting and to change it. Every change is saved at once. */
+    /** Returns the `value` and `onChange` props for a setting's control. Every change is saved immediately. */
     field: <Name extends SettingName>(name: Name) => ({
       value: (settings.value ?? defaultSettings)[name],
       onChange: (value: Settings[Name]) => {
         const change = { [name]: value };
         device.saveFirstPaint(change);
-        unwritten.value = [...unwritten.peek(), change];
+        pendingChanges.value = [...pendingChanges.peek(), change];
         void writeQueue.write([{ kind: 'settingChanged', name, value }], async () => {
-          // We read the log before we drop the pending change, so that the old setting does not reappear for a moment.
+          // Reload from the log before dropping the pending change, so that the old value doesn't flash back.
           await load();
-          unwritten.value = unwritten.peek().filter((each) => each !== change);
+          pendingChanges.value = pendingChanges.peek().filter((pendingChange) => pendingChange !== change);
         });
       },
     }),

@@ -23,22 +23,22 @@ export const settingsScreen: Screen<null> = {
 };
 
 /**
- * Everything that the learner can set or save. The parts' heights depend on their data, so they appear together once
- * all of it has loaded, and no button moves away from under a finger.
+ * Each section's height depends on its data, so the sections appear together once everything has loaded. That avoids
+ * layout shifts that would move a button from under the learner's finger.
  */
 function SettingsView() {
   const services = useServices();
   const model = useScreenModel(createSettingsModel);
-  const keeping = useScreenModel(createStorageSettingsModel);
+  const storageModel = useScreenModel(createStorageSettingsModel);
   const backup = useMemo(() => createBackupModel(services), []);
-  const [areCopiesLoaded, setCopiesLoaded] = useState(false);
-  useLayoutEffect(() => void backup.loadCopies().finally(() => setCopiesLoaded(true)), []);
-  const missingPictures = useMissingImageCount(keeping.state.value.isBusy || backup.state.value.isBusy);
+  const [areSnapshotsLoaded, setSnapshotsLoaded] = useState(false);
+  useLayoutEffect(() => void backup.loadCopies().finally(() => setSnapshotsLoaded(true)), []);
+  const missingImageCount = useMissingImageCount(storageModel.state.value.isBusy || backup.state.value.isBusy);
   const settings = model.settings.value;
   const isLoaded =
-    settings !== null && keeping.state.value.storage !== null && areCopiesLoaded && missingPictures !== null;
+    settings !== null && storageModel.state.value.storage !== null && areSnapshotsLoaded && missingImageCount !== null;
   useLayoutEffect(() => {
-    // The target of a link didn't exist yet when the router looked for it.
+    // The fragment's target didn't exist yet when the router looked for it, so focus it and scroll to it now.
     const target = isLoaded ? document.getElementById(services.navigation.currentUrl().fragment) : null;
     moveFocus(target);
     target?.scrollIntoView();
@@ -55,8 +55,8 @@ function SettingsView() {
             <DisplaySection model={model} />
           </div>
           <div class="stack">
-            <BackupSection model={backup} storageModel={keeping} />
-            <StorageSection model={keeping} backup={backup} missingImageCount={missingPictures} />
+            <BackupSection model={backup} storageModel={storageModel} />
+            <StorageSection model={storageModel} backup={backup} missingImageCount={missingImageCount} />
             <AboutSection />
             <OfflineSection />
           </div>

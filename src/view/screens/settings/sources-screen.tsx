@@ -16,8 +16,10 @@ export const sourcesScreen: Screen<TrackFrontPage> = {
   View: SourcesView,
 };
 
-/** The kinds of sources. Those by people who did the work come first, and those by people who describe it come last. */
-const kinds: readonly (readonly [Source['kind'], string])[] = [
+/**
+ * Each kind of source with its heading. First-hand accounts come first, and descriptions of other people's work last.
+ */
+const sourceKinds: readonly (readonly [Source['kind'], string])[] = [
   ['paper', 'Papers'],
   ['postmortem', 'Post-mortems'],
   ['bug-report', 'Bug reports'],
@@ -27,15 +29,19 @@ const kinds: readonly (readonly [Source['kind'], string])[] = [
   ['article', 'Articles'],
 ];
 
-const provenances: Readonly<Record<Source['provenance'], string>> = {
+const provenanceLabels: Readonly<Record<Source['provenance'], string>> = {
   primary: 'primary',
   secondary: 'not re-read here',
 };
 
 function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
-  const groups = kinds
-    .map(([kind, name]) => ({ kind, name, own: sources.filter((source) => source.kind === kind).sort(byAuthor) }))
-    .filter(({ own }) => own.length > 0);
+  const groups = sourceKinds
+    .map(([kind, name]) => ({
+      kind,
+      name,
+      own: sources.filter((source) => source.kind === kind).sort(compareByAuthor),
+    }))
+    .filter(({ own: groupSources }) => groupSources.length > 0);
   return (
     <div class="page">
       <PageHeader title="Sources and licence" back={{ path: '/you/settings/', name: 'Settings' }} />
@@ -48,13 +54,13 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
       )}
       {sources.length > 0 && (
         <nav class={styles.contents} aria-label="Source types">
-          {groups.map(({ kind, name, own }) => (
+          {groups.map(({ kind, name, own: groupSources }) => (
             <a key={kind} href={`#${kind}`}>
               <span>
                 {name}
                 {WORD_SEPARATOR}
               </span>
-              <span class="quiet">{own.length}</span>
+              <span class="quiet">{groupSources.length}</span>
             </a>
           ))}
           <a href="#licence">
@@ -62,11 +68,11 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
           </a>
         </nav>
       )}
-      {groups.map(({ kind, name, own }) => (
+      {groups.map(({ kind, name, own: groupSources }) => (
         <section key={kind} id={kind} class={`stack ${styles.group}`}>
           <h2 class="subhead">{name}</h2>
           <ul class="lines">
-            {own.map((source) => (
+            {groupSources.map((source) => (
               <li key={source.id}>
                 <p class="read">
                   <SourceLine source={source} />
@@ -74,7 +80,7 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
                 <Disclosure
                   summary={
                     <>
-                      <span class={styles.provenance}>{provenances[source.provenance]}</span> How we checked it
+                      <span class={styles.provenance}>{provenanceLabels[source.provenance]}</span> How we checked it
                     </>
                   }
                 >
@@ -92,8 +98,8 @@ function SourcesView({ data: { sources } }: { readonly data: TrackFrontPage }) {
   );
 }
 
-const byAuthor = (one: Source, other: Source): number =>
-  one.author.localeCompare(other.author, 'en') || one.year - other.year || one.title.localeCompare(other.title, 'en');
+const compareByAuthor = (a: Source, b: Source): number =>
+  a.author.localeCompare(b.author, 'en') || a.year - b.year || a.title.localeCompare(b.title, 'en');
 
 function Licence({ hasSources }: { readonly hasSources: boolean }) {
   return (

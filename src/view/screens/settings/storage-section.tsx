@@ -15,17 +15,17 @@ import { MissingImagesNotice } from './missing-images.tsx';
 import { StoredImagesPanel } from './stored-images-panel.tsx';
 import styles from './settings-screen.module.css';
 
-/** The first characters of a device's id are enough to tell it from another device. */
-const SHORT_ID = 6;
+/** The first few characters of a device ID are enough to tell devices apart. */
+const SHORT_ID_LENGTH = 6;
 
-interface StoragePartProps {
+interface StorageSectionProps {
   readonly model: StorageSettingsModel;
   readonly backup: BackupModel;
   readonly missingImageCount: number;
 }
 
-/** Where the progress is stored, whether the browser may delete it, and how the learner can delete it. */
-export function StorageSection({ model, backup, missingImageCount }: StoragePartProps) {
+/** Shows what's stored on this device and whether the browser may evict it, and lets the learner delete it. */
+export function StorageSection({ model, backup, missingImageCount }: StorageSectionProps) {
   const { summary, storage } = model.state.value;
   const isBusy = model.state.value.isBusy || backup.state.value.isBusy;
   return (
@@ -34,27 +34,27 @@ export function StorageSection({ model, backup, missingImageCount }: StoragePart
       <Sheet tone="list">
         {storage && (
           <div class={`stack ${styles.settings}`}>
-            <Persistence model={model} isPersisted={storage.isPersisted || isPersistenceGranted.value} />
+            <PersistenceStatus model={model} isPersisted={storage.isPersisted || isPersistenceGranted.value} />
           </div>
         )}
         <Disclosure summary="Technical details">
           <dl class={styles.facts}>
             {storage && storage.usedBytes !== null && (
-              <Fact name="Space used">
+              <DetailRow name="Space used">
                 {formatBytes(storage.usedBytes)}
                 {storage.quotaBytes !== null && ` of ${formatBytes(storage.quotaBytes)}`}
-              </Fact>
+              </DetailRow>
             )}
-            {summary && <Fact name="Saved answers and changes">{summary.events}</Fact>}
+            {summary && <DetailRow name="Saved answers and changes">{summary.events}</DetailRow>}
             {summary && (
-              <Fact name="This device">
-                <code>{summary.device.slice(0, SHORT_ID)}</code>
-              </Fact>
+              <DetailRow name="This device">
+                <code>{summary.device.slice(0, SHORT_ID_LENGTH)}</code>
+              </DetailRow>
             )}
-            <Fact name="Version">{import.meta.env.VERSION}</Fact>
-            <Fact name="Build">
+            <DetailRow name="Version">{import.meta.env.VERSION}</DetailRow>
+            <DetailRow name="Build">
               <code>{import.meta.env.BUILD_ID}</code>
-            </Fact>
+            </DetailRow>
           </dl>
           <StoredImagesPanel isBusy={isBusy} />
         </Disclosure>
@@ -64,35 +64,41 @@ export function StorageSection({ model, backup, missingImageCount }: StoragePart
   );
 }
 
-const KEPT = 'The browser keeps your progress until you delete it.';
-const NOT_KEPT =
+const PERSISTED_MESSAGE = 'The browser keeps your progress until you delete it.';
+const NOT_PERSISTED_MESSAGE =
   'The browser hasn’t agreed to keep it yet. It often does once Quorum is installed or has been used for a few days. Until then, keep a backup.';
-const SEVEN_DAYS =
+const EVICTION_WARNING =
   'This browser deletes your progress and its automatic copies if you don’t open Quorum for seven days, or if the device runs out of space. Install Quorum as described below, or keep a backup.';
 
-function Persistence({ model, isPersisted }: { readonly model: StorageSettingsModel; readonly isPersisted: boolean }) {
+function PersistenceStatus({
+  model,
+  isPersisted,
+}: {
+  readonly model: StorageSettingsModel;
+  readonly isPersisted: boolean;
+}) {
   const needsHttps = useServices().device.install.value === 'needsHttps';
   const { isKeepingGranted, isBusy } = model.state.value;
   const isAtRisk = useIsStorageAtRisk();
-  const keep = async () => {
+  const requestPersistence = async () => {
     await model.keep();
-    announce(model.state.value.storage?.isPersisted ? KEPT : NOT_KEPT);
+    announce(model.state.value.storage?.isPersisted ? PERSISTED_MESSAGE : NOT_PERSISTED_MESSAGE);
   };
-  if (isAtRisk) return <p>{SEVEN_DAYS}</p>;
-  if (isPersisted) return <p>{KEPT}</p>;
+  if (isAtRisk) return <p>{EVICTION_WARNING}</p>;
+  if (isPersisted) return <p>{PERSISTED_MESSAGE}</p>;
   if (needsHttps) return <p>Without HTTPS, the browser can’t promise to keep your progress, so keep a backup.</p>;
   return (
     <>
       <p>The browser may clear your progress if the device runs out of space.</p>
-      {isKeepingGranted === false && <p class="quiet">{NOT_KEPT}</p>}
-      <Button isDisabled={isBusy} onClick={() => void keep()}>
+      {isKeepingGranted === false && <p class="quiet">{NOT_PERSISTED_MESSAGE}</p>}
+      <Button isDisabled={isBusy} onClick={() => void requestPersistence()}>
         Ask the browser to keep it
       </Button>
     </>
   );
 }
 
-function Fact({ name, children }: { readonly name: string; readonly children: ComponentChildren }) {
+function DetailRow({ name, children }: { readonly name: string; readonly children: ComponentChildren }) {
   return (
     <div>
       <dt>{name}</dt>

@@ -11,28 +11,32 @@ import { deleteEverything } from './deletion.ts';
 import type { DataExportKind } from './export-file.ts';
 import { loadAndWatch, createModelState } from '#view/features/page/screen-model.ts';
 
-interface KeepingState {
+interface StorageSettingsState {
   readonly summary: StoreSummary | null;
   readonly storage: StorageState | null;
-  /** Whether the browser has agreed to keep the storage, or `null` if it has not been asked yet. */
+  /** Whether the browser granted persistent storage, or `null` if it hasn't been requested yet. */
   readonly isKeepingGranted: boolean | null;
-  /** Whether the course offers design reviews, or the learner has one anyway. */
+  /** True if the course offers design reviews, or if the learner has one regardless. */
   readonly hasDesignReviews: boolean;
+  /** The outcome of the last export. */
   readonly exported: CommandOutcome | null;
-  /** All cards, for as long as the dialog that exports them is open. */
+  /** All the cards while the export dialog is open, and otherwise `null`. */
   readonly toExport: CardList | null;
+  /** The outcome of the last "Delete everything". */
   readonly deleted: CommandOutcome | null;
   readonly isBusy: boolean;
 }
 
 export type StorageSettingsModel = ReturnType<typeof createStorageSettingsModel>;
 
-const NOT_HERE = 'This part of the course hasn’t been downloaded yet. Go online and try again.';
+const NOT_DOWNLOADED_MESSAGE = 'This part of the course hasn’t been downloaded yet. Go online and try again.';
 
-/** Where progress is stored, how other programs can get it, and how the learner can delete it. */
+/**
+ * The model for the storage settings: storage usage and persistence, exports to other apps, and deleting everything.
+ */
 export function createStorageSettingsModel(services: Services) {
   const { progress, content, device } = services;
-  const { state, set } = createModelState<KeepingState>({
+  const { state, set } = createModelState<StorageSettingsState>({
     summary: null,
     storage: null,
     isKeepingGranted: null,
@@ -44,22 +48,22 @@ export function createStorageSettingsModel(services: Services) {
   });
 
   const load = async () => {
-    const [summary, storage, pages, reviews] = await Promise.all([
+    const [summary, storage, questionsContent, reviews] = await Promise.all([
       progress.summary(),
       device.storage(),
       content.questions().catch(nullIfUnavailable),
       progress.rows('designReview'),
     ]);
-    const hasDesignReviews = pages?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
+    const hasDesignReviews = questionsContent?.offersReviews !== false || (reviews.ok && reviews.value.length > 0);
     set({ storage, hasDesignReviews, ...(summary.ok && { summary: summary.value }) });
   };
 
-  /** Runs one command at a time. A second tap does nothing until the first command has ended. */
-  const alone = async (run: () => Promise<Partial<KeepingState>>) => {
+  /** Runs one command at a time. A second tap is ignored until the first command has finished. */
+  const runExclusively = async (command: () => Promise<Partial<StorageSettingsState>>) => {
     if (state.value.isBusy) return;
     set({ isBusy: true });
     try {
-      set(await run());
+      set(await command());
     } finally {
       set({ isBusy: false });
     }
@@ -68,33 +72,40 @@ export function createStorageSettingsModel(services: Services) {
   return {
     state,
     watch: () => loadAndWatch(progress, load),
+    /** Asks the browser for persistent storage. */
     keep: () =>
-      alone(async () => {
+      runExclusively(async () => {
         const isKeepingGranted = await device.persist();
         return { isKeepingGranted, storage: await device.storage() };
       }),
-    save: (what: DataExportKind) =>
-      alone(async () => {
+    /** Builds an export file and saves it. */
+    save: (kind: DataExportKind) =>
+      runExclusively(async () => {
         const { buildDataExport } = await import('./export-file.ts');
-        const file = await buildDataExport(what, { progress, content }).catch(nullIfUnavailable);
+        const file = await buildDataExport(kind, { progress, content }).catch(nullIfUnavailable);
         if (file === null)
-          return { exported: { isGood: false, words: await describeDownloadFailure(device, NOT_HERE) } };
+          return { exported: { isGood: false, words: await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE) } };
         if (!file.ok) return { exported: { isGood: false, words: describeBackupError(file.error) } };
         const { name, type, text, words } = file.value;
         if (text !== '' && !(await saveFile(device, name, type, text))) return { exported: null };
         return { exported: { isGood: true, words } };
       }),
     openCardExport: () =>
-      alone(async () => {
+      runExclusively(async () => {
         const { readCardList } = await import('#device/services/cards/card-list.ts');
-        const list = await readCardList(services).catch(nullIfUnavailable);
-        if (list?.ok) return { toExport: list.value, exported: null };
-        const words = list ? describeBackupError(list.error) : await describeDownloadFailure(device, NOT_HERE);
-        return { exported: { isGood: false, words } };
+        const cardList = await readCardList(services).catch(nullIfUnavailable);
+        if (cardList?.ok) return { toExport: cardList.value, exported: null };
+        const message = cardList
+          ? describeBackupError(cardList.error)
+          : await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE);
+        return { exported: { isGood: false, words: message } };
       }),
     closeCardExport: (exported: CommandOutcome | null) => set({ toExport: null, exported }),
     forgetDeletion: () => set({ deleted: null }),
-    deleteEverything: (withCopies: boolean) =>
-      alone(async () => ({ deleted: await deleteEverything(services, withCopies), exported: null })),
+    deleteEverything: (shouldDeleteSnapshots: boolean) =>
+      runExclusively(async () => ({
+        deleted: await deleteEverything(services, shouldDeleteSnapshots),
+        exported: null,
+      })),
   };
 }

@@ -7,27 +7,27 @@ import { type CommandOutcome, OutcomeNotice } from '#view/features/backup/outcom
 import { useLastSync } from './use-last-sync.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 
-interface StoredPicturesProps {
-  /** Whether a restore, its undo or a deletion is running. They change the pictures apart from the log. */
+interface StoredImagesPanelProps {
+  /** True during a restore, its undo, or a deletion. These change the images separately from the log. */
   readonly isBusy: boolean;
 }
 
-/** Says how much room the pictures take, and gives back the room of those that no card shows any more. */
-export function StoredImagesPanel({ isBusy }: StoredPicturesProps) {
+/** Shows how much space the images use, and lets the learner remove those that are no longer on any card. */
+export function StoredImagesPanel({ isBusy }: StoredImagesPanelProps) {
   const { images, progress } = useServices();
   const lastSync = useLastSync();
   const [sizes, setSizes] = useState<ReadonlyMap<string, number>>(new Map());
   const [outcome, setOutcome] = useState<CommandOutcome | null>(null);
-  const load = () => void images.sizes().then((read) => read.ok && setSizes(read.value));
+  const loadSizes = () => void images.sizes().then((result) => result.ok && setSizes(result.value));
   useEffect(() => {
-    load();
-    return progress.subscribe(load);
+    loadSizes();
+    return progress.subscribe(loadSizes);
   }, [outcome, isBusy, lastSync]);
-  const tidy = async (): Promise<CommandOutcome> => {
-    const removed = await removeUnusedImages({ images, progress }, [...sizes.keys()]);
-    if (!removed.ok) return { isGood: false, words: describeBackupError(removed.error) };
-    const words = removed.value > 0 ? `Removed ${formatCount(removed.value, 'image')}.` : 'Every image is on a card.';
-    return { isGood: true, words };
+  const removeUnused = async (): Promise<CommandOutcome> => {
+    const result = await removeUnusedImages({ images, progress }, [...sizes.keys()]);
+    if (!result.ok) return { isGood: false, words: describeBackupError(result.error) };
+    const message = result.value > 0 ? `Removed ${formatCount(result.value, 'image')}.` : 'Every image is on a card.';
+    return { isGood: true, words: message };
   };
   return (
     <>
@@ -38,7 +38,7 @@ export function StoredImagesPanel({ isBusy }: StoredPicturesProps) {
             {formatMegabytes([...sizes.values()].reduce((sum, bytes) => sum + bytes, 0))}. Images from deleted cards
             stay until you remove them here. If you then restore such a card, its images will be missing.
           </p>
-          <Button onClick={() => void tidy().then(setOutcome)}>Remove unused images</Button>
+          <Button onClick={() => void removeUnused().then(setOutcome)}>Remove unused images</Button>
         </div>
       )}
       <OutcomeNotice outcome={outcome} />

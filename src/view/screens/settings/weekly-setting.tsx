@@ -18,10 +18,10 @@ export const formatReviewSchedule = (value: Settings['reviewOn']): string =>
 
 const options = (['everyDay', ...weekdays] as const).map((value) => [value, formatReviewSchedule(value)] as const);
 
-/** Lets a finished learner review on one weekday only, after saying what that costs. */
+/** Lets a learner who has finished the course review on just one day a week, and explains the trade-off. */
 export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
   const collection = useCollection();
-  const next = useMemo(
+  const nextReviewText = useMemo(
     () => collection && describeUpcomingReview(collection, findUpcomingReview(collection)),
     [collection],
   );
@@ -34,9 +34,9 @@ export function WeeklySetting({ plan, value, onChange }: WeeklySettingProps) {
       <SelectField
         label="When to review"
         {...{ value, options }}
-        onChange={(chosen) => onChange(weekdays.find((day) => day === chosen) ?? 'everyDay')}
+        onChange={(selectedValue) => onChange(weekdays.find((day) => day === selectedValue) ?? 'everyDay')}
       />
-      <p aria-live="polite">{next}</p>
+      <p aria-live="polite">{nextReviewText}</p>
       <p class="quiet">
         New cards also come only on that day, and if you miss it, the review waits for you.
         {plan.readyBy >= plan.today && ' Until your deadline has passed, you still review every day.'} After a change,

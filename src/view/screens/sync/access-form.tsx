@@ -17,26 +17,29 @@ import { FormErrorNotice } from './form-error-notice.tsx';
 import styles from './sync-screen.module.css';
 import { type SyncConnectProps, useSyncConnect } from './use-sync-connect.ts';
 
-type Kind = RemoteAccess['kind'];
+type StorageKind = RemoteAccess['kind'];
 
-interface Field {
+interface FieldSpec {
   readonly name: keyof AccessFields;
   readonly label: string;
   readonly hint?: string;
 }
 
-const kinds: readonly { readonly id: Kind; readonly text: string }[] = [
+const storageKindOptions: readonly { readonly id: StorageKind; readonly text: string }[] = [
   { id: 'github', text: 'GitHub repository' },
   { id: 'gitea', text: 'Gitea, Forgejo or Codeberg repository' },
   { id: 's3', text: 'S3-compatible bucket' },
 ];
 
-const token: Field = { name: 'secret', label: 'Token' };
-const fieldsByKind: Readonly<Record<Kind, readonly Field[]>> = {
-  github: [{ name: 'address', label: 'Repository', hint: 'For example https://github.com/you/quorum-progress' }, token],
+const tokenField: FieldSpec = { name: 'secret', label: 'Token' };
+const fieldsByKind: Readonly<Record<StorageKind, readonly FieldSpec[]>> = {
+  github: [
+    { name: 'address', label: 'Repository', hint: 'For example https://github.com/you/quorum-progress' },
+    tokenField,
+  ],
   gitea: [
     { name: 'address', label: 'Repository', hint: 'For example https://git.example.org/you/quorum-progress' },
-    token,
+    tokenField,
   ],
   s3: [
     {
@@ -50,9 +53,9 @@ const fieldsByKind: Readonly<Record<Kind, readonly Field[]>> = {
   ],
 };
 
-const blank: AccessFields = { address: '', region: '', accessKeyId: '', secret: '' };
+const emptyFields: AccessFields = { address: '', region: '', accessKeyId: '', secret: '' };
 
-const errorWords: Readonly<Record<AccessFieldError['kind'], string>> = {
+const errorMessages: Readonly<Record<AccessFieldError['kind'], string>> = {
   missing: 'This field is required.',
   insecure: syncCodeErrorMessages.insecure,
   malformed: 'This contains a space or another invalid character. Copy it again.',
@@ -65,16 +68,19 @@ const errorWords: Readonly<Record<AccessFieldError['kind'], string>> = {
   'other-server': 'Enter this again, because Quorum won’t send the saved one to a different server.',
 };
 
-const KEEPS_SECRET = 'Leave it empty to keep the current one.';
+const KEEP_SECRET_HINT = 'Leave it empty to keep the current one.';
 
-/** Asks where the storage is. With an `earlier` pairing, it changes that one and keeps its key. */
+/**
+ * A form for the sync storage's URL and credentials. If `earlier` is set, the form edits that pairing and keeps its
+ * encryption key.
+ */
 export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly earlier?: Pairing }) {
   const id = useId();
-  const [kind, setKind] = useState<Kind>(earlier?.access.kind ?? 'github');
-  const [fields, setFields] = useState(earlier ? toAccessFields(earlier.access) : blank);
+  const [kind, setKind] = useState<StorageKind>(earlier?.access.kind ?? 'github');
+  const [fields, setFields] = useState(earlier ? toAccessFields(earlier.access) : emptyFields);
   const [errors, setErrors] = useState<readonly AccessFieldError[]>([]);
-  // A test whose answer was lost may have left a file, so the next one has to use the same key.
-  const [key] = useState(() => earlier?.key ?? generateSyncKey());
+  // A connection test whose response was lost may still have written a file, so a retry has to use the same key.
+  const [encryptionKey] = useState(() => earlier?.key ?? generateSyncKey());
   const { isBusy, failure, connect } = useSyncConnect(props);
   const submit = (event: Event) => {
     event.preventDefault();
@@ -82,12 +88,12 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
     setErrors(access.ok ? [] : access.error);
     const hasWorked =
       access.ok && earlier !== undefined && getRemoteWebUrl(access.value) === getRemoteWebUrl(earlier.access);
-    if (access.ok) void connect({ access: access.value, key }, { isCodeKept: false, hasWorked });
-    // The field gets the focus once it is described by its error.
+    if (access.ok) void connect({ access: access.value, key: encryptionKey }, { isCodeKept: false, hasWorked });
+    // Defer the focus until the error has rendered, so that screen readers announce it with the field.
     else setTimeout(() => document.getElementById(`${id}-${access.error[0]?.field}`)?.focus());
   };
-  const choose = (chosen: string) => {
-    setKind(chosen as Kind);
+  const selectKind = (selectedKind: string) => {
+    setKind(selectedKind as StorageKind);
     setErrors([]);
   };
   return (
@@ -95,13 +101,16 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
       {!earlier && (
         <>
           <p id={id}>Where do you want to store your progress?</p>
-          <OptionList labelledBy={id} options={kinds} chosen={kind} onChoose={choose} />
+          <OptionList labelledBy={id} options={storageKindOptions} chosen={kind} onChoose={selectKind} />
           <StorageInstructions kind={kind} />
         </>
       )}
       {fieldsByKind[kind].map(({ name, label, hint }) => {
         const error = errors.find(({ field }) => field === name);
-        const note = [error && errorWords[error.kind], hint ?? (earlier && !error && name === 'secret' && KEEPS_SECRET)]
+        const note = [
+          error && errorMessages[error.kind],
+          hint ?? (earlier && !error && name === 'secret' && KEEP_SECRET_HINT),
+        ]
           .filter(Boolean)
           .join(' ');
         return (
@@ -117,7 +126,9 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
               value={fields[name]}
               aria-invalid={error !== undefined}
               aria-describedby={`${id}-${name}-note`}
-              onInput={({ currentTarget: { value } }) => setFields((before) => ({ ...before, [name]: value }))}
+              onInput={({ currentTarget: { value } }) =>
+                setFields((previousFields) => ({ ...previousFields, [name]: value }))
+              }
             />
             <p class={error ? styles.error : `quiet ${styles.long}`} id={`${id}-${name}-note`} hidden={note === ''}>
               {note}
@@ -126,7 +137,7 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
         );
       })}
       <Button type="submit" variant="go" isDisabled={isBusy}>
-        {submitLabel(isBusy, Boolean(earlier))}
+        {getSubmitLabel(isBusy, Boolean(earlier))}
       </Button>
       <FormErrorNotice outcome={failure} />
       {earlier && (
@@ -139,7 +150,7 @@ export function AccessForm({ earlier, ...props }: SyncConnectProps & { readonly 
   );
 }
 
-function submitLabel(isBusy: boolean, isChange: boolean): string {
+function getSubmitLabel(isBusy: boolean, isEditing: boolean): string {
   if (isBusy) return 'Testing the connection…';
-  return isChange ? 'Test and save' : 'Test and enable';
+  return isEditing ? 'Test and save' : 'Test and enable';
 }

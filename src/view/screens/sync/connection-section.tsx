@@ -12,27 +12,27 @@ import { JoinForm } from './join-form.tsx';
 import { AccessForm } from './access-form.tsx';
 import styles from './sync-screen.module.css';
 
-interface ConnectionPartProps {
+interface ConnectionSectionProps {
   readonly sync: SyncService;
   readonly pairing: Pairing;
   readonly onDisconnected: () => void;
 }
 
-/** Where this device syncs to, and the ways to change or end that. */
-export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionPartProps) {
+/** Shows where this device syncs to, with buttons to change the connection or turn sync off. */
+export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionSectionProps) {
   const { navigation } = useServices();
-  const [open, setOpen] = useState<'change' | 'join' | 'off' | null>(null);
-  // Today links here when the token has been refused.
+  const [openDialog, setOpenDialog] = useState<'change' | 'join' | 'off' | null>(null);
+  // The Today screen links to `#change` when the token has been rejected.
   useLayoutEffect(() => {
-    if (navigation.currentUrl().fragment === 'change' && sync.state.value.failed) setOpen('change');
+    if (navigation.currentUrl().fragment === 'change' && sync.state.value.failed) setOpenDialog('change');
   }, []);
-  const close = () => setOpen(null);
-  const token = pairing.access.kind === 's3' ? 'access key' : 'token';
+  const close = () => setOpenDialog(null);
+  const credentialName = pairing.access.kind === 's3' ? 'access key' : 'token';
   const onConnected = () => {
     close();
     announce('The connection works, and Quorum is syncing.');
   };
-  const switchOff = () => {
+  const turnOffSync = () => {
     void sync.disconnect();
     onDisconnected();
   };
@@ -41,37 +41,37 @@ export function ConnectionSection({ sync, pairing, onDisconnected }: ConnectionP
       <Sheet>
         <p class={styles.long}>{getRemoteWebUrl(pairing.access)}</p>
         <div class="ways">
-          <Button onClick={() => setOpen('change')}>Change {token} or URL</Button>
-          <Button onClick={() => setOpen('join')}>Enter another code</Button>
-          <Button onClick={() => setOpen('off')}>Turn off sync…</Button>
+          <Button onClick={() => setOpenDialog('change')}>Change {credentialName} or URL</Button>
+          <Button onClick={() => setOpenDialog('join')}>Enter another code</Button>
+          <Button onClick={() => setOpenDialog('off')}>Turn off sync…</Button>
         </div>
       </Sheet>
-      <Dialog title={`Change ${token} or URL`} isOpen={open === 'change'} onClose={close}>
+      <Dialog title={`Change ${credentialName} or URL`} isOpen={openDialog === 'change'} onClose={close}>
         <p>
           This gives you a new code. Enter it on your other devices, and save it in place of the old one. If another
-          device already has the new {token}, choose “Enter another code” instead.
+          device already has the new {credentialName}, choose “Enter another code” instead.
         </p>
         <AccessForm sync={sync} earlier={pairing} onConnected={onConnected} />
       </Dialog>
-      <Dialog title="Enter another code" isOpen={open === 'join'} onClose={close}>
+      <Dialog title="Enter another code" isOpen={openDialog === 'join'} onClose={close}>
         <p>The new code replaces the one on this device.</p>
         <LeaveSyncWarning />
         <JoinForm sync={sync} onConnected={onConnected} />
       </Dialog>
       <Dialog
         title="Turn off sync?"
-        isOpen={open === 'off'}
+        isOpen={openDialog === 'off'}
         onClose={close}
         actions={
           <>
             <Button onClick={close}>Cancel</Button>
-            <Button variant="go" onClick={switchOff}>
+            <Button variant="go" onClick={turnOffSync}>
               Turn off
             </Button>
           </>
         }
       >
-        <p>This device forgets the {token} and the encryption key, and keeps your progress.</p>
+        <p>This device forgets the {credentialName} and the encryption key, and keeps your progress.</p>
         <LeaveSyncWarning />
       </Dialog>
     </PageSection>

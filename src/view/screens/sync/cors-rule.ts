@@ -1,14 +1,14 @@
-/** The rule that a bucket needs so that pages from `origin` can sync with it, and can do nothing else. */
+/** Builds a bucket's CORS rule, which allows pages from `origin` to make only the requests that sync needs. */
 export const buildCorsRule = (origin: string): Readonly<Record<string, readonly string[] | number>> => ({
   AllowedOrigins: [origin],
   AllowedMethods: ['GET', 'PUT'],
-  // Not every service understands `*` here.
+  // The headers are listed because not every S3 service supports `*` here.
   AllowedHeaders: ['authorization', 'x-amz-content-sha256', 'x-amz-date'],
   ExposeHeaders: ['ETag'],
   MaxAgeSeconds: 7200,
 });
 
-/** Sets that rule with Amazon's command line, which other services understand too. */
+/** Builds the lines of an AWS CLI command that sets the CORS rule. It also works with other S3-compatible services. */
 export const buildCorsCommand = (origin: string): readonly string[] => [
   'aws s3api put-bucket-cors \\',
   '  --endpoint-url https://SERVER \\',
@@ -16,7 +16,7 @@ export const buildCorsCommand = (origin: string): readonly string[] => [
   `  --cors-configuration '${JSON.stringify({ CORSRules: [buildCorsRule(origin)] })}'`,
 ];
 
-/** The same for Gitea, as lines of its configuration. */
+/** Builds the equivalent CORS settings for Gitea, as lines for its `app.ini`. */
 export const buildGiteaCorsConfig = (origin: string): readonly string[] => [
   '[cors]',
   'ENABLED = true',

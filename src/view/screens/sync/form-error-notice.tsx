@@ -4,17 +4,20 @@ import { ServerMessage } from '#view/features/sync/server-message.tsx';
 import type { SyncProblem } from '#device/services/sync/sync-service.ts';
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 
-/** Says why a form did not go through. It stands below the button, which may be at the edge of the screen. */
+/**
+ * Explains why a form failed. It scrolls itself into view, because it's below the submit button, which may be at the
+ * bottom of the screen.
+ */
 export function FormErrorNotice({
   outcome,
 }: {
   readonly outcome: (CommandOutcome & { readonly problem?: SyncProblem }) | null;
 }) {
-  const element = useRef<HTMLDivElement>(null);
-  useEffect(() => bringIntoView(element.current, 'nearest'), [outcome]);
+  const noticeRef = useRef<HTMLDivElement>(null);
+  useEffect(() => bringIntoView(noticeRef.current, 'nearest'), [outcome]);
   return (
     outcome && (
-      <div ref={element}>
+      <div ref={noticeRef}>
         <OutcomeNotice outcome={outcome}>
           <ServerMessage problem={outcome.problem} />
         </OutcomeNotice>

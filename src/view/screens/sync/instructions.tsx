@@ -1,4 +1,4 @@
-/** How to prepare each kind of storage, with no more permissions than sync needs. */
+/** Setup instructions for each kind of sync storage, granting only the permissions that sync needs. */
 import { siteOrigin } from '#device/services/device/navigation-service.ts';
 import type { RemoteAccess } from '#device/services/sync/sync-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -7,16 +7,17 @@ import { s3Providers } from './s3-providers.ts';
 import { buildCorsCommand, buildCorsRule, buildGiteaCorsConfig } from './cors-rule.ts';
 import styles from './sync-screen.module.css';
 
-interface KindProps {
+interface StorageKindProps {
   readonly kind: RemoteAccess['kind'];
 }
 
-const linesOf = (value: unknown): readonly string[] =>
+/** Pretty-prints a value as lines of JSON, keeping each array of strings on one line. */
+const formatJsonLines = (value: unknown): readonly string[] =>
   JSON.stringify(value, null, 2)
-    .replace(/\[\s+("[^[\]{}]*")\s+\]/g, (_all, items: string) => `[${items.replace(/\s*\n\s*/g, ' ')}]`)
+    .replace(/\[\s+("[^[\]{}]*")\s+\]/g, (_match, items: string) => `[${items.replace(/\s*\n\s*/g, ' ')}]`)
     .split('\n');
 
-const policy = {
+const s3AccessPolicy = {
   Version: '2012-10-17',
   Statement: [
     { Effect: 'Allow', Action: ['s3:ListBucket'], Resource: 'arn:aws:s3:::my-bucket' },
@@ -25,12 +26,12 @@ const policy = {
 };
 
 /**
- * Without `expires_in`, GitHub ends a token after 30 days, and it does not let a browser read that date. The link names
- * no permission, because that is reported to preselect all of the learner's repositories.
+ * Without `expires_in`, a GitHub token expires after 30 days, and a browser isn't allowed to read the expiry date. The
+ * link doesn't prefill any permission, because that reportedly preselects all of the learner's repositories.
  */
-const NEW_GITHUB_TOKEN = 'https://github.com/settings/personal-access-tokens/new?name=Quorum&expires_in=none';
+const NEW_GITHUB_TOKEN_URL = 'https://github.com/settings/personal-access-tokens/new?name=Quorum&expires_in=none';
 
-export function StorageInstructions({ kind }: KindProps) {
+export function StorageInstructions({ kind }: StorageKindProps) {
   if (kind === 'github') {
     return (
       <ol class={`bullets ${styles.steps}`}>
@@ -41,7 +42,7 @@ export function StorageInstructions({ kind }: KindProps) {
           , and make it <b>private</b>. It can stay empty.
         </li>
         <li>
-          <a href={NEW_GITHUB_TOKEN} target="_blank" rel="noreferrer">
+          <a href={NEW_GITHUB_TOKEN_URL} target="_blank" rel="noreferrer">
             Create a fine-grained token
           </a>
           , and check that Expiration says <b>No expiration</b>. Sync stops on the day a token expires, which is after
@@ -82,7 +83,7 @@ export function StorageInstructions({ kind }: KindProps) {
         <Disclosure summary="Access policy">
           <CodeBlock
             language="json"
-            lines={linesOf(policy)}
+            lines={formatJsonLines(s3AccessPolicy)}
             caption="Fill in your bucket’s name, and your folder if you use one"
           />
         </Disclosure>
@@ -106,18 +107,20 @@ export function StorageInstructions({ kind }: KindProps) {
   );
 }
 
-/** GitHub needs none. */
-export function CorsSettings({ kind }: KindProps) {
+/** Shows the CORS settings that this kind of storage needs. GitHub doesn't need any. */
+export function CorsSettings({ kind }: StorageKindProps) {
   if (kind === 'github') return null;
   return kind === 's3' ? (
-    <CodeBlock language="json" lines={linesOf([buildCorsRule(siteOrigin())])} caption="CORS rule" />
+    <CodeBlock language="json" lines={formatJsonLines([buildCorsRule(siteOrigin())])} caption="CORS rule" />
   ) : (
     <CodeBlock language="text" lines={buildGiteaCorsConfig(siteOrigin())} caption="In app.ini" />
   );
 }
 
-/** For a storage that has worked before, where an outage is more likely than a change of its settings. */
-export function CollapsibleCorsSettings({ kind }: KindProps) {
+/**
+ * Use this for storage that has worked before. It's collapsed because an outage is more likely than changed settings.
+ */
+export function CollapsibleCorsSettings({ kind }: StorageKindProps) {
   if (kind === 'github') return null;
   return (
     <Disclosure summary="Required CORS settings">

@@ -15,38 +15,48 @@ import styles from './sync-screen.module.css';
 import { type SyncConnectProps, useSyncConnect } from './use-sync-connect.ts';
 
 const loadScanner = async () => (await import('./qr-scanner.tsx')).QrScanner;
-const missingScanner = (
+const scannerUnavailableMessage = (
   <p>
     <DownloadFailureText offlineWords="The scanner hasn’t been downloaded yet. Go online and reload the page, or paste the code instead." />
   </p>
 );
 
-/** A code that was kept for long may name a token that has expired, or an old address, while its key is still good. */
-const outdated: ReadonlySet<string> = new Set(['bad-token', 'forbidden', 'not-found', 'moved', 'unreachable']);
+/**
+ * The sync problems that suggest an old sync code. Its token may have expired or its URL may have changed, but its
+ * encryption key is still valid.
+ */
+const outdatedCodeProblems: ReadonlySet<string> = new Set([
+  'bad-token',
+  'forbidden',
+  'not-found',
+  'moved',
+  'unreachable',
+]);
 
-/** Joins with a code that is scanned or pasted. The learner sees where it leads before anything is sent there. */
+/** Joins with a scanned or pasted sync code. The learner sees the storage URL before anything is sent to it. */
 export function JoinForm(props: SyncConnectProps) {
   const id = useId();
-  const [text, setText] = useState('');
+  const [codeText, setCodeText] = useState('');
   const [isScanning, setScanning] = useState(false);
-  const [refusal, setRefusal] = useState<CommandOutcome | null>(null);
+  const [codeError, setCodeError] = useState<CommandOutcome | null>(null);
   const { isBusy, failure, connect } = useSyncConnect(props);
-  const read = decodeSyncCode(text);
-  const enter = (code: string) => {
-    setText(code);
-    setRefusal(null);
+  const decodedCode = decodeSyncCode(codeText);
+  const updateCode = (code: string) => {
+    setCodeText(code);
+    setCodeError(null);
   };
   const onScanned = (code: string) => {
-    const scanned = decodeSyncCode(code);
-    enter(code);
+    const scannedCode = decodeSyncCode(code);
+    updateCode(code);
     setScanning(false);
-    if (scanned.ok) announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scanned.value.access)}.`);
-    else setRefusal({ isGood: false, words: syncCodeErrorMessages[scanned.error] });
+    if (scannedCode.ok)
+      announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scannedCode.value.access)}.`);
+    else setCodeError({ isGood: false, words: syncCodeErrorMessages[scannedCode.error] });
   };
   const join = (event: Event) => {
     event.preventDefault();
-    if (read.ok) void connect(read.value, { isCodeKept: true, hasWorked: true });
-    else setRefusal({ isGood: false, words: syncCodeErrorMessages[read.error] });
+    if (decodedCode.ok) void connect(decodedCode.value, { isCodeKept: true, hasWorked: true });
+    else setCodeError({ isGood: false, words: syncCodeErrorMessages[decodedCode.error] });
   };
   return (
     <>
@@ -61,35 +71,35 @@ export function JoinForm(props: SyncConnectProps) {
             autoComplete="off"
             autoCapitalize="off"
             spellcheck={false}
-            value={text}
-            onInput={(event) => enter(event.currentTarget.value)}
+            value={codeText}
+            onInput={(event) => updateCode(event.currentTarget.value)}
           />
         </div>
-        {read.ok && (
+        {decodedCode.ok && (
           <p class={styles.long} id={`${id}-place`}>
-            Your progress will be synced with <b>{getRemoteWebUrl(read.value.access)}</b>. Everything on this device is
-            kept.
+            Your progress will be synced with <b>{getRemoteWebUrl(decodedCode.value.access)}</b>. Everything on this
+            device is kept.
           </p>
         )}
         <Button
           type="submit"
-          variant={read.ok ? 'go' : 'plain'}
+          variant={decodedCode.ok ? 'go' : 'plain'}
           isDisabled={isBusy}
-          describedBy={read.ok ? `${id}-place` : undefined}
+          describedBy={decodedCode.ok ? `${id}-place` : undefined}
         >
           {isBusy ? 'Testing the connection…' : 'Join'}
         </Button>
-        <FormErrorNotice outcome={refusal ?? failure} />
+        <FormErrorNotice outcome={codeError ?? failure} />
       </form>
       {failure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={failure.pairing.access.kind} />}
-      {failure && outdated.has(failure.problem.kind) && (
+      {failure && outdatedCodeProblems.has(failure.problem.kind) && (
         <>
           <p>The code also contains the key to your progress, so you can correct the rest here and still join.</p>
           <AccessForm {...props} earlier={failure.pairing} />
         </>
       )}
       <Dialog title="Scan code" isOpen={isScanning} onClose={() => setScanning(false)}>
-        <Deferred load={loadScanner} props={{ onScanned }} ifMissing={missingScanner}>
+        <Deferred load={loadScanner} props={{ onScanned }} ifMissing={scannerUnavailableMessage}>
           <p class="quiet">Loading the scanner…</p>
         </Deferred>
       </Dialog>

@@ -1,4 +1,7 @@
-/** What differs between the well-known S3 services. */
+/**
+ * The well-known S3-compatible services. `address` is a template for the bucket's URL, and `setUp` says how to
+ * configure CORS.
+ */
 export const s3Providers: readonly { readonly name: string; readonly address: string; readonly setUp: string }[] = [
   {
     name: 'Amazon S3',

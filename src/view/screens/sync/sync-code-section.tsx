@@ -9,14 +9,17 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import styles from './sync-screen.module.css';
 
-/** Shows the code only on request, because it is a password, and asks the learner to keep it until they have. */
+/**
+ * Shows the sync code only on request, because it's a secret. Prompts the learner to save it until they confirm that
+ * they have.
+ */
 export function SyncCodeSection({ sync, pairing }: { readonly sync: SyncService; readonly pairing: Pairing }) {
-  const [isShown, setShown] = useState(false);
+  const [isDialogOpen, setDialogOpen] = useState(false);
   const { isCodeKept = false } = sync.state.value;
   const code = encodeSyncCode(pairing);
-  const confirm = () => {
+  const confirmSaved = () => {
     sync.confirmCodeKept();
-    setShown(false);
+    setDialogOpen(false);
   };
   return (
     <PageSection title="Your code">
@@ -26,19 +29,19 @@ export function SyncCodeSection({ sync, pairing }: { readonly sync: SyncService;
           It adds another device, and it’s your recovery key: if you lose all your devices, nothing else can decrypt
           your progress.
         </p>
-        <Button variant={isCodeKept ? 'plain' : 'go'} onClick={() => setShown(true)}>
+        <Button variant={isCodeKept ? 'plain' : 'go'} onClick={() => setDialogOpen(true)}>
           Show code
         </Button>
       </Sheet>
       <Dialog
         title="Your code"
-        isOpen={isShown}
-        onClose={() => setShown(false)}
+        isOpen={isDialogOpen}
+        onClose={() => setDialogOpen(false)}
         actions={
           <>
             <SaveSyncCodeButtons pairing={pairing} />
             {!isCodeKept && (
-              <Button variant="go" onClick={confirm}>
+              <Button variant="go" onClick={confirmSaved}>
                 I’ve saved it
               </Button>
             )}
@@ -62,11 +65,11 @@ export function SyncCodeSection({ sync, pairing }: { readonly sync: SyncService;
   );
 }
 
-/** Always black on white, because cameras read that best. */
+/** Always black on white, because that's easiest for cameras to read. */
 function QrCode({ text }: { readonly text: string }) {
   const rows = useMemo(() => encodeQR(text, 'raw', { ecc: 'low', border: 4 }), [text]);
   const size = rows.length;
-  const squares = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
+  const squarePaths = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
   return (
     <svg
       class={styles.qr}
@@ -76,7 +79,7 @@ function QrCode({ text }: { readonly text: string }) {
       shape-rendering="crispEdges"
     >
       <rect width={size} height={size} fill="#fff" />
-      <path d={squares.join('')} fill="#000" />
+      <path d={squarePaths.join('')} fill="#000" />
     </svg>
   );
 }

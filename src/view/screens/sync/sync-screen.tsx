@@ -22,36 +22,36 @@ export const syncScreen: Screen<null> = {
   View: SyncView,
 };
 
-/** Sets sync up or joins it, and shows how it goes once it is on. */
+/** Lets the learner set up or join sync, and shows its status once it's on. */
 function SyncView() {
   const sync = useSync();
-  // What the learner did last. The part that appears then takes the focus, because the button has gone.
-  const [done, setDone] = useState<'connected' | 'disconnected' | null>(null);
-  const onConnected = () => setDone('connected');
+  // The pressed button disappears after connecting or disconnecting, so the content that replaces it takes the focus.
+  const [lastAction, setLastAction] = useState<'connected' | 'disconnected' | null>(null);
+  const onConnected = () => setLastAction('connected');
   if (sync === null) return <ProgressTabPage title="Sync" notice={null} children={null} />;
   if (!isSecureContext) {
-    const words =
+    const message =
       'Sync needs this site to be served over HTTPS, because browsers only offer encryption on secure sites.';
-    return <ProgressTabPage title="Sync" notice={<Notice tone="bad">{words}</Notice>} children={null} />;
+    return <ProgressTabPage title="Sync" notice={<Notice tone="bad">{message}</Notice>} children={null} />;
   }
   const { pairing } = sync.state.value;
   if (pairing !== null) {
     return (
       <ProgressTabPage title="Sync" notice={null}>
         <div class="stack" key="status">
-          <SyncStatusSection sync={sync} access={pairing.access} isNew={done === 'connected'} />
+          <SyncStatusSection sync={sync} access={pairing.access} isNew={lastAction === 'connected'} />
           <ConflictList />
           <SyncCodeSection sync={sync} pairing={pairing} />
         </div>
         <div class="stack" key="connection">
-          <ConnectionSection sync={sync} pairing={pairing} onDisconnected={() => setDone('disconnected')} />
+          <ConnectionSection sync={sync} pairing={pairing} onDisconnected={() => setLastAction('disconnected')} />
         </div>
       </ProgressTabPage>
     );
   }
   const introduction = (
-    <p tabIndex={-1} key={done} ref={done === 'disconnected' ? focusOnce : null}>
-      {done === 'disconnected'
+    <p tabIndex={-1} key={lastAction} ref={lastAction === 'disconnected' ? focusOnMount : null}>
+      {lastAction === 'disconnected'
         ? 'Sync is off on this device. Your progress is still here, and whatever was synced is still in the storage.'
         : 'Sync keeps your phone and your laptop up to date, using storage you already have. Your progress is encrypted before it leaves this device.'}{' '}
       Join with a code, or <a href="#first-device">set up the first device</a>. To move your progress without setting
@@ -89,4 +89,4 @@ function SyncView() {
   );
 }
 
-const focusOnce = (element: HTMLElement | null): void => moveFocus(element, { scrolls: true });
+const focusOnMount = (element: HTMLElement | null): void => moveFocus(element, { scrolls: true });

@@ -22,53 +22,54 @@ import {
 import { TooLargeImagesNotice } from './too-large-images-notice.tsx';
 import styles from './sync-screen.module.css';
 
-interface StatusPartProps {
+interface SyncStatusSectionProps {
   readonly sync: SyncService;
   readonly access: RemoteAccess;
-  /** Whether the learner has just switched sync on. */
+  /** Whether the learner has just turned sync on. */
   readonly isNew: boolean;
 }
 
-const steps = {
+/** Each step's label and its segment of the progress bar, which starts at `from` and is `share` wide (both 0 to 1). */
+const syncSteps = {
   download: { words: 'Downloading…', from: 0, share: 0.5 },
   merge: { words: 'Adding to your progress…', from: 0.5, share: 0.3 },
   upload: { words: 'Uploading…', from: 0.8, share: 0.2 },
   images: { words: 'Syncing images…', from: 0, share: 1 },
 } as const;
 
-/** How many files with one kind of trouble are named. */
-const FILES_NAMED = 3;
+/** The maximum number of file names to list for each kind of issue. */
+const MAX_LISTED_FILES = 3;
 
-export function SyncStatusSection({ sync, access, isNew }: StatusPartProps) {
+export function SyncStatusSection({ sync, access, isNew }: SyncStatusSectionProps) {
   const { clock } = useServices();
   const state = sync.state.value;
-  const { isRunning, progress, worked, failed } = state;
-  const heading = useRef<HTMLHeadingElement>(null);
-  const [isAwaited, setAwaited] = useState(false);
-  const summary = `${formatLastSync(state, clock.now())}.${failed ? '' : transferWords(state)}`;
-  const problem = failed && describeSyncFailure(failed, access);
-  const troubles = [...new Set(worked?.troubles.map(({ trouble }) => trouble))];
-  const tooLarge = worked?.images?.tooLarge;
+  const { isRunning, progress, worked: lastSuccess, failed: lastFailure } = state;
+  const headingRef = useRef<HTMLHeadingElement>(null);
+  const [shouldAnnounceResult, setShouldAnnounceResult] = useState(false);
+  const summary = `${formatLastSync(state, clock.now())}.${lastFailure ? '' : describeTransfer(state)}`;
+  const failureMessage = lastFailure && describeSyncFailure(lastFailure, access);
+  const issueKinds = [...new Set(lastSuccess?.troubles.map(({ trouble }) => trouble))];
+  const oversizedImages = lastSuccess?.images?.tooLarge;
   useLayoutEffect(() => {
     if (!isNew) return;
-    heading.current?.focus();
-    setAwaited(true);
+    headingRef.current?.focus();
+    setShouldAnnounceResult(true);
   }, [isNew]);
-  // Only a sync that the learner has asked for is announced.
+  // Only announce the result of a sync that the learner started.
   useEffect(() => {
-    if (!isAwaited || isRunning) return;
-    const sentences = [summary, ...troubles.map((trouble) => syncFileIssueMessages[trouble])];
-    if (tooLarge) sentences.push(describeOversizedImages(tooLarge.length));
-    announce(problem ?? sentences.join(' '));
-    setAwaited(false);
-  }, [isAwaited, isRunning]);
+    if (!shouldAnnounceResult || isRunning) return;
+    const sentences = [summary, ...issueKinds.map((kind) => syncFileIssueMessages[kind])];
+    if (oversizedImages) sentences.push(describeOversizedImages(oversizedImages.length));
+    announce(failureMessage ?? sentences.join(' '));
+    setShouldAnnounceResult(false);
+  }, [shouldAnnounceResult, isRunning]);
   const syncNow = () => {
     void sync.syncNow();
-    setAwaited(true);
+    setShouldAnnounceResult(true);
   };
-  const step = progress && steps[progress.step];
+  const step = progress && syncSteps[progress.step];
   return (
-    <PageSection title="Sync is on" headingRef={heading}>
+    <PageSection title="Sync is on" headingRef={headingRef}>
       <Sheet>
         <div class={`stack ${styles.status}`}>
           <p>{isRunning ? (step?.words ?? 'Syncing…') : summary}</p>
@@ -84,23 +85,23 @@ export function SyncStatusSection({ sync, access, isNew }: StatusPartProps) {
             </Button>
           )}
         </div>
-        {problem && (
-          <Notice tone={failed.problem.kind === 'offline' || isUnconfirmedFailure(failed) ? 'plain' : 'bad'}>
-            {problem}
-            <ServerMessage problem={failed.problem} />
+        {failureMessage && (
+          <Notice tone={lastFailure.problem.kind === 'offline' || isUnconfirmedFailure(lastFailure) ? 'plain' : 'bad'}>
+            {failureMessage}
+            <ServerMessage problem={lastFailure.problem} />
           </Notice>
         )}
-        {failed?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={access.kind} />}
-        {tooLarge && <TooLargeImagesNotice pictures={tooLarge} />}
-        {troubles.map((kind) => {
-          const names =
-            worked?.troubles.filter(({ trouble }) => trouble === kind).map(({ name }) => `quorum/${name}`) ?? [];
+        {lastFailure?.problem.kind === 'no-cors' && <CollapsibleCorsSettings kind={access.kind} />}
+        {oversizedImages && <TooLargeImagesNotice pictures={oversizedImages} />}
+        {issueKinds.map((kind) => {
+          const fileNames =
+            lastSuccess?.troubles.filter(({ trouble }) => trouble === kind).map(({ name }) => `quorum/${name}`) ?? [];
           return (
             <Notice key={kind} tone="bad">
               {syncFileIssueMessages[kind]}
               <p class={styles.long}>
-                {names.slice(0, FILES_NAMED).join(', ')}
-                {names.length > FILES_NAMED && ` and ${names.length - FILES_NAMED} more`}
+                {fileNames.slice(0, MAX_LISTED_FILES).join(', ')}
+                {fileNames.length > MAX_LISTED_FILES && ` and ${fileNames.length - MAX_LISTED_FILES} more`}
               </p>
             </Notice>
           );
@@ -111,20 +112,23 @@ export function SyncStatusSection({ sync, access, isNew }: StatusPartProps) {
   );
 }
 
-function transferWords({ worked }: SyncState): string {
-  if (worked === undefined) return '';
-  const { received, sent } = worked;
-  const pictures = (
+/**
+ * Describes what the last successful sync sent and received. Each sentence starts with a space, ready to be appended.
+ */
+function describeTransfer({ worked: lastSuccess }: SyncState): string {
+  if (lastSuccess === undefined) return '';
+  const { received, sent } = lastSuccess;
+  const imageSentences = (
     [
-      ['Received', worked.images?.received],
-      ['Sent', worked.images?.sent],
+      ['Received', lastSuccess.images?.received],
+      ['Sent', lastSuccess.images?.sent],
     ] as const
   )
     .map(([verb, count]) => (count ? ` ${verb} ${formatCount(count, 'image')}.` : ''))
     .join('');
   if (received > 0) {
-    return ` Received ${formatEventCount(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${pictures}`;
+    return ` Received ${formatEventCount(received)}${sent > 0 ? `, and sent ${sent}` : ''}.${imageSentences}`;
   }
-  if (sent > 0) return ` Sent ${formatEventCount(sent)}.${pictures}`;
-  return pictures === '' && !worked.images?.tooLarge ? ' Nothing new to sync.' : pictures;
+  if (sent > 0) return ` Sent ${formatEventCount(sent)}.${imageSentences}`;
+  return imageSentences === '' && !lastSuccess.images?.tooLarge ? ' Nothing new to sync.' : imageSentences;
 }

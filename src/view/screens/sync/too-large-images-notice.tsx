@@ -7,10 +7,10 @@ import { describeOversizedImages } from '#view/features/sync/sync-error-messages
 import { Notice } from '#view/ui/layout/notice.tsx';
 import styles from './sync-screen.module.css';
 
-const PICTURES_NAMED = 5;
-const LONGEST_NAME = 80;
+const MAX_LISTED_IMAGES = 5;
+const MAX_CARD_LABEL_CHARACTERS = 80;
 
-/** Names the pictures that the storage refuses by their cards, because a picture has no name of its own. */
+/** Lists the images that the storage rejected as too large. Images have no names, so each is identified by its card. */
 export function TooLargeImagesNotice({ pictures }: { readonly pictures: readonly TooLargeImage[] }) {
   const { progress } = useServices();
   const [cards, setCards] = useState<readonly WritingRow[]>([]);
@@ -20,26 +20,28 @@ export function TooLargeImagesNotice({ pictures }: { readonly pictures: readonly
   return (
     <Notice tone="bad">
       {describeOversizedImages(pictures.length)}
-      {pictures.slice(0, PICTURES_NAMED).map(({ id, bytes }) => {
+      {pictures.slice(0, MAX_LISTED_IMAGES).map(({ id, bytes }) => {
         const card = cards.find((row) => collectCardImageIds([row]).has(id));
         return (
           <p key={id} class={styles.long}>
-            An image of {(bytes / 1e6).toFixed(1)} MB{card && ` on the card “${nameOf(card)}”`}
+            An image of {(bytes / 1e6).toFixed(1)} MB{card && ` on the card “${getCardLabel(card)}”`}
           </p>
         );
       })}
-      {pictures.length > PICTURES_NAMED && <p>and {pictures.length - PICTURES_NAMED} more</p>}
+      {pictures.length > MAX_LISTED_IMAGES && <p>and {pictures.length - MAX_LISTED_IMAGES} more</p>}
     </Notice>
   );
 }
 
-/** The beginning of the card's text, in which a picture is replaced by its description. */
-function nameOf(card: WritingRow): string {
+/** Returns the start of the card's text, with each image replaced by its alt text. */
+function getCardLabel(card: WritingRow): string {
   const sides = ['prompt', 'answer'].map((side) =>
     getFieldText(card, side)
       .replaceAll(/!\[([^[\]]*)\]\(image:\w+\)/g, '$1')
       .trim(),
   );
   const characters = Array.from(sides.find((side) => side !== '') ?? 'without text');
-  return characters.slice(0, LONGEST_NAME).join('') + (characters.length > LONGEST_NAME ? '…' : '');
+  return (
+    characters.slice(0, MAX_CARD_LABEL_CHARACTERS).join('') + (characters.length > MAX_CARD_LABEL_CHARACTERS ? '…' : '')
+  );
 }

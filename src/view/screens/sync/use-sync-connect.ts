@@ -9,31 +9,35 @@ export interface SyncConnectProps {
   readonly onConnected: () => void;
 }
 
-interface Connecting {
+interface SyncConnectState {
   readonly isBusy: boolean;
-  /** Why the last attempt has failed. */
+  /** Why the last attempt failed. */
   readonly failure: (CommandOutcome & { readonly problem: SyncProblem; readonly pairing: Pairing }) | null;
+  /**
+   * `isCodeKept` is true if the learner already has the sync code saved. `hasWorked` is true if any device has synced
+   * with this storage before.
+   */
   readonly connect: (
     pairing: Pairing,
-    known: { readonly isCodeKept: boolean; readonly hasWorked: boolean },
+    options: { readonly isCodeKept: boolean; readonly hasWorked: boolean },
   ) => Promise<void>;
 }
 
-/** Tests a connection for a form, and switches sync on if it works. */
-export function useSyncConnect({ sync, onConnected }: SyncConnectProps): Connecting {
+/** Tests the connection that a form describes, and turns sync on if it works. */
+export function useSyncConnect({ sync, onConnected }: SyncConnectProps): SyncConnectState {
   const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<Connecting['failure']>(null);
-  const connect: Connecting['connect'] = async (pairing, { isCodeKept, hasWorked }) => {
+  const [failure, setFailure] = useState<SyncConnectState['failure']>(null);
+  const connect: SyncConnectState['connect'] = async (pairing, { isCodeKept, hasWorked }) => {
     if (isBusy) return;
     setBusy(true);
     setFailure(null);
     announce('Testing the connection.');
-    const connected = await sync.connect(pairing, isCodeKept).finally(() => setBusy(false));
-    if (connected.ok) return onConnected();
+    const result = await sync.connect(pairing, isCodeKept).finally(() => setBusy(false));
+    if (result.ok) return onConnected();
     setFailure({
       isGood: false,
-      words: describeSyncProblem(connected.error, pairing.access, hasWorked),
-      problem: connected.error,
+      words: describeSyncProblem(result.error, pairing.access, hasWorked),
+      problem: result.error,
       pairing,
     });
   };

@@ -12,43 +12,51 @@ import type { ActionWidget, WidgetProps } from './widget.ts';
 
 export const dialWidget: ActionWidget<StepActionOf<'dial'>, PickedIds> = { View: DialStep };
 
-/** The dial is a prediction until its first check. From then on, the picture and the readings show what each position leads to. */
+/**
+ * The first submitted answer is a blind prediction. After that, the diagram and the readings show the result of each
+ * dial position.
+ */
 function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
   const { step, ask, pictures, answer, misses, draft, onDraft, onAnswer } = props;
   const { name, readings = [] } = ask;
   const options = dialPositionsToOptions(ask);
-  const optionOf = (picked: PickedIds | undefined) => options.find(({ id }) => picked?.includes(id));
-  const right = options.filter(({ isRight }) => isRight);
-  const solution = right.find(({ id }) => answer?.given.includes(id)) ?? right[0];
-  const chosen = optionOf(draft) ?? (answer ? solution : (optionOf(misses.at(-1)) ?? options[0]));
-  if (!chosen || !pictures) return null;
+  const findOption = (pickedIds: PickedIds | undefined) => options.find(({ id }) => pickedIds?.includes(id));
+  const correctOptions = options.filter(({ isRight }) => isRight);
+  const solution = correctOptions.find(({ id }) => answer?.given.includes(id)) ?? correctOptions[0];
+  const chosenOption = findOption(draft) ?? (answer ? solution : (findOption(misses.at(-1)) ?? options[0]));
+  if (!chosenOption || !pictures) return null;
 
-  const { isRight: judged } = createOptionPicker(options, false, props);
-  const isChecked = answer !== undefined || misses.length > 0;
-  const figuresAt = (index: number) =>
-    readings.map((reading, at) => [isChecked ? ask.positions[index]?.values?.[at] : '?', reading]);
+  const { isRight: getVerdict } = createOptionPicker(options, false, props);
+  const areResultsVisible = answer !== undefined || misses.length > 0;
+  /** Returns a `[value, name]` pair for each reading at a dial position. */
+  const getReadingsAt = (positionIndex: number) =>
+    readings.map((reading, readingIndex) => [
+      areResultsVisible ? ask.positions[positionIndex]?.values?.[readingIndex] : '?',
+      reading,
+    ]);
   const positions = options.map(({ id, text, isRight, picture }, index) => ({
     id,
     label: text,
-    spoken: isChecked
-      ? [...figuresAt(index).map((figure) => figure.join(' ')), picture?.meaning].filter(Boolean).join(', ')
+    spoken: areResultsVisible
+      ? [...getReadingsAt(index).map((pair) => pair.join(' ')), picture?.meaning].filter(Boolean).join(', ')
       : '',
-    isRight: judged({ id, isRight }),
+    isRight: getVerdict({ id, isRight }),
   }));
-  const dialled = applyPictureChange(pictures.opening, isChecked ? chosen.picture : undefined);
-  const shown = answer && chosen.isRight ? applyPictureChange(dialled, step.after) : dialled;
-  const missed = optionOf(misses.at(-1));
+  const dialledPicture = applyPictureChange(pictures.opening, areResultsVisible ? chosenOption.picture : undefined);
+  const displayedPicture =
+    answer && chosenOption.isRight ? applyPictureChange(dialledPicture, step.after) : dialledPicture;
+  const missedOption = findOption(misses.at(-1));
   return (
     <StepFrame
       {...props}
       layout="controls"
-      lead={missed && `You chose ${missed.text}.`}
+      lead={missedOption && `You chose ${missedOption.text}.`}
       picture={
         <>
-          <PictureView picture={shown} states={pictures.states} />
+          <PictureView picture={displayedPicture} states={pictures.states} />
           {readings.length > 0 && (
             <p class={styles.readings}>
-              {figuresAt(options.indexOf(chosen)).map(([value, reading]) => (
+              {getReadingsAt(options.indexOf(chosenOption)).map(([value, reading]) => (
                 <span key={reading}>
                   <b>{value}</b> {reading}{' '}
                 </span>
@@ -57,9 +65,9 @@ function DialStep(props: WidgetProps<StepActionOf<'dial'>, PickedIds>) {
           )}
         </>
       }
-      controls={<Dial {...{ name, positions }} chosen={chosen.id} onTurn={(id) => onDraft([id])} />}
+      controls={<Dial {...{ name, positions }} chosen={chosenOption.id} onTurn={(id) => onDraft([id])} />}
       confirm={
-        <Button variant="go" onClick={() => onAnswer([chosen.id])}>
+        <Button variant="go" onClick={() => onAnswer([chosenOption.id])}>
           Submit
         </Button>
       }

@@ -1,72 +1,86 @@
-/** A step may grow taller than the window. Its picture then stays at the top, while the words scroll below it. */
+/**
+ * Scrolling for steps that are taller than the viewport. The diagram sticks to the top while the text scrolls under it.
+ */
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { scrollBehavior } from '#view/ui/layout/bring-into-view.ts';
 import { observeSize } from '#view/ui/layout/observe-size.ts';
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
-/** A picture that would leave less of the window's height for the words and controls scrolls with them. */
-const LEAST_ROOM_PX = 260;
+/** The diagram is only sticky if it leaves at least this much of the viewport's height for the text and controls. */
+const MIN_TEXT_HEIGHT_PX = 260;
 const MARGIN_PX = 8;
 
-/** On a wide screen, the frame keeps the picture and the bar in place. */
+/** On a wide screen, the study frame gives the diagram and the top bar a fixed position. */
 const isFixed = (element: Element | null): boolean =>
   element !== null && getComputedStyle(element).position === 'fixed';
 
-/** Tells the browser how much of the window the picture covers, so that it scrolls nothing to a place behind it. */
-export function useStickyPicture(picture: RefObject<HTMLElement | null>): void {
+/**
+ * Makes the diagram sticky if it fits, and otherwise sets `data-scrolls` on it. Also sets the page's scroll padding to
+ * the height that the diagram covers, so that the browser never scrolls anything behind it.
+ */
+export function useStickyPicture(pictureRef: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement;
-    const unpad = (): void => {
+    const clearScrollPadding = (): void => {
       style.scrollPaddingTop = '';
     };
-    // A board stands below its words, and would slide over its verdict, so there is nothing to measure.
-    if (picture.current?.matches('[data-step=move] > *')) {
-      picture.current.toggleAttribute('data-scrolls', true);
+    // A board is never sticky, because it's below the step's text and would slide over the verdict.
+    if (pictureRef.current?.matches('[data-step=move] > *')) {
+      pictureRef.current.toggleAttribute('data-scrolls', true);
       style.scrollPaddingTop = `${MARGIN_PX}px`;
-      return unpad;
+      return clearScrollPadding;
     }
     const measure = (): void => {
-      const element = picture.current;
+      const element = pictureRef.current;
       if (!element?.parentElement) return;
-      const isBeside = isFixed(element) || element.clientWidth < 0.7 * element.parentElement.clientWidth;
-      const isPinned = element.clientHeight <= innerHeight - (isBeside ? 0 : LEAST_ROOM_PX);
-      element.toggleAttribute('data-scrolls', !isPinned);
-      style.scrollPaddingTop = `${(isPinned && !isBeside ? element.clientHeight : 0) + MARGIN_PX}px`;
+      const isBesideText = isFixed(element) || element.clientWidth < 0.7 * element.parentElement.clientWidth;
+      const isSticky = element.clientHeight <= innerHeight - (isBesideText ? 0 : MIN_TEXT_HEIGHT_PX);
+      element.toggleAttribute('data-scrolls', !isSticky);
+      style.scrollPaddingTop = `${(isSticky && !isBesideText ? element.clientHeight : 0) + MARGIN_PX}px`;
     };
-    const stop = observeSize(picture.current, measure);
+    const stopObserving = observeSize(pictureRef.current, measure);
     const stopListening = onWindowEvents({ resize: measure });
     return () => {
-      stop();
+      stopObserving();
       stopListening();
-      unpad();
+      clearScrollPadding();
     };
   }, []);
 }
 
 /**
- * Scrolls to the end of the step, where its controls are, but never so far that the verdict's start is out of sight. If that
- * would cut through the header or the beads, the step grows by the missing pixels until the returned function is called.
+ * Scrolls to the controls at the end of the step, but never so far that the start of the verdict is hidden. If that
+ * would leave the header or the step bar partly visible, pads the step so that they can scroll fully out of view.
+ * Returns a function that removes the padding.
  */
 export function scrollToVerdict(verdict: HTMLElement): () => void {
   const { scrollHeight, style } = document.documentElement;
   const { top } = (verdict.closest('[data-option]') ?? verdict).getBoundingClientRect();
   const bar = document.querySelector('[data-bar]');
   const isBarFixed = isFixed(bar);
-  // A picture that takes the answer and is not pinned keeps the upper half of the window, because the mistake shows there.
+  // If the learner answers in a non-sticky diagram, leave it the top half of the viewport to show the mistake.
   const hasPictureAbove = !isBarFixed && document.querySelector('[data-layout=picture] > [data-scrolls]') !== null;
   const coveredPx = (Number.parseFloat(style.scrollPaddingTop) || 0) + (isBarFixed ? (bar?.clientHeight ?? 0) : 0);
-  const end = Math.min(scrollHeight - innerHeight, scrollY + top - (hasPictureAbove ? innerHeight / 2 : coveredPx));
-  const missing = isBarFixed ? 0 : restOfCutRow(end - scrollY);
+  const targetScrollY = Math.min(
+    scrollHeight - innerHeight,
+    scrollY + top - (hasPictureAbove ? innerHeight / 2 : coveredPx),
+  );
+  const paddingPx = isBarFixed ? 0 : measureClippedHeight(targetScrollY - scrollY);
   const step = verdict.closest<HTMLElement>('[data-step]');
-  step?.style.setProperty('padding-block-end', `${missing}px`);
-  scrollTo({ top: end + missing, behavior: scrollBehavior() });
+  step?.style.setProperty('padding-block-end', `${paddingPx}px`);
+  scrollTo({ top: targetScrollY + paddingPx, behavior: scrollBehavior() });
   return () => step?.style.removeProperty('padding-block-end');
 }
 
-/** How much of the header or the beads lies below this height in the window, if it runs through them. */
-function restOfCutRow(edge: number): number {
-  const rows = [...document.querySelectorAll('main header, [data-step-bar]')].map((row) => row.getBoundingClientRect());
-  const cut = rows.findLast(({ top, bottom }) => top + MARGIN_PX < edge && edge < bottom);
-  return cut ? Math.ceil(cut.bottom - edge) : 0;
+/**
+ * If the viewport coordinate `edgeY` cuts through the header or the step bar, returns how many pixels of that element
+ * are below `edgeY`. Otherwise, returns 0.
+ */
+function measureClippedHeight(edgeY: number): number {
+  const rowRects = [...document.querySelectorAll('main header, [data-step-bar]')].map((row) =>
+    row.getBoundingClientRect(),
+  );
+  const clippedRect = rowRects.findLast(({ top, bottom }) => top + MARGIN_PX < edgeY && edgeY < bottom);
+  return clippedRect ? Math.ceil(clippedRect.bottom - edgeY) : 0;
 }

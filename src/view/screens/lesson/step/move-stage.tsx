@@ -29,71 +29,91 @@ const loadStageBoard = async () => (await import('#view/figures/stage/board.tsx'
 
 type MoveStageProps = WidgetProps<StepActionOf<'move'>, MoveAnswer> & Pick<StepFrameProps, 'layout'>;
 
-/** The reader makes a few moves on the board, and the simulator says whether they have reached the goal. */
+/**
+ * A step in which the learner makes a few moves on a board, and the simulator checks whether they've reached the goal.
+ */
 export function MoveStage(props: MoveStageProps) {
-  // Even a prepared board takes several times as long to draw as the words, so these get a frame of their own.
-  const [setUp, keepSetUp] = useState<PreparedMoveStep>();
+  // Even a prepared board takes several times longer to render than the text, so the text is painted a frame earlier.
+  const [preparedStep, setPreparedStep] = useState<PreparedMoveStep>();
   useEffect(() => {
-    // If the protocol cannot be loaded, the app offers to reload the page, and the answer can still be shown.
-    prepareMoveStep(props.ask).then(keepSetUp, () => {});
+    // If the protocol fails to load, the app offers to reload the page, and the learner can still reveal the answer.
+    prepareMoveStep(props.ask).then(setPreparedStep, () => {});
   }, []);
-  const { picture, ...parts } = useMoves(props, setUp);
-  return <StepFrame {...props} {...parts} diagram="board" picture={<div class={styles.stage}>{picture}</div>} />;
+  const { picture, ...frameProps } = useMoveBoard(props, preparedStep);
+  return <StepFrame {...props} {...frameProps} diagram="board" picture={<div class={styles.stage}>{picture}</div>} />;
 }
 
-/** The board has the moves so far, or a lost attempt until the reader undoes a move, and in the end a way to the goal. */
-function movesShown({ ask, answer, draft, misses }: MoveStageProps, setUp: PreparedMoveStep | undefined): MovePath {
+/**
+ * Returns the moves to show on the board: the attempt in progress, or a failed attempt until the learner undoes a move.
+ * Once the question is closed, returns a solution.
+ */
+function getDisplayedMoves(
+  { ask, answer, draft, misses }: MoveStageProps,
+  preparedStep: PreparedMoveStep | undefined,
+): MovePath {
   if (!answer) return (draft ?? misses.at(-1))?.moves ?? NO_MOVES;
-  // The log may have moves that were made before the step was rewritten.
-  const hasWon = answer.isRight && setUp && computeStepGoalStatus(setUp, answer.given.moves) === 'won';
+  // Logged moves may predate a rewrite of the step, so check that they still reach the goal.
+  const hasWon = answer.isRight && preparedStep && computeStepGoalStatus(preparedStep, answer.given.moves) === 'won';
   return hasWon ? answer.given.moves : getSolutionMoveIndexes(ask);
 }
 
-function useMoves(props: MoveStageProps, setUp: PreparedMoveStep | undefined): Partial<StepFrameProps> {
+function useMoveBoard(props: MoveStageProps, preparedStep: PreparedMoveStep | undefined): Partial<StepFrameProps> {
   const { ask, answer, misses, draft, onDraft, onAnswer } = props;
-  const made = movesShown(props, setUp);
+  const playedMoves = getDisplayedMoves(props, preparedStep);
   const isLost = !answer && !draft && misses.length > 0;
   const isMoving = !answer && !isLost;
-  const board = useMemo(() => setUp && buildStepBoard(setUp, made), [setUp, made.join()]);
+  const board = useMemo(
+    () => preparedStep && buildStepBoard(preparedStep, playedMoves),
+    [preparedStep, playedMoves.join()],
+  );
   const story = useMemo(
-    () => (setUp && board && !setUp.scenery ? buildStepStory(setUp, made, board.state) : undefined),
+    () =>
+      preparedStep && board && !preparedStep.scenery
+        ? buildStepStory(preparedStep, playedMoves, board.state)
+        : undefined,
     [board],
   );
-  const loss = useMemo(() => (setUp && isLost ? whereItWentWrong(setUp, made) : undefined), [board, isLost]);
+  const failureProps = useMemo(
+    () => (preparedStep && isLost ? describeFailedAttempt(preparedStep, playedMoves) : undefined),
+    [board, isLost],
+  );
   const announceMove = useMoveAnnouncer();
-  const isSplit = useIsSplit();
-  const [tapWords, setTapWords] = useState<string>();
-  const movesLeft = (count: number): string =>
-    count === 0 ? `Up to ${formatCount(ask.moves, 'move')}.` : `${formatCount(ask.moves - count, 'move')} left.`;
-  const hint = isMoving ? movesLeft(made.length) : undefined;
+  const isSplitLayout = useIsSplit();
+  const [tapCaption, setTapCaption] = useState<string>();
+  const describeMovesLeft = (playedCount: number): string =>
+    playedCount === 0
+      ? `Up to ${formatCount(ask.moves, 'move')}.`
+      : `${formatCount(ask.moves - playedCount, 'move')} left.`;
+  const hint = isMoving ? describeMovesLeft(playedMoves.length) : undefined;
   const undo = (): void => {
-    onDraft({ moves: made.slice(0, -1), hasReachedGoal: false });
-    announceMove(`Move undone. ${movesLeft(made.length - 1)}`);
+    onDraft({ moves: playedMoves.slice(0, -1), hasReachedGoal: false });
+    announceMove(`Move undone. ${describeMovesLeft(playedMoves.length - 1)}`);
   };
-  const canUndo = !answer && made.length > 0;
+  const canUndo = !answer && playedMoves.length > 0;
   useShortcuts(canUndo ? { u: undo, z: undo } : {});
   const confirm = (
     <Button variant={isLost ? 'go' : 'plain'} isDisabled={!canUndo} onClick={undo} shortcut={isLost ? undefined : 'Z'}>
       Undo
     </Button>
   );
-  if (!setUp || !board) return { hint, confirm };
+  if (!preparedStep || !board) return { hint, confirm };
 
-  const told = (moves: MovePath): string => `${describeLastMove(setUp.game, replayStepMoves(setUp, moves))}.`;
-  const move = (index: number): void => {
-    const moves = [...made, index];
-    const standing = computeStepGoalStatus(setUp, moves);
-    const given = { moves, hasReachedGoal: standing === 'won' };
-    onDraft(standing === 'open' ? given : undefined);
-    if (standing !== 'open') onAnswer(given);
-    announceMove(told(moves));
+  const narrateLastMove = (moves: MovePath): string =>
+    `${describeLastMove(preparedStep.game, replayStepMoves(preparedStep, moves))}.`;
+  const playMove = (moveIndex: number): void => {
+    const moves = [...playedMoves, moveIndex];
+    const goalStatus = computeStepGoalStatus(preparedStep, moves);
+    const attempt = { moves, hasReachedGoal: goalStatus === 'won' };
+    onDraft(goalStatus === 'open' ? attempt : undefined);
+    if (goalStatus !== 'open') onAnswer(attempt);
+    announceMove(narrateLastMove(moves));
   };
-  // A verdict on the last attempt would be taken for one on the moves that are being made.
-  const parts = { hint, confirm, mistake: isMoving ? undefined : props.mistake, ...loss };
-  const { scenery, setting } = setUp;
+  // Hide the previous attempt's verdict during a new attempt, or it would seem to be about the current moves.
+  const frameProps = { hint, confirm, mistake: isMoving ? undefined : props.mistake, ...failureProps };
+  const { scenery, setting } = preparedStep;
   if (scenery) {
     return {
-      ...parts,
+      ...frameProps,
       picture: (
         <Deferred
           load={loadStageBoard}
@@ -101,32 +121,44 @@ function useMoves(props: MoveStageProps, setUp: PreparedMoveStep | undefined): P
             ...board,
             scenery,
             moves: isMoving ? board.moves : NO_MOVES,
-            onMove: move,
-            caption: made.length > 0 && told(made),
+            onMove: playMove,
+            caption: playedMoves.length > 0 && narrateLastMove(playedMoves),
           }}
         />
       ),
     };
   }
-  const caption = made.length > 0 ? told(made) : <TapHint {...board} />;
+  const caption = playedMoves.length > 0 ? narrateLastMove(playedMoves) : <TapHint {...board} />;
   return {
-    ...parts,
+    ...frameProps,
     picture: story && (
       <TimelineBoard
         {...board}
         {...{ story, setting, caption }}
         isOver={!isMoving}
         isWon={Boolean(answer)}
-        onMove={move}
-        onCaptionChange={isSplit ? setTapWords : undefined}
+        onMove={playMove}
+        onCaptionChange={isSplitLayout ? setTapCaption : undefined}
       />
     ),
-    controls: isSplit && <p class={styles.narration}>{tapWords ?? caption}</p>,
+    controls: isSplitLayout && <p class={styles.narration}>{tapCaption ?? caption}</p>,
   };
 }
 
-/** An attempt ends as soon as the goal is out of reach, so the move that the board narrates is the one that lost it. */
-function whereItWentWrong(setUp: PreparedMoveStep, made: MovePath): Pick<StepFrameProps, 'lead' | 'mistake'> {
-  const effect = computeStepGoalStatus(setUp, made) === 'lost' ? 'put the goal out of reach' : 'left you too few moves';
-  return { lead: `Your last move ${effect}.`, mistake: { why: findMistakeFeedback(setUp, made) ?? setUp.ask.missed } };
+/**
+ * Builds the feedback for a failed attempt. An attempt ends as soon as the goal is out of reach, so its last move,
+ * which the board narrates, is the one that lost it.
+ */
+function describeFailedAttempt(
+  preparedStep: PreparedMoveStep,
+  playedMoves: MovePath,
+): Pick<StepFrameProps, 'lead' | 'mistake'> {
+  const effect =
+    computeStepGoalStatus(preparedStep, playedMoves) === 'lost'
+      ? 'put the goal out of reach'
+      : 'left you too few moves';
+  return {
+    lead: `Your last move ${effect}.`,
+    mistake: { why: findMistakeFeedback(preparedStep, playedMoves) ?? preparedStep.ask.missed },
+  };
 }

@@ -1,4 +1,4 @@
-/** The stage needs the simulator, so it is loaded only for a step with moves. */
+/** `MoveStage` depends on the simulator, so it's lazy-loaded, and only for steps with moves. */
 import { rejectExcludedImport } from '#base/excluded-import.ts';
 import type { MoveAnswer } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
@@ -10,19 +10,19 @@ import type { ActionWidget } from './widget.ts';
 const loadStage = import.meta.env.WITHOUT_LAB
   ? rejectExcludedImport
   : async () => (await import('./move-stage.tsx')).MoveStage;
-const loadMoveSetUp = import.meta.env.WITHOUT_LAB ? rejectExcludedImport : () => import('./prepare-move-step.ts');
+const loadPrepareMoveStep = import.meta.env.WITHOUT_LAB ? rejectExcludedImport : () => import('./prepare-move-step.ts');
 
 export const moveWidget: ActionWidget<StepActionOf<'move'>, MoveAnswer> = {
   View: (props) => {
-    const framed = { ...props, layout: 'picture' } as const;
+    const frameProps = { ...props, layout: 'picture' } as const;
     return (
-      <Deferred load={loadStage} props={framed}>
-        <StepFrame {...framed} diagram="board" picture={<div class={styles.stage} />} />
+      <Deferred load={loadStage} props={frameProps}>
+        <StepFrame {...frameProps} diagram="board" picture={<div class={styles.stage} />} />
       </Deferred>
     );
   },
   prepare: async (ask) => {
-    const [{ prepareMoveStep }] = await Promise.all([loadMoveSetUp(), preloadComponent(loadStage)]);
+    const [{ prepareMoveStep }] = await Promise.all([loadPrepareMoveStep(), preloadComponent(loadStage)]);
     await prepareMoveStep(ask);
   },
 };

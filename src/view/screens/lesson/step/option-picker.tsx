@@ -1,4 +1,4 @@
-/** What the widgets share in which the reader picks one answer with a tap, or marks several and then checks them. */
+/** Shared logic for the widgets in which the learner taps one answer, or selects several and then submits them. */
 import type { StepOption } from '#content/actions/action-rules.ts';
 import { findFeedbackOption, type PickedIds } from '#content/actions/options.ts';
 import { Prose } from '#view/figures/prose.tsx';
@@ -8,11 +8,11 @@ import type { StepFrameProps } from './step-frame.tsx';
 import type { AnsweringProps } from './widget.ts';
 
 export interface OptionPicker {
-  /** Absent once the question is closed. */
+  /** `undefined` once the question is closed. */
   readonly onTap: ((id: string) => void) | undefined;
-  /** Absent until the option has been judged. */
+  /** Returns `undefined` until the option has been marked correct or wrong. */
   readonly isRight: (option: Pick<StepOption, 'id' | 'isRight'>) => boolean | undefined;
-  /** Absent unless the reader is marking several options. */
+  /** Whether the option is selected. Returns `undefined` except in an open multiple-select question. */
   readonly isMarked: (id: string) => boolean | undefined;
   readonly frameProps: Pick<StepFrameProps, 'confirm' | 'lead'>;
 }
@@ -20,14 +20,14 @@ export interface OptionPicker {
 export function createOptionPicker(
   options: readonly StepOption[],
   isSeveral: boolean,
-  answering: AnsweringProps<PickedIds>,
+  answeringProps: AnsweringProps<PickedIds>,
 ): OptionPicker {
-  const { answer, misses, draft = [], onDraft, onAnswer } = answering;
-  const latest = misses.at(-1);
-  const blamed = latest && findFeedbackOption(options, latest, isSeveral);
-  // Of several marks, only the one whose reason is shown is called wrong, so that the reader still has the rest to judge.
+  const { answer, misses, draft = [], onDraft, onAnswer } = answeringProps;
+  const lastMiss = misses.at(-1);
+  const feedbackOption = lastMiss && findFeedbackOption(options, lastMiss, isSeveral);
+  // With multiple selection, only the option being explained is marked wrong. The learner has to judge the rest.
   const isWrong = (id: string): boolean =>
-    isSeveral ? id === blamed?.id && (answer?.given ?? draft).includes(id) : misses.flat().includes(id);
+    isSeveral ? id === feedbackOption?.id && (answer?.given ?? draft).includes(id) : misses.flat().includes(id);
   const tap = (id: string): void => (isSeveral ? onDraft(toggleOptionId(draft, id)) : onAnswer([id]));
   return {
     onTap: answer ? undefined : tap,
@@ -37,7 +37,9 @@ export function createOptionPicker(
     },
     isMarked: (id) => (isSeveral && !answer ? draft.includes(id) : undefined),
     frameProps: {
-      lead: isSeveral && latest && blamed && <Prose text={leadOf(options, latest, blamed)} />,
+      lead: isSeveral && lastMiss && feedbackOption && (
+        <Prose text={buildFeedbackLead(options, lastMiss, feedbackOption)} />
+      ),
       confirm: isSeveral && (
         <Button variant="go" isDisabled={draft.length === 0} onClick={() => onAnswer(draft)}>
           Submit
@@ -47,8 +49,9 @@ export function createOptionPicker(
   };
 }
 
-function leadOf(options: readonly StepOption[], picked: PickedIds, blamed: StepOption): string {
-  if (!blamed.isRight) return `You selected “${blamed.text}”.`;
-  const right = options.filter(({ isRight }) => isRight);
-  return `You’ve found ${right.filter(({ id }) => picked.includes(id)).length} of ${right.length}. About “${blamed.text}”:`;
+/** Returns the sentence that says which option the feedback is about. */
+function buildFeedbackLead(options: readonly StepOption[], pickedIds: PickedIds, feedbackOption: StepOption): string {
+  if (!feedbackOption.isRight) return `You selected “${feedbackOption.text}”.`;
+  const correctOptions = options.filter(({ isRight }) => isRight);
+  return `You’ve found ${correctOptions.filter(({ id }) => pickedIds.includes(id)).length} of ${correctOptions.length}. About “${feedbackOption.text}”:`;
 }

@@ -13,7 +13,7 @@ export const ownWordsWidget: ActionWidget<StepActionOf<'own-words'>, never> = {
 function OwnWordsStep(props: WidgetProps<StepActionOf<'own-words'>, never>) {
   const { step, ask, model } = props;
   const block = { ...ask, id: step.id };
-  // Whether the question was answered before is known only after the log has been read.
+  // Wait for the log, because only then do we know whether the question has been answered before.
   const question = model.state.value.isLoaded && <Deferred load={loadQuestion} props={{ block, model }} />;
   const isUnfinished = model.state.value.records[step.id]?.answer === undefined;
   return <StepFrame {...props} layout="form" controls={question} isUnfinished={isUnfinished} />;

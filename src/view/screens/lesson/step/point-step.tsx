@@ -9,23 +9,23 @@ import type { ActionWidget, WidgetProps } from './widget.ts';
 
 export const pointWidget: ActionWidget<StepActionOf<'point'>, PickedIds> = { View: PointStep };
 
-/** The picture is the answer sheet. */
+/** A step that the learner answers by tapping parts of the diagram. */
 function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   const { ask, pictures, answer } = props;
   if (!pictures) return null;
-  const picking = createOptionPicker(targetsToOptions(ask), ask.isSeveral === true, props);
-  const { onTap } = picking;
+  const picker = createOptionPicker(targetsToOptions(ask), ask.isSeveral === true, props);
+  const { onTap } = picker;
   const targets = ask.targets.map((target) => ({
     ...target,
-    look: lookOf(target, picking),
-    isPressed: picking.isMarked(target.id),
+    look: getTargetAppearance(target, picker),
+    isPressed: picker.isMarked(target.id),
     onTap: onTap && (() => onTap(target.id)),
   }));
   const hint = ask.isSeveral ? 'Select all that apply in the diagram.' : 'Select it in the diagram.';
   return (
     <StepFrame
       {...props}
-      {...picking.frameProps}
+      {...picker.frameProps}
       layout="picture"
       picture={<PictureView picture={pictures.shown} states={pictures.states} targets={targets} />}
       hint={answer ? undefined : hint}
@@ -33,7 +33,7 @@ function PointStep(props: WidgetProps<StepActionOf<'point'>, PickedIds>) {
   );
 }
 
-function lookOf(target: PointTarget, { isRight, isMarked, onTap }: OptionPicker): TargetAppearance {
+function getTargetAppearance(target: PointTarget, { isRight, isMarked, onTap }: OptionPicker): TargetAppearance {
   if (isRight(target) !== undefined) return isRight(target) ? 'right' : 'wrong';
   if (!onTap) return 'unchosen';
   return isMarked(target.id) ? 'marked' : 'open';

@@ -15,17 +15,17 @@ const loadRunDialog = async () => (await import('#view/figures/player/run-dialog
 
 export const predictWidget: ActionWidget<StepActionOf<'predict'>, PickedIds> = { View: PredictStep };
 
-/** The start of a run, which plays on once the reader has found out how it will end. */
+/** Shows the start of a run and asks how it ends. The rest of the run plays once the question is closed. */
 function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
   const { ask, answer } = props;
   const { run, title, shownBefore, options } = ask;
-  const [isLookedAt, setLookedAt] = useState(false);
-  const wasOpen = useRef(false);
-  wasOpen.current ||= answer === undefined;
-  const player = useRunPlayer(run.events.length, wasOpen.current ? shownBefore : run.events.length);
+  const [isReplayOpen, setReplayOpen] = useState(false);
+  const wasUnanswered = useRef(false);
+  wasUnanswered.current ||= answer === undefined;
+  const player = useRunPlayer(run.events.length, wasUnanswered.current ? shownBefore : run.events.length);
   useLayoutEffect(() => {
     if (!answer) player.seek(shownBefore);
-    else if (wasOpen.current && scrollBehavior() === 'smooth') player.play();
+    else if (wasUnanswered.current && scrollBehavior() === 'smooth') player.play();
     else player.seek(run.events.length);
   }, [answer]);
   const until = answer ? player.until : shownBefore;
@@ -44,9 +44,9 @@ function PredictStep(props: WidgetProps<StepActionOf<'predict'>, PickedIds>) {
             </ol>
           </div>
         }
-        extraAction={<FooterAction onClick={() => setLookedAt(true)}>Replay</FooterAction>}
+        extraAction={<FooterAction onClick={() => setReplayOpen(true)}>Replay</FooterAction>}
       />
-      {isLookedAt && <Deferred load={loadRunDialog} props={{ run, title, onClose: () => setLookedAt(false) }} />}
+      {isReplayOpen && <Deferred load={loadRunDialog} props={{ run, title, onClose: () => setReplayOpen(false) }} />}
     </>
   );
 }

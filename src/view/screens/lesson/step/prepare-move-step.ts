@@ -1,4 +1,7 @@
-/** What a step with moves needs before it can show its board. It is worked out once, if possible ahead of the step. */
+/**
+ * Computes what a step with moves needs in order to show its board. The result is cached, and ideally computed before
+ * the step is reached.
+ */
 import { getSolutionMoveIndexes } from '#content/actions/move.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { createStepPlay } from '#view/figures/play/step-play.ts';
@@ -8,24 +11,24 @@ import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 
 export interface PreparedMoveStep extends TimelineStepPlay {
-  /** Only a game that is written by hand has this, because it is played on the stage. */
+  /** Only set for a hand-written game, which is played on the stage instead of on a timeline. */
   readonly scenery: Scenery | undefined;
 }
 
-const setUps = new WeakMap<StepActionOf<'move'>, PreparedMoveStep>();
+const preparedStepCache = new WeakMap<StepActionOf<'move'>, PreparedMoveStep>();
 
-/** Rejects if the code of the protocol cannot be loaded. */
+/** Rejects if the protocol's code can't be loaded. */
 export async function prepareMoveStep(ask: StepActionOf<'move'>): Promise<PreparedMoveStep | undefined> {
-  if (setUps.has(ask)) return setUps.get(ask);
-  const loaded = await loadGame(ask.system);
-  if (loaded.ok && !setUps.has(ask)) {
-    const play = createStepPlay(loaded.value, ask);
+  if (preparedStepCache.has(ask)) return preparedStepCache.get(ask);
+  const gameResult = await loadGame(ask.system);
+  if (gameResult.ok && !preparedStepCache.has(ask)) {
+    const play = createStepPlay(gameResult.value, ask);
     const { game, start } = play;
     const setting = buildStepBoardConfig(play);
     const scenery = hasTimeline(game)
       ? undefined
       : buildGameScenery(game, [...start, ...getSolutionMoveIndexes(ask)], setting.telling.hides, start.length);
-    setUps.set(ask, { ...play, setting, scenery });
+    preparedStepCache.set(ask, { ...play, setting, scenery });
   }
-  return setUps.get(ask);
+  return preparedStepCache.get(ask);
 }

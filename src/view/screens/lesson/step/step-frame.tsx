@@ -1,4 +1,4 @@
-/** What all kinds of step share: where the picture, the words, the verdict and the controls stand, and the buttons. */
+/** The layout that every kind of step shares: its diagram, text, verdict, controls and footer buttons. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 import { hasStepVerdict } from '#content/lessons/step-answers.ts';
@@ -11,43 +11,49 @@ import { useStickyPicture } from './keep-in-view.ts';
 import styles from './step.module.css';
 import { AnswerVerdict, type StepVerdictState, MissVerdict } from './verdicts.tsx';
 
-/** Where the buttons below a step lead. */
+/** The handlers for the navigation buttons below a step. */
 export interface StepNavigation {
   readonly onNext: () => void;
-  /** Absent on the first step. */
+  /** `undefined` on the first step. */
   readonly onBack: (() => void) | undefined;
-  /** Present on the first step of a section that is not read yet. */
+  /** Only set on the first step of an unread section. */
   readonly onSkipSection: (() => void) | undefined;
 }
 
 export interface StepProps extends StepVerdictState {
-  /** The step's picture, in which a mistake or the right answer plays out. */
+  /** The step's diagram, which also illustrates a mistake or the correct answer. */
   readonly picture: ComponentChildren;
   readonly onShowAnswer: () => void;
+  /** Reopens the question, so that the learner can answer it again. */
   readonly onAgain: () => void;
   readonly exits: StepNavigation;
 }
 
 export interface StepFrameProps extends StepProps {
   /**
-   * Where the reader answers: with `controls` below the question, in the `picture`, or in a `form`, which shows the question
-   * itself and carries the id of the step.
+   * Where the learner answers: in `controls` below the question, in the `picture`, or in a `form`. A form renders the
+   * question itself, and its element has the step's ID.
    */
   readonly layout: 'controls' | 'picture' | 'form';
   readonly controls?: ComponentChildren;
   /** On a wide screen, a `board` fills its panel, and a `picture` is centred in it. */
   readonly diagram?: 'picture' | 'board';
-  /** Whether the widget puts the verdicts among its controls. Otherwise the frame gives them a box. */
+  /**
+   * True if the widget renders the verdicts inside its controls. Otherwise, the frame renders them in their own box.
+   */
   readonly hasInlineVerdicts?: boolean;
-  /** Says which part of a wrong answer its reason is about. */
+  /** Introduces the feedback on a wrong answer, by saying which part of the answer it's about. */
   readonly lead?: ComponentChildren;
-  /** How to answer, if the controls do not show it. */
+  /** Explains how to answer, if that isn't obvious from the controls. */
   readonly hint?: ComponentChildren;
-  /** The main button while the question is open, if an answer has to be confirmed. */
+  /** The primary button while the question is open, for answers that have to be submitted. */
   readonly confirm?: ComponentChildren;
-  /** A `form` that is still open. It can be skipped, but not by the primary button, which Enter presses. */
+  /**
+   * True for a `form` that hasn't been completed. "Next" is then a plain button instead of the primary one, so that
+   * pressing Enter doesn't skip the form.
+   */
   readonly isUnfinished?: boolean;
-  /** A further `FootAction` after the answer. */
+  /** An additional `FooterAction` that appears once the question is closed. */
   readonly extraAction?: ComponentChildren;
 }
 
@@ -55,21 +61,21 @@ export function StepFrame(props: StepFrameProps) {
   const { step, answer, mistake, picture, controls, layout, hasInlineVerdicts = false, diagram = 'picture' } = props;
   const ask = hasStepVerdict(step) ? step.ask : undefined;
   const hasVerdict = answer !== undefined || mistake !== undefined;
-  const pinned = useRef<HTMLDivElement>(null);
-  useStickyPicture(pinned);
-  const isOpen = ask !== undefined && !answer;
-  const state = answer && (answer.isRight === null ? 'shown' : 'answered');
+  const pictureRef = useRef<HTMLDivElement>(null);
+  useStickyPicture(pictureRef);
+  const isQuestionOpen = ask !== undefined && !answer;
+  const answerState = answer && (answer.isRight === null ? 'shown' : 'answered');
   return (
     <>
       <article
         class={styles.step}
         data-layout={layout}
         data-step={step.ask?.kind ?? 'read'}
-        data-state={ask && state}
-        data-unanswered={isOpen || undefined}
+        data-state={ask && answerState}
+        data-unanswered={isQuestionOpen || undefined}
       >
-        <Words {...props} hasVerdict={hasVerdict} />
-        <div class={styles.picture} data-diagram={picture ? diagram : undefined} ref={pinned}>
+        <StepText {...props} hasVerdict={hasVerdict} />
+        <div class={styles.picture} data-diagram={picture ? diagram : undefined} ref={pictureRef}>
           {picture}
         </div>
         {controls && <div class={styles.controls}>{controls}</div>}
@@ -80,20 +86,23 @@ export function StepFrame(props: StepFrameProps) {
           </div>
         )}
       </article>
-      <StepFoot {...props} isOpen={isOpen} />
+      <StepFooter {...props} isOpen={isQuestionOpen} />
     </>
   );
 }
 
-/** A question without a story opens its step itself, so that the focus is never on nothing. */
-function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly hasVerdict: boolean }) {
+/**
+ * The step's text and question. If there's no text, the question is the focus target, so the focus never lands on an
+ * empty element.
+ */
+function StepText({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly hasVerdict: boolean }) {
   const questionId = useId();
   const ask = hasStepVerdict(step) ? step.ask : undefined;
   const hadVerdict = useRef(false);
   hadVerdict.current ||= hasVerdict;
-  // The button that asks again disappears, so the words take the focus.
+  // "Ask me again" disappears when it's pressed, so move the focus to the text.
   const ref = useFocus<HTMLDivElement>(hadVerdict.current && !hasVerdict);
-  const opening = { ref, 'data-opens-step': layout !== 'form' || undefined };
+  const focusTargetProps = { ref, 'data-opens-step': layout !== 'form' || undefined };
   const hasStory = step.text !== undefined || !ask;
   return (
     <>
@@ -101,13 +110,13 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
         <div
           id={layout === 'form' ? undefined : step.id}
           aria-describedby={ask && questionId}
-          {...(hasStory && opening)}
+          {...(hasStory && focusTargetProps)}
         >
           {step.text && <Prose as="p" class="read" text={step.text} />}
         </div>
       </div>
       {ask && (
-        <p class={styles.question} id={questionId} {...(!hasStory && opening)}>
+        <p class={styles.question} id={questionId} {...(!hasStory && focusTargetProps)}>
           <Prose text={ask.prompt} />
           {hint !== undefined && <span class={styles.hint}> {hint}</span>}
         </p>
@@ -116,11 +125,11 @@ function Words({ step, hint, layout, hasVerdict }: StepFrameProps & { readonly h
   );
 }
 
-/** Show answer goes below the answers, where Next will be, unless Submit is there. */
-function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
+/** "Show answer" takes the main slot, where "Next" will appear, unless a button such as "Submit" is already there. */
+function StepFooter(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
   const { exits, answer, confirm, extraAction, isOpen, isUnfinished } = props;
-  const showAnswer = <FooterAction onClick={props.onShowAnswer}>Show answer</FooterAction>;
-  const next = (
+  const showAnswerButton = <FooterAction onClick={props.onShowAnswer}>Show answer</FooterAction>;
+  const nextButton = (
     <Button key="next" variant={isUnfinished ? 'plain' : 'go'} onClick={exits.onNext}>
       Next
     </Button>
@@ -128,14 +137,14 @@ function StepFoot(props: StepFrameProps & { readonly isOpen: boolean }): VNode {
   const secondary = (
     <>
       {exits.onSkipSection && <FooterAction onClick={exits.onSkipSection}>Skip section</FooterAction>}
-      {isOpen && confirm && showAnswer}
+      {isOpen && confirm && showAnswerButton}
       {answer && <IconButton icon="undo" label="Ask me again" onClick={props.onAgain} />}
       {answer && extraAction}
     </>
   );
   return (
     <StudyFooter onBack={exits.onBack} secondary={secondary}>
-      {isOpen ? confirm || showAnswer : next}
+      {isOpen ? confirm || showAnswerButton : nextButton}
     </StudyFooter>
   );
 }

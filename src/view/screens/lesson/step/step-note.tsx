@@ -10,21 +10,21 @@ import { Dialog } from '#view/ui/controls/dialog.tsx';
 interface StepNoteProps {
   readonly section: Lesson;
   readonly step: Step;
-  /** The notes on this step and on the paragraphs that it has replaced. Without one, the step is bookmarked now. */
+  /** The notes on this step and on the paragraphs it replaced. If there are none, the dialog creates a bookmark. */
   readonly notes: readonly LearnerNote[];
   readonly onClose: () => void;
 }
 
-/** A step has no room for a note, so its bookmarks open above it. */
+/** A step has no room for notes, so its bookmarks open in a dialog. */
 export function StepNote({ section: { id, module, title }, step, notes, onClose }: StepNoteProps) {
   const quote = getStepTexts(step).map(markupToPlainText).join(' ');
-  const [opened] = useState(notes);
+  const [initialNotes] = useState(notes);
   return (
     <Dialog title="Bookmark" isOpen onClose={onClose}>
-      {opened.length === 0 && (
+      {initialNotes.length === 0 && (
         <BookmarkNote place={{ key: `${id}#${step.id}`, module, title, quote }} note={undefined} />
       )}
-      {opened.map((note) => (
+      {initialNotes.map((note) => (
         <BookmarkNote key={note.key} place={{ key: note.key, module, title, quote: note.quote }} note={note} />
       ))}
     </Dialog>

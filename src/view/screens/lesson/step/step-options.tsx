@@ -14,33 +14,37 @@ interface StepWithOptionsProps extends Omit<StepFrameProps, 'answer' | 'layout'>
   readonly isSeveral?: boolean;
 }
 
-/** A step with a list of options. If one tap answers, each verdict opens inside the option that it is about. */
+/**
+ * A step with a list of options. In a single-choice question, each verdict appears inside the option that it's about.
+ */
 export function StepWithOptions({ options, isSeveral = false, ...props }: StepWithOptionsProps) {
   const { answer, mistake, misses, draft = [] } = props;
   const { onTap, isRight, frameProps } = createOptionPicker(options, isSeveral, props);
-  const missed = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
-  // A stored miss may name an option that an edit has removed or made right.
-  const placesVerdicts = !isSeveral && (!mistake || (missed !== undefined && !missed.isRight));
-  const reasonOf = (option: StepOption) => {
-    if (option === missed) return <MissVerdict {...props} isInOption />;
+  const missedOption = mistake && options.find(({ id }) => misses.at(-1)?.includes(id));
+  // A stored wrong answer may refer to an option that has since been removed or made correct.
+  const hasInlineVerdicts = !isSeveral && (!mistake || (missedOption !== undefined && !missedOption.isRight));
+  const renderVerdict = (option: StepOption) => {
+    if (option === missedOption) return <MissVerdict {...props} isInOption />;
     return answer && option.isRight && <AnswerVerdict {...props} isInOption />;
   };
-  // Once the question is closed, only what the reader has to read now keeps its room.
-  const folded = answer ? options.filter((option) => !option.isRight && !(placesVerdicts && option === missed)) : [];
-  const tried = options
-    .filter((option) => !folded.includes(option))
+  // Once the question is closed, collapse the wrong options, except one that's showing a verdict.
+  const collapsedOptions = answer
+    ? options.filter((option) => !option.isRight && !(hasInlineVerdicts && option === missedOption))
+    : [];
+  const visibleOptions = options
+    .filter((option) => !collapsedOptions.includes(option))
     .map((option) => ({
       id: option.id,
       text: <Prose text={option.text} />,
       isRight: isRight(option),
-      why: placesVerdicts && reasonOf(option),
+      why: hasInlineVerdicts && renderVerdict(option),
     }));
   return (
     <StepFrame
       {...props}
       {...frameProps}
       layout="controls"
-      hasInlineVerdicts={placesVerdicts}
+      hasInlineVerdicts={hasInlineVerdicts}
       hint={isSeveral ? 'Select all that apply.' : undefined}
       controls={
         <>
@@ -48,16 +52,16 @@ export function StepWithOptions({ options, isSeveral = false, ...props }: StepWi
             <ChoiceGroup
               type="checkbox"
               label="Your answer"
-              options={tried}
+              options={visibleOptions}
               chosen={draft}
               onChoose={onTap}
               hasDigitShortcuts
             />
           ) : (
-            <AnswerButtons options={tried} onTap={onTap} />
+            <AnswerButtons options={visibleOptions} onTap={onTap} />
           )}
           <OtherOptions
-            options={folded.map(({ id, text, why }) => ({
+            options={collapsedOptions.map(({ id, text, why }) => ({
               id,
               text: <Prose text={text} />,
               why: why && <Prose text={why} />,

@@ -15,19 +15,19 @@ import type { StepVerdictState } from './verdicts.tsx';
 import type { AnsweringProps, StepPictures } from './widget.ts';
 import { getActionWidget } from './widgets.ts';
 
-/** Fetches what the widget of a step needs and lays out its picture, while the reader is still at the step before it. */
+/** Preloads a step's widget and lays out its diagram, while the learner is still on the previous step. */
 export async function prepareStep(section: Lesson, step: Step): Promise<void> {
-  whenIdle(() => preparePicture(statesOf(section, step)));
+  whenIdle(() => preparePicture(getPictureStates(section, step)));
   if (step.ask) await getActionWidget(step.ask).prepare?.(step.ask);
 }
 
-const knownStates = new WeakMap<Step, StepPictures['states']>();
+const pictureStatesCache = new WeakMap<Step, StepPictures['states']>();
 
-/** Always the same list for one step, because that's how a prepared picture is recognised. */
-function statesOf({ steps }: Lesson, step: Step): StepPictures['states'] {
-  const first = buildOpeningPicture(steps, step);
-  const states = knownStates.get(step) ?? (first ? listPictureStates(first, step) : []);
-  knownStates.set(step, states);
+/** Always returns the same array for a step, because `preparePicture` caches its layout by the array's identity. */
+function getPictureStates({ steps }: Lesson, step: Step): StepPictures['states'] {
+  const openingPicture = buildOpeningPicture(steps, step);
+  const states = pictureStatesCache.get(step) ?? (openingPicture ? listPictureStates(openingPicture, step) : []);
+  pictureStatesCache.set(step, states);
   return states;
 }
 
@@ -36,17 +36,17 @@ interface StepViewProps extends Pick<StepProps, 'exits'> {
   readonly model: LessonModel;
 }
 
-/** One step, with the widget of its action. */
+/** Renders one step, using the widget for its action. */
 export function StepView({ step, model, exits }: StepViewProps) {
   const { ask } = step;
   const marking = (ask && getActionRules(ask).marking) ?? undefined;
   const state = model.state.value;
   const record = getStepRecord(state, step.id);
-  const work = useMemo(() => workOn(step, marking, record), [step, record]);
+  const answerState = useMemo(() => buildAnswerState(step, marking, record), [step, record]);
   const [turn, setTurn] = useState(0);
-  const pictures = usePictures(state.section, step, work);
+  const pictures = usePictures(state.section, step, answerState);
   const props: StepProps = {
-    ...{ step, exits, turn, answer: work.answer, mistake: work.mistake },
+    ...{ step, exits, turn, answer: answerState.answer, mistake: answerState.mistake },
     picture: pictures && <PictureView picture={pictures.shown} states={pictures.states} />,
     onAgain: () => model.askAgain(step),
     onShowAnswer: () => {
@@ -57,43 +57,51 @@ export function StepView({ step, model, exits }: StepViewProps) {
   };
   if (!ask) return <StepFrame {...props} layout="controls" />;
   const onDraft = (draft: unknown): void => model.keepDraft(step, draft === undefined ? draft : marking?.toLog(draft));
-  const onAnswer = (given: unknown): void => {
+  const onAnswer = (answer: unknown): void => {
     if (!marking) return;
-    // A backup or a sync would refuse a longer answer.
-    const choice = marking.toLog(given).slice(0, MAX_IDENTIFIER_CHARACTERS);
-    const isRight = marking.isRight(ask, given);
+    // Truncate the answer, because backup and sync validation would reject a longer one.
+    const choice = marking.toLog(answer).slice(0, MAX_IDENTIFIER_CHARACTERS);
+    const isRight = marking.isRight(ask, answer);
     const hasAnotherTry = !isRight && !marking.hasOneTry?.(ask);
     setTurn(turn + 1);
     if (!hasAnotherTry) onDraft(undefined);
     model.answerStep(step, { choice, isRight }, hasAnotherTry);
   };
   const { View } = getActionWidget(ask);
-  return <View {...props} {...work} {...{ ask, pictures, model, onDraft, onAnswer }} />;
+  return <View {...props} {...answerState} {...{ ask, pictures, model, onDraft, onAnswer }} />;
 }
 
-type Work = Pick<AnsweringProps<unknown>, 'answer' | 'misses' | 'draft'> & Pick<StepVerdictState, 'mistake'>;
+type AnswerState = Pick<AnsweringProps<unknown>, 'answer' | 'misses' | 'draft'> & Pick<StepVerdictState, 'mistake'>;
 
-/** Even a fresh answer is read from its stored form, so a step looks the same after a reload. */
-function workOn({ ask }: Step, marking: Marking<StepAction, unknown> | undefined, record: StepRecord): Work {
+/**
+ * Parses a step's record for its widget. Even a new answer is parsed from its serialised form, so that the step looks
+ * the same after a reload.
+ */
+function buildAnswerState(
+  { ask }: Step,
+  marking: Marking<StepAction, unknown> | undefined,
+  record: StepRecord,
+): AnswerState {
   if (!ask || !marking) return { answer: undefined, misses: [], draft: undefined, mistake: undefined };
-  const { answer: closing, draft } = record;
-  // The log keeps a miss from another device or an earlier version, of which this visit knows nothing else.
-  const missed = closing?.isRight === false ? [closing.choice] : (record.misses ?? []);
-  const misses = missed.map((choice) => marking.fromLog(choice, false));
-  const isMissed = misses.length > 0 && (!closing || closing.isRight === false);
+  const { answer: finalAnswer, draft } = record;
+  // For a miss from another device or an earlier version, all we have is the wrong answer in the log.
+  const missedChoices = finalAnswer?.isRight === false ? [finalAnswer.choice] : (record.misses ?? []);
+  const misses = missedChoices.map((choice) => marking.fromLog(choice, false));
+  const shouldShowMistake = misses.length > 0 && (!finalAnswer || finalAnswer.isRight === false);
   return {
     misses,
     draft: draft === undefined ? undefined : marking.fromLog(draft, false),
-    mistake: isMissed ? marking.mistake(ask, misses.at(-1)) : undefined,
-    answer: closing && {
-      isRight: closing.isRight,
-      given: closing.isRight === null ? marking.solution(ask) : marking.fromLog(closing.choice, closing.isRight),
+    mistake: shouldShowMistake ? marking.mistake(ask, misses.at(-1)) : undefined,
+    answer: finalAnswer && {
+      isRight: finalAnswer.isRight,
+      given:
+        finalAnswer.isRight === null ? marking.solution(ask) : marking.fromLog(finalAnswer.choice, finalAnswer.isRight),
     },
   };
 }
 
-function usePictures(section: Lesson, step: Step, { answer, mistake }: Work): StepPictures | undefined {
-  const states = useMemo(() => statesOf(section, step), [step]);
+function usePictures(section: Lesson, step: Step, { answer, mistake }: AnswerState): StepPictures | undefined {
+  const states = useMemo(() => getPictureStates(section, step), [step]);
   const [opening] = states;
   if (!opening) return undefined;
   return { opening, states, shown: (answer && states.at(-1)) ?? applyPictureChange(opening, mistake?.change) };

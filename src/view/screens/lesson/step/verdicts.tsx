@@ -1,4 +1,4 @@
-/** What a step says about a wrong answer, and about the right one. A verdict that is new takes the focus and comes into view. */
+/** The feedback that a step gives on wrong and correct answers. A new verdict takes the focus and scrolls into view. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { MistakeFeedback } from '#content/actions/action-rules.ts';
@@ -10,33 +10,38 @@ import { scrollToVerdict } from './keep-in-view.ts';
 
 export interface FinalStepAnswer<Answer> {
   readonly given: Answer;
-  /** `null` if the answer was shown, and `given` is then the solution. `false` if a miss has closed the question. */
+  /**
+   * `null` if the answer was revealed, in which case `given` is the solution. `false` if a miss closed the question.
+   */
   readonly isRight: boolean | null;
 }
 
 export interface StepVerdictState {
   readonly step: Step;
   readonly answer: FinalStepAnswer<unknown> | undefined;
-  /** The reply to the latest wrong answer, until the right one is found or shown. */
+  /** The feedback on the latest wrong answer, until the correct answer is found or revealed. */
   readonly mistake: MistakeFeedback | undefined;
-  /** Counts the verdicts that the reader has asked for since the step appeared. */
+  /** How many times the learner has submitted or revealed an answer since the step appeared. */
   readonly turn: number;
 }
 
 interface VerdictProps extends StepVerdictState {
-  /** Whether the verdict stands in an option, whose mark shows the rest. Only a screen reader then says that. */
+  /**
+   * Whether the verdict is inside an option. The option already shows whether it's correct, so only screen readers get
+   * that part of the verdict.
+   */
   readonly isInOption?: boolean;
 }
 
-const answerIdOf = ({ id }: Step): string => `answer-to-${id}`;
+const getAnswerElementId = ({ id }: Step): string => `answer-to-${id}`;
 
-/** `lead` says which part of the answer the reason is about, if the screen does not show it. */
+/** The feedback on a wrong answer. `lead` says which part of the answer it's about, if that isn't clear on screen. */
 export function MissVerdict(props: VerdictProps & { readonly lead?: ComponentChildren }) {
   const { step, answer, mistake, turn, lead, isInOption = false } = props;
-  const words = useNewVerdict(turn);
+  const verdictRef = useVerdictFocus(turn);
   const { why, change } = mistake ?? {};
   return (
-    <div data-verdict="false" ref={words} aria-describedby={answer && answerIdOf(step)}>
+    <div data-verdict="false" ref={verdictRef} aria-describedby={answer && getAnswerElementId(step)}>
       <p>
         <strong class={isInOption && why ? 'hidden-text' : undefined}>Not quite. </strong>
         {lead} {why && <Prose text={why} />}
@@ -50,11 +55,11 @@ export function MissVerdict(props: VerdictProps & { readonly lead?: ComponentChi
 export function AnswerVerdict({ step, answer, turn, isInOption = false }: VerdictProps) {
   const { ask, why = '', after } = step;
   const isRight = answer?.isRight;
-  // After a miss that has closed the question, the reason for the miss comes first.
-  const words = useNewVerdict(isRight === false ? 0 : turn);
+  // If a miss closed the question, the feedback on that miss takes the focus instead.
+  const verdictRef = useVerdictFocus(isRight === false ? 0 : turn);
   const verdict = isRight === null ? 'shown' : 'true';
   return (
-    <div id={answerIdOf(step)} data-verdict={isRight === false ? undefined : verdict} ref={words}>
+    <div id={getAnswerElementId(step)} data-verdict={isRight === false ? undefined : verdict} ref={verdictRef}>
       <p>
         <span class={isInOption ? 'hidden-text' : undefined}>
           {isRight ? (
@@ -76,8 +81,9 @@ function DiagramChange({ meaning, why = '' }: { readonly meaning: string; readon
   return <span class="hidden-text"> The diagram now shows: {meaning}</span>;
 }
 
-function useNewVerdict(turn: number) {
-  const words = useFocus<HTMLDivElement>(turn > 0 && turn);
-  useEffect(() => (turn > 0 && words.current ? scrollToVerdict(words.current) : undefined), [turn]);
-  return words;
+/** Returns a ref for a verdict, which is focused and scrolled into view whenever `turn` changes, unless it's 0. */
+function useVerdictFocus(turn: number) {
+  const verdictRef = useFocus<HTMLDivElement>(turn > 0 && turn);
+  useEffect(() => (turn > 0 && verdictRef.current ? scrollToVerdict(verdictRef.current) : undefined), [turn]);
+  return verdictRef;
 }

@@ -1,4 +1,4 @@
-/** What the lesson needs in order to draw an action. */
+/** The interface between a lesson and the widget that renders a step's action. */
 import type { ComponentType } from 'preact';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { StepAction } from '#content/lessons/step.ts';
@@ -6,40 +6,42 @@ import type { LessonModel } from '../lesson-model.ts';
 import type { StepProps } from './step-frame.tsx';
 import type { FinalStepAnswer } from './verdicts.tsx';
 
-export interface ActionWidget<Asked extends StepAction, Answer> {
-  /** Draws the whole step, by passing its props on to a `StepFrame` together with its own parts. */
-  readonly View: ComponentType<WidgetProps<Asked, Answer>>;
+export interface ActionWidget<Action extends StepAction, Answer> {
+  /** Renders the whole step, by passing its props and its own elements to a `StepFrame`. */
+  readonly View: ComponentType<WidgetProps<Action, Answer>>;
   /**
-   * Every lesson loads all widgets, so a large one shows its heavy part through `Deferred`. This fetches that part while
-   * the reader is still at the step before.
+   * Every lesson loads all the widgets, so a large widget lazy-loads its heavy part with `Deferred`. This function
+   * preloads that part while the learner is still on the previous step.
    */
-  readonly prepare?: (ask: Asked) => Promise<unknown>;
+  readonly prepare?: (ask: Action) => Promise<unknown>;
 }
 
 export interface AnsweringProps<Answer> {
-  /** Absent while the question is open, which it still is after a miss. */
+  /** `undefined` while the question is open. A wrong answer normally leaves it open. */
   readonly answer: FinalStepAnswer<Answer> | undefined;
-  /** The wrong answers so far, with the latest one last. */
+  /** The wrong answers so far, oldest first. */
   readonly misses: readonly Answer[];
-  /** What the reader has entered and not submitted. It is kept with the visit, until the question is closed. */
+  /** What the learner has entered but not submitted. It's saved with the visit until the question is closed. */
   readonly draft: Answer | undefined;
   readonly onDraft: (draft: Answer | undefined) => void;
-  /** Marks the answer and stores it. */
-  readonly onAnswer: (given: Answer) => void;
+  /** Submits an answer, which is then marked and saved. */
+  readonly onAnswer: (answer: Answer) => void;
 }
 
-/** For a widget that draws the picture in its own way. */
+/** A step's diagrams, for widgets that render the diagram themselves. */
 export interface StepPictures {
+  /** The diagram before any answer. */
   readonly opening: StepPicture;
-  /** With the latest mistake played out, or with the right answer. */
+  /** The diagram to display now, which illustrates the latest mistake or the correct answer if there is one. */
   readonly shown: StepPicture;
+  /** Every diagram that the step can show, starting with `opening`. */
   readonly states: readonly StepPicture[];
 }
 
-export interface WidgetProps<Asked extends StepAction, Answer>
+export interface WidgetProps<Action extends StepAction, Answer>
   extends Omit<StepProps, 'answer'>, AnsweringProps<Answer> {
-  readonly ask: Asked;
+  readonly ask: Action;
   readonly pictures: StepPictures | undefined;
-  /** For a widget that stores something by itself. */
+  /** For widgets that save their own state. */
   readonly model: LessonModel;
 }

@@ -1,4 +1,4 @@
-/** How each action is drawn. docs/how-to/add-a-step-action.md says how to add one. */
+/** Maps each kind of action to its widget. To add one, see docs/how-to/add-a-step-action.md. */
 import type { ActionAnswer } from '#content/actions/actions.ts';
 import type { ActionKind, StepAction, StepActionOf } from '#content/lessons/step.ts';
 import { chooseWidget } from './choose-step.tsx';
