@@ -1,6 +1,6 @@
 /**
- * The address names only the set-up, because a run changes in every frame. So the tab keeps a link to the moment at
- * which the reader left the lab, and the browser's buttons or a reload lead there again.
+ * The lab's URL only holds the configuration, because a run changes every frame. When the learner leaves, a link to the
+ * current moment is saved in `sessionStorage`, so that Back, Forward or a reload can restore the run.
  */
 import { useLayoutEffect } from 'preact/hooks';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
@@ -12,38 +12,42 @@ import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 import type { LabModel } from './lab-model.ts';
 import { parseLabFragment } from './settings-link.ts';
 
-/** A link opens a new entry of the history, which does not have this mark, so it always gives its own run. */
-const HAS_RUN: HistoryStateKey<boolean> = { name: 'hasLabRun' };
+/**
+ * Marks a history entry that the lab has been open in. Following a link creates a new, unmarked entry, so a link always
+ * opens the run that it describes rather than the saved one.
+ */
+const HAS_RUN_KEY: HistoryStateKey<boolean> = { name: 'hasLabRun' };
 
-/** The run that the reader has left in this entry of the history, or else the one that the address names. */
+/** Returns the settings of the run that the learner left in this history entry, or else the settings in the URL. */
 export function readInitialLabSettings(navigation: NavigationService): LabSettings | undefined {
   const { fragment } = navigation.currentUrl();
-  const [setUp, moment = ''] = (readWebStorage('sessionStorage', 'labRun') ?? '').split(' ');
-  const isReturn = navigation.entryState(HAS_RUN) === true && setUp === fragment;
-  return parseLabFragment(isReturn ? moment : fragment);
+  // The saved value is two URL fragments, separated by a space: the configuration, and the link to the moment.
+  const [savedConfig, savedMoment = ''] = (readWebStorage('sessionStorage', 'labRun') ?? '').split(' ');
+  const isReturning = navigation.entryState(HAS_RUN_KEY) === true && savedConfig === fragment;
+  return parseLabFragment(isReturning ? savedMoment : fragment);
 }
 
 export function useSaveRunOnLeave(model: LabModel | undefined): void {
   const { navigation } = useServices();
   const settings = model?.settings.value;
   useLayoutEffect(() => {
-    if (settings && !navigation.entryState(HAS_RUN)) navigation.setEntryState(HAS_RUN, true);
+    if (settings && !navigation.entryState(HAS_RUN_KEY)) navigation.setEntryState(HAS_RUN_KEY, true);
   }, [settings]);
   useLayoutEffect(() => {
     if (!model) return undefined;
-    const keep = (): void =>
+    const saveRun = (): void =>
       void writeWebStorage(
         'sessionStorage',
         'labRun',
         `${serialiseLabSettings(model.settings.peek())} ${serialiseLabSettings(model.settingsHere())}`,
       );
-    const stop = onWindowEvents({ pagehide: keep });
+    const stopListening = onWindowEvents({ pagehide: saveRun });
     // A phone may discard a hidden tab without any further event.
-    document.addEventListener('visibilitychange', keep);
+    document.addEventListener('visibilitychange', saveRun);
     return () => {
-      stop();
-      document.removeEventListener('visibilitychange', keep);
-      keep();
+      stopListening();
+      document.removeEventListener('visibilitychange', saveRun);
+      saveRun();
     };
   }, [model]);
 }

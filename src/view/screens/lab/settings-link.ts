@@ -2,8 +2,8 @@ import type { LabSettings } from '#simulation/lab/lab-settings.ts';
 import { parseLabSettings } from '#simulation/lab/settings-params.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 
-export const labHref = (text: string): string => href(`/lab/#${text}`);
+export const labHref = (fragment: string): string => href(`/lab/#${fragment}`);
 
-/** The settings in the fragment of a link, or `undefined` if it names no protocol. */
-export const parseLabFragment = (text: string): LabSettings | undefined =>
-  parseLabSettings(new URLSearchParams(text.replace(/^#/, '')));
+/** Parses the settings in a link's fragment. Returns `undefined` if it doesn't name a protocol. */
+export const parseLabFragment = (fragment: string): LabSettings | undefined =>
+  parseLabSettings(new URLSearchParams(fragment.replace(/^#/, '')));

@@ -2,30 +2,30 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { LabMoment } from '#simulation/lab/moment.ts';
 import type { LabModel } from './lab-model.ts';
 
-/** The simulation’s share of a frame. The rest is for drawing and for the finger. */
-const SHARE_MS = 4;
+/** The simulation's time budget per frame. The rest of the frame is for rendering and input. */
+const FRAME_BUDGET_MS = 4;
 
-/** The moment that is looked at, for a component that is drawn anew in every frame. */
+/** Returns the moment being viewed, and re-renders the component on every frame of playback. */
 export function useAnimatedMoment(model: LabModel): LabMoment | null {
-  const at = model.time.value;
-  // A move that is made by hand takes no time, so the time alone does not tell that something has changed.
+  const time = model.time.value;
+  // A manual move takes no virtual time, so read `progress` as well to re-render after one.
   const moment = model.progress.value && model.moment();
-  return moment && { ...moment, at };
+  return moment && { ...moment, at: time };
 }
 
-/** Lets time pass in every frame while the run plays. */
+/** Advances the simulation on every animation frame while the run is playing. */
 export function usePlaybackLoop(model: LabModel): void {
   const isPlaying = model.isPlaying.value;
   useLayoutEffect(() => {
     if (!isPlaying) return;
-    let before = performance.now();
-    const next = (now: number): void => {
-      const start = performance.now();
-      model.frame(now - before, () => performance.now() - start > SHARE_MS);
-      before = now;
-      frame = requestAnimationFrame(next);
+    let previousFrameMs = performance.now();
+    const onFrame = (nowMs: number): void => {
+      const startMs = performance.now();
+      model.frame(nowMs - previousFrameMs, () => performance.now() - startMs > FRAME_BUDGET_MS);
+      previousFrameMs = nowMs;
+      frameId = requestAnimationFrame(onFrame);
     };
-    let frame = requestAnimationFrame(next);
-    return () => cancelAnimationFrame(frame);
+    let frameId = requestAnimationFrame(onFrame);
+    return () => cancelAnimationFrame(frameId);
   }, [isPlaying]);
 }

@@ -14,18 +14,18 @@ import { useFocus } from '#view/ui/layout/focus.ts';
 
 interface WhatIfDialogProps {
   readonly model: LabModel;
-  /** The questions about the protocol on the board. */
+  /** The questions for the current protocol. */
   readonly whatIfs: readonly WhatIf[];
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }
 
-/** Each question asks for a guess, and a run answers it. */
+/** Lists the "What if?" questions. Each asks the learner for a guess, and then plays a run that shows the answer. */
 export function WhatIfDialog({ model, whatIfs, isOpen, onClose }: WhatIfDialogProps) {
   return (
     <Dialog title="What if?" isOpen={isOpen} onClose={onClose}>
       <p class="quiet">Each question uses its own cluster and network. You can go back to your run afterwards.</p>
-      {model.own.value && <Button onClick={() => (onClose(), goBack(model))}>Back to my run</Button>}
+      {model.own.value && <Button onClick={() => (onClose(), returnToOwnRun(model))}>Back to my run</Button>}
       <WhatIfList whatIfs={whatIfs} onAsk={(whatIf) => (onClose(), model.ask(whatIf))} />
     </Dialog>
   );
@@ -58,59 +58,62 @@ function WhatIfList({ whatIfs, onAsk }: WhatIfListProps): VNode {
   );
 }
 
-interface WhatIfPartProps {
+interface WhatIfPanelProps {
   readonly model: LabModel;
   readonly hasMotion: boolean;
-  /** Called when the question has gone together with the focused button. */
+  /** Called once the question has been removed, along with the button that had the focus. */
   readonly onExit: () => void;
 }
 
-/** The question that is being asked. Its answer makes way for the narration when the reader takes the run further. */
-export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPartProps) {
-  const asked = model.asked.value;
-  const own = model.own.value;
-  if (model.progress.value === null || asked === null || (asked.isAnswered && !isAtWhatIfAnswer(model))) return null;
-  const guess = (option: string, isAtOnce = false) => model.guess(option, hasMotion && !isAtOnce);
+/** Shows the active question. Its answer gives way to the narration once the learner moves on in the run. */
+export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
+  const activeWhatIf = model.asked.value;
+  const ownRun = model.own.value;
+  if (model.progress.value === null || activeWhatIf === null || (activeWhatIf.isAnswered && !isAtWhatIfAnswer(model)))
+    return null;
+  const submitGuess = (option: string, skipsPlayback = false) => model.guess(option, hasMotion && !skipsPlayback);
   return (
-    <Question key={asked.whatIf.id} asked={asked} onGuess={guess}>
-      {own && (
-        <button type="button" class={styles.tool} onClick={() => (goBack(model), setTimeout(onExit))}>
+    <WhatIfQuestion key={activeWhatIf.whatIf.id} asked={activeWhatIf} onGuess={submitGuess}>
+      {ownRun && (
+        <button type="button" class={styles.tool} onClick={() => (returnToOwnRun(model), setTimeout(onExit))}>
           Back to my run
         </button>
       )}
-    </Question>
+    </WhatIfQuestion>
   );
 }
 
-function goBack(model: LabModel): void {
-  const own = model.own.peek();
-  if (own) model.change(own);
+function returnToOwnRun(model: LabModel): void {
+  const ownRun = model.own.peek();
+  if (ownRun) model.change(ownRun);
   announce('You’re back in your own run.');
 }
 
-interface QuestionProps {
+interface WhatIfQuestionProps {
   readonly asked: ActiveWhatIf;
-  readonly onGuess: (option: string, isAtOnce?: boolean) => void;
+  readonly onGuess: (option: string, skipsPlayback?: boolean) => void;
   readonly children: ComponentChildren;
 }
 
-function Question({ asked, onGuess, children }: QuestionProps) {
+function WhatIfQuestion({ asked, onGuess, children }: WhatIfQuestionProps) {
   const { whatIf, guess, isAnswered } = asked;
-  const isRight = guess === whatIf.answer;
-  const chosen = whatIf.options.find((option) => option.id === guess);
-  const answer = whatIf.options.find((option) => option.id === whatIf.answer);
-  const openStage = guess === null ? 'asked' : 'playing';
-  const words = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : openStage);
-  const questionOrVerdict = () => {
+  const isCorrect = guess === whatIf.answer;
+  const chosenOption = whatIf.options.find((option) => option.id === guess);
+  const correctOption = whatIf.options.find((option) => option.id === whatIf.answer);
+  const unansweredStage = guess === null ? 'asked' : 'playing';
+  const textRef = useFocus<HTMLParagraphElement>(isAnswered ? 'answered' : unansweredStage);
+  const renderQuestionOrVerdict = () => {
     if (isAnswered) {
       const why = (
-        <p ref={words}>
-          <span class="hidden-text">{isRight ? 'Correct.' : `Not quite. The answer is “${answer?.text}”.`} </span>
+        <p ref={textRef}>
+          <span class="hidden-text">
+            {isCorrect ? 'Correct.' : `Not quite. The answer is “${correctOption?.text}”.`}{' '}
+          </span>
           <Prose text={whatIf.why} />
         </p>
       );
-      const mistakes = chosen && !isRight ? [chosen] : [];
-      const options = [...mistakes, { id: whatIf.answer, text: answer?.text, why }];
+      const wrongChoices = chosenOption && !isCorrect ? [chosenOption] : [];
+      const options = [...wrongChoices, { id: whatIf.answer, text: correctOption?.text, why }];
       return (
         <>
           <Prose as="p" class={`${styles.question} ${styles.answered}`} text={whatIf.ask} />
@@ -120,14 +123,14 @@ function Question({ asked, onGuess, children }: QuestionProps) {
     }
     if (guess === null) {
       return (
-        <p key="question" class={styles.question} ref={words}>
+        <p key="question" class={styles.question} ref={textRef}>
           <Prose text={whatIf.ask} />
         </p>
       );
     }
     return (
       <div class={styles.tools}>
-        <p ref={words}>You said “{chosen?.text}”.</p>
+        <p ref={textRef}>You said “{chosenOption?.text}”.</p>
         <button type="button" class={styles.tool} onClick={() => onGuess(guess, true)}>
           Skip to the answer
         </button>
@@ -136,7 +139,7 @@ function Question({ asked, onGuess, children }: QuestionProps) {
   };
   return (
     <div class={styles.asked}>
-      {questionOrVerdict()}
+      {renderQuestionOrVerdict()}
       {isAnswered && children}
       {guess === null && <AnswerButtons options={whatIf.options} onTap={onGuess} />}
     </div>

@@ -20,19 +20,22 @@ import { NodeDialog } from './stage/node-dialog.tsx';
 import { usePlaybackLoop } from './use-frames.ts';
 import { SafetyCheckPanel } from './safety-check-panel.tsx';
 import { WhatIfDialog, WhatIfPanel, WhatIfSection } from './what-if.tsx';
-import layout from './workspace.module.css';
+import layoutStyles from './workspace.module.css';
 
-const PURPOSE = 'Crash nodes and cut links to see how a protocol copes. Pick a question, or start your own run.';
+const INTRO_TEXT = 'Crash nodes and cut links to see how a protocol copes. Pick a question, or start your own run.';
 
 interface WorkspaceProps {
   readonly model: LabModel;
   readonly whatIfs: readonly WhatIf[];
-  /** Without motion, a run goes in steps only. */
+  /** If false, the run can only be stepped through, not played. */
   readonly hasMotion: boolean;
 }
 
-/** A dialog by its name, that of a node, or that of the messages, with the key of the one that was tapped. */
-type Opened =
+/**
+ * Identifies the open dialog: by name (`again` is the comparison), by its node, or as the messages dialog with the key
+ * of the tapped message, if any.
+ */
+type ActiveDialog =
   | 'setUp'
   | 'history'
   | 'whatIf'
@@ -40,28 +43,28 @@ type Opened =
   | { readonly node: number }
   | { readonly message: string | null };
 
-/** The cluster, the picture of what it holds, the sentence about what has just happened, and the controls. */
+/** The lab's main view: the cluster, a diagram of the nodes' state, the narration and the controls. */
 export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
   const progress = model.progress.value;
   const isWide = useMediaQuery('(min-width: 900px) and (min-height: 561px) and (orientation: landscape)');
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px)');
   const hasRoom = isWide || isTall;
-  const words = useRef<HTMLParagraphElement>(null);
-  const { opened, open, close } = useDialogs(model);
+  const narrationRef = useRef<HTMLParagraphElement>(null);
+  const { opened: activeDialog, open, close } = useDialogs(model);
   usePlaybackLoop(model);
   const questions = whatIfs.filter(({ protocol }) => protocol === model.settings.value.protocol);
   const isIntro = model.isIntro.value;
-  // Until a run has a history, the questions take its place.
+  // Show the questions in place of the history until the run has some.
   const showsQuestions = isIntro || (hasRoom && progress?.count === 0 && model.asked.value === null);
-  const make = (move: LabMove): void => {
+  const makeMove = (move: LabMove): void => {
     model.act(move);
     close();
     announce(getLabNarration(model));
   };
-  const thing = typeof opened === 'object' ? opened : null;
+  const stageDialog = typeof activeDialog === 'object' ? activeDialog : null;
   const moment = model.moment();
-  // A dialog that opens or closes changes nothing about these two, and they are the largest parts.
-  const [stage, picture] = useMemo(
+  // These are the two largest subtrees, so they're memoised to avoid re-rendering them when a dialog opens or closes.
+  const [stage, stateDiagram] = useMemo(
     () =>
       moment === null
         ? []
@@ -78,67 +81,79 @@ export function LabWorkspace({ model, whatIfs, hasMotion }: WorkspaceProps) {
     [progress, moment?.cursor],
   );
   return (
-    <div class={layout.workspace}>
-      {/* The controls come after all nodes, which is too far for somebody who wants the narration to stop. */}
+    <div class={layoutStyles.workspace}>
+      {/*
+       * The controls come after all the nodes in the tab order, which is too far for someone who wants the narration
+       * to stop.
+       */}
       {hasMotion && (
         <button type="button" class={classNames('hidden-text', styles.tool)} onClick={() => toggleLabPlayback(model)}>
           {model.isPlaying.value ? 'Pause the cluster' : 'Resume the cluster'}
         </button>
       )}
-      {model.error.value !== null && <p class={layout.error}>{model.error.value}</p>}
+      {model.error.value !== null && <p class={layoutStyles.error}>{model.error.value}</p>}
       {progress && moment && (
         <>
-          <div class={layout.panel} data-diagram="board" data-intro={isIntro}>
+          <div class={layoutStyles.panel} data-diagram="board" data-intro={isIntro}>
             {stage}
-            <ActiveFaultList model={model} progress={progress} onRepaired={() => moveFocus(words.current)} />
-            {picture}
+            <ActiveFaultList model={model} progress={progress} onRepaired={() => moveFocus(narrationRef.current)} />
+            {stateDiagram}
           </div>
-          <div class={layout.text}>
-            {isIntro ? <p class={layout.purpose}>{PURPOSE}</p> : <LabNarration model={model} words={words} />}
-            {/* The dialog has to close before the question that it has asked can take the focus. */}
-            <WhatIfDialog model={model} whatIfs={questions} isOpen={opened === 'whatIf'} onClose={close} />
-            <WhatIfPanel model={model} hasMotion={hasMotion} onExit={() => moveFocus(words.current)} />
+          <div class={layoutStyles.text}>
+            {isIntro ? (
+              <p class={layoutStyles.purpose}>{INTRO_TEXT}</p>
+            ) : (
+              <LabNarration model={model} words={narrationRef} />
+            )}
+            {/* The dialog is rendered first, because it has to close before the chosen question can take the focus. */}
+            <WhatIfDialog model={model} whatIfs={questions} isOpen={activeDialog === 'whatIf'} onClose={close} />
+            <WhatIfPanel model={model} hasMotion={hasMotion} onExit={() => moveFocus(narrationRef.current)} />
             <SafetyCheckPanel model={model} progress={progress} />
             {showsQuestions && <WhatIfSection whatIfs={questions} onAsk={model.ask} />}
             {hasRoom && !showsQuestions && (
-              <aside class={layout.history} aria-label="Recent history">
+              <aside class={layoutStyles.history} aria-label="Recent history">
                 <RecentLabEvents model={model} progress={progress} />
               </aside>
             )}
           </div>
           <LabControls model={model} hasMotion={hasMotion} hasQuestions={questions.length > 0} onOpen={open} />
-          {/* A new child of the workspace would make the browser style all of it again. */}
-          <div class={layout.sheets}>
-            {thing && 'node' in thing && <NodeDialog moment={moment} node={thing.node} onMove={make} onClose={close} />}
-            {thing && 'message' in thing && (
-              <MessagesDialog moment={moment} selectedKey={thing.message} onMove={make} onClose={close} />
+          {/*
+           * These dialogs have a permanent wrapper, because adding a child to the workspace would make the browser
+           * restyle all of it.
+           */}
+          <div class={layoutStyles.sheets}>
+            {stageDialog && 'node' in stageDialog && (
+              <NodeDialog moment={moment} node={stageDialog.node} onMove={makeMove} onClose={close} />
+            )}
+            {stageDialog && 'message' in stageDialog && (
+              <MessagesDialog moment={moment} selectedKey={stageDialog.message} onMove={makeMove} onClose={close} />
             )}
           </div>
-          {(opened === 'again' || model.isComparisonLinked.value) && (
+          {(activeDialog === 'again' || model.isComparisonLinked.value) && (
             <CompareDialog model={model} started={progress} onClose={close} />
           )}
-          <HistoryDialog model={model} progress={progress} isOpen={opened === 'history'} onClose={close} />
-          <LabConfigDialog model={model} progress={progress} isOpen={opened === 'setUp'} onClose={close} />
+          <HistoryDialog model={model} progress={progress} isOpen={activeDialog === 'history'} onClose={close} />
+          <LabConfigDialog model={model} progress={progress} isOpen={activeDialog === 'setUp'} onClose={close} />
         </>
       )}
     </div>
   );
 }
 
-/** The run waits while a dialog is open. After a move on a node, it goes on as before. */
+/** Tracks the open dialog, and pauses the run when one opens. Playback only resumes on closing a node's dialog. */
 function useDialogs(model: LabModel) {
-  const [opened, setOpened] = useState<Opened | null>(null);
-  const resumes = useRef(false);
+  const [activeDialog, setActiveDialog] = useState<ActiveDialog | null>(null);
+  const shouldResume = useRef(false);
   return {
-    opened,
-    open: (dialog: Opened): void => {
-      resumes.current = typeof dialog === 'object' && 'node' in dialog && model.isPlaying.peek();
+    opened: activeDialog,
+    open: (dialog: ActiveDialog): void => {
+      shouldResume.current = typeof dialog === 'object' && 'node' in dialog && model.isPlaying.peek();
       if (model.isPlaying.peek()) model.pause();
-      setOpened(dialog);
+      setActiveDialog(dialog);
     },
     close: (): void => {
-      if (resumes.current) model.isPlaying.value = true;
-      setOpened(null);
+      if (shouldResume.current) model.isPlaying.value = true;
+      setActiveDialog(null);
     },
   };
 }

@@ -14,16 +14,16 @@ import {
 import styles from './dashboard.module.css';
 import type { OutageModel } from './use-outage.ts';
 
-/** The clock, the graph and the diagram, which stay in their places from the first moment to the last. */
+/** An outage's clock, graph and diagram, which stay in the same place on every step. */
 export function OutageDashboard({ model: { outage, play, inspect } }: { readonly model: OutageModel }) {
   const moment = getCurrentMoment(outage, play);
   const evidence = getAvailableEvidence(outage, play);
-  const tap = (part: string): void => {
-    const found = evidence.find((each) => each.part === part)?.text ?? '';
-    // A tap during the alert also brings up the question.
-    const asked = moment.stage === 'alert' ? outage.moments[play.step + 1]?.question?.prompt : undefined;
+  const handleTap = (part: string): void => {
+    const evidenceText = evidence.find((item) => item.part === part)?.text ?? '';
+    // A tap during the alert also advances to the question, so announce that too.
+    const prompt = moment.stage === 'alert' ? outage.moments[play.step + 1]?.question?.prompt : undefined;
     inspect(part);
-    announce(markupToPlainText(`${getDiagramPartName(outage, part)}: ${found} ${asked ?? ''}`));
+    announce(markupToPlainText(`${getDiagramPartName(outage, part)}: ${evidenceText} ${prompt ?? ''}`));
   };
   if (!outage.diagram) {
     return (
@@ -38,7 +38,7 @@ export function OutageDashboard({ model: { outage, play, inspect } }: { readonly
         <p class={styles.clock}>
           <b>{moment.time}</b> <span>{moment.date}</span>
         </p>
-        {outage.graph && <Graph graph={outage.graph} moment={moment} />}
+        {outage.graph && <OutageGraph graph={outage.graph} moment={moment} />}
       </div>
       <OutageDiagramView
         diagram={outage.diagram}
@@ -47,26 +47,26 @@ export function OutageDashboard({ model: { outage, play, inspect } }: { readonly
         tappable={evidence.map(({ part }) => part)}
         seen={play.seen}
         highlightedPart={findOpenEvidence(outage, play)?.part ?? findOpenOption(outage, play)?.seenAt}
-        onTap={tap}
+        onTap={handleTap}
       />
     </div>
   );
 }
 
-interface GraphProps {
+interface OutageGraphProps {
   readonly graph: NonNullable<OutagePage['graph']>;
   readonly moment: CompiledOutageMoment;
 }
 
-/** It is drawn up to the present moment only, so that it gives nothing away. */
-function Graph({ graph: { label, levels }, moment: { graphUpTo = 0 } }: GraphProps) {
+/** The graph is only drawn up to the current moment, so that it doesn't give away what happens next. */
+function OutageGraph({ graph: { label, levels }, moment: { graphUpTo = 0 } }: OutageGraphProps) {
   const points = levels
     .slice(0, graphUpTo + 1)
     .map((level, index) => [3 + (index * 144) / (levels.length - 1), 23 - level * 19] as const);
   const [x, y] = points.at(-1) ?? [0, 0];
-  const now = levels[graphUpTo] === 0 ? 'as usual' : 'higher than usual';
+  const levelText = levels[graphUpTo] === 0 ? 'as usual' : 'higher than usual';
   return (
-    <div class={styles.graph} role="img" aria-label={`A sketch of ${label} over time: now ${now}.`}>
+    <div class={styles.graph} role="img" aria-label={`A sketch of ${label} over time: now ${levelText}.`}>
       <svg viewBox="0 0 150 26">
         <path class={styles.axis} d="M3 23H147" />
         <path class={styles.under} d={`M3 23L${points.join('L')}V23z`} />

@@ -7,21 +7,24 @@ import { TextShape } from '#view/ui/drawing/shapes.tsx';
 import { DrawingParts } from '#view/ui/drawing/drawing-view.tsx';
 import styles from './diagram.module.css';
 
-interface DiagramProps {
+interface OutageDiagramViewProps {
   readonly diagram: OutageDiagram;
+  /** Changes to the diagram's parts and wires at this moment. */
   readonly look: DiagramOverrides;
+  /** A description of the diagram for screen readers. */
   readonly meaning: string;
-  /** The parts that have evidence, and those among them that the reader has looked at. */
+  /** The IDs of the parts that have evidence. */
   readonly tappable?: readonly string[];
+  /** The IDs of the parts whose evidence the learner has looked at. */
   readonly seen?: readonly string[];
-  /** The part that the words beside the diagram are about. */
+  /** The ID of the part that the text beside the diagram refers to. */
   readonly highlightedPart?: string | undefined;
   readonly onTap?: (part: string) => void;
 }
 
 const { width, height } = DIAGRAM_SIZE;
 
-/** The diagram of an outage. A button lies over each part that has evidence. */
+/** An outage's diagram, with a button overlaid on each part that has evidence. */
 export function OutageDiagramView({
   diagram,
   look,
@@ -30,10 +33,10 @@ export function OutageDiagramView({
   seen = [],
   highlightedPart,
   onTap,
-}: DiagramProps) {
+}: OutageDiagramViewProps) {
   const parts = diagram.parts.map((part) => ({ ...part, ...look.parts?.[part.id] }));
   const notes = parts.flatMap(({ name, note }) => (note ? [`${name}: ${note}.`] : []));
-  const withEvidence = parts.filter(({ id }) => tappable.includes(id));
+  const partsWithEvidence = parts.filter(({ id }) => tappable.includes(id));
   return (
     <div class={styles.diagram}>
       <svg
@@ -45,21 +48,24 @@ export function OutageDiagramView({
         {diagram.areas?.map((area) => (
           <Area key={area.name} {...area} />
         ))}
-        {parts.map(({ id, name, at }) => id === highlightedPart && <Halo key={id} name={name} at={at} />)}
-        <DrawingParts {...drawnWith(diagram, look)} />
+        {parts.map(({ id, name, at }) => id === highlightedPart && <HighlightHalo key={id} name={name} at={at} />)}
+        <DrawingParts {...buildDrawing(diagram, look)} />
         <g class={styles.notes} data-notes>
           {parts.map(
-            ({ id, at, note, hasCrown }) => note && <TextShape key={id} at={placeOfNote(at, hasCrown)} text={note} />,
+            ({ id, at, note, hasCrown }) =>
+              note && <TextShape key={id} at={getNotePosition(at, hasCrown)} text={note} />,
           )}
         </g>
-        {withEvidence.map(({ id, name, at }) => !seen.includes(id) && <Unseen key={id} name={name} at={at} />)}
+        {partsWithEvidence.map(
+          ({ id, name, at }) => !seen.includes(id) && <UnseenBadge key={id} name={name} at={at} />,
+        )}
       </svg>
-      {withEvidence.map(({ id, name, at }) => (
+      {partsWithEvidence.map(({ id, name, at }) => (
         <button
           key={id}
           type="button"
           class={styles.target}
-          ref={(button) => layOver(button, { name, at })}
+          ref={(button) => positionButton(button, { name, at })}
           aria-label={seen.includes(id) ? `Look at ${name} again` : `Look at ${name}`}
           onClick={() => onTap?.(id)}
         />
@@ -68,28 +74,37 @@ export function OutageDiagramView({
   );
 }
 
-/** The content security policy refuses a style attribute in a prerendered page, so the script places the buttons. */
-function layOver(button: HTMLElement | null, { name, at: [x, y] }: AtPart): void {
+/**
+ * Positions a button over its part. The content security policy blocks style attributes in prerendered pages, so this
+ * has to be done from script.
+ */
+function positionButton(button: HTMLElement | null, { name, at: [x, y] }: PartPlacement): void {
   if (!button) return;
-  button.style.left = share(x, width);
-  button.style.top = share(y, height);
-  button.style.width = share(2 * halfWidth(name) + 8, width);
+  button.style.left = toPercentage(x, width);
+  button.style.top = toPercentage(y, height);
+  button.style.width = toPercentage(2 * getHalfWidth(name) + 8, width);
 }
 
-/** The wires of the top row lead down, so its notes stand above their parts unless a crown is there. */
-const placeOfNote = ([x, y]: Point, hasCrown = false): Point => [x, y < 0.4 * height && !hasCrown ? y - 23 : y + 23];
+/**
+ * Notes go below their parts, except in the top row, where the wires lead down. There they go above, unless the part
+ * has a crown.
+ */
+const getNotePosition = ([x, y]: Point, hasCrown = false): Point => [
+  x,
+  y < 0.4 * height && !hasCrown ? y - 23 : y + 23,
+];
 
-const share = (part: number, whole: number): string => `${(100 * part) / whole}%`;
-const halfWidth = (name: string): number => getNodeHalfSize({ label: name })[0];
+const toPercentage = (value: number, total: number): string => `${(100 * value) / total}%`;
+const getHalfWidth = (name: string): number => getNodeHalfSize({ label: name })[0];
 
-function drawnWith({ parts, wires }: OutageDiagram, look: DiagramOverrides): Pick<Drawing, 'nodes' | 'wires'> {
+function buildDrawing({ parts, wires }: OutageDiagram, overrides: DiagramOverrides): Pick<Drawing, 'nodes' | 'wires'> {
   return {
     nodes: parts.map(({ id, name, at }) => {
-      const { state, hasCrown } = look.parts?.[id] ?? {};
+      const { state, hasCrown } = overrides.parts?.[id] ?? {};
       return { id, at, label: name, state, hasCrown };
     }),
     wires: wires.map((wire) => {
-      const state = look.wires?.[getOutageWireKey(wire)];
+      const state = overrides.wires?.[getOutageWireKey(wire)];
       return state === 'busy' ? { ...wire, hasArrow: true, message: {} } : { ...wire, hasArrow: true, state };
     }),
   };
@@ -106,19 +121,22 @@ function Area({ name, from: [left, top], to: [right, bottom] }: NonNullable<Outa
   );
 }
 
-interface AtPart {
+interface PartPlacement {
   readonly name: string;
   readonly at: Point;
 }
 
-function Halo({ name, at: [x, y] }: AtPart) {
-  const across = halfWidth(name) + 5;
-  return <rect class={styles.halo} x={x - across} y={y - 17} width={2 * across} height="34" rx="17" />;
+function HighlightHalo({ name, at: [x, y] }: PartPlacement) {
+  const halfWidth = getHalfWidth(name) + 5;
+  return <rect class={styles.halo} x={x - halfWidth} y={y - 17} width={2 * halfWidth} height="34" rx="17" />;
 }
 
-/** The badge stands at the left corner, because the right one is for the cross of a part that is down. */
-const Unseen = ({ name, at: [x, y] }: AtPart) => (
-  <g class={styles.unseen} transform={`translate(${x - halfWidth(name) + 1} ${y - 13})`}>
+/**
+ * Marks evidence that hasn't been looked at. It's in the left corner, because a part that's down has a cross in the
+ * right one.
+ */
+const UnseenBadge = ({ name, at: [x, y] }: PartPlacement) => (
+  <g class={styles.unseen} transform={`translate(${x - getHalfWidth(name) + 1} ${y - 13})`}>
     <circle r="7.5" />
     <text>?</text>
   </g>

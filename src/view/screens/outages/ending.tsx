@@ -16,19 +16,22 @@ import { NextActionButton, getNextDayAction } from '#view/features/day/next-acti
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
 
-interface EndingProps {
+interface OutageEndingProps {
   readonly model: OutageModel;
   readonly sources: readonly Source[];
 }
 
-/** Where the reader can go from an outage. The sources stand only here, because their titles may give the cause away. */
-export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources }: EndingProps) {
-  const heading = useFocus<HTMLHeadingElement>(focusKey);
+/**
+ * An outage's last step, with links to what to do next. The sources only appear here, because their titles might give
+ * away the cause.
+ */
+export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources }: OutageEndingProps) {
+  const headingRef = useFocus<HTMLHeadingElement>(focusKey);
   const [isSharing, setSharing] = useState(false);
   const day = useDay();
   return (
     <>
-      <h2 ref={heading} class={styles.prompt}>
+      <h2 ref={headingRef} class={styles.prompt}>
         Would your team have seen it coming?
       </h2>
       <Button onClick={() => setSharing(true)}>Send this to a colleague</Button>

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
-/** Continues an outage, also with Space, as in a lesson. */
+/** Advances to an outage's next step. Space does the same, as it does in a lesson. */
 export function NextButton({
   label = 'Next',
   onNext,

@@ -13,9 +13,10 @@ import styles from './outage-screen.module.css';
 
 interface OutageCardProps {
   readonly card: CompiledCard;
+  /** Whether the answer has been revealed. */
   readonly isShown: boolean;
   readonly grade: Grade | undefined;
-  /** Changes when the question should take the focus. */
+  /** Changes whenever the question should take the focus. */
   readonly focusKey: number | false;
   readonly onShow: () => void;
   readonly onGrade: (grade: Grade, elapsedMs: number) => void;
@@ -23,21 +24,21 @@ interface OutageCardProps {
   readonly onNext: () => void;
 }
 
-/** The one card of an outage, which joins the reviews once it is graded. */
+/** An outage's flashcard, which is added to the learner's reviews once they've graded it. */
 export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, onBack, onNext }: OutageCardProps) {
   const { pageAgeMs } = useServices();
   const [openedAtMs] = useState(pageAgeMs);
   const [shownAtMs, setShownAtMs] = useState<number | null>(null);
   const [wasGraded] = useState(grade !== undefined);
-  const gradedNote = useFocus<HTMLParagraphElement>(grade !== undefined && !wasGraded);
+  const gradedNoteRef = useFocus<HTMLParagraphElement>(grade !== undefined && !wasGraded);
   const show = (): void => {
     setShownAtMs(pageAgeMs());
     onShow();
   };
   const answer = (isKnown: boolean): void => {
     const nowMs = pageAgeMs();
-    const sinceMs = shownAtMs ?? openedAtMs;
-    if (!isDoubleTap(sinceMs, nowMs)) onGrade(isKnown ? 'good' : 'again', Math.round(nowMs - sinceMs));
+    const startMs = shownAtMs ?? openedAtMs;
+    if (!isDoubleTap(startMs, nowMs)) onGrade(isKnown ? 'good' : 'again', Math.round(nowMs - startMs));
   };
   return (
     <>
@@ -49,7 +50,7 @@ export function OutageCard({ card, isShown, grade, focusKey, onShow, onGrade, on
             takesFocus={focusKey !== false || shownAtMs !== null}
           />
         </CardSurface>
-        {grade && <p ref={gradedNote}>This card will come back in your reviews.</p>}
+        {grade && <p ref={gradedNoteRef}>This card will come back in your reviews.</p>}
       </section>
       <StudyFooter onBack={onBack} secondary={!grade && <FooterAction onClick={onNext}>Skip the card</FooterAction>}>
         {grade ? <NextButton onNext={onNext} /> : <RecallButtons {...{ isShown, show, answer }} isFirst={false} />}

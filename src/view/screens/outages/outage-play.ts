@@ -1,4 +1,6 @@
-/** How far a reader has come in an outage, and what the page shows for that. Nothing here knows the browser. */
+/**
+ * The learner's progress through an outage, and what the page shows as a result. Nothing here depends on the browser.
+ */
 import type { OutagePage, CompiledOutageMoment, CompiledOutageOption } from '#content/compiled.ts';
 import type { DiagramOverrides, Evidence } from '#content/outages/outage.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
@@ -7,19 +9,23 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 export type OutageStep = CompiledOutageMoment | { readonly stage: 'lesson' | 'card' | 'end' };
 
 export interface OutagePlayState {
-  /** The index of the open step. */
+  /** The index of the current step. */
   readonly step: number;
-  /** The parts whose evidence the reader has looked at. */
+  /** The IDs of the parts whose evidence the learner has looked at. */
   readonly seen: readonly string[];
-  /** The chosen option of each question, by the id of the question. */
+  /** The ID of the chosen option, keyed by question ID. */
   readonly answers: Readonly<Record<string, string>>;
-  /** The part whose evidence is open, or else the option whose explanation is open. */
+  /** The part whose evidence is open, or the option whose explanation is open. */
   readonly open?: { readonly part: string } | { readonly option: string } | undefined;
-  /** A grade says what the reader recalls today, so a card that was turned on another day is asked again. */
+  /**
+   * The day on which the card's answer was revealed. A grade records what the learner recalls today, so a card that was
+   * revealed on another day is asked again.
+   */
   readonly cardShownOn?: StudyDay;
   readonly grade?: Grade;
-  /** Whether the reader came from the card to its lesson, and so has just seen the card's answer. */
+  /** Whether the learner followed the link from the card to its lesson, and so has just seen the card's answer. */
   readonly isLookedUp?: boolean;
+  /** Whether the learner has got past the last moment. */
   readonly isFinished?: boolean;
 }
 
@@ -35,29 +41,38 @@ export function listOutageSteps(
   return [...steps, { stage: 'end' }];
 }
 
-/** An outage counts as finished before its lesson and its card, but a visit that has stopped at one of them goes on. */
+/**
+ * Whether there's nothing left to resume. An outage counts as finished before its lesson and its card, but a visit that
+ * stopped at either of those can still be resumed.
+ */
 export function isOutageOver(outage: OutagePage, play: OutagePlayState): boolean {
   const stage = listOutageSteps(outage, play)[play.step]?.stage;
   return stage === 'end' || (play.isFinished === true && stage !== 'lesson' && stage !== 'card');
 }
 
-/** The diagram stays as the last moment left it while the lesson, the card and the ending are shown. */
+/** Returns the current step's moment. The lesson, the card and the ending keep showing the last moment's diagram. */
 export function getCurrentMoment({ moments }: OutagePage, { step }: OutagePlayState): CompiledOutageMoment {
   return moments[step] ?? moments.at(-1) ?? { stage: 'alert', texts: [] };
 }
 
-/** The evidence that can be tapped now. The alert already offers that of the diagnosis which follows it. */
+/**
+ * Returns the evidence that can be tapped now. The alert already offers the evidence for the diagnosis that follows it.
+ */
 export function getAvailableEvidence({ moments }: OutagePage, { step }: OutagePlayState): readonly Evidence[] {
-  const asking = moments[step]?.stage === 'alert' ? step + 1 : step;
-  return moments[asking]?.question?.evidence ?? [];
+  const questionStep = moments[step]?.stage === 'alert' ? step + 1 : step;
+  return moments[questionStep]?.question?.evidence ?? [];
 }
 
+/** Opens a part's evidence and marks it as seen. During the alert, this also advances to the question. */
 export function inspectPart(outage: OutagePage, play: OutagePlayState, part: string): OutagePlayState {
   const step = outage.moments[play.step]?.stage === 'alert' ? play.step + 1 : play.step;
   return { ...play, step, open: { part }, seen: [...new Set([...play.seen, part])] };
 }
 
-/** The first choice is the answer. After it, the reader may open the other options, and all evidence is in view. */
+/**
+ * Opens an option and reveals all the evidence. Only the first choice counts as the answer; later ones just open their
+ * explanations.
+ */
 export function chooseOutageOption(
   play: OutagePlayState,
   { id, evidence }: NonNullable<CompiledOutageMoment['question']>,
@@ -72,18 +87,20 @@ export function findOpenEvidence(outage: OutagePage, play: OutagePlayState): Evi
   return open && 'part' in open ? getAvailableEvidence(outage, play).find(({ part }) => part === open.part) : undefined;
 }
 
-/** An answered question shows the explanation of its answer, unless the reader has opened something else. */
+/** Returns the option whose explanation is open. That's the learner's answer, unless they've opened something else. */
 export function findOpenOption(
   { moments }: OutagePage,
   { step, open, answers }: OutagePlayState,
 ): CompiledOutageOption | undefined {
   const question = moments[step]?.question;
   if (!question || (open && 'part' in open)) return undefined;
-  const wanted = open?.option ?? answers[question.id];
-  return question.options.find(({ id }) => id === wanted);
+  const optionId = open?.option ?? answers[question.id];
+  return question.options.find(({ id }) => id === optionId);
 }
 
-/** The diagram of the moment, with the evidence that was found and with what the open option would do. */
+/**
+ * Returns the current moment's changes to the diagram, plus the evidence seen so far and the effect of the open option.
+ */
 export function computeDiagramAppearance(outage: OutagePage, play: OutagePlayState): DiagramOverrides {
   const moment = getCurrentMoment(outage, play);
   const option = findOpenOption(outage, play);

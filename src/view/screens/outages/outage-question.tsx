@@ -13,32 +13,32 @@ import { getDiagramPartName, findOpenEvidence, findOpenOption } from './outage-p
 import styles from './outage-screen.module.css';
 import type { OutageModel } from './use-outage.ts';
 
-interface QuestionProps {
+interface OutageQuestionProps {
   readonly model: OutageModel;
   readonly moment: CompiledOutageMoment;
   readonly question: NonNullable<CompiledOutageMoment['question']>;
 }
 
-/** A diagnosis or a choice of remedy. It takes one try, and is never scored. */
-export function OutageQuestion({ model, moment, question }: QuestionProps): VNode {
+/** Asks for a diagnosis or a remedy. The learner gets one try, and it's never scored. */
+export function OutageQuestion({ model, moment, question }: OutageQuestionProps): VNode {
   const answer = model.play.answers[question.id];
   const isAnswered = answer !== undefined;
-  const words = useFocus<HTMLDivElement>(!isAnswered && model.focusKey);
+  const textRef = useFocus<HTMLDivElement>(!isAnswered && model.focusKey);
   const evidence = findOpenEvidence(model.outage, model.play);
   useLayoutEffect(() => {
-    if (isAnswered && evidence) words.current?.scrollIntoView({ block: 'nearest' });
+    if (isAnswered && evidence) textRef.current?.scrollIntoView({ block: 'nearest' });
   }, [evidence]);
   const options = question.options.map(({ id, text }) => ({ id, text: markupToPlainText(text) }));
   return (
     <div class={styles.question} data-answered={isAnswered}>
-      <div ref={words} class={styles.words} data-asks={!isAnswered}>
-        {(!isAnswered || evidence) && <Findings model={model} moment={moment} />}
+      <div ref={textRef} class={styles.words} data-asks={!isAnswered}>
+        {(!isAnswered || evidence) && <QuestionContext model={model} moment={moment} />}
         <h2 class={styles.prompt}>
           <Prose text={question.prompt} />
         </h2>
       </div>
       {isAnswered ? (
-        <Feedback {...{ model, question, answer }} />
+        <AnswerFeedback {...{ model, question, answer }} />
       ) : (
         <AnswerButtons options={options} onTap={model.choose} />
       )}
@@ -46,21 +46,25 @@ export function OutageQuestion({ model, moment, question }: QuestionProps): VNod
   );
 }
 
-function Feedback({ model, question, answer }: Omit<QuestionProps, 'moment'> & { readonly answer: string }): VNode {
-  const verdict = useFocus<HTMLDivElement>(model.focusKey);
-  useLayoutEffect(() => scrollToFeedback(verdict.current?.closest('[data-option]')), []);
-  const right = question.options.find(({ isRight }) => isRight);
-  const explained = (option: CompiledOutageOption): AnswerOption => ({
+function AnswerFeedback({
+  model,
+  question,
+  answer,
+}: Omit<OutageQuestionProps, 'moment'> & { readonly answer: string }): VNode {
+  const verdictRef = useFocus<HTMLDivElement>(model.focusKey);
+  useLayoutEffect(() => scrollToFeedback(verdictRef.current?.closest('[data-option]')), []);
+  const correctOption = question.options.find(({ isRight }) => isRight);
+  const toAnswerOption = (option: CompiledOutageOption): AnswerOption => ({
     id: option.id,
-    text: model.outage.diagram ? <ShowInDiagram {...{ model, option }} /> : markupToPlainText(option.text),
+    text: model.outage.diagram ? <ShowInDiagramButton {...{ model, option }} /> : markupToPlainText(option.text),
     why:
       option.id === answer ? (
-        <div ref={verdict} data-verdict={option === right}>
+        <div ref={verdictRef} data-verdict={option === correctOption}>
           <p>
-            <span class="hidden-text">{option === right ? 'Correct.' : 'Not quite.'} </span>
+            <span class="hidden-text">{option === correctOption ? 'Correct.' : 'Not quite.'} </span>
             <Prose text={option.why} />
-            {right && option !== right && (
-              <span class="hidden-text"> The answer is “{markupToPlainText(right.text)}”.</span>
+            {correctOption && option !== correctOption && (
+              <span class="hidden-text"> The answer is “{markupToPlainText(correctOption.text)}”.</span>
             )}
           </p>
         </div>
@@ -70,50 +74,54 @@ function Feedback({ model, question, answer }: Omit<QuestionProps, 'moment'> & {
   });
   return (
     <div role="group" aria-label="Your answer">
-      <CollapsibleOptions options={question.options.map(explained)} chosen={[answer]} right={right ? [right.id] : []} />
+      <CollapsibleOptions
+        options={question.options.map(toAnswerOption)}
+        chosen={[answer]}
+        right={correctOption ? [correctOption.id] : []}
+      />
       {model.outage.diagram && <p class={`quiet ${styles.tip}`}>Tap an option to see it in the diagram.</p>}
     </div>
   );
 }
 
 /** Highlights the evidence for or against a diagnosis, or shows what a remedy would do. */
-function ShowInDiagram({
+function ShowInDiagramButton({
   model,
   option,
 }: {
   readonly model: OutageModel;
   readonly option: CompiledOutageOption;
 }): VNode {
-  const show = (): void => {
+  const showInDiagram = (): void => {
     model.choose(option.id);
     announce(markupToPlainText(`${option.isRight ? 'This is the answer.' : 'This isn’t the answer.'} ${option.why}`));
   };
-  const isShown = option === findOpenOption(model.outage, model.play);
+  const isCurrent = option === findOpenOption(model.outage, model.play);
   return (
-    <button type="button" class={styles.show} aria-current={isShown || undefined} onClick={show}>
+    <button type="button" class={styles.show} aria-current={isCurrent || undefined} onClick={showInDiagram}>
       {markupToPlainText(option.text)}
     </button>
   );
 }
 
-/** What the reader has to go on: the evidence that is open, or else the words of the moment. */
-function Findings({ model: { outage, play }, moment }: Omit<QuestionProps, 'question'>) {
+/** The text above the question: the open evidence, a prompt to look for some, or else the moment's own text. */
+function QuestionContext({ model: { outage, play }, moment }: Omit<OutageQuestionProps, 'question'>) {
   const evidence = findOpenEvidence(outage, play);
-  const all = moment.question?.evidence ?? [];
+  const allEvidence = moment.question?.evidence ?? [];
   if (evidence) {
     return (
       <div class={styles.note}>
         <p class="kicker">
           You look at {getDiagramPartName(outage, evidence.part)}{' '}
           <span class="quiet">
-            {play.seen.length} of {all.length} seen{' '}
+            {play.seen.length} of {allEvidence.length} seen{' '}
           </span>
         </p>
         <Prose as="p" text={evidence.text} />
       </div>
     );
   }
-  if (all.length > 0) {
+  if (allEvidence.length > 0) {
     return (
       <div class={styles.note} data-tone="empty">
         <p>

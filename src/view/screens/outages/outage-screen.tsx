@@ -28,27 +28,27 @@ export const outageScreen: Screen<OutageData> = {
   isFocused: true,
   load: async ({ id }, content) => {
     const pages = await content.outages();
-    const outage = pages?.outages.find((each) => each.id === id);
+    const outage = pages?.outages.find((candidate) => candidate.id === id);
     return pages && outage && { outage, meanings: pages.meanings, sources: listCitedSources(outage, pages.sources) };
   },
   title: ({ outage }) => `${outage.title} · Real outages`,
   View: ({ data }) => <OutageView key={data.outage.id} {...data} />,
 };
 
-/** The same page at the address that it had as an incident of a design model. */
+/** The same page at its legacy URL, where it's titled as an incident of a design model. */
 export const incidentScreen: Screen<OutageData> = {
   ...outageScreen,
   title: ({ outage }) => `${outage.title} · Incidents`,
 };
 
-const loadPrinted = async () => (await import('./printed-outage.tsx')).PrintedOutage;
+const loadPrintedOutage = async () => (await import('./printed-outage.tsx')).PrintedOutage;
 
 function OutageView({ outage, sources, meanings }: OutageData) {
   const model = useOutage(outage);
   const steps = listOutageSteps(outage, model.play);
   const step = steps[model.play.step] ?? { stage: 'end' };
   return (
-    // The moments have no footnotes, because the list that they would lead to is part of the ending.
+    // The moments have no footnotes, because the source list that they'd link to only appears in the ending.
     <ReferencesProvider sources={[]} meanings={meanings}>
       <StudyFrame
         class={styles.outage}
@@ -65,10 +65,10 @@ function OutageView({ outage, sources, meanings }: OutageData) {
         <OutageDashboard model={model} />
         <div class={styles.step} key={model.play.step}>
           <StorageNotice error={model.error} onRetry={model.retry} />
-          {step.stage === 'end' ? <OutageEnding {...{ model, sources }} /> : <StepWords {...{ model, step }} />}
-          {step.stage !== 'end' && step.stage !== 'card' && <Onward model={model} step={step} />}
+          {step.stage === 'end' ? <OutageEnding {...{ model, sources }} /> : <StepContent {...{ model, step }} />}
+          {step.stage !== 'end' && step.stage !== 'card' && <StepFooter model={model} step={step} />}
         </div>
-        <PrintOnly load={loadPrinted} props={{ outage, sources }} />
+        <PrintOnly load={loadPrintedOutage} props={{ outage, sources }} />
       </StudyFrame>
     </ReferencesProvider>
   );
@@ -79,7 +79,7 @@ interface StepProps {
   readonly step: OutageStep;
 }
 
-function StepWords({ model, step }: StepProps) {
+function StepContent({ model, step }: StepProps) {
   const { outage, play, focusKey, showCard, gradeCard } = model;
   if ('texts' in step && step.question) return <OutageQuestion model={model} moment={step} question={step.question} />;
   if (step.stage === 'card' && outage.card) {
@@ -96,16 +96,16 @@ function StepWords({ model, step }: StepProps) {
       />
     );
   }
-  return <Told model={model} step={step} />;
+  return <NarrativeStep model={model} step={step} />;
 }
 
-/** A step that asks nothing: the alert, a moment of the story, or the lesson. */
-function Told({ model: { outage, play, focusKey }, step }: StepProps) {
-  const words = useFocus<HTMLDivElement>(focusKey);
+/** A step without a question: the alert, a moment in the story, or the lesson. */
+function NarrativeStep({ model: { outage, play, focusKey }, step }: StepProps) {
+  const textRef = useFocus<HTMLDivElement>(focusKey);
   const moment = 'texts' in step ? step : undefined;
   const heading = step.stage === 'alert' ? 'You are on call' : 'What really happened';
   return (
-    <div ref={words} class={styles.words} id={moment ? undefined : LESSON_FRAGMENT}>
+    <div ref={textRef} class={styles.words} id={moment ? undefined : LESSON_FRAGMENT}>
       <h2 class="kicker">{moment ? heading : 'What to take from it'} </h2>
       {moment?.time && <span class="hidden-text">{moment.time}. </span>}
       {(moment?.texts ?? [outage.lesson ?? '']).map((text) => (
@@ -118,12 +118,14 @@ function Told({ model: { outage, play, focusKey }, step }: StepProps) {
   );
 }
 
-function Onward({ model: { outage, play, goTo }, step }: StepProps) {
-  const isOpen = 'texts' in step && step.question && play.answers[step.question.id] === undefined;
-  const looksAround = step.stage === 'alert' && getAvailableEvidence(outage, play).length > 0;
+function StepFooter({ model: { outage, play, goTo }, step }: StepProps) {
+  const isUnanswered = 'texts' in step && step.question && play.answers[step.question.id] === undefined;
+  const canLookAround = step.stage === 'alert' && getAvailableEvidence(outage, play).length > 0;
   return (
     <StudyFooter onBack={play.step > 0 ? () => goTo(play.step - 1) : undefined}>
-      {!isOpen && <NextButton label={looksAround ? 'Look around' : 'Next'} onNext={() => goTo(play.step + 1)} />}
+      {!isUnanswered && (
+        <NextButton label={canLookAround ? 'Look around' : 'Next'} onNext={() => goTo(play.step + 1)} />
+      )}
     </StudyFooter>
   );
 }

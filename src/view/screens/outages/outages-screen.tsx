@@ -31,11 +31,11 @@ export const outagesScreen: Screen<OutagesData> = {
   View: OutagesView,
 };
 
-/** The same page at the address that it had as the list of the design models' incidents. */
+/** The same page at its legacy URL, where it's titled as the list of incidents. */
 export const incidentsScreen: Screen<OutagesData> = { ...outagesScreen, title: () => 'Incidents' };
 
 function OutagesView({ data: { incidents, modules, drawings } }: { readonly data: OutagesData }) {
-  const { prompts } = useScreenModel(watchPrompts).state.value;
+  const { prompts } = useScreenModel(createPromptsModel).state.value;
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Real outages" back={{ path: '/practise/', name: 'Practise' }} />
@@ -46,12 +46,12 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
       </p>
       <ul class={styles.outages}>
         {listOutages(incidents, prompts ?? []).map(({ id, path, title, summary, module, isDone }) => {
-          const { who, what } = partsOfTitle(title);
+          const { who, what } = splitTitle(title);
           return (
             <li key={id}>
               <Tile
                 href={href(path)}
-                hue={modules.find((each) => each.id === module)?.hue}
+                hue={modules.find((candidate) => candidate.id === module)?.hue}
                 layout="above"
                 picture={<DrawingView drawing={drawings[`incident:${id}`]} isDecorative />}
                 kicker={[who, isDone && '✓ finished'].filter(Boolean).join(' · ')}
@@ -66,14 +66,16 @@ function OutagesView({ data: { incidents, modules, drawings } }: { readonly data
   );
 }
 
-/** A title such as "Acme, 2020: a full disk" says who and when before its colon. */
-function partsOfTitle(title: string): { readonly who: string | undefined; readonly what: string } {
+/**
+ * Splits a title such as "Acme, 2020: a full disk" into who and when (before the colon) and what happened (after it).
+ */
+function splitTitle(title: string): { readonly who: string | undefined; readonly what: string } {
   const [, who, what = title] = /^(.+?): (.+)$/.exec(title) ?? [];
   return { who, what: capitalise(what) };
 }
 
-/** The learner's guesses, which tell the outages that they have seen. `null` until they have been read. */
-function watchPrompts({ progress }: Services) {
+/** Loads the learner's prompt rows, which record the outages they've finished. `prompts` is `null` until then. */
+function createPromptsModel({ progress }: Services) {
   const { state, set } = createModelState<{ readonly prompts: readonly PromptRow[] | null }>({ prompts: null });
   const load = async () => {
     const rows = await progress.rows('prompt');

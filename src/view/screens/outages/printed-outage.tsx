@@ -9,7 +9,7 @@ import { OutageDiagramView } from './diagram.tsx';
 import { computeDiagramAppearance, getDiagramPartName, initialPlayState } from './outage-play.ts';
 import styles from './printed-outage.module.css';
 
-/** All moments of an outage on paper, with their evidence and their answers. */
+/** The print version of an outage, with all its moments, evidence and answers. */
 export function PrintedOutage({ outage, sources }: { readonly outage: OutagePage } & Pick<OutagePages, 'sources'>) {
   const { title, moments, lesson, card, model } = outage;
   return (
@@ -39,11 +39,15 @@ interface PrintedMomentProps {
 function PrintedMoment({ outage, moment, step }: PrintedMomentProps) {
   const { time, date, texts, meaning = '', drawing, question } = moment;
   const evidence = question?.evidence ?? [];
-  const look = computeDiagramAppearance(outage, { ...initialPlayState, step, seen: evidence.map(({ part }) => part) });
+  const overrides = computeDiagramAppearance(outage, {
+    ...initialPlayState,
+    step,
+    seen: evidence.map(({ part }) => part),
+  });
   return (
     <section class={styles.moment}>
       {outage.diagram ? (
-        <OutageDiagramView diagram={outage.diagram} {...{ look, meaning }} />
+        <OutageDiagramView diagram={outage.diagram} {...{ look: overrides, meaning }} />
       ) : (
         <DrawingView drawing={drawing} />
       )}

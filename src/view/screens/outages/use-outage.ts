@@ -13,12 +13,18 @@ import { useOutagePlayState } from './use-play-state.ts';
 export interface OutageModel {
   readonly outage: OutagePage;
   readonly play: OutagePlayState;
-  /** Changes whenever the words on the page should take the focus. It is `false` until the reader acts. */
+  /**
+   * Changes whenever the step's text should take the focus. It's `false` until the learner first changes step or
+   * answers.
+   */
   readonly focusKey: number | false;
   readonly error: StorageError | null;
+  /** Retries the writes that failed. */
   readonly retry: () => void;
   readonly goTo: (step: number) => void;
+  /** Opens the evidence for a part of the diagram. */
   readonly inspect: (part: string) => void;
+  /** Answers the current question, or opens another option's explanation if it's already answered. */
   readonly choose: (option: string) => void;
   readonly isCardShown: boolean;
   readonly showCard: () => void;
@@ -30,38 +36,38 @@ export function useOutage(outage: OutagePage): OutageModel {
   const { clock } = services;
   const [error, setError] = useState<StorageError | null>(null);
   const queue = useMemo(() => createWriteQueue(services, setError), []);
-  const [play, update] = useOutagePlayState(outage);
-  const [turns, setTurns] = useState(0);
+  const [play, updatePlay] = useOutagePlayState(outage);
+  const [focusCount, setFocusCount] = useState(0);
   return {
     outage,
     play,
-    focusKey: turns > 0 && turns,
+    focusKey: focusCount > 0 && focusCount,
     error,
     retry: () => void queue.flush(),
     goTo: (step) => {
-      const finishes = step === outage.moments.length && step > play.step && !play.isFinished;
-      if (finishes) void queue.write(buildOutageFinishEvents(outage.id, toStudyDay(clock.now())));
-      update({ ...play, step, open: undefined, ...(finishes && { isFinished: true }) });
-      setTurns(turns + 1);
+      const isFinishing = step === outage.moments.length && step > play.step && !play.isFinished;
+      if (isFinishing) void queue.write(buildOutageFinishEvents(outage.id, toStudyDay(clock.now())));
+      updatePlay({ ...play, step, open: undefined, ...(isFinishing && { isFinished: true }) });
+      setFocusCount(focusCount + 1);
     },
-    inspect: (part) => update(inspectPart(outage, play, part)),
+    inspect: (part) => updatePlay(inspectPart(outage, play, part)),
     choose: (choice) => {
       const question = outage.moments[play.step]?.question;
       if (!question) return;
       if (play.answers[question.id] === undefined) {
         const isRight = question.options.some((option) => option.id === choice && option.isRight);
         void queue.write([buildOutageAnswerEvent(outage.id, question.id, { choice, isRight })]);
-        setTurns(turns + 1);
+        setFocusCount(focusCount + 1);
       }
-      update(chooseOutageOption(play, question, choice));
+      updatePlay(chooseOutageOption(play, question, choice));
     },
     isCardShown: play.cardShownOn !== undefined && play.cardShownOn === toStudyDay(clock.now()),
-    showCard: () => update({ ...play, cardShownOn: toStudyDay(clock.now()) }),
+    showCard: () => updatePlay({ ...play, cardShownOn: toStudyDay(clock.now()) }),
     gradeCard: (grade, elapsedMs) => {
       const { card } = outage;
       if (card)
         void queue.write([{ kind: 'recallAnswered', card: card.id, major: getMajorRevision(card), grade, elapsedMs }]);
-      update({ ...play, grade });
+      updatePlay({ ...play, grade });
     },
   };
 }

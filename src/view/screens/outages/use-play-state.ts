@@ -7,53 +7,63 @@ import { useServices } from '#device/services/services.ts';
 import { sourceAnchor } from '#view/ui/text/source-anchor.ts';
 import { isOutageOver, initialPlayState, listOutageSteps, type OutagePlayState } from './outage-play.ts';
 
-/** The fragment with which a card links to its paragraph. */
+/** The URL fragment that a card uses to link to the outage's lesson. */
 export const LESSON_FRAGMENT = 'lesson';
 
-/** Where earlier releases kept the play, which an update in the middle of an outage still finds there. */
-const RELEASED_PLAY: HistoryStateKey<OutagePlayState> = { name: 'on-call' };
+/**
+ * Earlier releases saved the play state in the history entry. It's still read, in case the app updates in the middle of
+ * an outage.
+ */
+const LEGACY_PLAY_KEY: HistoryStateKey<OutagePlayState> = { name: 'on-call' };
 
 interface OutageVisit {
   readonly play: OutagePlayState;
-  /** Whether the log had the outage as finished. It is absent if the log had not been read yet. */
+  /** Whether the log showed the outage as finished when this was saved. `undefined` if the log hadn't been read yet. */
   readonly wasFinished: boolean | undefined;
 }
 
-/** How far the reader is, and a function that changes this. The device keeps it as the record of the visit. */
-export function useOutagePlayState(outage: OutagePage): readonly [OutagePlayState, (next: OutagePlayState) => void] {
+/** Returns the learner's play state and a setter for it. The state is saved on the device as a visit record. */
+export function useOutagePlayState(
+  outage: OutagePage,
+): readonly [OutagePlayState, (nextPlay: OutagePlayState) => void] {
   const { navigation, progress } = useServices();
   const record = useMemo(() => openVisitRecord<OutageVisit>(navigation, `outage ${outage.id}`, outage), []);
   const [play, setPlay] = useState(initialPlayState);
   const wasFinished = useRef<boolean | undefined>(undefined);
   useLayoutEffect(() => {
     const visit = record.read();
-    const returned = record.isReturn() ? visit?.play : navigation.entryState(RELEASED_PLAY);
-    const unfinished =
+    const restoredPlay = record.isReturn() ? visit?.play : navigation.entryState(LEGACY_PLAY_KEY);
+    const resumablePlay =
       visit && !visit.play.isLookedUp && !isOutageOver(outage, visit.play) ? visit.play : initialPlayState;
-    const opened = returned ?? playAt(outage, navigation.currentUrl().fragment) ?? unfinished;
-    setPlay(opened);
+    const initialPlay =
+      restoredPlay ?? getPlayStateForFragment(outage, navigation.currentUrl().fragment) ?? resumablePlay;
+    setPlay(initialPlay);
     void progress.row('prompt', outagePromptKey(outage.id)).then((row) => {
       if (!row.ok) return;
       wasFinished.current = row.value !== undefined;
-      // The reader may have been faster than the log.
-      const latest = record.read();
-      if (latest && latest.wasFinished === undefined) record.save({ ...latest, wasFinished: wasFinished.current });
+      // The learner may have acted, and so saved a visit, before the log was read.
+      const latestVisit = record.read();
+      if (latestVisit && latestVisit.wasFinished === undefined)
+        record.save({ ...latestVisit, wasFinished: wasFinished.current });
       const isFinishedElsewhere = wasFinished.current && visit?.wasFinished === false && !visit.play.isFinished;
-      if (isFinishedElsewhere) setPlay((shown) => (shown === visit.play ? initialPlayState : shown));
+      if (isFinishedElsewhere) setPlay((current) => (current === visit.play ? initialPlayState : current));
     });
     return navigation.onUrlChange(({ fragment }) => {
-      if (!record.isReturn()) setPlay((shown) => playAt(outage, fragment) ?? shown);
+      if (!record.isReturn()) setPlay((current) => getPlayStateForFragment(outage, fragment) ?? current);
     });
   }, []);
-  const update = (next: OutagePlayState): void => {
-    record.save({ play: next, wasFinished: wasFinished.current });
-    setPlay(next);
+  const update = (nextPlay: OutagePlayState): void => {
+    record.save({ play: nextPlay, wasFinished: wasFinished.current });
+    setPlay(nextPlay);
   };
   return [play, update];
 }
 
-/** A link to the lesson or to a source opens the step that shows it. */
-function playAt(outage: OutagePage, fragment: string): OutagePlayState | undefined {
+/**
+ * Returns a state at the step that a link to the lesson or to a source points at, or `undefined` for any other
+ * fragment.
+ */
+function getPlayStateForFragment(outage: OutagePage, fragment: string): OutagePlayState | undefined {
   if (fragment === LESSON_FRAGMENT) return { ...initialPlayState, step: outage.moments.length, isLookedUp: true };
   if (fragment.startsWith(sourceAnchor('')))
     return { ...initialPlayState, step: listOutageSteps(outage, initialPlayState).length - 1 };

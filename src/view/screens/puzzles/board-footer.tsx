@@ -1,12 +1,12 @@
 import type { ComponentChildren, VNode } from 'preact';
-import page from '#view/features/page/board-page.module.css';
-import css from './play-stage.module.css';
+import pageStyles from '#view/features/page/board-page.module.css';
+import playStyles from './play-stage.module.css';
 import styles from './puzzle-screen.module.css';
 
-/** The footer below a puzzle's board. Quiet buttons have the left part, and the ways forward the right. */
+/** The footer below a puzzle's board, with the quiet buttons on the left and the main actions on the right. */
 export const BoardFooter = ({ children }: { readonly children: ComponentChildren }): VNode => (
-  <div class={page.bottom} data-foot="words">
-    <div class={`${page.actions} ${styles.wide} ${css.foot}`} data-whole>
+  <div class={pageStyles.bottom} data-foot="words">
+    <div class={`${pageStyles.actions} ${styles.wide} ${playStyles.foot}`} data-whole>
       {children}
     </div>
   </div>

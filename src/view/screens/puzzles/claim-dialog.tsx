@@ -13,21 +13,21 @@ interface ClaimDialogProps {
 }
 
 /**
- * The claim in the courses of earlier releases, where the player chooses a reason. The dialog knows only the reasons, so
- * it looks the same whether the round can be solved or not. A round from the first release has no reasons, so there
- * the dialog only asks whether the player is sure.
+ * Lets the player claim that a round is impossible, in courses from earlier releases, by choosing a reason. The dialog
+ * only knows the reasons, so it looks the same whether or not the round can be solved. Rounds from the first release
+ * have no reasons, so for those it only asks for confirmation.
  */
 export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogProps) {
-  const [chosen, setChosen] = useState<string | null>(null);
-  const reason = chosen === null ? undefined : reasons[Number(chosen)];
+  const [chosenId, setChosenId] = useState<string | null>(null);
+  const reason = chosenId === null ? undefined : reasons[Number(chosenId)];
   const hasReasons = reasons.length > 0;
-  const isReady = reason !== undefined || !hasReasons;
+  const canSubmit = reason !== undefined || !hasReasons;
   const close = () => {
-    setChosen(null);
+    setChosenId(null);
     onClose();
   };
-  const claim = () => {
-    if (!isReady) return;
+  const submitClaim = () => {
+    if (!canSubmit) return;
     close();
     onClaim(reason);
   };
@@ -37,7 +37,7 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
       isOpen={isOpen}
       onClose={close}
       actions={
-        <Button variant="go" isDisabled={!isReady} onClick={claim}>
+        <Button variant="go" isDisabled={!canSubmit} onClick={submitClaim}>
           It’s impossible
         </Button>
       }
@@ -46,9 +46,9 @@ export function ClaimDialog({ reasons, isOpen, onClose, onClaim }: ClaimDialogPr
         <OptionList
           legend="Choose the reason."
           options={reasons.map(({ text }, index) => ({ id: `${index}`, text: <Prose text={text} /> }))}
-          chosen={chosen}
-          onChoose={setChosen}
-          onSubmit={claim}
+          chosen={chosenId}
+          onChoose={setChosenId}
+          onSubmit={submitClaim}
           hasDigitShortcuts
         />
       ) : (

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Claim } from '#content/puzzles/puzzle.ts';
-import page from '#view/features/page/board-page.module.css';
+import pageStyles from '#view/features/page/board-page.module.css';
 import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Board } from '#view/figures/stage/board.tsx';
@@ -15,7 +15,7 @@ import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { useIsSplit } from '#view/ui/layout/use-media-query.ts';
 import { BoardFooter } from './board-footer.tsx';
-import css from './claim-stage.module.css';
+import claimStyles from './claim-stage.module.css';
 import { FeedbackBox } from './feedback-box.tsx';
 import { RoundGoal } from './round-goal.tsx';
 import styles from './puzzle-screen.module.css';
@@ -26,105 +26,110 @@ import { StateStrip } from '#view/figures/timeline/state-strip.tsx';
 import { hasTimeline, orderLanes } from '#view/figures/timeline/story.ts';
 import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 
-interface ClaimingProps extends PuzzleStageProps {
+interface ClaimStageProps extends PuzzleStageProps {
   readonly claim: Claim;
+  /** Plays the example attempt. */
   readonly onWatch: () => void;
-  /** Returns to the player’s own position, either after a wrong answer or without any. */
+  /** Returns to the player's own position, after a wrong answer or without answering. */
   readonly onEnd: () => void;
 }
 
-/** A wrong answer, by the words of its target. */
-interface Miss {
+interface WrongAnswer {
+  /** The text of the rule or fact that the player tapped. */
   readonly words: string;
   readonly why: string;
 }
 
 /**
- * Shows where the player's attempt or the example ends, and asks what stands in its way. Until the player has answered,
- * nothing here depends on whether the round can be solved.
+ * Shown when the player claims that a round is impossible. It displays the end of their attempt or of the example
+ * attempt, and asks what blocks it. Until the player has answered, nothing here depends on whether the round can be
+ * solved.
  */
-export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd }: ClaimingProps) {
+export function ClaimStage({ model, roundInPlay, attempt, claim, onWatch, onEnd }: ClaimStageProps) {
   const { game, round } = roundInPlay;
-  const telling = getRoundTimelineOptions(model.puzzle, round);
+  const timelineOptions = getRoundTimelineOptions(model.puzzle, round);
   const hasFacts = claim.facts !== undefined;
-  // The answers for facts are written for the example's last position.
-  const own = hasFacts ? undefined : findBlockedRun(roundInPlay, attempt);
-  const { replay, state, scenery } = useMemo(() => buildClaimBoard(game, round, telling.hides, own), [game]);
-  const isOnStage = hasFacts || !hasTimeline(game);
-  const [miss, setMiss] = useState<Miss | null>(null);
+  // A claim's facts are written for the example's final position, so they can't be shown with the player's own run.
+  const ownRun = hasFacts ? undefined : findBlockedRun(roundInPlay, attempt);
+  const { replay, state, scenery } = useMemo(() => buildClaimBoard(game, round, timelineOptions.hides, ownRun), [game]);
+  const usesStageBoard = hasFacts || !hasTimeline(game);
+  const [wrongAnswer, setWrongAnswer] = useState<WrongAnswer | null>(null);
   const isSplit = useIsSplit();
-  const answer = (words: string): void => {
-    const reason = judgeClaimAnswer(claim, words);
+  const submitAnswer = (answerText: string): void => {
+    const reason = judgeClaimAnswer(claim, answerText);
     model.apply({ kind: 'claim', reason });
-    if (reason.why !== undefined) setMiss({ words, why: reason.why });
+    if (reason.why !== undefined) setWrongAnswer({ words: answerText, why: reason.why });
   };
   useShortcuts({
     Escape: onEnd,
-    ...(hasFacts && !miss && createDigitShortcuts(claim.rules, ({ text }) => answer(text))),
+    ...(hasFacts && !wrongAnswer && createDigitShortcuts(claim.rules, ({ text }) => submitAnswer(text))),
   });
-  const pointing: PointingState = { missed: miss?.words, onPoint: answer };
-  const isRefuted = miss !== null && !isRoundImpossible(round);
+  const pointing: PointingState = { missed: wrongAnswer?.words, onPoint: submitAnswer };
+  const isRefuted = wrongAnswer !== null && !isRoundImpossible(round);
   return (
     <>
       <RoundGoal
         round={round}
-        note={own ? 'Your own attempt got stuck here.' : 'This example attempt gets stuck here.'}
+        note={ownRun ? 'Your own attempt got stuck here.' : 'This example attempt gets stuck here.'}
       />
-      <div class={page.board} data-diagram="board" data-table={isOnStage ? 'stage' : 'timeline'}>
-        {isOnStage ? (
+      <div class={pageStyles.board} data-diagram="board" data-table={usesStageBoard ? 'stage' : 'timeline'}>
+        {usesStageBoard ? (
           <PointingContext.Provider value={hasFacts ? pointing : null}>
             <Board state={state} scenery={scenery} />
           </PointingContext.Provider>
         ) : (
           <ReplayTimeline
-            {...{ game, replay, telling }}
+            {...{ game, replay, telling: timelineOptions }}
             ending={{ state, marks: { pieces: [], meaning: 'safe' } }}
-            title={own ? 'Your attempt' : 'Example attempt'}
+            title={ownRun ? 'Your attempt' : 'Example attempt'}
             scrolls
           >
             <StateStrip
               state={state}
-              lanes={orderLanes(state.nodes, telling)}
-              setting={{ telling: { ...telling, hides: scenery.hides }, showsDisk: scenery.showsDisk }}
+              lanes={orderLanes(state.nodes, timelineOptions)}
+              setting={{ telling: { ...timelineOptions, hides: scenery.hides }, showsDisk: scenery.showsDisk }}
             />
           </ReplayTimeline>
         )}
       </div>
-      <Question {...{ claim, miss, pointing, isRefuted, isSplit }} isOwn={Boolean(own)} />
-      {isSplit && isOnStage && (
+      <ClaimQuestion {...{ claim, miss: wrongAnswer, pointing, isRefuted, isSplit }} isOwn={Boolean(ownRun)} />
+      {isSplit && usesStageBoard && (
         <aside class={styles.history} aria-label="Messages over time">
-          <RunHistory game={game} replay={replay} telling={telling} title="Example attempt" />
+          <RunHistory game={game} replay={replay} telling={timelineOptions} title="Example attempt" />
         </aside>
       )}
       <BoardFooter>
-        {!miss && (
+        {!wrongAnswer && (
           <Button variant="quiet" onClick={onWatch}>
-            {own ? 'Watch an example' : 'Watch the attempt'}
+            {ownRun ? 'Watch an example' : 'Watch the attempt'}
           </Button>
         )}
-        <Button variant={miss ? 'go' : 'plain'} onClick={onEnd}>
-          {miss && !isRefuted ? 'Back to the board' : 'Keep trying'}
+        <Button variant={wrongAnswer ? 'go' : 'plain'} onClick={onEnd}>
+          {wrongAnswer && !isRefuted ? 'Back to the board' : 'Keep trying'}
         </Button>
       </BoardFooter>
     </>
   );
 }
 
-interface QuestionProps {
+interface ClaimQuestionProps {
   readonly claim: Claim;
-  readonly miss: Miss | null;
+  /** The player's wrong answer, if they've given one. */
+  readonly miss: WrongAnswer | null;
   readonly pointing: PointingState;
   /** Whether the board shows the player's own attempt. */
   readonly isOwn: boolean;
+  /** Whether the player has answered and the round turns out to be solvable. */
   readonly isRefuted: boolean;
+  /** Whether the diagram is beside the text. */
   readonly isSplit: boolean;
 }
 
-function Question({ claim, miss, pointing, isOwn, isRefuted, isSplit }: QuestionProps): VNode {
+function ClaimQuestion({ claim, miss, pointing, isOwn, isRefuted, isSplit }: ClaimQuestionProps): VNode {
   const hasFacts = claim.facts !== undefined;
-  const said = useFocus<HTMLParagraphElement>(miss ?? true);
+  const textRef = useFocus<HTMLParagraphElement>(miss ?? true);
   const verdict = miss && (
-    <p ref={said}>
+    <p ref={textRef}>
       <strong>{isRefuted ? 'No, it can be done.' : 'That’s not the obstacle.'}</strong> <Prose text={miss.why} />
     </p>
   );
@@ -136,12 +141,12 @@ function Question({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Question
   return (
     <>
       {miss && hasFacts && (
-        <div class={css.said} data-verdict="false">
+        <div class={claimStyles.said} data-verdict="false">
           <FeedbackBox isRight={false}>{verdict}</FeedbackBox>
         </div>
       )}
       {(!miss || (isSplit && !hasFacts)) && (
-        <p class={css.said} ref={miss ? null : said}>
+        <p class={claimStyles.said} ref={miss ? null : textRef}>
           {isOwn ? 'You’re saying that every other attempt fails too.' : <Prose text={claim.caption} />}{' '}
           <b>{hasFacts ? 'Tap the fact or the rule that stands in the way.' : 'Which rule stands in the way?'}</b>
           {hasFacts && <span class="hidden-text"> The facts come before this question, and the rules after it.</span>}
@@ -149,7 +154,7 @@ function Question({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Question
       )}
       {hasFacts ? (
         <PointingContext.Provider value={pointing}>
-          <div class={css.rules} role="group" aria-label="The rules">
+          <div class={claimStyles.rules} role="group" aria-label="The rules">
             {claim.rules.map(({ text }, index) => (
               <BoardTarget key={text} words={text}>
                 {text}
@@ -159,7 +164,7 @@ function Question({ claim, miss, pointing, isOwn, isRefuted, isSplit }: Question
           </div>
         </PointingContext.Provider>
       ) : (
-        <div class={css.options}>
+        <div class={claimStyles.options}>
           <AnswerButtons options={options} onTap={miss ? undefined : pointing.onPoint} />
         </div>
       )}

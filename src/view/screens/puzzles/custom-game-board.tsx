@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import page from '#view/features/page/board-page.module.css';
+import pageStyles from '#view/features/page/board-page.module.css';
 import { buildReplayBoard } from '#view/figures/play/replay-board.ts';
 import { Board } from '#view/figures/stage/board.tsx';
 import { describeNextChoice } from '#view/figures/stage/stage-buttons.ts';
@@ -9,28 +9,29 @@ import type { BoardMove } from '#simulation/puzzles/board-moves.ts';
 import type { RoundBoardProps } from './round-timeline.tsx';
 import { useScenery } from './use-scenery.ts';
 
-const REST: BoardMove = {
+/** A placeholder move that puts a "Deliver the rest" button on the board. Its index can't clash with a real move's. */
+const DELIVER_REST_MOVE: BoardMove = {
   index: -1,
   sentence: 'Deliver the rest',
   handles: [{ on: 'board', verb: 'Deliver the rest' }],
 };
 
-/** The board of a game that is written by hand. */
+/** The board for a hand-written game, as opposed to one that runs a protocol. */
 export function CustomGameBoard({
   board,
   caption,
   isPreview = false,
   showsMistake = false,
-  ...stage
+  ...stageProps
 }: RoundBoardProps): VNode {
-  const { roundInPlay, attempt } = stage;
+  const { roundInPlay, attempt } = stageProps;
   const { moves, shown, onMove, deliverRest } = board;
   const { replay } = attempt.play;
-  const scenery = useScenery(stage);
-  const now = useMemo(() => buildReplayBoard(roundInPlay.game, replay), [replay]);
-  const before = isAtRoundStart(roundInPlay, attempt) ? undefined : now.before;
-  const prompt = now.state.distances && before && shown === undefined && describeNextChoice(moves);
-  const played = {
+  const scenery = useScenery(stageProps);
+  const replayBoard = useMemo(() => buildReplayBoard(roundInPlay.game, replay), [replay]);
+  const before = isAtRoundStart(roundInPlay, attempt) ? undefined : replayBoard.before;
+  const prompt = replayBoard.state.distances && before && shown === undefined && describeNextChoice(moves);
+  const liveBoardProps = {
     shown,
     caption: (
       <>
@@ -38,12 +39,12 @@ export function CustomGameBoard({
       </>
     ),
     isFrozen: showsMistake,
-    moves: deliverRest ? [...moves, REST] : moves,
-    onMove: (index: number): void => (index === REST.index ? deliverRest?.() : onMove(index)),
+    moves: deliverRest ? [...moves, DELIVER_REST_MOVE] : moves,
+    onMove: (index: number): void => (index === DELIVER_REST_MOVE.index ? deliverRest?.() : onMove(index)),
   };
   return (
-    <div class={page.board} data-diagram="board" data-table="stage">
-      <Board {...now} {...{ before, scenery }} {...(isPreview ? { forbidden: [] } : played)} />
+    <div class={pageStyles.board} data-diagram="board" data-table="stage">
+      <Board {...replayBoard} {...{ before, scenery }} {...(isPreview ? { forbidden: [] } : liveBoardProps)} />
     </div>
   );
 }

@@ -5,8 +5,9 @@ import { buildNodeTags, formatTagWithOwner } from '#view/figures/board/node-tags
 import { isRoundImpossible, judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 
 /**
- * What the final board of a round points at. After a right claim with facts, these are those that it accepts, so that
- * the ending cannot contradict the question. `hides` are those of the puzzle.
+ * Returns what to highlight on a round's final board. After a correct claim with facts, it highlights the facts that
+ * the claim accepts as answers, so that the ending can't contradict the question. `hides` lists the facts that the
+ * puzzle hides.
  */
 export function getEndingMarks(
   round: ProvenRound,
@@ -21,5 +22,5 @@ export function getEndingMarks(
       (tag) => formatTagWithOwner(node.name, tag) ?? [],
     ),
   );
-  return { pieces: facts.filter((words) => judgeClaimAnswer(claim, words).why === undefined), meaning };
+  return { pieces: facts.filter((fact) => judgeClaimAnswer(claim, fact).why === undefined), meaning };
 }

@@ -9,14 +9,18 @@ import type { PuzzleStageProps } from './stage-props.ts';
 import { RunPlayback } from './run-playback.tsx';
 import { getRoundTimelineOptions } from './timeline-options.ts';
 
-interface GoodTryProps extends PuzzleStageProps {
-  /** Goes on to the question, which happens by itself when the try has played to its end. */
+interface ExampleAttemptStageProps extends PuzzleStageProps {
+  /** Continues to the question. It's also called automatically when the example has played to its end. */
   readonly onWatched: () => void;
 }
 
-/** Plays the round's good try in place of the player's board. */
-export function ExampleAttemptStage({ model, roundInPlay: { game, round, start }, onWatched }: GoodTryProps) {
-  const run = useFocus<HTMLDivElement>(true);
+/** Plays the round's example attempt in place of the player's board. */
+export function ExampleAttemptStage({
+  model,
+  roundInPlay: { game, round, start },
+  onWatched,
+}: ExampleAttemptStageProps) {
+  const playbackRef = useFocus<HTMLDivElement>(true);
   useShortcuts({ Escape: onWatched });
   return (
     <>
@@ -24,7 +28,7 @@ export function ExampleAttemptStage({ model, roundInPlay: { game, round, start }
       <div
         class={styles.played}
         data-diagram="board"
-        ref={run}
+        ref={playbackRef}
         role="group"
         aria-label="Example attempt, followed by a question"
       >

@@ -20,9 +20,12 @@ import type { PuzzleStageProps } from './stage-props.ts';
 import { getRoundTimelineOptions } from './timeline-options.ts';
 import { useScenery } from './use-scenery.ts';
 
-/** The run on which a round ends, which is the player's own or, after a right claim, the one that the claim showed. */
-export function FinalRunDiagram(stage: PuzzleStageProps) {
-  const { model, roundInPlay, attempt } = stage;
+/**
+ * Shows the run that a round ends on: the player's solution or, after a correct claim, the attempt shown with the
+ * claim.
+ */
+export function FinalRunDiagram(stageProps: PuzzleStageProps) {
+  const { model, roundInPlay, attempt } = stageProps;
   const { round, game } = roundInPlay;
   const replay = useMemo(
     () =>
@@ -34,41 +37,41 @@ export function FinalRunDiagram(stage: PuzzleStageProps) {
   const board = useMemo(() => buildFinalBoard(game, replay, round.evidence), [replay]);
   const { state, leftOut, refused } = board;
   const marks = getEndingMarks(round, board, model.puzzle.hides);
-  const isOnStage = !hasTimeline(game);
+  const usesStageBoard = !hasTimeline(game);
   const isTall = useMediaQuery('(min-width: 600px) and (min-height: 1000px) and (orientation: portrait)');
-  const telling = getRoundTimelineOptions(model.puzzle, round);
+  const timelineOptions = getRoundTimelineOptions(model.puzzle, round);
   return (
     <div class={styles.final} data-diagram="board">
-      {isOnStage ? (
-        <LastStage {...stage} state={state} marks={marks} />
+      {usesStageBoard ? (
+        <FinalStageBoard {...stageProps} state={state} marks={marks} />
       ) : (
         <ReplayTimeline
-          {...{ game, replay, telling }}
-          ending={{ state, marks, highlights: telling.highlights }}
+          {...{ game, replay, telling: timelineOptions }}
+          ending={{ state, marks, highlights: timelineOptions.highlights }}
           title="The whole run"
           scrolls
         />
       )}
       <ForbiddenMoveList moves={refused} />
-      {marks.pieces.length === 0 && !telling.highlights && (
+      {marks.pieces.length === 0 && !timelineOptions.highlights && (
         <GoalChecklist parts={evaluateGoalParts(game, round, replay)} />
       )}
-      {isOnStage && leftOut > 0 && <p>{formatLargeCount(leftOut, 'other message')} still on the way</p>}
-      {isOnStage && isTall && (
+      {usesStageBoard && leftOut > 0 && <p>{formatLargeCount(leftOut, 'other message')} still on the way</p>}
+      {usesStageBoard && isTall && (
         <aside class={styles.history} aria-label="Messages over time">
-          <RunHistory {...{ game, replay, telling }} title="The whole run" />
+          <RunHistory {...{ game, replay, telling: timelineOptions }} title="The whole run" />
         </aside>
       )}
     </div>
   );
 }
 
-interface LastStageProps extends PuzzleStageProps, Pick<FinalBoard, 'state'> {
+interface FinalStageBoardProps extends PuzzleStageProps, Pick<FinalBoard, 'state'> {
   readonly marks: BoardMarking;
 }
 
-function LastStage({ state, marks, ...stage }: LastStageProps) {
-  const played = useScenery(stage);
-  const scenery = useMemo(() => withoutReservedSpace(played), [played]);
+function FinalStageBoard({ state, marks, ...stageProps }: FinalStageBoardProps) {
+  const playScenery = useScenery(stageProps);
+  const scenery = useMemo(() => withoutReservedSpace(playScenery), [playScenery]);
   return <Board state={state} scenery={scenery} marks={marks} />;
 }

@@ -14,31 +14,33 @@ import { usePathToGoal } from './use-path-to-goal.ts';
 interface HelpDialogProps extends PuzzleStageProps {
   readonly isOpen: boolean;
   readonly onClose: () => void;
-  /** Points at the first tap along this path, which the player then makes. */
+  /** Highlights the first tap on this path, for the player to make. */
   readonly onShowMove: (path: MovePath) => void;
 }
 
-/** The hints in words, whether the goal is still in reach, and the next move. Each of them counts as a hint. */
-export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialogProps) {
-  const { model, roundInPlay, attempt } = stage;
+/**
+ * Offers the written hints, a check of whether the goal is still reachable, and the next move. Each counts as a hint.
+ */
+export function HelpDialog({ isOpen, onClose, onShowMove, ...stageProps }: HelpDialogProps) {
+  const { model, roundInPlay, attempt } = stageProps;
   const { round } = roundInPlay;
-  const { answer, isSearching, findPath } = usePathToGoal(stage);
-  const [asked, setAsked] = useState<SolverQuestion>('reach');
-  const hint = () => {
-    const next = round.hints[attempt.hints];
+  const { answer, isSearching, findPath } = usePathToGoal(stageProps);
+  const [lastQuestion, setLastQuestion] = useState<SolverQuestion>('reach');
+  const revealHint = () => {
+    const nextHint = round.hints[attempt.hints];
     model.apply({ kind: 'readHint' });
-    if (next !== undefined) announce(markupToPlainText(next));
+    if (nextHint !== undefined) announce(markupToPlainText(nextHint));
   };
   const ask = async (question: SolverQuestion) => {
-    setAsked(question);
-    const outlook = await findPath((found) => describeReachability(stage, found, question));
-    if (outlook && ['open', 'lost', 'never'].includes(outlook.kind)) model.apply({ kind: 'useHelp' });
-    return outlook;
+    setLastQuestion(question);
+    const reachability = await findPath((result) => describeReachability(stageProps, result, question));
+    if (reachability && ['open', 'lost', 'never'].includes(reachability.kind)) model.apply({ kind: 'useHelp' });
+    return reachability;
   };
   const showMove = async () => {
-    const outlook = await ask('move');
-    if (outlook?.kind !== 'open') return;
-    onShowMove(outlook.path);
+    const reachability = await ask('move');
+    if (reachability?.kind !== 'open') return;
+    onShowMove(reachability.path);
     onClose();
   };
   return (
@@ -52,8 +54,8 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
           ))}
         </ol>
       )}
-      <Button isDisabled={attempt.hints === round.hints.length} onClick={hint}>
-        {hintLabel(attempt.hints, round.hints.length)}
+      <Button isDisabled={attempt.hints === round.hints.length} onClick={revealHint}>
+        {getHintButtonLabel(attempt.hints, round.hints.length)}
       </Button>
       <p class="quiet">The next two hints use the solver and may give the answer away.</p>
       <Button isDisabled={isSearching} onClick={() => void ask('reach')}>
@@ -64,17 +66,17 @@ export function HelpDialog({ isOpen, onClose, onShowMove, ...stage }: HelpDialog
       </Button>
       {answer && (
         <div class={styles.answer}>
-          <p>{describeReachability(stage, answer, asked)}</p>
-          <RewindToSolvableButton {...stage} outlook={answer} onClose={onClose} />
+          <p>{describeReachability(stageProps, answer, lastQuestion)}</p>
+          <RewindToSolvableButton {...stageProps} outlook={answer} onClose={onClose} />
         </div>
       )}
-      <RestartRoundButton {...stage} onClose={onClose} />
+      <RestartRoundButton {...stageProps} onClose={onClose} />
     </Dialog>
   );
 }
 
-/** A round has two hints, unless it comes from the first release. */
-function hintLabel(read: number, count: number): string {
-  if (read === count) return count === 2 ? 'You’ve read both hints' : 'You’ve read every hint';
-  return ['Give me a nudge', 'Explain the approach'][read] ?? 'Give me another hint';
+/** Rounds have two hints, except for those from the first release. */
+function getHintButtonLabel(readCount: number, hintCount: number): string {
+  if (readCount === hintCount) return hintCount === 2 ? 'You’ve read both hints' : 'You’ve read every hint';
+  return ['Give me a nudge', 'Explain the approach'][readCount] ?? 'Give me another hint';
 }

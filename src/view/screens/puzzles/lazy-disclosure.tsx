@@ -3,18 +3,18 @@ import { useState } from 'preact/hooks';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './round-details.module.css';
 
-interface FoldProps {
+interface LazyDisclosureProps {
   readonly summary: string;
-  /** Diagrams need their width, and a proof takes time, so both wait until the fold is opened. */
+  /** Renders the content. Diagrams need to measure their width and proofs take time, so both wait for `wasOpened`. */
   readonly children: (wasOpened: boolean) => ComponentChildren;
 }
 
-export function LazyDisclosure({ summary, children }: FoldProps) {
-  const [wasOpened, setOpened] = useState(false);
+export function LazyDisclosure({ summary, children }: LazyDisclosureProps) {
+  const [wasOpened, setWasOpened] = useState(false);
   const [isOpen, setOpen] = useState(false);
-  const toggle = (next: boolean) => {
-    setOpen(next);
-    if (next) setOpened(true);
+  const toggle = (willOpen: boolean) => {
+    setOpen(willOpen);
+    if (willOpen) setWasOpened(true);
   };
   return (
     <div class={styles.more}>

@@ -23,14 +23,14 @@ interface MoreDialogProps extends PuzzleStageProps {
   readonly onClose: () => void;
 }
 
-/** Everything that the board leaves out: single moves, all messages and facts, and the ways back. */
-export function MoreDialog({ allMoves, onClose, ...stage }: MoreDialogProps): VNode {
-  const { model, roundInPlay, attempt } = stage;
+/** Shows everything that the board leaves out: single moves, all messages and facts, and ways to go back. */
+export function MoreDialog({ allMoves, onClose, ...stageProps }: MoreDialogProps): VNode {
+  const { model, roundInPlay, attempt } = stageProps;
   return (
     <Dialog title="More" isOpen onClose={onClose}>
-      <RestartRoundButton {...stage} onClose={onClose} />
-      <UndoAfterMistake {...stage} onClose={onClose} />
-      {hasTimeline(roundInPlay.game) && <SingleMoves {...stage} {...{ allMoves, onClose }} />}
+      <RestartRoundButton {...stageProps} onClose={onClose} />
+      <UndoAfterMistake {...stageProps} onClose={onClose} />
+      {hasTimeline(roundInPlay.game) && <SingleMoves {...stageProps} {...{ allMoves, onClose }} />}
       <OtherAttempts
         play={attempt.play}
         onFollow={(path) => {
@@ -38,24 +38,26 @@ export function MoreDialog({ allMoves, onClose, ...stage }: MoreDialogProps): VN
           onClose();
         }}
       />
-      <PuzzleShareLink {...stage} />
-      <h3>Everything so far ({formatPlayerMoveCount(stage)})</h3>
-      <RunSoFar {...stage} />
+      <PuzzleShareLink {...stageProps} />
+      <h3>Everything so far ({formatPlayerMoveCount(stageProps)})</h3>
+      <RunSoFar {...stageProps} />
     </Dialog>
   );
 }
 
-/** After a mistake, the footer's button goes all the way back to it, which is too far for a player who has kept playing. */
+/**
+ * After a mistake, the footer's button rewinds all the way to it. A player who kept playing can undo just one tap here.
+ */
 function UndoAfterMistake({
   model,
   attempt,
   onClose,
 }: PuzzleStageProps & Pick<MoreDialogProps, 'onClose'>): VNode | null {
-  const loss = findLosingTap(attempt);
-  const last = attempt.taps.at(-1);
-  if (!loss || !last || last.from <= loss.from) return null;
+  const losingTap = findLosingTap(attempt);
+  const lastTap = attempt.taps.at(-1);
+  if (!losingTap || !lastTap || lastTap.from <= losingTap.from) return null;
   const undo = (): void => {
-    model.apply({ kind: 'goBack', length: last.from });
+    model.apply({ kind: 'goBack', length: lastTap.from });
     onClose();
   };
   return <Button onClick={undo}>Undo the last move</Button>;
@@ -63,12 +65,14 @@ function UndoAfterMistake({
 
 function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose }: MoreDialogProps): VNode {
   const state = lastState(attempt.play.replay);
-  const spent = listBudgetedFaults(game).filter((fault) => getWorldBudget(state)[FAULT_BUTTONS[fault].budget] === 0);
+  const exhaustedFaults = listBudgetedFaults(game).filter(
+    (fault) => getWorldBudget(state)[FAULT_BUTTONS[fault].budget] === 0,
+  );
   const rules = new Set([
-    ...spent.map((fault) => `You can’t ${FAULT_BUTTONS[fault].label.toLowerCase()} again in this round.`),
+    ...exhaustedFaults.map((fault) => `You can’t ${FAULT_BUTTONS[fault].label.toLowerCase()} again in this round.`),
     ...(game.forbidden?.(state) ?? []).map(({ rule }) => rule),
   ]);
-  const make = (index: number): void => {
+  const makeMove = (index: number): void => {
     model.apply({ kind: 'singleMoves', moves: [index] });
     onClose();
   };
@@ -77,7 +81,7 @@ function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose 
       <h3>Single moves</h3>
       {allMoves.length === 0 && <p class="quiet">No move is possible.</p>}
       {allMoves.map(({ index, sentence }) => (
-        <Button key={index} onClick={() => make(index)}>
+        <Button key={index} onClick={() => makeMove(index)}>
           {capitalise(sentence)}
         </Button>
       ))}
@@ -92,14 +96,15 @@ function SingleMoves({ model, roundInPlay: { game }, attempt, allMoves, onClose 
 
 export function RunSoFar({ model, roundInPlay: { game, round }, attempt }: PuzzleStageProps): VNode {
   const { replay } = attempt.play;
-  const { strip: _chosen, ...telling } = getRoundTimelineOptions(model.puzzle, round);
+  // Drop the puzzle's `strip` option, so that the state strip isn't limited to the facts it selects.
+  const { strip: _strip, ...timelineOptions } = getRoundTimelineOptions(model.puzzle, round);
   const state = game.board(lastState(replay));
   return (
-    <RunHistory {...{ game, replay, telling }} title="The run so far">
+    <RunHistory {...{ game, replay, telling: timelineOptions }} title="The run so far">
       <StateStrip
         state={state}
-        lanes={orderLanes(state.nodes, telling)}
-        setting={{ telling, showsDisk: listBudgetedFaults(game).includes('crash') }}
+        lanes={orderLanes(state.nodes, timelineOptions)}
+        setting={{ telling: timelineOptions, showsDisk: listBudgetedFaults(game).includes('crash') }}
       />
     </RunHistory>
   );

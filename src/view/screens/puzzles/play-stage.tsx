@@ -43,47 +43,56 @@ import { useSituation } from './use-situation.ts';
 
 type OpenDialog = 'more' | 'help' | 'claim' | 'guess' | null;
 
-/** A tap that the player asked to be shown, and the moves that had been made by then. */
-interface Hint {
+/** The tap suggested by "Show me one move". */
+interface MoveHint {
+  /** The moves that had been made when the hint was given. */
   readonly after: MovePath;
   readonly choice: TapChoice;
 }
 
-/** A round from its opening to its last move. The situation and the goal are above the board, and the buttons below it. */
-export function PlayStage(stage: PuzzleStageProps): VNode {
-  const { model, roundInPlay, attempt } = stage;
+/**
+ * A round in progress, from its opening to its last move. The situation and the goal are above the board, and the
+ * buttons below it.
+ */
+export function PlayStage(stageProps: PuzzleStageProps): VNode {
+  const { model, roundInPlay, attempt } = stageProps;
   const { game, round } = roundInPlay;
   const { replay } = attempt.play;
   const [dialog, setDialog] = useState<OpenDialog>(null);
-  const [hint, setHint] = useState<Hint | null>(null);
-  // Once another move has been made or taken back, the hint no longer applies.
-  const board = useRoundBoard(stage, hint?.after === replay.indexes ? hint.choice : undefined);
-  const [accepted, setAccepted] = useState<MovePath>();
-  const why = accepted === replay.indexes ? undefined : getDeadEndReason(stage);
-  const { claim, refutation } = useRefutation(stage);
-  const { activeClaim, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stage);
-  const parts = evaluateGoalParts(game, round, replay);
+  const [hint, setHint] = useState<MoveHint | null>(null);
+  // The hint no longer applies once a move has been made or undone.
+  const board = useRoundBoard(stageProps, hint?.after === replay.indexes ? hint.choice : undefined);
+  // The path to the dead end where the player last chose Keep playing.
+  const [dismissedDeadEnd, setDismissedDeadEnd] = useState<MovePath>();
+  const deadEndReason = dismissedDeadEnd === replay.indexes ? undefined : getDeadEndReason(stageProps);
+  const { claim, refutation } = useRefutation(stageProps);
+  const { activeClaim, isWatching, watch, button: claimButton, open: openClaim, end: endClaim } = useClaim(stageProps);
+  const goalParts = evaluateGoalParts(game, round, replay);
   const isSplit = useIsSplit();
-  const { place, start } = useSituation(stage, { isDeadEnd: why !== undefined, isClaiming: activeClaim !== undefined });
-  useOpeningAnnouncement(stage);
-  useTapAnnouncements(stage, board, parts);
-  // This waits until the dialog has closed, which returns the focus to its own button.
+  const { place, start } = useSituation(stageProps, {
+    isDeadEnd: deadEndReason !== undefined,
+    isClaiming: activeClaim !== undefined,
+  });
+  useOpeningAnnouncement(stageProps);
+  useTapAnnouncements(stageProps, board, goalParts);
+  // An effect runs after the dialog has closed, which matters because closing returns the focus to the Hint button.
   useEffect(() => {
     if (board.shown === undefined) return;
-    announce(hintWords(board));
+    announce(describeHintedMove(board));
     focusMove(board.shown);
   }, [hint]);
-  if (isWatching) return <ExampleAttemptStage {...stage} onWatched={() => watch(false)} />;
-  if (activeClaim) return <ClaimStage {...stage} claim={activeClaim} onWatch={() => watch(true)} onEnd={endClaim} />;
-  const isOnStage = !hasTimeline(game);
-  const Board = isOnStage ? CustomGameBoard : RoundTimeline;
+  if (isWatching) return <ExampleAttemptStage {...stageProps} onWatched={() => watch(false)} />;
+  if (activeClaim)
+    return <ClaimStage {...stageProps} claim={activeClaim} onWatch={() => watch(true)} onEnd={endClaim} />;
+  const usesStageBoard = !hasTimeline(game);
+  const Board = usesStageBoard ? CustomGameBoard : RoundTimeline;
   const close = (): void => setDialog(null);
-  const offerGuess = model.state.value.hasBegun ? undefined : () => setDialog('guess');
-  const hasGuessLine = place === 'first' || place === 'pinned';
-  const guess = (
+  const openGuessDialog = model.state.value.hasBegun ? undefined : () => setDialog('guess');
+  const showsGuessPrompt = place === 'first' || place === 'pinned';
+  const guessControls = (
     <>
-      {hasGuessLine && offerGuess && <GuessPrompt round={round} onOpen={offerGuess} />}
-      {offerGuess && <GuessDialog {...stage} isOpen={dialog === 'guess'} onClose={close} />}
+      {showsGuessPrompt && openGuessDialog && <GuessPrompt round={round} onOpen={openGuessDialog} />}
+      {openGuessDialog && <GuessDialog {...stageProps} isOpen={dialog === 'guess'} onClose={close} />}
     </>
   );
   if (place === 'first') {
@@ -91,8 +100,8 @@ export function PlayStage(stage: PuzzleStageProps): VNode {
       <>
         <RoundSituation model={model} />
         <RoundGoal round={round} />
-        {guess}
-        <Board {...stage} board={board} caption={openingWords(roundInPlay.start.length)} isPreview />
+        {guessControls}
+        <Board {...stageProps} board={board} caption={describeOpening(roundInPlay.start.length)} isPreview />
         <StudyFooter>
           <Button variant="go" onClick={start}>
             Start
@@ -102,44 +111,44 @@ export function PlayStage(stage: PuzzleStageProps): VNode {
     );
   }
   // At a dead end, a timeline shows how the mistake plays out, and the goal has to describe that same moment.
-  const shown = why === undefined || isOnStage ? replay : playOutMistake(roundInPlay, attempt);
+  const displayedReplay = deadEndReason === undefined || usesStageBoard ? replay : playOutMistake(roundInPlay, attempt);
   const keepPlaying = (): void => {
-    setAccepted(replay.indexes);
-    announce(describeLastTap(stage, board));
+    setDismissedDeadEnd(replay.indexes);
+    announce(describeLastTap(stageProps, board));
   };
   return (
     <>
       {place !== 'folded' && <RoundSituation model={model} />}
       <RoundGoal
         round={round}
-        parts={shown === replay ? parts : evaluateGoalParts(game, round, shown)}
-        counter={formatRoundCounter(stage, board, shown)}
-        canCollapse={isOnStage && !isAtRoundStart(roundInPlay, attempt)}
+        parts={displayedReplay === replay ? goalParts : evaluateGoalParts(game, round, displayedReplay)}
+        counter={formatRoundCounter(stageProps, board, displayedReplay)}
+        canCollapse={usesStageBoard && !isAtRoundStart(roundInPlay, attempt)}
       />
-      {guess}
+      {guessControls}
       <Board
-        {...stage}
+        {...stageProps}
         board={board}
-        caption={why ? <Mistake why={why} /> : captionOf(stage, board, refutation)}
-        showsMistake={why !== undefined}
+        caption={deadEndReason ? <DeadEndFeedback why={deadEndReason} /> : renderCaption(stageProps, board, refutation)}
+        showsMistake={deadEndReason !== undefined}
       />
-      {isSplit && isOnStage && (
+      {isSplit && usesStageBoard && (
         <aside class={styles.history} aria-label="Messages over time">
-          <RunSoFar {...stage} />
+          <RunSoFar {...stageProps} />
         </aside>
       )}
       <RoundFooter
-        {...stage}
+        {...stageProps}
         claimButton={claimButton}
         onMore={() => setDialog('more')}
         onHint={() => setDialog('help')}
-        onGuess={hasGuessLine ? undefined : offerGuess}
-        onKeepPlaying={why === undefined ? undefined : keepPlaying}
+        onGuess={showsGuessPrompt ? undefined : openGuessDialog}
+        onKeepPlaying={deadEndReason === undefined ? undefined : keepPlaying}
         onClaim={() => (round.claim ? openClaim() : setDialog('claim'))}
       />
-      {dialog === 'more' && <MoreDialog {...stage} allMoves={board.allMoves} onClose={close} />}
+      {dialog === 'more' && <MoreDialog {...stageProps} allMoves={board.allMoves} onClose={close} />}
       <HelpDialog
-        {...stage}
+        {...stageProps}
         isOpen={dialog === 'help'}
         onClose={close}
         onShowMove={(path) => setHint({ after: replay.indexes, choice: chooseHintTap(roundInPlay, replay, path) })}
@@ -151,10 +160,10 @@ export function PlayStage(stage: PuzzleStageProps): VNode {
   );
 }
 
-function captionOf(stage: PuzzleStageProps, board: RoundBoard, refutation: string | null): ComponentChildren {
-  const { roundInPlay, attempt } = stage;
+function renderCaption(stageProps: PuzzleStageProps, board: RoundBoard, refutation: string | null): ComponentChildren {
+  const { roundInPlay, attempt } = stageProps;
   const { round } = roundInPlay;
-  if (board.shown !== undefined) return hintWords(board);
+  if (board.shown !== undefined) return describeHintedMove(board);
   if (refutation !== null) {
     return (
       <FeedbackBox isRight={false}>
@@ -162,17 +171,18 @@ function captionOf(stage: PuzzleStageProps, board: RoundBoard, refutation: strin
       </FeedbackBox>
     );
   }
-  if (!isAtRoundStart(roundInPlay, attempt)) return describeLastTap(stage, board);
+  if (!isAtRoundStart(roundInPlay, attempt)) return describeLastTap(stageProps, board);
   return (
     <p>
       {round.rule !== undefined && `In this round, ${round.rule}. `}
-      {board.moves.length === 0 ? describeLastTap(stage, board) : <TapHint {...board} />} {MAY_BE_IMPOSSIBLE_MESSAGE}
+      {board.moves.length === 0 ? describeLastTap(stageProps, board) : <TapHint {...board} />}{' '}
+      {MAY_BE_IMPOSSIBLE_MESSAGE}
     </p>
   );
 }
 
-/** It's neutral, because in an impossible round the failure is the lesson. */
-const Mistake = ({ why }: { readonly why: string }): VNode => (
+/** The box is neutral, because in an impossible round the failure is the lesson. */
+const DeadEndFeedback = ({ why }: { readonly why: string }): VNode => (
   <FeedbackBox isRight={undefined}>
     <p data-lost>
       <strong>{DEAD_END_MESSAGE}</strong> {why}
@@ -180,8 +190,8 @@ const Mistake = ({ why }: { readonly why: string }): VNode => (
   </FeedbackBox>
 );
 
-const hintWords = ({ moves, shown }: RoundBoard): string =>
+const describeHintedMove = ({ moves, shown }: RoundBoard): string =>
   `A good next move: ${moves.find(({ index }) => index === shown)?.sentence}.`;
 
-const openingWords = (given: number): string =>
-  given === 0 ? '' : `The round starts with ${formatCount(given, 'move')} already made.`;
+const describeOpening = (openingMoveCount: number): string =>
+  openingMoveCount === 0 ? '' : `The round starts with ${formatCount(openingMoveCount, 'move')} already made.`;

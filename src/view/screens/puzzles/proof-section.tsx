@@ -10,23 +10,23 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { SIMULATOR_CAVEAT, describeProofOutcome } from './puzzle-messages.ts';
 import styles from './round-details.module.css';
 
-interface ProofProps {
+interface ProofSectionProps {
   readonly round: Pick<ProvenRound, 'truth' | 'system' | 'goal'>;
-  /** What the search looks for, in words. */
+  /** Names what the search looks for, such as "the goal". */
   readonly targetLabel?: string;
-  /** Whether this device begins to repeat the proof at once. */
+  /** Whether to start rerunning the proof on this device straight away. */
   readonly shouldAutoStart: boolean;
 }
 
-/** The proof as it was written down, and the same search again on this device. */
-export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart }: ProofProps) {
+/** Shows the stored proof, and lets the player rerun the same search on this device. */
+export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart }: ProofSectionProps) {
   const { truth, system, goal } = round;
   const { searches } = useServices();
   const { proof, start, stop } = useProof<ProofOutcome>(
     (options) => searches.prove({ system, goal, limit: MAX_PROOF_STATES }, options),
-    (outcome, seen) => describeProofOutcome(outcome, seen, targetLabel),
+    (outcome, stateCount) => describeProofOutcome(outcome, stateCount, targetLabel),
   );
-  const startButton = useRef<HTMLElement>(null);
+  const startButtonRef = useRef<HTMLElement>(null);
   const isRunning = proof.kind === 'running';
   useEffect(() => {
     if (shouldAutoStart) void start();
@@ -34,7 +34,7 @@ export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart 
   return (
     <section class="stack" aria-busy={isRunning} aria-labelledby="proof">
       <h2 id="proof">Proof</h2>
-      <Certificate truth={truth} sought={targetLabel} />
+      <StoredProof truth={truth} sought={targetLabel} />
       {isRunning && (
         <>
           <progress class={styles.progress} max={truth.states} value={proof.states} aria-label="States searched" />
@@ -54,17 +54,17 @@ export function ProofSection({ round, targetLabel = 'the goal', shouldAutoStart 
         </p>
       )}
       <div class="buttons">
-        <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButton}>
+        <Button isDisabled={isRunning} onClick={() => void start()} elementRef={startButtonRef}>
           {proof.kind === 'ended' ? 'Prove it again' : 'Prove it on this device'}
         </Button>
-        {isRunning && <StopButton onClick={stop} next={startButton} />}
+        {isRunning && <StopButton onClick={stop} next={startButtonRef} />}
       </div>
       <p class="quiet">{SIMULATOR_CAVEAT}</p>
     </section>
   );
 }
 
-function Certificate({ truth, sought }: { readonly truth: ProvenRound['truth']; readonly sought: string }) {
+function StoredProof({ truth, sought }: { readonly truth: ProvenRound['truth']; readonly sought: string }) {
   if (truth.kind === 'possible') {
     return (
       <p>

@@ -5,14 +5,17 @@ import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { StudyAheadButton, StopStudyingButton } from '#view/features/day/next-action.tsx';
 import type { PuzzleNextAction } from './puzzle-next-action.ts';
 
-interface LastFootProps {
+interface PuzzleEndFooterProps {
   readonly nextAction: PuzzleNextAction;
-  /** A `FootAction` that stays in the puzzle. */
+  /** A `FooterAction` that stays within the puzzle. */
   readonly extraAction: ComponentChildren;
 }
 
-/** The footer of a finished puzzle. It waits for the log, because every button's place depends on the plan. */
-export function PuzzleEndFooter({ nextAction, extraAction }: LastFootProps): VNode {
+/**
+ * The footer of a finished puzzle. It waits for the log to load, because the position of every button depends on
+ * today's plan.
+ */
+export function PuzzleEndFooter({ nextAction, extraAction }: PuzzleEndFooterProps): VNode {
   const { day, planned } = nextAction;
   if (day === undefined) {
     return (
@@ -23,7 +26,7 @@ export function PuzzleEndFooter({ nextAction, extraAction }: LastFootProps): VNo
       </StudyFooter>
     );
   }
-  // A phone has room for three actions.
+  // A phone only has room for three actions.
   const secondary = (
     <>
       {day && !(planned && extraAction) && <StopStudyingButton day={day} way={planned} />}

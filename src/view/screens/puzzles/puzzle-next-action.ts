@@ -8,17 +8,17 @@ import type { PuzzleModel } from './puzzle-model.ts';
 export interface PuzzleNextAction {
   readonly label: string;
   readonly href: string;
-  /** The course is offered after every round, and anything else only after the last. */
+  /** Whether this action continues the course. If so, it's offered after every round, not just the last. */
   readonly isCourse: boolean;
-  /** Takes over the main button after the last round, if today's plan has no more of the course. */
+  /** Replaces the main button after the last round, if today's plan has no more course steps. */
   readonly planned?: NextAction;
   /** `undefined` while the log loads. */
   readonly day: DayOverview | null | undefined;
 }
 
 /**
- * A puzzle that was opened at the ending of its section, as `query` says, leads where that ending does. Any other offers the
- * next puzzle that the player is ready for.
+ * Returns where to go after a puzzle. If `query` says that it was opened from the end of its section, that's wherever
+ * the section's ending leads. Otherwise, it's the next puzzle that the player is ready for.
  */
 export function getActionAfterPuzzle(
   model: PuzzleModel,
@@ -29,13 +29,14 @@ export function getActionAfterPuzzle(
   const { puzzle, state } = model;
   const { rows, standing } = state.value;
   const params = new URLSearchParams(query);
-  const way =
+  const sectionAction =
     day && params.get('from') === 'lesson' ? getActionAfterSection(day, puzzle.section, params.has('again')) : null;
-  const course = { label: 'Continue the course', isCourse: true, day };
-  if (way?.ahead) return { ...course, href: href(way.ahead.path), planned: way };
-  if (way?.step) return { ...course, href: href(way.path) };
-  const taught = puzzles.filter(({ section }) => standing.known.has(section));
-  const next = findNextPuzzle(taught, rows ?? [], puzzle.id);
-  if (next) return { label: `Next: ${next.title}`, href: href(`/puzzles/${next.id}/`), isCourse: false, day };
+  const courseAction = { label: 'Continue the course', isCourse: true, day };
+  if (sectionAction?.ahead) return { ...courseAction, href: href(sectionAction.ahead.path), planned: sectionAction };
+  if (sectionAction?.step) return { ...courseAction, href: href(sectionAction.path) };
+  const readyPuzzles = puzzles.filter(({ section }) => standing.known.has(section));
+  const nextPuzzle = findNextPuzzle(readyPuzzles, rows ?? [], puzzle.id);
+  if (nextPuzzle)
+    return { label: `Next: ${nextPuzzle.title}`, href: href(`/puzzles/${nextPuzzle.id}/`), isCourse: false, day };
   return { label: 'All puzzles', href: href('/puzzles/'), isCourse: false, day };
 }

@@ -22,12 +22,12 @@ import { RepairRound } from './repair-round.tsx';
 import { RoundSituation } from './round-situation.tsx';
 import { PuzzleStory } from './puzzle-story.tsx';
 import { getActionAfterPuzzle } from './puzzle-next-action.ts';
-import page from '#view/features/page/board-page.module.css';
+import pageStyles from '#view/features/page/board-page.module.css';
 
 export interface PuzzleData {
   readonly puzzle: ProvenPuzzle;
   readonly module: ModuleSummary | undefined;
-  /** All puzzles of the course, of which one is offered next. */
+  /** All the course's puzzles, from which the next one is chosen. */
   readonly puzzles: readonly PuzzleSummary[];
   readonly pages: Pick<PuzzlePages, 'meanings' | 'sources'>;
 }
@@ -36,10 +36,12 @@ export const puzzleScreen: Screen<PuzzleData> = {
   isFocused: true,
   load: async ({ puzzle: id = '' }, content) => {
     const [{ puzzles }, { modules }] = await Promise.all([content.puzzles(), content.track()]);
-    const summary = puzzles.find((each) => each.id === id);
+    const summary = puzzles.find((candidate) => candidate.id === id);
     const pages = summary && (await content.puzzlesOf(summary.module));
-    const puzzle = pages?.puzzles.find((each) => each.id === id);
-    return pages && puzzle && { puzzle, puzzles, pages, module: modules.find((each) => each.id === puzzle.module) };
+    const puzzle = pages?.puzzles.find((candidate) => candidate.id === id);
+    return (
+      pages && puzzle && { puzzle, puzzles, pages, module: modules.find((candidate) => candidate.id === puzzle.module) }
+    );
   },
   title: ({ puzzle }) => puzzle.title,
   View: PuzzleView,
@@ -51,38 +53,42 @@ function PuzzleView({ data }: { readonly data: PuzzleData }) {
   const model = useMemo(() => createPuzzleModel(services, puzzle), []);
   const { roundInPlay, attempt, error, linkError, round, isRepairing } = model.state.value;
   useSharedPosition(model);
-  const back = useWayBack(puzzle);
-  // Only the end has room for a list of sources, so only there do the texts show the numbers of their sources.
+  const backLink = useBackLink(puzzle);
+  // Only the ending has room for the source list, so citations are only shown there.
   const sources = useMemo(
     () => (attempt?.isSolved ? listCitedSources([puzzle.story, round], pages.sources) : []),
     [attempt?.isSolved, round],
   );
-  // The update prompt would cover the situation or the verdict. A game that fails to load may need that update, though.
+  // The update prompt would cover the situation or the verdict, so hold it back. A game that fails to load may need the
+  // update, though, so this waits until the game has loaded.
   const isLoaded = roundInPlay !== null;
   useEffect(() => (isLoaded ? services.navigation.holdUpdates() : undefined), [isLoaded]);
   return (
     <ReferencesProvider sources={sources} meanings={pages.meanings}>
       <StudyFrame
-        class={classNames(page.page, styles.page, (isRepairing || attempt?.isSolved) && styles.solved)}
+        class={classNames(pageStyles.page, styles.page, (isRepairing || attempt?.isSolved) && styles.solved)}
         hue={module?.hue}
         header={
           <PageHeader
             title={puzzle.title}
-            back={back}
+            back={backLink}
             end={attempt && <PuzzleStory model={model} bounds={roundInPlay?.game.bounds ?? []} />}
           />
         }
       >
-        {linkError && <Notice>{linkWords[linkError]}</Notice>}
-        <Stage data={data} model={model} sources={sources} />
+        {linkError && <Notice>{LINK_ERROR_MESSAGES[linkError]}</Notice>}
+        <CurrentStage data={data} model={model} sources={sources} />
         <StorageNotice error={error} onRetry={() => void model.retry()} />
       </StudyFrame>
     </ReferencesProvider>
   );
 }
 
-/** The ending of a section says in its link that the player comes from there. A prerendered page cannot know that. */
-function useWayBack({ module, section }: ProvenPuzzle): { readonly path: string; readonly name: string } {
+/**
+ * Links back to the lesson if the URL has `from=lesson`. That's read in an effect, because a prerendered page can't
+ * know its query string.
+ */
+function useBackLink({ module, section }: ProvenPuzzle): { readonly path: string; readonly name: string } {
   const { navigation } = useServices();
   const [isFromLesson, setFromLesson] = useState(false);
   useEffect(() => setFromLesson(new URLSearchParams(navigation.currentUrl().query).get('from') === 'lesson'), []);
@@ -90,28 +96,28 @@ function useWayBack({ module, section }: ProvenPuzzle): { readonly path: string;
   return { path: '/puzzles/', name: 'Puzzles' };
 }
 
-const linkWords: Readonly<Record<PuzzleLinkError, string>> = {
+const LINK_ERROR_MESSAGES: Readonly<Record<PuzzleLinkError, string>> = {
   stale:
     'This puzzle has changed since the link was made, so its moves no longer lead where they did. They weren’t loaded.',
   broken: 'This link is invalid or incomplete, so its moves weren’t loaded.',
 };
 
-interface StageProps {
+interface CurrentStageProps {
   readonly data: PuzzleData;
   readonly model: PuzzleModel;
   readonly sources: readonly Source[];
 }
 
-function Stage({ data, model, sources }: StageProps) {
+function CurrentStage({ data, model, sources }: CurrentStageProps) {
   const { rows, round, roundInPlay, attempt, gameError, isRepairing } = model.state.value;
-  useNewStage(`${round.id} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
+  useResetOnStageChange(`${round.id} ${attempt?.isSolved} ${isRepairing}`, Boolean(rows && attempt));
   const { repair } = data.puzzle;
   const { navigation } = useServices();
   const day = useDay();
-  const way = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.currentUrl().query);
-  if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={way()} />;
+  const getNextAction = () => getActionAfterPuzzle(model, day, data.puzzles, navigation.currentUrl().query);
+  if (isRepairing && repair) return <RepairRound model={model} repair={repair} way={getNextAction()} />;
   if (gameError !== null) return <p>Couldn’t load this puzzle: {gameError}.</p>;
-  // Until the log has been read, there's no board to show. Its place is kept, so that nothing moves.
+  // There's no board to show until the log has been read. Placeholders reserve its space, to avoid a layout shift.
   if (rows === null || !roundInPlay || !attempt) {
     return (
       <>
@@ -122,40 +128,43 @@ function Stage({ data, model, sources }: StageProps) {
       </>
     );
   }
-  const stage = { model, roundInPlay, attempt };
-  if (attempt.isSolved) return <PuzzleEnd {...stage} {...data} sources={sources} way={way()} />;
-  return <PlayStage key={round.id} {...stage} />;
+  const stageProps = { model, roundInPlay, attempt };
+  if (attempt.isSolved) return <PuzzleEnd {...stageProps} {...data} sources={sources} way={getNextAction()} />;
+  return <PlayStage key={round.id} {...stageProps} />;
 }
 
-/** Another stage is another page: it begins at its top, and the sentence of its goal gets the focus. */
-function useNewStage(stage: string, isReady: boolean): void {
-  const isArrival = useRef(true);
+/** Treats each new stage like a new page, by scrolling to the top and focusing the goal. */
+function useResetOnStageChange(stageKey: string, isReady: boolean): void {
+  const isFirstStage = useRef(true);
   useLayoutEffect(() => {
     if (!isReady) return;
     window.scrollTo(0, 0);
-    // On arrival, the title of the puzzle keeps the focus.
-    if (!isArrival.current) focusGoal();
-    isArrival.current = false;
-  }, [stage, isReady]);
+    // On the first stage, the puzzle's title keeps the focus.
+    if (!isFirstStage.current) focusGoal();
+    isFirstStage.current = false;
+  }, [stageKey, isReady]);
 }
 
-/** The #hash is a shared position. It is opened once, and then the address is the puzzle's again. */
+/**
+ * Loads the puzzle, and saves the position when the player leaves. A URL fragment holds a shared position, which is
+ * opened once and then removed from the URL.
+ */
 function useSharedPosition(model: PuzzleModel) {
   const { navigation } = useServices();
-  const open = (fragment: string) => {
+  const openFragment = (fragment: string) => {
     navigation.rewriteUrl({ fragment: '' });
     void model.load(fragment);
   };
-  // A citation leads to its source on this page.
-  useUrlSync({ onChange: ({ fragment }) => fragment && !document.getElementById(fragment) && open(fragment) });
+  // Ignore fragments that name an element on this page, such as a citation's link to its source.
+  useUrlSync({ onChange: ({ fragment }) => fragment && !document.getElementById(fragment) && openFragment(fragment) });
   useEffect(() => {
-    open(navigation.currentUrl().fragment);
-    const leave = () => document.visibilityState === 'hidden' && model.savePosition();
-    document.addEventListener('visibilitychange', leave);
-    const stop = model.watch();
+    openFragment(navigation.currentUrl().fragment);
+    const saveIfHidden = () => document.visibilityState === 'hidden' && model.savePosition();
+    document.addEventListener('visibilitychange', saveIfHidden);
+    const stopWatching = model.watch();
     return () => {
-      document.removeEventListener('visibilitychange', leave);
-      stop();
+      document.removeEventListener('visibilitychange', saveIfHidden);
+      stopWatching();
     };
   }, []);
 }

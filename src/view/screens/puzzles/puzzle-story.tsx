@@ -8,35 +8,38 @@ import type { PuzzleModel } from './puzzle-model.ts';
 import { SIMULATOR_CAVEAT } from './puzzle-messages.ts';
 import styles from './puzzle-screen.module.css';
 import { listMainRounds, resolveReplacementRound } from './round-to-open.ts';
-import page from '#view/features/page/board-page.module.css';
+import pageStyles from '#view/features/page/board-page.module.css';
 
-interface StoryProps {
+interface PuzzleStoryProps {
   readonly model: PuzzleModel;
+  /** The round's limits, as phrases. */
   readonly bounds: readonly string[];
 }
 
-/** The story and the rules, which open with a tap, and the way to the other rounds. */
-export function PuzzleStory({ model, bounds }: StoryProps) {
+/** The Story button and its dialog, which has the story, the rules and buttons for the other rounds. */
+export function PuzzleStory({ model, bounds }: PuzzleStoryProps) {
   const { round, roundInPlay, attempt, isShared, isRepairing } = model.state.value;
-  // Whoever follows a link to a position has not read what the round is about.
+  // Start open after a link to a shared position, because the player won't have read what the round is about.
   const [isOpen, setOpen] = useState(isShared);
   const { rounds, story, repair } = model.puzzle;
   const rules = round.rules ?? round.change;
   const paragraphs = isRepairing && repair ? [repair.problem] : [...story, ...(rules === undefined ? [] : [rules])];
-  const placeId = useId();
-  const main = listMainRounds(rounds);
-  const count = main.length + (repair ? 1 : 0);
-  const listed = resolveReplacementRound(rounds, round);
-  const placeOfRound = listed.isExtra ? 'Extra round' : `Round ${main.indexOf(listed) + 1} of ${count}`;
-  const place = isRepairing ? `Round ${count} of ${count}` : placeOfRound;
+  const roundLabelId = useId();
+  const mainRounds = listMainRounds(rounds);
+  const roundCount = mainRounds.length + (repair ? 1 : 0);
+  const listedRound = resolveReplacementRound(rounds, round);
+  const playedRoundLabel = listedRound.isExtra
+    ? 'Extra round'
+    : `Round ${mainRounds.indexOf(listedRound) + 1} of ${roundCount}`;
+  const roundLabel = isRepairing ? `Round ${roundCount} of ${roundCount}` : playedRoundLabel;
   const close = () => setOpen(false);
   return (
     <>
       <span class={styles.place}>
-        <button type="button" class={page.opener} aria-describedby={placeId} onClick={() => setOpen(true)}>
+        <button type="button" class={pageStyles.opener} aria-describedby={roundLabelId} onClick={() => setOpen(true)}>
           Story
         </button>
-        <small id={placeId}>{place}</small>
+        <small id={roundLabelId}>{roundLabel}</small>
       </span>
       <Dialog title={model.puzzle.title} isOpen={isOpen} onClose={close}>
         {paragraphs.map((text, index) => (
@@ -49,20 +52,20 @@ export function PuzzleStory({ model, bounds }: StoryProps) {
             <strong>Goal:</strong> <Prose text={round.ask} />
           </p>
         )}
-        <div class={page.actions} role="group" aria-label="Rounds">
+        <div class={pageStyles.actions} role="group" aria-label="Rounds">
           {rounds
-            .filter((each) => resolveReplacementRound(rounds, each) === each)
-            .map((each) => (
+            .filter((candidate) => resolveReplacementRound(rounds, candidate) === candidate)
+            .map((roundOption) => (
               <Button
-                key={each.id}
-                isPressed={!isRepairing && each === listed}
+                key={roundOption.id}
+                isPressed={!isRepairing && roundOption === listedRound}
                 onClick={() => {
-                  void model.openRound(each);
+                  void model.openRound(roundOption);
                   close();
                 }}
               >
-                {each.isExtra ? 'Extra round' : `Round ${main.indexOf(each) + 1}`}
-                {model.isSolved(each) && <span class="quiet">solved</span>}
+                {roundOption.isExtra ? 'Extra round' : `Round ${mainRounds.indexOf(roundOption) + 1}`}
+                {model.isSolved(roundOption) && <span class="quiet">solved</span>}
               </Button>
             ))}
           {repair && (

@@ -7,7 +7,7 @@ import { href } from '#device/services/device/navigation-service.ts';
 import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import grid from '#view/features/page/tile-grid.module.css';
+import gridStyles from '#view/features/page/tile-grid.module.css';
 import styles from './puzzles-screen.module.css';
 
 export interface PuzzleListProps {
@@ -19,8 +19,11 @@ export interface PuzzleListProps {
 }
 
 interface PuzzleTilesProps extends PuzzleListProps {
-  /** A tile whose picture is beside its words has room for the key concept and the first goal. */
+  /**
+   * Where the picture goes relative to the text. With `beside`, a tile has room for the key concept and the first goal.
+   */
   readonly layout: 'beside' | 'above';
+  /** A puzzle to highlight with a label, such as "Up next". */
   readonly mark?: { readonly puzzle: PuzzleSummary; readonly label: string } | undefined;
 }
 
@@ -28,7 +31,7 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
   const findConcept = (id: string | undefined) => concepts.find((concept) => concept.id === id);
   const isWide = layout === 'beside';
   return (
-    <ul class={grid[layout]}>
+    <ul class={gridStyles[layout]}>
       {puzzles.map((puzzle) => {
         const concept = findConcept(puzzle.concept);
         return (
@@ -43,7 +46,7 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
               note={
                 <>
                   {isWide ? findOpenGoal(puzzle, []) : concept?.name}{' '}
-                  <Rounds puzzle={puzzle} {...computePuzzleProgress(puzzle, rows)} />
+                  <RoundProgress puzzle={puzzle} {...computePuzzleProgress(puzzle, rows)} />
                   {mark?.puzzle === puzzle && <strong class={styles.mark}> {mark.label}</strong>}
                 </>
               }
@@ -55,15 +58,20 @@ export function PuzzleTiles({ puzzles, modules, concepts, drawings, rows, layout
   );
 }
 
-function Rounds({ puzzle, rounds, isTried, isSolved }: PuzzleProgress & { readonly puzzle: PuzzleSummary }): VNode {
-  const untried = `${formatCount(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
-  const solved = rounds.filter(Boolean).length;
-  const begun = solved === 0 ? 'tried' : `${solved} of ${rounds.length} solved`;
-  const unsolved = isTried ? begun : untried;
+function RoundProgress({
+  puzzle,
+  rounds,
+  isTried,
+  isSolved,
+}: PuzzleProgress & { readonly puzzle: PuzzleSummary }): VNode {
+  const untriedText = `${formatCount(puzzle.rounds.length, 'round')}${puzzle.hasRepair ? ' and a fix' : ''}`;
+  const solvedCount = rounds.filter(Boolean).length;
+  const triedText = solvedCount === 0 ? 'tried' : `${solvedCount} of ${rounds.length} solved`;
+  const unsolvedText = isTried ? triedText : untriedText;
   return (
     <span class={styles.rounds}>
       <ProgressDots dots={rounds.map((isLit) => ({ isLit }))} />
-      <span>{isSolved ? 'solved' : unsolved}</span>
+      <span>{isSolved ? 'solved' : unsolvedText}</span>
     </span>
   );
 }

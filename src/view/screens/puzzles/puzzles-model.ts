@@ -8,29 +8,33 @@ import { loadAndWatch } from '#view/features/page/screen-model.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
 import { findNextPuzzle } from './next-puzzle.ts';
 
-/** How each puzzle stands, kept in step with the log. */
+/** The learner's progress in each puzzle, kept in sync with the log. */
 export function createPuzzlesModel({ progress, content }: Services) {
   const rows = signal<readonly PuzzleRow[]>([]);
-  const known = signal<ReadonlySet<string>>(new Set());
+  const knownSections = signal<ReadonlySet<string>>(new Set());
   const error = signal<StorageError | null>(null);
   const load = async () => {
-    const [read, standing] = await Promise.all([progress.rows('puzzle'), readStanding({ progress, content })]);
-    error.value = read.ok ? null : read.error;
-    if (read.ok) rows.value = read.value;
-    if (standing.ok) known.value = standing.value.known;
+    const [rowsResult, standing] = await Promise.all([progress.rows('puzzle'), readStanding({ progress, content })]);
+    error.value = rowsResult.ok ? null : rowsResult.error;
+    if (rowsResult.ok) rows.value = rowsResult.value;
+    if (standing.ok) knownSections.value = standing.value.known;
   };
   return {
     rows,
     error,
     load,
     watch: () => loadAndWatch(progress, load, ['puzzle', 'section', 'check']),
-    /** Among the puzzles of known sections, the one that was played last if it is not solved, or else the next. */
+    /**
+     * Suggests a puzzle from the sections that the learner knows: the last one played if it's an unsolved core puzzle,
+     * or else the next.
+     */
     upNext: (puzzles: readonly PuzzleSummary[]): PuzzleSummary | undefined => {
-      const taught = puzzles.filter(({ section }) => known.value.has(section));
-      const [latest] = rows.value.toSorted((one, other) => other.lastAt - one.lastAt);
-      const last = taught.find(({ id }) => id === latest?.puzzle);
-      if (last && !last.isExtra && !computePuzzleProgress(last, rows.value).isSolved) return last;
-      return findNextPuzzle(taught, rows.value, last?.id ?? '');
+      const readyPuzzles = puzzles.filter(({ section }) => knownSections.value.has(section));
+      const [latestRow] = rows.value.toSorted((a, b) => b.lastAt - a.lastAt);
+      const lastPlayed = readyPuzzles.find(({ id }) => id === latestRow?.puzzle);
+      if (lastPlayed && !lastPlayed.isExtra && !computePuzzleProgress(lastPlayed, rows.value).isSolved)
+        return lastPlayed;
+      return findNextPuzzle(readyPuzzles, rows.value, lastPlayed?.id ?? '');
     },
   };
 }

@@ -31,11 +31,11 @@ export const puzzlesScreen: Screen<PuzzlesData> = {
 function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
   const { puzzles } = data;
   const model = useScreenModel(createPuzzlesModel);
-  const list = { ...data, rows: model.rows.value };
-  const core = listCorePuzzles(puzzles);
-  const next = model.upNext(puzzles);
-  const isRanked = core.some(({ difficulty }) => difficulty !== undefined);
-  const Core = isRanked ? CoreByDifficulty : CoreByModule;
+  const listProps = { ...data, rows: model.rows.value };
+  const corePuzzles = listCorePuzzles(puzzles);
+  const nextPuzzle = model.upNext(puzzles);
+  const hasDifficulties = corePuzzles.some(({ difficulty }) => difficulty !== undefined);
+  const CorePuzzles = hasDifficulties ? CoreByDifficulty : CoreByModule;
   return (
     <div class={`page ${styles.page}`} data-columns>
       <PageHeader title="Puzzles" back={{ path: '/practise/', name: 'Practise' }} />
@@ -44,22 +44,29 @@ function PuzzlesView({ data }: { readonly data: PuzzlesData }) {
           ? 'There are no puzzles yet.'
           : 'You control the network, the clocks and the failures. Reach each round’s goal, or show why it’s impossible.'}
       </p>
-      <Core {...list} puzzles={core} next={next} hasSolved={countSolvedPuzzles(puzzles, list.rows) > 0} />
-      <Extras {...list} puzzles={listExtraPuzzles(puzzles)} isAlone={core.length === 0} />
+      <CorePuzzles
+        {...listProps}
+        puzzles={corePuzzles}
+        next={nextPuzzle}
+        hasSolved={countSolvedPuzzles(puzzles, listProps.rows) > 0}
+      />
+      <ExtraPuzzles {...listProps} puzzles={listExtraPuzzles(puzzles)} isAlone={corePuzzles.length === 0} />
       <StorageNotice error={model.error.value} onRetry={() => void model.load()} />
     </div>
   );
 }
 
-interface CoreProps extends PuzzleListProps {
+interface CorePuzzlesProps extends PuzzleListProps {
+  /** The puzzle to suggest. */
   readonly next: PuzzleSummary | undefined;
+  /** Whether the learner has solved any puzzle. */
   readonly hasSolved: boolean;
 }
 
-/** The suggested puzzle is marked where it stands, so that the order never changes. */
-function CoreByDifficulty({ next, hasSolved, ...list }: CoreProps): VNode {
-  const { puzzles, rows } = list;
-  const suggested = next ?? (hasSolved ? undefined : puzzles[0]);
+/** The suggested puzzle is labelled in place rather than moved to the top, so that the order never changes. */
+function CoreByDifficulty({ next, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
+  const { puzzles, rows } = listProps;
+  const suggestedPuzzle = next ?? (hasSolved ? undefined : puzzles[0]);
   return (
     <section class="stack roomy">
       <div class={styles.heading}>
@@ -67,64 +74,77 @@ function CoreByDifficulty({ next, hasSolved, ...list }: CoreProps): VNode {
         <p class="quiet">Easiest first · {formatPuzzleCount(puzzles, rows)}</p>
       </div>
       <PuzzleTiles
-        {...list}
+        {...listProps}
         layout="beside"
-        mark={suggested && { puzzle: suggested, label: next ? 'Up next' : 'Start here' }}
+        mark={suggestedPuzzle && { puzzle: suggestedPuzzle, label: next ? 'Up next' : 'Start here' }}
       />
     </section>
   );
 }
 
-/** For a course that gives no difficulties. Once a puzzle is solved, the next one takes the place of the easy ones. */
-function CoreByModule({ next, hasSolved, ...list }: CoreProps): VNode {
-  const first = list.puzzles.filter((puzzle) => (hasSolved ? puzzle === next : puzzle.isEasy));
+/**
+ * Used if the course doesn't rate its puzzles' difficulty. The easy puzzles are featured at the top until one is
+ * solved, and then the next puzzle is.
+ */
+function CoreByModule({ next, hasSolved, ...listProps }: CorePuzzlesProps): VNode {
+  const featuredPuzzles = listProps.puzzles.filter((puzzle) => (hasSolved ? puzzle === next : puzzle.isEasy));
   return (
     <>
-      {first.length > 0 && (
+      {featuredPuzzles.length > 0 && (
         <section class="stack roomy">
           <h2>{hasSolved ? 'Up next' : 'Start with these'}</h2>
-          <PuzzleTiles {...list} puzzles={first} layout="beside" />
+          <PuzzleTiles {...listProps} puzzles={featuredPuzzles} layout="beside" />
         </section>
       )}
-      <Modules {...list} puzzles={list.puzzles.filter((puzzle) => !first.includes(puzzle))} heading="h2" />
+      <PuzzlesByModule
+        {...listProps}
+        puzzles={listProps.puzzles.filter((puzzle) => !featuredPuzzles.includes(puzzle))}
+        heading="h2"
+      />
     </>
   );
 }
 
-/** They're unfolded for a learner who has played one, so that their progress stays in sight. */
-function Extras({ isAlone, ...list }: PuzzleListProps & { readonly isAlone: boolean }): VNode | null {
-  const { puzzles, rows } = list;
+/**
+ * The list starts expanded if there are no core puzzles (`isAlone`), or if the learner has played an extra one, so that
+ * their progress stays visible.
+ */
+function ExtraPuzzles({ isAlone, ...listProps }: PuzzleListProps & { readonly isAlone: boolean }): VNode | null {
+  const { puzzles, rows } = listProps;
   if (puzzles.length === 0) return null;
-  const solved = countSolvedPuzzles(puzzles, rows);
-  const count = solved > 0 ? `${solved} of ${puzzles.length} solved` : `${puzzles.length} optional`;
+  const solvedCount = countSolvedPuzzles(puzzles, rows);
+  const countText = solvedCount > 0 ? `${solvedCount} of ${puzzles.length} solved` : `${puzzles.length} optional`;
   return (
     <Disclosure
       summary={
         <>
-          <h2>Extra puzzles</h2> <span class={`quiet ${styles.count}`}>{count}</span>
+          <h2>Extra puzzles</h2> <span class={`quiet ${styles.count}`}>{countText}</span>
         </>
       }
       isOpen={isAlone || puzzles.some((puzzle) => computePuzzleProgress(puzzle, rows).isTried)}
     >
       <div class="stack loose">
-        <Modules {...list} heading="h3" />
+        <PuzzlesByModule {...listProps} heading="h3" />
       </div>
     </Disclosure>
   );
 }
 
-function Modules({ heading: Heading, ...list }: PuzzleListProps & { readonly heading: 'h2' | 'h3' }): VNode {
+function PuzzlesByModule({
+  heading: Heading,
+  ...listProps
+}: PuzzleListProps & { readonly heading: 'h2' | 'h3' }): VNode {
   return (
     <>
-      {list.modules.map(({ id, title }) => {
-        const own = list.puzzles.filter(({ module }) => module === id);
-        if (own.length === 0) return null;
+      {listProps.modules.map(({ id, title }) => {
+        const modulePuzzles = listProps.puzzles.filter(({ module }) => module === id);
+        if (modulePuzzles.length === 0) return null;
         return (
           <section key={id} class="stack roomy">
             <Heading>
               {id} {title}
             </Heading>
-            <PuzzleTiles {...list} puzzles={own} layout="above" />
+            <PuzzleTiles {...listProps} puzzles={modulePuzzles} layout="above" />
           </section>
         );
       })}

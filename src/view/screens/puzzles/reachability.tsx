@@ -1,4 +1,4 @@
-/** Tells the player what the search has found out about their position. */
+/** Tells the player whether the solver can still reach the goal from their position. */
 import { formatCount } from '#base/plural.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { countOpeningMoves } from '#simulation/puzzles/attempt.ts';
@@ -6,60 +6,64 @@ import { hasMultiMoveTaps, type Tap } from '#simulation/puzzles/guide/taps.ts';
 import type { PuzzleStageProps } from './stage-props.ts';
 import type { GoalReachability } from './use-path-to-goal.ts';
 
-/** What the player has asked: whether the goal is in reach, or for a move. */
+/** The player's request: `reach` asks whether the goal is still reachable, and `move` asks for a move. */
 export type SolverQuestion = 'reach' | 'move';
 
-/** The tap that contains the move at this position. */
-const tapAt = ({ attempt }: PuzzleStageProps, position: number): Tap | undefined =>
-  attempt.taps.findLast(({ from }) => from <= position);
+/** Returns the tap that contains the move at this index. */
+const findTapContaining = ({ attempt }: PuzzleStageProps, moveIndex: number): Tap | undefined =>
+  attempt.taps.findLast(({ from }) => from <= moveIndex);
 
-/** Names that tap as the board counts: the player’s own moves begin at 1 after those of the opening. */
-function moveName({ roundInPlay, attempt }: PuzzleStageProps, position: number): string {
-  const given = countOpeningMoves(roundInPlay, attempt);
-  const own = attempt.taps.filter(({ from }) => from >= given && from <= position);
-  return position < given ? `move ${position + 1} of the opening` : `move ${own.length}`;
+/** Names the move at this index as the board numbers it: by tap, starting from 1 after the round's opening. */
+function formatMoveName({ roundInPlay, attempt }: PuzzleStageProps, moveIndex: number): string {
+  const openingMoveCount = countOpeningMoves(roundInPlay, attempt);
+  const playerTaps = attempt.taps.filter(({ from }) => from >= openingMoveCount && from <= moveIndex);
+  return moveIndex < openingMoveCount ? `move ${moveIndex + 1} of the opening` : `move ${playerTaps.length}`;
 }
 
 export function describeReachability(
-  stage: PuzzleStageProps,
-  outlook: GoalReachability,
+  stageProps: PuzzleStageProps,
+  reachability: GoalReachability,
   question: SolverQuestion,
 ): string {
-  switch (outlook.kind) {
+  switch (reachability.kind) {
     case 'open':
-      return hasMultiMoveTaps(stage.roundInPlay.round.guide)
+      return hasMultiMoveTaps(stageProps.roundInPlay.round.guide)
         ? 'Yes, you can still reach the goal from here.'
-        : `Yes. The shortest solution from here takes ${formatCount(outlook.path.length, 'more move')}.`;
+        : `Yes. The shortest solution from here takes ${formatCount(reachability.path.length, 'more move')}.`;
     case 'lost': {
-      const { states, moves } = stage.attempt.play.replay;
-      const { openUntil } = outlook;
+      const { states, moves } = stageProps.attempt.play.replay;
+      const { openUntil } = reachability;
       const answer = question === 'move' ? 'No move helps from here.' : 'Not from here.';
-      return `${answer} The goal became unreachable at ${moveName(stage, openUntil)}: ${stage.roundInPlay.game.describeMove(states[openUntil], moves[openUntil])}.`;
+      return `${answer} The goal became unreachable at ${formatMoveName(stageProps, openUntil)}: ${stageProps.roundInPlay.game.describeMove(states[openUntil], moves[openUntil])}.`;
     }
     case 'never': {
-      const advice = stage.roundInPlay.round.reasons?.length === 0 ? 'Tap Impossible.' : 'Tap Impossible, and say why.';
+      const advice =
+        stageProps.roundInPlay.round.reasons?.length === 0 ? 'Tap Impossible.' : 'Tap Impossible, and say why.';
       return question === 'move'
         ? `No move leads to the goal. ${advice}`
         : `No, and no other moves would have got you there. ${advice}`;
     }
     case 'failed':
-      return outlook.why;
+      return reachability.why;
     default:
       return 'The solver couldn’t check every possibility in two seconds.';
   }
 }
 
-interface WayBackProps extends PuzzleStageProps {
+interface RewindToSolvableButtonProps extends PuzzleStageProps {
   readonly outlook: GoalReachability | null;
   readonly onClose: () => void;
 }
 
-/** Leads back to the last position from which the goal could be reached. */
-export function RewindToSolvableButton({ outlook, onClose, ...stage }: WayBackProps) {
+/** Rewinds to the last position from which the goal was reachable. */
+export function RewindToSolvableButton({ outlook, onClose, ...stageProps }: RewindToSolvableButtonProps) {
   if (outlook?.kind !== 'lost') return null;
   const goBack = () => {
-    stage.model.apply({ kind: 'goBack', length: tapAt(stage, outlook.openUntil)?.from ?? outlook.openUntil });
+    stageProps.model.apply({
+      kind: 'goBack',
+      length: findTapContaining(stageProps, outlook.openUntil)?.from ?? outlook.openUntil,
+    });
     onClose();
   };
-  return <Button onClick={goBack}>Go back to before {moveName(stage, outlook.openUntil)}</Button>;
+  return <Button onClick={goBack}>Go back to before {formatMoveName(stageProps, outlook.openUntil)}</Button>;
 }

@@ -15,40 +15,43 @@ interface RepairResultProps {
   readonly choice: RepairChoice;
   /** The switches that are on, if the repair was built from a kit. */
   readonly enabledSwitches: readonly RepairSwitch[];
+  /** The options for the run's timeline. */
   readonly telling: PuzzleTimelineOptions;
 }
 
-/** What the search made of a repair: the run that breaks it, or the limits within which it holds and its price. */
+/**
+ * The solver's verdict on a fix: either the run that breaks it, or the limits within which it holds and what it costs.
+ */
 export function RepairResult({ repair, choice, enabledSwitches, telling }: RepairResultProps) {
   const { truth, goodTruth, explanation, price } = choice;
   const { harm, good, kit, marks } = repair;
   const system = applyRepairChoice(repair, choice);
   const verdict = getRepairVerdict(choice);
-  const whyId = useId();
-  const prices = price === undefined ? enabledSwitches : [{ ...choice, price }];
+  const explanationId = useId();
+  const pricedItems = price === undefined ? enabledSwitches : [{ ...choice, price }];
   return (
     <>
       {truth?.kind === 'possible' && (
         <RoundVerdict
           title={`The solver breaks it in ${formatLargeCount(truth.par, 'move')}`}
           isRight={false}
-          describedBy={whyId}
+          describedBy={explanationId}
         >
           This can still happen: <Prose text={harm.text} />.
         </RoundVerdict>
       )}
       {verdict === 'stalls' && (
-        <RoundVerdict title="Safe, but too restrictive" isRight={false} describedBy={whyId}>
+        <RoundVerdict title="Safe, but too restrictive" isRight={false} describedBy={explanationId}>
           This is no longer possible: <Prose text={good.text} />.
         </RoundVerdict>
       )}
       {verdict === 'holds' && (
-        <RoundVerdict title="This fix works" describedBy={whyId}>
-          {kit && costWords(sumSwitchCosts(enabledSwitches), findMinRepairCost(repair, kit))} The solver checked all{' '}
+        <RoundVerdict title="This fix works" describedBy={explanationId}>
+          {kit && describeCost(sumSwitchCosts(enabledSwitches), findMinRepairCost(repair, kit))} The solver checked all{' '}
           {formatLargeCount(truth?.states ?? 0, 'position')}.
         </RoundVerdict>
       )}
-      <p class={verdict === 'breaks' ? styles.why : 'read'} id={whyId}>
+      <p class={verdict === 'breaks' ? styles.why : 'read'} id={explanationId}>
         <Prose text={explanation} />
       </p>
       {truth?.kind === 'possible' && (
@@ -57,12 +60,12 @@ export function RepairResult({ repair, choice, enabledSwitches, telling }: Repai
       {verdict === 'holds' && (
         <section class={styles.prices}>
           <h2>What it costs</h2>
-          {prices.map((part) => (
-            <p key={part.id}>
+          {pricedItems.map((item) => (
+            <p key={item.id}>
               <b>
-                <Prose text={part.text} />
+                <Prose text={item.text} />
               </b>{' '}
-              <Prose text={part.price} />
+              <Prose text={item.price} />
             </p>
           ))}
         </section>
@@ -90,5 +93,5 @@ export function RepairResult({ repair, choice, enabledSwitches, telling }: Repai
   );
 }
 
-const costWords = (cost: number, least: number): string =>
-  `It costs ${cost}, ${cost > least ? 'but a cheaper fix also works' : 'and nothing cheaper works'}.`;
+const describeCost = (cost: number, minCost: number): string =>
+  `It costs ${cost}, ${cost > minCost ? 'but a cheaper fix also works' : 'and nothing cheaper works'}.`;

@@ -22,76 +22,82 @@ import { getPuzzleTimelineOptions } from './timeline-options.ts';
 interface RepairRoundProps {
   readonly model: PuzzleModel;
   readonly repair: Repair;
+  /** Where the player goes after the puzzle. */
   readonly way: PuzzleNextAction;
 }
 
-const marks: Readonly<Record<RepairVerdict, string>> = {
+const VERDICT_LABELS: Readonly<Record<RepairVerdict, string>> = {
   breaks: 'It broke.',
   stalls: 'It’s too restrictive.',
   holds: 'It works.',
 };
 
-const holds = (choice: RepairChoice): boolean => getRepairVerdict(choice) === 'holds';
+const isWorkingFix = (choice: RepairChoice): boolean => getRepairVerdict(choice) === 'holds';
 
-/** The roles are swapped: the player builds or chooses a repair, and the search is the network that attacks it. */
+/**
+ * The repair round swaps the roles: the player builds or chooses a fix, and the solver plays the network that attacks
+ * it.
+ */
 export function RepairRound({ model, repair, way }: RepairRoundProps) {
   const { kit, choices = [] } = repair;
-  const [on, setOn] = useState<readonly RepairSwitch[]>([]);
-  const [picked, setPicked] = useState<RepairChoice | null>(null);
-  const [attacked, setAttacked] = useState<RepairChoice | null>(null);
-  const [tried, setTried] = useState<readonly RepairChoice[]>([]);
-  const built = kit && sumSwitchCosts(on) <= kit.budget ? buildRepairChoice(repair, kit, on) : null;
-  const chosen = kit ? built : picked;
-  const task = useRef<HTMLDivElement>(null);
+  const [enabledSwitches, setEnabledSwitches] = useState<readonly RepairSwitch[]>([]);
+  const [pickedFix, setPickedFix] = useState<RepairChoice | null>(null);
+  const [testedFix, setTestedFix] = useState<RepairChoice | null>(null);
+  const [triedFixes, setTriedFixes] = useState<readonly RepairChoice[]>([]);
+  const builtFix =
+    kit && sumSwitchCosts(enabledSwitches) <= kit.budget ? buildRepairChoice(repair, kit, enabledSwitches) : null;
+  const currentFix = kit ? builtFix : pickedFix;
+  const taskRef = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
-    task.current?.focus({ preventScroll: true });
-  }, [attacked]);
-  const wasTried = ({ id }: RepairChoice): boolean => tried.some((each) => each.id === id);
-  const attack = () => {
-    if (chosen === null) return;
-    if (holds(chosen) && !tried.some(holds)) model.keepRepair(tried.length);
-    if (!wasTried(chosen)) setTried([...tried, chosen]);
-    setAttacked(chosen);
-    setPicked(null);
+    taskRef.current?.focus({ preventScroll: true });
+  }, [testedFix]);
+  const wasTried = ({ id }: RepairChoice): boolean => triedFixes.some((fix) => fix.id === id);
+  const testFix = () => {
+    if (currentFix === null) return;
+    if (isWorkingFix(currentFix) && !triedFixes.some(isWorkingFix)) model.keepRepair(triedFixes.length);
+    if (!wasTried(currentFix)) setTriedFixes([...triedFixes, currentFix]);
+    setTestedFix(currentFix);
+    setPickedFix(null);
   };
-  if (attacked !== null) {
-    const isSolved = tried.some(holds);
-    const hasCheaper = kit !== undefined && holds(attacked) && sumSwitchCosts(on) > findMinRepairCost(repair, kit);
-    const rebuild = hasCheaper ? 'Find a cheaper fix' : 'Change your fix';
-    const change = kit ? rebuild : 'Try another fix';
-    const retry = (): void => setAttacked(null);
+  if (testedFix !== null) {
+    const isSolved = triedFixes.some(isWorkingFix);
+    const hasCheaperFix =
+      kit !== undefined && isWorkingFix(testedFix) && sumSwitchCosts(enabledSwitches) > findMinRepairCost(repair, kit);
+    const rebuildLabel = hasCheaperFix ? 'Find a cheaper fix' : 'Change your fix';
+    const retryLabel = kit ? rebuildLabel : 'Try another fix';
+    const retry = (): void => setTestedFix(null);
     return (
       <>
         <RepairResult
           repair={repair}
-          choice={attacked}
-          enabledSwitches={on}
+          choice={testedFix}
+          enabledSwitches={enabledSwitches}
           telling={getPuzzleTimelineOptions(model.puzzle, repair)}
         />
         {isSolved ? (
-          <PuzzleEndFooter nextAction={way} extraAction={<FooterAction onClick={retry}>{change}</FooterAction>} />
+          <PuzzleEndFooter nextAction={way} extraAction={<FooterAction onClick={retry}>{retryLabel}</FooterAction>} />
         ) : (
           <StudyFooter secondary={way.isCourse && <FooterAction href={way.href}>{way.label}</FooterAction>}>
             <Button variant="go" onClick={retry}>
-              {change}
+              {retryLabel}
             </Button>
           </StudyFooter>
         )}
       </>
     );
   }
-  const optionOf = (choice: RepairChoice) => ({
+  const toOption = (choice: RepairChoice) => ({
     id: choice.id,
     text: (
       <>
-        <Prose text={choice.text} /> {wasTried(choice) && <strong>{marks[getRepairVerdict(choice)]}</strong>}
+        <Prose text={choice.text} /> {wasTried(choice) && <strong>{VERDICT_LABELS[getRepairVerdict(choice)]}</strong>}
       </>
     ),
   });
   return (
     <>
-      <div class={styles.task} tabIndex={-1} ref={task}>
+      <div class={styles.task} tabIndex={-1} ref={taskRef}>
         <div class={styles.goal}>
           <p>
             Fix it so this can never happen: <Prose text={repair.harm.text} />.
@@ -103,19 +109,19 @@ export function RepairRound({ model, repair, way }: RepairRoundProps) {
         <Prose as="p" class={styles.told} text={repair.problem} />
       </div>
       {kit ? (
-        <RepairSwitches kit={kit} enabledSwitches={on} onChange={setOn} />
+        <RepairSwitches kit={kit} enabledSwitches={enabledSwitches} onChange={setEnabledSwitches} />
       ) : (
         <OptionList
           legend="Choose a fix"
-          options={choices.map(optionOf)}
-          chosen={picked?.id ?? null}
-          onChoose={(id) => setPicked(choices.find((choice) => choice.id === id) ?? null)}
+          options={choices.map(toOption)}
+          chosen={pickedFix?.id ?? null}
+          onChoose={(id) => setPickedFix(choices.find((choice) => choice.id === id) ?? null)}
           hasDigitShortcuts
         />
       )}
       <StudyFooter>
-        <Button variant="go" isDisabled={chosen === null} onClick={attack}>
-          {kit && on.length === 0 ? 'Watch it fail without a fix' : 'Test my fix'}
+        <Button variant="go" isDisabled={currentFix === null} onClick={testFix}>
+          {kit && enabledSwitches.length === 0 ? 'Watch it fail without a fix' : 'Test my fix'}
         </Button>
       </StudyFooter>
     </>

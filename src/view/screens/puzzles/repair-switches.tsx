@@ -10,40 +10,42 @@ interface RepairSwitchesProps {
   readonly kit: RepairKit;
   /** The switches that are on, in the order of the kit. */
   readonly enabledSwitches: readonly RepairSwitch[];
-  readonly onChange: (on: readonly RepairSwitch[]) => void;
+  readonly onChange: (enabledSwitches: readonly RepairSwitch[]) => void;
 }
 
-/** The parts from which a repair is built, and how much of the budget they take. */
+/** The switches that a fix is built from, and how much of the budget they use. */
 export function RepairSwitches({ kit: { switches, budget }, enabledSwitches, onChange }: RepairSwitchesProps) {
-  const spent = sumSwitchCosts(enabledSwitches);
-  const toggle = (part: RepairSwitch) => {
-    const next = switches.filter((each) => enabledSwitches.includes(each) !== (each === part));
-    onChange(next);
-    announce(`${spendingWords(sumSwitchCosts(next), budget)}.`);
+  const totalCost = sumSwitchCosts(enabledSwitches);
+  const toggle = (repairSwitch: RepairSwitch) => {
+    const nextEnabled = switches.filter(
+      (candidate) => enabledSwitches.includes(candidate) !== (candidate === repairSwitch),
+    );
+    onChange(nextEnabled);
+    announce(`${describeSpending(sumSwitchCosts(nextEnabled), budget)}.`);
   };
   useShortcuts(createDigitShortcuts(switches, toggle));
   return (
     <fieldset class={styles.switches}>
       <legend class="hidden-text">Build your fix</legend>
-      <p class={styles.budget} data-over={spent > budget}>
-        {spendingWords(spent, budget)}
-        <Coins count={Math.max(budget, spent)} filled={spent} />
+      <p class={styles.budget} data-over={totalCost > budget}>
+        {describeSpending(totalCost, budget)}
+        <Coins count={Math.max(budget, totalCost)} filled={totalCost} />
       </p>
-      {switches.map((part, index) => (
-        <label key={part.id}>
+      {switches.map((repairSwitch, index) => (
+        <label key={repairSwitch.id}>
           <input
             type="checkbox"
             role="switch"
-            aria-checked={enabledSwitches.includes(part)}
-            checked={enabledSwitches.includes(part)}
-            onChange={() => toggle(part)}
+            aria-checked={enabledSwitches.includes(repairSwitch)}
+            checked={enabledSwitches.includes(repairSwitch)}
+            onChange={() => toggle(repairSwitch)}
           />
           <span>
-            <Prose text={part.text} /> <KeyHint name={index + 1} />
+            <Prose text={repairSwitch.text} /> <KeyHint name={index + 1} />
           </span>
           <small>
-            <Coins count={part.cost} filled={part.cost} />
-            costs {part.cost}
+            <Coins count={repairSwitch.cost} filled={repairSwitch.cost} />
+            costs {repairSwitch.cost}
           </small>
         </label>
       ))}
@@ -51,13 +53,13 @@ export function RepairSwitches({ kit: { switches, budget }, enabledSwitches, onC
   );
 }
 
-const spendingWords = (spent: number, budget: number): string =>
-  spent > budget ? `${spent - budget} over your budget of ${budget}` : `${spent} of ${budget} spent`;
+const describeSpending = (totalCost: number, budget: number): string =>
+  totalCost > budget ? `${totalCost - budget} over your budget of ${budget}` : `${totalCost} of ${budget} spent`;
 
 const Coins = ({ count, filled }: { readonly count: number; readonly filled: number }) => (
   <span class={styles.coins} aria-hidden="true">
-    {Array.from({ length: count }, (_, coin) => (
-      <i key={coin} data-filled={coin < filled} />
+    {Array.from({ length: count }, (_, index) => (
+      <i key={index} data-filled={index < filled} />
     ))}
   </span>
 );

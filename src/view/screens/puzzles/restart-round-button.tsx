@@ -2,12 +2,12 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import type { PuzzleStageProps } from './stage-props.ts';
 
-interface StartAgainProps extends PuzzleStageProps {
+interface RestartRoundButtonProps extends PuzzleStageProps {
   readonly onClose: () => void;
 }
 
-/** Returns to the position in which the round opens. It stands in each dialog to which a player may turn who is stuck. */
-export function RestartRoundButton({ model, roundInPlay, attempt, onClose }: StartAgainProps) {
+/** Returns to the round's opening position. It appears in every dialog that a stuck player might open. */
+export function RestartRoundButton({ model, roundInPlay, attempt, onClose }: RestartRoundButtonProps) {
   return (
     <Button
       isDisabled={isAtRoundStart(roundInPlay, attempt)}

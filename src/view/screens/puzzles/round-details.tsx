@@ -15,13 +15,13 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { renderHiddenBlank } from '#view/ui/text/markup.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { ReferenceLinks } from '#view/features/reading/reference-links.tsx';
-import page from '#view/features/page/board-page.module.css';
+import pageStyles from '#view/features/page/board-page.module.css';
 import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { explainSolutionPaths, type ExplainedStep } from './explain-paths.ts';
 import { LazyDisclosure } from './lazy-disclosure.tsx';
 import { ProofSection } from './proof-section.tsx';
-import details from './round-details.module.css';
+import detailsStyles from './round-details.module.css';
 import styles from './puzzle-screen.module.css';
 import { PuzzleShareLink } from './share-link.tsx';
 import type { PuzzleStageProps } from './stage-props.ts';
@@ -34,9 +34,9 @@ export interface RoundDetailsProps extends PuzzleStageProps {
   readonly sources: readonly Source[];
 }
 
-/** Everything else about a solved round, folded below its lesson: the run, why each step was needed, and the proof. */
-export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetailsProps) {
-  const { model, roundInPlay, attempt } = stage;
+/** The rest of a solved round, collapsed below its lesson: the replay, why each move was needed, and the proof. */
+export function RoundDetails({ puzzle, module, sources, ...stageProps }: RoundDetailsProps) {
+  const { model, roundInPlay, attempt } = stageProps;
   const { round } = roundInPlay;
   return (
     <LazyDisclosure summary="Replay and proof">
@@ -51,18 +51,18 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
               round opens with.
             </p>
           )}
-          {wasOpened && <Replays {...stage} />}
-          <Whys roundInPlay={roundInPlay} attempt={attempt} />
+          {wasOpened && <SolutionReplays {...stageProps} />}
+          <MoveExplanations roundInPlay={roundInPlay} attempt={attempt} />
           <Traps roundInPlay={roundInPlay} />
           <ProofSection round={round} shouldAutoStart={wasOpened && attempt.isClaimed} />
-          <Cards ids={puzzle.cards} />
+          <AddedCards ids={puzzle.cards} />
           <p class="quiet">
             Read more in <a href={href(`/learn/${puzzle.module}/${puzzle.section}/`)}>the section of {module?.id}</a>{' '}
             that this puzzle belongs to, or on <a href={href(`/concepts/${puzzle.concept}/`)}>its concept page</a>.
           </p>
           <ReferenceLinks of={{ section: puzzle.section }} />
           {sources.length > 0 && <SourceList sources={sources} />}
-          <PuzzleShareLink {...stage} />
+          <PuzzleShareLink {...stageProps} />
           <Button onClick={() => void model.playAgain()}>Play it again</Button>
         </>
       )}
@@ -70,30 +70,30 @@ export function RoundDetails({ puzzle, module, sources, ...stage }: RoundDetails
   );
 }
 
-/** The player’s own path, and a shortest one if that is shorter. */
-function Replays({ model, roundInPlay: { round, game }, attempt }: PuzzleStageProps) {
-  const own = attempt.play.replay;
-  const shortest = useMemo(() => replayAll(game.system, getSolutionPath(round)).replay, [game, round]);
-  const [isOwn, setOwn] = useState(!attempt.isClaimed);
-  if (own.moves.length === 0 && shortest.moves.length === 0) return null;
-  const isOther = !attempt.isClaimed && shortest.moves.length < own.moves.length;
-  const replay = isOwn || shortest.moves.length === 0 ? own : shortest;
-  const title = isOwn ? 'Your run' : 'A shortest run';
+/** Replays the player's own solution, and offers a shortest one too if theirs is longer. */
+function SolutionReplays({ model, roundInPlay: { round, game }, attempt }: PuzzleStageProps) {
+  const ownReplay = attempt.play.replay;
+  const shortestReplay = useMemo(() => replayAll(game.system, getSolutionPath(round)).replay, [game, round]);
+  const [showsOwn, setShowsOwn] = useState(!attempt.isClaimed);
+  if (ownReplay.moves.length === 0 && shortestReplay.moves.length === 0) return null;
+  const hasShorterSolution = !attempt.isClaimed && shortestReplay.moves.length < ownReplay.moves.length;
+  const replay = showsOwn || shortestReplay.moves.length === 0 ? ownReplay : shortestReplay;
+  const title = showsOwn ? 'Your run' : 'A shortest run';
   return (
     <>
-      {isOther && (
-        <div class={page.actions} role="group" aria-label="Solution to show">
-          <Button isPressed={isOwn} onClick={() => setOwn(true)}>
+      {hasShorterSolution && (
+        <div class={pageStyles.actions} role="group" aria-label="Solution to show">
+          <Button isPressed={showsOwn} onClick={() => setShowsOwn(true)}>
             Your solution
           </Button>
-          <Button isPressed={!isOwn} onClick={() => setOwn(false)}>
+          <Button isPressed={!showsOwn} onClick={() => setShowsOwn(false)}>
             Shortest solution
           </Button>
         </div>
       )}
       {hasTimeline(game) ? (
         <RunPlayback
-          key={isOwn}
+          key={showsOwn}
           {...{ game, title }}
           path={replay.indexes}
           startAtMove={replay.moves.length}
@@ -102,37 +102,41 @@ function Replays({ model, roundInPlay: { round, game }, attempt }: PuzzleStagePr
           telling={getRoundTimelineOptions(model.puzzle, round)}
         />
       ) : (
-        <Replayed key={isOwn} game={game} replay={replay} title={title} />
+        <CustomGameReplay key={showsOwn} game={game} replay={replay} title={title} />
       )}
     </>
   );
 }
 
-interface ReplayedProps extends Pick<RoundInPlay, 'game'> {
+interface CustomGameReplayProps extends Pick<RoundInPlay, 'game'> {
   readonly replay: Replay<unknown, unknown>;
   readonly title: string;
 }
 
-function Replayed({ game, replay, title }: ReplayedProps) {
+function CustomGameReplay({ game, replay, title }: CustomGameReplayProps) {
   const run = useMemo(() => gameToRun(game, replay), [game, replay]);
   const player = useRunPlayer(run.events.length, run.events.length);
   return run.events.length === 0 ? null : <RunView run={run} title={title} player={player} isPlayable />;
 }
 
 /**
- * What each move was for. The player’s own path is explained if it is as short as the stored one. But what was written
- * about a move is only true in the position in which the stored path makes it, so the rest is told about that other path.
+ * Explains what each move was for. The player's own path is used if it's as short as the stored one. An explanation is
+ * only true in the position where the stored path makes that move, so the stored path is shown too if any explanations
+ * are left over.
  */
-function Whys({ roundInPlay: { round, game }, attempt }: Pick<PuzzleStageProps, 'roundInPlay' | 'attempt'>) {
+function MoveExplanations({
+  roundInPlay: { round, game },
+  attempt,
+}: Pick<PuzzleStageProps, 'roundInPlay' | 'attempt'>) {
   const { own, stored } = useMemo(() => {
     const ownPath = attempt.isClaimed ? [] : attempt.play.replay.indexes;
     return explainSolutionPaths(game, round, ownPath);
   }, [game, round]);
   return (
     <>
-      {own.length > 0 && <Steps title="Each move explained" steps={own} />}
+      {own.length > 0 && <ExplainedStepList title="Each move explained" steps={own} />}
       {stored.length > 0 && (
-        <Steps
+        <ExplainedStepList
           title={own.length > 0 ? 'Another solution, equally short' : 'Shortest solution explained'}
           steps={stored}
         />
@@ -141,7 +145,7 @@ function Whys({ roundInPlay: { round, game }, attempt }: Pick<PuzzleStageProps, 
   );
 }
 
-function Steps({ title, steps }: { readonly title: string; readonly steps: readonly ExplainedStep[] }) {
+function ExplainedStepList({ title, steps }: { readonly title: string; readonly steps: readonly ExplainedStep[] }) {
   return (
     <section class="stack">
       <h2>{title}</h2>
@@ -150,7 +154,7 @@ function Steps({ title, steps }: { readonly title: string; readonly steps: reado
           <li key={index}>
             <strong>{move}.</strong> {why !== undefined && <Prose text={why} />}
             {reached.map((part) => (
-              <span key={part} class={details.reached}>
+              <span key={part} class={detailsStyles.reached}>
                 ✓ {part}
               </span>
             ))}
@@ -177,8 +181,8 @@ function Traps({ roundInPlay: { round } }: { readonly roundInPlay: RoundInPlay }
   );
 }
 
-/** What solving it added to the reviews. */
-function Cards({ ids }: { readonly ids: readonly string[] }) {
+/** Lists the cards that solving the puzzle added to the player's reviews. */
+function AddedCards({ ids }: { readonly ids: readonly string[] }) {
   const { content } = useServices();
   const [cards, setCards] = useState<readonly DeckCard[]>([]);
   useEffect(() => {

@@ -7,7 +7,7 @@ import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 import { BoardFooter } from './board-footer.tsx';
 import type { PuzzleStageProps } from './stage-props.ts';
 
-interface RoundFootProps extends PuzzleStageProps {
+interface RoundFooterProps extends PuzzleStageProps {
   readonly onMore: () => void;
   readonly onHint: () => void;
   /** Present while a mistake is being explained. */
@@ -15,20 +15,21 @@ interface RoundFootProps extends PuzzleStageProps {
   /** Present while the footer offers a guess, in place of Undo. */
   readonly onGuess: (() => void) | undefined;
   readonly onClaim: () => void;
+  /** A ref for the Impossible button. */
   readonly claimButton: Ref<HTMLElement>;
 }
 
-/** The buttons below the board. Once an attempt is lost, Undo goes back to before its mistake. */
-export function RoundFooter(props: RoundFootProps): VNode {
-  const { onMore, onHint, onKeepPlaying, onGuess, onClaim, claimButton, ...stage } = props;
-  const { model, roundInPlay, attempt } = stage;
-  const loss = findLosingTap(attempt);
-  const last = loss ?? attempt.taps.at(-1);
-  // A guide only works from the opening on.
-  const earliest = getActiveGuide(roundInPlay, attempt.play.replay.indexes) ? roundInPlay.start.length : 0;
-  const canUndo = last !== undefined && last.from >= earliest;
+/** The buttons below the board. Once an attempt is lost, Undo rewinds to just before the mistake. */
+export function RoundFooter(props: RoundFooterProps): VNode {
+  const { onMore, onHint, onKeepPlaying, onGuess, onClaim, claimButton, ...stageProps } = props;
+  const { model, roundInPlay, attempt } = stageProps;
+  const losingTap = findLosingTap(attempt);
+  const tapToUndo = losingTap ?? attempt.taps.at(-1);
+  // A guide only works from the end of the opening, so the opening's moves can't be undone while it's active.
+  const minPathLength = getActiveGuide(roundInPlay, attempt.play.replay.indexes) ? roundInPlay.start.length : 0;
+  const canUndo = tapToUndo !== undefined && tapToUndo.from >= minPathLength;
   const undo = (): void => {
-    if (canUndo) model.apply({ kind: 'goBack', length: last.from });
+    if (canUndo) model.apply({ kind: 'goBack', length: tapToUndo.from });
   };
   useShortcuts({ u: undo, z: undo, h: onHint });
   return (
@@ -42,22 +43,22 @@ export function RoundFooter(props: RoundFootProps): VNode {
       {onGuess ? (
         <Button onClick={onGuess}>Guess first</Button>
       ) : (
-        <Button variant={loss ? 'go' : 'plain'} isDisabled={!canUndo} onClick={undo} shortcut="Z">
-          {loss ? 'Try another way' : 'Undo'}
+        <Button variant={losingTap ? 'go' : 'plain'} isDisabled={!canUndo} onClick={undo} shortcut="Z">
+          {losingTap ? 'Try another way' : 'Undo'}
         </Button>
       )}
       <Button onClick={onClaim} elementRef={claimButton}>
         Impossible
       </Button>
       <p class="hidden-text">
-        <span>{formatPlayerMoveCount(stage)}</span> made
+        <span>{formatPlayerMoveCount(stageProps)}</span> made
       </p>
     </BoardFooter>
   );
 }
 
-/** A bundle counts as one move, and the opening doesn't count. */
+/** Formats how many moves the player has made. Each tap counts as one move, and the opening doesn't count. */
 export function formatPlayerMoveCount({ roundInPlay, attempt }: PuzzleStageProps): string {
-  const given = countOpeningMoves(roundInPlay, attempt);
-  return formatCount(attempt.taps.filter(({ from }) => from >= given).length, 'move');
+  const openingMoveCount = countOpeningMoves(roundInPlay, attempt);
+  return formatCount(attempt.taps.filter(({ from }) => from >= openingMoveCount).length, 'move');
 }

@@ -6,32 +6,32 @@ import { moveFocus } from '#view/ui/layout/focus.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './puzzle-screen.module.css';
 
-interface GoalProps {
+interface RoundGoalProps {
   readonly round: Pick<ProvenRound, 'ask'>;
   readonly parts?: readonly GoalPartStatus[];
-  /** The limit that decides the round, beside the parts. */
+  /** The limit that decides the round, such as the timeouts left. It's shown beside the goal's parts. */
   readonly counter?: string;
-  /** Whether the goal may fold if the board below it has too little room. */
+  /** Whether the goal may collapse if the board below it is short of space. */
   readonly canCollapse?: boolean;
-  /** A quiet line below the goal. */
+  /** A line of secondary text below the goal. */
   readonly note?: string;
 }
 
 /**
- * What has to be reached, with a tick for each part that is. If the goal has to make room for the board, it folds to the
- * parts that are still missing, and a tap shows all of it again.
+ * The round's goal, with a tick for each part that's been reached. If the board needs the space, the goal collapses to
+ * just the remaining parts, and a tap expands it again.
  */
-export function RoundGoal({ round, parts = [], counter = '', canCollapse = false, note }: GoalProps) {
-  const section = useRef<HTMLElement>(null);
-  const isFolded = useIsFolded(section, canCollapse && parts.length > 0);
+export function RoundGoal({ round, parts = [], counter = '', canCollapse = false, note }: RoundGoalProps) {
+  const sectionRef = useRef<HTMLElement>(null);
+  const isCollapsed = useIsCollapsed(sectionRef, canCollapse && parts.length > 0);
   const [isOpen, setOpen] = useState(false);
-  const missing = parts.filter(({ isReached }) => !isReached).map(({ text }) => text);
+  const remainingParts = parts.filter(({ isReached }) => !isReached).map(({ text }) => text);
   return (
-    <section class={styles.goal} aria-label="Goal" data-goal ref={section} data-open={!isFolded || isOpen}>
-      {isFolded && (
+    <section class={styles.goal} aria-label="Goal" data-goal ref={sectionRef} data-open={!isCollapsed || isOpen}>
+      {isCollapsed && (
         <button type="button" class={styles.fold} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           <span class="hidden-text">{!isOpen && 'Remaining goals: '}</span>
-          <span>{isOpen ? 'Goal' : missing.map((text) => `○ ${text}`).join(' ')}</span>
+          <span>{isOpen ? 'Goal' : remainingParts.map((text) => `○ ${text}`).join(' ')}</span>
           <Icon name="chevron" />
         </button>
       )}
@@ -46,7 +46,7 @@ export function RoundGoal({ round, parts = [], counter = '', canCollapse = false
 
 export const focusGoal = (): void => moveFocus(document.querySelector<HTMLElement>('[data-goal] > p'));
 
-export const GoalChecklist = ({ parts = [], counter = '' }: Pick<GoalProps, 'parts' | 'counter'>) =>
+export const GoalChecklist = ({ parts = [], counter = '' }: Pick<RoundGoalProps, 'parts' | 'counter'>) =>
   parts.length === 0 && counter === '' ? null : (
     <ul class={styles.parts}>
       {parts.map(({ text, isReached }, index) => (
@@ -59,33 +59,33 @@ export const GoalChecklist = ({ parts = [], counter = '' }: Pick<GoalProps, 'par
     </ul>
   );
 
-/** Above and below the board together, as in `board-page.module.css`. */
-const BOARD_PADDING = 4;
+/** The board's top and bottom padding combined. It has to match `board-page.module.css`. */
+const BOARD_PADDING_PX = 4;
 
-/**
- * Folds the goal if a move has left the board with too little room, and unfolds it as soon as there is enough.
- */
-function useIsFolded(section: { readonly current: HTMLElement | null }, canFold: boolean): boolean {
-  const [isFolded, setFolded] = useState(false);
-  const board = () => section.current?.parentElement?.querySelector('[data-table]');
-  /** Measured with the whole goal on the screen, so that the answer does not depend on whether it is folded now. */
+/** Collapses the goal if a move leaves the board short of space, and expands it again as soon as there's enough. */
+function useIsCollapsed(sectionRef: { readonly current: HTMLElement | null }, canCollapse: boolean): boolean {
+  const [isCollapsed, setCollapsed] = useState(false);
+  const findBoard = () => sectionRef.current?.parentElement?.querySelector('[data-table]');
+  /**
+   * Measures with the goal expanded (`data-measured`), so that the result doesn't depend on whether it's collapsed now.
+   */
   const isCrowded = (): boolean => {
-    const goal = section.current;
-    const cards = board();
-    if (!goal || !cards) return false;
+    const goal = sectionRef.current;
+    const board = findBoard();
+    if (!goal || !board) return false;
     goal.toggleAttribute('data-measured', true);
-    // Its scroll height would include the nodes, which still stand where they stood with the folded goal.
-    const isTooHigh = (cards.firstElementChild?.clientHeight ?? 0) + BOARD_PADDING > cards.clientHeight + 1;
+    // The board's `scrollHeight` would include its nodes, which are still positioned for the collapsed goal.
+    const isOverflowing = (board.firstElementChild?.clientHeight ?? 0) + BOARD_PADDING_PX > board.clientHeight + 1;
     goal.toggleAttribute('data-measured', false);
-    return isTooHigh;
+    return isOverflowing;
   };
-  useLayoutEffect(() => setFolded(canFold && isCrowded()));
+  useLayoutEffect(() => setCollapsed(canCollapse && isCrowded()));
   useLayoutEffect(() => {
-    const cards = board()?.firstElementChild;
-    if (!isFolded || !cards) return undefined;
-    const observer = new ResizeObserver(() => isCrowded() || setFolded(false));
-    observer.observe(cards);
+    const boardContent = findBoard()?.firstElementChild;
+    if (!isCollapsed || !boardContent) return undefined;
+    const observer = new ResizeObserver(() => isCrowded() || setCollapsed(false));
+    observer.observe(boardContent);
     return () => observer.disconnect();
-  }, [isFolded]);
-  return isFolded;
+  }, [isCollapsed]);
+  return isCollapsed;
 }

@@ -13,13 +13,13 @@ import { focusGoal } from './round-goal.tsx';
 import styles from './round-guess.module.css';
 import type { PuzzleStageProps } from './stage-props.ts';
 
-interface GuessLineProps {
+interface GuessPromptProps {
   readonly round: ProvenRound;
   readonly onOpen: () => void;
 }
 
-/** Offers a guess below the goal, with its whole question. */
-export const GuessPrompt = ({ round, onOpen }: GuessLineProps): VNode => (
+/** A button below the goal that offers a guess, and shows the full question. */
+export const GuessPrompt = ({ round, onOpen }: GuessPromptProps): VNode => (
   <button type="button" class={styles.guessLine} onClick={onOpen}>
     <span>
       <b>Guess first</b> {markupToPlainText(round.prediction.prompt)}
@@ -35,10 +35,10 @@ interface GuessDialogProps extends PuzzleStageProps {
 
 export function GuessDialog({ model, roundInPlay: { round }, isOpen, onClose }: GuessDialogProps): VNode {
   const { prompt, options } = round.prediction;
-  const keep = (chosen: string): void => {
-    model.predict(chosen);
+  const saveGuess = (optionId: string): void => {
+    model.predict(optionId);
     announce('Guess saved. You’ll find out at the end.');
-    // The button that opened the dialog is gone by then, so the focus has nothing to return to.
+    // By then, the button that opened the dialog is gone, so the focus has nowhere to return to.
     requestAnimationFrame(focusGoal);
   };
   return (
@@ -47,13 +47,13 @@ export function GuessDialog({ model, roundInPlay: { round }, isOpen, onClose }: 
         {round.change !== undefined && <Prose text={`${round.change} `} />}
         <Prose as="strong" text={prompt} />
       </p>
-      <AnswerButtons options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={keep} />
+      <AnswerButtons options={options.map(({ id, text }) => ({ id, text: <Prose text={text} /> }))} onTap={saveGuess} />
       <p class="quiet">You’ll find out at the end of the round.</p>
     </Dialog>
   );
 }
 
-/** What became of the guess, if the player made one. */
+/** Shows whether the player's guess was correct, if they made one. */
 export function GuessVerdict({ model }: Pick<PuzzleStageProps, 'model'>) {
   const { round, prediction } = model.state.value;
   const option = round.prediction.options.find(({ id }) => id === prediction?.choice);
@@ -67,14 +67,14 @@ export function GuessVerdict({ model }: Pick<PuzzleStageProps, 'model'>) {
   const why = !prediction.isRight && (
     <>
       <Prose text={option.why} />
-      <CardReturn card={model.card} />
+      <CardReturnNote card={model.card} />
     </>
   );
   return <AnsweredOptions options={[{ id, text, why }]} chosen={[id]} right={prediction.isRight ? [id] : []} />;
 }
 
-function CardReturn({ card }: { readonly card: string }) {
+function CardReturnNote({ card }: { readonly card: string }) {
   const collection = useCollection();
-  const when = collection && describeCardReturn(collection, card);
-  return when ? <> A card about this comes back {when}.</> : null;
+  const returnTime = collection && describeCardReturn(collection, card);
+  return returnTime ? <> A card about this comes back {returnTime}.</> : null;
 }

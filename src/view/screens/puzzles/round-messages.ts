@@ -1,4 +1,4 @@
-/** What the board says and announces about the player's last tap. */
+/** The text that the board shows and announces about the player's last tap. */
 import { useEffect, useRef } from 'preact/hooks';
 import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import { appendFocusedMove } from '#view/figures/board/move-list.tsx';
@@ -14,53 +14,57 @@ import type { RoundBoard } from './use-round-board.ts';
 
 export const DEAD_END_MESSAGE = 'Dead end.';
 
-/** Every round opens with this, so it doesn't give away which rounds it applies to. */
+/** Every round opens with this message, so that it doesn't give away which rounds are impossible. */
 export const MAY_BE_IMPOSSIBLE_MESSAGE = 'Some goals are impossible.';
 
-/** Why the last tap lost the attempt, if it did. */
+/** Returns why the last tap led to a dead end, if it did. */
 export const getDeadEndReason = ({ attempt }: PuzzleStageProps): string | undefined =>
   attempt.taps.at(-1)?.mistake?.why;
 
-/** What the last tap did, and what's left if the board has nothing more to tap. */
+/** Describes the last tap, and adds the player's remaining options if the board has nothing left to tap. */
 export function describeLastTap({ roundInPlay, attempt }: PuzzleStageProps, { moves, allMoves }: RoundBoard): string {
   const tap = attempt.taps.at(-1);
-  const last = tap && (tap.says ?? `${describeLastMove(roundInPlay.game, attempt.play.replay)}.`);
+  const tapText = tap && (tap.says ?? `${describeLastMove(roundInPlay.game, attempt.play.replay)}.`);
   const advice = findLosingTap(attempt) ? 'Try another way' : 'Undo, get a hint';
-  const end =
+  const noMovesText =
     allMoves.length > 0 ? 'Any other moves are under More.' : `No moves left. ${advice}, or declare it impossible.`;
-  return [last, moves.length === 0 && end].filter(Boolean).join(' ');
+  return [tapText, moves.length === 0 && noMovesText].filter(Boolean).join(' ');
 }
 
-/** The limit that decides the round. Empty if there is none. */
+/** Formats the limit that decides the round, such as the timeouts left. Returns an empty string if there isn't one. */
 export function formatRoundCounter(
   { roundInPlay: { game } }: PuzzleStageProps,
   { guide }: RoundBoard,
-  shown: Replay<unknown, unknown>,
+  replay: Replay<unknown, unknown>,
 ): string {
-  const state = lastState(shown);
+  const state = lastState(replay);
   return guide?.counter === undefined
     ? describeTimersLeft(game, state)
     : interpolateObservations(guide.counter, game, state);
 }
 
-/** Screen readers hear what a tap did, which parts of the goal it has reached, and then what they can do next. */
+/** Tells screen readers what each tap did, which parts of the goal it reached, and what the player can do next. */
 export function useTapAnnouncements(
-  stage: PuzzleStageProps,
+  stageProps: PuzzleStageProps,
   board: RoundBoard,
   parts: readonly GoalPartStatus[],
 ): void {
-  const path = stage.attempt.play.replay.indexes;
-  const before = useRef({ path, parts });
+  const path = stageProps.attempt.play.replay.indexes;
+  const previousRef = useRef({ path, parts });
   useEffect(() => {
-    const known = before.current;
-    before.current = { path, parts };
-    if (known.path === path) return;
-    const why = getDeadEndReason(stage);
-    const reached = parts.filter(({ isReached }, index) => isReached && !known.parts[index]?.isReached);
-    const result = [describeLastTap(stage, board), ...reached.map(({ text }) => `Reached: ${text}.`)].join(' ');
-    if (path.length < known.path.length) announce(appendFocusedMove(`Back at ${formatPlayerMoveCount(stage)}.`));
-    else if (why)
-      announce(`${DEAD_END_MESSAGE} ${why} You can try another way, keep playing, or declare it impossible.`);
-    else announce(board.moves.length === 0 ? result : appendFocusedMove(result));
+    const previous = previousRef.current;
+    previousRef.current = { path, parts };
+    if (previous.path === path) return;
+    const deadEndReason = getDeadEndReason(stageProps);
+    const newlyReachedParts = parts.filter(({ isReached }, index) => isReached && !previous.parts[index]?.isReached);
+    const announcement = [
+      describeLastTap(stageProps, board),
+      ...newlyReachedParts.map(({ text }) => `Reached: ${text}.`),
+    ].join(' ');
+    if (path.length < previous.path.length)
+      announce(appendFocusedMove(`Back at ${formatPlayerMoveCount(stageProps)}.`));
+    else if (deadEndReason)
+      announce(`${DEAD_END_MESSAGE} ${deadEndReason} You can try another way, keep playing, or declare it impossible.`);
+    else announce(board.moves.length === 0 ? announcement : appendFocusedMove(announcement));
   }, [path]);
 }

@@ -7,51 +7,56 @@ import { Prose } from '#view/figures/prose.tsx';
 import { isAtRoundStart } from '#simulation/puzzles/attempt.ts';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
-import css from './play-stage.module.css';
+import playStyles from './play-stage.module.css';
 import type { PuzzleModel } from './puzzle-model.ts';
 import styles from './puzzle-screen.module.css';
 import { listMainRounds } from './round-to-open.ts';
 import { MAY_BE_IMPOSSIBLE_MESSAGE } from './round-messages.ts';
 import type { PuzzleStageProps } from './stage-props.ts';
 
-/** What a player needs to know before the goal makes sense. */
+/** The background that a player needs before the goal makes sense. */
 export function RoundSituation({ model }: Pick<PuzzleStageProps, 'model'>): VNode {
   const { round, arrival } = model.state.value;
   return (
-    <div class={classNames(styles.told, css.situation)} role="note" aria-label="Situation" data-situation>
+    <div class={classNames(styles.told, playStyles.situation)} role="note" aria-label="Situation" data-situation>
       {arrival?.round === round && arrival.skipsLesson && (
-        <p class={css.skipped}>{skippedWords(model.puzzle, round)}</p>
+        <p class={playStyles.skipped}>{describeSkippedRounds(model.puzzle, round)}</p>
       )}
-      {chooseTexts(model).map((text) => (
+      {getSituationTexts(model).map((text) => (
         <Prose key={text} as="p" text={text} />
       ))}
     </div>
   );
 }
 
-/** A round opens with the focus on the puzzle's title or on the goal, so screen readers are told the rest. */
+/** A round opens with the focus on the puzzle's title or on the goal, so this announces the rest to screen readers. */
 export function useOpeningAnnouncement({ model, roundInPlay, attempt }: PuzzleStageProps): void {
   useEffect(() => {
     if (!isAtRoundStart(roundInPlay, attempt)) return;
     const goal = document.activeElement?.closest('[data-goal]') ? [] : [`Goal: ${roundInPlay.round.ask}`];
     announce(
-      [...chooseTexts(model), ...goal, MAY_BE_IMPOSSIBLE_MESSAGE].map((text) => markupToPlainText(text)).join(' '),
+      [...getSituationTexts(model), ...goal, MAY_BE_IMPOSSIBLE_MESSAGE]
+        .map((text) => markupToPlainText(text))
+        .join(' '),
     );
   }, []);
 }
 
-/** Whoever arrives at a later round hasn't read the earlier ones, so a change alone would mean nothing. */
-function chooseTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly string[] {
+/**
+ * Returns the situation's paragraphs. A later round normally only says what has changed, but a player who starts there
+ * hasn't read the earlier rounds, so they get the story and the rules.
+ */
+function getSituationTexts({ puzzle: { intro, story }, state }: PuzzleModel): readonly string[] {
   const { round, arrival } = state.value;
   const { change, rules } = round;
   if (change !== undefined) return arrival?.round === round ? [...story, rules ?? change] : [change];
   return intro === undefined ? [...story, ...(rules === undefined ? [] : [rules])] : [intro];
 }
 
-function skippedWords({ rounds }: ProvenPuzzle, round: ProvenRound): string {
-  const main = listMainRounds(rounds);
-  const covered = main
-    .slice(0, main.indexOf(round))
+function describeSkippedRounds({ rounds }: ProvenPuzzle, round: ProvenRound): string {
+  const mainRounds = listMainRounds(rounds);
+  const coveredRoundNumbers = mainRounds
+    .slice(0, mainRounds.indexOf(round))
     .flatMap(({ isInLesson }, index) => (isInLesson ? `${index + 1}` : []));
-  return `The lesson already covered ${covered.length > 1 ? 'rounds' : 'round'} ${formatList(covered)}.`;
+  return `The lesson already covered ${coveredRoundNumbers.length > 1 ? 'rounds' : 'round'} ${formatList(coveredRoundNumbers)}.`;
 }

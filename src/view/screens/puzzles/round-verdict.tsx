@@ -2,22 +2,22 @@ import type { ComponentChildren } from 'preact';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { FeedbackBox } from './feedback-box.tsx';
 
-interface VerdictProps {
+interface RoundVerdictProps {
   readonly title: string;
   readonly isRight?: boolean;
-  /** Whether it is right, but no cause for praise. */
+  /** Shows a neutral box, for a result that's correct but doesn't deserve praise. */
   readonly isNeutral?: boolean;
-  /** The id of the words that a screen reader says after the title. */
+  /** The ID of the element that a screen reader reads after the title. */
   readonly describedBy?: string;
   readonly children: ComponentChildren;
 }
 
-/** Takes the place of the goal when a round or an attack is over, and gets the focus. */
-export function RoundVerdict({ title, isRight = true, isNeutral = false, describedBy, children }: VerdictProps) {
-  const heading = useFocus<HTMLHeadingElement>();
+/** Replaces the goal once a round is over or a fix has been tested, and takes the focus. */
+export function RoundVerdict({ title, isRight = true, isNeutral = false, describedBy, children }: RoundVerdictProps) {
+  const headingRef = useFocus<HTMLHeadingElement>();
   return (
     <FeedbackBox isRight={isNeutral ? undefined : isRight}>
-      <h2 ref={heading} tabIndex={-1} aria-describedby={describedBy}>
+      <h2 ref={headingRef} tabIndex={-1} aria-describedby={describedBy}>
         {title}
       </h2>
       <p>{children}</p>

@@ -5,9 +5,9 @@ import { hasTimeline } from '#view/figures/timeline/story.ts';
 import { ReplayTimeline, type ReplayTimelineProps } from '#view/figures/timeline/replay-timeline.tsx';
 import styles from './round-details.module.css';
 
-/** Everything that has happened so far, with the latest move in view. */
+/** Shows everything that has happened so far, with the latest move in view. */
 export function RunHistory(props: ReplayTimelineProps) {
-  if (!hasTimeline(props.game)) return <HandWrittenHistory {...props} />;
+  if (!hasTimeline(props.game)) return <CustomGameHistory {...props} />;
   return (
     <div class={styles.history}>
       <ReplayTimeline {...props} scrolls />
@@ -16,7 +16,7 @@ export function RunHistory(props: ReplayTimelineProps) {
   );
 }
 
-function HandWrittenHistory({ game, replay, title }: ReplayTimelineProps) {
+function CustomGameHistory({ game, replay, title }: ReplayTimelineProps) {
   const run = useMemo(() => gameToRun(game, replay), [game, replay]);
   return <GrowingDiagram run={run} title={title} />;
 }

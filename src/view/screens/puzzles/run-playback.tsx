@@ -19,34 +19,36 @@ import { ReplayTimeline } from '#view/figures/timeline/replay-timeline.tsx';
 import type { PuzzleTimelineOptions } from './timeline-options.ts';
 import type { BoardState } from '#simulation/simulator/board.ts';
 
-interface RunProps {
+interface RunPlaybackProps {
   readonly path: MovePath;
+  /** The phrases to highlight at the end of the run. */
   readonly marks: MarkPhrases | undefined;
-  /** Names the waiting messages that its end still draws. */
+  /** Names the in-flight messages that are still drawn at the end of the run. */
   readonly evidence?: readonly string[] | undefined;
+  /** The options for the run's timeline. */
   readonly telling: PuzzleTimelineOptions;
-  /** What a screen reader calls the run. */
+  /** The run's label for screen readers. */
   readonly title?: string;
-  /** How many moves are already made when it begins to play. */
+  /** How many moves have already been made when playback starts. */
   readonly startAtMove?: number;
-  /** Called when the run has played to its end, but not when the player has stepped there. */
+  /** Called when playback reaches the end, but not when the player steps there manually. */
   readonly onPlaybackEnd?: () => void;
-  /** Whether a wide screen gives the run the panel beside the words. */
+  /** Whether the run goes in the diagram panel beside the text on a wide screen. */
   readonly isDiagram?: true;
 }
 
-/** Plays a stored run, move by move. */
-export function StoredRunPlayback({ system, ...run }: RunProps & { readonly system: PuzzleSystem }) {
-  const [loaded, setLoaded] = useState<GameResult | null>(null);
+/** Loads a game and plays a stored run of it, move by move. */
+export function StoredRunPlayback({ system, ...playbackProps }: RunPlaybackProps & { readonly system: PuzzleSystem }) {
+  const [gameResult, setGameResult] = useState<GameResult | null>(null);
   useEffect(() => {
-    const lost = () => failed({ path: 'protocol', reason: 'its code couldn’t be loaded' });
-    void loadGame(system).catch(lost).then(setLoaded);
+    const toLoadFailure = () => failed({ path: 'protocol', reason: 'its code couldn’t be loaded' });
+    void loadGame(system).catch(toLoadFailure).then(setGameResult);
   }, []);
-  if (loaded === null) return null;
-  return loaded.ok ? (
-    <RunPlayback game={loaded.value} {...run} isDiagram />
+  if (gameResult === null) return null;
+  return gameResult.ok ? (
+    <RunPlayback game={gameResult.value} {...playbackProps} isDiagram />
   ) : (
-    <p>This run can’t be shown: {loaded.error.reason}.</p>
+    <p>This run can’t be shown: {gameResult.error.reason}.</p>
   );
 }
 
@@ -60,7 +62,7 @@ export function RunPlayback({
   startAtMove = 0,
   onPlaybackEnd,
   isDiagram,
-}: RunProps & { readonly game: Game }) {
+}: RunPlaybackProps & { readonly game: Game }) {
   const player = useRunPlayer(path.length, startAtMove);
   const { until, isPlaying, isAtEnd } = player;
   const replay = useMemo(() => replayAll(game.system, path.slice(0, until)).replay, [until]);
@@ -68,7 +70,7 @@ export function RunPlayback({
   useLayoutEffect(() => {
     if (isAtEnd) return;
     if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
-    // A timeline needs no motion, because its end shows every move.
+    // With reduced motion, a timeline can jump straight to the end, which shows every move.
     else if (hasTimeline(game)) player.seek(path.length);
   }, []);
   useLayoutEffect(() => {
@@ -87,7 +89,7 @@ export function RunPlayback({
         {hasTimeline(game) ? (
           <ReplayTimeline
             {...{ game, replay, telling }}
-            ending={marking && { state: lastBoard(game, replay, evidence), marks: marking }}
+            ending={marking && { state: buildEndingState(game, replay, evidence), marks: marking }}
             title="The moves so far"
             scrolls
           />
@@ -99,12 +101,16 @@ export function RunPlayback({
   );
 }
 
-function lastBoard(game: Game, replay: Replay<unknown, unknown>, evidence: RunProps['evidence']): BoardState {
+function buildEndingState(
+  game: Game,
+  replay: Replay<unknown, unknown>,
+  evidence: RunPlaybackProps['evidence'],
+): BoardState {
   const { state } = buildFinalBoard(game, replay, evidence);
   return evidence ? state : { ...state, messages: [] };
 }
 
-interface RunOnStageProps extends Pick<RunProps, 'path' | 'telling'> {
+interface RunOnStageProps extends Pick<RunPlaybackProps, 'path' | 'telling'> {
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
   readonly marking: BoardMarking | undefined;

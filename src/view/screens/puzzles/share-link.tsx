@@ -4,13 +4,16 @@ import { truncateReplay } from '#simulation/simulator/replay.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
 import type { PuzzleStageProps } from './stage-props.ts';
 
-/** A link to the present position, or to the start of a solved round, so that a friend can still solve it. */
+/**
+ * Copies a link to the current position. Once the round is solved, it links to the start, so that a friend can still
+ * solve it.
+ */
 export function PuzzleShareLink({ model, roundInPlay: { round, game }, attempt }: PuzzleStageProps) {
   const makeLink = () => {
     const puzzle = model.puzzle.id;
     const replay = attempt.isSolved ? truncateReplay(attempt.play.replay, 0) : attempt.play.replay;
-    const text = encodeSharedRun(createSharedRun(game.system, { puzzle, round: round.id }, replay));
-    return fullHref(`/puzzles/${puzzle}/#${text}`);
+    const fragment = encodeSharedRun(createSharedRun(game.system, { puzzle, round: round.id }, replay));
+    return fullHref(`/puzzles/${puzzle}/#${fragment}`);
   };
   return (
     <CopyLink variant="quiet" makeLink={makeLink}>

@@ -10,44 +10,48 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import type { PuzzleStageProps } from './stage-props.ts';
 
-/** `never`: no position of the round leads to the goal. */
+/** `never` means that the goal isn't reachable from any position in the round. */
 export type GoalReachability = PathOutcome | { readonly kind: 'never' };
 
-/** After this time, the search says that it does not know. */
-const PATIENCE_MS = 2_000;
+/** After this long, the search is stopped without an answer. */
+const SEARCH_TIMEOUT_MS = 2_000;
 
-/** Whether the goal can be reached from the player’s position, and whether that search is still running. A move makes the answer old. */
+/** Finds out whether the goal is reachable from the player's position. Any move resets `answer` to `null`. */
 export function usePathToGoal({ roundInPlay: { round }, attempt }: PuzzleStageProps) {
   const { searches } = useServices();
   const { indexes } = attempt.play.replay;
-  const [found, setFound] = useState<{ readonly after: MovePath; readonly outlook: GoalReachability } | null>(null);
+  // `after` holds the moves that had been made when the question was asked.
+  const [result, setResult] = useState<{ readonly after: MovePath; readonly outlook: GoalReachability } | null>(null);
   const [isSearching, setSearching] = useState(false);
-  const latest = useRef(indexes);
-  latest.current = indexes;
-  const findPath = async (told: (outcome: GoalReachability) => string): Promise<GoalReachability | null> => {
-    const outcome = known() ?? (await search());
-    if (latest.current !== indexes) return null;
-    setFound({ after: indexes, outlook: outcome });
-    announce(told(outcome));
+  const latestIndexes = useRef(indexes);
+  latestIndexes.current = indexes;
+  /** Finds and announces the answer. Resolves to `null` if the player has moved in the meantime. */
+  const findPath = async (describeOutcome: (outcome: GoalReachability) => string): Promise<GoalReachability | null> => {
+    const outcome = findStoredAnswer() ?? (await search());
+    if (latestIndexes.current !== indexes) return null;
+    setResult({ after: indexes, outlook: outcome });
+    announce(describeOutcome(outcome));
     return outcome;
   };
-  /** What has been proven already needs no search. */
-  const known = (): GoalReachability | null => {
+  /** Answers from the round's stored proof if possible, which avoids a search. */
+  const findStoredAnswer = (): GoalReachability | null => {
     if (isRoundImpossible(round)) return { kind: 'never' };
-    const byTaps = hasMultiMoveTaps(round.guide) ? round.guideProof?.path : undefined;
-    const path = [byTaps, getSolutionPath(round)].find((each) => each && pathStartsWith(each, indexes));
+    const guidedPath = hasMultiMoveTaps(round.guide) ? round.guideProof?.path : undefined;
+    const path = [guidedPath, getSolutionPath(round)].find(
+      (candidate) => candidate && pathStartsWith(candidate, indexes),
+    );
     return path ? { kind: 'open', path: path.slice(indexes.length) } : null;
   };
   const search = async (): Promise<PathOutcome> => {
     setSearching(true);
-    const patience = new AbortController();
-    const { signal } = patience;
-    const timer = setTimeout(() => patience.abort(), PATIENCE_MS);
-    const question = { system: round.system, goal: round.goal, limit: MAX_PROOF_STATES, made: indexes };
-    const outcome = await searches.findPath(question, { signal, onProgress: () => undefined }).catch(toSolverFailure);
+    const controller = new AbortController();
+    const { signal } = controller;
+    const timer = setTimeout(() => controller.abort(), SEARCH_TIMEOUT_MS);
+    const request = { system: round.system, goal: round.goal, limit: MAX_PROOF_STATES, made: indexes };
+    const outcome = await searches.findPath(request, { signal, onProgress: () => undefined }).catch(toSolverFailure);
     clearTimeout(timer);
     setSearching(false);
     return outcome;
   };
-  return { answer: found?.after === indexes ? found.outlook : null, isSearching, findPath };
+  return { answer: result?.after === indexes ? result.outlook : null, isSearching, findPath };
 }

@@ -10,33 +10,35 @@ interface Refutation {
   /** The moves that had been made when the reason was given. */
   readonly after: MovePath;
   readonly text: string;
+  /** The reasons that have been shown to be wrong so far. */
   readonly refuted: ReadonlySet<Reason>;
 }
 
 /**
- * Makes a claim in a round with reasons, and says what is wrong with its reason until the next move. The words are the same whether the round can
- * be solved or not, unless every reason has failed or the round has none.
+ * Submits a claim made through `ClaimDialog`, and explains what's wrong with the chosen reason until the next move. The
+ * text is the same whether or not the round can be solved, unless every reason has failed or the round has none.
  */
 export function useRefutation({ model, roundInPlay: { round }, attempt }: PuzzleStageProps) {
   const { indexes } = attempt.play.replay;
-  const [last, setLast] = useState<Refutation | null>(null);
-  // By now the dialog has closed, and its live region with it.
+  const [lastRefutation, setLastRefutation] = useState<Refutation | null>(null);
+  // Announce in an effect, by which time the dialog has closed and its live region has gone with it.
   useEffect(() => {
-    if (last) announce(markupToPlainText(last.text));
-  }, [last]);
+    if (lastRefutation) announce(markupToPlainText(lastRefutation.text));
+  }, [lastRefutation]);
   const claim = (reason: Reason | undefined) => {
     model.apply({ kind: 'claim', reason });
     if (reason === undefined) {
-      if (!isRoundImpossible(round)) setLast({ after: indexes, text: '**It can be done.**', refuted: new Set() });
+      if (!isRoundImpossible(round))
+        setLastRefutation({ after: indexes, text: '**It can be done.**', refuted: new Set() });
       return;
     }
     if (reason.why === undefined) return;
-    const refuted = new Set([...(last?.refuted ?? []), reason]);
+    const refuted = new Set([...(lastRefutation?.refuted ?? []), reason]);
     const verdict =
       refuted.size === round.reasons?.length
         ? 'None of these reasons applies: it can be done.'
         : 'That reason is wrong.';
-    setLast({ after: indexes, text: `**${verdict}** ${reason.why}`, refuted });
+    setLastRefutation({ after: indexes, text: `**${verdict}** ${reason.why}`, refuted });
   };
-  return { claim, refutation: last?.after === indexes ? last.text : null };
+  return { claim, refutation: lastRefutation?.after === indexes ? lastRefutation.text : null };
 }

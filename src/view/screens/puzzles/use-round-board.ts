@@ -1,4 +1,6 @@
-/** Works out what a round's board offers in the player's position, and turns a tap on it into an action. */
+/**
+ * Works out which moves a round's board offers in the player's position, and turns a tap on the board into an action.
+ */
 import { useMemo } from 'preact/hooks';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
 import type { MoveOffer } from '#view/figures/timeline/move-offer.ts';
@@ -22,12 +24,12 @@ export interface RoundBoard extends RoundOffer {
   /** The index of the move that a hint points at. */
   readonly shown: number | undefined;
   readonly onMove: (index: number) => void;
-  /** Absent while something is left to decide. */
+  /** Delivers the remaining messages. `undefined` while the player still has something to decide. */
   readonly deliverRest: (() => void) | undefined;
 }
 
-/** The board numbers the named actions from here, which is beyond the moves of any position. */
-const FIRST_ACTION = 1000;
+/** Named actions get move indexes from this number up, which is more moves than any position has. */
+const FIRST_ACTION_INDEX = 1000;
 
 export function useRoundBoard(
   { model, roundInPlay, attempt }: PuzzleStageProps,
@@ -37,55 +39,58 @@ export function useRoundBoard(
   const { replay } = attempt.play;
   const state = lastState(replay);
   const guide = getActiveGuide(roundInPlay, replay.indexes);
-  const shown = hint && indexOf(hint, guide);
-  const offer = useMemo(() => buildRoundOffer(roundInPlay, guide, state, shown), [replay, shown]);
-  // A guide has its own bundles.
-  const rest = useMemo(
+  const hintedIndex = hint && getChoiceIndex(hint, guide);
+  const offer = useMemo(() => buildRoundOffer(roundInPlay, guide, state, hintedIndex), [replay, hintedIndex]);
+  // A guide groups moves in its own way, so it doesn't get a "Deliver the rest" button.
+  const remainingDeliveries = useMemo(
     () => (guide ? [] : findRemainingDeliveries(game, state, compileCondition(round.goal, game))),
     [replay],
   );
-  const choiceAt = (index: number): TapChoice => {
-    const action = guide?.actions?.[index - FIRST_ACTION];
+  const getChoiceAt = (index: number): TapChoice => {
+    const action = guide?.actions?.[index - FIRST_ACTION_INDEX];
     return action ? { kind: 'action', action } : { kind: 'move', index };
   };
   return {
     ...offer,
     guide,
-    shown,
-    // A hint may mean a move without its chain.
-    onMove: (index) => model.apply(hint && index === shown ? hint : choiceAt(index)),
-    deliverRest: rest.length > 0 ? () => model.apply({ kind: 'singleMoves', moves: rest }) : undefined,
+    shown: hintedIndex,
+    // Apply the hint's own choice, because it may be a single move without the chain that normally follows it.
+    onMove: (index) => model.apply(hint && index === hintedIndex ? hint : getChoiceAt(index)),
+    deliverRest:
+      remainingDeliveries.length > 0
+        ? () => model.apply({ kind: 'singleMoves', moves: remainingDeliveries })
+        : undefined,
   };
 }
 
-function indexOf(choice: TapChoice, guide: Guide | undefined): number | undefined {
-  if (choice.kind === 'action') return FIRST_ACTION + (guide?.actions?.indexOf(choice.action) ?? 0);
+function getChoiceIndex(choice: TapChoice, guide: Guide | undefined): number | undefined {
+  if (choice.kind === 'action') return FIRST_ACTION_INDEX + (guide?.actions?.indexOf(choice.action) ?? 0);
   return choice.kind === 'move' ? choice.index : choice.moves[0];
 }
 
 export function buildRoundOffer(
-  play: RoundInPlay,
+  roundInPlay: RoundInPlay,
   guide: Guide | undefined,
   state: unknown,
-  hinted?: number,
+  hintedIndex?: number,
 ): RoundOffer {
-  const { board, moves, actions, allMoves } = buildGuidedOffer(play, guide, state, hinted);
-  const named = (guide?.actions ?? []).map((action, place) => {
+  const { board, moves, actions, allMoves } = buildGuidedOffer(roundInPlay, guide, state, hintedIndex);
+  const namedActions = (guide?.actions ?? []).map((action, actionIndex) => {
     const handle: MoveHandle = { on: 'board', verb: action.label };
-    return { action, handle, index: FIRST_ACTION + place, isPossible: actions.includes(action) };
+    return { action, handle, index: FIRST_ACTION_INDEX + actionIndex, isPossible: actions.includes(action) };
   });
   return {
     state: board,
     allMoves,
     moves: [
-      ...named.flatMap(({ action, handle, index, isPossible }) =>
+      ...namedActions.flatMap(({ action, handle, index, isPossible }) =>
         isPossible ? { index, sentence: action.label, handles: [handle] } : [],
       ),
       ...moves,
     ],
     forbidden: [
-      ...named.flatMap(({ action, handle, isPossible }) => (isPossible ? [] : { handle, rule: action.whyNot })),
-      ...(play.game.forbidden?.(state) ?? []).filter(({ handle }) => hasBoardButton(handle, guide, board)),
+      ...namedActions.flatMap(({ action, handle, isPossible }) => (isPossible ? [] : { handle, rule: action.whyNot })),
+      ...(roundInPlay.game.forbidden?.(state) ?? []).filter(({ handle }) => hasBoardButton(handle, guide, board)),
     ],
   };
 }

@@ -5,6 +5,10 @@ import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import { getSolutionPath } from '#simulation/puzzles/attempt.ts';
 import type { PuzzleStageProps } from './stage-props.ts';
 
+/**
+ * Returns the fixed layout of a custom game's stage, based on the round's solution, or on its example attempt if it's
+ * impossible.
+ */
 export const useScenery = ({ model, roundInPlay: { game, round } }: PuzzleStageProps): Scenery =>
   useMemo(
     () =>

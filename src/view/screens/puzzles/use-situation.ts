@@ -9,13 +9,16 @@ import { focusGoal } from './round-goal.tsx';
 import type { PuzzleStageProps } from './stage-props.ts';
 
 /**
- * `pinned`: a large screen always shows it. `shared`: it's above the live board for as long as both fit. `first`: they don't
- * fit, so it comes before the board, until the player taps Start. `folded`: the board has taken its room.
+ * Where the situation is shown:
+ * - `pinned`: always visible, on a large screen.
+ * - `shared`: above the live board, for as long as both fit.
+ * - `first`: before the live board, until the player taps Start, because they don't both fit.
+ * - `folded`: hidden, because the board needs the space.
  */
 export type SituationPlacement = 'pinned' | 'shared' | 'first' | 'folded';
 
 interface BoardStatus {
-  /** A mistake needs all the room to play out. */
+  /** Playing out a mistake needs all the available space. */
   readonly isDeadEnd: boolean;
   /** A claim replaces the board, so there's nothing to measure. */
   readonly isClaiming: boolean;
@@ -23,13 +26,13 @@ interface BoardStatus {
 
 interface Situation {
   readonly place: SituationPlacement;
-  /** Goes from the situation to the board. */
+  /** Dismisses the situation and makes the board live. */
   readonly start: () => void;
 }
 
 /**
- * A timeline's buttons keep their distance from the bottom of the screen, so folding the situation only makes the timeline
- * taller. The nodes of a custom game's stage would move, so a phone never shows the situation above a live stage.
+ * A timeline's buttons are anchored to the bottom of the screen, so hiding the situation only makes the timeline
+ * taller. The nodes on a custom game's stage would move, so a phone never shows the situation above a live stage.
  */
 export function useSituation(
   { roundInPlay, attempt }: PuzzleStageProps,
@@ -40,36 +43,39 @@ export function useSituation(
   const isOpening = isAtRoundStart(roundInPlay, attempt);
   const canShare = hasTimeline(roundInPlay.game);
   const [isCrowded, setCrowded] = useState(false);
-  const [hasBegun, setBegun] = useState(!isOpening);
+  const [hasStarted, setStarted] = useState(!isOpening);
   const canFit = canShare && !isCrowded && !isDeadEnd;
-  const place = choosePlace({ isLarge, canFit, isUnread: isOpening && !hasBegun });
-  const isLive = place !== 'first';
+  const placement = choosePlacement({ isLarge, canFit, isUnread: isOpening && !hasStarted });
+  const isLive = placement !== 'first';
   useLayoutEffect(() => {
-    if (!isOpening) setBegun(true);
+    if (!isOpening) setStarted(true);
   }, [isOpening]);
   // Once the player has touched a live board, a smaller window must not replace their menu or dialog with the situation.
   useEffect(() => {
-    if (!isLive || hasBegun) return undefined;
-    const begin = (): void => setBegun(true);
-    return onWindowEvents({ pointerdown: begin, click: begin, keydown: begin });
-  }, [isLive, hasBegun]);
+    if (!isLive || hasStarted) return undefined;
+    const markStarted = (): void => setStarted(true);
+    return onWindowEvents({ pointerdown: markStarted, click: markStarted, keydown: markStarted });
+  }, [isLive, hasStarted]);
   useLayoutEffect(() => {
     if (isDeadEnd) setCrowded(true);
     else if (isOpening) setCrowded(false);
   }, [isDeadEnd, isOpening]);
-  const isMeasured = place === 'shared' && !isClaiming;
-  useLayoutEffect(() => (isMeasured ? watchRoom(() => setCrowded(true)) : undefined), [isMeasured, attempt]);
+  const shouldMeasure = placement === 'shared' && !isClaiming;
+  useLayoutEffect(
+    () => (shouldMeasure ? watchForCrowding(() => setCrowded(true)) : undefined),
+    [shouldMeasure, attempt],
+  );
   const start = (): void => {
-    setBegun(true);
+    setStarted(true);
     window.scrollTo(0, 0);
     focusGoal();
   };
   // A board that isn't live yet still looks tappable, so a tap on it does the same as Start.
   useEffect(() => (isLive ? undefined : watchBoardTaps(start)), [isLive]);
-  return { place, start };
+  return { place: placement, start };
 }
 
-function choosePlace({
+function choosePlacement({
   isLarge,
   canFit,
   isUnread,
@@ -86,10 +92,13 @@ function watchBoardTaps(onTap: () => void): () => void {
   return () => board?.removeEventListener('click', onTap);
 }
 
-/** Checks the room before the next paint, and when the window or the text is resized. Returns a function that stops this. */
-function watchRoom(onCrowded: () => void): () => void {
+/**
+ * Checks the available space before the next paint, and whenever the window or the text is resized. Returns a function
+ * that stops watching.
+ */
+function watchForCrowding(onCrowded: () => void): () => void {
   const check = (): void => {
-    if (!hasRoom()) onCrowded();
+    if (!hasEnoughSpace()) onCrowded();
   };
   const stopObserving = observeSize(document.querySelector('[data-situation]'), check);
   const stopListening = onWindowEvents({ resize: check });
@@ -99,12 +108,12 @@ function watchRoom(onCrowded: () => void): () => void {
   };
 }
 
-/** A timeline needs this height to show a message and its response. It's 136 px at the usual text size. */
+/** A timeline needs this height to show a message and its response. That's 136 px at the default text size. */
 const MIN_TIMELINE_REM = 8.5;
 
-function hasRoom(): boolean {
+function hasEnoughSpace(): boolean {
   const page = document.documentElement;
-  const past = document.querySelector('[data-table] [data-past]');
+  const timeline = document.querySelector('[data-table] [data-past]');
   const remPx = Number.parseFloat(getComputedStyle(page).fontSize);
-  return past !== null && past.clientHeight >= MIN_TIMELINE_REM * remPx && page.scrollHeight <= innerHeight + 1;
+  return timeline !== null && timeline.clientHeight >= MIN_TIMELINE_REM * remPx && page.scrollHeight <= innerHeight + 1;
 }

@@ -12,28 +12,32 @@ function createReviewsModel({ progress }: Services) {
   const { state, set } = createModelState<{ readonly reviews: readonly WritingRow[] }>({ reviews: [] });
   const load = async () => {
     const rows = await progress.rows('designReview');
-    if (rows.ok)
-      set({ reviews: rows.value.filter(hasWritingContent).sort((one, other) => other.changedAt - one.changedAt) });
+    if (rows.ok) set({ reviews: rows.value.filter(hasWritingContent).sort((a, b) => b.changedAt - a.changedAt) });
   };
   return { state, watch: () => loadAndWatch(progress, load, ['designReview']) };
 }
 
-/** Leads to the learner's design reviews. Its ring has a node for each question, lit if the latest review answers it. */
+/**
+ * Links to the learner's design reviews. Its ring has a node for each question, which is lit if the latest review
+ * answers it.
+ */
 export function DesignReviewTile({ pages: { questions, offersReviews } }: { readonly pages: QuestionPages }) {
   const { reviews } = useScreenModel(createReviewsModel).state.value;
-  const [latest] = reviews;
-  if (!offersReviews && !latest) return null;
-  const nodes = questions.map(({ id }) => ({ isLit: latest !== undefined && getFieldText(latest, id).trim() !== '' }));
-  const answered = nodes.filter(({ isLit }) => isLit).length;
+  const [latestReview] = reviews;
+  if (!offersReviews && !latestReview) return null;
+  const nodes = questions.map(({ id }) => ({
+    isLit: latestReview !== undefined && getFieldText(latestReview, id).trim() !== '',
+  }));
+  const answeredCount = nodes.filter(({ isLit }) => isLit).length;
   return (
     <Tile
       href={href('/questions/review/')}
       picture={<ProgressRing nodes={nodes} />}
-      kicker={latest && formatCount(reviews.length, 'design review')}
+      kicker={latestReview && formatCount(reviews.length, 'design review')}
       title="Review your own system"
       note={
-        latest
-          ? `${formatSystemName(getFieldText(latest, 'system'))}: ${answered}\u00a0of\u00a0${nodes.length} answered`
+        latestReview
+          ? `${formatSystemName(getFieldText(latestReview, 'system'))}: ${answeredCount}\u00a0of\u00a0${nodes.length} answered`
           : 'Answer the questions, and see which risks are open.'
       }
     />

@@ -6,7 +6,7 @@ import { Tile } from '#view/ui/drawing/tile.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import grid from '#view/features/page/tile-grid.module.css';
+import styles from '#view/features/page/tile-grid.module.css';
 import { DesignReviewTile } from './design-review-tile.tsx';
 
 interface ModelsData {
@@ -15,7 +15,7 @@ interface ModelsData {
   readonly drawings: Drawings;
 }
 
-/** The list of the design models. */
+/** Lists the design models. */
 export const modelsScreen: Screen<ModelsData> = {
   load: async (_params, content) => {
     const [pages, { modules }, drawings] = await Promise.all([
@@ -30,12 +30,12 @@ export const modelsScreen: Screen<ModelsData> = {
     <div class="page" data-columns data-hue={modules.at(-1)?.hue}>
       <PageHeader title="Test your design" back={{ path: '/practise/', name: 'Practise' }} />
       <p class="quiet">Enter your settings and search for ways your system can fail. Nothing leaves this device.</p>
-      <ul id="models" class={grid.above}>
+      <ul id="models" class={styles.above}>
         {pages.models.map(({ id, title, module }) => (
           <li key={id}>
             <Tile
               href={href(`/design/${id}/`)}
-              hue={modules.find((each) => each.id === module)?.hue}
+              hue={modules.find((candidate) => candidate.id === module)?.hue}
               layout="above"
               picture={<DrawingView drawing={drawings[`design:${id}`]} isDecorative />}
               title={title}

@@ -1,10 +1,13 @@
 import type { ModuleSummary } from '#content/compiled.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 
-/** The path behind a question's link, which names a section, a concept, or a paragraph of either. */
-export function resolveQuestionLink(to: string, modules: readonly ModuleSummary[]): string {
-  const [page = ''] = to.split('#');
-  const module = modules.find(({ sections, deeper }) => [...sections, ...deeper].some(({ id }) => id === page))?.id;
-  if (to.includes('#')) return getParagraphPath(to, module ?? '');
-  return module === undefined ? `/concepts/${to}/` : `/learn/${module}/${to}/`;
+/**
+ * Returns the path for a question's link, whose target is a section, a concept, or a paragraph in either
+ * (`page#paragraph`).
+ */
+export function resolveQuestionLink(target: string, modules: readonly ModuleSummary[]): string {
+  const [pageId = ''] = target.split('#');
+  const moduleId = modules.find(({ sections, deeper }) => [...sections, ...deeper].some(({ id }) => id === pageId))?.id;
+  if (target.includes('#')) return getParagraphPath(target, moduleId ?? '');
+  return moduleId === undefined ? `/concepts/${target}/` : `/learn/${moduleId}/${target}/`;
 }

@@ -22,7 +22,7 @@ import { resolveQuestionLink } from './question-link.ts';
 import { DesignReviewTile } from './design-review-tile.tsx';
 import styles from './questions-screen.module.css';
 
-const loadTable = async () => (await import('#view/features/questions/questions-table.tsx')).QuestionsTable;
+const loadQuestionsTable = async () => (await import('#view/features/questions/questions-table.tsx')).QuestionsTable;
 
 interface QuestionsData {
   readonly pages: QuestionPages;
@@ -45,13 +45,13 @@ export const questionsScreen: Screen<QuestionsData> = {
   View: QuestionsView,
 };
 
-/** The table of the questions, and the ways to use them. */
+/** The table of questions, followed by links to ways of using them. */
 function QuestionsView({ data }: { readonly data: QuestionsData }) {
   const { navigation } = useServices();
   const { intro, questions, workedExamples, sources, models } = data.pages;
   const hasModels = !import.meta.env.WITHOUT_LAB && models.length > 0;
   useEffect(() => {
-    // The list of the models was released under this address.
+    // Redirect old links: earlier releases listed the design models at this page's `#models`.
     if (hasModels && navigation.currentUrl().fragment === 'models') navigation.replace('/design/');
   }, []);
   return (
@@ -76,7 +76,7 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
         </div>
         <div class="stack loose">
           <Prose as="p" class="quiet" text={intro} />
-          <ClosingTile {...data} />
+          <ClosingSectionTile {...data} />
           <DesignReviewTile pages={data.pages} />
           <RowList>
             {hasModels && <LinkRow href={href('/design/')}>Test your design</LinkRow>}
@@ -89,12 +89,12 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
           </RowList>
         </div>
       </div>
-      <PrintOnly load={loadTable} props={{ questions, hasRoom: true }} />
+      <PrintOnly load={loadQuestionsTable} props={{ questions, hasRoom: true }} />
     </ReferencesProvider>
   );
 }
 
-function ClosingTile({ modules, drawings }: QuestionsData) {
+function ClosingSectionTile({ modules, drawings }: QuestionsData) {
   const module = modules.find(({ deeper }) => deeper.some(({ isClosing }) => isClosing));
   const section = module?.deeper.find(({ isClosing }) => isClosing);
   if (!module || !section) return null;
@@ -125,26 +125,29 @@ function ExampleLinks({ examples }: { readonly examples: QuestionPages['workedEx
 function QuestionRow({ question, data }: { readonly question: Question; readonly data: QuestionsData }) {
   const { id, text, why, section, examples, traps, links, concepts } = question;
   const { titles } = data.pages;
-  const more = [...new Set([...links.map(({ to }) => to), ...concepts])].filter((to) => to !== section);
+  const furtherReading = [...new Set([...links.map(({ to }) => to), ...concepts])].filter(
+    (target) => target !== section,
+  );
   const row = (
     <div class={styles.row}>
       <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
     </div>
   );
-  if (!section && examples.length + traps.length + more.length === 0) return <div class={styles.plain}>{row}</div>;
+  if (!section && examples.length + traps.length + furtherReading.length === 0)
+    return <div class={styles.plain}>{row}</div>;
   return (
     <Disclosure summary={row}>
-      <Texts title="For example" texts={examples} />
-      <Texts title="Traps" texts={traps.map((trap) => trap.text)} />
+      <BulletList title="For example" texts={examples} />
+      <BulletList title="Traps" texts={traps.map((trap) => trap.text)} />
       {section && <Button href={href(resolveQuestionLink(section, data.modules))}>Read “{titles[section]}”</Button>}
-      {more.length > 0 && (
+      {furtherReading.length > 0 && (
         <>
           <h3 class="kicker">Learn more</h3>
           <ul class={classNames('chips', styles.links)}>
-            {more.map((to) => (
-              <li key={to}>
-                <a href={href(resolveQuestionLink(to, data.modules))}>
-                  {titles[to] ?? links.find((link) => link.to === to)?.text}
+            {furtherReading.map((target) => (
+              <li key={target}>
+                <a href={href(resolveQuestionLink(target, data.modules))}>
+                  {titles[target] ?? links.find((link) => link.to === target)?.text}
                 </a>
               </li>
             ))}
@@ -155,7 +158,7 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
   );
 }
 
-function Texts({ title, texts }: { readonly title: string; readonly texts: readonly string[] }) {
+function BulletList({ title, texts }: { readonly title: string; readonly texts: readonly string[] }) {
   if (texts.length === 0) return null;
   return (
     <>

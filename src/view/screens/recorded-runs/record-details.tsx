@@ -23,7 +23,7 @@ interface RecordDetailsProps {
   readonly pages: RecordPages;
 }
 
-/** One recorded run, with everything that is known about it. */
+/** The page for one recorded run. */
 export function RecordDetails({ record, pages }: RecordDetailsProps) {
   const { summary, steps, since = [] } = record;
   const texts = [summary, ...steps.map(({ says = '' }) => says), ...since.map(({ text }) => text)];
@@ -49,8 +49,8 @@ export function RecordDetails({ record, pages }: RecordDetailsProps) {
         <Transcript steps={record.steps} />
         {run && <RunFigure run={run} title="Messages between the servers" />}
         <TryIt commands={record.tryIt} />
-        <Results record={record} />
-        <Places places={record.places} />
+        <RunResults record={record} />
+        <CourseLinks places={record.places} />
         {sources.length > 0 && (
           <section class="stack loose">
             <h2 class="subhead">Sources</h2>
@@ -62,8 +62,8 @@ export function RecordDetails({ record, pages }: RecordDetailsProps) {
   );
 }
 
-/** What came out in every pass, and how long things took. */
-const Results = ({ record: { facts, times } }: { readonly record: RecordPage }) => (
+/** The results that were the same every time the run was repeated, and how long things took. */
+const RunResults = ({ record: { facts, times } }: { readonly record: RecordPage }) => (
   <section class="stack loose">
     <h2 class="subhead">What came out each time</h2>
     <ul class="read bullets">
@@ -85,7 +85,7 @@ const Results = ({ record: { facts, times } }: { readonly record: RecordPage }) 
           {times.map(({ id, text, leastMs, mostMs }) => (
             <tr key={id}>
               <td>{text}</td>
-              <td>{secondsWords(leastMs, mostMs)}</td>
+              <td>{formatSecondsRange(leastMs, mostMs)}</td>
             </tr>
           ))}
         </tbody>
@@ -94,14 +94,14 @@ const Results = ({ record: { facts, times } }: { readonly record: RecordPage }) 
   </section>
 );
 
-/** "1.2 to 1.6", or "0.005 to 0.016" for times below a tenth of a second */
-function secondsWords(leastMs: number, mostMs: number): string {
-  const digits = leastMs < 100 ? 3 : 1;
-  const [least, most] = [leastMs, mostMs].map((ms) => (ms / 1000).toFixed(digits));
-  return least === most ? `${least}` : `${least} to ${most}`;
+/** Formats a range in seconds, such as "1.2 to 1.6", or "0.005 to 0.016" if it starts below a tenth of a second. */
+function formatSecondsRange(minMs: number, maxMs: number): string {
+  const digits = minMs < 100 ? 3 : 1;
+  const [min, max] = [minMs, maxMs].map((ms) => (ms / 1000).toFixed(digits));
+  return min === max ? `${min}` : `${min} to ${max}`;
 }
 
-function Places({ places }: Pick<RecordPage, 'places'>) {
+function CourseLinks({ places }: Pick<RecordPage, 'places'>) {
   if (places.length === 0) return null;
   return (
     <section class="stack loose">

@@ -17,14 +17,16 @@ interface RecordListProps {
   readonly drawings: Drawings;
 }
 
-/** All runs that were recorded on real servers, for people who look something up at work. */
+/**
+ * Lists all the runs that were recorded on real servers, with a filter for people who are looking something up at work.
+ */
 export function RecordList({ records, drawings }: RecordListProps) {
   const [query, setQuery] = useFilterText();
-  const found = useMemo(() => matchingRecords(records, query), [records, query]);
+  const matches = useMemo(() => filterRecords(records, query), [records, query]);
   const isFiltered = query.trim() !== '';
-  const find = (words: string) => {
-    setQuery(words);
-    const count = matchingRecords(records, words).length;
+  const updateQuery = (newQuery: string) => {
+    setQuery(newQuery);
+    const count = filterRecords(records, newQuery).length;
     announce(formatCount(count, 'run'));
   };
   return (
@@ -37,17 +39,17 @@ export function RecordList({ records, drawings }: RecordListProps) {
       <FilterField
         label="Find an error, command or problem"
         value={query}
-        onInput={find}
-        count={isFiltered ? `${found.length} of ${records.length}` : undefined}
+        onInput={updateQuery}
+        count={isFiltered ? `${matches.length} of ${records.length}` : undefined}
       />
-      {[...new Set(found.map(({ system }) => system))].map((system) => (
+      {[...new Set(matches.map(({ system }) => system))].map((system) => (
         <SystemRuns
           key={system}
-          runs={found.filter((run) => run.system === system)}
+          runs={matches.filter((run) => run.system === system)}
           {...{ system, drawings, isFiltered }}
         />
       ))}
-      {found.length === 0 && (
+      {matches.length === 0 && (
         <EmptyState
           title="No run with these words"
           action={
@@ -61,22 +63,22 @@ export function RecordList({ records, drawings }: RecordListProps) {
   );
 }
 
-/** The records in which each word of the query begins some word, be it in their text, a command or an output. */
-function matchingRecords(records: readonly RecordPage[], query: string): readonly RecordPage[] {
+/** Returns the records in which every word of the query is a prefix of some word in the text, commands or output. */
+function filterRecords(records: readonly RecordPage[], query: string): readonly RecordPage[] {
   const words = splitQueryWords(query);
   if (words.length === 0) return records;
   return records.filter((record) => {
-    const text = normaliseForSearch(textOf(record));
+    const text = normaliseForSearch(getSearchableText(record));
     return words.every((word) => hasWordWithPrefix(text, word));
   });
 }
 
-function textOf({ title, system, version, summary, words = [], steps }: RecordPage): string {
-  const typed = steps.flatMap(({ command = '', output = [], event = '', says = '' }) => [
+function getSearchableText({ title, system, version, summary, words = [], steps }: RecordPage): string {
+  const transcriptLines = steps.flatMap(({ command = '', output = [], event = '', says = '' }) => [
     command,
     ...output,
     event,
     markupToPlainText(says),
   ]);
-  return [title, system, version, markupToPlainText(summary), ...words, ...typed].join('\n');
+  return [title, system, version, markupToPlainText(summary), ...words, ...transcriptLines].join('\n');
 }

@@ -8,21 +8,21 @@ import { RecordList } from './record-list.tsx';
 
 interface RecordsData {
   readonly pages: RecordPages;
-  /** Both are absent on the page that lists them all. */
+  /** This and `removed` are both absent on the list page. */
   readonly record?: RecordPage;
   readonly removed?: RemovedRecord;
   /** Only loaded for the list. */
   readonly drawings?: Drawings;
 }
 
-/** The runs that were recorded on real servers: the list of them all, or the one that the address names. */
+/** Shows the runs that were recorded on real servers: either the full list, or the run named in the URL. */
 export const recordsScreen: Screen<RecordsData> = {
   load: async ({ record: id }, content) => {
     const [pages, drawings] = await Promise.all([content.records(), id === undefined && content.drawings()]);
     if (drawings) return { pages, drawings };
-    const record = pages.records.find((each) => each.id === id);
+    const record = pages.records.find((candidate) => candidate.id === id);
     if (record) return { pages, record };
-    const removed = pages.removed.find((each) => each.id === id);
+    const removed = pages.removed.find((candidate) => candidate.id === id);
     return removed && { pages, removed };
   },
   title: ({ record, removed }) => {
@@ -39,7 +39,7 @@ export const recordsScreen: Screen<RecordsData> = {
   },
 };
 
-/** Stays on the screen, so that whoever follows an old link learns what has become of the run. */
+/** Shown instead of a redirect, so that anyone following an old link learns why the run was removed. */
 function RemovedRun({ model }: { readonly model: string }): JSX.Element {
   return (
     <div class="page">

@@ -18,7 +18,7 @@ interface SystemRunsProps {
   readonly isFiltered: boolean;
 }
 
-const hues: Record<RecordPage['system'], Hue> = {
+const SYSTEM_HUES: Record<RecordPage['system'], Hue> = {
   etcd: 'indigo',
   PostgreSQL: 'teal',
   Redis: 'teal',
@@ -26,9 +26,9 @@ const hues: Record<RecordPage['system'], Hue> = {
 };
 
 export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsProps): VNode {
-  const drawing = drawingOf(system, drawings);
+  const drawing = findSystemDrawing(system, drawings);
   const versions = [...new Set(runs.map(({ version }) => version))].sort();
-  const head = (
+  const header = (
     <>
       {drawing && (
         <Banner>
@@ -42,8 +42,8 @@ export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsPro
     </>
   );
   return (
-    <section class={`box ${styles.system}`} data-hue={hues[system]}>
-      <Disclosure summary={head} isOpen={isFiltered}>
+    <section class={`box ${styles.system}`} data-hue={SYSTEM_HUES[system]}>
+      <Disclosure summary={header} isOpen={isFiltered}>
         <ul class="lines">
           {runs.map(({ id, title, summary }) => (
             <li key={id} class="entry">
@@ -57,8 +57,8 @@ export function SystemRuns({ system, runs, drawings, isFiltered }: SystemRunsPro
   );
 }
 
-/** The drawing of the system's design model, or else of a section that's named after it. */
-function drawingOf(system: string, drawings: Drawings): Drawing | undefined {
+/** Returns the drawing for the system's design model, or else for a section that's named after the system. */
+function findSystemDrawing(system: string, drawings: Drawings): Drawing | undefined {
   const id = system.toLowerCase();
   return drawings[`design:${id}`] ?? Object.entries(drawings).find(([key]) => key.startsWith(`section:${id}`))?.[1];
 }

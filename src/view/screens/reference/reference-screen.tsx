@@ -19,14 +19,14 @@ import styles from './reference-screen.module.css';
 
 interface ReferenceData {
   readonly page: ReferencePages['pages'][number];
-  /** The other protocols that have such a page. */
+  /** The other protocols' reference pages. */
   readonly others: ReferencePages['pages'];
   readonly meanings: ReferencePages['meanings'];
-  /** In the order in which they are cited. */
+  /** The page's sources, in the order they're cited. */
   readonly sources: readonly Source[];
   /** The colour of the module that teaches the protocol. */
   readonly hue: Hue | undefined;
-  /** From the first section that teaches the protocol. */
+  /** The drawing from the first section that teaches the protocol. */
   readonly drawing: Drawing | undefined;
 }
 
@@ -37,11 +37,11 @@ export const referenceScreen: Screen<ReferenceData> = {
       content.track(),
       content.drawings(),
     ]);
-    const page = pages.find((each) => each.protocol === protocol);
+    const page = pages.find((candidate) => candidate.protocol === protocol);
     return (
       page && {
         page,
-        others: pages.filter((each) => each !== page),
+        others: pages.filter((candidate) => candidate !== page),
         meanings,
         drawing: drawings[`section:${page.sections[0]}`],
         sources: listCitedSources(page, sources),
@@ -102,7 +102,7 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
           <section class={styles.after}>
             <h2 class="subhead">Sources</h2>
             <SourceList sources={sources} />
-            {others.length > 0 && <OtherPages pages={others} />}
+            {others.length > 0 && <OtherProtocolLinks pages={others} />}
           </section>
         </div>
       </div>
@@ -110,7 +110,7 @@ function ReferenceView({ data: { page, others, meanings, sources, hue, drawing }
   );
 }
 
-const OtherPages = ({ pages }: { readonly pages: ReferencePages['pages'] }) => (
+const OtherProtocolLinks = ({ pages }: { readonly pages: ReferencePages['pages'] }) => (
   <>
     <h2 class="subhead">Other protocols</h2>
     <ul class="chips">

@@ -1,14 +1,16 @@
-/** The three parts of a page to look up a protocol: what a node keeps, what it sends, and what it does. */
+/**
+ * The three sections of a protocol's reference page: a node's state, the messages it sends, and the rules it follows.
+ */
 import type { RuleHarm, ReferencePage, ReferenceRule } from '#content/reference/reference-page.ts';
 import { buildProtocolLabLink } from '#view/figures/player/lab-link.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import styles from './reference-screen.module.css';
 
-interface PartProps {
+interface SectionProps {
   readonly page: ReferencePage;
 }
 
-export function ProtocolStateSection({ page: { state, protocol } }: PartProps) {
+export function ProtocolStateSection({ page: { state, protocol } }: SectionProps) {
   return (
     <section id="state" class={styles.part}>
       <h2 class="subhead">State</h2>
@@ -39,7 +41,7 @@ export function ProtocolStateSection({ page: { state, protocol } }: PartProps) {
   );
 }
 
-export function ProtocolMessagesSection({ page: { messages } }: PartProps) {
+export function ProtocolMessagesSection({ page: { messages } }: SectionProps) {
   return (
     <section id="messages" class={styles.part}>
       <h2 class="subhead">Messages</h2>
@@ -63,7 +65,7 @@ export function ProtocolMessagesSection({ page: { messages } }: PartProps) {
   );
 }
 
-export function ProtocolRulesSection({ page: { rules: groups, protocol } }: PartProps) {
+export function ProtocolRulesSection({ page: { rules: groups, protocol } }: SectionProps) {
   return (
     <section id="rules" class={styles.part}>
       <h2 class="subhead">Rules</h2>
@@ -105,7 +107,7 @@ function RuleEntry({
   );
 }
 
-/** What goes wrong, with a link to the lab if the lab can show it. */
+/** Says what goes wrong without a rule or a piece of state, with a link to the lab if the lab can show it. */
 function HarmText({ harm: { text, broken }, protocol }: { readonly harm: RuleHarm; readonly protocol: string }) {
   return (
     <>

@@ -1,4 +1,4 @@
-/** What is drawn anew in every frame: the rings of the timers, and the messages on their wires. */
+/** The parts of the stage that are redrawn every frame: the nodes' timer rings, and the messages on their wires. */
 import { getNodeCountdown } from '#simulation/lab/moment.ts';
 import { Cross } from '#view/ui/drawing/shapes.tsx';
 import type { LabModel } from '../lab-model.ts';
@@ -16,33 +16,35 @@ import {
 } from '#view/figures/stage/stage-geometry.ts';
 import styles from './lab-stage.module.css';
 
-interface MovingProps {
+interface AnimationLayerProps {
   readonly model: LabModel;
+  /** Each node's appearance, indexed by node ID. */
   readonly looks: readonly LabNodeAppearance[];
   readonly room: StageSize;
+  /** Called with the key of the message that was tapped. */
   readonly onMessage: (key: string) => void;
 }
 
-export function AnimationLayer({ model, looks, room, onMessage }: MovingProps) {
+export function AnimationLayer({ model, looks, room, onMessage }: AnimationLayerProps) {
   const moment = useAnimatedMoment(model);
-  // Another cluster may have been put on the board since the looks were made.
+  // A different cluster may have been loaded since the nodes' appearances were computed.
   if (moment?.world.nodes.length !== looks.length) return null;
   const messages = layOutStageMessages(moment, looks, room, !model.isPlaying.value && !model.isQuiet.value);
-  // Labels are drawn last, so that no envelope covers them.
-  const stacked = messages.toReversed().sort((one, other) => Number(one.label !== null) - Number(other.label !== null));
+  // Labelled messages are drawn last, so that other messages can't cover their labels.
+  const messagesInDrawOrder = messages.toReversed().sort((a, b) => Number(a.label !== null) - Number(b.label !== null));
   return (
     <>
       {looks.map(({ node, place, hue }) => {
-        const share = getNodeCountdown(moment, node)?.share ?? 0;
+        const fractionLeft = getNodeCountdown(moment, node)?.share ?? 0;
         return (
-          share > 0 && (
+          fractionLeft > 0 && (
             <path
               key={node}
               class={styles.timer}
               data-hue={hue}
               d={nodeOutlinePath(place, NODE_OUTER_RADIUS - 1)}
               pathLength={1}
-              stroke-dasharray={`${share.toFixed(3)} 2`}
+              stroke-dasharray={`${fractionLeft.toFixed(3)} 2`}
             />
           )
         );
@@ -51,7 +53,7 @@ export function AnimationLayer({ model, looks, room, onMessage }: MovingProps) {
         ({ key, kind, from, to, state }) =>
           (kind !== 'routine' || state === 'cause') && <Wire key={`wire ${key}`} from={from} to={to} state={state} />,
       )}
-      {stacked.map(({ key, kind, at, label, state }) => {
+      {messagesInDrawOrder.map(({ key, kind, at, label, state }) => {
         const [width] = pillSize(label ?? '');
         return (
           <g
@@ -78,7 +80,7 @@ export function AnimationLayer({ model, looks, room, onMessage }: MovingProps) {
   );
 }
 
-/** The wire of a lost message ends half-way. */
+/** The wire that a message is travelling on, with an arrowhead. A lost message's wire stops halfway instead. */
 function Wire({ from, to, state }: Pick<DrawnMessage, 'from' | 'to' | 'state'>) {
   if (state === 'lost') {
     return (

@@ -1,4 +1,4 @@
-/** Which messages are drawn where, and which of them have room for a label. */
+/** Decides where each message is drawn on the stage, and which messages get a label. */
 import type { Point } from '#content/figures/drawing.ts';
 import { classifyMessage, getMessageLabel, type MessageDisplayKind } from '#simulation/lab/guides/guide.ts';
 import { listInFlightMessages, type InFlightMessage, type LabMoment } from '#simulation/lab/moment.ts';
@@ -16,77 +16,102 @@ export interface DrawnMessage {
   readonly kind: MessageDisplayKind;
   readonly from: NodePlacement;
   readonly to: NodePlacement;
+  /** The message's centre. */
   readonly at: Point;
   readonly label: string | null;
-  /** The cause has just arrived or got lost. A message that a script leaves waiting is stale, and is drawn faintly. */
+  /**
+   * `cause` has just arrived, causing the current event, and `lost` has just been dropped. `stale` is a message that a
+   * script left undelivered, and is drawn faintly.
+   */
   readonly state: 'cause' | 'lost' | 'moving' | 'stale';
 }
 
-const SHAPE: Point = [16, 16];
-const MOST_LABELS = 2;
+/** The width and height of a message without a label, in pixels. */
+const MESSAGE_SIZE: Point = [16, 16];
+const MAX_LABELS = 2;
+/** Estimates the width and height, in pixels, of the pill that holds a message's icon and label. */
 export const pillSize = (label: string): Point => [31 + 6 * label.length, 20];
 
 /**
- * The message that has just arrived stays on its wire, because it is what the sentence below speaks of. Of messages that
- * say the same, one gets a label, if that covers nothing.
+ * Lays out the messages at this moment. The message that has just arrived or been lost stays on its wire, because the
+ * narration describes it. An in-flight message only gets a label if no other message shows the same one, and if the
+ * label covers nothing.
+ *
+ * A delivery that didn't cause a narrated event is only shown if `showsAnyArrival` is set.
  */
 export function layOutStageMessages(
   moment: LabMoment,
-  looks: readonly LabNodeAppearance[],
-  room: StageSize,
+  appearances: readonly LabNodeAppearance[],
+  stageSize: StageSize,
   showsAnyArrival: boolean,
 ): readonly DrawnMessage[] {
   const { setUp, run, cursor } = moment;
-  const last = run.history()[cursor];
-  const before = run.history()[cursor - 1]?.world ?? run.worldBeforeHistory();
-  const taken = looks.flatMap(getNodeBoundingBoxes);
-  const said = new Set<string>();
-  const drawn: DrawnMessage[] = [];
+  const lastEntry = run.history()[cursor];
+  const previousWorld = run.history()[cursor - 1]?.world ?? run.worldBeforeHistory();
+  const occupiedBoxes = appearances.flatMap(getNodeBoundingBoxes);
+  const usedLabels = new Set<string>();
+  const messages: DrawnMessage[] = [];
+  /** Whether the box overlaps nothing, and sticks out less than 10 px beyond either side of the stage. */
   const isFree = (box: StageBox): boolean =>
-    Math.abs(box[0][0] - room.width / 2) < (room.width - box[1][0]) / 2 + 10 &&
-    !taken.some((other) => boxesOverlap(other, box));
-  const add = ({ packet, kind, progress }: InFlightMessage, state: DrawnMessage['state']): void => {
-    const [from, to] = [packet.from, packet.to].map((node) => (looks[node] as LabNodeAppearance).place) as [
+    Math.abs(box[0][0] - stageSize.width / 2) < (stageSize.width - box[1][0]) / 2 + 10 &&
+    !occupiedBoxes.some((occupiedBox) => boxesOverlap(occupiedBox, box));
+  const addMessage = ({ packet, kind, progress }: InFlightMessage, state: DrawnMessage['state']): void => {
+    const [from, to] = [packet.from, packet.to].map((node) => (appearances[node] as LabNodeAppearance).place) as [
       NodePlacement,
       NodePlacement,
     ];
-    const brief = getMessageLabel(setUp, packet.message);
-    const size = pillSize(brief);
+    const label = getMessageLabel(setUp, packet.message);
+    const labelSize = pillSize(label);
     const isCause = state === 'cause' || state === 'lost';
-    const wantsLabel = state === 'moving' && kind !== 'routine' && !said.has(brief) && said.size < MOST_LABELS;
-    const onWire = wantsLabel ? [getPointBetweenNodes(from, to, progress, size, 4)] : [];
-    const places = isCause ? placesOfCause(from, to, size) : onWire;
-    const pill = places.find((at) => isFree([at, size])) ?? (isCause ? places[0] : undefined);
-    if (pill) {
-      taken.push([pill, [size[0] + 4, size[1] + 4]]);
-      said.add(brief);
+    const shouldLabel =
+      state === 'moving' && kind !== 'routine' && !usedLabels.has(label) && usedLabels.size < MAX_LABELS;
+    const positionsOnWire = shouldLabel ? [getPointBetweenNodes(from, to, progress, labelSize, 4)] : [];
+    const candidatePositions = isCause ? listCausePositions(from, to, labelSize) : positionsOnWire;
+    const labelPosition =
+      candidatePositions.find((candidate) => isFree([candidate, labelSize])) ??
+      (isCause ? candidatePositions[0] : undefined);
+    if (labelPosition) {
+      occupiedBoxes.push([labelPosition, [labelSize[0] + 4, labelSize[1] + 4]]);
+      usedLabels.add(label);
     }
-    const at = pill ?? getPointBetweenNodes(from, to, progress, SHAPE, 4);
-    drawn.push({
+    const position = labelPosition ?? getPointBetweenNodes(from, to, progress, MESSAGE_SIZE, 4);
+    messages.push({
       key: isCause ? `cause ${packet.key}` : packet.key,
       kind,
       from,
       to,
-      at,
-      label: pill ? brief : null,
+      at: position,
+      label: labelPosition ? label : null,
       state,
     });
   };
-  if (last && 'packet' in last.move && (last.event !== null || (showsAnyArrival && last.at === moment.at))) {
-    const kind = classifyMessage(setUp, before, last.move.packet);
-    const flight = { packet: last.move.packet, kind: kind === 'routine' && last.event ? 'data' : kind, progress: 0.5 };
-    add(flight, last.move.kind === 'drop' ? 'lost' : 'cause');
+  if (
+    lastEntry &&
+    'packet' in lastEntry.move &&
+    (lastEntry.event !== null || (showsAnyArrival && lastEntry.at === moment.at))
+  ) {
+    const kind = classifyMessage(setUp, previousWorld, lastEntry.move.packet);
+    const lastMessage = {
+      packet: lastEntry.move.packet,
+      kind: kind === 'routine' && lastEntry.event ? 'data' : kind,
+      progress: 0.5,
+    };
+    addMessage(lastMessage, lastEntry.move.kind === 'drop' ? 'lost' : 'cause');
   }
+  // At time 0, a script may have left more messages in the network than there are nodes. The older ones are faded.
   const isCrowded = moment.at === 0 && moment.world.network.length > setUp.order.length;
   for (const flight of listInFlightMessages(moment)) {
-    if (isCrowded && before.network.includes(flight.packet)) add({ ...flight, kind: 'routine' }, 'stale');
-    else add(flight, 'moving');
+    if (isCrowded && previousWorld.network.includes(flight.packet)) addMessage({ ...flight, kind: 'routine' }, 'stale');
+    else addMessage(flight, 'moving');
   }
-  return drawn;
+  return messages;
 }
 
-/** The middle of the wire if that is free, then other places on it, and then places beside it. */
-const placesOfCause = (from: NodePlacement, to: NodePlacement, size: Point): readonly Point[] =>
-  [0, 12, -12, 24, -24, 36, -36, 50, -50].flatMap((aside) =>
-    [0.5, 0.25, 0.75].map((way) => getPointBetweenNodes(from, to, way, size, aside)),
+/**
+ * Lists candidate positions for the label of the message that has just arrived or been lost, best first: the middle of
+ * the wire, other points on the wire, and then points further and further to either side.
+ */
+const listCausePositions = (from: NodePlacement, to: NodePlacement, size: Point): readonly Point[] =>
+  [0, 12, -12, 24, -24, 36, -36, 50, -50].flatMap((sideOffset) =>
+    [0.5, 0.25, 0.75].map((progress) => getPointBetweenNodes(from, to, progress, size, sideOffset)),
   );

@@ -1,51 +1,52 @@
 import { onWindowEvents } from '#view/ui/layout/window-event.ts';
 
 /**
- * Keeps screen readers and the focus out of everything around `layer`, until the returned function is called. `inert`
- * would do both, but it makes the browser style the whole page again, so it waits until the focus might leave.
+ * Hides everything outside `layer` from screen readers and keeps the focus out of it, until the returned function is
+ * called. `inert` does both, but it makes the browser restyle the whole page, so it's only set once the focus might
+ * leave the layer.
  */
 export function hideOtherElements(layer: HTMLElement): () => void {
-  const line = withAncestors(layer);
-  const marks: (readonly [Element, string])[] = [];
-  const mark = (attribute: string, value: string): void => {
-    for (const part of line.flatMap(siblingsOf)) {
-      // A modal dialog that opens in the meantime lies above the layer.
-      if (part.hasAttribute(attribute) || part.matches('dialog')) continue;
-      part.setAttribute(attribute, value);
-      marks.push([part, attribute]);
+  const layerAndAncestors = listSelfAndAncestors(layer);
+  const addedAttributes: (readonly [Element, string])[] = [];
+  const setOnOtherElements = (attribute: string, value: string): void => {
+    for (const element of layerAndAncestors.flatMap(listSiblings)) {
+      // Skip dialogs, because a modal dialog that opens later appears above the layer.
+      if (element.hasAttribute(attribute) || element.matches('dialog')) continue;
+      element.setAttribute(attribute, value);
+      addedAttributes.push([element, attribute]);
     }
   };
-  const hide = (): void => mark('aria-hidden', 'true');
-  const makeInert = (): void => mark('inert', '');
+  const hideFromScreenReaders = (): void => setOnOtherElements('aria-hidden', 'true');
+  const makeInert = (): void => setOnOtherElements('inert', '');
 
-  hide();
-  // A notice may appear while the page is covered.
-  const observer = new MutationObserver(hide);
-  for (const parent of [...line.slice(1), document.body]) observer.observe(parent, { childList: true });
+  hideFromScreenReaders();
+  // Elements such as notices can be added while the page is covered, and have to be hidden too.
+  const observer = new MutationObserver(hideFromScreenReaders);
+  for (const parent of [...layerAndAncestors.slice(1), document.body]) observer.observe(parent, { childList: true });
 
-  let focused = document.activeElement;
+  let lastFocusedElement = document.activeElement;
   const stopListening = onWindowEvents({
     keydown: (event) => {
       if (event instanceof KeyboardEvent && event.key === 'Tab') makeInert();
     },
-    // From the browser's own bars, the learner could tab into the page or search it.
+    // From the browser's toolbar, the learner could tab into the page or search its text.
     blur: makeInert,
-    // A script can move the focus at any time, and Safari 15.4 does not know `inert`.
+    // A script can move the focus at any time, and Safari 15.4 doesn't support `inert`.
     focusin: () => {
-      if (document.activeElement?.closest('dialog')) focused = document.activeElement;
-      else if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+      if (document.activeElement?.closest('dialog')) lastFocusedElement = document.activeElement;
+      else if (lastFocusedElement instanceof HTMLElement) lastFocusedElement.focus({ preventScroll: true });
     },
   });
   return () => {
     stopListening();
     observer.disconnect();
-    for (const [part, attribute] of marks) part.removeAttribute(attribute);
+    for (const [element, attribute] of addedAttributes) element.removeAttribute(attribute);
   };
 }
 
-/** The element, and its ancestors inside the body. */
-const withAncestors = (element: Element | null): readonly Element[] =>
-  element === null || element === document.body ? [] : [element, ...withAncestors(element.parentElement)];
+/** Returns the element and its ancestors, up to but not including the body. */
+const listSelfAndAncestors = (element: Element | null): readonly Element[] =>
+  element === null || element === document.body ? [] : [element, ...listSelfAndAncestors(element.parentElement)];
 
-const siblingsOf = (element: Element): readonly Element[] =>
-  [...(element.parentElement?.children ?? [])].filter((other) => other !== element);
+const listSiblings = (element: Element): readonly Element[] =>
+  [...(element.parentElement?.children ?? [])].filter((child) => child !== element);

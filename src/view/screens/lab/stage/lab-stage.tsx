@@ -1,4 +1,4 @@
-/** The cluster as nodes on a ring, each of which is a button. */
+/** Draws the cluster as a ring of nodes, each of which is a button. */
 import { useRef } from 'preact/hooks';
 import { Stage } from '#view/figures/stage/stage.tsx';
 import { useStageSize } from '#view/figures/stage/use-stage-size.ts';
@@ -15,40 +15,41 @@ import { Islands, selectVisibleWires } from './wires.tsx';
 interface LabStageProps {
   readonly model: LabModel;
   readonly moment: LabMoment;
+  /** Called when a node is tapped. */
   readonly onNode: (node: number) => void;
-  /** With the key of the message that was tapped, or `null` for all of them. */
+  /** Called with the key of the message that was tapped, or with `null` for the Messages button. */
   readonly onMessage: (key: string | null) => void;
 }
 
 export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  const room = useStageSize(frame);
+  const stageRef = useRef<HTMLDivElement>(null);
+  const stageSize = useStageSize(stageRef);
   const { setUp, world } = moment;
-  const looks = computeNodeAppearances(moment, room);
+  const appearances = computeNodeAppearances(moment, stageSize);
   const { time, move } = formatLabMoment(moment);
   return (
     <div
       class={styles.stage}
-      style={{ '--height': `${room.height}px` }}
-      ref={frame}
+      style={{ '--height': `${stageSize.height}px` }}
+      ref={stageRef}
       role="group"
       aria-label="The cluster"
-      data-nodes={looks.length}
+      data-nodes={appearances.length}
     >
       <Stage
-        nodes={looks}
+        nodes={appearances}
         {...selectVisibleWires(moment)}
-        background={<Islands moment={moment} looks={looks} room={room} />}
+        background={<Islands moment={moment} looks={appearances} room={stageSize} />}
       >
-        {looks.map((look) => (
-          <Caption key={look.node} {...look} />
+        {appearances.map((appearance) => (
+          <NodeCaption key={appearance.node} {...appearance} />
         ))}
       </Stage>
       <svg class={classNames(svgCanvasClass, styles.moving)} aria-hidden="true">
-        <AnimationLayer model={model} looks={looks} room={room} onMessage={onMessage} />
+        <AnimationLayer model={model} looks={appearances} room={stageSize} onMessage={onMessage} />
       </svg>
       {setUp.order.map((node) => {
-        const { place, accessibleLabel } = looks[node] as LabNodeAppearance;
+        const { place, accessibleLabel } = appearances[node] as LabNodeAppearance;
         return (
           <button
             key={node}
@@ -73,7 +74,7 @@ export function LabStage({ model, moment, onNode, onMessage }: LabStageProps) {
   );
 }
 
-const Caption = ({ caption, hue, status }: LabNodeAppearance) =>
+const NodeCaption = ({ caption, hue, status }: LabNodeAppearance) =>
   caption && (
     <text class={styles.caption} x={caption.box[0][0]} y={caption.box[0][1]} data-hue={hue} data-status={status}>
       {caption.text}

@@ -3,62 +3,68 @@ import { Dialog, type DialogProps } from '#view/ui/controls/dialog.tsx';
 import { hideOtherElements } from './hide-others.ts';
 import styles from './lightweight-dialog.module.css';
 
-/** Safari and older browsers do not have it. */
+/** Undefined in Safari and older browsers. */
 declare const CloseWatcher: (new () => EventTarget & { destroy: () => void }) | undefined;
 
 /**
- * Behaves like a modal dialog that closes with a tap beside it. A real one makes the browser style the whole page again
- * whenever it opens or closes, which is most of the time that a tap in the lab would take.
+ * Behaves like a modal dialog that closes when the learner taps outside it. A native modal dialog makes the browser
+ * restyle the whole page whenever it opens or closes, which would account for most of the time that a tap takes in the
+ * lab.
  */
 export function LightweightDialog(props: Pick<DialogProps, 'title' | 'onClose' | 'children'>) {
-  const layer = useRef<HTMLDivElement>(null);
+  const layerRef = useRef<HTMLDivElement>(null);
   return (
-    <div class={styles.layer} ref={layer}>
+    <div class={styles.layer} ref={layerRef}>
       <div
         class={styles.scrim}
         aria-hidden="true"
-        onMouseDown={leaveFocus}
-        onClick={() => cancel(layer.current?.querySelector('dialog'))}
+        onMouseDown={preventFocusChange}
+        onClick={() => dispatchCancel(layerRef.current?.querySelector('dialog'))}
       />
       <Dialog {...props} isOpen show={showAbovePage} />
     </div>
   );
 }
 
-const leaveFocus = (event: MouseEvent): void => event.preventDefault();
+const preventFocusChange = (event: MouseEvent): void => event.preventDefault();
 
-/** Sends the event with which the browser asks a modal dialog to close. */
-const cancel = (dialog: HTMLDialogElement | null | undefined): void => void dialog?.dispatchEvent(new Event('cancel'));
+/** Dispatches the `cancel` event, which is how the browser asks a modal dialog to close. */
+const dispatchCancel = (dialog: HTMLDialogElement | null | undefined): void =>
+  void dialog?.dispatchEvent(new Event('cancel'));
 
+/** Opens the dialog non-modally and hides the rest of the page. Returns a function that undoes both. */
 function showAbovePage(dialog: HTMLDialogElement): () => void {
   const opener = document.activeElement;
   dialog.setAttribute('aria-modal', 'true');
-  // This takes the focus, which has to leave the page first, because Chromium does not hide what has the focus.
+  // `show` moves the focus into the dialog. That has to happen first, because Chromium won't hide the focused element.
   dialog.show();
-  const uncover = hideOtherElements(dialog.parentElement ?? dialog);
-  const stopWatching = onCloseRequest(() => cancel(dialog));
+  const restoreOtherElements = hideOtherElements(dialog.parentElement ?? dialog);
+  const stopWatching = onCloseRequest(() => dispatchCancel(dialog));
   return () => {
     stopWatching();
-    uncover();
+    restoreOtherElements();
     dialog.close();
-    // The browser returns the focus only if it was still in the dialog.
+    // The browser only restores the focus if it was still inside the dialog.
     if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
   };
 }
 
-/** A close request is Escape, or Back on Android. Without `CloseWatcher`, Back does not close a modal dialog either. */
+/**
+ * Calls `close` on Escape, or on Back on Android, and returns a function that stops listening. Without `CloseWatcher`,
+ * only Escape works, but in those browsers Back doesn't close a native modal dialog either.
+ */
 function onCloseRequest(close: () => void): () => void {
   if (typeof CloseWatcher !== 'undefined') {
     const watcher = new CloseWatcher();
     watcher.addEventListener('close', close);
     return () => watcher.destroy();
   }
-  const press = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;
-    // Otherwise Safari would also leave the full screen.
+    // Otherwise Safari would also exit full screen.
     event.preventDefault();
     close();
   };
-  document.addEventListener('keydown', press);
-  return () => document.removeEventListener('keydown', press);
+  document.addEventListener('keydown', onKeyDown);
+  return () => document.removeEventListener('keydown', onKeyDown);
 }

@@ -1,25 +1,26 @@
 import type { MessageDisplayKind } from '#simulation/lab/guides/guide.ts';
 import styles from './lab-stage.module.css';
 
-type Shape = readonly [outline: string, sign: string];
+/** The SVG paths of a shape's outline and of the symbol inside it. */
+type ShapePaths = readonly [outline: string, symbol: string];
 
-const envelope: Shape = ['M-8-6h16v12h-16z', 'M-7-5l7 5.5 7-5.5'];
+const ENVELOPE: ShapePaths = ['M-8-6h16v12h-16z', 'M-7-5l7 5.5 7-5.5'];
 
-const shapes: Readonly<Record<MessageDisplayKind, Shape>> = {
-  routine: envelope,
-  question: envelope,
-  data: envelope,
+const SHAPES_BY_KIND: Readonly<Record<MessageDisplayKind, ShapePaths>> = {
+  routine: ENVELOPE,
+  question: ENVELOPE,
+  data: ENVELOPE,
   answer: ['M0-7a7 7 0 1 0 0 14 7 7 0 1 0 0-14', 'M-3.2 0l2.3 2.6 4-5'],
   refusal: ['M0-8.5l8.5 8.5-8.5 8.5-8.5-8.5z', 'M-3.2 0h6.4'],
 };
 
 /** An envelope, a tick or a stop sign, drawn around the origin. An envelope is filled for data, and small if it's routine. */
 export function MessageShape({ kind }: { readonly kind: MessageDisplayKind }) {
-  const [outline, sign] = shapes[kind];
+  const [outline, symbol] = SHAPES_BY_KIND[kind];
   return (
     <g class={styles.shape} data-kind={kind}>
       <path d={outline} />
-      <path d={sign} />
+      <path d={symbol} />
     </g>
   );
 }

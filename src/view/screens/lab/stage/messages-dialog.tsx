@@ -6,17 +6,17 @@ import { Button } from '#view/ui/controls/button.tsx';
 import styles from '../lab-screen.module.css';
 import { MessageShape } from './message-shape.tsx';
 import { LightweightDialog } from './lightweight-dialog.tsx';
-import css from './lab-stage.module.css';
+import stageStyles from './lab-stage.module.css';
 
 interface MessagesDialogProps {
   readonly moment: LabMoment;
-  /** The key of the message that was tapped. It comes first. */
+  /** The key of the message that was tapped, which is listed first. */
   readonly selectedKey: string | null;
   readonly onMove: (move: LabMove) => void;
   readonly onClose: () => void;
 }
 
-const legend: readonly (readonly [MessageDisplayKind, string])[] = [
+const LEGEND: readonly (readonly [MessageDisplayKind, string])[] = [
   ['question', 'request'],
   ['data', 'data'],
   ['answer', 'response'],
@@ -24,28 +24,28 @@ const legend: readonly (readonly [MessageDisplayKind, string])[] = [
   ['routine', 'routine'],
 ];
 
-/** Every message that is on its way, with what can be done to it, and what the shapes mean. */
+/** Lists every message in flight with the moves available for it, below a legend of the shapes. */
 export function MessagesDialog({ moment, selectedKey, onMove, onClose }: MessagesDialogProps) {
   const { setUp, world } = moment;
-  const flights = listInFlightMessages(moment).toSorted(
-    (one, other) => Number(other.packet.key === selectedKey) - Number(one.packet.key === selectedKey),
+  const messages = listInFlightMessages(moment).toSorted(
+    (a, b) => Number(b.packet.key === selectedKey) - Number(a.packet.key === selectedKey),
   );
   return (
     <LightweightDialog title="Messages in flight" onClose={onClose}>
-      {flights.length === 0 && <p>There are no messages in flight right now.</p>}
-      <div class={css.legend} aria-hidden="true">
-        {legend.map(([kind, name]) => (
-          <span key={kind} class={css.named}>
-            <Sign kind={kind} /> {name}
+      {messages.length === 0 && <p>There are no messages in flight right now.</p>}
+      <div class={stageStyles.legend} aria-hidden="true">
+        {LEGEND.map(([kind, name]) => (
+          <span key={kind} class={stageStyles.named}>
+            <MessageIcon kind={kind} /> {name}
           </span>
         ))}
       </div>
-      {flights.map(({ packet, kind }) => {
-        const words = `${describePacket(setUp.config, packet)}, to ${setUp.names[packet.to]}`;
+      {messages.map(({ packet, kind }) => {
+        const description = `${describePacket(setUp.config, packet)}, to ${setUp.names[packet.to]}`;
         return (
-          <div key={packet.key} class={styles.stack} role="group" aria-label={words}>
-            <p class={css.named}>
-              <Sign kind={kind} /> {words}
+          <div key={packet.key} class={styles.stack} role="group" aria-label={description}>
+            <p class={stageStyles.named}>
+              <MessageIcon kind={kind} /> {description}
             </p>
             <div class={styles.short}>
               {listPacketMoves(setUp, world, packet).map((move) => (
@@ -61,7 +61,7 @@ export function MessagesDialog({ moment, selectedKey, onMove, onClose }: Message
   );
 }
 
-const Sign = ({ kind }: { readonly kind: MessageDisplayKind }) => (
+const MessageIcon = ({ kind }: { readonly kind: MessageDisplayKind }) => (
   <svg viewBox="-10 -10 20 20" aria-hidden="true">
     <MessageShape kind={kind} />
   </svg>

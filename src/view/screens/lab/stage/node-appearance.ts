@@ -1,4 +1,4 @@
-/** How each node of the cluster is drawn at one moment, and what a screen reader says about it. */
+/** Computes how each node is drawn at a given moment, and its label for screen readers. */
 import { findCutOffNodes } from '#simulation/lab/cut-links.ts';
 import { getNodeRole, getLeadershipStatus, getNodeSummary } from '#simulation/lab/guides/guide.ts';
 import type { LabMoment } from '#simulation/lab/moment.ts';
@@ -20,71 +20,84 @@ export interface LabNodeAppearance extends StageNode {
   readonly accessibleLabel: string;
 }
 
-/** In the order of the nodes' numbers. */
-export function computeNodeAppearances(moment: LabMoment, room: StageSize): readonly LabNodeAppearance[] {
+/** Returns the appearances indexed by node ID. */
+export function computeNodeAppearances(moment: LabMoment, stageSize: StageSize): readonly LabNodeAppearance[] {
   const { setUp, world } = moment;
   const { config, names, clients, order } = setUp;
+  // With more than five nodes, a client's name is left off its node unless it's a single letter.
   const labels = names.map((name, node) =>
     order.length > 5 && clients.includes(node) && name.length > 1 ? null : name,
   );
-  const halves = labels.map((label) => getPillHalfLength(label ?? ''));
-  const places = layOutLabRing(room, order, clients, halves);
-  const cutOff = findCutOffNodes(world, order);
-  const standings = names.map((_, node) => getLeadershipStatus(setUp, world, node));
-  const ledTerm = Math.max(0, ...standings.map((standing) => (standing?.followers ? standing.term : 0)));
-  const hues = getMomentTermHues(moment);
-  const subject = subjectOf(moment);
+  const pillHalfLengths = labels.map((label) => getPillHalfLength(label ?? ''));
+  const placements = layOutLabRing(stageSize, order, clients, pillHalfLengths);
+  const cutOffNodes = findCutOffNodes(world, order);
+  const leaderships = names.map((_, node) => getLeadershipStatus(setUp, world, node));
+  const newestLeaderTerm = Math.max(
+    0,
+    ...leaderships.map((leadership) => (leadership?.followers ? leadership.term : 0)),
+  );
+  const termHues = getMomentTermHues(moment);
+  const subjectNode = findSubjectNode(moment);
   return names.map((name, node) => {
-    const place = places[node] as NodePlacement;
-    const standing = standings[node];
+    const place = placements[node] as NodePlacement;
+    const leadership = leaderships[node];
     const label = labels[node] ?? null;
     const status = world.nodes[node]?.status ?? 'up';
-    const unreachable = order.filter((other) => isLinkCut(world, node, other)).map((other) => names[other]);
-    const cut = cutOff.includes(node) ? 'cut off' : unreachable.length > 0 && `cut off from ${unreachable.join(', ')}`;
-    // The followers of the newest leader have its colour, so only the others need their term in words.
-    const term = standing && (standing.news !== null || standing.followers || standing.term !== ledTerm);
-    const own = term ? [`term ${standing.term}`, standing.news].filter(Boolean).join(', ') : null;
+    const unreachableNames = order.filter((peer) => isLinkCut(world, node, peer)).map((peer) => names[peer]);
+    const cutOffText = cutOffNodes.includes(node)
+      ? 'cut off'
+      : unreachableNames.length > 0 && `cut off from ${unreachableNames.join(', ')}`;
+    // The newest leader's followers share its colour, so only the other nodes need their term spelled out.
+    const showsTerm =
+      leadership && (leadership.news !== null || leadership.followers || leadership.term !== newestLeaderTerm);
+    const termText = showsTerm ? [`term ${leadership.term}`, leadership.news].filter(Boolean).join(', ') : null;
     const isInCharge = getNodeSummary(config, world, node).isInCharge === true;
-    // In a crowded ring, the only client is known by its picture.
+    // In a crowded ring, a lone client's icon is enough to identify it.
     const needsName = label === null && (order.length < 8 || clients.length > 1);
-    const words = needsName ? name : own;
+    const captionText = needsName ? name : termText;
     return {
       node,
       place,
       status,
       label,
       isInCharge,
-      ...around(place, room, status === 'up' ? words : status, isInCharge),
-      hue: hues[standing?.term ?? 0],
-      isSubject: node === subject,
-      accessibleLabel: [name, getNodeRole(config, world, node), status !== 'up' && status, cut]
+      ...layOutCaptionAndCrown(place, stageSize, status === 'up' ? captionText : status, isInCharge),
+      hue: termHues[leadership?.term ?? 0],
+      isSubject: node === subjectNode,
+      accessibleLabel: [name, getNodeRole(config, world, node), status !== 'up' && status, cutOffText]
         .filter(Boolean)
         .join(', '),
     };
   });
 }
 
-/** The node at which the event of this moment has happened. */
-function subjectOf({ run, cursor }: LabMoment): number | undefined {
-  const last = run.history()[cursor];
-  if (!last?.event || last.move.kind === 'drop') return undefined;
-  if ('packet' in last.move) return last.move.packet.to;
-  return 'node' in last.move ? last.move.node : undefined;
+/** Returns the node where this moment's event happened, if any. */
+function findSubjectNode({ run, cursor }: LabMoment): number | undefined {
+  const lastEntry = run.history()[cursor];
+  if (!lastEntry?.event || lastEntry.move.kind === 'drop') return undefined;
+  if ('packet' in lastEntry.move) return lastEntry.move.packet.to;
+  return 'node' in lastEntry.move ? lastEntry.move.node : undefined;
 }
 
-/** The words stand on the outer side of the ring, and never beyond the edge. Above a node, they share a line with its crown. */
-function around(
+/**
+ * Puts the caption on the outer side of the ring, and shifts it sideways so that it doesn't overflow the stage's
+ * margins. A caption above a node shares its line with the node's crown.
+ */
+function layOutCaptionAndCrown(
   { at: [x, y] }: NodePlacement,
-  room: StageSize,
+  stageSize: StageSize,
   text: string | null,
   hasCrown: boolean,
 ): Pick<LabNodeAppearance, 'caption' | 'crown'> {
-  const isAbove = y < room.height * 0.45;
+  const isAbove = y < stageSize.height * 0.45;
   const width = 5.8 * (text?.length ?? 0);
-  const shift = text && isAbove && hasCrown ? 11 : 0;
-  // The time and the button for the messages stand in the upper corners.
+  const crownOffset = text && isAbove && hasCrown ? 11 : 0;
+  // Leave room in the top corners for the time and the Messages button.
   const margin = isAbove && y < NODE_OUTER_RADIUS + 40 ? 60 : -10;
-  const middle = Math.min(Math.max(x + shift, margin + width / 2 + 2 * shift), room.width - margin - width / 2);
+  const centreX = Math.min(
+    Math.max(x + crownOffset, margin + width / 2 + 2 * crownOffset),
+    stageSize.width - margin - width / 2,
+  );
   return {
     caption:
       text === null
@@ -92,15 +105,15 @@ function around(
         : {
             text,
             box: [
-              [middle, y + (isAbove ? -1 : 1) * (NODE_OUTER_RADIUS + 9)],
+              [centreX, y + (isAbove ? -1 : 1) * (NODE_OUTER_RADIUS + 9)],
               [width, 12],
             ],
           },
-    crown: hasCrown ? [shift ? middle - width / 2 - 13 : x, y - NODE_OUTER_RADIUS - 9] : null,
+    crown: hasCrown ? [crownOffset ? centreX - width / 2 - 13 : x, y - NODE_OUTER_RADIUS - 9] : null,
   };
 }
 
-/** What a message's label must not cover. */
+/** Returns the boxes of a node, its caption and its crown, which a message's label mustn't cover. */
 export const getNodeBoundingBoxes = ({
   place: { at, half },
   caption,

@@ -6,7 +6,7 @@ import { getNodeCountdown, type LabMoment } from '#simulation/lab/moment.ts';
 import { formatNodeState, formatVirtualTime } from '#simulation/lab/lab-text.ts';
 import { isLinkCut } from '#simulation/simulator/world.ts';
 import { Button } from '#view/ui/controls/button.tsx';
-import form from '../lab-fields.module.css';
+import formStyles from '../lab-fields.module.css';
 import styles from '../lab-screen.module.css';
 import { LightweightDialog } from './lightweight-dialog.tsx';
 
@@ -17,68 +17,70 @@ interface NodeDialogProps {
   readonly onClose: () => void;
 }
 
-/** What a node holds, and everything that can be done to it and to its links. */
+/** Shows a node's state, and every move available for the node and its links. */
 export function NodeDialog({ moment, node, onMove, onClose }: NodeDialogProps) {
   const { setUp, world } = moment;
   const { names, order } = setUp;
-  const [part, setPart] = useState<'link' | 'split' | null>(null);
-  const toggle = (wanted: typeof part) => () => setPart(part === wanted ? null : wanted);
-  const others = order.filter((other) => other !== node);
+  const [openSection, setOpenSection] = useState<'link' | 'split' | null>(null);
+  const toggleSection = (section: typeof openSection) => () => setOpenSection(openSection === section ? null : section);
+  const peers = order.filter((peer) => peer !== node);
   return (
     <LightweightDialog title={names[node] ?? ''} onClose={onClose}>
-      <p class={styles.about}>{aboutOf(moment, node)}</p>
-      <div class={form.buttons}>
+      <p class={styles.about}>{describeNode(moment, node)}</p>
+      <div class={formStyles.buttons}>
         {listNodeMoves(setUp, world, node).map((move) => (
           <Button key={move.verb} onClick={() => onMove(move)}>
             {move.verb}
           </Button>
         ))}
       </div>
-      {others.length > 1 && (
-        <div class={form.buttons}>
-          <Button isPressed={part === 'link'} onClick={toggle('link')}>
+      {peers.length > 1 && (
+        <div class={formStyles.buttons}>
+          <Button isPressed={openSection === 'link'} onClick={toggleSection('link')}>
             Cut one link
           </Button>
-          <Button isPressed={part === 'split'} onClick={toggle('split')}>
+          <Button isPressed={openSection === 'split'} onClick={toggleSection('split')}>
             Split the network
           </Button>
         </div>
       )}
-      {part === 'link' && (
+      {openSection === 'link' && (
         <div class={styles.short}>
-          {others.map((other) => {
-            const act = isLinkCut(world, node, other) ? 'Repair' : 'Cut';
-            const verb = `${act} the link to ${names[other]}`;
+          {peers.map((peer) => {
+            const action = isLinkCut(world, node, peer) ? 'Repair' : 'Cut';
+            const verb = `${action} the link to ${names[peer]}`;
             return (
-              <Button key={other} onClick={() => onMove({ verb, moves: [toggleLinkMove(world, node, other)] })}>
-                <span class={act === 'Cut' ? 'hidden-text' : undefined}>{act} </span>
-                <span class="hidden-text">the link </span>to {names[other]}
+              <Button key={peer} onClick={() => onMove({ verb, moves: [toggleLinkMove(world, node, peer)] })}>
+                <span class={action === 'Cut' ? 'hidden-text' : undefined}>{action} </span>
+                <span class="hidden-text">the link </span>to {names[peer]}
               </Button>
             );
           })}
         </div>
       )}
-      {part === 'split' && <Split moment={moment} node={node} onMove={onMove} />}
+      {openSection === 'split' && <SplitNetworkForm moment={moment} node={node} onMove={onMove} />}
     </LightweightDialog>
   );
 }
 
-function Split({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps, 'onClose'>) {
+/** Lets the learner partition the network by choosing which nodes stay on the same side as `node`. */
+function SplitNetworkForm({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps, 'onClose'>) {
   const { names, order } = setUp;
   const [side, setSide] = useState<readonly number[]>([node]);
   const moves = buildPartitionMoves(setUp, world, side);
-  const verb = `Split ${formatList(side.map((each) => names[each] ?? ''))} from the rest`;
-  const flip = (other: number) => setSide(order.filter((each) => side.includes(each) !== (each === other)));
+  const verb = `Split ${formatList(side.map((member) => names[member] ?? ''))} from the rest`;
+  const togglePeer = (peer: number) =>
+    setSide(order.filter((candidate) => side.includes(candidate) !== (candidate === peer)));
   return (
     <>
-      <fieldset class={form.sides}>
-        <legend class={form.label}>Who stays with {names[node]}?</legend>
+      <fieldset class={formStyles.sides}>
+        <legend class={formStyles.label}>Who stays with {names[node]}?</legend>
         {order.map(
-          (other) =>
-            other !== node && (
-              <label key={other} class={form.tick}>
-                <input type="checkbox" checked={side.includes(other)} onChange={() => flip(other)} />
-                <span>{names[other]}</span>
+          (peer) =>
+            peer !== node && (
+              <label key={peer} class={formStyles.tick}>
+                <input type="checkbox" checked={side.includes(peer)} onChange={() => togglePeer(peer)} />
+                <span>{names[peer]}</span>
               </label>
             ),
         )}
@@ -90,11 +92,12 @@ function Split({ moment: { setUp, world }, node, onMove }: Omit<NodeDialogProps,
   );
 }
 
-function aboutOf(moment: LabMoment, node: number): string {
+/** Describes a node's role, state, timer and followers, with one line for each item that has a value. */
+function describeNode(moment: LabMoment, node: number): string {
   const { setUp, world } = moment;
   const { config, names } = setUp;
   const { facts = [], row } = getNodeSummary(config, world, node);
-  const held = (isOnDisk: boolean): string =>
+  const formatStoredState = (isOnDisk: boolean): string =>
     formatNodeState({
       facts: facts.filter((fact) => (fact.isOnDisk ?? false) === isOnDisk),
       ...(row && (row.isOnDisk ?? false) === isOnDisk && { row }),
@@ -104,8 +107,8 @@ function aboutOf(moment: LabMoment, node: number): string {
   const followers = getLeadershipStatus(setUp, world, node)?.followers;
   return [
     ['Now', [status !== 'up' && status, getNodeRole(config, world, node)].filter(Boolean).join(', ')],
-    ['On disk', held(true)],
-    ['In memory', held(false)],
+    ['On disk', formatStoredState(true)],
+    ['In memory', formatStoredState(false)],
     [`Time left on its ${countdown?.name}`, countdown && formatVirtualTime(countdown.left, setUp.entry)],
     [
       'Match/next index',

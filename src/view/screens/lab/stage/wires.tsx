@@ -1,4 +1,4 @@
-/** Which wires the lab draws, and the islands of nodes that are split from the rest. */
+/** Chooses which wires the lab draws, and outlines each island: a group of nodes that's partitioned from the rest. */
 import {
   dedupeStageLinks,
   type StageLink,
@@ -14,30 +14,33 @@ import type { LabNodeAppearance } from './node-appearance.ts';
 
 interface IslandsProps {
   readonly moment: LabMoment;
+  /** Each node's appearance, indexed by node ID. */
   readonly looks: readonly LabNodeAppearance[];
   readonly room: StageSize;
 }
 
-/** So many moves after its last message, the wire of a small cluster is still drawn. */
-const REMEMBERED = 120;
+/** In a small cluster, a wire stays visible for this many moves after its last message. */
+const RECENT_MOVE_COUNT = 120;
 
-/** An island stands for the many cut wires around it, so those are left out. */
+/**
+ * Returns the working and cut wires to draw. Cut wires that cross an island's outline are left out, as it implies them.
+ */
 export function selectVisibleWires(moment: LabMoment): Readonly<Record<'wires' | 'cuts', readonly StageLink[]>> {
   const { setUp, world } = moment;
   const islands = findIslands(world, setUp.order);
-  const islandOf = (node: number): number => islands.findIndex((nodes) => nodes.includes(node));
+  const findIslandIndex = (node: number): number => islands.findIndex((nodes) => nodes.includes(node));
   return {
-    wires: wiresInUse(moment).filter(([one, other]) => !isLinkCut(world, one, other)),
-    cuts: world.cuts.filter(([one, other]) => islandOf(one) === islandOf(other)),
+    wires: listWiresInUse(moment).filter(([a, b]) => !isLinkCut(world, a, b)),
+    cuts: world.cuts.filter(([a, b]) => findIslandIndex(a) === findIslandIndex(b)),
   };
 }
 
 export function Islands({ moment: { setUp, world }, looks, room }: IslandsProps) {
-  const place = (node: number): NodePlacement => (looks[node] as LabNodeAppearance).place;
+  const getPlacement = (node: number): NodePlacement => (looks[node] as LabNodeAppearance).place;
   return (
     <>
       {findIslands(world, setUp.order).map((nodes) => {
-        const path = islandPath(nodes.map(place), looks, room);
+        const path = buildIslandPath(nodes.map(getPlacement), looks, room);
         return (
           <g key={nodes.join()} class={styles.island} data-island>
             <path d={path} />
@@ -49,39 +52,48 @@ export function Islands({ moment: { setUp, world }, looks, room }: IslandsProps)
   );
 }
 
-/** From each leader to the other servers, or in a small cluster between all peers, or else the nodes that have talked lately. */
-function wiresInUse({ setUp, world, run, cursor }: LabMoment): readonly StageLink[] {
+/**
+ * Lists the wires worth drawing. A protocol with replicated logs connects each leader to the other servers. In other
+ * protocols, only clusters of up to four nodes have wires: between all nodes if they're peers, and otherwise between
+ * those that have exchanged messages recently.
+ */
+function listWiresInUse({ setUp, world, run, cursor }: LabMoment): readonly StageLink[] {
   const { order, clients, guide, config } = setUp;
   if (order.length === 2) return [[0, 1]];
   if (guide.picture === 'logs') {
     const servers = order.filter((node) => !clients.includes(node) && world.nodes[node]?.status !== 'down');
     return servers
       .filter((node) => getNodeSummary(config, world, node).isInCharge)
-      .flatMap((leader) => servers.flatMap((other) => (other === leader ? [] : [[leader, other] as const])));
+      .flatMap((leader) => servers.flatMap((server) => (server === leader ? [] : [[leader, server] as const])));
   }
   if (order.length > 4) return [];
   const arePeers = config.protocol.labels.node === undefined;
-  if (arePeers) return dedupeStageLinks(order.flatMap((one) => order.map((other): StageLink => [one, other])));
-  const lately = run.history().slice(Math.max(0, cursor - REMEMBERED), cursor + 1);
-  const packets = [...lately.flatMap(({ move }) => ('packet' in move ? [move.packet] : [])), ...world.network];
+  if (arePeers) return dedupeStageLinks(order.flatMap((a) => order.map((b): StageLink => [a, b])));
+  const recentHistory = run.history().slice(Math.max(0, cursor - RECENT_MOVE_COUNT), cursor + 1);
+  const packets = [...recentHistory.flatMap(({ move }) => ('packet' in move ? [move.packet] : [])), ...world.network];
   return dedupeStageLinks(packets.map(({ from, to }) => [from, to]));
 }
 
-/** Neighbours on the ring are joined directly, and others through the middle, so that the island covers nobody else. */
-function islandPath(
-  places: readonly NodePlacement[],
-  looks: readonly LabNodeAppearance[],
+/**
+ * Returns an SVG path through an island's nodes, to be drawn with a thick stroke. Neighbours on the ring are joined
+ * directly, and the others via the centre, so that the island doesn't cover any outside node.
+ */
+function buildIslandPath(
+  placements: readonly NodePlacement[],
+  appearances: readonly LabNodeAppearance[],
   { width, height }: StageSize,
 ): string {
-  const angle = ({ at: [x, y] }: NodePlacement): number => Math.atan2(y - height / 2, x - width / 2);
-  const ring = looks.map(({ place }) => place).toSorted((one, other) => angle(one) - angle(other));
-  const next = (place: NodePlacement): NodePlacement => ring[(ring.indexOf(place) + 1) % ring.length] as NodePlacement;
-  const ends = places.filter((place) => !places.includes(next(place)));
+  const getAngle = ({ at: [x, y] }: NodePlacement): number => Math.atan2(y - height / 2, x - width / 2);
+  const ring = appearances.map(({ place }) => place).toSorted((a, b) => getAngle(a) - getAngle(b));
+  const getNextOnRing = (placement: NodePlacement): NodePlacement =>
+    ring[(ring.indexOf(placement) + 1) % ring.length] as NodePlacement;
+  // The last node in each unbroken arc of the island.
+  const arcEnds = placements.filter((placement) => !placements.includes(getNextOnRing(placement)));
   return [
-    ...places.map(({ at: [x, y], half }) => `M${x - half} ${y}h${2 * half}`),
-    ...places
-      .filter((place) => !ends.includes(place))
-      .map((place) => `M${place.at.join(' ')}L${next(place).at.join(' ')}`),
-    ...(ends.length > 1 ? ends.map(({ at }) => `M${at.join(' ')}L${width / 2} ${height / 2}`) : []),
+    ...placements.map(({ at: [x, y], half }) => `M${x - half} ${y}h${2 * half}`),
+    ...placements
+      .filter((placement) => !arcEnds.includes(placement))
+      .map((placement) => `M${placement.at.join(' ')}L${getNextOnRing(placement).at.join(' ')}`),
+    ...(arcEnds.length > 1 ? arcEnds.map(({ at }) => `M${at.join(' ')}L${width / 2} ${height / 2}`) : []),
   ].join('');
 }
