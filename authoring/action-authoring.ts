@@ -1,57 +1,65 @@
-/** What the build, the preview and the tests have to know about the action of a step. No page of the app loads this. */
+/** Everything the build, the preview and the tests need to know about a step action. The app never loads this file. */
 import type { Result } from '#base/result.ts';
 import type { StepAction } from '#content/lessons/step.ts';
 import type { ContentIssue, Located } from './issue.ts';
 import type { RunSimulation } from './parse/expand-runs.ts';
 
-export interface ActionAuthoring<Asked extends StepAction, Answer> {
-  /** Whether the step needs a `picture`, should or may have one, or must have none because the widget draws its own. */
+export interface ActionAuthoring<Action extends StepAction, Answer> {
+  /**
+   * The step's rule for its `picture`: required (`needed`), expected by the house style (`wanted`), `optional`, or
+   * forbidden because the widget draws its `own`.
+   */
   readonly picture: 'needed' | 'wanted' | 'optional' | 'own';
-  /** False for a plain question. A section needs at least one action that is more than that. */
+  /** False for a plain question. Each section needs at least one hands-on action. */
   readonly isHandsOn: boolean;
-  /** Whether the widget loads the simulator, which the build otherwise leaves out of a course without the lab. */
+  /** Whether the widget loads the simulator, which the build otherwise omits from a course without the lab. */
   readonly usesSimulator: boolean;
-  /** How long the action takes, without the time for reading. */
+  /** The estimated time for the action, excluding reading time. */
   readonly seconds: number;
-  /** What the reader reads beside the step's `text`, `prompt` and `why`. It counts towards the time. */
-  readonly textsRead: (ask: Asked) => readonly string[];
-  /** What the content check finds wrong, beyond what the schema can say. */
-  readonly issues: (ask: Located<Asked>) => readonly ContentIssue[];
-  /** Tells the author of a strict course where to write the reason that this wrong answer lacks. */
-  readonly askForReason?: (ask: Asked, answer: Answer) => string;
+  /** Returns the text shown besides the step's `text`, `prompt` and `why`, which counts towards the reading time. */
+  readonly textsRead: (ask: Action) => readonly string[];
+  /** Runs the content checks that the schema can't express. */
+  readonly issues: (ask: Located<Action>) => readonly ContentIssue[];
+  /** Returns the message that tells the author of a strict course where to add this wrong answer's missing reason. */
+  readonly askForReason?: (ask: Action, answer: Answer) => string;
 
-  /** Replaces what it quotes from the simulator in former words, while the course is read. Runs need no such help. */
-  readonly migrateWording?: (ask: Asked) => Asked;
-  /** Lets the simulator decide the answer while the course is read, and so before it is checked. */
-  readonly resolveAnswers?: (ask: Asked, runSimulation: RunSimulation) => Result<Asked, string>;
-  /** Puts the parts into the order in which all readers see them, when the course is compiled. */
-  readonly shuffled?: (ask: Asked, seed: string) => Asked;
-  /** Adds what pages should not have to compute, when the course is compiled. */
-  readonly addSolution?: (ask: Asked) => Asked;
+  /** Updates legacy quotes of the simulator's phrases while the course is parsed. Runs are migrated separately. */
+  readonly migrateWording?: (ask: Action) => Action;
+  /** Uses the simulator to work out the correct answer. This runs during parsing, so before the content check. */
+  readonly resolveAnswers?: (ask: Action, runSimulation: RunSimulation) => Result<Action, string>;
+  /** Shuffles the question's parts at compile time, so that every learner sees the same order. */
+  readonly shuffled?: (ask: Action, seed: string) => Action;
+  /** Adds precomputed data at compile time, so that the app doesn't have to compute it. */
+  readonly addSolution?: (ask: Action) => Action;
 
-  /** The shared tests ask it under a picture that has the nodes `north` and `south`. */
-  readonly sample: Asked;
-  /** One wrong answer for each reason that the step can give, for the check, the preview and the tests. `null` if nothing is marked. */
-  readonly wrongAnswers: ((ask: Asked) => readonly Answer[]) | null;
-  /** Gives an answer through the widget, in the shared tests and in the browser. It gets none if nothing is marked. */
-  readonly enter: (reader: StepDriver, ask: Asked, answer: Answer) => Promise<void>;
-  /** What a reader does after a miss, before entering another answer. */
-  readonly retry?: (reader: StepDriver, ask: Asked) => Promise<void>;
-  /** Playwright's selector for a part that may come late, and that has to be in view before the reader answers. */
+  /** A sample question for the shared tests, which show it under a picture with the nodes `north` and `south`. */
+  readonly sample: Action;
+  /**
+   * Returns one wrong answer for each reason the step can give, for the content check, the preview and the tests. It's
+   * `null` if the action isn't marked.
+   */
+  readonly wrongAnswers: ((ask: Action) => readonly Answer[]) | null;
+  /** Enters an answer through the widget, in the shared and browser tests. An unmarked action is passed no answer. */
+  readonly enter: (driver: StepDriver, ask: Action, answer: Answer) => Promise<void>;
+  /** Does whatever a learner has to do after a wrong answer before they can enter another one. */
+  readonly retry?: (driver: StepDriver, ask: Action) => Promise<void>;
+  /** A Playwright selector for an element that may load late and must be visible before a test answers. */
   readonly readySelector?: string;
 }
 
-/** What a test can do in a step. A name is the whole name that a screen reader says, without markup. */
+/**
+ * The interactions a test can perform on a step. Elements are identified by their full accessible name, without markup.
+ */
 export interface StepDriver {
   readonly press: (button: string) => Promise<void>;
-  /** Presses a button of the element with the role `group` and this name. The first button has the index 0. */
+  /** Presses the button at the zero-based `index` in the element that has the role `group` and this name. */
   readonly pressInGroup: (group: string, index: number) => Promise<void>;
   /** Types into a text field. */
   readonly type: (field: string, text: string) => Promise<void>;
-  /** Marks or unmarks a button, which is given by its name or by its index among those that can be marked. */
+  /** Selects or deselects a toggle button, identified by its name or by its index among the toggle buttons. */
   readonly mark: (button: number | string, isMarked: boolean) => Promise<void>;
-  /** Turns the dial. Its first position has the index 0. */
+  /** Turns the dial to a zero-based position. */
   readonly turn: (position: number) => Promise<void>;
-  /** Makes a move on the stage. */
+  /** Makes the move that this sentence describes on the board. */
   readonly move: (sentence: string) => Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** The checks, times and samples of each action. docs/how-to/add-a-step-action.md says how to add one. */
+/** The content checks, time estimates and samples for each action. To add one, see docs/how-to/add-a-step-action.md. */
 import type { ActionAnswer } from '#content/actions/actions.ts';
 import type { ActionKind, StepAction, StepActionOf } from '#content/lessons/step.ts';
 import type { ActionAuthoring } from './action-authoring.ts';

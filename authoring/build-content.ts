@@ -1,7 +1,7 @@
 /**
- * Takes the course from the files that authors write to the files that pages load, one step after the other: parse,
- * lint, prove, compile. Each step has a folder of its own beside this file. `release/` comes last, once a version of the
- * course is ready to publish.
+ * The content pipeline, which turns the authors' files into the files that the app loads: parse, lint, prove, compile.
+ * Each stage has its own folder next to this file. `release/` runs last, once a version of the course is ready to
+ * publish.
  */
 import { createHash } from 'node:crypto';
 import { getSectionBlocks } from '#content/lessons/blocks.ts';
@@ -29,27 +29,27 @@ export interface CompiledCourse {
 }
 
 export interface BuiltContent extends CompiledCourse, ContentFindings {
-  /** Absent if the files cannot even be parsed. */
+  /** Absent if parsing failed. */
   readonly course?: Course;
-  /** Whether the course needs any of the code about distributed systems: protocols, puzzles, drills or recorded runs. */
+  /** Whether the course needs any of the distributed-systems code: protocols, puzzles, drills or recorded runs. */
   readonly usesLab: boolean;
 }
 
-/** One file of the compiled content, as it is served. */
+/** A compiled content file, in the form in which it's served. */
 export interface CompiledFile {
   readonly name: string;
-  /** Of the text. */
+  /** A hash of `json`. */
   readonly hash: string;
-  /** Relative to the base path. It contains the hash, so it changes exactly when the text does. */
+  /** Relative to the base path. It contains the hash, so it changes exactly when `json` does. */
   readonly url: string;
   readonly json: string;
 }
 
 export const EMPTY_COMPILED_COURSE: CompiledCourse = { files: [], styles: '' };
 
-/** Compiles even a course with issues, as far as that is possible, so that an author can look at a draft. */
-export function buildContent(root: string, written: readonly ContentFile[] = readContent(root)): BuiltContent {
-  const parsed = parseContent(written);
+/** Compiles as much as possible even if the course has issues, so that an author can preview a draft. */
+export function buildContent(root: string, sourceFiles: readonly ContentFile[] = readContent(root)): BuiltContent {
+  const parsed = parseContent(sourceFiles);
   const findings = collectFindings(parsed);
   if (!parsed.ok) return { ...findings, ...EMPTY_COMPILED_COURSE, usesLab: true };
   const course = parsed.value;
@@ -59,14 +59,14 @@ export function buildContent(root: string, written: readonly ContentFile[] = rea
   return { course, ...findings, ...(compiled ?? EMPTY_COMPILED_COURSE), usesLab: usesLab(course) };
 }
 
-export const parseContent = (written: readonly ContentFile[]): CourseParseResult =>
-  parseCourse(written, runSimulation, drillFamilies);
+export const parseContent = (sourceFiles: readonly ContentFile[]): CourseParseResult =>
+  parseCourse(sourceFiles, runSimulation, drillFamilies);
 
-/** If some files do not fit their schemas, the rules still look at all that could be read of them. */
+/** If some files don't match their schemas, the lint rules still run on the parts that could be parsed. */
 export function findContentIssues(parsed: CourseParseResult): readonly ContentIssue[] {
-  if (parsed.ok) return issuesIn({ course: parsed.value, gaps: [] });
+  if (parsed.ok) return checkCourse({ course: parsed.value, gaps: [] });
   const { error, draft } = parsed;
-  return [...error, ...((draft && tryDespiteParseGaps(() => issuesIn(draft))) ?? [])];
+  return [...error, ...((draft && tryDespiteParseGaps(() => checkCourse(draft))) ?? [])];
 }
 
 export function collectFindings(parsed: CourseParseResult): ContentFindings {
@@ -77,7 +77,7 @@ export function collectFindings(parsed: CourseParseResult): ContentFindings {
   };
 }
 
-const issuesIn = ({ course, gaps }: PartialCourse): readonly ContentIssue[] => [
+const checkCourse = ({ course, gaps }: PartialCourse): readonly ContentIssue[] => [
   ...filterApplicableIssues(course, lintCourse(course, gaps)),
   ...withSeverity(
     'broken',
@@ -86,7 +86,7 @@ const issuesIn = ({ course, gaps }: PartialCourse): readonly ContentIssue[] => [
 ];
 
 export const compileCourse = (course: Course): CompiledCourse => ({
-  files: [...compileFiles(course)].map(([name, value]) => compiledFile(name, value)),
+  files: [...compileFiles(course)].map(([name, value]) => toCompiledFile(name, value)),
   styles: generateHueCss(course.track.value.hues ?? []),
 });
 
@@ -95,16 +95,16 @@ function usesLab(course: Course): boolean {
   if ([puzzles, whatIfs, drills, records, referencePages, designs, outages].some((list) => list.length > 0)) {
     return true;
   }
-  const hasMapOrRing = allSections(course).some(({ value }) =>
+  const hasModelsOrHashRing = allSections(course).some(({ value }) =>
     getSectionBlocks(value).some(({ kind }) => kind === 'models' || kind === 'hash-ring'),
   );
   const steps = allSections(course).flatMap(({ value }) => value.steps ?? []);
   if (steps.some(({ ask }) => ask && getActionAuthoring(ask).usesSimulator)) return true;
-  // A simulated run can stand in a figure, a question, a card or the first question of the track.
-  return hasMapOrRing || JSON.stringify(course).includes('"simulation":{');
+  // A simulated run can appear in a figure, a question, a card or the track's opening question.
+  return hasModelsOrHashRing || JSON.stringify(course).includes('"simulation":{');
 }
 
-function compiledFile(name: string, value: object): CompiledFile {
+function toCompiledFile(name: string, value: object): CompiledFile {
   const json = JSON.stringify(value);
   const hash = createHash('sha256').update(json).digest('hex').slice(0, 8);
   return { name, hash, url: contentPath(name, hash), json };

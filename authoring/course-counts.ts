@@ -5,33 +5,36 @@ import { listModuleSections, type CourseModule } from './course.ts';
 import { countAnswerKeys, describeAnswerKeyCount } from './lint/answer-key-counts.ts';
 import { estimateReadingMinutes, estimateMinutesWithExercises, measureWorkload } from './reading-time.ts';
 
-/** A table of the words and the two times of a module's core, how often “Both” is the key, and how its code was checked. */
-export function formatModuleCounts(each: CourseModule): string {
-  const module = each.module.value;
-  const core = each.sections.map(({ value }) => value);
-  const code = listModuleSections(each).flatMap(({ value }) =>
+/**
+ * Formats a table of the word counts and time estimates for a module's core sections. Below it come how often “Both” is
+ * the correct answer, and how the module's code blocks were checked.
+ */
+export function formatModuleCounts(courseModule: CourseModule): string {
+  const module = courseModule.module.value;
+  const coreSections = courseModule.sections.map(({ value }) => value);
+  const codeBlocks = listModuleSections(courseModule).flatMap(({ value }) =>
     getSectionBlocks(value).filter((block) => block.kind === 'code'),
   );
-  const count = (how?: string) => code.filter(({ checked }) => checked?.how === how).length;
+  const countCheckedAs = (how?: string) => codeBlocks.filter(({ checked }) => checked?.how === how).length;
   return [
-    line('', ['words', 'figures', 'questions', 'runs', 'actions', 'cards', 'reading', 'exercises']),
-    ...core.map((section) => line(`  ${section.id}`, figuresOf([section], module))),
-    line(`Core of ${module.id}`, figuresOf(core, module)),
-    ...countAnswerKeys(each.items.map(({ value }) => value)).map(
-      (keys) => `Check of ${module.id}: ${describeAnswerKeyCount(keys)}`,
+    formatRow('', ['words', 'figures', 'questions', 'runs', 'actions', 'cards', 'reading', 'exercises']),
+    ...coreSections.map((section) => formatRow(`  ${section.id}`, buildCountCells([section], module))),
+    formatRow(`Core of ${module.id}`, buildCountCells(coreSections, module)),
+    ...countAnswerKeys(courseModule.items.map(({ value }) => value)).map(
+      (keyCount) => `Check of ${module.id}: ${describeAnswerKeyCount(keyCount)}`,
     ),
-    `Code blocks in ${module.id}: ${count('run')} run, ${count('read')} only read, ${count()} unchecked\n`,
+    `Code blocks in ${module.id}: ${countCheckedAs('run')} run, ${countCheckedAs('read')} only read, ${countCheckedAs()} unchecked\n`,
   ].join('\n');
 }
 
-function figuresOf(sections: readonly Section[], module: Module): readonly (string | number)[] {
+function buildCountCells(sections: readonly Section[], module: Module): readonly (string | number)[] {
   const workload = measureWorkload(sections, module);
   const { runningWords, figureWords, questionWords, tasks, actions, cards } = workload;
   const times = [estimateReadingMinutes(workload), estimateMinutesWithExercises(workload)].map(
-    (each) => `${each.toFixed(1)} min`,
+    (minutes) => `${minutes.toFixed(1)} min`,
   );
   return [runningWords, figureWords, questionWords, tasks, actions, cards, ...times];
 }
 
-const line = (name: string, cells: readonly (string | number)[]): string =>
+const formatRow = (name: string, cells: readonly (string | number)[]): string =>
   name.padEnd(32) + cells.map((cell) => String(cell).padStart(10)).join('');

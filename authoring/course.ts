@@ -17,20 +17,20 @@ import type { ContentIssue, Located } from './issue.ts';
 
 export interface CourseModule {
   readonly module: Located<Module>;
-  /** The core, in reading order. */
+  /** The core sections, in reading order. */
   readonly sections: readonly Located<Section>[];
   /** The optional sections after the core. */
   readonly deeper: readonly Located<Section>[];
   readonly cards: readonly Located<Card>[];
-  /** The questions of the check, which main steps teach. */
+  /** The questions in the module's check, which are all taught by main steps. */
   readonly items: readonly Located<Item>[];
-  /** The questions on the extra steps of the core. */
+  /** The questions on the core sections' extra steps. */
   readonly extraItems: readonly Located<Item>[];
   /** The questions at the end of deeper sections. */
   readonly deeperItems: readonly Located<Item>[];
 }
 
-/** Everything in the files of one track. It is well formed, but its references may still lead nowhere. */
+/** The parsed contents of one track's files. It matches the schemas, but may still have dangling references. */
 export interface Course {
   readonly track: Located<Track>;
   /** In the order of the learning path. */
@@ -39,27 +39,29 @@ export interface Course {
   readonly questions: readonly Located<SourceQuestion>[];
   readonly workedExamples: readonly Located<WorkedExample>[];
   readonly whatIfs: readonly Located<WhatIf>[];
-  /** The families of drills, in the order of `drills.json`, each with the title that its code gives it. */
+  /** The drill families, in the order of `drills.json`. Their titles come from their code. */
   readonly drills: readonly Located<DrillFamilySummary>[];
   /** Sorted by number. */
   readonly puzzles: readonly Located<Puzzle>[];
-  /** Runs on real servers, sorted by system and title. */
+  /** Runs recorded on real servers, sorted by system and title. */
   readonly records: readonly Located<RecordedRun>[];
   /** Sorted by name. */
   readonly referencePages: readonly Located<ReferencePage>[];
-  /** The prose of the design models. */
+  /** The text that accompanies the design models. */
   readonly designs: readonly Located<DesignText>[];
   readonly outages: readonly Located<OutageFile>[];
   readonly sources: readonly Located<Source>[];
+  /** Entries for released IDs that have since been removed. */
   readonly tombstones: readonly Located<Tombstone>[];
+  /** The record of what has been released, from `released.json`. */
   readonly ledger: Located<Ledger>;
-  /** The JSON of each file by its path, without the runs, facts and defaults that parsing fills in. */
+  /** Each file's JSON as the author wrote it, keyed by path, without the runs, facts and defaults that parsing adds. */
   readonly writtenFiles: ReadonlyMap<string, unknown>;
-  /** What was written but is not part of the course: misnamed files, and the earlier values of repeated keys. */
+  /** Issues about content that parsing ignored: misnamed files, and the earlier values of duplicate keys. */
   readonly ignored: readonly ContentIssue[];
 }
 
-/** The core sections of a module, and then the deeper ones. */
+/** Returns a module's core sections, followed by its deeper sections. */
 export const listModuleSections = ({ sections, deeper }: CourseModule): readonly Located<Section>[] => [
   ...sections,
   ...deeper,
@@ -70,7 +72,7 @@ export const listModuleItems = ({ items, extraItems, deeperItems }: CourseModule
   ...deeperItems,
 ];
 
-/** Where to report an issue with a module's questions as a whole. */
+/** Returns the location for issues that concern a module's question bank as a whole. */
 export const getCheckFolderLocation = ({ module }: CourseModule): Located<null> => ({
   value: null,
   file: module.file.replace(/module\.json$/, 'check/'),
@@ -78,9 +80,9 @@ export const getCheckFolderLocation = ({ module }: CourseModule): Located<null> 
 });
 
 export const allSections = (course: Course): readonly Located<Section>[] => course.modules.flatMap(listModuleSections);
-export const allCards = (course: Course): readonly Located<Card>[] => course.modules.flatMap((each) => each.cards);
+export const allCards = (course: Course): readonly Located<Card>[] => course.modules.flatMap((module) => module.cards);
 export const allItems = (course: Course): readonly Located<Item>[] => course.modules.flatMap(listModuleItems);
 
-/** Leaves out the house style, unless the course has opted in to it. */
+/** Drops house-style issues, unless the course has opted in with `isStrict`. */
 export const filterApplicableIssues = ({ track }: Course, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
   track.value.isStrict ? issues : issues.filter(({ severity }) => severity !== 'style');

@@ -22,8 +22,8 @@ import { WHOLE_QUEUE_QUOTE_PATTERN } from './queue/quotations.ts';
 
 type JsonSchema = z.core.JSONSchema.BaseSchema;
 
-/** Every kind of file that people write, by the name that its `$schema` key refers to. */
-const written = {
+/** The schema for each kind of file that authors write, keyed by the name that the file's `$schema` refers to. */
+const fileSchemas = {
   track,
   module: moduleFile,
   section,
@@ -44,42 +44,45 @@ const written = {
   'what-ifs': whatIfsFile,
 };
 
-/** The JSON Schemas that editors use to complete and check the files, as a map from file name to text. */
+/** Generates the JSON Schemas that editors use for completion and validation, as a map from file name to text. */
 export function generateEditorSchemas(): ReadonlyMap<string, string> {
-  const texts = Object.entries(written).map(([name, schema]) => {
+  const files = Object.entries(fileSchemas).map(([name, schema]) => {
     const json = z.toJSONSchema(schema, {
       io: 'input',
       override: ({ jsonSchema }) => {
-        withWrittenRun(jsonSchema);
-        describeKind(jsonSchema);
-        if (name === 'section') withQuotedNumbers(jsonSchema);
+        applyAuthoredRunSchema(jsonSchema);
+        addKindDescription(jsonSchema);
+        if (name === 'section') allowQueueQuotes(jsonSchema);
       },
     });
     return [`${name}.schema.json`, `${JSON.stringify(json, null, 2)}\n`] as const;
   });
-  return new Map(texts);
+  return new Map(files);
 }
 
-/** An author writes either a simulation, or the lanes and events to draw. So the schema requires neither. */
-function withWrittenRun(json: JsonSchema): void {
+/** An author writes either a simulation or the lanes and events to draw, so the editor's schema requires neither. */
+function applyAuthoredRunSchema(json: JsonSchema): void {
   if (json.properties?.['simulation'] === undefined) return;
-  const { nodes: _nodes, ...others } = json.properties;
-  json.properties = { ...others, ...z.toJSONSchema(authoredRunSchema, { io: 'input' }).properties };
+  const { nodes: _nodes, ...otherProperties } = json.properties;
+  json.properties = { ...otherProperties, ...z.toJSONSchema(authoredRunSchema, { io: 'input' }).properties };
   json.required = (json.required ?? []).filter((key) => key !== 'nodes' && key !== 'events');
 }
 
-/** The numbers of a picture may be quoted from a queue. */
-function withQuotedNumbers({ properties = {} }: JsonSchema): void {
+/** Lets a picture's numbers be written as a quote of a queue's results. */
+function allowQueueQuotes({ properties = {} }: JsonSchema): void {
   for (const key of ['value', 'values']) {
-    const own = properties[key];
-    if (typeof own !== 'object' || own.description === undefined) continue;
-    const { description, ...numbers } = own;
-    properties[key] = { description, anyOf: [numbers, { type: 'string', pattern: WHOLE_QUEUE_QUOTE_PATTERN.source }] };
+    const property = properties[key];
+    if (typeof property !== 'object' || property.description === undefined) continue;
+    const { description, ...numberSchema } = property;
+    properties[key] = {
+      description,
+      anyOf: [numberSchema, { type: 'string', pattern: WHOLE_QUEUE_QUOTE_PATTERN.source }],
+    };
   }
 }
 
-/** The key that tells the members of a union apart means the same everywhere, so their schemas do not describe it. */
-function describeKind(json: JsonSchema): void {
+/** The discriminator `kind` means the same in every union, so it's described here rather than in each schema. */
+function addKindDescription(json: JsonSchema): void {
   const kind = json.properties?.['kind'];
   if (typeof kind !== 'object' || kind.const === undefined) return;
   kind.description = 'Which kind of thing this is. It decides which other keys belong here.';

@@ -1,10 +1,10 @@
 import { joinJsonPaths } from './json-path.ts';
 
-/** A value together with the place where it was written, so that authors can find what is wrong with it. */
+/** A value along with its location in the content files, so that an issue can point the author to it. */
 export interface Located<Value> {
   readonly value: Value;
   readonly file: string;
-  /** The JSON path of the value in its file, as in `cards[3]`. Empty if the value is the whole file. */
+  /** The value's JSON path in its file, such as `cards[3]`. Empty if the value is the whole file. */
   readonly path: string;
 }
 
@@ -17,7 +17,7 @@ export interface Located<Value> {
  */
 export type Severity = 'broken' | 'progress' | 'flaw' | 'style';
 
-/** Something wrong with the content, with enough detail for its author to find and fix it. */
+/** A problem with the content, with enough detail for its author to find and fix it. */
 export interface ContentIssue {
   readonly file: string;
   /** The JSON path in the file, or empty for the file as a whole. */
@@ -31,11 +31,11 @@ export interface ContentIssue {
 
 type FileLocation = Omit<Located<unknown>, 'value'>;
 
-/** A part of a located value. `path` says where it is in that value. */
-export const locateChild = <Value>(whole: FileLocation, path: string, value: Value): Located<Value> => ({
+/** Attaches a location to a nested value. `path` is relative to the parent. */
+export const locateChild = <Value>(parent: FileLocation, path: string, value: Value): Located<Value> => ({
   value,
-  file: whole.file,
-  path: joinJsonPaths(whole.path, path),
+  file: parent.file,
+  path: joinJsonPaths(parent.path, path),
 });
 
 export const issueAt = (location: FileLocation, path: string, reason: string): ContentIssue => ({
@@ -44,7 +44,7 @@ export const issueAt = (location: FileLocation, path: string, reason: string): C
   reason,
 });
 
-/** One issue if something is wrong, and otherwise none. */
+/** Returns a list with one issue if `isWrong`, and an empty list otherwise. */
 export const issueIf = (
   isWrong: boolean,
   location: FileLocation,
@@ -52,7 +52,7 @@ export const issueIf = (
   reason: string,
 ): readonly ContentIssue[] => (isWrong ? [issueAt(location, path, reason)] : []);
 
-/** Sets the severity of the issues that have none yet, so the most specific part of a rule decides. */
+/** Sets the severity of issues that don't have one yet, so the most specific part of a rule takes precedence. */
 export const withSeverity = (severity: Severity, issues: readonly ContentIssue[]): readonly ContentIssue[] =>
   issues.map((issue) => ({ severity, ...issue }));
 

@@ -1,4 +1,4 @@
-/** Joins two paths: `cards[3]` and `options[0].text` make `cards[3].options[0].text`. */
+/** Joins two paths. For example, `cards[3]` and `options[0].text` give `cards[3].options[0].text`. */
 export function joinJsonPaths(outer: string, inner: string): string {
   if (outer === '' || inner === '') return outer + inner;
   return inner.startsWith('[') ? outer + inner : `${outer}.${inner}`;
@@ -11,11 +11,11 @@ export function formatJsonPath(keys: readonly PropertyKey[]): string {
   );
 }
 
-/** Whether a path is the outer one, or leads into it. */
+/** Returns whether `path` equals `outer` or is nested inside it. */
 export const isWithinPath = (path: string, outer: string): boolean =>
   outer === '' || path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 
-/** The part of a JSON value at a path such as `cards[3]`. */
+/** Returns the nested value at a path such as `cards[3]`. */
 export function getValueAtPath(json: unknown, path: string): unknown {
-  return (path.match(/\w+/g) ?? []).reduce((part, key) => (part as Record<string, unknown> | undefined)?.[key], json);
+  return (path.match(/\w+/g) ?? []).reduce((value, key) => (value as Record<string, unknown> | undefined)?.[key], json);
 }

@@ -1,20 +1,25 @@
 import type { Concept } from '#content/reference/concept.ts';
 import type { Course } from './course.ts';
 
-/** The key concepts module by module, and within a module as `conceptOrder` lists them, followed by any it leaves out. */
+/**
+ * Returns the key concepts sorted by module and then by `conceptOrder`. Unlisted concepts come last in their module.
+ */
 export function listKeyConceptsInOrder({ track, concepts }: Course): readonly Concept[] {
   const { path, conceptOrder = [] } = track.value;
-  const moduleOf = ({ module }: Concept): number => path.modules.indexOf(module);
-  const placeOf = ({ id }: Concept): number =>
+  const getModuleIndex = ({ module }: Concept): number => path.modules.indexOf(module);
+  const getOrderIndex = ({ id }: Concept): number =>
     conceptOrder.includes(id) ? conceptOrder.indexOf(id) : conceptOrder.length;
   return concepts
     .map(({ value }) => value)
     .filter(({ isKey }) => isKey)
-    .sort((one, other) => moduleOf(one) - moduleOf(other) || placeOf(one) - placeOf(other));
+    .sort((a, b) => getModuleIndex(a) - getModuleIndex(b) || getOrderIndex(a) - getOrderIndex(b));
 }
 
-/** The key concept of a card on `concept` that `section` teaches. */
-export function resolveKeyConceptId({ concepts }: Course, concept: string, section = ''): string {
-  const owner = concepts.find(({ value }) => value.sections?.includes(section));
-  return owner?.value.id ?? concepts.find(({ value }) => value.id === concept)?.value.below ?? concept;
+/**
+ * Returns the key concept that a card counts towards, given the card's concept and the section that teaches it. A key
+ * concept that claims the whole section takes precedence.
+ */
+export function resolveKeyConceptId({ concepts }: Course, conceptId: string, sectionId = ''): string {
+  const owner = concepts.find(({ value }) => value.sections?.includes(sectionId));
+  return owner?.value.id ?? concepts.find(({ value }) => value.id === conceptId)?.value.below ?? conceptId;
 }

@@ -50,8 +50,8 @@ export const dialAuthoring: ActionAuthoring<StepActionOf<'dial'>, PickedIds> = {
     })),
   },
   wrongAnswers: (ask) => listWrongPicks(dialPositionsToOptions(ask), false),
-  enter: async (reader, { positions }, [picked]) => {
-    await reader.turn(positions.findIndex(({ id }) => id === picked));
-    await reader.press('Submit');
+  enter: async (driver, { positions }, [pickedId]) => {
+    await driver.turn(positions.findIndex(({ id }) => id === pickedId));
+    await driver.press('Submit');
   },
 };

@@ -37,12 +37,12 @@ export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = 
     const { moves, reply } = findLosingMoves(ask);
     return [{ moves: moves.map(({ index }) => index), hasReachedGoal: false, reply }];
   },
-  enter: async (reader, ask, { hasReachedGoal }) => {
+  enter: async (driver, ask, { hasReachedGoal }) => {
     for (const { sentence } of hasReachedGoal ? (ask.solution ?? []) : findLosingMoves(ask).moves)
-      await reader.move(sentence);
+      await driver.move(sentence);
   },
-  retry: async (reader, ask) => {
-    for (let left = findLosingMoves(ask).moves.length; left > 0; left--) await reader.press('Undo');
+  retry: async (driver, ask) => {
+    for (let remaining = findLosingMoves(ask).moves.length; remaining > 0; remaining--) await driver.press('Undo');
   },
   readySelector: '[data-board]',
 };

@@ -1,4 +1,4 @@
-/** What the actions share whose answer is picked from options, targets or positions. */
+/** Authoring support shared by the actions whose answer is picked from options, targets or dial positions. */
 import type { StepOption } from '#content/actions/action-rules.ts';
 import { findFeedbackOption, type PickedIds } from '#content/actions/options.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
@@ -8,73 +8,101 @@ import { type ContentIssue, issueIf, type Located, locateChild, markAsStyle } fr
 import { checkDuplicateIds } from '#authoring/lint/id-rules.ts';
 import { checkOptionCrossReferences } from '../lint/options.ts';
 
-type Listed = StepActionOf<'choose' | 'predict'>;
+type OptionListAction = StepActionOf<'choose' | 'predict'>;
 
-const isSeveral = (ask: Listed): boolean => (ask as StepActionOf<'choose'>).isSeveral === true;
+const isMultiSelect = (ask: OptionListAction): boolean => (ask as StepActionOf<'choose'>).isSeveral === true;
 
-/** All that is the same for the actions which show their `options` as a list of buttons. */
+/** The shared implementation for actions that show their `options` as a list of buttons. */
 export const optionListAuthoring = {
-  textsRead: ({ options }: Listed): readonly string[] => options.map(({ text }) => text),
-  issues: (ask: Located<Listed>): readonly ContentIssue[] => [
+  textsRead: ({ options }: OptionListAction): readonly string[] => options.map(({ text }) => text),
+  issues: (ask: Located<OptionListAction>): readonly ContentIssue[] => [
     ...checkOptionCrossReferences(locateChild(ask, 'options', ask.value.options)),
-    ...checkStepOptions(ask, ask.value.options, isSeveral(ask.value) ? 'several' : 'one'),
-    ...checkUnseenOptionPictures(ask, ask.value.options, isSeveral(ask.value)),
+    ...checkStepOptions(ask, ask.value.options, isMultiSelect(ask.value) ? 'several' : 'one'),
+    ...checkUnseenOptionPictures(ask, ask.value.options, isMultiSelect(ask.value)),
   ],
-  shuffled: <Asked extends Listed>(ask: Asked, seed: string): Asked =>
+  shuffled: <Action extends OptionListAction>(ask: Action, seed: string): Action =>
     ask.isOrdered ? ask : shuffleQuestionOptions(ask, seed),
-  wrongAnswers: (ask: Listed): readonly PickedIds[] => listWrongPicks(ask.options, isSeveral(ask)),
-  askForReason: (ask: Listed, picked: PickedIds): string => describeMissingReason(ask.options, picked, isSeveral(ask)),
-  enter: async (reader: StepDriver, ask: Listed, picked: PickedIds): Promise<void> => {
-    const isPicked = ask.options.map(({ id }) => picked.includes(id));
-    if (!isSeveral(ask)) return reader.pressInGroup('Your answer', isPicked.indexOf(true));
-    for (const [index, isMarked] of isPicked.entries()) await reader.mark(index, isMarked);
-    return reader.press('Submit');
+  wrongAnswers: (ask: OptionListAction): readonly PickedIds[] => listWrongPicks(ask.options, isMultiSelect(ask)),
+  askForReason: (ask: OptionListAction, pickedIds: PickedIds): string =>
+    describeMissingReason(ask.options, pickedIds, isMultiSelect(ask)),
+  enter: async (driver: StepDriver, ask: OptionListAction, pickedIds: PickedIds): Promise<void> => {
+    const pickedFlags = ask.options.map(({ id }) => pickedIds.includes(id));
+    if (!isMultiSelect(ask)) return driver.pressInGroup('Your answer', pickedFlags.indexOf(true));
+    for (const [index, isMarked] of pickedFlags.entries()) await driver.mark(index, isMarked);
+    return driver.press('Submit');
   },
 };
 
-/** `mayBeRight` says how many of the options may be right. At least one has to be, and at least one must not. */
+/**
+ * Checks for duplicate IDs, and that the number of correct options fits `allowedCorrect`. Even with `several`, at least
+ * one option must be correct and at least one must be wrong.
+ */
 export function checkStepOptions(
   ask: Located<unknown>,
   options: readonly StepOption[],
-  mayBeRight: 'one' | 'several',
+  allowedCorrect: 'one' | 'several',
 ): readonly ContentIssue[] {
-  const right = options.filter(({ isRight }) => isRight).length;
-  const isFair = mayBeRight === 'several' ? right > 0 && right < options.length : right === 1;
-  const wanted = mayBeRight === 'one' ? 'exactly one' : 'some, but not on all';
+  const correctCount = options.filter(({ isRight }) => isRight).length;
+  const isCountValid =
+    allowedCorrect === 'several' ? correctCount > 0 && correctCount < options.length : correctCount === 1;
+  const expectedCount = allowedCorrect === 'one' ? 'exactly one' : 'some, but not on all';
   return [
     ...checkDuplicateIds(ask, '', options),
-    ...issueIf(!isFair, ask, '', `${right} of ${options.length} answers are right; set "isRight": true on ${wanted}`),
+    ...issueIf(
+      !isCountValid,
+      ask,
+      '',
+      `${correctCount} of ${options.length} answers are right; set "isRight": true on ${expectedCount}`,
+    ),
   ];
 }
 
-/** A picture of an option is only shown while the question stays open after that mistake. */
+/**
+ * Reports option pictures that are never shown. A picture only appears if its option is wrong and the question stays
+ * open after that mistake.
+ */
 export function checkUnseenOptionPictures(
   ask: Located<unknown>,
   options: readonly StepOption[],
-  needsAll: boolean,
+  needsAllCorrect: boolean,
 ): readonly ContentIssue[] {
-  if (needsAll) return [];
-  const reason = (id: string, isRight = false): string =>
+  if (needsAllCorrect) return [];
+  const describeProblem = (id: string, isRight = false): string =>
     isRight
       ? `the picture of the right answer “${id}” belongs in the step’s “after”`
       : `the picture of “${id}” is never shown, because with two answers a miss goes straight on to the right one`;
   return markAsStyle(
     options.flatMap(({ id, isRight, picture }) =>
-      issueIf(picture !== undefined && (isRight === true || options.length === 2), ask, '', reason(id, isRight)),
+      issueIf(
+        picture !== undefined && (isRight === true || options.length === 2),
+        ask,
+        '',
+        describeProblem(id, isRight),
+      ),
     ),
   );
 }
 
-/** Each wrong option, or if all right ones are needed, these with one too many or one too few. */
-export function listWrongPicks(options: readonly StepOption[], needsAll: boolean): readonly PickedIds[] {
-  const right = options.flatMap(({ id, isRight }) => (isRight ? id : []));
-  const tooMany = options.flatMap(({ id, isRight }) => (isRight ? [] : [needsAll ? [...right, id] : [id]]));
-  const tooFew = needsAll && right.length > 1 ? right.map((id) => right.filter((other) => other !== id)) : [];
+/**
+ * Returns each wrong option as an answer. If the learner has to pick all the correct options, it instead returns the
+ * correct set with one option too many or one too few.
+ */
+export function listWrongPicks(options: readonly StepOption[], needsAllCorrect: boolean): readonly PickedIds[] {
+  const correctIds = options.flatMap(({ id, isRight }) => (isRight ? id : []));
+  const tooMany = options.flatMap(({ id, isRight }) => (isRight ? [] : [needsAllCorrect ? [...correctIds, id] : [id]]));
+  const tooFew =
+    needsAllCorrect && correctIds.length > 1
+      ? correctIds.map((id) => correctIds.filter((otherId) => otherId !== id))
+      : [];
   return [...tooMany, ...tooFew];
 }
 
-export function describeMissingReason(options: readonly StepOption[], picked: PickedIds, needsAll: boolean): string {
-  const { id, isRight } = findFeedbackOption(options, picked, needsAll) ?? {};
+export function describeMissingReason(
+  options: readonly StepOption[],
+  pickedIds: PickedIds,
+  needsAllCorrect: boolean,
+): string {
+  const { id, isRight } = findFeedbackOption(options, pickedIds, needsAllCorrect) ?? {};
   return isRight
     ? `“${id}” needs a “why” for whoever leaves it out`
     : `the wrong answer “${id}” needs a “why”, which says what would happen`;

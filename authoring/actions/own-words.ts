@@ -5,10 +5,10 @@ export const ownWordsAuthoring: ActionAuthoring<StepActionOf<'own-words'>, never
   picture: 'optional',
   isHandsOn: false,
   usesSimulator: false,
-  // The reader answers, and then grades a card.
+  // The learner answers and then grades a card.
   seconds: 30,
   textsRead: ({ points }) => points.map(({ text }) => text),
-  // The rules for blocks check this question, wherever it stands.
+  // The lint rules for blocks already check this kind of question, wherever it appears.
   issues: () => [],
   sample: {
     kind: 'own-words',
@@ -17,5 +17,5 @@ export const ownWordsAuthoring: ActionAuthoring<StepActionOf<'own-words'>, never
     card: 'wait-for-the-tide',
   },
   wrongAnswers: null,
-  enter: (reader) => reader.press('Show a model answer'),
+  enter: (driver) => driver.press('Show a model answer'),
 };

@@ -16,7 +16,7 @@ export const pointAuthoring: ActionAuthoring<StepActionOf<'point'>, PickedIds> =
     ...checkStepOptions(ask, targetsToOptions(ask.value), ask.value.isSeveral ? 'several' : 'one'),
     ...checkUnseenOptionPictures(ask, targetsToOptions(ask.value), ask.value.isSeveral === true),
   ],
-  askForReason: (ask, picked) => describeMissingReason(targetsToOptions(ask), picked, ask.isSeveral === true),
+  askForReason: (ask, pickedIds) => describeMissingReason(targetsToOptions(ask), pickedIds, ask.isSeveral === true),
   resolveAnswers: (ask, runSimulation) => {
     const targets = resolveCorrectOptions(ask.targets, ask.decidedBy, runSimulation);
     return targets.ok ? ok({ ...ask, decidedBy: undefined, targets: targets.value }) : targets;
@@ -32,9 +32,9 @@ export const pointAuthoring: ActionAuthoring<StepActionOf<'point'>, PickedIds> =
     ],
   },
   wrongAnswers: (ask) => listWrongPicks(targetsToOptions(ask), ask.isSeveral === true),
-  enter: async (reader, { targets, isSeveral }, picked) => {
-    if (!isSeveral) return reader.press(targets.find(({ id }) => picked.includes(id))?.name ?? '');
-    for (const { id, name } of targets) await reader.mark(name, picked.includes(id));
-    return reader.press('Submit');
+  enter: async (driver, { targets, isSeveral }, pickedIds) => {
+    if (!isSeveral) return driver.press(targets.find(({ id }) => pickedIds.includes(id))?.name ?? '');
+    for (const { id, name } of targets) await driver.mark(name, pickedIds.includes(id));
+    return driver.press('Submit');
   },
 };

@@ -13,7 +13,7 @@ export const predictAuthoring: ActionAuthoring<StepActionOf<'predict'>, PickedId
   picture: 'own',
   isHandsOn: true,
   usesSimulator: false,
-  // The reader chooses, and then watches the run.
+  // The learner picks an option and then watches the run.
   seconds: 40,
   issues: (ask) => {
     const { run, shownBefore, options } = ask.value;

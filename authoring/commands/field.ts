@@ -6,46 +6,56 @@ import { installNewerServers } from '../field/newer-servers.ts';
 import { findMissingPackages } from '../field/systems.ts';
 
 /**
- * Records runs on real servers again, and says where the facts differ from those that are kept. Name runs to record only
- * those, and add `--write` to keep the result. Then it tries the printed command lists, or with `--lists` only these.
- * Last, or alone with `--blocks`, it runs the code blocks of the sections.
+ * Implements `npm run field`, which has three stages:
+ *
+ * 1. Re-records runs on real servers, and reports facts that differ from the saved records. Pass run IDs to record only
+ * those runs, and `--write` to save the results.
+ * 2. Tests the command lists that the course prints. `--lists` runs only this stage.
+ * 3. Runs the sections' code blocks. `--blocks` runs only this stage.
  */
 export function main(root: string): number {
   const notices = describeRemovedRuns(root, process.argv.slice(3));
   for (const notice of notices) console.error(notice);
   if (notices.length > 0) return 1;
-  const missing = findMissingPackages(process.argv.includes('--zsh'));
-  if (missing.length > 0) {
+  const missingPackages = findMissingPackages(process.argv.includes('--zsh'));
+  if (missingPackages.length > 0) {
     console.error(
-      `Some servers or tools are missing. To install them, run:\n\n  apt-get install -y ${missing.join(' ')}\n`,
+      `Some servers or tools are missing. To install them, run:\n\n  apt-get install -y ${missingPackages.join(' ')}\n`,
     );
     return 1;
   }
   installNewerServers();
-  // In namespaces of their own, the servers can use fixed ports, disturb nobody, and end with this command. etcd reserves
-  // more space than /dev/shm usually has.
-  const user = process.getuid?.() === 0 ? [] : ['--user', '--map-current-user', '--keep-caps'];
-  const namespaces = ['--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
-  const prepare = 'mount -t tmpfs tmpfs /dev/shm && ip link set lo up && exec "$@"';
-  const record = [process.execPath, 'build/run.mjs', 'authoring/field/record-runs.ts', ...process.argv.slice(3)];
-  const { status } = spawnSync('unshare', [...user, ...namespaces, 'bash', '-c', prepare, 'bash', ...record], {
-    cwd: root,
-    stdio: 'inherit',
-  });
+  // In their own namespaces, the servers can use fixed ports, can't disturb other processes, and exit with this
+  // command. /dev/shm gets a fresh tmpfs, because etcd reserves more space than it usually has.
+  const userFlags = process.getuid?.() === 0 ? [] : ['--user', '--map-current-user', '--keep-caps'];
+  const namespaceFlags = ['--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
+  const setupScript = 'mount -t tmpfs tmpfs /dev/shm && ip link set lo up && exec "$@"';
+  const recordCommand = [process.execPath, 'build/run.mjs', 'authoring/field/record-runs.ts', ...process.argv.slice(3)];
+  const { status } = spawnSync(
+    'unshare',
+    [...userFlags, ...namespaceFlags, 'bash', '-c', setupScript, 'bash', ...recordCommand],
+    {
+      cwd: root,
+      stdio: 'inherit',
+    },
+  );
   return status ?? 1;
 }
 
-/** Says what has become of each of these ids that names a removed record. Released pages printed their commands. */
+/**
+ * Returns a notice for each ID that belongs to a removed record. Pages from earlier releases printed the commands for
+ * those runs, so learners may still try them.
+ */
 export function describeRemovedRuns(root: string, ids: readonly string[]): readonly string[] {
   const folder = join(root, 'content/distributed-systems/designs');
   return readdirSync(folder).flatMap((file) => {
-    const { id: model, removedRecords = [] } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as DesignText;
+    const { id: modelId, removedRecords = [] } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as DesignText;
     return removedRecords
       .filter((id) => ids.includes(id))
       .map(
         (id) =>
           `The run ${id} was removed, because it followed a procedure that the course no longer prints. ` +
-          `The comparisons at /design/${model}/ link to the maker’s own instructions.`,
+          `The comparisons at /design/${modelId}/ link to the maker’s own instructions.`,
       );
   });
 }

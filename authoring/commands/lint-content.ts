@@ -10,8 +10,10 @@ import { readContent } from '../parse/read-content.ts';
 import { printCheckResult } from './print-check.ts';
 
 /**
- * Prints everything that is wrong with the content. `--amounts` also lists what each module still lacks, even if
- * its module.json has no `amounts`. `--counts` prints words, minutes, how often “Both” is the key, and how the code was checked.
+ * Prints all content issues and warnings.
+ *
+ * - `--amounts` also lists what each module still lacks, even if its module.json has no `amounts`.
+ * - `--counts` prints word counts, minutes, how often “Both” is the correct answer, and how the code was checked.
  */
 export function main(root: string): number {
   const { values } = parseArgs({
@@ -25,11 +27,11 @@ export function main(root: string): number {
     for (const module of listCompleteModules(course)) console.log(formatModuleCounts(module));
   if (values.amounts && course) {
     for (const module of listCompleteModules(course)) {
-      const missing = checkModuleAmounts(module);
-      console.log(`${module.module.value.id}: ${missing.length} amounts are not right`);
-      for (const issue of missing) console.log(`  ${formatIssue(issue)}`);
+      const amountIssues = checkModuleAmounts(module);
+      console.log(`${module.module.value.id}: ${amountIssues.length} amounts are not right`);
+      for (const issue of amountIssues) console.log(`  ${formatIssue(issue)}`);
     }
   }
-  const advice = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
-  return printCheckResult({ issues, warnings: [...advice, ...warnings] });
+  const advisoryWarnings = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
+  return printCheckResult({ issues, warnings: [...advisoryWarnings, ...warnings] });
 }

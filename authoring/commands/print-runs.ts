@@ -6,19 +6,19 @@ import { parseJson } from '../parse/parse-json.ts';
 import { expandRuns, type RunSimulation } from '#authoring/parse/expand-runs.ts';
 import { runSimulation } from '../parse/run-simulation.ts';
 
-/** Prints the simulations of a content file step by step, or says why they cannot be run. */
+/** Prints each simulation in a content file step by step, or explains why it can't be run. */
 export function main(): number {
   const [file] = process.argv.slice(3);
   if (file === undefined) {
     console.error('Specify a content file: npm run content:runs -- content/…/sections/….json');
     return 1;
   }
-  const printAndRun: RunSimulation = (simulation) => {
+  const runAndPrint: RunSimulation = (simulation) => {
     const run = runSimulation(simulation);
     console.log(`\n${simulation.protocol}${simulation.broken === undefined ? '' : `, without ${simulation.broken}`}`);
-    const printable = run.ok ? run : upToError(simulation, run.error.path);
-    if (printable?.ok) {
-      for (const [index, event] of printable.value.events.entries()) console.log(stepLine(index, event));
+    const printableRun = run.ok ? run : runUpToError(simulation, run.error.path);
+    if (printableRun?.ok) {
+      for (const [index, event] of printableRun.value.events.entries()) console.log(formatStepLine(index, event));
     }
     return run;
   };
@@ -27,28 +27,29 @@ export function main(): number {
     console.error(formatIssue(json.error));
     return 1;
   }
-  const result = expandRuns(json.value, printAndRun);
+  const result = expandRuns(json.value, runAndPrint);
   if (result.ok) return 0;
   for (const { path, reason } of result.error) {
+    // Put each clause of the error, and each move that it lists, on its own line.
     console.error(`${path}: ${reason.replaceAll(/; (what can: )?|\| /g, '\n    ')}`);
   }
   return 1;
 }
 
-/** Runs a script again, but only up to the move that is not possible. */
-function upToError(simulation: Simulation, path: string): ReturnType<RunSimulation> | undefined {
-  const failing = Number(/^moves\[(\d+)\]$/.exec(path)?.[1] ?? 0);
-  return failing === 0
+/** Reruns a simulation up to the impossible move. `path` is the error's JSON path, such as `moves[3]`. */
+function runUpToError(simulation: Simulation, path: string): ReturnType<RunSimulation> | undefined {
+  const failingMoveIndex = Number(/^moves\[(\d+)\]$/.exec(path)?.[1] ?? 0);
+  return failingMoveIndex === 0
     ? undefined
     : runSimulation({
         ...simulation,
-        moves: simulation.moves?.slice(0, failing),
+        moves: simulation.moves?.slice(0, failingMoveIndex),
         breaks: undefined,
         says: undefined,
       });
 }
 
-const stepLine = (
+const formatStepLine = (
   index: number,
   event: { readonly at: number; readonly kind: string; readonly text: string },
 ): string => `${String(index + 1).padStart(3)}  ${String(event.at).padStart(4)}  ${event.kind.padEnd(8)} ${event.text}`;

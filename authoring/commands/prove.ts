@@ -23,27 +23,31 @@ import { proveFigures } from '#authoring/prove/prove-figures.ts';
 import { provePuzzleGuides } from '#authoring/prove/prove-puzzle-guides.ts';
 import { updateQueueResults } from '#authoring/prove/update-queues.ts';
 
-const DEFAULT_LIMIT = 2_000_000;
+const DEFAULT_STATE_LIMIT = 2_000_000;
 
-interface Options {
+interface ProveOptions {
   /** The number of states after which a search gives up. */
   readonly limit: number;
   /** Whether to print the shortest solution. */
   readonly path: boolean;
-  /** Whether to print the good tries instead of searching. */
+  /** Whether to print each round's near miss (its example of a failed attempt) instead of searching. */
   readonly tries: boolean;
   /** Whether to check only the guides, and print examples. */
   readonly guide: boolean;
-  /** With `guide`, the id of the only round to check. */
+  /** With `guide`, the ID of the only round to check. */
   readonly round: string | undefined;
 }
 
 /**
- * Searches all puzzles, or those that are named, and writes the results into their files. `--path` prints the shortest
- * solutions, and `--limit 5000000` lets each search go on for longer. `--figures` searches the questions of the figures
- * instead, as far as their stored results are missing or stale. `--try` searches nothing, and prints where the good try of
- * each round ends. `--guide` checks only the guides and prints examples, for one round with `--round <id>`.
- * Unless a puzzle is named, the command also settles the queues, and `--queues` does only that.
+ * Implements `npm run prove`, which runs the solver on the named puzzles and writes the results to their files. If no
+ * puzzle is named, it proves them all, and also updates the stored queue results.
+ *
+ * - `--path` prints the shortest solutions.
+ * - `--limit 5000000` lets each search visit more states.
+ * - `--figures` searches the figures' questions instead, if their stored results are missing or stale.
+ * - `--try` skips the search, and prints where each round's near miss ends.
+ * - `--guide` only checks the guides and prints examples. Add `--round <id>` for a single round.
+ * - `--queues` only updates the queue results.
  */
 export function main(root: string): number {
   const { values, positionals } = parseArgs({
@@ -60,73 +64,78 @@ export function main(root: string): number {
     allowPositionals: true,
   });
   if (values.figures) return proveFigures(root) ? 0 : 1;
-  const areQueuesSettled = positionals.length > 0 || updateQueueResults(root, readContent(root));
-  if (values.queues) return areQueuesSettled ? 0 : 1;
+  const areQueuesValid = positionals.length > 0 || updateQueueResults(root, readContent(root));
+  if (values.queues) return areQueuesValid ? 0 : 1;
   const options = {
     path: values.path,
     tries: values.try,
     guide: values.guide,
     round: values.round,
-    limit: Number(values.limit ?? DEFAULT_LIMIT),
+    limit: Number(values.limit ?? DEFAULT_STATE_LIMIT),
   };
-  const all = readContent(root).filter(({ path }) => /\/puzzles\/[^/]+\.json$/.test(path));
-  const idOf = ({ path }: ContentFile) => /([^/]+)\.json$/.exec(path)?.[1] ?? '';
-  const missing = positionals.filter((id) => !all.some((file) => idOf(file) === id));
-  for (const id of missing) console.error(`There is no puzzle ${id}.`);
-  const chosen = all.filter((file) => positionals.length === 0 || positionals.includes(idOf(file)));
-  const results = chosen.map((file) => provePuzzle(root, file, options));
-  return areQueuesSettled && missing.length === 0 && results.every(Boolean) ? 0 : 1;
+  const puzzleFiles = readContent(root).filter(({ path }) => /\/puzzles\/[^/]+\.json$/.test(path));
+  const getPuzzleId = ({ path }: ContentFile) => /([^/]+)\.json$/.exec(path)?.[1] ?? '';
+  const unknownIds = positionals.filter((id) => !puzzleFiles.some((file) => getPuzzleId(file) === id));
+  for (const id of unknownIds) console.error(`There is no puzzle ${id}.`);
+  const selectedFiles = puzzleFiles.filter(
+    (file) => positionals.length === 0 || positionals.includes(getPuzzleId(file)),
+  );
+  const results = selectedFiles.map((file) => provePuzzle(root, file, options));
+  return areQueuesValid && unknownIds.length === 0 && results.every(Boolean) ? 0 : 1;
 }
 
-/** Returns whether everything in the file could be proven. */
-function provePuzzle(root: string, written: ContentFile, options: Options): boolean {
-  const file = written.path;
-  const json = parseJson(written);
+/** Returns whether everything in the file was proven. */
+function provePuzzle(root: string, sourceFile: ContentFile, options: ProveOptions): boolean {
+  const file = sourceFile.path;
+  const json = parseJson(sourceFile);
   if (!json.ok) {
     console.error(formatIssue(json.error));
     return false;
   }
-  const checked = checkSchema<PuzzleFile>(selectPuzzleSchema(json.value), json.value);
-  if (!checked.ok) {
-    for (const error of checked.error) console.error(formatIssue({ file, ...error }));
+  const validation = checkSchema<PuzzleFile>(selectPuzzleSchema(json.value), json.value);
+  if (!validation.ok) {
+    for (const error of validation.error) console.error(formatIssue({ file, ...error }));
     return false;
   }
-  const puzzle = migratePuzzleWording(convertLegacyPuzzle(checked.value));
+  const puzzle = migratePuzzleWording(convertLegacyPuzzle(validation.value));
   if (options.round !== undefined && puzzle.rounds.every(({ id }) => id !== options.round)) {
     console.error(`${puzzle.id} has no round ${options.round}.`);
     return false;
   }
-  if (options.tries) return puzzle.rounds.map((round) => printTry(puzzle, round)).every(Boolean);
-  const misspelt = checkMoveNames({ file, path: '', value: puzzle });
-  if (misspelt.length > 0) {
-    for (const issue of misspelt) console.error(formatIssue(issue));
+  if (options.tries) return puzzle.rounds.map((round) => printNearMiss(puzzle, round)).every(Boolean);
+  const moveNameIssues = checkMoveNames({ file, path: '', value: puzzle });
+  if (moveNameIssues.length > 0) {
+    for (const issue of moveNameIssues) console.error(formatIssue(issue));
     return false;
   }
   const truths = puzzle.rounds.map((round) => (options.guide ? round.truth : proveAndPrint(puzzle, round, options)));
   const { repair } = puzzle;
-  const repairs = repair && !options.guide ? proveRepairs(puzzle, repair, options) : [];
+  const repairTruths = repair && !options.guide ? proveRepairs(puzzle, repair, options) : [];
   const rounds = puzzle.rounds.map((round, index) => migrateRoundWording({ ...round, truth: truths[index] }));
-  const only = options.guide ? options.round : undefined;
+  const onlyRoundId = options.guide ? options.round : undefined;
   const { proofs, isValid } = provePuzzleGuides(
     { ...puzzle, rounds },
-    { limit: options.limit, isVerbose: options.guide, only },
+    { limit: options.limit, isVerbose: options.guide, only: onlyRoundId },
   );
-  writeTruths(root, written, { truths, proofs, repairs });
-  const proven = rounds.map((round, index) => ({ ...round, guideProof: proofs[index] ?? round.guideProof }));
-  const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: proven, repair: undefined } });
+  writeProofResults(root, sourceFile, { truths, proofs, repairs: repairTruths });
+  const provenRounds = rounds.map((round, index) => ({ ...round, guideProof: proofs[index] ?? round.guideProof }));
+  const issues = checkPuzzleGames({ file, path: '', value: { ...puzzle, rounds: provenRounds, repair: undefined } });
   for (const issue of issues) console.error(formatIssue(issue));
-  return truths.every((truth) => truth !== undefined) && repairs.every(isSettled) && isValid && issues.length === 0;
+  return (
+    truths.every((truth) => truth !== undefined) && repairTruths.every(hasVerdict) && isValid && issues.length === 0
+  );
 }
 
-/** Returns whether the round has a game. */
-function printTry({ id, hides }: Puzzle, round: Round): boolean {
+/** Returns whether the round's game could be created. */
+function printNearMiss({ id, hides }: Puzzle, round: Round): boolean {
   console.log(`\n${id} / ${round.id}: ${round.truth?.kind ?? 'not proven yet'}`);
   const game = createGameSync(round.system);
   console.log(game.ok ? formatNearMissReport(game.value, round, hides).join('\n') : `  ${game.error.reason}`);
   return game.ok;
 }
 
-function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: Options): Truth | undefined {
+/** Returns the round's truth, which is the solver result stored in the puzzle's file, or `undefined` on failure. */
+function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: ProveOptions): Truth | undefined {
   console.log(`\n${id} / ${round.id}`);
   const issues = checkRoundGame({ file: '', path: '', value: { ...round, claim: undefined, truth: undefined } });
   const game = createGameSync(round.system);
@@ -138,24 +147,28 @@ function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: Options): 
   const onProgress = ({ states, depth }: { states: number; depth: number }) =>
     console.error(`  … ${states.toLocaleString('en')} states, depth ${depth}`);
   const { proof, traps, truth } = proveRound(game.value, round, { limit, onProgress });
-  console.log(`  ${proofLine(proof)}`);
+  console.log(`  ${formatProof(proof)}`);
   if (proof.kind === 'possible' && path) printMoves(game.value, proof.path);
   if (proof.kind === 'impossible') console.log(`  within: ${game.value.bounds.join(', ')}`);
-  for (const { trap, proof: tried } of traps) {
-    if (tried.kind === 'impossible') console.log(`  trap ${trap.id} fails: ${countOf(tried)}`);
-    else console.error(`  trap ${trap.id}: ${tried.kind === 'possible' ? 'REACHES THE GOAL' : proofLine(tried)}`);
-    if (tried.kind === 'possible') printMoves(game.value, tried.path);
+  for (const { trap, proof: trapProof } of traps) {
+    if (trapProof.kind === 'impossible') console.log(`  trap ${trap.id} fails: ${formatStateCount(trapProof)}`);
+    else
+      console.error(
+        `  trap ${trap.id}: ${trapProof.kind === 'possible' ? 'REACHES THE GOAL' : formatProof(trapProof)}`,
+      );
+    if (trapProof.kind === 'possible') printMoves(game.value, trapProof.path);
   }
   console.log(`  ${((performance.now() - startedMs) / 1000).toFixed(1)} s`);
   return truth;
 }
 
-const isSettled = ({ truth, goodTruth }: RepairTruths): boolean =>
+/** A repair is decided if the harm is still possible, or if the search for the good outcome finished too. */
+const hasVerdict = ({ truth, goodTruth }: RepairTruths): boolean =>
   truth?.kind === 'possible' || goodTruth !== undefined;
 
-function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: Options): readonly RepairTruths[] {
-  // A switch that changes nothing in the model leads to a system that has been searched already.
-  const known = new Map<string, RepairTruths>();
+function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: ProveOptions): readonly RepairTruths[] {
+  // A switch that changes nothing in the model yields a system that has already been searched, so results are cached.
+  const truthsBySystem = new Map<string, RepairTruths>();
   return listRepairChoices(repair).map(({ truth: _truth, goodTruth: _goodTruth, ...choice }) => {
     console.log(`\n${id} / repair ${choice.id}`);
     const issues = checkRepairProofs({ file: '', path: '', value: { ...repair, kit: undefined, choices: [choice] } });
@@ -163,23 +176,25 @@ function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: Options):
     const game = createGameSync(system);
     for (const { reason } of issues) console.error(`  ${reason}`);
     if (issues.length > 0 || !game.ok) return {};
-    const truths = known.get(canonicalJson(system)) ?? proveRepairChoice(game.value, repair, { limit });
-    known.set(canonicalJson(system), truths);
+    const truths = truthsBySystem.get(canonicalJson(system)) ?? proveRepairChoice(game.value, repair, { limit });
+    truthsBySystem.set(canonicalJson(system), truths);
     const { truth } = truths;
-    if (truth && isSettled(truths)) console.log(`  ${getRepairVerdict({ ...choice, ...truths })}: ${countOf(truth)}`);
+    if (truth && hasVerdict(truths))
+      console.log(`  ${getRepairVerdict({ ...choice, ...truths })}: ${formatStateCount(truth)}`);
     else console.error('  NO PROOF: the search gave up');
     if (truth?.kind === 'possible' && path) printMoves(game.value, truth.path);
     return truths;
   });
 }
 
-function proofLine(proof: ProofResult): string {
-  if (proof.kind === 'possible') return `possible in ${proof.path.length} moves: ${countOf(proof)}`;
-  if (proof.kind === 'impossible') return `impossible: ${countOf(proof)}, depth ${proof.depth}, digest ${proof.digest}`;
-  return `NO PROOF: gave up after ${countOf(proof)}, depth ${proof.depth}`;
+function formatProof(proof: ProofResult): string {
+  if (proof.kind === 'possible') return `possible in ${proof.path.length} moves: ${formatStateCount(proof)}`;
+  if (proof.kind === 'impossible')
+    return `impossible: ${formatStateCount(proof)}, depth ${proof.depth}, digest ${proof.digest}`;
+  return `NO PROOF: gave up after ${formatStateCount(proof)}, depth ${proof.depth}`;
 }
 
-const countOf = ({ states }: Pick<ProofResult, 'states'>): string => `${states.toLocaleString('en')} states`;
+const formatStateCount = ({ states }: Pick<ProofResult, 'states'>): string => `${states.toLocaleString('en')} states`;
 
 function printMoves(game: Game, path: readonly number[]): void {
   describeMovePath(game, path).forEach((sentence, index) =>
@@ -187,32 +202,40 @@ function printMoves(game: Game, path: readonly number[]): void {
   );
 }
 
-interface Results {
+interface ProofResults {
   readonly truths: readonly (Truth | undefined)[];
   readonly proofs: readonly (GuideProof | undefined)[];
   readonly repairs: readonly RepairTruths[];
 }
 
-/** Replaces only what was proven and keeps the rest. A file that already has the same results is not written again. */
-function writeTruths(root: string, { path: file, text }: ContentFile, { truths, proofs, repairs }: Results): void {
+/** Updates only the results that were proven, and keeps the rest. The file isn't rewritten if nothing has changed. */
+function writeProofResults(
+  root: string,
+  { path: file, text }: ContentFile,
+  { truths, proofs, repairs: repairTruths }: ProofResults,
+): void {
   const path = resolve(root, file);
-  const before = JSON.parse(text) as { rounds: Partial<Round>[]; repair?: Repair };
-  // JSON leaves out the keys that stay undefined.
-  const rounds = before.rounds.map(({ truth, guideProof, ...round }, index) => ({
+  const oldJson = JSON.parse(text) as { rounds: Partial<Round>[]; repair?: Repair };
+  // `JSON.stringify` omits keys that are still undefined.
+  const rounds = oldJson.rounds.map(({ truth, guideProof, ...round }, index) => ({
     ...round,
     truth: truths[index] ?? truth,
     guideProof: proofs[index] ?? guideProof,
   }));
-  const after = { ...before, rounds, ...(before.repair && { repair: withTruths(before.repair, repairs) }) };
-  if (canonicalJson(after) === canonicalJson(before)) return;
-  writeContentFile(path, JSON.stringify(after));
+  const newJson = {
+    ...oldJson,
+    rounds,
+    ...(oldJson.repair && { repair: mergeRepairTruths(oldJson.repair, repairTruths) }),
+  };
+  if (canonicalJson(newJson) === canonicalJson(oldJson)) return;
+  writeContentFile(path, JSON.stringify(newJson));
   console.log(`  written into ${file}`);
 }
 
-function withTruths(repair: Repair, found: readonly RepairTruths[]): Repair {
-  const choices = listRepairChoices(repair).map((old, index) => {
-    const { truth: _truth, goodTruth: _goodTruth, ...choice } = old;
-    return found[index]?.truth ? { ...choice, ...found[index] } : old;
+function mergeRepairTruths(repair: Repair, newTruths: readonly RepairTruths[]): Repair {
+  const choices = listRepairChoices(repair).map((oldChoice, index) => {
+    const { truth: _truth, goodTruth: _goodTruth, ...choice } = oldChoice;
+    return newTruths[index]?.truth ? { ...choice, ...newTruths[index] } : oldChoice;
   });
   if (!repair.kit) return { ...repair, choices };
   const proofs = Object.fromEntries(choices.map(({ id, truth, goodTruth }) => [id, { truth, goodTruth }]));

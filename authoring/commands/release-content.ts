@@ -7,22 +7,22 @@ import { decideBuildVerdict } from '../verdict.ts';
 import { writeContentFile } from '../write-content.ts';
 
 /**
- * Raises the minor revision of whatever was edited without a new one, and records what is released now. Writes nothing
- * while the content has another issue that would stop a build.
+ * Bumps the minor revision of everything that was edited without a new revision, and updates the ledger of released
+ * content. Writes nothing if the content has any other issue that would stop a build.
  */
 export function main(root: string): number {
   const files = readContent(root);
-  const texts = new Map(files.map(({ path, text }) => [path, text]));
-  const written = buildContent(root, files);
-  const edits = written.course ? findUnversionedEdits(written.course) : [];
-  for (const edit of edits) texts.set(edit.file, bumpMinorRevision(texts.get(edit.file) ?? '', edit));
-  const raised = files.map((file) => ({ ...file, text: texts.get(file.path) ?? file.text }));
+  const textByPath = new Map(files.map(({ path, text }) => [path, text]));
+  const initialBuild = buildContent(root, files);
+  const edits = initialBuild.course ? findUnversionedEdits(initialBuild.course) : [];
+  for (const edit of edits) textByPath.set(edit.file, bumpMinorRevision(textByPath.get(edit.file) ?? '', edit));
+  const bumpedFiles = files.map((file) => ({ ...file, text: textByPath.get(file.path) ?? file.text }));
 
-  const { course, ...findings } = edits.length === 0 ? written : buildContent(root, raised);
+  const { course, ...findings } = edits.length === 0 ? initialBuild : buildContent(root, bumpedFiles);
   const { mustStop, report } = decideBuildVerdict(findings, 'publish');
   if (report !== null) console.error(report);
   if (course === undefined || mustStop) return 1;
-  for (const { path, text } of raised) {
+  for (const { path, text } of bumpedFiles) {
     if (edits.some(({ file }) => file === path)) writeContentFile(resolve(root, path), text);
   }
   for (const { file, value } of edits)

@@ -1,4 +1,4 @@
-/** The figures of the cards go into a file of their own, so that the deck stays small. */
+/** Card figures are compiled into a separate file to keep the deck small. */
 import type { Card } from '#content/questions/card.ts';
 import type { CardFigures, CompiledCard } from '#content/compiled.ts';
 import { allCards, type Course } from '../course.ts';

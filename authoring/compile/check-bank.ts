@@ -1,4 +1,4 @@
-/** The file from which a check, or the end of a deeper section, draws its questions. */
+/** Builds the question bank used by a module's check, or by the questions at the end of a deeper section. */
 import type { CheckBank, Deck, DrillFamilySummary } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
 import { getMajorRevision } from '#content/revision.ts';
@@ -12,27 +12,27 @@ import { pick, stripSchemaKey } from './extract.ts';
 
 export function buildCheckBank(
   module: CourseModule,
-  asked: readonly Located<Item>[],
+  sourceItems: readonly Located<Item>[],
   drills: readonly DrillFamilySummary[],
   course: Course,
   paragraphs: ReadonlyMap<string, TeachingParagraph>,
 ): CheckBank {
-  const items = asked.map((item) => normaliseItemLayout(stripSchemaKey(item), QUESTION_BOUNDARY_PATTERN));
-  const all = [...items, ...drills.map((family) => ({ ...family, card: family.cards[0] }))];
-  const cards = allCards(course).filter((card) => all.some((item) => item.card === card.value.id));
-  const concepts = course.concepts.filter(({ value }) => all.some((item) => item.concept === value.id));
-  const places = all.flatMap((item) => {
+  const items = sourceItems.map((item) => normaliseItemLayout(stripSchemaKey(item), QUESTION_BOUNDARY_PATTERN));
+  const itemsAndDrills = [...items, ...drills.map((family) => ({ ...family, card: family.cards[0] }))];
+  const cards = allCards(course).filter((card) => itemsAndDrills.some((item) => item.card === card.value.id));
+  const concepts = course.concepts.filter(({ value }) => itemsAndDrills.some((item) => item.concept === value.id));
+  const paragraphTitles = itemsAndDrills.flatMap((item) => {
     const paragraph = paragraphs.get(item.teaches);
     return paragraph === undefined ? [] : [[item.teaches, paragraph.title] as const];
   });
-  const extraSteps = all.flatMap(({ teaches }) => {
+  const extraSteps = itemsAndDrills.flatMap(({ teaches }) => {
     const step = paragraphs.get(teaches)?.extraStep;
     return step === undefined ? [] : [[teaches, step] as const];
   });
-  const sectionOf = mapCardsToSections(course, paragraphs);
+  const sectionIdByCard = mapCardsToSections(course, paragraphs);
   const keyConceptNames = cards.map(({ value: card }) => {
-    const key = resolveKeyConceptId(course, card.concept, sectionOf.get(card.id));
-    const id = listKeyConceptIds(module, course).includes(key) ? key : card.concept;
+    const keyConceptId = resolveKeyConceptId(course, card.concept, sectionIdByCard.get(card.id));
+    const id = listKeyConceptIds(module, course).includes(keyConceptId) ? keyConceptId : card.concept;
     return [card.id, course.concepts.find(({ value }) => value.id === id)?.value.name ?? id] as const;
   });
   return {
@@ -52,7 +52,7 @@ export function buildCheckBank(
     drills,
     cardMajors: Object.fromEntries(cards.map((card) => [card.value.id, getMajorRevision(card.value)])),
     keyConceptNames: Object.fromEntries(keyConceptNames),
-    places: Object.fromEntries(places),
+    places: Object.fromEntries(paragraphTitles),
     concepts: Object.fromEntries(concepts.map(({ value }) => [value.id, value.name])),
   };
 }

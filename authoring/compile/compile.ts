@@ -1,6 +1,6 @@
 /**
- * Cuts a course into the files that screens load. References that lead nowhere are left out instead of raising an
- * error, so that authors can look at unfinished drafts. The content check is what rejects them.
+ * Splits a course into the files that the screens load. Dangling references are omitted rather than causing an error,
+ * so that authors can preview unfinished drafts. The content check rejects them instead.
  */
 import type {
   ConceptPages,
@@ -46,26 +46,26 @@ import { collectCitedSources, collectConceptMeanings, pick, stripSchemaKey } fro
 import type { Block, Section } from '#content/lessons/section.ts';
 
 /**
- * Maps the name of each file to its content. The names are `track`, `front`, `module-<id>`, `cards`, `check-<id>`,
+ * Maps each file's name to its content. The names are `track`, `front`, `module-<id>`, `cards`, `check-<id>`,
  * `card-figures`, `concepts`, `questions`, `what-ifs`, `reference`, `puzzles`, `puzzles-<id>`, `drawings`, `search`,
- * `stored-ids`, `update-notes`, and the optional ones `optional/records`, `optional/designs`, `optional/outages` and
- * `optional/deeper-<id>`.
+ * `stored-ids` and `update-notes`, plus the optional files `optional/records`, `optional/designs`, `optional/outages`
+ * and `optional/deeper-<id>`.
  */
 export type CompiledFiles = ReadonlyMap<string, object>;
 
-type Paragraphs = ReadonlyMap<string, TeachingParagraph>;
-type SectionOf = ReturnType<typeof mapCardsToSections>;
+type ParagraphIndex = ReadonlyMap<string, TeachingParagraph>;
+type SectionIdByCard = ReturnType<typeof mapCardsToSections>;
 
-export function compileFiles(authored: Course): CompiledFiles {
-  const removed = listRemovedRecords(authored, (id) => placesOf(id, authored).length > 0);
-  const records = authored.records.filter(({ value }) => !removed.some(({ id }) => id === value.id));
-  const course = shuffleCourseOptions({ ...authored, records });
+export function compileFiles(sourceCourse: Course): CompiledFiles {
+  const removedRecords = listRemovedRecords(sourceCourse, (id) => findRecordLinks(id, sourceCourse).length > 0);
+  const records = sourceCourse.records.filter(({ value }) => !removedRecords.some(({ id }) => id === value.id));
+  const course = shuffleCourseOptions({ ...sourceCourse, records });
   const paragraphs = indexParagraphs(course);
-  const sectionOf = mapCardsToSections(course, paragraphs);
-  const summaries = course.modules.map((module) => summaryOf(module, course, sectionOf));
-  const deck = deckOf(course, paragraphs, sectionOf);
+  const sectionIdByCard = mapCardsToSections(course, paragraphs);
+  const summaries = course.modules.map((module) => buildModuleSummary(module, course, sectionIdByCard));
+  const deck = buildDeck(course, paragraphs, sectionIdByCard);
   const files = new Map<string, object>();
-  files.set('track', trackIndex(course, summaries));
+  files.set('track', buildTrackIndex(course, summaries));
   const { updateNotes = [], ...track } = stripSchemaKey(course.track);
   if (updateNotes.length > 0) files.set('update-notes', { notes: updateNotes } satisfies UpdateNotes);
   files.set('front', {
@@ -75,21 +75,21 @@ export function compileFiles(authored: Course): CompiledFiles {
   } satisfies TrackFrontPage);
   course.modules.forEach((module, index) => {
     const summary = summaries[index];
-    if (summary !== undefined) files.set(`module-${summary.id}`, moduleContent(module, summary, course, deck));
+    if (summary !== undefined) files.set(`module-${summary.id}`, buildModuleContent(module, summary, course, deck));
   });
   files.set('cards', deck);
   files.set('card-figures', collectCardFigures(course));
-  for (const module of course.modules.filter((each) => each.items.length > 0)) {
+  for (const module of course.modules.filter((candidate) => candidate.items.length > 0)) {
     const drills = buildDrillSummaries(course, paragraphs).filter((family) => family.module === module.module.value.id);
     files.set(
       `check-${module.module.value.id}`,
       buildCheckBank(module, [...module.items, ...module.extraItems], drills, course, paragraphs),
     );
   }
-  for (const module of course.modules.filter((each) => each.deeper.length > 0)) {
-    files.set(`optional/deeper-${module.module.value.id}`, deeperContent(module, course, paragraphs));
+  for (const module of course.modules.filter((candidate) => candidate.deeper.length > 0)) {
+    files.set(`optional/deeper-${module.module.value.id}`, buildDeeperContent(module, course, paragraphs));
   }
-  files.set('concepts', conceptPages(course));
+  files.set('concepts', buildConceptPages(course));
   files.set('questions', buildQuestionPages(course));
   files.set('what-ifs', { whatIfs: course.whatIfs.map(stripSchemaKey) } satisfies WhatIfs);
   files.set('reference', buildReferencePages(course));
@@ -100,33 +100,36 @@ export function compileFiles(authored: Course): CompiledFiles {
   }
   files.set('drawings', collectDrawings(course));
   files.set('search', buildSearchFile(course));
-  files.set('stored-ids', { ids: storedIds(course) });
-  files.set('optional/records', recordPages(course, removed));
+  files.set('stored-ids', { ids: listStoredIds(course) });
+  files.set('optional/records', buildRecordPages(course, removedRecords));
   if (course.designs.length > 0) files.set('optional/designs', buildDesignPages(course));
   if (buildOutageSummaries(course).length > 0) files.set('optional/outages', buildOutagePages(course));
   return files;
 }
 
-function storedIds(course: Course): readonly string[] {
-  const removed = course.tombstones.filter(({ value }) => value.kind === 'section' || value.kind === 'item');
-  return [...allSections(course), ...allItems(course), ...course.drills, ...removed]
+function listStoredIds(course: Course): readonly string[] {
+  const tombstones = course.tombstones.filter(({ value }) => value.kind === 'section' || value.kind === 'item');
+  return [...allSections(course), ...allItems(course), ...course.drills, ...tombstones]
     .map(({ value }) => value.id)
     .sort();
 }
 
-/** Removes `says` from figures, because the steps of the run already contain these sentences. A change of a picture may name a part so. */
-const withoutSays = <Value extends object>(value: Value): Value =>
+/**
+ * Removes `says` lists from figures, because the run's steps already contain those sentences. Only arrays are removed,
+ * since a picture change may also use `says` as the ID of a part.
+ */
+const stripSays = <Value extends object>(value: Value): Value =>
   JSON.parse(
-    JSON.stringify(value, (key, each: unknown) => (key === 'says' && Array.isArray(each) ? undefined : each)),
+    JSON.stringify(value, (key, child: unknown) => (key === 'says' && Array.isArray(child) ? undefined : child)),
   ) as Value;
 
-const shownSection = memoiseByObject((value: Section): Section =>
-  withoutSays(addStepSolutions(stripSchemaKey({ value }))),
+const prepareSection = memoiseByObject((value: Section): Section =>
+  stripSays(addStepSolutions(stripSchemaKey({ value }))),
 );
 
-function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): ModuleSummary {
+function buildModuleSummary(module: CourseModule, course: Course, sectionIdByCard: SectionIdByCard): ModuleSummary {
   const { startsAt, goesDeeperIn } = course.track.value.hook ?? {};
-  const summarized = ({ value: section }: Located<Section>): SectionSummary => ({
+  const summariseSection = ({ value: section }: Located<Section>): SectionSummary => ({
     id: section.id,
     title: section.title,
     minutes: estimateStudyTimes([section], module.module.value).minutes,
@@ -137,7 +140,7 @@ function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): 
     ...([startsAt, goesDeeperIn].includes(section.id) && { isFamiliar: true }),
     ...(section.id === course.track.value.closingSection && { isClosing: true }),
     cards: module.cards.filter(
-      ({ value }) => sectionOf.get(value.id) === section.id && !refersToExtraStep(section, value.paragraph),
+      ({ value }) => sectionIdByCard.get(value.id) === section.id && !refersToExtraStep(section, value.paragraph),
     ).length,
     endCards: section.recall.length,
   });
@@ -147,15 +150,15 @@ function summaryOf(module: CourseModule, course: Course, sectionOf: SectionOf): 
       module.sections.map((section) => section.value),
       module.module.value,
     ).minutes,
-    sections: module.sections.map(summarized),
-    deeper: module.deeper.map(summarized),
+    sections: module.sections.map(summariseSection),
+    deeper: module.deeper.map(summariseSection),
     keyConcepts: listKeyConceptIds(module, course),
     ...(canMakeRevisionSheet(module.sections.map(({ value }) => value)) && { hasRevisionSheet: true }),
     items: module.items.length,
   };
 }
 
-function trackIndex(course: Course, modules: readonly ModuleSummary[]): TrackIndex {
+function buildTrackIndex(course: Course, modules: readonly ModuleSummary[]): TrackIndex {
   return {
     ...pick(course.track.value, 'id', 'title', 'subtitle', 'hook', 'appName', 'reportTo'),
     subject: course.track.value.subject ?? course.track.value.title,
@@ -166,14 +169,14 @@ function trackIndex(course: Course, modules: readonly ModuleSummary[]): TrackInd
   };
 }
 
-function moduleContent(module: CourseModule, summary: ModuleSummary, course: Course, deck: Deck): ModuleContent {
-  const { amounts: _forAuthors, ...shown } = stripSchemaKey(module.module);
+function buildModuleContent(module: CourseModule, summary: ModuleSummary, course: Course, deck: Deck): ModuleContent {
+  const { amounts: _forAuthors, ...publicModule } = stripSchemaKey(module.module);
   const content = {
-    module: shown,
+    module: publicModule,
     summary,
     questions: buildQuestionSummaries(course),
     conceptCards: buildConceptCards(course, summary, deck),
-    ...readings(module.sections, module, course),
+    ...compileSections(module.sections, module, course),
   };
   const designs = buildDesignLinks(course).filter((link) => link.module === summary.id);
   const practice = buildPracticeLinks(course, summary.id);
@@ -186,8 +189,8 @@ function moduleContent(module: CourseModule, summary: ModuleSummary, course: Cou
   };
 }
 
-function deeperContent(module: CourseModule, course: Course, paragraphs: Paragraphs): DeeperContent {
-  const content = readings(module.deeper, module, course);
+function buildDeeperContent(module: CourseModule, course: Course, paragraphs: ParagraphIndex): DeeperContent {
+  const content = compileSections(module.deeper, module, course);
   return {
     ...content,
     meanings: collectConceptMeanings(content, course),
@@ -196,43 +199,43 @@ function deeperContent(module: CourseModule, course: Course, paragraphs: Paragra
   };
 }
 
-/** The text of sections, with the cards that they ask for and the recorded runs that they show or name. */
-function readings(sections: readonly Located<Section>[], { module }: CourseModule, course: Course) {
+/** Compiles the sections' lessons, along with the cards they ask for and the recorded runs they show or cite. */
+function compileSections(sections: readonly Located<Section>[], { module }: CourseModule, course: Course) {
   const blocks = sections.flatMap(({ value }) => getSectionBlocks(value));
-  const asked = new Set([
+  const cardIds = new Set([
     ...sections.flatMap(({ value }) => value.recall),
     ...blocks.flatMap((block) => (block.kind === 'own-words' ? block.card : [])),
   ]);
   return {
-    sections: sections.map(({ value }) => compileLesson(shownSection(value), module.value)),
+    sections: sections.map(({ value }) => compileLesson(prepareSection(value), module.value)),
     recallCards: allCards(course)
       .map(stripSchemaKey)
-      .filter((card) => asked.has(card.id))
+      .filter((card) => cardIds.has(card.id))
       .map(toCompiledCard),
-    records: recordSummaries(blocks.flatMap(recordsIn), course),
+    records: buildRecordSummaries(blocks.flatMap(getBlockRecordIds), course),
   };
 }
 
-/** The recorded runs that a block shows or names. */
-function recordsIn(block: Block): readonly string[] {
+/** Returns the IDs of the recorded runs that a block shows or cites. */
+function getBlockRecordIds(block: Block): readonly string[] {
   if (block.kind === 'record') return [block.id];
   return block.kind === 'paragraph' || block.kind === 'step' ? (block.records ?? []) : [];
 }
 
-const blocksWithRecords = memoiseByObject((section: Section): readonly Block[] =>
-  getSectionBlocks(section).filter((block) => recordsIn(block).length > 0),
+const listBlocksWithRecords = memoiseByObject((section: Section): readonly Block[] =>
+  getSectionBlocks(section).filter((block) => getBlockRecordIds(block).length > 0),
 );
 
-function recordSummaries(ids: readonly string[], course: Course): readonly RecordSummary[] {
+function buildRecordSummaries(ids: readonly string[], course: Course): readonly RecordSummary[] {
   return course.records
     .filter(({ value }) => ids.includes(value.id))
     .map(({ value }) => pick(value, 'id', 'title', 'system', 'version', 'recorded'));
 }
 
-function recordPages(course: Course, removed: RecordPages['removed']): RecordPages {
+function buildRecordPages(course: Course, removed: RecordPages['removed']): RecordPages {
   const records = course.records.map((record) => {
-    const { logsBefore: _, ...shown } = stripSchemaKey(record);
-    return { ...shown, places: placesOf(shown.id, course) };
+    const { logsBefore: _, ...publicRecord } = stripSchemaKey(record);
+    return { ...publicRecord, places: findRecordLinks(publicRecord.id, course) };
   });
   return {
     records,
@@ -242,25 +245,26 @@ function recordPages(course: Course, removed: RecordPages['removed']): RecordPag
   };
 }
 
-/** The sections that show or name a recorded run, and then the concepts that name it. */
-function placesOf(record: string, course: Course): RecordPages['records'][number]['places'] {
+/** Returns links to the sections that show or cite a recorded run, followed by links to the concepts that cite it. */
+function findRecordLinks(recordId: string, course: Course): RecordPages['records'][number]['places'] {
   const sections = allSections(course).flatMap(({ value: section }) => {
-    const block = blocksWithRecords(section).find((each) => recordsIn(each).includes(record));
+    const block = listBlocksWithRecords(section).find((candidate) => getBlockRecordIds(candidate).includes(recordId));
     const path = `/learn/${section.module}/${section.id}/`;
     return block ? [{ path: `${path}#${block.id}`, title: section.title }] : [];
   });
   const concepts = course.concepts
-    .filter(({ value }) => value.records?.includes(record))
+    .filter(({ value }) => value.records?.includes(recordId))
     .map(({ value: { id, name } }) => ({ path: `/concepts/${id}/`, title: name }));
   return [...sections, ...concepts];
 }
 
-function deckOf(course: Course, paragraphs: Paragraphs, sectionOf: SectionOf): Deck {
-  const order = [...paragraphs.keys()];
-  const index = (card: DeckCard) => (paragraphs.has(card.paragraph) ? order.indexOf(card.paragraph) : order.length);
+function buildDeck(course: Course, paragraphs: ParagraphIndex, sectionIdByCard: SectionIdByCard): Deck {
+  const paragraphOrder = [...paragraphs.keys()];
+  const getParagraphPosition = (card: DeckCard) =>
+    paragraphs.has(card.paragraph) ? paragraphOrder.indexOf(card.paragraph) : paragraphOrder.length;
   const cards = course.modules.flatMap((module) =>
     module.cards.map(({ value: card }): DeckCard => {
-      const section = sectionOf.get(card.id);
+      const section = sectionIdByCard.get(card.id);
       const extraStep = paragraphs.get(card.paragraph)?.extraStep;
       const isDeeper =
         extraStep !== undefined ||
@@ -277,46 +281,48 @@ function deckOf(course: Course, paragraphs: Paragraphs, sectionOf: SectionOf): D
     }),
   );
   return {
-    cards: cards.toSorted((one, other) => index(one) - index(other)),
+    cards: cards.toSorted((a, b) => getParagraphPosition(a) - getParagraphPosition(b)),
     concepts: course.concepts.map(({ value }) => pick(value, 'id', 'name', 'module', 'below')),
-    lookAlikes: lookAlikePairs(course),
+    lookAlikes: listLookAlikePairs(course),
     sources: collectCitedSources(cards, course),
-    tombstones: course.tombstones.filter((each) => each.value.kind === 'card').map((each) => each.value),
+    tombstones: course.tombstones
+      .filter((tombstone) => tombstone.value.kind === 'card')
+      .map((tombstone) => tombstone.value),
     questionLinks: buildQuestionLinks(course),
     drills: buildDrillSummaries(course, paragraphs),
     designs: buildDesignLinks(course),
     incidents: buildOutageSummaries(course),
-    extraSteps: allSections(course).flatMap(({ value }) => extraStepsIn(value)),
+    extraSteps: allSections(course).flatMap(({ value }) => buildExtraStepGroups(value)),
   };
 }
 
-function extraStepsIn(section: Section): readonly ExtraSteps[] {
+function buildExtraStepGroups(section: Section): readonly ExtraSteps[] {
   if (!section.extra) return [];
   const steps = listExtraSteps(section).map(({ id }) => toSectionLogKey(section, id));
   return [{ section: section.id, module: section.module, title: section.extra.title, steps }];
 }
 
-/** Each pair of look-alikes once, whichever of the two concepts names the other. */
-function lookAlikePairs(course: Course): Deck['lookAlikes'] {
+/** Lists each pair of look-alike concepts once, whichever of the two refers to the other. */
+function listLookAlikePairs(course: Course): Deck['lookAlikes'] {
   const pairs = course.concepts.flatMap(({ value: concept }) =>
-    concept.lookAlikes.map((other): readonly [string, string] =>
-      concept.id < other.concept ? [concept.id, other.concept] : [other.concept, concept.id],
+    concept.lookAlikes.map((lookAlike): readonly [string, string] =>
+      concept.id < lookAlike.concept ? [concept.id, lookAlike.concept] : [lookAlike.concept, concept.id],
     ),
   );
   return [...new Map(pairs.map((pair) => [pair.join(' '), pair])).values()];
 }
 
-function conceptPages(course: Course): ConceptPages {
+function buildConceptPages(course: Course): ConceptPages {
   const concepts = [
     ...listKeyConceptsInOrder(course),
     ...course.concepts.map(stripSchemaKey).filter(({ isKey }) => !isKey),
   ];
-  const named = concepts.flatMap(({ records = [] }) => records);
+  const recordIds = concepts.flatMap(({ records = [] }) => records);
   return {
     concepts,
     questions: buildQuestionSummaries(course),
     introducedIn: findIntroducingSections(course),
     sources: collectCitedSources(concepts, course),
-    records: recordSummaries(named, course),
+    records: buildRecordSummaries(recordIds, course),
   };
 }

@@ -6,57 +6,62 @@ import { collectCitedSources, collectConceptMeanings, stripSchemaKey } from './e
 import { normaliseOutages } from './normalise-outages.ts';
 
 export function buildDesignPages(course: Course): DesignPages {
-  const sections = new Map(allSections(course).map(({ value }) => [value.id, value]));
-  const designs = offeredDesigns(course).map((design) => {
+  const sectionsById = new Map(allSections(course).map(({ value }) => [value.id, value]));
+  const designs = listAvailableDesigns(course).map((design) => {
     const {
-      words: _forTheSearch,
-      removedRecords: _forTheRecords,
-      incidents: _told,
+      words: _searchWords,
+      removedRecords: _removedRecords,
+      incidents: _legacyIncidents,
       lessons,
-      ...shown
+      ...publicDesign
     } = stripSchemaKey(design);
-    const places = Object.entries(lessons).flatMap(([question, id]) => {
-      const section = sections.get(id);
+    const lessonLinks = Object.entries(lessons).flatMap(([question, id]) => {
+      const section = sectionsById.get(id);
       return section ? [[question, { path: `/learn/${section.module}/${id}/`, title: section.title }] as const] : [];
     });
     return {
-      ...shown,
-      ...(shown.advice && { advice: shown.advice.map(withoutSteps) }),
-      hue: course.modules.find(({ module }) => module.value.id === moduleOf(lessons, course))?.module.value.hue,
-      lessons: Object.fromEntries(places),
-      records: recordsOf(shown.id, course),
+      ...publicDesign,
+      ...(publicDesign.advice && { advice: publicDesign.advice.map(stripAdviceSteps) }),
+      hue: course.modules.find(({ module }) => module.value.id === findModelModuleId(lessons, course))?.module.value
+        .hue,
+      lessons: Object.fromEntries(lessonLinks),
+      records: listModelRecords(publicDesign.id, course),
       outages: normaliseOutages(course)
-        .filter(({ model }) => model?.id === shown.id)
+        .filter(({ model }) => model?.id === publicDesign.id)
         .map(({ id, title, summary }) => ({ id, title, summary })),
     };
   });
   return { designs, meanings: collectConceptMeanings(designs, course), sources: collectCitedSources(designs, course) };
 }
 
-/** In the order of their catalog. */
-const offeredDesigns = ({ designs }: Course): Course['designs'] =>
+/** Returns the course's designs that have a model, in the order of `designModels`. */
+const listAvailableDesigns = ({ designs }: Course): Course['designs'] =>
   Object.keys(designModels).flatMap((id) => designs.filter(({ value }) => value.id === id));
 
 /** A model belongs to the module of the section that explains its first answer. */
-const moduleOf = (lessons: Readonly<Record<string, string>>, course: Course): string =>
+const findModelModuleId = (lessons: Readonly<Record<string, string>>, course: Course): string =>
   allSections(course).find(({ value }) => value.id === Object.values(lessons)[0])?.value.module ?? '';
 
 export const buildModelSummaries = (course: Course): QuestionPages['models'] =>
-  offeredDesigns(course).map(({ value: { id, title, lessons } }) => ({ id, title, module: moduleOf(lessons, course) }));
+  listAvailableDesigns(course).map(({ value: { id, title, lessons } }) => ({
+    id,
+    title,
+    module: findModelModuleId(lessons, course),
+  }));
 
-const recordsOf = (model: string, { records }: Course): DesignPage['records'] =>
+const listModelRecords = (modelId: string, { records }: Course): DesignPage['records'] =>
   records.flatMap(({ value: { id, system, version, design } }) => {
-    if (design?.model !== model) return [];
+    if (design?.model !== modelId) return [];
     const { question, scope, settings, moves } = design;
     return { id, system, version, question, scope, settings, moves };
   });
 
-/** The app prints no procedures, not even those of a course that was written for an earlier release. */
-function withoutSteps({ steps: _steps, untriedWhen: _untriedWhen, ...shown }: DesignAdvice): DesignAdvice {
-  return shown;
+/** The app doesn't print operating procedures, even if a course written for an earlier release contains them. */
+function stripAdviceSteps({ steps: _steps, untriedWhen: _untriedWhen, ...publicAdvice }: DesignAdvice): DesignAdvice {
+  return publicAdvice;
 }
 
-/** One link for each model and each section that explains one of its answers. */
+/** Returns a link for each pair of a model and a section that explains one of the model's answers. */
 export const buildDesignLinks = (course: Course): readonly DesignLink[] =>
   course.designs.flatMap(({ value: { id, title, summary, lessons } }) =>
     allSections(course)

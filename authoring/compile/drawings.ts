@@ -1,13 +1,19 @@
 import type { Drawings } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
 
+/** Collects the drawings of sections, puzzles, designs and outages, keyed as `<kind>:<id>`. */
 export function collectDrawings(course: Course): Drawings {
-  const replayed = course.designs.flatMap(({ value }) => value.incidents ?? []).map((value) => ({ value }));
-  const incident = [...course.outages, ...replayed];
-  const owners = { section: allSections(course), puzzle: course.puzzles, design: course.designs, incident };
+  const legacyIncidents = course.designs.flatMap(({ value }) => value.incidents ?? []).map((value) => ({ value }));
+  const outages = [...course.outages, ...legacyIncidents];
+  const ownersByKind = {
+    section: allSections(course),
+    puzzle: course.puzzles,
+    design: course.designs,
+    incident: outages,
+  };
   return Object.fromEntries(
-    Object.entries(owners).flatMap(([kind, all]) =>
-      all.flatMap(({ value: { id, drawing } }) => (drawing ? [[`${kind}:${id}`, drawing]] : [])),
+    Object.entries(ownersByKind).flatMap(([kind, owners]) =>
+      owners.flatMap(({ value: { id, drawing } }) => (drawing ? [[`${kind}:${id}`, drawing]] : [])),
     ),
   );
 }

@@ -1,48 +1,55 @@
-/** What the files that screens load take over from the course: values, and whatever their texts refer to. */
+/**
+ * Helpers for copying course data into the compiled files, along with the concepts and sources that its text refers to.
+ */
 import { findCitations } from '#content/text/markup.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { Course } from '../course.ts';
 import type { Located } from '../issue.ts';
 import { memoiseByObject } from '../memoise.ts';
 
-/** The value as its author wrote it, without the `$schema` key, which only editors need. */
+/** Returns the value without the `$schema` key, which only editors need. */
 export function stripSchemaKey<Value extends object>(located: Pick<Located<Value>, 'value'>): Value {
   const { $schema: _, ...rest } = located.value as Value & { readonly $schema?: string };
   return rest as Value;
 }
 
-/** The meaning of every concept that a text links to. */
+/** Returns the meaning of every concept that's linked from any text in `value`, keyed by concept ID. */
 export function collectConceptMeanings(value: unknown, course: Course): Readonly<Record<string, string>> {
-  const linked = new Set([...JSON.stringify(value).matchAll(/\]\(concept:([a-z0-9-]+)\)/g)].map((match) => match[1]));
-  const concepts = course.concepts.filter(({ value: { id } }) => linked.has(id));
+  const linkedIds = new Set(
+    [...JSON.stringify(value).matchAll(/\]\(concept:([a-z0-9-]+)\)/g)].map((match) => match[1]),
+  );
+  const concepts = course.concepts.filter(({ value: { id } }) => linkedIds.has(id));
   return Object.fromEntries(concepts.map(({ value: { id, meaning } }) => [id, meaning]));
 }
 
-/** In the order in which the value names them, so that it does not matter how the files in `sources/` are arranged. */
+/**
+ * Returns the sources in the order in which `value` cites them, so the layout of the files in `sources/` doesn't
+ * matter.
+ */
 export function collectCitedSources(value: unknown, course: Course): readonly Source[] {
-  const byId = sourcesById(course.sources);
+  const sourcesById = indexSourcesById(course.sources);
   const ids = new Set<string>();
   addSourceIds(ids, value);
-  return [...ids].flatMap((id) => byId.get(id) ?? []);
+  return [...ids].flatMap((id) => sourcesById.get(id) ?? []);
 }
 
-const sourcesById = memoiseByObject(
+const indexSourcesById = memoiseByObject(
   (sources: Course['sources']): ReadonlyMap<string, Source> =>
     new Map(sources.map((source) => [source.value.id, stripSchemaKey(source)])),
 );
 
-/** Adds every source that a value refers to: in citations, in a list called `sources`, or in a field called `source`. */
+/** Adds the ID of every source that a value refers to, whether in a citation, a `sources` list or a `source` field. */
 function addSourceIds(ids: Set<string>, value: unknown, key = ''): void {
   if (typeof value === 'string') {
     if (key === 'source' || key === 'sources') ids.add(value);
     else if (value.includes('[@')) for (const id of findCitations(value)) ids.add(id);
-  } else if (Array.isArray(value)) for (const each of value) addSourceIds(ids, each, key);
+  } else if (Array.isArray(value)) for (const child of value) addSourceIds(ids, child, key);
   else if (typeof value === 'object' && value !== null) {
-    for (const [inner, each] of Object.entries(value)) addSourceIds(ids, each, inner);
+    for (const [childKey, child] of Object.entries(value)) addSourceIds(ids, child, childKey);
   }
 }
 
-/** Only these fields of an object. Fields that it does not have stay absent. */
+/** Returns a copy with only these keys. Keys that the object doesn't have stay absent. */
 export const pick = <Value extends object, Key extends keyof Value>(
   value: Value,
   ...keys: readonly Key[]

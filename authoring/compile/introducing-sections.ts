@@ -1,7 +1,10 @@
 import type { ConceptPages } from '#content/compiled.ts';
 import { allSections, type Course } from '../course.ts';
 
-/** A section in the term's own module is preferred to an earlier one that only touches on it. */
+/**
+ * Maps each non-key concept to the section that introduces it. A section in the concept's own module is preferred to an
+ * earlier one that only touches on it.
+ */
 export function findIntroducingSections(course: Course): ConceptPages['introducedIn'] {
   return Object.fromEntries(
     course.concepts.flatMap(({ value: { id, isKey, module } }) => {

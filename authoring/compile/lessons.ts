@@ -1,4 +1,4 @@
-/** Turns both forms in which a section can be written into the one that the app knows. */
+/** Compiles both section formats (steps, and text screens) into the single lesson format that the app uses. */
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts';
 import { openingCaseToBlocks, OPENING_CASE_ID } from '#content/lessons/opening-case.ts';
 import type { Guess, Section, SectionScreen } from '#content/lessons/section.ts';
@@ -9,32 +9,35 @@ import { getActionAuthoring } from '../actions.ts';
 import { listMainSteps } from '../main-steps.ts';
 
 export function compileLesson(section: Section, module: Pick<Module, 'openingCase' | 'sections'>): Lesson {
-  const { steps: written, extra, guess, screens, savedScreens, ...rest } = section;
-  const steps = written
-    ? numbered(written)
+  const { steps: sourceSteps, extra, guess, screens, savedScreens, ...rest } = section;
+  const steps = sourceSteps
+    ? assignScreenNumbers(sourceSteps)
     : [
-        ...(guess ? [stepOfGuess(guess, section)] : []),
-        ...stepsOfScreens([...caseScreens(section, module), ...screens]),
+        ...(guess ? [guessToStep(guess, section)] : []),
+        ...screensToSteps([...buildOpeningCaseScreens(section, module), ...screens]),
       ];
   return {
     ...rest,
     steps,
-    mainSteps: written ? listMainSteps(section).length : steps.length,
+    mainSteps: sourceSteps ? listMainSteps(section).length : steps.length,
     ...(extra && { extraTitle: extra.title }),
     cardsScreen: (savedScreens ?? Math.max(...steps.map(({ screen }) => screen))) + 1,
   };
 }
 
-/** A step without a number takes that of the step before it, or else of the first step that has one. */
-function numbered(steps: readonly Step[]): readonly LessonStep[] {
-  let last = steps.find(({ screen }) => screen !== undefined)?.screen;
+/**
+ * A step without a screen number inherits the previous step's, or else that of the first numbered step. If no step is
+ * numbered, the index is used.
+ */
+function assignScreenNumbers(steps: readonly Step[]): readonly LessonStep[] {
+  let lastScreen = steps.find(({ screen }) => screen !== undefined)?.screen;
   return steps.map((step, index) => {
-    last = step.screen ?? last;
-    return { ...step, screen: last ?? index };
+    lastScreen = step.screen ?? lastScreen;
+    return { ...step, screen: lastScreen ?? index };
   });
 }
 
-function stepOfGuess({ prompt, options }: Guess, { drawing }: Section): LessonStep {
+function guessToStep({ prompt, options }: Guess, { drawing }: Section): LessonStep {
   const { facts: text, question } = splitPrompt(prompt);
   return {
     id: 'guess',
@@ -51,8 +54,11 @@ function stepOfGuess({ prompt, options }: Guess, { drawing }: Section): LessonSt
   };
 }
 
-/** An inserted screen shares the number before it, because places that were saved without it have to keep their meaning. */
-function stepsOfScreens(screens: readonly SectionScreen[]): readonly LessonStep[] {
+/**
+ * An inserted screen shares the previous screen's number, so that reading positions saved before it was added stay
+ * valid.
+ */
+function screensToSteps(screens: readonly SectionScreen[]): readonly LessonStep[] {
   let screen = 0;
   return screens.map(({ id, isInserted, savedAs, replaces, drawing, ...page }) => {
     screen = savedAs ?? screen + (isInserted ? 0 : 1);
@@ -61,10 +67,11 @@ function stepsOfScreens(screens: readonly SectionScreen[]): readonly LessonStep[
 }
 
 /**
- * A case in frames becomes the first screen of a module that begins with a text, so that the search, a printout and a
- * bookmark treat it like any other. A case without frames is short enough to stand above the first screen.
+ * If a module starts with a text section, an opening case with frames becomes that section's first screen, so that
+ * search, printing and bookmarks treat it like any other screen. A case without frames is short enough to go above the
+ * first screen.
  */
-function caseScreens(
+function buildOpeningCaseScreens(
   { id }: Section,
   { openingCase, sections }: Pick<Module, 'openingCase' | 'sections'>,
 ): readonly SectionScreen[] {
@@ -74,11 +81,11 @@ function caseScreens(
   ];
 }
 
-/** Adds to each step what its action works out ahead, such as the moves that pages show without searching. */
+/** Adds each action's precomputed data to its step, such as the solution moves that the app shows without a search. */
 export const addStepSolutions = (section: Section): Section =>
-  section.steps ? { ...section, steps: section.steps.map(solved) } : section;
+  section.steps ? { ...section, steps: section.steps.map(addStepSolution) } : section;
 
-function solved(step: Step): Step {
+function addStepSolution(step: Step): Step {
   const ask = step.ask && getActionAuthoring(step.ask).addSolution?.(step.ask);
   return ask ? { ...step, ask } : step;
 }

@@ -1,4 +1,4 @@
-/** The outages of a course in one form, whichever form they were written in. */
+/** Converts a course's outages to a single format, whichever format they were written in. */
 import type { OutagePage, CompiledOutageMoment } from '#content/compiled.ts';
 import type { Outage, OutageMoment } from '#content/outages/outage.ts';
 import { listModuleSections, type Course } from '../course.ts';
@@ -11,42 +11,45 @@ export interface NormalisedOutage
     Pick<OutagePage, 'id' | 'title' | 'summary' | 'diagram' | 'graph' | 'moments' | 'lesson'>,
     Pick<Outage, 'words' | 'section' | 'card' | 'model'> {}
 
-/** Converting an incident searches its model, so it is done once for each course. */
-const remembered = new WeakMap<Course, readonly NormalisedOutage[]>();
+/** Converting a legacy incident runs a search on its design model, so the results are cached per course. */
+const outagesByCourse = new WeakMap<Course, readonly NormalisedOutage[]>();
 
-/** In the order of the sections that explain them. */
+/** Returns the outages in the order of the sections that explain them. */
 export function normaliseOutages(course: Course): readonly NormalisedOutage[] {
-  const known = remembered.get(course);
-  if (known) return known;
-  const all = [...course.outages.map(({ value }) => fromFile(value)), ...fromIncidents(course)];
+  const cachedOutages = outagesByCourse.get(course);
+  if (cachedOutages) return cachedOutages;
+  const outages = [
+    ...course.outages.map(({ value }) => normaliseOutageFile(value)),
+    ...normaliseLegacyIncidents(course),
+  ];
   const sections = course.modules.flatMap(listModuleSections);
-  const ordered = sections.flatMap(({ value }) => all.filter(({ section }) => section === value.id));
-  remembered.set(course, ordered);
-  return ordered;
+  const sortedOutages = sections.flatMap(({ value }) => outages.filter(({ section }) => section === value.id));
+  outagesByCourse.set(course, sortedOutages);
+  return sortedOutages;
 }
 
-function fromFile(file: OutageFile): NormalisedOutage {
+function normaliseOutageFile(file: OutageFile): NormalisedOutage {
   const { id, title, summary, words, section, lesson, card } = file;
-  const common = { id, title, summary, words, section, lesson, card };
-  if ('frames' in file) return { ...common, moments: convertFramesToMoments(file) };
-  return { ...common, diagram: file.diagram, graph: file.graph, moments: momentsOf(file), model: file.model };
+  const commonFields = { id, title, summary, words, section, lesson, card };
+  if ('frames' in file) return { ...commonFields, moments: convertFramesToMoments(file) };
+  return { ...commonFields, diagram: file.diagram, graph: file.graph, moments: buildMoments(file), model: file.model };
 }
 
-function momentsOf({ alert, diagnosis, remedy, story }: Outage): readonly CompiledOutageMoment[] {
-  const { id, prompt, options, ...choosing } = remedy;
+function buildMoments({ alert, diagnosis, remedy, story }: Outage): readonly CompiledOutageMoment[] {
+  const { id, prompt, options, ...remedyMoment } = remedy;
   return [
-    played('alert', alert),
-    ...(diagnosis ? [{ ...played('diagnosis', alert), texts: [], question: diagnosis }] : []),
-    { ...played('remedy', choosing), question: { id, prompt, options } },
-    ...story.map((moment) => played('story', moment)),
+    compileMoment('alert', alert),
+    ...(diagnosis ? [{ ...compileMoment('diagnosis', alert), texts: [], question: diagnosis }] : []),
+    { ...compileMoment('remedy', remedyMoment), question: { id, prompt, options } },
+    ...story.map((moment) => compileMoment('story', moment)),
   ];
 }
 
-function played(stage: CompiledOutageMoment['stage'], { text, ...shown }: OutageMoment): CompiledOutageMoment {
-  return { stage, texts: [text], ...shown };
+function compileMoment(stage: CompiledOutageMoment['stage'], { text, ...rest }: OutageMoment): CompiledOutageMoment {
+  return { stage, texts: [text], ...rest };
 }
 
-function fromIncidents({ designs }: Course): readonly NormalisedOutage[] {
+function normaliseLegacyIncidents({ designs }: Course): readonly NormalisedOutage[] {
   return designs.flatMap(({ value: design }) => {
     const model = loadedDesignModels.find(({ id }) => id === design.id);
     if (!model) return [];
@@ -65,13 +68,13 @@ function fromIncidents({ designs }: Course): readonly NormalisedOutage[] {
   });
 }
 
-/** Everything that a reader can find in an outage, with the answers. */
+/** Returns all the text that a learner can see in an outage, including the answers. */
 export function listOutageTexts({ summary, moments, lesson }: NormalisedOutage): readonly string[] {
-  const told = moments.flatMap(({ texts, question }) => {
+  const momentTexts = moments.flatMap(({ texts, question }) => {
     if (!question) return texts;
     const { evidence = [], prompt, options } = question;
     const answers = options.map(({ text, why }) => `${text.replace(/\.$/, '')}: ${why}`);
     return [...texts, ...evidence.map(({ text }) => text), prompt, ...answers];
   });
-  return [summary, ...told, ...(lesson ? [lesson] : [])];
+  return [summary, ...momentTexts, ...(lesson ? [lesson] : [])];
 }

@@ -11,9 +11,9 @@ import { memoiseByObject } from '../memoise.ts';
 import { shuffleQuestionOptions } from './shuffle-options.ts';
 
 /**
- * Shuffles the options of all guesses, predictions and the opening question, using their ids as the seed. Authors tend
- * to write the right option second, and learners would soon notice. Because this happens when the course is compiled,
- * everybody sees the same order, on every visit and on paper. An option that refers to the others stays last.
+ * Shuffles the options of all guesses and predictions and of the opening question, seeded by their IDs. Authors tend to
+ * write the correct option second, and learners would soon notice. Shuffling at compile time means that everyone sees
+ * the same order, on every visit and in print. An option that refers to the other options stays last.
  */
 export function shuffleCourseOptions(course: Course): Course {
   const track = course.track.value;
@@ -22,11 +22,11 @@ export function shuffleCourseOptions(course: Course): Course {
     track: { ...course.track, value: { ...track, hook: track.hook && shuffleQuestionOptions(track.hook, track.id) } },
     modules: course.modules.map((module) => ({
       ...module,
-      sections: module.sections.map((section) => ({ ...section, value: sectionShuffled(section.value) })),
-      deeper: module.deeper.map((section) => ({ ...section, value: sectionShuffled(section.value) })),
+      sections: module.sections.map((section) => ({ ...section, value: shuffleSectionOptions(section.value) })),
+      deeper: module.deeper.map((section) => ({ ...section, value: shuffleSectionOptions(section.value) })),
     })),
-    puzzles: course.puzzles.map((puzzle) => ({ ...puzzle, value: puzzleShuffled(puzzle.value) })),
-    outages: course.outages.map((outage) => ({ ...outage, value: outageShuffled(outage.value) })),
+    puzzles: course.puzzles.map((puzzle) => ({ ...puzzle, value: shufflePuzzleOptions(puzzle.value) })),
+    outages: course.outages.map((outage) => ({ ...outage, value: shuffleOutageOptions(outage.value) })),
     whatIfs: course.whatIfs.map((whatIf) => ({
       ...whatIf,
       value: { ...whatIf.value, options: moveReferringOptionsLast(whatIf.value.options) },
@@ -34,27 +34,27 @@ export function shuffleCourseOptions(course: Course): Course {
   };
 }
 
-const sectionShuffled = memoiseByObject((section: Section): Section => ({
+const shuffleSectionOptions = memoiseByObject((section: Section): Section => ({
   ...section,
   ...(section.guess && { guess: shuffleQuestionOptions(section.guess, `${section.id}:guess`) }),
-  ...(section.steps && { steps: section.steps.map((step) => stepShuffled(step, `${section.id}:${step.id}`)) }),
+  ...(section.steps && { steps: section.steps.map((step) => shuffleStepOptions(step, `${section.id}:${step.id}`)) }),
   screens: section.screens.map((screen) => ({
     ...screen,
     blocks: screen.blocks.map((block) => {
       const seed = `${section.id}:${block.id}`;
-      if (block.kind === 'figure') return withShuffledPrediction(block, seed);
+      if (block.kind === 'figure') return shufflePredictionOptions(block, seed);
       if (block.kind !== 'record' || block.ask === undefined) return block;
       return { ...block, ask: shuffleQuestionOptions(block.ask, seed) };
     }),
   })),
 }));
 
-function stepShuffled(step: Step, seed: string): Step {
+function shuffleStepOptions(step: Step, seed: string): Step {
   const ask = step.ask && getActionAuthoring(step.ask).shuffled?.(step.ask, seed);
   return ask ? { ...step, ask } : step;
 }
 
-function outageShuffled(outage: OutageFile): OutageFile {
+function shuffleOutageOptions(outage: OutageFile): OutageFile {
   const causeSeed = `${outage.id}:cause`;
   const remedySeed = `${outage.id}:remedy`;
   if ('frames' in outage) {
@@ -71,9 +71,9 @@ function outageShuffled(outage: OutageFile): OutageFile {
   };
 }
 
-const puzzleShuffled = (puzzle: Puzzle): Puzzle => ({
+const shufflePuzzleOptions = (puzzle: Puzzle): Puzzle => ({
   ...puzzle,
-  rounds: puzzle.rounds.map((round) => roundShuffled(round, `${puzzle.id}:${round.id}`)),
+  rounds: puzzle.rounds.map((round) => shuffleRoundOptions(round, `${puzzle.id}:${round.id}`)),
   ...(puzzle.repair?.choices && {
     repair: {
       ...puzzle.repair,
@@ -82,14 +82,14 @@ const puzzleShuffled = (puzzle: Puzzle): Puzzle => ({
   }),
 });
 
-const roundShuffled = (round: Round, seed: string): Round => ({
-  ...withShuffledPrediction(round, seed),
+const shuffleRoundOptions = (round: Round, seed: string): Round => ({
+  ...shufflePredictionOptions(round, seed),
   ...(round.claim && {
     claim: { ...round.claim, rules: [...shuffle(round.claim.rules, createRandom(hashText(`${seed}:claim`)))] },
   }),
 });
 
-const withShuffledPrediction = <Asking extends Pick<Figure, 'prediction'>>(asking: Asking, seed: string): Asking => ({
-  ...asking,
-  prediction: shuffleQuestionOptions(asking.prediction, seed),
+const shufflePredictionOptions = <Owner extends Pick<Figure, 'prediction'>>(owner: Owner, seed: string): Owner => ({
+  ...owner,
+  prediction: shuffleQuestionOptions(owner.prediction, seed),
 });

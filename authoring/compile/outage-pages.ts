@@ -8,22 +8,22 @@ import { collectCitedSources, collectConceptMeanings } from './extract.ts';
 import { normaliseOutages, type NormalisedOutage } from './normalise-outages.ts';
 
 export function buildOutagePages(course: Course): OutagePages {
-  const outages = placedOutages(course).map(({ outage, module, section }): OutagePage => {
-    const { words: _forTheSearch, ...shown } = outage;
+  const outages = listOutagesWithSections(course).map(({ outage, module, section }): OutagePage => {
+    const { words: _searchWords, ...publicOutage } = outage;
     const card = allCards(course).find(({ value }) => value.id === outage.card);
     return {
-      ...shown,
+      ...publicOutage,
       section: { path: `/learn/${module.id}/${section.id}/`, title: section.title },
       hue: module.hue,
       card: card && toCompiledCard(card.value),
-      model: modelLink(outage),
+      model: buildModelLink(outage),
     };
   });
   return { outages, meanings: collectConceptMeanings(outages, course), sources: collectCitedSources(outages, course) };
 }
 
 export const buildOutageSummaries = (course: Course): readonly OutageSummary[] =>
-  placedOutages(course).map(({ outage: { id, title, summary, section }, module }) => ({
+  listOutagesWithSections(course).map(({ outage: { id, title, summary, section }, module }) => ({
     id,
     title,
     summary,
@@ -31,19 +31,19 @@ export const buildOutageSummaries = (course: Course): readonly OutageSummary[] =
     module: module.id,
   }));
 
-const placedOutages = (course: Course) =>
-  course.modules.flatMap((each) =>
-    listModuleSections(each).flatMap(({ value: section }) =>
+const listOutagesWithSections = (course: Course) =>
+  course.modules.flatMap((courseModule) =>
+    listModuleSections(courseModule).flatMap(({ value: section }) =>
       normaliseOutages(course)
         .filter((outage) => outage.section === section.id)
-        .map((outage) => ({ outage, module: each.module.value, section })),
+        .map((outage) => ({ outage, module: courseModule.module.value, section })),
     ),
   );
 
-/** The address is made here, so that the page of an outage loads nothing of the model. */
-function modelLink({ model: wanted }: NormalisedOutage): OutagePage['model'] {
-  const model = loadedDesignModels.find(({ id }) => id === wanted?.id);
-  if (!wanted || !model) return undefined;
-  const setUp = { model: model.id, settings: completeSettings(model, wanted.settings), ruledOut: [] };
-  return { path: designConfigPath(model, setUp), note: wanted.note };
+/** The URL is built at compile time, so that the outage's page doesn't have to load the design model. */
+function buildModelLink({ model: modelRef }: NormalisedOutage): OutagePage['model'] {
+  const model = loadedDesignModels.find(({ id }) => id === modelRef?.id);
+  if (!modelRef || !model) return undefined;
+  const config = { model: model.id, settings: completeSettings(model, modelRef.settings), ruledOut: [] };
+  return { path: designConfigPath(model, config), note: modelRef.note };
 }

@@ -3,10 +3,10 @@ import type { Course } from '../course.ts';
 import { buildOutageSummaries } from './outage-pages.ts';
 import { listProvenPuzzles, buildPuzzleIndex } from './puzzle-pages.ts';
 
-/** What the endings of a module's sections offer to play. */
-export function buildPracticeLinks(course: Course, module: string): readonly PracticeLink[] {
-  const puzzles = listProvenPuzzles(course).filter((puzzle) => puzzle.module === module);
-  const outages = buildOutageSummaries(course).filter((outage) => outage.module === module);
+/** Returns links to the puzzles and outages that are offered at the end of a module's sections. */
+export function buildPracticeLinks(course: Course, moduleId: string): readonly PracticeLink[] {
+  const puzzles = listProvenPuzzles(course).filter((puzzle) => puzzle.module === moduleId);
+  const outages = buildOutageSummaries(course).filter((outage) => outage.module === moduleId);
   return [
     ...buildPuzzleIndex(puzzles).puzzles.flatMap(({ id, title, section, isExtra, rounds }, index) => {
       const tile = { goal: rounds.find(({ isOptional }) => !isOptional)?.ask, drawing: puzzles[index]?.drawing };
@@ -16,17 +16,24 @@ export function buildPracticeLinks(course: Course, module: string): readonly Pra
   ];
 }
 
-/** Unless a key concept names its section, its card ends the first one of its module that teaches several of its main cards. */
+/**
+ * Assigns each key concept's summary card to the end of a section. Unless the concept sets `endsSection`, that's the
+ * first section in its module that teaches more than one of its main flashcards.
+ */
 export function buildConceptCards(
   course: Course,
-  { id: module, sections }: ModuleSummary,
+  { id: moduleId, sections }: ModuleSummary,
   deck: Deck,
 ): ModuleContent['conceptCards'] {
-  return course.concepts.flatMap(({ value: { id, name, meaning, drawing, summary, endsSection, module: own } }) => {
-    if (!summary || own !== module) return [];
-    const cards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === id && !isDeeper);
-    const first = sections.find((section) => cards.filter((card) => card.section === section.id).length > 1);
-    const section = endsSection ?? first?.id;
-    return section ? { id, name, meaning, drawing, summary, section } : [];
-  });
+  return course.concepts.flatMap(
+    ({ value: { id, name, meaning, drawing, summary, endsSection, module: conceptModuleId } }) => {
+      if (!summary || conceptModuleId !== moduleId) return [];
+      const cards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === id && !isDeeper);
+      const firstTeachingSection = sections.find(
+        (section) => cards.filter((card) => card.section === section.id).length > 1,
+      );
+      const section = endsSection ?? firstTeachingSection?.id;
+      return section ? { id, name, meaning, drawing, summary, section } : [];
+    },
+  );
 }

@@ -5,15 +5,15 @@ import { mergeSharedGuide } from '../shared-guide.ts';
 import { collectCitedSources, collectConceptMeanings, pick, stripSchemaKey } from './extract.ts';
 
 /**
- * The puzzles in the order of the sections that teach them. Leaves out rounds without a proof, because they cannot be
- * judged, and then puzzles without any rounds.
+ * Returns the puzzles in the order of the sections that teach them. Omits unproven rounds, because they can't be
+ * judged, and any puzzle that has no rounds left.
  */
 export function listProvenPuzzles(course: Course): readonly ProvenPuzzle[] {
-  const sections = allSections(course).map(({ value }) => value.id);
+  const sectionIds = allSections(course).map(({ value }) => value.id);
   return course.puzzles
-    .toSorted((one, other) => sections.indexOf(one.value.section) - sections.indexOf(other.value.section))
+    .toSorted((a, b) => sectionIds.indexOf(a.value.section) - sectionIds.indexOf(b.value.section))
     .map((located) => {
-      const { guide: _shared, ...puzzle } = stripSchemaKey(located);
+      const { guide: _sharedGuide, ...puzzle } = stripSchemaKey(located);
       const rounds = located.value.rounds.map((round) => mergeSharedGuide(round, located.value));
       return { ...puzzle, rounds: rounds.flatMap((round) => (round.truth ? [{ ...round, truth: round.truth }] : [])) };
     })
@@ -33,7 +33,7 @@ export function buildPuzzleIndex(puzzles: readonly ProvenPuzzle[]): PuzzleIndex 
   };
 }
 
-export function buildPuzzlePages(all: readonly ProvenPuzzle[], module: string, course: Course): PuzzlePages {
-  const puzzles = all.filter((puzzle) => puzzle.module === module);
+export function buildPuzzlePages(allPuzzles: readonly ProvenPuzzle[], moduleId: string, course: Course): PuzzlePages {
+  const puzzles = allPuzzles.filter((puzzle) => puzzle.module === moduleId);
   return { puzzles, meanings: collectConceptMeanings(puzzles, course), sources: collectCitedSources(puzzles, course) };
 }

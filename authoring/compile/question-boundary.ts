@@ -1,6 +1,8 @@
 /**
- * A full stop may belong to an abbreviation, so a sentence only counts as new if it opens as questions and tasks do. The
- * app must not import this, because Safari can't parse a lookbehind before 16.4.
+ * Matches the sentence break before a question or an instruction. A full stop may belong to an abbreviation, so a break
+ * only counts if the next word is one that questions and instructions typically start with.
+ *
+ * The app must not import this file, because Safari before 16.4 can't parse a lookbehind.
  */
 export const QUESTION_BOUNDARY_PATTERN = new RegExp(
   String.raw`(?<!\b(?:Dr|Mrs?|Ms|vs|cf|e\.g|i\.e))[.?!]”? (?=\**(?:` +

@@ -7,14 +7,16 @@ import { buildOutageSummaries } from './outage-pages.ts';
 import { collectCitedSources, collectConceptMeanings, pick, stripSchemaKey } from './extract.ts';
 
 export function buildQuestionPages(course: Course): QuestionPages {
-  const questions = course.questions.map((each) => ({
-    ...stripSchemaKey(each),
-    traps: each.value.traps.map(normaliseTrap),
+  const questions = course.questions.map((question) => ({
+    ...stripSchemaKey(question),
+    traps: question.value.traps.map(normaliseTrap),
   }));
-  const titles = new Map([...indexParagraphs(course).values()].map((paragraph) => [paragraph.ref, paragraph.title]));
-  for (const { value } of allSections(course)) titles.set(value.id, value.title);
-  for (const { value } of course.concepts) titles.set(value.id, value.name);
-  const linked = new Set(
+  const titlesById = new Map(
+    [...indexParagraphs(course).values()].map((paragraph) => [paragraph.ref, paragraph.title]),
+  );
+  for (const { value } of allSections(course)) titlesById.set(value.id, value.title);
+  for (const { value } of course.concepts) titlesById.set(value.id, value.name);
+  const linkedIds = new Set(
     questions.flatMap((question) => [...question.links.map((link) => link.to), ...question.concepts, question.section]),
   );
   const workedExamples = course.workedExamples.map(stripSchemaKey);
@@ -27,12 +29,15 @@ export function buildQuestionPages(course: Course): QuestionPages {
     models: buildModelSummaries(course),
     incidents: buildOutageSummaries(course).length,
     meanings: collectConceptMeanings([intro, workedExamples], course),
-    titles: Object.fromEntries([...titles].filter(([to]) => linked.has(to))),
+    titles: Object.fromEntries([...titlesById].filter(([id]) => linkedIds.has(id))),
     sources: collectCitedSources([intro, questions, workedExamples], course),
   };
 }
 
-/** A table of questions can be about anything, so only design models or worked examples show that there are systems to review. */
+/**
+ * A course's table of questions can be about any subject, so design reviews are only offered if design models or worked
+ * examples show that there are systems to review.
+ */
 export const offersDesignReviews = ({ questions, designs, workedExamples }: Course): boolean =>
   questions.length > 0 && designs.length + workedExamples.length > 0;
 

@@ -1,19 +1,25 @@
-/** Records that followed the steps of an advice are no longer shown, and their pages say so and link to the design model. */
+/**
+ * Records of runs that followed a design model's advice steps are no longer shown. Their pages say so, and link to the
+ * model.
+ */
 import type { RemovedRecord } from '#content/compiled.ts';
 import type { Course } from '../course.ts';
 
 /**
- * Those that the models list, and those that a course for an earlier release still has as files. A record that a lesson
- * or a concept refers to stays, because that text would otherwise lose its evidence.
+ * Returns the records that the design models list as removed, plus those that a course written for an earlier release
+ * still has as files. A record that a lesson or concept refers to isn't removed, because that text would lose its
+ * evidence.
  */
 export function listRemovedRecords(
   { designs, records }: Course,
-  isReferredTo: (id: string) => boolean,
+  isReferenced: (id: string) => boolean,
 ): RemovedRecord[] {
-  const listed = designs.flatMap(({ value }) => (value.removedRecords ?? []).map((id) => ({ id, model: value.id })));
-  const inFiles = records.flatMap(({ value: { id, followed } }) => {
+  const listedRecords = designs.flatMap(({ value }) =>
+    (value.removedRecords ?? []).map((id) => ({ id, model: value.id })),
+  );
+  const legacyRecords = records.flatMap(({ value: { id, followed } }) => {
     const model = designs.find(({ value }) => value.id === followed?.model)?.value.id;
-    return model === undefined || isReferredTo(id) ? [] : [{ id, model }];
+    return model === undefined || isReferenced(id) ? [] : [{ id, model }];
   });
-  return [...listed, ...inFiles];
+  return [...listedRecords, ...legacyRecords];
 }

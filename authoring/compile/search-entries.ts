@@ -7,130 +7,140 @@ import { extractMeaningfulWords } from '../meaningful-words.ts';
 import { offersDesignReviews } from './question-pages.ts';
 import { listOutageTexts, normaliseOutages } from './normalise-outages.ts';
 
-/** `words` are further words that lead to the page. */
-const page = (path: string, title: string, about: string, words: string): SearchEntry => ({
+/** Creates the search entry for a page. `words` holds extra search terms, separated by spaces. */
+const createPageEntry = (path: string, title: string, description: string, words: string): SearchEntry => ({
   kind: 'page',
   title,
   path,
   words,
   about: '',
-  texts: [about],
+  texts: [description],
 });
 
-/** Pages that are not part of the course, but that people search for by name. */
-const pages: readonly SearchEntry[] = [
-  page(
+/** App pages that aren't part of the course, but that learners search for by name. */
+const appPageEntries: readonly SearchEntry[] = [
+  createPageEntry(
     '/learn/',
     'Learn',
     'The whole course on one page.',
     'track path modules books papers start go deeper extra steps optional sections',
   ),
-  page('/review/', 'Review', 'The cards that are due today.', 'cards flashcards due practise practice recall'),
-  page(
+  createPageEntry(
+    '/review/',
+    'Review',
+    'The cards that are due today.',
+    'cards flashcards due practise practice recall',
+  ),
+  createPageEntry(
     '/cards/',
     'Flashcards',
     'Browse, add, edit and cram cards.',
     'cards own new cram core practise browse deck tags suspend unsuspend put away bring back image picture blank gap',
   ),
-  page(
+  createPageEntry(
     '/cards/import/',
     'Import cards',
     'Import a deck from Anki, Markdown, CSV or JSON.',
     'bring your decks apkg quizlet obsidian paste flashcards',
   ),
-  page('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed five drill topic one rule'),
-  page('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
-  page('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
-  page(
+  createPageEntry(
+    '/practise/questions/',
+    'Quiz and checks',
+    'Questions on what you’ve read.',
+    'mixed five drill topic one rule',
+  ),
+  createPageEntry('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
+  createPageEntry('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
+  createPageEntry(
     '/questions/review/',
     'Design review',
     'Apply the questions to your own system.',
     'own system answers export markdown',
   ),
-  page('/you/notes/', 'Your notes', 'Your notes and bookmarks.', 'notes bookmarks markdown'),
-  page(
+  createPageEntry('/you/notes/', 'Your notes', 'Your notes and bookmarks.', 'notes bookmarks markdown'),
+  createPageEntry(
     '/you/record/',
     'Course record',
     'Your sections and checks, on one page to print.',
     'certificate print summary finished complete end attempts',
   ),
-  page(
+  createPageEntry(
     '/you/',
     'Progress',
     'What you’ve done and how well you know each concept.',
     'you progress memory forecast checks',
   ),
-  page(
+  createPageEntry(
     '/you/settings/',
     'Settings',
     'Your pace, reading and backup.',
     'install offline reminder delete retention deadline ready date theme dark light mode text size licence sources calendar file unused images pictures',
   ),
-  page('/you/settings/#backup', 'Backup', 'Back up your progress to a file, or restore it.', 'export save'),
-  page('/you/sync/', 'Sync', 'Keep your progress in sync between devices.', 'phone laptop github s3 bucket'),
+  createPageEntry('/you/settings/#backup', 'Backup', 'Back up your progress to a file, or restore it.', 'export save'),
+  createPageEntry('/you/sync/', 'Sync', 'Keep your progress in sync between devices.', 'phone laptop github s3 bucket'),
 ];
 
 export function buildSearchFile(course: Course): SearchFile {
   const entries = [
-    ...course.modules.flatMap((module) => moduleEntries(module, course)),
-    ...conceptEntries(course),
-    ...referenceEntries(course),
-    ...puzzleEntries(course),
-    ...recordEntries(course),
-    ...questionEntries(course),
-    ...whatIfEntries(course),
-    ...designEntries(course),
-    ...outageEntries(course),
-    ...pages.filter(({ path }) => isOffered(path, course)),
+    ...course.modules.flatMap((module) => buildModuleEntries(module, course)),
+    ...buildConceptEntries(course),
+    ...buildReferenceEntries(course),
+    ...buildPuzzleEntries(course),
+    ...buildRecordEntries(course),
+    ...buildQuestionEntries(course),
+    ...buildWhatIfEntries(course),
+    ...buildDesignEntries(course),
+    ...buildOutageEntries(course),
+    ...appPageEntries.filter(({ path }) => isPageAvailable(path, course)),
   ];
   return { entries, synonyms: course.track.value.synonyms ?? [] };
 }
 
-function isOffered(path: string, course: Course): boolean {
+function isPageAvailable(path: string, course: Course): boolean {
   if (path === '/questions/review/') return offersDesignReviews(course);
   return path !== '/questions/' || course.questions.length > 0;
 }
 
-function moduleEntries(each: CourseModule, course: Course): readonly SearchEntry[] {
-  const { module, sections, deeper, items } = each;
+function buildModuleEntries(courseModule: CourseModule, course: Course): readonly SearchEntry[] {
+  const { module, sections, deeper, items } = courseModule;
   const { id, title, topics, summary = '' } = module.value;
   const path = `/learn/${id}/`;
-  const own: SearchEntry = {
+  const moduleEntry: SearchEntry = {
     kind: 'module',
     title: `${id} ${title}`,
     path,
-    words: wordsOf(topics),
+    words: toSearchWords(topics),
     about: '',
     texts: [markupToPlainText(summary)],
   };
-  const about = `The check at the end of module ${id}.`;
-  const check = page(`/check/${id}/`, `Check: ${title}`, about, `${id} check test quiz exam`);
-  const sheet = page(
+  const description = `The check at the end of module ${id}.`;
+  const checkEntry = createPageEntry(`/check/${id}/`, `Check: ${title}`, description, `${id} check test quiz exam`);
+  const sheetEntry = createPageEntry(
     `/revise/${id}/`,
     `Revision sheet: ${title}`,
     `The summaries of all sections of module ${id}.`,
     `${id} revise summary takeaways cheat sheet`,
   );
   return [
-    own,
-    ...listModuleSections(each).map((section): SearchEntry => ({
+    moduleEntry,
+    ...listModuleSections(courseModule).map((section): SearchEntry => ({
       kind: 'section',
       title: section.value.title,
       path: `${path}${section.value.id}/`,
       keywords: [...(section.value.words ?? []), ...section.value.screens.map((screen) => screen.title)],
-      words: wordsOf(
+      words: toSearchWords(
         course.concepts
           .filter(({ value }) => section.value.concepts.includes(value.id))
           .flatMap(({ value }) => [value.name, ...value.aliases]),
       ),
       about: deeper.includes(section) ? `${id} ${title} · deeper` : `${id} ${title}`,
     })),
-    ...(canMakeRevisionSheet(sections.map(({ value }) => value)) ? [{ ...sheet, kind: 'sheet' } as const] : []),
-    ...(items.length > 0 ? [{ ...check, kind: 'check' } as const] : []),
+    ...(canMakeRevisionSheet(sections.map(({ value }) => value)) ? [{ ...sheetEntry, kind: 'sheet' } as const] : []),
+    ...(items.length > 0 ? [{ ...checkEntry, kind: 'check' } as const] : []),
   ];
 }
 
-function conceptEntries(course: Course): readonly SearchEntry[] {
+function buildConceptEntries(course: Course): readonly SearchEntry[] {
   return course.concepts.map(({ value: concept }) => ({
     kind: 'concept',
     title: concept.name,
@@ -141,14 +151,14 @@ function conceptEntries(course: Course): readonly SearchEntry[] {
   }));
 }
 
-/** These pages are found by every name that they explain, such as `matchIndex`. */
-function referenceEntries({ referencePages }: Course): readonly SearchEntry[] {
+/** A reference page matches every identifier that it explains, such as `matchIndex`. */
+function buildReferenceEntries({ referencePages }: Course): readonly SearchEntry[] {
   return referencePages.map(({ value: { protocol, name, state, messages, rules } }) => ({
     kind: 'reference',
     title: `${name}: state, messages and rules`,
     path: `/reference/${protocol}/`,
-    words: wordsOf([
-      ...state.flatMap(({ keeps }) => keeps.map((each) => each.name)),
+    words: toSearchWords([
+      ...state.flatMap(({ keeps }) => keeps.map((variable) => variable.name)),
       ...messages.flatMap((message) => [message.name, ...message.fields.map((field) => field.name)]),
       ...rules.flatMap((group) => [group.role, ...group.rules.map(({ text }) => text)]),
     ]),
@@ -157,57 +167,62 @@ function referenceEntries({ referencePages }: Course): readonly SearchEntry[] {
   }));
 }
 
-function puzzleEntries({ puzzles }: Course): readonly SearchEntry[] {
-  const about = 'Control the network: reach the goal, or declare it impossible.';
-  const list = page(
+function buildPuzzleEntries({ puzzles }: Course): readonly SearchEntry[] {
+  const description = 'Control the network: reach the goal, or declare it impossible.';
+  const listPageEntry = createPageEntry(
     '/puzzles/',
     'Puzzles',
-    about,
+    description,
     'play game goal proof impossible network faults fix repair solver solution',
   );
-  const own = puzzles.map(({ value: puzzle }): SearchEntry => ({
+  const entries = puzzles.map(({ value: puzzle }): SearchEntry => ({
     kind: 'puzzle',
     title: puzzle.title,
     path: `/puzzles/${puzzle.id}/`,
-    words: wordsOf(['puzzle', ...puzzle.story, puzzle.rounds[0]?.rules ?? '', ...puzzle.rounds.map(({ ask }) => ask)]),
+    words: toSearchWords([
+      'puzzle',
+      ...puzzle.story,
+      puzzle.rounds[0]?.rules ?? '',
+      ...puzzle.rounds.map(({ ask }) => ask),
+    ]),
     about: '',
     texts: [markupToPlainText(puzzle.rounds[0]?.ask ?? '')],
   }));
-  return own.length > 0 ? [list, ...own] : [];
+  return entries.length > 0 ? [listPageEntry, ...entries] : [];
 }
 
-function recordEntries({ records }: Course): readonly SearchEntry[] {
-  const about = 'What etcd, PostgreSQL, Redis and ZooKeeper do when something fails.';
-  const list = page(
+function buildRecordEntries({ records }: Course): readonly SearchEntry[] {
+  const description = 'What etcd, PostgreSQL, Redis and ZooKeeper do when something fails.';
+  const listPageEntry = createPageEntry(
     '/learn/records/',
     'Recorded on real servers',
-    about,
+    description,
     'seen recorded transcripts terminal commands try',
   );
-  const own = records.map(({ value: { id, title, system, version, summary, words = [], steps } }): SearchEntry => ({
+  const entries = records.map(({ value: { id, title, system, version, summary, words = [], steps } }): SearchEntry => ({
     kind: 'record',
     title,
     path: `/learn/records/${id}/`,
     keywords: words,
-    words: wordsOf([system, ...steps.flatMap(({ output = [] }) => output)]),
+    words: toSearchWords([system, ...steps.flatMap(({ output = [] }) => output)]),
     about: `${system} ${version}`,
     texts: [markupToPlainText(summary)],
   }));
-  return own.length > 0 ? [list, ...own] : [];
+  return entries.length > 0 ? [listPageEntry, ...entries] : [];
 }
 
-function questionEntries(course: Course): readonly SearchEntry[] {
+function buildQuestionEntries(course: Course): readonly SearchEntry[] {
   return course.questions.map(({ value: question }) => ({
     kind: 'question',
     title: question.text,
     path: `/questions/#${question.id}`,
-    words: wordsOf(question.examples),
+    words: toSearchWords(question.examples),
     about: '',
     texts: [markupToPlainText(question.why)],
   }));
 }
 
-function whatIfEntries({ whatIfs }: Course): readonly SearchEntry[] {
+function buildWhatIfEntries({ whatIfs }: Course): readonly SearchEntry[] {
   return whatIfs.map(({ value: { id, name, ask, why, protocol, seed } }) => ({
     kind: 'whatIf',
     title: name,
@@ -218,10 +233,15 @@ function whatIfEntries({ whatIfs }: Course): readonly SearchEntry[] {
   }));
 }
 
-function designEntries({ designs }: Course): readonly SearchEntry[] {
-  const about = 'Enter your own system’s settings and see what can go wrong.';
-  const list = page('/design/', 'Test your design', about, 'try your design model checker configuration set-up faults');
-  const own = designs.map(({ value: { id, title, summary, words, rules } }): SearchEntry => ({
+function buildDesignEntries({ designs }: Course): readonly SearchEntry[] {
+  const description = 'Enter your own system’s settings and see what can go wrong.';
+  const listPageEntry = createPageEntry(
+    '/design/',
+    'Test your design',
+    description,
+    'try your design model checker configuration set-up faults',
+  );
+  const entries = designs.map(({ value: { id, title, summary, words, rules } }): SearchEntry => ({
     kind: 'design',
     title,
     path: `/design/${id}/`,
@@ -230,17 +250,17 @@ function designEntries({ designs }: Course): readonly SearchEntry[] {
     about: '',
     texts: [summary, ...rules].map(markupToPlainText),
   }));
-  return own.length > 0 ? [list, ...own] : [];
+  return entries.length > 0 ? [listPageEntry, ...entries] : [];
 }
 
-function outageEntries(course: Course): readonly SearchEntry[] {
-  const list = page(
+function buildOutageEntries(course: Course): readonly SearchEntry[] {
+  const listPageEntry = createPageEntry(
     '/outages/',
     'Real outages',
     'Published outages in which you are on call.',
     'incidents postmortems',
   );
-  const own = normaliseOutages(course).map((outage): SearchEntry => ({
+  const entries = normaliseOutages(course).map((outage): SearchEntry => ({
     kind: 'outage',
     title: outage.title,
     path: `/outages/${outage.id}/`,
@@ -249,7 +269,7 @@ function outageEntries(course: Course): readonly SearchEntry[] {
     about: '',
     texts: listOutageTexts(outage).map(markupToPlainText),
   }));
-  return own.length > 0 ? [list, ...own] : [];
+  return entries.length > 0 ? [listPageEntry, ...entries] : [];
 }
 
-const wordsOf = (texts: readonly string[]): string => [...extractMeaningfulWords(texts)].join(' ');
+const toSearchWords = (texts: readonly string[]): string => [...extractMeaningfulWords(texts)].join(' ');

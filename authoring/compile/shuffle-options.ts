@@ -1,8 +1,11 @@
 import { moveReferringOptionsLast } from '#study/assessment/last-options.ts';
 import { hashText, createRandom, shuffle } from '#base/random.ts';
 
-/** The same seed always gives the same order. An option that refers to the others stays last. */
-export const shuffleQuestionOptions = <Asked extends { readonly options: readonly { readonly text: string }[] }>(
-  asked: Asked,
+/** The same seed always gives the same order. An option that refers to the other options stays last. */
+export const shuffleQuestionOptions = <Question extends { readonly options: readonly { readonly text: string }[] }>(
+  question: Question,
   seed: string,
-): Asked => ({ ...asked, options: moveReferringOptionsLast(shuffle(asked.options, createRandom(hashText(seed)))) });
+): Question => ({
+  ...question,
+  options: moveReferringOptionsLast(shuffle(question.options, createRandom(hashText(seed)))),
+});

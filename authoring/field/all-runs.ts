@@ -1,4 +1,4 @@
-/** Every run that can be recorded. The order is that of the list which `npm run field` prints. */
+/** Every run that can be recorded, in the order in which `npm run field` prints them. */
 import type { RecordedRun } from '#content/figures/record.ts';
 import { redisDesignRuns } from './designs/redis-adapter.ts';
 import type { RunScript, RunScripts } from './recorder.ts';
@@ -19,12 +19,20 @@ export const allFieldRuns: readonly {
   readonly system: RecordedRun['system'];
   readonly play: RunScript;
 }[] = [
-  ...runsOn('etcd', etcdReadRuns, etcdElectionRuns, etcdLockRuns, etcdStorageRuns, etcdMemberRuns, etcdDesignRuns),
-  ...runsOn('PostgreSQL', postgresqlRuns, postgresqlIsolationRuns, postgresqlDesignRuns),
-  ...runsOn('Redis', redisRuns, redisDesignRuns),
-  ...runsOn('ZooKeeper', zookeeperRuns),
+  ...listSystemRuns(
+    'etcd',
+    etcdReadRuns,
+    etcdElectionRuns,
+    etcdLockRuns,
+    etcdStorageRuns,
+    etcdMemberRuns,
+    etcdDesignRuns,
+  ),
+  ...listSystemRuns('PostgreSQL', postgresqlRuns, postgresqlIsolationRuns, postgresqlDesignRuns),
+  ...listSystemRuns('Redis', redisRuns, redisDesignRuns),
+  ...listSystemRuns('ZooKeeper', zookeeperRuns),
 ];
 
-function runsOn(system: RecordedRun['system'], ...themes: readonly RunScripts[]) {
-  return themes.flatMap((runs) => Object.entries(runs).map(([id, play]) => ({ id, system, play })));
+function listSystemRuns(system: RecordedRun['system'], ...runGroups: readonly RunScripts[]) {
+  return runGroups.flatMap((runs) => Object.entries(runs).map(([id, play]) => ({ id, system, play })));
 }

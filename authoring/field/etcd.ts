@@ -7,27 +7,28 @@ import { PeerLinks, type EtcdPeer } from './peer-links.ts';
 import { unstartedProcess, waitFor, type Recorder, type FieldServer } from './recorder.ts';
 
 interface Member extends FieldServer, EtcdPeer {
+  /** The port for clients. */
   readonly port: number;
 }
 
-interface Status {
-  /** The name of the leader, or `undefined` if the member knows of none. */
+interface MemberStatus {
+  /** The leader's name, or `undefined` if the member doesn't know of one. */
   readonly leader: string | undefined;
   readonly term: number;
   readonly lastLogIndex: number;
 }
 
-interface Options {
+interface EtcdOptions {
   readonly size?: number;
-  /** More options for the command line of every member. */
+  /** Extra command-line flags for every member. */
   readonly flags?: readonly string[];
 }
 
-/** Whoever leads at the beginning is called A, so that the transcripts of all passes read the same. */
-export async function startEtcd(recorder: Recorder, { size = 3, flags = [] }: Options = {}): Promise<EtcdCluster> {
+/** The first leader is always named A, so that every recording produces the same transcript. */
+export async function startEtcd(recorder: Recorder, { size = 3, flags = [] }: EtcdOptions = {}): Promise<EtcdCluster> {
   const cluster = new EtcdCluster(
     recorder,
-    Array.from({ length: size }, (_, index) => newMember(index)),
+    Array.from({ length: size }, (_, index) => createMember(index)),
     flags,
   );
   await cluster.startAll();
@@ -35,30 +36,30 @@ export async function startEtcd(recorder: Recorder, { size = 3, flags = [] }: Op
   return cluster;
 }
 
-function newMember(index: number): Member {
+function createMember(index: number): Member {
   const port = 2379 + 100 * index;
   const linkPort = port + 2;
   return {
-    id: memberId(linkPort),
+    id: computeMemberId(linkPort),
     name: 'ABCDEFG'.charAt(index),
     port,
     peerPort: port + 1,
     linkPort,
-    environment: clientEnvironment([port]),
+    environment: buildClientEnvironment([port]),
     process: unstartedProcess,
   };
 }
 
-/** Computes the id as etcd does, from the member's address and the name of the cluster. */
-function memberId(port: number): string {
+/** Computes a member's ID as etcd does, from its peer URL and the cluster's name. */
+function computeMemberId(port: number): string {
   const digest = createHash('sha1')
-    .update(`${url(port)}etcd-cluster`)
+    .update(`${localUrl(port)}etcd-cluster`)
     .digest();
   return digest.readBigUInt64BE().toString(16);
 }
 
-const url = (port: number): string => `http://127.0.0.1:${port}`;
-const clientEnvironment = (ports: readonly number[]) => ({
+const localUrl = (port: number): string => `http://127.0.0.1:${port}`;
+const buildClientEnvironment = (ports: readonly number[]) => ({
   ETCDCTL_API: '3',
   ETCDCTL_ENDPOINTS: ports.map((port) => `127.0.0.1:${port}`).join(','),
 });
@@ -89,9 +90,9 @@ export class EtcdCluster {
     return this.members.find((member) => member.name === name) as Member;
   }
 
-  /** With it, a client talks to whichever member answers. */
+  /** A pseudo-server that lists every endpoint, so that a client talks to whichever member responds. */
   get anyMember(): FieldServer {
-    const environment = clientEnvironment(this.members.map(({ port }) => port));
+    const environment = buildClientEnvironment(this.members.map(({ port }) => port));
     return { name: 'any member', environment, process: unstartedProcess };
   }
 
@@ -101,15 +102,15 @@ export class EtcdCluster {
     await Promise.all(this.members.map((member) => this.isReady(member)));
   }
 
-  /** Starts a member, or starts it again after it was killed. */
+  /** Starts a member, or restarts one that was killed. */
   start(member: Member, dataFolder = member.id, flags: readonly string[] = []): void {
     const settings = {
       name: member.id,
       'data-dir': join(this.#recorder.folder, dataFolder),
-      'listen-client-urls': url(member.port),
-      'advertise-client-urls': url(member.port),
-      'listen-peer-urls': url(member.peerPort),
-      'initial-advertise-peer-urls': url(member.linkPort),
+      'listen-client-urls': localUrl(member.port),
+      'advertise-client-urls': localUrl(member.port),
+      'listen-peer-urls': localUrl(member.peerPort),
+      'initial-advertise-peer-urls': localUrl(member.linkPort),
       'initial-cluster': this.initialCluster,
       logger: 'zap',
       'log-outputs': 'stderr',
@@ -123,15 +124,19 @@ export class EtcdCluster {
   }
 
   get initialCluster(): string {
-    return this.members.map(({ id, linkPort }) => `${id}=${url(linkPort)}`).join(',');
+    return this.members.map(({ id, linkPort }) => `${id}=${localUrl(linkPort)}`).join(',');
   }
 
+  /** Waits until the member can serve a read. */
   async isReady(member: Member): Promise<void> {
-    await waitFor(`etcd ${member.name}`, async () => (await post(member, 'kv/range', { key: base64('x') }))['header']);
+    await waitFor(
+      `etcd ${member.name}`,
+      async () => (await postToApi(member, 'kv/range', { key: toBase64('x') }))['header'],
+    );
   }
 
-  async status(member: Member): Promise<Status> {
-    const { leader = '0', raftTerm, raftIndex } = await post(member, 'maintenance/status', {});
+  async status(member: Member): Promise<MemberStatus> {
+    const { leader = '0', raftTerm, raftIndex } = await postToApi(member, 'maintenance/status', {});
     const leaderId = BigInt(leader as string).toString(16);
     return {
       leader: this.members.find(({ id }) => id === leaderId)?.name,
@@ -140,64 +145,75 @@ export class EtcdCluster {
     };
   }
 
-  /** Where the log of each member ends. The members must be idle, because this is what they have applied. */
+  /**
+   * Returns each member's last log index and term. The members must be idle, because this reflects what they've
+   * applied.
+   */
   async logEnds(): Promise<NonNullable<RecordedRun['logsBefore']>> {
-    const byName = this.members.toSorted((one, other) => one.name.localeCompare(other.name));
+    const sortedMembers = this.members.toSorted((a, b) => a.name.localeCompare(b.name));
     return Promise.all(
-      byName.map(async (member) => {
+      sortedMembers.map(async (member) => {
         const { term: lastLogTerm, lastLogIndex } = await this.status(member);
         return { who: member.name, lastLogIndex, lastLogTerm };
       }),
     );
   }
 
-  /** Waits until these members agree that one of them leads. */
-  async leader(among: readonly Member[] = this.members): Promise<Member> {
+  /** Waits until the candidates agree that one of them is the leader, and returns that member. */
+  async leader(candidates: readonly Member[] = this.members): Promise<Member> {
     return waitFor('a leader', async () => {
-      const [first, ...others] = await Promise.all(among.map(async (member) => (await this.status(member)).leader));
-      return others.every((leader) => leader === first) ? among.find(({ name }) => name === first) : undefined;
+      const [leaderName, ...otherLeaderNames] = await Promise.all(
+        candidates.map(async (member) => (await this.status(member)).leader),
+      );
+      return otherLeaderNames.every((leader) => leader === leaderName)
+        ? candidates.find(({ name }) => name === leaderName)
+        : undefined;
     });
   }
 
-  /** Gives this name to a new leader. Until then, the two members that swap their names must have had equal roles. */
+  /**
+   * Gives a new leader this name, by swapping names with the member that has it. The two members must have had
+   * equivalent roles so far.
+   */
   nameLeader(name: string, leader: Member): Member {
     this.#named(name).name = leader.name;
     leader.name = name;
     return leader;
   }
 
-  /** Writes a value without recording it, and returns whether the member confirmed it in time. */
+  /** Writes a value without recording it, and returns whether the member acknowledged it in time. */
   async put(member: Member, key: string, value: string, timeoutMs = 3000): Promise<boolean> {
-    const answer = await post(member, 'kv/put', { key: base64(key), value: base64(value) }, timeoutMs).catch(
+    const response = await postToApi(member, 'kv/put', { key: toBase64(key), value: toBase64(value) }, timeoutMs).catch(
       () => null,
     );
-    return answer !== null && 'header' in answer;
+    return response !== null && 'header' in response;
   }
 
-  /** What the member itself has, which may be old. Returns `undefined` if it does not have the key. */
+  /** Reads the member's local value, which may be stale. Returns `undefined` if the member doesn't have the key. */
   async localValue(member: Pick<Member, 'port'>, key: string): Promise<string | undefined> {
-    const { kvs } = await post(member, 'kv/range', { key: base64(key), serializable: true });
-    const [found] = (kvs ?? []) as readonly { readonly value: string }[];
-    return found && Buffer.from(found.value, 'base64').toString();
+    const { kvs } = await postToApi(member, 'kv/range', { key: toBase64(key), serializable: true });
+    const [entry] = (kvs ?? []) as readonly { readonly value: string }[];
+    return entry && Buffer.from(entry.value, 'base64').toString();
   }
 
-  /** Everything that the member has written into its own log file. */
+  /** Returns the contents of the member's log file. */
   log({ id }: Member): string {
     return readFileSync(join(this.#recorder.folder, `${id}.log`), 'utf8');
   }
 
-  /** The newest term that the member has entered, even if nobody else has heard of that term. */
+  /** Returns the highest term that the member has entered, even if no other member has heard of it. */
   newestTerm(member: Member): number {
     return Math.max(...Array.from(this.log(member).matchAll(/became \S+ at term (\d+)/g), ([, term]) => Number(term)));
   }
 
-  /** Cuts all links of a member without recording it, and returns the others. */
+  /** Cuts all of a member's links without recording it, and returns the other members. */
   isolate(member: Member): readonly Member[] {
-    const others = this.members.filter((peer) => peer !== member);
-    for (const peer of others) this.#links.cut(member, peer);
-    return others;
+    const peers = this.members.filter((peer) => peer !== member);
+    for (const peer of peers) this.#links.cut(member, peer);
+    return peers;
   }
 
+  /** Like `isolate`, but records the event. */
   cutOff(member: Member): void {
     const names = this.isolate(member)
       .map(({ name }) => name)
@@ -205,9 +221,9 @@ export class EtcdCluster {
     this.#recorder.event('network', `${member.name} is cut off from ${names.join(' and ')}`);
   }
 
-  cut(one: Member, other: Member): void {
-    this.#links.cut(one, other);
-    this.#recorder.event('network', `the link between ${one.name} and ${other.name} is cut`);
+  cut(a: Member, b: Member): void {
+    this.#links.cut(a, b);
+    this.#recorder.event('network', `the link between ${a.name} and ${b.name} is cut`);
   }
 
   heal(): void {
@@ -215,25 +231,26 @@ export class EtcdCluster {
     this.#recorder.event('network', 'all links work again');
   }
 
-  /** The Raft messages since then. Members have the names that they have now. */
+  /** Returns the Raft messages sent since this time, labelled with the members' current names. */
   messagesSince(sinceMs: number): readonly RecordedMessage[] {
-    const nameOf = (member: string): string => this.members.find(({ id }) => id === member)?.name ?? member;
+    const getMemberName = (memberId: string): string =>
+      this.members.find(({ id }) => id === memberId)?.name ?? memberId;
     return this.#links.messages
       .filter(({ atMs }) => atMs >= sinceMs)
-      .map((message) => ({ ...message, from: nameOf(message.from), to: nameOf(message.to) }));
+      .map((message) => ({ ...message, from: getMemberName(message.from), to: getMemberName(message.to) }));
   }
 }
 
-/** Calls etcd's API without its command-line client, which would take too long where time matters. */
-async function post(
+/** Calls etcd's HTTP API directly, because the command-line client is too slow for time-sensitive steps. */
+async function postToApi(
   { port }: Pick<Member, 'port'>,
   path: string,
   body: object,
   timeoutMs = 2000,
 ): Promise<Readonly<Record<string, unknown>>> {
   const signal = AbortSignal.timeout(timeoutMs);
-  const response = await fetch(`${url(port)}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), signal });
+  const response = await fetch(`${localUrl(port)}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), signal });
   return (await response.json()) as Readonly<Record<string, unknown>>;
 }
 
-const base64 = (text: string): string => Buffer.from(text).toString('base64');
+const toBase64 = (text: string): string => Buffer.from(text).toString('base64');

@@ -1,4 +1,6 @@
-/** Compares a new recording with the record that is kept, and keeps what people have written about it. */
+/**
+ * Compares a new recording with the saved record, and merges the two without losing the text that authors have added.
+ */
 import type { RecordedRun, RecordedStep } from '#content/figures/record.ts';
 import type { Recording } from './recorder.ts';
 
@@ -9,68 +11,84 @@ export interface NewRecording extends Recording {
   readonly recorded: string;
 }
 
-/** One line for each fact that has changed. */
-export function describeFactChanges(kept: Pick<RecordedRun, 'facts'>, recorded: Pick<RecordedRun, 'facts'>): string[] {
-  const textIn = ({ facts }: Pick<RecordedRun, 'facts'>, id: string) => facts.find((fact) => fact.id === id)?.text;
-  const ids = new Set([...kept.facts, ...recorded.facts].map(({ id }) => id));
+/** Returns one line for each fact that has changed. */
+export function describeFactChanges(
+  savedRecord: Pick<RecordedRun, 'facts'>,
+  recording: Pick<RecordedRun, 'facts'>,
+): string[] {
+  const findFactText = ({ facts }: Pick<RecordedRun, 'facts'>, id: string) =>
+    facts.find((fact) => fact.id === id)?.text;
+  const ids = new Set([...savedRecord.facts, ...recording.facts].map(({ id }) => id));
   return [...ids].flatMap((id) => {
-    const before = textIn(kept, id);
-    const now = textIn(recorded, id);
-    return before === now ? [] : [`${id}: was “${before ?? 'not there'}”, is “${now ?? 'not there'}”`];
+    const oldText = findFactText(savedRecord, id);
+    const newText = findFactText(recording, id);
+    return oldText === newText ? [] : [`${id}: was “${oldText ?? 'not there'}”, is “${newText ?? 'not there'}”`];
   });
 }
 
 /**
- * The record with its new facts, steps and messages. Times become the range over all passes, as long as the system has the
- * same version. What people have written stays. If a step that they wrote about is gone, its text is in `homeless`.
+ * Returns the record with its new facts, steps and messages. Each measured duration becomes a range across all
+ * recordings, as long as the system's version is the same. The authors' text is preserved. If a step that they
+ * commented on no longer exists, its comment is returned in `homeless`.
  */
 export function mergeRecording(
-  kept: RecordedRun | null,
-  recorded: NewRecording,
+  savedRecord: RecordedRun | null,
+  recording: NewRecording,
 ): { readonly record: RecordedRun; readonly homeless: readonly string[] } {
-  const { id, system, version, recorded: date, facts, steps, messages, logsBefore, design } = recorded;
-  const written = new Map(kept?.steps.map((step, index, all) => [stepKey(step, index, all), step]));
-  const renewed = steps.map((step, index) => {
-    const key = stepKey(step, index, steps);
-    const { says, marked } = written.get(key) ?? {};
-    written.delete(key);
-    const stillThere = marked?.filter((line) => line < (step.output?.length ?? 0));
-    return { ...step, ...(stillThere?.length && { marked: stillThere }), ...(says !== undefined && { says }) };
+  const { id, system, version, recorded: date, facts, steps, messages, logsBefore, design } = recording;
+  const savedStepsByKey = new Map(
+    savedRecord?.steps.map((step, index, savedSteps) => [buildStepKey(step, index, savedSteps), step]),
+  );
+  const mergedSteps = steps.map((step, index) => {
+    const key = buildStepKey(step, index, steps);
+    const { says, marked } = savedStepsByKey.get(key) ?? {};
+    savedStepsByKey.delete(key);
+    const validMarks = marked?.filter((line) => line < (step.output?.length ?? 0));
+    return { ...step, ...(validMarks?.length && { marked: validMarks }), ...(says !== undefined && { says }) };
   });
   const record: RecordedRun = {
-    ...(kept ?? unwritten),
+    ...(savedRecord ?? blankAuthorFields),
     id,
     system,
     version,
     recorded: date,
     facts,
-    times: kept?.version === version ? widenedTimes(kept.times, recorded.times) : recorded.times,
-    steps: renewed,
+    times: savedRecord?.version === version ? widenTimeRanges(savedRecord.times, recording.times) : recording.times,
+    steps: mergedSteps,
     messages,
     logsBefore,
     design,
     ...(design && { tryIt: [`npm run field ${id}`] }),
   };
-  return { record, homeless: [...written.values()].flatMap(({ says }) => says ?? []) };
+  return { record, homeless: [...savedStepsByKey.values()].flatMap(({ says }) => says ?? []) };
 }
 
-/** The content check reports these until somebody has written them. */
-const unwritten = { $schema: '../../schemas/record.schema.json', title: '', summary: '', canDestroy: '', tryIt: [] };
+/** The fields that an author has to fill in for a new record. The content check reports them while they're empty. */
+const blankAuthorFields = {
+  $schema: '../../schemas/record.schema.json',
+  title: '',
+  summary: '',
+  canDestroy: '',
+  tryIt: [],
+};
 
-/** The same command of the same client is the same step, however often it was typed before. */
-function stepKey(step: RecordedStep, index: number, all: readonly RecordedStep[]): string {
-  const words = ({ who, at, command, event }: RecordedStep) => JSON.stringify([who, at, command, event]);
-  const earlier = all.slice(0, index).filter((other) => words(other) === words(step));
-  return `${words(step)} ${earlier.length}`;
+/**
+ * Identifies a step across recordings by its client, server, and command or event. Identical steps are told apart by
+ * their occurrence number.
+ */
+function buildStepKey(step: RecordedStep, index: number, steps: readonly RecordedStep[]): string {
+  const serialise = ({ who, at, command, event }: RecordedStep) => JSON.stringify([who, at, command, event]);
+  const earlierDuplicates = steps.slice(0, index).filter((candidate) => serialise(candidate) === serialise(step));
+  return `${serialise(step)} ${earlierDuplicates.length}`;
 }
 
-function widenedTimes(kept: RecordedRun['times'], recorded: RecordedRun['times']): RecordedRun['times'] {
-  return recorded.map((time) => {
-    const before = kept.find(({ id }) => id === time.id) ?? time;
+function widenTimeRanges(savedTimes: RecordedRun['times'], newTimes: RecordedRun['times']): RecordedRun['times'] {
+  return newTimes.map((time) => {
+    const savedTime = savedTimes.find(({ id }) => id === time.id) ?? time;
     return {
       ...time,
-      leastMs: Math.min(before.leastMs, time.leastMs),
-      mostMs: Math.max(before.mostMs, time.mostMs),
+      leastMs: Math.min(savedTime.leastMs, time.leastMs),
+      mostMs: Math.max(savedTime.mostMs, time.mostMs),
     };
   });
 }

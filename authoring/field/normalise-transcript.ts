@@ -1,22 +1,28 @@
-/** Replaces what differs in every pass, such as identifiers and paths, by names that a reader can follow. */
+/** Replaces the values that differ in every recording, such as IDs and paths, with stable, readable names. */
 import type { RecordedStep } from '#content/figures/record.ts';
 
-/** Leases, sessions and members have long random numbers. Dates and ports are shorter. */
-const identifier = /\b(0x)?[0-9a-f]{14,16}\b|\b\d{17,20}\b/g;
+/**
+ * Matches the long random IDs of leases, sessions and members, in hex or decimal. Dates and ports are too short to
+ * match.
+ */
+const RANDOM_ID_PATTERN = /\b(0x)?[0-9a-f]{14,16}\b|\b\d{17,20}\b/g;
 
-/** The first identifier of a run becomes `id-1`, the next new one `id-2`, and so on. Paths lose the folder of the run. */
+/**
+ * The first ID in a run becomes `id-1`, the next distinct one `id-2`, and so on. The run's folder is stripped from
+ * paths.
+ */
 export function normaliseTranscript(steps: readonly RecordedStep[], folder: string): RecordedStep[] {
-  const names = new Map<string, string>();
-  const plain = (text: string): string =>
-    text.replaceAll(`${folder}/`, '').replaceAll(identifier, (found) => {
-      const name = names.get(found) ?? `id-${names.size + 1}`;
-      names.set(found, name);
+  const namesById = new Map<string, string>();
+  const normalise = (text: string): string =>
+    text.replaceAll(`${folder}/`, '').replaceAll(RANDOM_ID_PATTERN, (id) => {
+      const name = namesById.get(id) ?? `id-${namesById.size + 1}`;
+      namesById.set(id, name);
       return name;
     });
   return steps.map((step) => ({
     ...step,
-    ...(step.command !== undefined && { command: plain(step.command) }),
-    ...(step.event !== undefined && { event: plain(step.event) }),
-    ...(step.output && { output: step.output.map(plain) }),
+    ...(step.command !== undefined && { command: normalise(step.command) }),
+    ...(step.event !== undefined && { event: normalise(step.event) }),
+    ...(step.output && { output: step.output.map(normalise) }),
   }));
 }

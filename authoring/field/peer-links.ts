@@ -1,19 +1,19 @@
-/** The links between the members of an etcd cluster. They can be cut, and we can read the Raft messages on them. */
+/** Proxies the links between an etcd cluster's members, so that we can cut them and read the Raft messages on them. */
 import { connect, createServer, type Socket } from 'node:net';
 import type { RecordedMessage } from '#content/figures/record.ts';
 import { createRaftStreamReader, toRaftMessage } from './raft-traffic.ts';
 import type { Recorder } from './recorder.ts';
 
-/** A member listens at `peerPort`. The others dial `linkPort` instead, where we stand between them. */
+/** A member listens on `peerPort`, but the other members connect to our proxy on `linkPort`. */
 export interface EtcdPeer {
-  /** The number that etcd gives to the member, in hexadecimal. */
+  /** The member's etcd ID, in hexadecimal. */
   readonly id: string;
   readonly peerPort: number;
   readonly linkPort: number;
 }
 
 interface Connection {
-  /** Unknown until the caller has named itself in the headers of a request. */
+  /** The caller's member ID, which is unknown until it appears in a request's headers. */
   from: string | undefined;
   readonly to: string;
   readonly close: () => void;
@@ -23,7 +23,7 @@ export class PeerLinks {
   readonly #recorder: Recorder;
   readonly #connections = new Set<Connection>();
   readonly #cuts = new Set<string>();
-  /** Every Raft message so far, with the ids of its sender and receiver. */
+  /** Every Raft message so far. `from` and `to` are member IDs rather than names. */
   readonly messages: RecordedMessage[] = [];
 
   constructor(recorder: Recorder) {
@@ -31,8 +31,8 @@ export class PeerLinks {
     recorder.atTheEnd(() => this.#closeConnections(() => true));
   }
 
-  cut(one: EtcdPeer, other: EtcdPeer): void {
-    this.#cuts.add(linkName(one.id, other.id));
+  cut(a: EtcdPeer, b: EtcdPeer): void {
+    this.#cuts.add(toLinkKey(a.id, b.id));
     this.#closeConnections((connection) => this.#isCut(connection));
   }
 
@@ -60,29 +60,29 @@ export class PeerLinks {
     this.#connections.add(connection);
     for (const socket of [caller, target]) socket.on('error', connection.close).on('close', connection.close);
 
-    let stream: ReturnType<typeof createRaftStreamReader> = null;
+    let streamReader: ReturnType<typeof createRaftStreamReader> = null;
     caller.on('data', (data) => {
       const request = data.toString('latin1');
       connection.from ??= /^x-server-from: *([0-9a-f]+)/im.exec(request)?.[1];
       if (this.#isCut(connection)) return connection.close();
-      stream ??= createRaftStreamReader(request);
+      streamReader ??= createRaftStreamReader(request);
       target.write(data);
     });
-    // The receiver of the messages opens the stream, so they come back in the response.
+    // The member that receives the messages opens the stream, so they arrive in the HTTP response.
     target.on('data', (data) => {
       caller.write(data);
-      for (const found of stream?.take(data) ?? []) {
-        const message = toRaftMessage(found, { atMs: this.#recorder.atMs, from: to, to: connection.from ?? '' });
+      for (const etcdMessage of streamReader?.take(data) ?? []) {
+        const message = toRaftMessage(etcdMessage, { atMs: this.#recorder.atMs, from: to, to: connection.from ?? '' });
         if (message) this.messages.push(message);
       }
     });
   }
 
-  #isCut = ({ from, to }: Connection): boolean => from !== undefined && this.#cuts.has(linkName(from, to));
+  #isCut = ({ from, to }: Connection): boolean => from !== undefined && this.#cuts.has(toLinkKey(from, to));
 
-  #closeConnections(which: (connection: Connection) => boolean): void {
-    for (const connection of [...this.#connections].filter(which)) connection.close();
+  #closeConnections(shouldClose: (connection: Connection) => boolean): void {
+    for (const connection of [...this.#connections].filter(shouldClose)) connection.close();
   }
 }
 
-const linkName = (one: string, other: string): string => [one, other].toSorted().join(' ');
+const toLinkKey = (a: string, b: string): string => [a, b].toSorted().join(' ');

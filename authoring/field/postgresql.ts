@@ -1,4 +1,4 @@
-/** Starts a PostgreSQL primary and its standby, as small as they can be. */
+/** Starts a PostgreSQL primary and its standby with a minimal configuration. */
 import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { openProxyLink, type ProxyLink } from './proxy-link.ts';
@@ -22,75 +22,89 @@ export class PostgresCluster {
 
   async startPrimary(settings: Settings = {}, primary = this.primary): Promise<PostgresServer> {
     await this.#tool(`initdb -D ${primary.folder} -U postgres -A trust -N --no-instructions --locale=C -E UTF8`);
-    configure(primary, { ...small, ...settings });
+    appendSettings(primary, { ...minimalSettings, ...settings });
     await this.start(primary);
     return primary;
   }
 
-  /** The standby copies the primary through the link that is returned. */
+  /** Starts the standby, and returns the link that it replicates through. */
   async startStandby(): Promise<ProxyLink> {
     const { primary, standby } = this;
     const linkPort = 6000;
     const link = await openProxyLink(this.#recorder, linkPort, primary.port);
-    const source = `host=127.0.0.1 port=${linkPort} user=postgres application_name=standby`;
-    await this.startCopy(standby, source, { synchronous_standby_names: '' });
+    const connectionString = `host=127.0.0.1 port=${linkPort} user=postgres application_name=standby`;
+    await this.startCopy(standby, connectionString, { synchronous_standby_names: '' });
     await this.until(primary, 'select state from pg_stat_replication', 'streaming');
     return link;
   }
 
-  /** Copies the server that the connection string leads to, with its settings, and starts the copy as its standby. */
-  async startCopy(standby: PostgresServer, source: string, settings: Settings = {}): Promise<void> {
-    await this.#tool(`pg_basebackup -D ${standby.folder} -R -c fast -X stream --no-sync -d '${source}'`);
-    configure(standby, { wal_receiver_status_interval: '1', ...settings });
+  /**
+   * Takes a base backup of the server at `connectionString`, including its settings, and starts the copy as its
+   * standby.
+   */
+  async startCopy(standby: PostgresServer, connectionString: string, settings: Settings = {}): Promise<void> {
+    await this.#tool(`pg_basebackup -D ${standby.folder} -R -c fast -X stream --no-sync -d '${connectionString}'`);
+    appendSettings(standby, { wal_receiver_status_interval: '1', ...settings });
     await this.start(standby);
   }
 
-  /** A way to the primary on which answers can be lost. `shop` is the primary as a client at the far end sees it. */
+  /** Opens a client link to the primary that can drop responses. `shop` is the primary as reached through that link. */
   async openLinkForClients(): Promise<{ readonly link: ProxyLink; readonly shop: PostgresServer }> {
     const port = 6001;
     const link = await openProxyLink(this.#recorder, port, this.primary.port);
     return { link, shop: { ...this.primary, environment: { ...this.primary.environment, PGPORT: `${port}` } } };
   }
 
-  /** Starts a server, or starts it again after a crash. */
-  async start(database: PostgresServer, options: readonly string[] = []): Promise<void> {
+  /** Starts a server, or restarts one after a crash. */
+  async start(server: PostgresServer, options: readonly string[] = []): Promise<void> {
     const command = [
       ...postgresUserPrefix,
       `${this.#recorder.programFolder ?? findPostgresFolder()}/postgres`,
       '-D',
-      database.folder,
+      server.folder,
       '-p',
-      `${database.port}`,
+      `${server.port}`,
       ...options,
     ];
-    database.process = this.#recorder.start(command, {}, { logFile: `${database.name}.log` });
-    this.#recorder.atTheEnd(() => this.kill(database));
-    await this.until(database, 'select 1', '1');
+    server.process = this.#recorder.start(command, {}, { logFile: `${server.name}.log` });
+    this.#recorder.atTheEnd(() => this.kill(server));
+    await this.until(server, 'select 1', '1');
   }
 
-  /** Repeats the query until it returns this. */
-  async until(at: PostgresServer, query: string, result: string): Promise<void> {
-    await waitFor(`“${result}” at the ${at.name}`, async () => (await this.query(at, query)) === result);
+  /** Polls until the query returns the expected output. */
+  async until(server: PostgresServer, query: string, expectedOutput: string): Promise<void> {
+    await waitFor(
+      `“${expectedOutput}” at the ${server.name}`,
+      async () => (await this.query(server, query)) === expectedOutput,
+    );
   }
 
-  async query(at: PostgresServer, query: string): Promise<string> {
-    return (await this.#recorder.run(`psql -Atqc "${query}"`, { at })).output;
+  /** Runs SQL without recording it, and returns the output. */
+  async query(server: PostgresServer, query: string): Promise<string> {
+    return (await this.#recorder.run(`psql -Atqc "${query}"`, { at: server })).output;
   }
 
-  /** Runs SQL that becomes part of the transcript. */
-  async type(who: string, at: PostgresServer, sql: string, timeoutMs?: number): Promise<CommandResult> {
-    return this.#recorder.type(who, `psql -Atc "${sql}"`, { at, ...(timeoutMs !== undefined && { timeoutMs }) });
+  /** Runs SQL and records it in the transcript. */
+  async type(who: string, server: PostgresServer, sql: string, timeoutMs?: number): Promise<CommandResult> {
+    return this.#recorder.type(who, `psql -Atc "${sql}"`, {
+      at: server,
+      ...(timeoutMs !== undefined && { timeoutMs }),
+    });
   }
 
-  async crash(database: PostgresServer): Promise<void> {
-    this.#recorder.event(database.name, 'kill -9');
-    await this.kill(database);
+  /** Like `kill`, but records the event. */
+  async crash(server: PostgresServer): Promise<void> {
+    this.#recorder.event(server.name, 'kill -9');
+    await this.kill(server);
   }
 
-  /** Each connection has a process of its own, and they all have to go at the same moment, and then whatever started them. */
+  /**
+   * Each connection has its own process, so kill the postmaster and all its children at once, and then whatever started
+   * it.
+   */
   async kill({ folder, process }: PostgresServer): Promise<void> {
-    const file = `${folder}/postmaster.pid`;
-    await this.#recorder.run(`main=$(head -1 ${file}) && kill -9 $main $(pgrep -P $main); rm ${file}`);
+    const pidFile = `${folder}/postmaster.pid`;
+    await this.#recorder.run(`main=$(head -1 ${pidFile}) && kill -9 $main $(pgrep -P $main); rm ${pidFile}`);
     process.signal('SIGKILL');
     await process.exited;
   }
@@ -100,6 +114,7 @@ export class PostgresCluster {
     await this.until(this.standby, 'select pg_is_in_recovery()', 'f');
   }
 
+  /** Runs one of PostgreSQL's command-line tools, and throws if it fails. */
   async #tool(command: string): Promise<void> {
     const { ok, output } = await this.#recorder.run(
       `${postgresUserPrefix.join(' ')} ${this.#recorder.programFolder ?? findPostgresFolder()}/${command}`,
@@ -110,8 +125,8 @@ export class PostgresCluster {
 
 type Settings = Readonly<Record<string, string>>;
 
-/** The files are in memory, so waiting for a disk would mean nothing. */
-const small: Settings = {
+/** `fsync` is off because the files are in memory, so there's no disk to wait for. */
+const minimalSettings: Settings = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '',
   shared_buffers: '16MB',
@@ -120,15 +135,15 @@ const small: Settings = {
   wal_keep_size: '64MB',
 };
 
-/** PostgreSQL refuses to run as root. */
+/** A command prefix that switches to the user `postgres` if we're root, because PostgreSQL refuses to run as root. */
 export const postgresUserPrefix =
   process.getuid?.() === 0 ? ['setpriv', '--reuid=postgres', '--regid=postgres', '--clear-groups'] : [];
 
-/** Debian does not put the server's programs where a shell looks for them. */
+/** Finds the folder with the server's programs, which Debian doesn't put on the PATH. */
 export function findPostgresFolder(): string | undefined {
-  const versions = '/usr/lib/postgresql';
-  const newest = existsSync(versions) ? readdirSync(versions).toSorted().at(-1) : undefined;
-  return newest === undefined ? undefined : `${versions}/${newest}/bin`;
+  const versionsFolder = '/usr/lib/postgresql';
+  const newestVersion = existsSync(versionsFolder) ? readdirSync(versionsFolder).toSorted().at(-1) : undefined;
+  return newestVersion === undefined ? undefined : `${versionsFolder}/${newestVersion}/bin`;
 }
 
 export function createPostgresServer(recorder: Recorder, name: string, port: number): PostgresServer {
@@ -142,7 +157,7 @@ export function createPostgresServer(recorder: Recorder, name: string, port: num
   return { name, port, folder: join(recorder.folder, name), environment, process: unstartedProcess };
 }
 
-function configure({ folder }: PostgresServer, settings: Settings): void {
+function appendSettings({ folder }: PostgresServer, settings: Settings): void {
   const lines = Object.entries(settings).map(([name, value]) => `${name} = '${value}'\n`);
   appendFileSync(join(folder, 'postgresql.auto.conf'), lines.join(''));
 }

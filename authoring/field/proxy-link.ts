@@ -1,16 +1,16 @@
-/** A link between two servers that can be slow or cut. The one who connects uses the link's port. */
+/** A TCP proxy that can delay or cut the traffic between two processes. The caller connects to the proxy's port. */
 import { connect, createServer, type Socket } from 'node:net';
 import type { Recorder } from './recorder.ts';
 
 export interface ProxyLink {
-  /** Ends all connections, and refuses new ones. */
+  /** Closes all connections, and refuses new ones. */
   readonly cut: () => void;
   readonly heal: () => void;
-  /** Lets the link drop all data silently, so that neither side notices that the other one has gone. */
+  /** Silently stops forwarding data, so that neither side notices that the other is unreachable. */
   readonly hold: () => void;
-  /** Delivers what was held back. */
+  /** Resumes forwarding, and delivers the data that was held back. */
   readonly release: () => void;
-  /** Holds the answer back as soon as a request contains `text`, and cuts the link a moment later. */
+  /** As soon as a request contains `text`, holds back the response, and cuts the link a moment later. */
   readonly loseAnswerTo: (text: string) => void;
 }
 
@@ -18,7 +18,7 @@ export async function openProxyLink(recorder: Recorder, port: number, targetPort
   const sockets = new Set<Socket>();
   let isCut = false;
   let isHeld = false;
-  let losesAnswerTo: string | null = null;
+  let triggerText: string | null = null;
 
   const hold = (): void => {
     isHeld = true;
@@ -32,21 +32,21 @@ export async function openProxyLink(recorder: Recorder, port: number, targetPort
   const server = createServer((caller) => {
     if (isCut) return void caller.destroy();
     const target = connect(targetPort, '127.0.0.1');
-    const both = [caller, target];
-    const close = (): void => both.forEach((socket) => sockets.delete(socket.destroy()));
-    for (const socket of both) {
+    const socketPair = [caller, target];
+    const close = (): void => socketPair.forEach((socket) => sockets.delete(socket.destroy()));
+    for (const socket of socketPair) {
       sockets.add(socket.setNoDelay(true));
       socket.on('error', close).on('close', close);
     }
     caller.on('data', (data) => {
       target.write(data);
-      if (losesAnswerTo === null || !data.includes(losesAnswerTo)) return;
-      losesAnswerTo = null;
+      if (triggerText === null || !data.includes(triggerText)) return;
+      triggerText = null;
       hold();
       setTimeout(cut, 300);
     });
     target.on('data', (data) => caller.write(data));
-    if (isHeld) both.forEach((socket) => socket.pause());
+    if (isHeld) socketPair.forEach((socket) => socket.pause());
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   recorder.atTheEnd(() => {
@@ -65,6 +65,6 @@ export async function openProxyLink(recorder: Recorder, port: number, targetPort
       isHeld = false;
       for (const socket of sockets) socket.resume();
     },
-    loseAnswerTo: (text) => (losesAnswerTo = text),
+    loseAnswerTo: (text) => (triggerText = text),
   };
 }

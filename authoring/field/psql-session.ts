@@ -1,4 +1,4 @@
-/** A connection to PostgreSQL that stays open, so that a transaction can go on from one command to the next. */
+/** A PostgreSQL connection that stays open, so that a transaction can span several commands. */
 import { waitFor, type Recorder, type RunningProcess, type FieldServer } from './recorder.ts';
 
 export class PsqlSession {
@@ -6,30 +6,31 @@ export class PsqlSession {
   readonly #who: string;
   readonly #psql: RunningProcess;
 
-  constructor(recorder: Recorder, who: string, at: FieldServer) {
+  constructor(recorder: Recorder, who: string, server: FieldServer) {
     this.#recorder = recorder;
     this.#who = who;
-    this.#psql = recorder.start(['psql', '-At'], at.environment);
-    // This shows the code of an error, which is what programs look at.
+    this.#psql = recorder.start(['psql', '-At'], server.environment);
+    // Verbose errors include the SQLSTATE code, which is what applications check.
     this.#psql.type('\\set VERBOSITY verbose');
   }
 
-  /** Runs SQL that becomes part of the transcript, and returns what was answered. */
+  /** Runs SQL, records it in the transcript, and returns the output. */
   async type(sql: string): Promise<string> {
     const step = this.#recorder.step({ who: this.#who, command: sql });
-    const before = this.#psql.printed().length;
-    this.#psql.type(`${sql};\n\\echo ${endOfAnswer}`);
-    const answer = await waitFor(`the answer to “${sql}”`, () => {
-      const printed = this.#psql.printed().slice(before);
-      return printed.includes(endOfAnswer) ? printed : null;
+    const startOffset = this.#psql.printed().length;
+    this.#psql.type(`${sql};\n\\echo ${END_MARKER}`);
+    const response = await waitFor(`the answer to “${sql}”`, () => {
+      const output = this.#psql.printed().slice(startOffset);
+      return output.includes(END_MARKER) ? output : null;
     });
-    const lines = answer.split('\n').filter((line) => line !== '' && line !== endOfAnswer && !isInternal(line));
+    const lines = response.split('\n').filter((line) => line !== '' && line !== END_MARKER && !isInternalDetail(line));
     if (lines.length > 0) step.output = lines;
     return lines.join('\n');
   }
 }
 
-const endOfAnswer = 'end-of-answer';
+/** Echoed after each statement, so that we can tell when its output is complete. */
+const END_MARKER = 'end-of-answer';
 
-/** The place in the source of the server, and the reason code, which only help its developers. */
-const isInternal = (line: string): boolean => /^(LOCATION|DETAIL): /.test(line);
+/** Matches the location in PostgreSQL's source code and the internal reason code, which only help its developers. */
+const isInternalDetail = (line: string): boolean => /^(LOCATION|DETAIL): /.test(line);

@@ -1,10 +1,10 @@
 /**
- * Reads the Raft messages that etcd's members send to each other: `raftpb` messages in streams over HTTP
- * (server/etcdserver/api/rafthttp). etcd does not promise to keep this format.
+ * Decodes the Raft messages that etcd's members send each other: `raftpb` messages, streamed over HTTP (see
+ * server/etcdserver/api/rafthttp in etcd). etcd doesn't guarantee that this format is stable.
  */
 import type { RecordedMessage } from '#content/figures/record.ts';
 
-/** A message as etcd writes it, with the names of its protocol buffer. */
+/** A decoded etcd message. The field names follow its protobuf definition. */
 interface EtcdMessage {
   readonly type: number;
   readonly term: number;
@@ -13,169 +13,177 @@ interface EtcdMessage {
   readonly entryTerms: readonly number[];
   readonly commit: number;
   readonly reject: boolean;
-  /** Identifies the read that the leader confirms its leadership for. */
+  /** True if the leader is confirming its leadership for a read, which the message's context identifies. */
   readonly hasContext: boolean;
 }
 
-/** Who sent a message to whom, and when. */
+/** A message's time, sender and receiver. */
 interface Envelope {
   readonly atMs: number;
   readonly from: string;
   readonly to: string;
 }
 
-/** Returns the message in the vocabulary of the Raft paper, or `null` if the course does not teach its kind. */
+/** Converts a message to the Raft paper's terminology. Returns `null` if the course doesn't teach its kind. */
 export function toRaftMessage(message: EtcdMessage, { atMs, from, to }: Envelope): RecordedMessage | null {
   const { type, term, logTerm, index, entryTerms, commit, reject, hasContext } = message;
-  // Such a message only keeps the connection open.
+  // A message with term 0 is only a keep-alive.
   if (term === 0) return null;
-  const sent = { atMs, from, to, term };
-  const forRead = hasContext ? { isReadCheck: true as const } : {};
+  const commonFields = { atMs, from, to, term };
+  const readCheckField = hasContext ? { isReadCheck: true as const } : {};
+  // The numbers are the values of `raftpb.MessageType`.
   switch (type) {
     case 3:
       return {
         kind: 'AppendEntries',
-        ...sent,
+        ...commonFields,
         prevLogIndex: index,
         prevLogTerm: logTerm,
         entryTerms: [...entryTerms],
         leaderCommit: commit,
       };
     case 4:
-      return { kind: 'AppendEntriesReply', ...sent, success: !reject, matchIndex: reject ? 0 : index };
+      return { kind: 'AppendEntriesReply', ...commonFields, success: !reject, matchIndex: reject ? 0 : index };
     case 5:
-      return { kind: 'RequestVote', ...sent, lastLogIndex: index, lastLogTerm: logTerm };
+      return { kind: 'RequestVote', ...commonFields, lastLogIndex: index, lastLogTerm: logTerm };
     case 6:
-      return { kind: 'Vote', ...sent, voteGranted: !reject };
+      return { kind: 'Vote', ...commonFields, voteGranted: !reject };
     case 8:
-      return { kind: 'Heartbeat', ...sent, leaderCommit: commit, ...forRead };
+      return { kind: 'Heartbeat', ...commonFields, leaderCommit: commit, ...readCheckField };
     case 9:
-      return { kind: 'HeartbeatReply', ...sent, ...forRead };
+      return { kind: 'HeartbeatReply', ...commonFields, ...readCheckField };
     case 17:
-      return { kind: 'PreVote', ...sent, lastLogIndex: index, lastLogTerm: logTerm };
+      return { kind: 'PreVote', ...commonFields, lastLogIndex: index, lastLogTerm: logTerm };
     case 18:
-      return { kind: 'PreVoteReply', ...sent, voteGranted: !reject };
+      return { kind: 'PreVoteReply', ...commonFields, voteGranted: !reject };
     default:
       return null;
   }
 }
 
-/** One direction of a stream between two members. `take` returns the messages that are complete after this piece. */
+/**
+ * Reads one direction of a stream between two members. `take` consumes more bytes, and returns the messages they
+ * complete.
+ */
 export interface RaftStreamReader {
-  readonly take: (piece: Buffer) => EtcdMessage[];
+  readonly take: (data: Buffer) => EtcdMessage[];
 }
 
-/** `requestLine` is the HTTP request that opened the stream. Other requests carry no messages that we read. */
+/** `requestLine` is the HTTP request that opened the connection. Returns `null` unless it opens a Raft stream. */
 export function createRaftStreamReader(requestLine: string): RaftStreamReader | null {
   if (!requestLine.startsWith('GET /raft/stream/')) return null;
-  const readMessages = requestLine.includes('/msgapp') ? appendEntriesReader() : readPlainMessages;
-  const readBody = httpBodyReader();
-  let rest: Buffer = Buffer.alloc(0);
+  const readMessages = requestLine.includes('/msgapp') ? createAppendEntriesReader() : readPlainMessages;
+  const readBody = createHttpBodyReader();
+  let unparsedBytes: Buffer = Buffer.alloc(0);
   return {
-    take: (piece) => {
-      const cursor = new Cursor(Buffer.concat([rest, readBody(piece)]));
+    take: (data) => {
+      const cursor = new Cursor(Buffer.concat([unparsedBytes, readBody(data)]));
       const messages = readMessages(cursor);
-      rest = cursor.rest();
+      unparsedBytes = cursor.rest();
       return messages;
     },
   };
 }
 
-/** Removes the headers of the response and the lengths of its chunks. */
-function httpBodyReader(): (piece: Buffer) => Buffer {
-  let raw: Buffer = Buffer.alloc(0);
-  let hasHeaders = true;
-  return (piece) => {
-    raw = Buffer.concat([raw, piece]);
-    if (hasHeaders) {
-      const end = raw.indexOf('\r\n\r\n');
-      if (end < 0) return Buffer.alloc(0);
-      raw = raw.subarray(end + 4);
-      hasHeaders = false;
+/** Returns a function that strips the headers and chunk lengths from an HTTP response as its bytes arrive. */
+function createHttpBodyReader(): (data: Buffer) => Buffer {
+  let buffer: Buffer = Buffer.alloc(0);
+  let isInHeaders = true;
+  return (data) => {
+    buffer = Buffer.concat([buffer, data]);
+    if (isInHeaders) {
+      const headersEnd = buffer.indexOf('\r\n\r\n');
+      if (headersEnd < 0) return Buffer.alloc(0);
+      buffer = buffer.subarray(headersEnd + 4);
+      isInHeaders = false;
     }
     const chunks: Buffer[] = [];
     for (;;) {
-      const end = raw.indexOf('\r\n');
-      const length = Number.parseInt(raw.subarray(0, Math.max(end, 0)).toString(), 16);
-      if (end < 0 || raw.length < end + 2 + length + 2) return Buffer.concat(chunks);
-      chunks.push(raw.subarray(end + 2, end + 2 + length));
-      raw = raw.subarray(end + 2 + length + 2);
+      const lengthLineEnd = buffer.indexOf('\r\n');
+      const length = Number.parseInt(buffer.subarray(0, Math.max(lengthLineEnd, 0)).toString(), 16);
+      if (lengthLineEnd < 0 || buffer.length < lengthLineEnd + 2 + length + 2) return Buffer.concat(chunks);
+      chunks.push(buffer.subarray(lengthLineEnd + 2, lengthLineEnd + 2 + length));
+      buffer = buffer.subarray(lengthLineEnd + 2 + length + 2);
     }
   };
 }
 
-/** Each message follows its length. */
+/** Each message is prefixed with its length. */
 function readPlainMessages(cursor: Cursor): EtcdMessage[] {
   return cursor.readWhileComplete(() => decodeMessage(cursor.bytes(cursor.number())));
 }
 
 /**
- * The stream for AppendEntries leaves out what the receiver can work out: after a complete message, only the new entries
- * and the commit index follow.
+ * The AppendEntries stream omits whatever the receiver can infer: after one full message, only the new entries and the
+ * commit index are sent.
  */
-function appendEntriesReader(): (cursor: Cursor) => EtcdMessage[] {
-  let last: EtcdMessage | null = null;
+function createAppendEntriesReader(): (cursor: Cursor) => EtcdMessage[] {
+  let lastMessage: EtcdMessage | null = null;
   return (cursor) =>
     cursor.readWhileComplete(() => {
+      // Type 0 is a keep-alive, 2 is a full message, and the remaining type is the short form.
       const type = cursor.byte();
       if (type === 0) return null;
-      if (type === 2) return (last = decodeMessage(cursor.bytes(cursor.number())));
+      if (type === 2) return (lastMessage = decodeMessage(cursor.bytes(cursor.number())));
       const entryTerms = Array.from({ length: cursor.number() }, () => decodeEntryTerm(cursor.bytes(cursor.number())));
       const commit = cursor.number();
-      if (last === null) return null;
-      return (last = {
-        ...last,
-        index: last.index + last.entryTerms.length,
-        logTerm: last.entryTerms.at(-1) ?? last.logTerm,
+      if (lastMessage === null) return null;
+      return (lastMessage = {
+        ...lastMessage,
+        index: lastMessage.index + lastMessage.entryTerms.length,
+        logTerm: lastMessage.entryTerms.at(-1) ?? lastMessage.logTerm,
         entryTerms,
         commit,
       });
     });
 }
 
+/** The numbers are the field numbers of `raftpb.Message`. */
 function decodeMessage(bytes: Buffer): EtcdMessage {
-  const fields = protocolBufferFields(bytes);
-  const number = (field: number): number => Number(fields.find(([key]) => key === field)?.[1] ?? 0);
+  const fields = decodeProtobufFields(bytes);
+  const getNumberField = (fieldNumber: number): number => Number(fields.find(([key]) => key === fieldNumber)?.[1] ?? 0);
   return {
-    type: number(1),
-    term: number(4),
-    logTerm: number(5),
-    index: number(6),
+    type: getNumberField(1),
+    term: getNumberField(4),
+    logTerm: getNumberField(5),
+    index: getNumberField(6),
     entryTerms: fields.flatMap(([key, value]) => (key === 7 && Buffer.isBuffer(value) ? [decodeEntryTerm(value)] : [])),
-    commit: number(8),
-    reject: number(10) === 1,
+    commit: getNumberField(8),
+    reject: getNumberField(10) === 1,
     hasContext: fields.some(([key, value]) => key === 12 && Buffer.isBuffer(value) && value.length > 0),
   };
 }
 
+/** Field 2 of `raftpb.Entry` is its term. */
 const decodeEntryTerm = (bytes: Buffer): number =>
-  Number(protocolBufferFields(bytes).find(([key]) => key === 2)?.[1] ?? 0);
+  Number(decodeProtobufFields(bytes).find(([key]) => key === 2)?.[1] ?? 0);
 
-/** The numbers and byte strings of a protocol buffer, each with the number of its field. */
-function protocolBufferFields(bytes: Buffer): (readonly [number, number | Buffer])[] {
+/** Decodes a protobuf message's varint and length-delimited fields, as `[field number, value]` pairs. */
+function decodeProtobufFields(bytes: Buffer): (readonly [number, number | Buffer])[] {
   const fields: (readonly [number, number | Buffer])[] = [];
-  let at = 0;
-  const varint = (): number => {
+  let offset = 0;
+  const readVarint = (): number => {
     let value = 0;
     for (let factor = 1; ; factor *= 128) {
-      const byte = bytes.readUInt8(at++);
+      const byte = bytes.readUInt8(offset++);
       value += (byte % 128) * factor;
       if (byte < 128) return value;
     }
   };
-  while (at < bytes.length) {
-    const key = varint();
+  while (offset < bytes.length) {
+    // A key's low three bits are the wire type (0 for a varint), and the other bits are the field number.
+    const key = readVarint();
     const isNumber = key % 8 === 0;
-    const value = varint();
-    fields.push([Math.floor(key / 8), isNumber ? value : bytes.subarray(at, at + value)]);
-    if (!isNumber) at += value;
+    const value = readVarint();
+    fields.push([Math.floor(key / 8), isNumber ? value : bytes.subarray(offset, offset + value)]);
+    if (!isNumber) offset += value;
   }
   return fields;
 }
 
 class IncompleteError extends Error {}
 
-/** Reads from a buffer to which more may be added later. */
+/** Reads from a buffer that may end in the middle of a message. */
 class Cursor {
   readonly #buffer: Buffer;
   #at = 0;
@@ -184,6 +192,7 @@ class Cursor {
   }
   rest = (): Buffer => this.#buffer.subarray(this.#at);
   byte = (): number => this.bytes(1).readUInt8();
+  /** Reads a 64-bit big-endian integer. */
   number = (): number => Number(this.bytes(8).readBigUInt64BE());
   bytes(length: number): Buffer {
     const end = this.#at + length;
@@ -192,13 +201,13 @@ class Cursor {
     this.#at = end;
     return bytes;
   }
-  /** Collects what `readOne` returns, and goes back to the beginning of an item whose end is still missing. */
-  readWhileComplete<Item>(readOne: () => Item | null): Item[] {
+  /** Collects items until the buffer runs out, and then rewinds to the start of the incomplete item. */
+  readWhileComplete<Item>(readItem: () => Item | null): Item[] {
     const items: Item[] = [];
     for (;;) {
       const start = this.#at;
       try {
-        const item = readOne();
+        const item = readItem();
         if (item !== null) items.push(item);
       } catch (error) {
         if (!(error instanceof IncompleteError)) throw error;

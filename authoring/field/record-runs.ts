@@ -27,68 +27,74 @@ export async function main(root: string): Promise<number> {
   });
   if (values.blocks) return (await runCodeBlocks(root, positionals, values.write)) === 0 ? 0 : 1;
   const lists = readRunnableCommandLists(root);
-  const unknown = positionals.filter((id) => ![...allFieldRuns, ...lists].some((each) => each.id === id));
-  for (const id of unknown) console.error(`There is no run ${id}.`);
-  if (unknown.length > 0) return 1;
-  const isChosen = ({ id }: { readonly id: string }) => positionals.length === 0 || positionals.includes(id);
-  const chosen = values.lists ? [] : allFieldRuns.filter(isChosen);
-  const folder = join(root, 'content/distributed-systems/records');
-  mkdirSync(folder, { recursive: true });
-  let unequal = 0;
-  for (const run of chosen) {
-    const isEqual = await recordRun(run, join(folder, `${run.id}.json`), {
+  const unknownIds = positionals.filter((id) => ![...allFieldRuns, ...lists].some((entry) => entry.id === id));
+  for (const id of unknownIds) console.error(`There is no run ${id}.`);
+  if (unknownIds.length > 0) return 1;
+  const isSelected = ({ id }: { readonly id: string }) => positionals.length === 0 || positionals.includes(id);
+  const selectedRuns = values.lists ? [] : allFieldRuns.filter(isSelected);
+  const recordsFolder = join(root, 'content/distributed-systems/records');
+  mkdirSync(recordsFolder, { recursive: true });
+  let mismatchCount = 0;
+  for (const run of selectedRuns) {
+    const isMatch = await recordRun(run, join(recordsFolder, `${run.id}.json`), {
       isWritten: values.write,
       isPrinted: positionals.length > 0,
     });
-    if (!isEqual) unequal += 1;
+    if (!isMatch) mismatchCount += 1;
   }
-  const all = formatCount(chosen.length, 'run');
-  if (chosen.length > 0) {
-    console.log(`\n${all} in ${Math.round(performance.now() / 1000)} s, ${unequal || 'none'} with other facts`);
+  const runCountText = formatCount(selectedRuns.length, 'run');
+  if (selectedRuns.length > 0) {
+    console.log(
+      `\n${runCountText} in ${Math.round(performance.now() / 1000)} s, ${mismatchCount || 'none'} with other facts`,
+    );
   }
-  const failed = await runCommandLists(root, lists.filter(isChosen), values.zsh ? 'zsh' : 'bash');
-  const failedBlocks = positionals.length > 0 || values.lists ? 0 : await runCodeBlocks(root, [], values.write);
-  return unequal + failed + failedBlocks === 0 ? 0 : 1;
+  const failedListCount = await runCommandLists(root, lists.filter(isSelected), values.zsh ? 'zsh' : 'bash');
+  const failedBlockCount = positionals.length > 0 || values.lists ? 0 : await runCodeBlocks(root, [], values.write);
+  return mismatchCount + failedListCount + failedBlockCount === 0 ? 0 : 1;
 }
 
-/** Returns whether the run could be played, and its facts are those of the record that is kept. */
+/**
+ * Returns whether the run succeeded and its facts match the saved record. A skipped run only counts as a failure in CI.
+ */
 async function recordRun(
   { id, system, play }: (typeof allFieldRuns)[number],
   file: string,
   { isWritten, isPrinted }: { readonly isWritten: boolean; readonly isPrinted: boolean },
 ): Promise<boolean> {
-  const kept = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedRun) : null;
+  const savedRecord = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedRun) : null;
   const recorder = new Recorder();
-  const problem = await play(recorder).then(
+  const runError = await play(recorder).then(
     () => null,
     (error: unknown) => error,
   );
-  const seconds = `${(recorder.atMs / 1000).toFixed(1)} s`;
+  const durationText = `${(recorder.atMs / 1000).toFixed(1)} s`;
   const recording = await recorder.finish();
   const steps = normaliseTranscript(recording.steps, recorder.folder);
   if (isPrinted) printTranscript({ ...recording, steps });
-  if (problem instanceof MissingServerError) {
-    console.log(`${id.padEnd(28)} skipped, because ${problem.message}`);
+  if (runError instanceof MissingServerError) {
+    console.log(`${id.padEnd(28)} skipped, because ${runError.message}`);
     return !process.env['CI'];
   }
-  if (problem !== null) {
-    console.log(`${id.padEnd(28)} FAILED after ${seconds}:`, problem);
+  if (runError !== null) {
+    console.log(`${id.padEnd(28)} FAILED after ${durationText}:`, runError);
     return false;
   }
-  const recorded = {
+  const newRecording = {
     ...recording,
     steps,
     id,
     system,
     version: readProgramVersion(system, recorder.programFolder),
-    recorded: today(),
+    recorded: formatToday(),
   };
-  const differences = kept ? describeFactChanges(kept, recorded) : [];
-  console.log(`${id.padEnd(28)} ${kept ? (differences.length > 0 ? 'OTHER FACTS' : 'same facts') : 'new'}, ${seconds}`);
+  const differences = savedRecord ? describeFactChanges(savedRecord, newRecording) : [];
+  console.log(
+    `${id.padEnd(28)} ${savedRecord ? (differences.length > 0 ? 'OTHER FACTS' : 'same facts') : 'new'}, ${durationText}`,
+  );
   for (const difference of differences) console.log(`    ${difference}`);
   if (!isWritten) return differences.length === 0;
 
-  const { record, homeless } = mergeRecording(kept, recorded);
+  const { record, homeless } = mergeRecording(savedRecord, newRecording);
   for (const text of homeless) {
     console.log(`    This explains a step that no longer exists, so nothing is written: ${text}`);
   }
@@ -97,12 +103,12 @@ async function recordRun(
   return differences.length === 0;
 }
 
-const today = (): string => new Date().toISOString().slice(0, 10);
+const formatToday = (): string => new Date().toISOString().slice(0, 10);
 
 function printTranscript({ steps, facts, times }: Recording): void {
   for (const { atMs, who, at, command, event, output = [] } of steps) {
-    const place = at === undefined ? '' : ` (at ${at})`;
-    console.log(`${(atMs / 1000).toFixed(2).padStart(6)}  ${who}${place}: ${command ?? event ?? 'prints'}`);
+    const serverSuffix = at === undefined ? '' : ` (at ${at})`;
+    console.log(`${(atMs / 1000).toFixed(2).padStart(6)}  ${who}${serverSuffix}: ${command ?? event ?? 'prints'}`);
     for (const line of output) console.log(`            ${line}`);
   }
   for (const { text } of facts) console.log(`  = ${text}`);

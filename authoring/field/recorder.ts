@@ -1,6 +1,6 @@
 /**
- * Writes down who typed which command, what the servers answered, and what happened to them. It knows nothing about any
- * particular system.
+ * Records who typed which command, how the servers responded, and what happened to them. Nothing here is specific to
+ * one system.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, openSync, chmodSync, readdirSync, rmSync, closeSync } from 'node:fs';
@@ -11,21 +11,22 @@ import type { RecordedMessage, RecordedRun, RecordedStep } from '#content/figure
 
 export type EnvironmentVariables = Readonly<Record<string, string>>;
 
-/** A server of the cluster. `environment` tells the command-line clients how to reach it. */
+/** A server in the cluster. `environment` tells command-line clients how to reach it. */
 export interface FieldServer {
-  /** The name in the transcript. It can change when the server gets another role. */
+  /** The server's name in the transcript, which can change when its role does. */
   name: string;
   readonly environment: EnvironmentVariables;
   process: RunningProcess;
 }
 
-/** A process that keeps running, such as a server or a client that can be paused. */
+/** A long-running process, such as a server or a client that can be paused. */
 export interface RunningProcess {
   readonly pid: number;
-  /** Everything that it has printed so far. Stays empty if the output goes to a log file. */
+  /** Returns all the output so far, which stays empty if the output goes to a log file. */
   readonly printed: () => string;
-  /** Sends the signal to the process and to all its children. */
+  /** Sends the signal to the process and all its children. */
   readonly signal: (name: NodeJS.Signals) => void;
+  /** Writes a line to the process's standard input. */
   readonly type: (line: string) => void;
   readonly exited: Promise<void>;
 }
@@ -40,11 +41,12 @@ export const unstartedProcess: RunningProcess = {
 
 export interface CommandResult {
   readonly output: string;
-  /** Whether the command ended in time and without an error. */
+  /** Whether the command finished in time and without an error. */
   readonly ok: boolean;
 }
 
 interface CommandOptions {
+  /** The server that the command should talk to. */
   readonly at?: FieldServer;
   readonly timeoutMs?: number;
   /** Shortens the output in the transcript, for example to the lines that matter. */
@@ -53,16 +55,19 @@ interface CommandOptions {
 
 export type Recording = Pick<RecordedRun, 'facts' | 'times' | 'steps' | 'messages' | 'logsBefore' | 'design'>;
 
-/** Plays a run on real servers. No step waits for luck: it waits until the step before has had its effect. */
+/**
+ * Performs a run on real servers. It must not rely on lucky timing: each step waits for the previous one to take
+ * effect.
+ */
 export type RunScript = (recorder: Recorder) => Promise<void>;
 
-/** The runs of one theme, by their ids. */
+/** A group of related runs, keyed by ID. */
 export type RunScripts = Readonly<Record<string, RunScript>>;
 
 export class Recorder {
-  /** A folder in memory for the data of the servers. It is deleted at the end. */
+  /** An in-memory folder for the servers' data, which `finish` deletes. */
   readonly folder = mkdtempSync('/dev/shm/quorum-');
-  /** Where the programs are, if the run uses newer servers than those on the PATH. */
+  /** The folder with the servers' programs, if the run uses newer versions than those on the PATH. */
   programFolder: string | undefined;
   readonly #startedMs = performance.now();
   readonly #recording: Recording = { facts: [], times: [], steps: [] };
@@ -73,76 +78,77 @@ export class Recorder {
     chmodSync(this.folder, 0o777);
   }
 
+  /** The time since the recording started. */
   get atMs(): number {
     return Math.round(performance.now() - this.#startedMs);
   }
 
-  /** Something that is the same in every pass, as a whole sentence. */
+  /** Records a fact: a full sentence that must be identical every time the run is recorded. */
   fact(id: string, text: string): void {
     this.#recording.facts.push({ id, text });
   }
 
-  /** `text` says what took this long. */
+  /** Records a duration. `text` describes what was measured. */
   time(id: string, text: string, ms: number): void {
     this.#recording.times.push({ id, text, leastMs: Math.round(ms), mostMs: Math.round(ms) });
   }
 
-  /** Writes down something that happened to a server, to a client or to the network. */
+  /** Records something that happened to a server, a client or the network. */
   event(who: string, event: string): void {
     this.step({ who, event });
   }
 
-  /** The caller may add the output of a command later. */
+  /** Records a step and returns it, so that the caller can add the command's output later. */
   step(step: Omit<RecordedStep, 'atMs'>): RecordedStep {
-    const timed = { atMs: this.atMs, ...step };
-    this.#recording.steps.push(timed);
-    return timed;
+    const timedStep = { atMs: this.atMs, ...step };
+    this.#recording.steps.push(timedStep);
+    return timedStep;
   }
 
-  /** Adds the Raft traffic between the servers. */
+  /** Records the Raft traffic between the servers. */
   messages(messages: readonly RecordedMessage[], logsBefore: NonNullable<RecordedRun['logsBefore']>): void {
     this.#recording.messages = [...messages];
     this.#recording.logsBefore = logsBefore;
   }
 
-  /** Says which answer of a design model the run has played. */
+  /** Records which of a design model's answers the run replayed. */
   design(design: NonNullable<RecordedRun['design']>): void {
     this.#recording.design = design;
   }
 
-  /** The environment of every program that the run starts. */
+  /** The environment variables for every program that the run starts. */
   get environment(): NodeJS.ProcessEnv {
     return { ...process.env, PATH: [this.programFolder, process.env['PATH']].filter(Boolean).join(':') };
   }
 
-  /** Runs a command and writes it down together with its output. */
+  /** Runs a command, and records it along with its output. */
   async type(who: string, command: string, options: CommandOptions = {}): Promise<CommandResult> {
-    const { at, shorten = (output) => output } = options;
-    const step = this.step({ who, ...(at && { at: at.name }), command });
-    const answer = await this.run(command, options);
-    const shown = shorten(answer.output);
-    if (shown !== '') step.output = shown.split('\n');
-    return answer;
+    const { at: server, shorten = (output) => output } = options;
+    const step = this.step({ who, ...(server && { at: server.name }), command });
+    const result = await this.run(command, options);
+    const shortenedOutput = shorten(result.output);
+    if (shortenedOutput !== '') step.output = shortenedOutput.split('\n');
+    return result;
   }
 
-  /** Types a command that keeps running. What it prints later becomes a step of its own. */
-  typeAndFollow(who: string, command: string, at: FieldServer): RunningProcess {
-    this.step({ who, at: at.name, command });
-    return this.start(['bash', '-c', command], at.environment, {
+  /** Starts and records a long-running command. Its later output is recorded in separate steps. */
+  typeAndFollow(who: string, command: string, server: FieldServer): RunningProcess {
+    this.step({ who, at: server.name, command });
+    return this.start(['bash', '-c', command], server.environment, {
       onLine: (line) => {
-        const last = this.#recording.steps.at(-1);
-        const isGoingOn = last?.who === who && last.command === undefined && last.output !== undefined;
-        if (isGoingOn) last.output?.push(line);
+        const lastStep = this.#recording.steps.at(-1);
+        const isContinuation = lastStep?.who === who && lastStep.command === undefined && lastStep.output !== undefined;
+        if (isContinuation) lastStep.output?.push(line);
         else this.step({ who, output: [line] });
       },
     });
   }
 
-  /** Runs a command without writing it down. */
-  async run(command: string, { at, timeoutMs = 20_000 }: CommandOptions = {}): Promise<CommandResult> {
+  /** Runs a command without recording it. */
+  async run(command: string, { at: server, timeoutMs = 20_000 }: CommandOptions = {}): Promise<CommandResult> {
     const child = spawn('bash', ['-c', `exec 2>&1; ${command}`], {
       cwd: this.folder,
-      env: { ...this.environment, ...at?.environment },
+      env: { ...this.environment, ...server?.environment },
       detached: true,
     });
     let output = '';
@@ -151,30 +157,30 @@ export class Recorder {
       output += `\n(interrupted after ${timeoutMs / 1000} s)`;
       signalGroup(child, 'SIGKILL');
     }, timeoutMs);
-    const code = await new Promise((resolve) => child.on('close', resolve));
+    const exitCode = await new Promise((resolve) => child.on('close', resolve));
     clearTimeout(timer);
-    return { output: output.split('\n').filter(isAnswer).join('\n').trim(), ok: code === 0 };
+    return { output: output.split('\n').filter(isServerOutput).join('\n').trim(), ok: exitCode === 0 };
   }
 
-  /** Starts a process that runs until the end of the recording, unless it ends by itself or is killed. */
+  /** Starts a process that runs until the end of the recording, unless it exits or is killed first. */
   start(
     command: readonly string[],
     environment: EnvironmentVariables = {},
     { logFile, onLine }: { readonly logFile?: string; readonly onLine?: (line: string) => void } = {},
   ): RunningProcess {
-    const log = logFile === undefined ? 'pipe' : openSync(join(this.folder, logFile), 'a');
-    // Errors go the same way as other output, so that the lines keep their order.
+    const stdoutTarget = logFile === undefined ? 'pipe' : openSync(join(this.folder, logFile), 'a');
+    // Redirect stderr to stdout, so that the lines stay in order.
     const child = spawn('bash', ['-c', 'exec "$@" 2>&1', 'bash', ...command], {
       cwd: this.folder,
       env: { ...this.environment, ...environment },
-      stdio: ['pipe', log, 'ignore'],
+      stdio: ['pipe', stdoutTarget, 'ignore'],
       detached: true,
     });
-    if (typeof log === 'number') closeSync(log);
-    let printed = '';
-    child.stdout?.on('data', (data: Buffer) => (printed += data.toString()));
+    if (typeof stdoutTarget === 'number') closeSync(stdoutTarget);
+    let output = '';
+    child.stdout?.on('data', (data: Buffer) => (output += data.toString()));
     if (child.stdout && onLine) {
-      createInterface(child.stdout).on('line', (line) => isAnswer(line) && line !== '' && onLine(line));
+      createInterface(child.stdout).on('line', (line) => isServerOutput(line) && line !== '' && onLine(line));
     }
     const exited = new Promise<void>((resolve) => child.on('close', () => resolve()));
     this.atTheEnd(() => {
@@ -183,7 +189,7 @@ export class Recorder {
     });
     return {
       pid: child.pid ?? 0,
-      printed: () => printed,
+      printed: () => output,
       signal: (name) => signalGroup(child, name),
       type: (line) => child.stdin?.write(`${line}\n`),
       exited,
@@ -206,11 +212,12 @@ export class Recorder {
     signal('SIGCONT');
   }
 
+  /** Registers a clean-up function. `endServers` runs them in reverse order. */
   atTheEnd(cleanUp: () => void | Promise<void>): void {
     this.#cleanUps.push(cleanUp);
   }
 
-  /** Ends everything that was started and empties the folder, so that the run can go on with new servers. */
+  /** Stops everything that was started and empties the folder, so that the run can continue with fresh servers. */
   async endServers(): Promise<void> {
     for (const cleanUp of this.#cleanUps.splice(0).toReversed()) await cleanUp();
     for (const name of readdirSync(this.folder)) rmSync(join(this.folder, name), { recursive: true, force: true });
@@ -223,9 +230,9 @@ export class Recorder {
   }
 }
 
-/** Repeats `attempt` until it returns something, and throws an error if that takes too long. */
+/** Polls `attempt` until it returns a truthy value. Throws on timeout, with `description` in the message. */
 export async function waitFor<Value>(
-  what: string,
+  description: string,
   attempt: () => Value | Promise<Value>,
   { timeoutMs = 30_000, everyMs = 20 } = {},
 ): Promise<NonNullable<Value>> {
@@ -238,10 +245,12 @@ export async function waitFor<Value>(
     if (value) return value;
     await sleep(everyMs);
   }
-  throw new Error(`waited in vain for ${what}`);
+  throw new Error(`waited in vain for ${description}`);
 }
 
-/** The process leads a group of its own, which holds all its children. The group may have ended already. */
+/**
+ * Signals the process group that the child leads, which includes its own children. The group may already have exited.
+ */
 function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   if (pid === undefined) return;
   try {
@@ -251,5 +260,5 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Command-line clients also print their own log, one JSON object a line, which says nothing about the server. */
-const isAnswer = (line: string): boolean => !line.startsWith('{"level":');
+/** Filters out the command-line clients' own log (one JSON object per line), which says nothing about the server. */
+const isServerOutput = (line: string): boolean => !line.startsWith('{"level":');

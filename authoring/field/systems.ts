@@ -1,4 +1,4 @@
-/** The servers that runs are recorded on, and where to get them. */
+/** Checks that the programs needed for recording runs are installed, and reads their versions. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -8,8 +8,8 @@ import { ZOOKEEPER_JAR_PATH } from './zookeeper.ts';
 
 export type FieldProgram = keyof typeof versionCommands;
 
-/** The Debian package that holds each program or file that the runs need. */
-const packages: readonly { readonly name: string; readonly isInstalled: () => boolean }[] = [
+/** The Debian packages that the runs need. */
+const debianPackages: readonly { readonly name: string; readonly isInstalled: () => boolean }[] = [
   { name: 'etcd-server', isInstalled: () => hasProgram('etcd') },
   { name: 'etcd-client', isInstalled: () => hasProgram('etcdctl') },
   { name: 'postgresql', isInstalled: () => findPostgresFolder() !== undefined },
@@ -36,20 +36,20 @@ const packages: readonly { readonly name: string; readonly isInstalled: () => bo
 ];
 
 export const findMissingPackages = (needsZsh: boolean): readonly string[] => [
-  ...packages.filter(({ isInstalled }) => !isInstalled()).map(({ name }) => name),
+  ...debianPackages.filter(({ isInstalled }) => !isInstalled()).map(({ name }) => name),
   ...(needsZsh && !hasProgram('zsh') ? ['zsh'] : []),
 ];
 
 const hasProgram = (name: string): boolean =>
   (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(`${folder}/${name}`));
 
-/** `programFolder` holds the server that a run has used instead of the installed one. */
-export function readProgramVersion(system: FieldProgram, programFolder?: string): string {
-  const command = versionCommands[system];
-  const used = programFolder === undefined ? command : `${programFolder}/${basename(command)}`;
-  const printed = execFileSync('bash', ['-c', used], { encoding: 'utf8' });
-  const version = /\d+(\.\d+)+/.exec(printed)?.[0];
-  if (version === undefined) throw new Error(`${system} does not tell its version: ${printed}`);
+/** Pass `programFolder` if the run used a server from that folder rather than the system's own. */
+export function readProgramVersion(program: FieldProgram, programFolder?: string): string {
+  const command = versionCommands[program];
+  const resolvedCommand = programFolder === undefined ? command : `${programFolder}/${basename(command)}`;
+  const output = execFileSync('bash', ['-c', resolvedCommand], { encoding: 'utf8' });
+  const version = /\d+(\.\d+)+/.exec(output)?.[0];
+  if (version === undefined) throw new Error(`${program} does not tell its version: ${output}`);
   return version;
 }
 

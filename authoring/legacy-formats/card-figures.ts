@@ -1,96 +1,103 @@
-/** Up to 1.1.0, the figure of a card was a `timeline` of steps or a `grid`. They become a sequence and logs. */
+/**
+ * Up to 1.1.0, a card's figure was a `timeline` of steps or a `grid`. These are converted to `sequence` and `logs`
+ * pictures.
+ */
 import * as z from 'zod';
 import { card, cardFigure, cardsFile, type AnswerFigure, type Card } from '#content/questions/card.ts';
 import { grid, type Grid } from '#content/questions/item.ts';
 import type { PictureOf } from '#content/figures/picture.ts';
 import { gridToTableRows } from '#content/questions/question-layout.ts';
 
-const placed = { isBeside: z.literal(true).optional() };
-const onLane = { ...placed, lane: z.string() };
-const labelled = { label: z.string(), tone: z.enum(['key', 'bad']).optional() };
-/** A number of rows. */
-const lasts = z.int().min(1).max(6);
+const placementKeys = { isBeside: z.literal(true).optional() };
+const laneKeys = { ...placementKeys, lane: z.string() };
+const labelKeys = { label: z.string(), tone: z.enum(['key', 'bad']).optional() };
+/** The number of rows that a step lasts for. */
+const rowSpan = z.int().min(1).max(6);
 
-const step = z.discriminatedUnion('kind', [
+const legacyStep = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('message'),
-    ...placed,
-    ...labelled,
+    ...placementKeys,
+    ...labelKeys,
     from: z.string(),
     to: z.string(),
     fate: z.enum(['lost', 'refused']).optional(),
-    lasts: lasts.optional(),
+    lasts: rowSpan.optional(),
   }),
-  z.strictObject({ kind: z.literal('note'), ...onLane, ...labelled, hasCrown: z.literal(true).optional() }),
-  z.strictObject({ kind: z.literal('wait'), ...onLane, label: z.string(), lasts }),
-  z.strictObject({ kind: z.literal(['crash', 'cut']), ...onLane }),
+  z.strictObject({ kind: z.literal('note'), ...laneKeys, ...labelKeys, hasCrown: z.literal(true).optional() }),
+  z.strictObject({ kind: z.literal('wait'), ...laneKeys, label: z.string(), lasts: rowSpan }),
+  z.strictObject({ kind: z.literal(['crash', 'cut']), ...laneKeys }),
 ]);
 
-const timeline = z.strictObject({
+const legacyTimeline = z.strictObject({
   kind: z.literal('timeline'),
   meaning: z.string(),
   lanes: z.array(z.string()).min(2).max(3),
-  steps: z.array(step).min(2),
+  steps: z.array(legacyStep).min(2),
 });
 
-const figure = z.discriminatedUnion('kind', [cardFigure, timeline, z.strictObject({ kind: z.literal('grid'), grid })]);
-const earlierCard = card.extend({ figure: figure.optional() });
-const earlierFile = cardsFile.extend({ cards: z.array(earlierCard) });
+const anyFigure = z.discriminatedUnion('kind', [
+  cardFigure,
+  legacyTimeline,
+  z.strictObject({ kind: z.literal('grid'), grid }),
+]);
+const legacyCard = card.extend({ figure: anyFigure.optional() });
+const legacyCardsFile = cardsFile.extend({ cards: z.array(legacyCard) });
 
-/** What a file in `cards/` may hold. */
-export type CardsFile = z.infer<typeof earlierFile>;
+/** The contents of a file in `cards/`, in either the current or the legacy format. */
+export type CardsFile = z.infer<typeof legacyCardsFile>;
 
-/** Only the earlier figures have these keys, in a file or in a card. */
+/** Accepts a whole file or a single card. Only legacy figures have these keys. */
 export const hasLegacyFigure = (json: unknown): boolean => /"(steps|grid)":/.test(JSON.stringify(json));
 
-/** An author who uses no earlier figure is never told about them. */
+/** The legacy schema is only used if needed, so that other authors' error messages never mention legacy figures. */
 export const selectCardsSchema = (json: unknown): z.ZodType<CardsFile> =>
-  hasLegacyFigure(json) ? earlierFile : cardsFile;
+  hasLegacyFigure(json) ? legacyCardsFile : cardsFile;
 
-export function convertLegacyCard(written: z.infer<typeof earlierCard>): Card {
-  if (written.figure?.kind === 'timeline') return { ...written, figure: sequenceOf(written.figure) };
-  if (written.figure?.kind === 'grid') return { ...written, figure: logsOf(written.figure.grid) };
-  return written as Card;
+export function convertLegacyCard(sourceCard: z.infer<typeof legacyCard>): Card {
+  if (sourceCard.figure?.kind === 'timeline') return { ...sourceCard, figure: timelineToSequence(sourceCard.figure) };
+  if (sourceCard.figure?.kind === 'grid') return { ...sourceCard, figure: gridToLogs(sourceCard.figure.grid) };
+  return sourceCard as Card;
 }
 
-const TONES = { key: 'strong', bad: 'bad' } as const;
+const TONE_BY_LEGACY_TONE = { key: 'strong', bad: 'bad' } as const;
 
-function sequenceOf({ meaning, lanes, steps }: z.infer<typeof timeline>): AnswerFigure {
-  const laneId = (name = ''): string => (lanes.includes(name) ? `lane-${lanes.indexOf(name)}` : name);
-  const rows = steps.map((_, index) => steps.slice(1, index + 1).filter(({ isBeside }) => !isBeside).length);
-  const events = steps.map((each, index): PictureOf<'sequence'>['events'][number] => {
+function timelineToSequence({ meaning, lanes, steps }: z.infer<typeof legacyTimeline>): AnswerFigure {
+  const toLaneId = (name = ''): string => (lanes.includes(name) ? `lane-${lanes.indexOf(name)}` : name);
+  const rowByStep = steps.map((_, index) => steps.slice(1, index + 1).filter(({ isBeside }) => !isBeside).length);
+  const events = steps.map((step, index): PictureOf<'sequence'>['events'][number] => {
     const event = {
       id: `step-${index}`,
-      isBeside: each.isBeside,
-      tone: 'tone' in each ? toneOf(each.tone) : undefined,
+      isBeside: step.isBeside,
+      tone: 'tone' in step ? convertTone(step.tone) : undefined,
     };
-    // What lasts for several rows ends with the last step of its last row.
-    const more = 'lasts' in each ? (each.lasts ?? 1) - 1 : 0;
-    const last = more > 0 ? `step-${rows.lastIndexOf((rows[index] ?? 0) + more)}` : undefined;
-    switch (each.kind) {
+    // A step that spans several rows ends at the last step of its last row.
+    const extraRows = 'lasts' in step ? (step.lasts ?? 1) - 1 : 0;
+    const lastStepId = extraRows > 0 ? `step-${rowByStep.lastIndexOf((rowByStep[index] ?? 0) + extraRows)}` : undefined;
+    switch (step.kind) {
       case 'note':
-        return { ...event, at: laneId(each.lane), label: each.label, hasCrown: each.hasCrown };
+        return { ...event, at: toLaneId(step.lane), label: step.label, hasCrown: step.hasCrown };
       case 'wait':
-        return { ...event, at: laneId(each.lane), label: each.label, until: last };
+        return { ...event, at: toLaneId(step.lane), label: step.label, until: lastStepId };
       case 'crash':
-        return { ...event, at: laneId(each.lane), label: 'crash', state: 'down' };
+        return { ...event, at: toLaneId(step.lane), label: 'crash', state: 'down' };
       case 'cut':
-        const to = laneId(lanes[lanes.indexOf(each.lane) + 1]);
-        return { ...event, from: laneId(each.lane), to, label: 'cut', state: 'cut' };
+        const to = toLaneId(lanes[lanes.indexOf(step.lane) + 1]);
+        return { ...event, from: toLaneId(step.lane), to, label: 'cut', state: 'cut' };
       case 'message':
-        const message = { ...event, from: laneId(each.from), to: laneId(each.to), label: each.label };
-        if (each.fate === 'lost') return { ...message, state: 'lost' };
-        if (each.fate === undefined) return { ...message, arrivesAfter: last };
-        return { ...message, arrivesAfter: last, label: `${each.label} (refused)`, tone: 'bad' };
+        const message = { ...event, from: toLaneId(step.from), to: toLaneId(step.to), label: step.label };
+        if (step.fate === 'lost') return { ...message, state: 'lost' };
+        if (step.fate === undefined) return { ...message, arrivesAfter: lastStepId };
+        return { ...message, arrivesAfter: lastStepId, label: `${step.label} (refused)`, tone: 'bad' };
     }
   });
   return { kind: 'sequence', meaning, lanes: lanes.map((label, index) => ({ id: `lane-${index}`, label })), events };
 }
 
-const toneOf = (tone: 'key' | 'bad' | undefined) => tone && TONES[tone];
+const convertTone = (tone: 'key' | 'bad' | undefined) => tone && TONE_BY_LEGACY_TONE[tone];
 
-/** A grid has no meaning apart from its caption, which a listener hears too. */
-const logsOf = ({ caption, columns, rows }: Grid): AnswerFigure => ({
+/** `meaning` is empty because a grid's only description is its caption, which screen readers announce anyway. */
+const gridToLogs = ({ caption, columns, rows }: Grid): AnswerFigure => ({
   kind: 'logs',
   meaning: '',
   caption,

@@ -1,4 +1,7 @@
-/** Earlier releases told an outage in frames, or as an incident of a design model. Both become a row of moments. */
+/**
+ * Earlier releases described an outage in frames, or as a design model's incident. Both are converted to a list of
+ * moments.
+ */
 import type { CompiledOutageMoment } from '#content/compiled.ts';
 import type { LegacyIncident } from '#content/simulations/design.ts';
 import type { LegacyOutage } from '#content/outages/legacy-outage.ts';
@@ -26,7 +29,7 @@ export function convertFramesToMoments({
   ];
 }
 
-/** An incident does not say which of its changes help, so the model is searched for each of them. */
+/** An incident doesn't say which of its changes help, so the model is searched once for each change. */
 export function convertIncidentToMoments(
   incident: LegacyIncident,
   model: DesignModel,
@@ -36,7 +39,7 @@ export function convertIncidentToMoments(
     id: `change-${index + 1}`,
     text: change,
     why,
-    isRight: helps(settings, incident, model),
+    isRight: preventsIncident(settings, incident, model),
   }));
   const question = { id: 'changes', prompt: 'Which change would have helped?', options };
   return [
@@ -46,10 +49,10 @@ export function convertIncidentToMoments(
   ];
 }
 
-function helps(change: SettingValues, incident: LegacyIncident, model: DesignModel): boolean {
-  const setUp = buildIncidentConfig(model, incident, change);
-  if (!setUp.ok) return false;
-  const answer = computeDesignAnswers(model, setUp.value).answers.find(
+function preventsIncident(change: SettingValues, incident: LegacyIncident, model: DesignModel): boolean {
+  const config = buildIncidentConfig(model, incident, change);
+  if (!config.ok) return false;
+  const answer = computeDesignAnswers(model, config.value).answers.find(
     ({ question }) => question.id === incident.question,
   );
   return answer !== undefined && withstandsIncident(answer, incident);

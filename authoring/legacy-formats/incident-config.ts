@@ -1,4 +1,7 @@
-/** Turns what the report of an incident says into a set-up, and judges changes against the faults that struck. */
+/**
+ * Converts the facts in an incident report to a design configuration, and tests changes against the faults that
+ * occurred.
+ */
 import { failed, ok, type Result } from '#base/result.ts';
 import { countFaultsNeeded, type DesignAnswer } from '#simulation/design/answers.ts';
 import { MAX_SEARCH_FAULTS } from '#simulation/design/faults.ts';
@@ -7,20 +10,25 @@ import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 
 export interface IncidentFacts {
   readonly question: string;
-  /** One entry for each fault that struck. */
+  /** One entry for each fault that occurred. */
   readonly faults: readonly string[];
+  /** The settings that follow from the report. */
   readonly reported: SettingValues;
+  /** The settings that the author has assumed. All others have their defaults. */
   readonly assumed: SettingValues;
 }
 
-/** The set-up, with a change if there is one, in which only the incident's kinds of fault strike. Or why there is none. */
+/**
+ * Returns the incident's configuration with `change` applied and all other kinds of fault ruled out, or an error
+ * message.
+ */
 export function buildIncidentConfig(
   model: DesignModel,
   { question, faults, reported, assumed }: IncidentFacts,
   change: SettingValues = {},
 ): Result<DesignConfig, string> {
-  const unknown = faults.find((fault) => !model.faults.some((kind) => kind === fault));
-  if (unknown !== undefined) return failed(`This model has no fault “${unknown}”.`);
+  const unknownFault = faults.find((fault) => !model.faults.some((kind) => kind === fault));
+  if (unknownFault !== undefined) return failed(`This model has no fault “${unknownFault}”.`);
   if (faults.includes('lostZone') || faults.length > MAX_SEARCH_FAULTS) {
     return failed(`An incident can have up to ${MAX_SEARCH_FAULTS} faults, none of which is a lost zone.`);
   }
@@ -33,6 +41,6 @@ export function buildIncidentConfig(
   return ok({ model: model.id, settings: settings.value, ruledOut });
 }
 
-/** Whether the harm takes more faults than struck in the incident. */
+/** Returns whether causing the harm takes more faults than occurred in the incident. */
 export const withstandsIncident = (answer: DesignAnswer, { faults }: IncidentFacts): boolean =>
   countFaultsNeeded(answer, 'servers') > faults.length;

@@ -1,28 +1,28 @@
-/** Puts the names in conditions, and in the systems that hold them, into the present words. */
+/** Migrates the names in conditions, and in the systems that contain them, to the simulator's current wording. */
 import type { Condition, PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import { migrateName, type QuotedSystem } from './quotes.ts';
 
 export function migrateCondition(system: QuotedSystem, condition: Condition): Condition {
-  if ('all' in condition) return { all: condition.all.map((each) => migrateCondition(system, each)) };
-  if ('any' in condition) return { any: condition.any.map((each) => migrateCondition(system, each)) };
+  if ('all' in condition) return { all: condition.all.map((child) => migrateCondition(system, child)) };
+  if ('any' in condition) return { any: condition.any.map((child) => migrateCondition(system, child)) };
   if ('not' in condition) return { not: migrateCondition(system, condition.not) };
   if ('breaks' in condition) return { breaks: migrateName(system, 'invariant', condition.breaks) };
-  const of = migrateName(system, 'observation', condition.of);
+  const observation = migrateName(system, 'observation', condition.of);
   if ('is' in condition && typeof condition.is === 'string') {
-    return { is: migrateName(system, 'value', condition.is), of };
+    return { is: migrateName(system, 'value', condition.is), of: observation };
   }
-  return { ...condition, of };
+  return { ...condition, of: observation };
 }
 
-/** For a text that shows the values of observations, as `{charges}` or `{charges: charge|charges}`. */
+/** Migrates the observation names in placeholders such as `{charges}` or `{charges: charge|charges}`. */
 export const migratePlaceholders = (system: QuotedSystem, text: string): string =>
   text.replaceAll(/(?<=\{)[^{}:]+/g, (name) => migrateName(system, 'observation', name));
 
 export const migrateMoveNames = (system: QuotedSystem, names: readonly string[]): string[] =>
   names.map((name) => migrateName(system, 'move', name));
 
-/** `part` is the whole `system`, or what a repair changes in it. */
+/** `part` is either the whole `system`, or the keys that a repair changes in it. */
 export function migrateSystem<Part extends Pick<PuzzleSystem, 'moves' | 'within'>>(
   system: QuotedSystem,
   part: Part,

@@ -1,4 +1,7 @@
-/** Puts what puzzles and steps quote from a game into the present words. A quote that means nothing stays for the check. */
+/**
+ * Migrates the game phrases that puzzles and steps quote to the current wording. A quote that matches nothing is left
+ * unchanged, for the content check to report.
+ */
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import type { Puzzle, Repair, RepairChoice, Round } from '#content/puzzles/puzzle.ts';
 import { applyRepairChoice, listRepairChoices } from '#content/puzzles/repair.ts';
@@ -16,7 +19,7 @@ import { createGameSync } from '../loaded-protocols.ts';
 import { migrateCondition, migratePlaceholders, migrateMoveNames, migrateSystem } from './conditions.ts';
 import { findCurrentPhrases, migrateName, migratePartialQuote, type QuotedSystem } from './quotes.ts';
 
-/** A move, and the state in which it is made. */
+/** A move, and the state in which it's made. */
 interface Turn {
   readonly state: unknown;
   readonly move: unknown;
@@ -27,13 +30,13 @@ export function migratePuzzleWording(puzzle: Puzzle): Puzzle {
   const systems = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => system);
   return {
     ...puzzle,
-    ...(hides && { hides: presentFacts(systems, hides) }),
+    ...(hides && { hides: migrateFactNames(systems, hides) }),
     rounds: rounds.map(migrateRoundWording),
-    ...(repair && { repair: withPresentMarks(repairWithPresentNames(repair)) }),
+    ...(repair && { repair: migrateRepairMarks(migrateRepairNames(repair)) }),
   };
 }
 
-export const migrateRoundWording = (round: Round): Round => withPresentPositions(withPresentNames(round));
+export const migrateRoundWording = (round: Round): Round => migrateRoundQuotes(migrateRoundNames(round));
 
 export function migrateMoveAskWording(ask: StepActionOf<'move'>): StepActionOf<'move'> {
   const { start, goal, shows, hides } = ask;
@@ -43,17 +46,17 @@ export function migrateMoveAskWording(ask: StepActionOf<'move'>): StepActionOf<'
     ...ask,
     system,
     goal: migrateCondition(system, goal),
-    ...(start && game.ok && { start: presentSentences(system, game.value, start) }),
-    ...(shows && { shows: presentFacts([system], shows) }),
-    ...(hides && { hides: presentFacts([system], hides) }),
+    ...(start && game.ok && { start: migrateMoveSentences(system, game.value, start) }),
+    ...(shows && { shows: migrateFactNames([system], shows) }),
+    ...(hides && { hides: migrateFactNames([system], hides) }),
   };
 }
 
-const presentFacts = (systems: readonly QuotedSystem[], names: readonly string[]): string[] => [
+const migrateFactNames = (systems: readonly QuotedSystem[], names: readonly string[]): string[] => [
   ...new Set(names.flatMap((name) => systems.map((system) => migrateName(system, 'fact', name)))),
 ];
 
-function withPresentNames(round: Round): Round {
+function migrateRoundNames(round: Round): Round {
   const { system, goal, parts, traps, refusals } = round;
   return {
     ...round,
@@ -78,34 +81,34 @@ function withPresentNames(round: Round): Round {
   };
 }
 
-/** The quotes of the moves that a round makes, and of the board on which they end. */
-function withPresentPositions(written: Round): Round {
-  const { system, start, nearMiss, why, marks, causes, evidence, truth } = written;
-  const loaded = createGameSync(system);
-  if (!loaded.ok) return written;
-  const game = loaded.value;
-  const sentences = presentSentences(system, game, [...(start ?? []), ...(nearMiss ?? [])]);
+/** Migrates a round's quotes of its moves, and of the board on which those moves end. */
+function migrateRoundQuotes(sourceRound: Round): Round {
+  const { system, start, nearMiss, why, marks, causes, evidence, truth } = sourceRound;
+  const gameResult = createGameSync(system);
+  if (!gameResult.ok) return sourceRound;
+  const game = gameResult.value;
+  const sentences = migrateMoveSentences(system, game, [...(start ?? []), ...(nearMiss ?? [])]);
   const round = {
-    ...written,
+    ...sourceRound,
     ...(start && { start: sentences.slice(0, start.length) }),
     ...(nearMiss && { nearMiss: sentences.slice(-nearMiss.length) }),
   };
   const { replay } = replayAll(game.system, truth?.kind === 'possible' ? truth.path : resolveNearMissPath(game, round));
   const turns = replay.moves.map((move, index) => ({ state: replay.states[index], move }));
-  const marked = (quotes: readonly string[]) => presentMarks(system, game, lastState(replay), quotes);
+  const migrateFinalMarks = (quotes: readonly string[]) => migrateMarks(system, game, lastState(replay), quotes);
   return {
     ...round,
     ...(why && {
       why: why.flatMap((entry) => {
-        const meant = new Set(
-          turnsMeant(system, game, entry.of, turns).map(({ state, move }) => game.describeMove(state, move)),
+        const currentSentences = new Set(
+          findQuotedTurns(system, game, entry.of, turns).map(({ state, move }) => game.describeMove(state, move)),
         );
-        return meant.size === 0 ? [entry] : [...meant].map((of) => ({ ...entry, of }));
+        return currentSentences.size === 0 ? [entry] : [...currentSentences].map((of) => ({ ...entry, of }));
       }),
     }),
-    ...(marks && { marks: marked(marks) }),
-    ...(causes && { causes: marked(causes) }),
-    // Each piece draws one message, the latest that says it.
+    ...(marks && { marks: migrateFinalMarks(marks) }),
+    ...(causes && { causes: migrateFinalMarks(causes) }),
+    // Each fragment draws only one message: the latest one that contains it.
     ...(evidence && {
       evidence: evidence.map(
         (quote) =>
@@ -115,43 +118,48 @@ function withPresentPositions(written: Round): Round {
   };
 }
 
-const presentMarks = (system: QuotedSystem, game: Game, state: unknown, quotes: readonly string[]): string[] =>
+const migrateMarks = (system: QuotedSystem, game: Game, state: unknown, quotes: readonly string[]): string[] =>
   quotes.flatMap((quote) =>
     migratePartialQuote(system, 'mark', quote, game.board(state).nodes.flatMap(listMarkablePhrases)),
   );
 
-/** For moves that are made one after the other, from the very first on. */
-function presentSentences(system: QuotedSystem, game: Game, quotes: readonly string[]): string[] {
+/**
+ * Migrates a sequence of moves by playing them from the initial state. It stops migrating at the first unmatched quote.
+ */
+function migrateMoveSentences(system: QuotedSystem, game: Game, quotes: readonly string[]): string[] {
   const sentences: string[] = [];
   let state = game.system.init();
   for (const quote of quotes) {
-    const before = state;
-    const possible = game.system.moves(before).map((move) => ({ state: before, move }));
-    const [turn] = turnsMeant(system, game, quote, possible);
+    const stateBefore = state;
+    const possibleTurns = game.system.moves(stateBefore).map((move) => ({ state: stateBefore, move }));
+    const [turn] = findQuotedTurns(system, game, quote, possibleTurns);
     if (!turn) break;
-    sentences.push(game.describeMove(before, turn.move));
-    state = game.system.apply(before, turn.move);
+    sentences.push(game.describeMove(stateBefore, turn.move));
+    state = game.system.apply(stateBefore, turn.move);
   }
   return [...sentences, ...quotes.slice(sentences.length)];
 }
 
-/** In the first release, the sentence of a move in a cluster was its line in a script. */
-function turnsMeant(system: QuotedSystem, game: Game, quote: string, turns: readonly Turn[]): readonly Turn[] {
-  const among = (kind: 'sentence' | 'line', wordsOf: (turn: Turn) => string): readonly Turn[] => {
-    const meant = findCurrentPhrases(system, kind, quote, turns.map(wordsOf));
-    return turns.filter((turn) => meant.includes(wordsOf(turn)));
+/**
+ * Returns the turns that a quote refers to. If no sentence matches, it tries script lines, because the first release
+ * used those as the sentences for moves in a cluster.
+ */
+function findQuotedTurns(system: QuotedSystem, game: Game, quote: string, turns: readonly Turn[]): readonly Turn[] {
+  const findMatches = (kind: 'sentence' | 'line', getPhrase: (turn: Turn) => string): readonly Turn[] => {
+    const currentPhrases = findCurrentPhrases(system, kind, quote, turns.map(getPhrase));
+    return turns.filter((turn) => currentPhrases.includes(getPhrase(turn)));
   };
-  const said = among('sentence', ({ state, move }) => game.describeMove(state, move));
+  const sentenceMatches = findMatches('sentence', ({ state, move }) => game.describeMove(state, move));
   const { picture } = game;
-  if (said.length > 0 || picture.kind !== 'worlds') return said;
-  return among('line', ({ state, move }) =>
+  if (sentenceMatches.length > 0 || picture.kind !== 'worlds') return sentenceMatches;
+  return findMatches('line', ({ state, move }) =>
     formatScriptLine(picture.config, state as World<AnyProtocol>, move as Move<AnyProtocol>),
   );
 }
 
-function repairWithPresentNames(repair: Repair): Repair {
+function migrateRepairNames(repair: Repair): Repair {
   const { system, harm, good, choices, kit } = repair;
-  const withPresentChange = <Change extends Pick<RepairChoice, 'system'>>(change: Change): Change => {
+  const migrateChange = <Change extends Pick<RepairChoice, 'system'>>(change: Change): Change => {
     const { protocol = system.protocol, names = system.names } = change.system;
     return { ...change, system: migrateSystem({ protocol, names }, change.system) };
   };
@@ -160,20 +168,23 @@ function repairWithPresentNames(repair: Repair): Repair {
     system: migrateSystem<PuzzleSystem>(system, system),
     harm: { ...harm, when: migrateCondition(system, harm.when) },
     good: { ...good, when: migrateCondition(system, good.when) },
-    ...(choices && { choices: choices.map(withPresentChange) }),
-    ...(kit && { kit: { ...kit, switches: kit.switches.map(withPresentChange) } }),
+    ...(choices && { choices: choices.map(migrateChange) }),
+    ...(kit && { kit: { ...kit, switches: kit.switches.map(migrateChange) } }),
   };
 }
 
-/** The marks of a repair are drawn at the end of every run that does the harm. */
-function withPresentMarks(repair: Repair): Repair {
+/**
+ * A repair's marks are drawn at the end of every run that causes the harm, so they're migrated against each of those
+ * runs.
+ */
+function migrateRepairMarks(repair: Repair): Repair {
   const { marks } = repair;
   if (!marks) return repair;
-  const present = listRepairChoices(repair).flatMap((choice) => {
+  const migratedMarks = listRepairChoices(repair).flatMap((choice) => {
     const system = applyRepairChoice(repair, choice);
     const game = createGameSync(system);
     if (!game.ok || choice.truth?.kind !== 'possible') return [];
-    return presentMarks(system, game.value, lastState(replayAll(game.value.system, choice.truth.path).replay), marks);
+    return migrateMarks(system, game.value, lastState(replayAll(game.value.system, choice.truth.path).replay), marks);
   });
-  return present.length === 0 ? repair : { ...repair, marks: [...new Set(present)] };
+  return migratedMarks.length === 0 ? repair : { ...repair, marks: [...new Set(migratedMarks)] };
 }

@@ -1,15 +1,15 @@
-/** Finds what a quote means today. Where the simulator still says the quoted words, they mean what they say. */
+/** Maps a quote to the simulator's current wording. A quote that the simulator still produces is left unchanged. */
 import { rewordings, type PhraseKind, type Rewording } from './rewordings.ts';
 import { matchesWording, hasNoWildcards, applyRewording } from './templates.ts';
 
 /** The system whose phrases are quoted. */
 export interface QuotedSystem {
   readonly protocol: string;
-  /** What the course calls the nodes, if not what the protocol does. */
+  /** The course's names for the nodes, if they differ from the protocol's. */
   readonly names?: readonly string[] | undefined;
 }
 
-/** Those of the present `phrases` that a whole quote stands for. */
+/** Returns the current `phrases` that a quote of a whole phrase refers to. */
 export function findCurrentPhrases(
   system: QuotedSystem,
   kind: PhraseKind,
@@ -18,11 +18,14 @@ export function findCurrentPhrases(
 ): readonly string[] {
   if (phrases.includes(quote)) return [quote];
   return phrases.filter((phrase) =>
-    formerWordings(system, kind, phrase).some((former) => matchesWording(quote, former)),
+    listLegacyWordings(system, kind, phrase).some((legacyWording) => matchesWording(quote, legacyWording)),
   );
 }
 
-/** For a quote of a piece of a phrase: the pieces of the present `phrases` that stand in its place, or else itself. */
+/**
+ * Migrates a quote of part of a phrase. Returns the corresponding parts of the current `phrases`, or the quote itself
+ * if there are none.
+ */
 export function migratePartialQuote(
   system: QuotedSystem,
   kind: PhraseKind,
@@ -30,55 +33,69 @@ export function migratePartialQuote(
   phrases: readonly string[],
 ): readonly string[] {
   if (phrases.some((phrase) => phrase.includes(quote))) return [quote];
-  const pieces = phrases.flatMap((phrase) =>
-    formerWordings(system, kind, phrase).flatMap((former) => {
-      if (former.includes(quote)) return [pieceInPlaceOf(quote, former, phrase)];
-      return matchesWording(quote, former) ? [phrase] : [];
+  const fragments = phrases.flatMap((phrase) =>
+    listLegacyWordings(system, kind, phrase).flatMap((legacyWording) => {
+      if (legacyWording.includes(quote)) return [findReplacementFragment(quote, legacyWording, phrase)];
+      return matchesWording(quote, legacyWording) ? [phrase] : [];
     }),
   );
-  return pieces.length === 0 ? [quote] : [...new Set(pieces)];
+  return fragments.length === 0 ? [quote] : [...new Set(fragments)];
 }
 
-/** The present wording of a quote that refers to no single position, such as the name of a move or of an invariant. */
+/** Migrates a quote that doesn't depend on a particular state, such as the name of a move or an invariant. */
 export function migrateName(system: QuotedSystem, kind: PhraseKind, quote: string): string {
-  const present = rewordingsOf(system, kind).reduce((name, { was, now }) => applyRewording(name, was, now), quote);
-  return hasNoWildcards(present) ? present : quote;
+  const currentName = listApplicableRewordings(system, kind).reduce(
+    (name, { was, now }) => applyRewording(name, was, now),
+    quote,
+  );
+  return hasNoWildcards(currentName) ? currentName : quote;
 }
 
-function formerWordings(system: QuotedSystem, kind: PhraseKind, phrase: string): readonly string[] {
+/** Returns every wording that a current phrase may once have had, by applying the rewordings in reverse. */
+function listLegacyWordings(system: QuotedSystem, kind: PhraseKind, phrase: string): readonly string[] {
   const wordings = new Set([phrase]);
-  for (const { was, now } of rewordingsOf(system, kind).toReversed()) {
-    for (const later of Array.from(wordings)) wordings.add(applyRewording(later, now, was));
+  for (const { was, now } of listApplicableRewordings(system, kind).toReversed()) {
+    for (const laterWording of Array.from(wordings)) wordings.add(applyRewording(laterWording, now, was));
   }
   return [...wordings].slice(1);
 }
 
-/** A course may have given a node its former name back. */
-const rewordingsOf = ({ protocol, names = [] }: QuotedSystem, kind: PhraseKind): readonly Rewording[] =>
+/** Skips a rewording if the course has given a node its old name back. */
+const listApplicableRewordings = ({ protocol, names = [] }: QuotedSystem, kind: PhraseKind): readonly Rewording[] =>
   rewordings.filter(
-    (each) =>
-      (each.protocol ?? protocol) === protocol && (each.kinds?.includes(kind) ?? true) && !names.includes(each.was),
+    (rewording) =>
+      (rewording.protocol ?? protocol) === protocol &&
+      (rewording.kinds?.includes(kind) ?? true) &&
+      !names.includes(rewording.was),
   );
 
 /**
- * A piece that touches the changed words gets all of their replacement, and nothing else of the phrase. So "stored at" still
- * marks any list of servers, also on a board that the player has reached in another way.
+ * If the quote overlaps the changed words, it's widened to their whole replacement, but to nothing else in the phrase.
+ * That way "stored at" still marks any list of servers, even on a board that the player reached by different moves.
  */
-function pieceInPlaceOf(quote: string, former: string, present: string): string {
-  const before = wordsOf(former);
-  const after = wordsOf(present);
-  const head = sharedStart(before, after);
-  const tail = sharedStart(before.slice(head.length).toReversed(), after.slice(head.length).toReversed());
-  const headLength = head.join('').length;
-  const tailLength = tail.join('').length;
-  const start = former.indexOf(quote);
-  const rest = former.length - start - quote.length;
-  return present.slice(Math.min(start, headLength), present.length - Math.min(rest, tailLength)).trim() || present;
+function findReplacementFragment(quote: string, legacyWording: string, currentPhrase: string): string {
+  const legacyTokens = tokenise(legacyWording);
+  const currentTokens = tokenise(currentPhrase);
+  const commonPrefix = getCommonPrefix(legacyTokens, currentTokens);
+  const commonSuffix = getCommonPrefix(
+    legacyTokens.slice(commonPrefix.length).toReversed(),
+    currentTokens.slice(commonPrefix.length).toReversed(),
+  );
+  const prefixLength = commonPrefix.join('').length;
+  const suffixLength = commonSuffix.join('').length;
+  const charsBeforeQuote = legacyWording.indexOf(quote);
+  const charsAfterQuote = legacyWording.length - charsBeforeQuote - quote.length;
+  return (
+    currentPhrase
+      .slice(Math.min(charsBeforeQuote, prefixLength), currentPhrase.length - Math.min(charsAfterQuote, suffixLength))
+      .trim() || currentPhrase
+  );
 }
 
-const wordsOf = (phrase: string): readonly string[] => phrase.split(/( )/);
+/** Splits a phrase into words, keeping each space as a token. */
+const tokenise = (phrase: string): readonly string[] => phrase.split(/( )/);
 
-function sharedStart(one: readonly string[], other: readonly string[]): readonly string[] {
-  const differs = one.findIndex((word, index) => word !== other[index]);
-  return differs < 0 ? one : one.slice(0, differs);
+function getCommonPrefix(a: readonly string[], b: readonly string[]): readonly string[] {
+  const mismatchIndex = a.findIndex((word, index) => word !== b[index]);
+  return mismatchIndex < 0 ? a : a.slice(0, mismatchIndex);
 }

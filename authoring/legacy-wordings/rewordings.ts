@@ -1,9 +1,10 @@
 /**
- * Courses quote the English of the simulator, so it is frozen. The phrases that were reworded before that stand here.
- * The build replaces such a quote with the present words, and a learner's device never sees this list.
+ * Courses quote the simulator's phrases, so their wording is frozen. This file lists the phrases that were reworded
+ * before the freeze. The build replaces legacy quotes with the current wording, so this list never reaches a learner's
+ * device.
  */
 
-/** What a course can quote, and under which keys. */
+/** The kinds of phrase that a course can quote, and the content keys in which each appears. */
 export const phraseKinds = {
   line: 'a move in the moves or faults of a simulation',
   event: 'a step of a figure, in says',
@@ -22,35 +23,35 @@ export const phraseKinds = {
 export type PhraseKind = keyof typeof phraseKinds;
 
 /**
- * `was` and `now` are the words that have changed, wherever they stand in a phrase. In both, `{name}` stands for one word
- * or number, and `{name…}` for any text.
+ * `was` and `now` are templates for the words that changed, wherever they appear in a phrase. In both, `{name}` matches
+ * one word or number, and `{name…}` matches any text.
  */
 export interface Rewording {
-  /** The id of a protocol or a game. Without it, the words have changed in all of them. */
+  /** The ID of a protocol or game. If it's absent, the rewording applies to all of them. */
   readonly protocol?: string;
-  /** Without it, the words have changed in every kind of phrase. */
+  /** If this is absent, the rewording applies to every kind of phrase. */
   readonly kinds?: readonly PhraseKind[];
   readonly was: string;
   readonly now: string;
 }
 
-const inProtocol = (
+const defineRewordings = (
   protocol: string,
   kinds: readonly PhraseKind[],
   ...changes: readonly (readonly [was: string, now: string])[]
 ): readonly Rewording[] => changes.map(([was, now]) => ({ protocol, kinds, was, now }));
 
-/** The oldest come first. If words change a second time, add another entry and keep the first. */
+/** Sorted oldest first. If a phrase changes a second time, add another entry and keep the first one. */
 export const rewordings: readonly Rewording[] = [
   { protocol: 'kubernetes-replica-set', was: 'Its cache', now: 'Cache' },
-  ...inProtocol('etcd-watch', ['line', 'event', 'sentence'], ['0', 'no key']),
-  ...inProtocol(
+  ...defineRewordings('etcd-watch', ['line', 'event', 'sentence'], ['0', 'no key']),
+  ...defineRewordings(
     'quorum-register',
     ['event'],
     [': stores {value}.', ': writes {value}.'],
     [': stores {value}.', ': writes {value} back.'],
   ),
-  ...inProtocol(
+  ...defineRewordings(
     'latency-map',
     ['sentence'],
     ['Lead from {site…}: customers are {times…} ms away', 'Put the leader in {site…}'],
@@ -65,7 +66,7 @@ export const rewordings: readonly Rewording[] = [
       'Writes wait for {count} replicas, which takes {time} ms',
     ],
   ),
-  ...inProtocol(
+  ...defineRewordings(
     'raft-steps',
     ['sentence'],
     ['is elected by {others…}, {last}', 'wins an election with the votes of {others…} and {last}'],
@@ -73,7 +74,7 @@ export const rewordings: readonly Rewording[] = [
     ['copies an entry to {follower}', 'tells {follower} about its term'],
     ['calls its log committed', 'declares its log committed'],
   ),
-  ...inProtocol(
+  ...defineRewordings(
     'split-vote',
     ['sentence'],
     ['election timer fires', 'election timer runs out'],
@@ -82,8 +83,8 @@ export const rewordings: readonly Rewording[] = [
     ['Lose RequestVote(term {term}) from {from} to {to}', '{from}’s request for a vote in term {term} to {to} is lost'],
     ['Lose Vote(term {term}) from {from} to {to}', '{from}’s vote in term {term} to {to} is lost'],
   ),
-  // A step used to name the whole log, and now names what has changed. So only the last entry tells which step is meant.
-  ...inProtocol(
+  // A legacy step listed the whole log, but a current one lists only the change, so only the last entry identifies it.
+  ...defineRewordings(
     'raft',
     ['event'],
     ['log .', 'stores .'],
@@ -95,15 +96,15 @@ export const rewordings: readonly Rewording[] = [
     ['log {log…} (term {term})', 'replaces {gone…} with {count} entries'],
     ['log {log…}.', 'drops {gone…}.'],
   ),
-  ...inProtocol(
+  ...defineRewordings(
     'latency-map',
     ['value'],
     ['not known yet', '? ms'],
     ['≥ {time} ms', '{time}+'],
     ['{time} ms', '{time}'],
   ),
-  ...inProtocol('quorum-register', ['mark'], ['stored at', 'confirmed by']),
-  ...inProtocol(
+  ...defineRewordings('quorum-register', ['mark'], ['stored at', 'confirmed by']),
+  ...defineRewordings(
     'split-vote',
     ['mark'],
     ['has waited 1 of {timeout…}', 'has waited 1 tick'],

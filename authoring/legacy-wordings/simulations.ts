@@ -1,4 +1,7 @@
-/** Puts the quotes of a simulation into the present words. One that means nothing stays, and running it reports that. */
+/**
+ * Migrates a simulation's quotes to the current wording. A quote that matches nothing is left unchanged, and is
+ * reported when the simulation runs.
+ */
 import type { Simulation } from '#content/simulations/simulation.ts';
 import { simulate } from '#view/figures/runs/simulate.ts';
 import { buildExample } from '#simulation/protocols/kit/variation.ts';
@@ -9,56 +12,56 @@ import { unlimitedFaults } from '#simulation/simulator/scripted-faults.ts';
 import { loadedProtocols } from '../loaded-protocols.ts';
 import { findCurrentPhrases, migrateName } from './quotes.ts';
 
-type Says = NonNullable<Simulation['says']>;
+type StepOverrides = NonNullable<Simulation['says']>;
 
-export function migrateSimulationWording(written: Simulation): Simulation {
-  const { moves: script, timed, breaks, showsTimers, says } = written;
-  const faults = timed?.faults?.map((fault) => ({ ...fault, move: migrateName(written, 'line', fault.move) }));
+export function migrateSimulationWording(source: Simulation): Simulation {
+  const { moves: script, timed, breaks, showsTimers, says } = source;
+  const faults = timed?.faults?.map((fault) => ({ ...fault, move: migrateName(source, 'line', fault.move) }));
   const simulation = {
-    ...written,
-    ...(script && { moves: presentScript(written, script) }),
+    ...source,
+    ...(script && { moves: migrateScript(source, script) }),
     ...(timed && faults && { timed: { ...timed, faults } }),
-    ...(breaks !== undefined && { breaks: migrateName(written, 'invariant', breaks) }),
-    ...(showsTimers && { showsTimers: showsTimers.map((timer) => migrateName(written, 'timer', timer)) }),
+    ...(breaks !== undefined && { breaks: migrateName(source, 'invariant', breaks) }),
+    ...(showsTimers && { showsTimers: showsTimers.map((timer) => migrateName(source, 'timer', timer)) }),
   };
-  return says ? { ...simulation, says: presentSays(simulation, says) } : simulation;
+  return says ? { ...simulation, says: migrateSays(simulation, says) } : simulation;
 }
 
-function presentScript(simulation: Simulation, script: readonly string[]): string[] {
-  const entry = loadedProtocols.get(simulation.protocol);
-  const example = entry && buildExample(entry, simulation);
+function migrateScript(simulation: Simulation, script: readonly string[]): string[] {
+  const protocolEntry = loadedProtocols.get(simulation.protocol);
+  const example = protocolEntry && buildExample(protocolEntry, simulation);
   if (!example?.ok) return [...script];
   const config = { ...example.value.config, budget: unlimitedFaults, sheltered: [] };
   const lines: string[] = [];
   let world = initialWorld(config);
   for (const quote of script) {
-    const before = world;
-    const possible = listPossibleMoves(config, before);
-    const said = possible.map((move) => formatScriptLine(config, before, move));
-    const [line = quote] = findCurrentPhrases(simulation, 'line', quote, said);
-    const move = possible[said.indexOf(line)];
+    const worldBefore = world;
+    const possibleMoves = listPossibleMoves(config, worldBefore);
+    const possibleLines = possibleMoves.map((move) => formatScriptLine(config, worldBefore, move));
+    const [line = quote] = findCurrentPhrases(simulation, 'line', quote, possibleLines);
+    const move = possibleMoves[possibleLines.indexOf(line)];
     if (move === undefined) break;
     lines.push(line);
-    world = applyMove(config, before, move);
+    world = applyMove(config, worldBefore, move);
   }
   return [...lines, ...script.slice(lines.length)];
 }
 
-/** Steps that had the same sentence may have different ones now, so each gets an entry of its own. */
-function presentSays(simulation: Simulation, says: Says): Says {
-  const entry = loadedProtocols.get(simulation.protocol);
-  const run = entry && simulate(entry, { ...simulation, says: undefined });
+/** Steps that shared a legacy sentence may now have different ones, so each step gets its own entry. */
+function migrateSays(simulation: Simulation, says: StepOverrides): StepOverrides {
+  const protocolEntry = loadedProtocols.get(simulation.protocol);
+  const run = protocolEntry && simulate(protocolEntry, { ...simulation, says: undefined });
   if (!run?.ok) return says;
   const texts = run.value.events.map(({ text }) => text);
-  return says.flatMap((better) => {
-    if (texts.includes(better.of)) return [better];
-    const meant = findCurrentPhrases(simulation, 'event', better.of, texts);
-    const all = texts.flatMap((of, index) =>
-      meant.includes(of)
-        ? [{ ...better, of, nth: texts.slice(0, index + 1).filter((text) => text === of).length }]
+  return says.flatMap((override) => {
+    if (texts.includes(override.of)) return [override];
+    const currentTexts = findCurrentPhrases(simulation, 'event', override.of, texts);
+    const overrides = texts.flatMap((of, index) =>
+      currentTexts.includes(of)
+        ? [{ ...override, of, nth: texts.slice(0, index + 1).filter((text) => text === of).length }]
         : [],
     );
-    const chosen = better.nth === undefined ? all : all.slice(better.nth - 1, better.nth);
-    return chosen.length === 0 ? [better] : chosen;
+    const selectedOverrides = override.nth === undefined ? overrides : overrides.slice(override.nth - 1, override.nth);
+    return selectedOverrides.length === 0 ? [override] : selectedOverrides;
   });
 }

@@ -1,49 +1,55 @@
-/** Applies the templates of `rewordings.ts` to a phrase, in either direction. */
+/** Applies the templates in `rewordings.ts` to a phrase, in either direction. */
 
-const GAP = /\{(\w+)(…?)\}/g;
-const WORD = '[^\\s,;.]+';
-const LETTER = '[\\p{L}\\p{N}]';
+const PLACEHOLDER_PATTERN = /\{(\w+)(…?)\}/g;
+const WORD_SOURCE = '[^\\s,;.]+';
+const ALPHANUMERIC_SOURCE = '[\\p{L}\\p{N}]';
 
-/** These private characters stand for what one wording says and the other leaves out. */
-const UNKNOWN_WORD = '\uE000';
-const UNKNOWN_TEXT = '\uE001';
+/** These private-use characters act as wildcards for a value that one wording includes and the other omits. */
+const WORD_WILDCARD = '\uE000';
+const TEXT_WILDCARD = '\uE001';
 
-/** The phrase with the words of the template `to` wherever it has those of `from`. */
+/** Replaces every match of the template `from` in the phrase with the template `to`. */
 export function applyRewording(phrase: string, from: string, to: string): string {
-  return phrase.replaceAll(patternOf(from), (...found: unknown[]) => {
-    const last = found.at(-1);
-    const gaps = (typeof last === 'object' ? last : {}) as Readonly<Record<string, string>>;
-    return to.replaceAll(GAP, (_, name: string, dots: string) => gaps[name] ?? (dots ? UNKNOWN_TEXT : UNKNOWN_WORD));
+  return phrase.replaceAll(compileTemplate(from), (...replacerArgs: unknown[]) => {
+    // The replacer's last argument holds the named groups, if the pattern has any.
+    const lastArg = replacerArgs.at(-1);
+    const captures = (typeof lastArg === 'object' ? lastArg : {}) as Readonly<Record<string, string>>;
+    return to.replaceAll(
+      PLACEHOLDER_PATTERN,
+      (_, name: string, ellipsis: string) => captures[name] ?? (ellipsis ? TEXT_WILDCARD : WORD_WILDCARD),
+    );
   });
 }
 
-/** Whether a result of `reworded` has no unknown parts. */
+/** Returns whether a result of `applyRewording` is fully known. */
 export const hasNoWildcards = (wording: string): boolean =>
-  !wording.includes(UNKNOWN_WORD) && !wording.includes(UNKNOWN_TEXT);
+  !wording.includes(WORD_WILDCARD) && !wording.includes(TEXT_WILDCARD);
 
-/** Whether a quote is this result of `reworded`, whatever it says in the unknown parts. */
+/** Returns whether a quote matches a result of `applyRewording`, which may contain wildcards. */
 export function matchesWording(quote: string, wording: string): boolean {
   if (hasNoWildcards(wording)) return quote === wording;
-  const source = escaped(wording).replaceAll(UNKNOWN_WORD, WORD).replaceAll(UNKNOWN_TEXT, '.*');
+  const source = escapeRegExp(wording).replaceAll(WORD_WILDCARD, WORD_SOURCE).replaceAll(TEXT_WILDCARD, '.*');
   return new RegExp(`^${source}$`, 'u').test(quote);
 }
 
-const patterns = new Map<string, RegExp>();
+const patternCache = new Map<string, RegExp>();
 
-/** A template never matches a part of a word. */
-function patternOf(template: string): RegExp {
-  const known = patterns.get(template);
-  if (known) return known;
+/** Compiles a template to a regex with a named group for each placeholder. It never matches part of a word. */
+function compileTemplate(template: string): RegExp {
+  const cachedPattern = patternCache.get(template);
+  if (cachedPattern) return cachedPattern;
   const source = template
     .split(/(\{\w+…?\})/)
     .map((part, index) =>
-      index % 2 === 0 ? escaped(part) : part.replace(GAP, (_, name, dots) => `(?<${name}>${dots ? '.*' : WORD})`),
+      index % 2 === 0
+        ? escapeRegExp(part)
+        : part.replace(PLACEHOLDER_PATTERN, (_, name, ellipsis) => `(?<${name}>${ellipsis ? '.*' : WORD_SOURCE})`),
     )
     .join('');
-  const border = `(?:(?<!${LETTER})|(?!${LETTER}))`;
-  const pattern = new RegExp(border + source + border, 'gu');
-  patterns.set(template, pattern);
+  const wordBoundary = `(?:(?<!${ALPHANUMERIC_SOURCE})|(?!${ALPHANUMERIC_SOURCE}))`;
+  const pattern = new RegExp(wordBoundary + source + wordBoundary, 'gu');
+  patternCache.set(template, pattern);
   return pattern;
 }
 
-const escaped = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+const escapeRegExp = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');

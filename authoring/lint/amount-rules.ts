@@ -10,15 +10,19 @@ import { estimateStudyTimes, measureWorkload } from '../reading-time.ts';
 import { isInAmountRange, formatAmountRange, FIGURE_WORD_RANGE, type AmountRange } from './amounts.ts';
 import { listCompleteModules } from './lint-index.ts';
 
-/** These are only warnings, so that nobody cuts a reason or a caveat to reach a figure. */
+/** These are only warnings, so that authors don't cut a reason or a caveat just to meet a target. */
 export const findAmountWarnings = (course: Course): readonly ContentIssue[] =>
-  listCompleteModules(course).flatMap((each) => (each.module.value.amounts ? checkModuleAmounts(each) : []));
+  listCompleteModules(course).flatMap((courseModule) =>
+    courseModule.module.value.amounts ? checkModuleAmounts(courseModule) : [],
+  );
 
-/** What a module lacks, or has too much of. `npm run content:check -- --amounts` lists it for every module. */
-export function checkModuleAmounts(each: CourseModule): readonly ContentIssue[] {
-  const { module, deeper, cards, items } = each;
-  const core = each.sections.map((section) => section.value);
-  const outside = (count: number, range: AmountRange | undefined, path: string, noun: string) =>
+/**
+ * Reports where a module has too little or too much. `npm run content:check -- --amounts` runs this for every module.
+ */
+export function checkModuleAmounts(courseModule: CourseModule): readonly ContentIssue[] {
+  const { module, deeper, cards, items } = courseModule;
+  const coreSections = courseModule.sections.map((section) => section.value);
+  const checkRange = (count: number, range: AmountRange | undefined, path: string, noun: string) =>
     range === undefined
       ? []
       : issueIf(
@@ -28,58 +32,60 @@ export function checkModuleAmounts(each: CourseModule): readonly ContentIssue[] 
           `${count} ${noun}; the module plans ${formatAmountRange(range)}`,
         );
   const { amounts = {} } = module.value;
-  const ownWords = core.flatMap(getSectionBlocks).filter(({ kind }) => kind === 'own-words').length;
-  const { minutes, readingMinutes } = estimateStudyTimes(core, module.value);
-  // A module without the second time planned its minutes by an older formula, and has to stay valid.
+  const ownWordsCount = coreSections.flatMap(getSectionBlocks).filter(({ kind }) => kind === 'own-words').length;
+  const { minutes, readingMinutes } = estimateStudyTimes(coreSections, module.value);
+  // A module without `minutesWithExercises` planned its `minutes` with an older formula, and has to stay valid.
   const readingRange = amounts.minutesWithExercises && { ...module.value.minutes, least: 0 };
   return [
-    ...outside(readingMinutes, readingRange, 'minutes', 'minutes of reading'),
-    ...outside(minutes, amounts.minutesWithExercises, '', 'minutes with exercises'),
-    ...outside(core.length, amounts.sections, 'sections', 'core sections'),
-    ...outside(
-      measureWorkload(core, module.value).runningWords,
+    ...checkRange(readingMinutes, readingRange, 'minutes', 'minutes of reading'),
+    ...checkRange(minutes, amounts.minutesWithExercises, '', 'minutes with exercises'),
+    ...checkRange(coreSections.length, amounts.sections, 'sections', 'core sections'),
+    ...checkRange(
+      measureWorkload(coreSections, module.value).runningWords,
       amounts.words,
       '',
       'words of running text in the core',
     ),
-    ...outside(deeper.length, amounts.deeper, 'deeper', 'deeper sections'),
-    ...outside(cards.length, amounts.cards, '', 'cards'),
-    ...outside(dedupeTwins(items.map(({ value }) => value)).length, amounts.items, '', 'check items'),
-    ...outside(ownWords, amounts.ownWords, '', 'questions in the core to answer in one’s own words'),
-    ...(amounts.wordsOfParagraph ? paragraphIssues(each, amounts.wordsOfParagraph) : []),
-    ...listModuleSections(each).flatMap((section) =>
+    ...checkRange(deeper.length, amounts.deeper, 'deeper', 'deeper sections'),
+    ...checkRange(cards.length, amounts.cards, '', 'cards'),
+    ...checkRange(dedupeTwins(items.map(({ value }) => value)).length, amounts.items, '', 'check items'),
+    ...checkRange(ownWordsCount, amounts.ownWords, '', 'questions in the core to answer in one’s own words'),
+    ...(amounts.wordsOfParagraph ? checkParagraphLengths(courseModule, amounts.wordsOfParagraph) : []),
+    ...listModuleSections(courseModule).flatMap((section) =>
       getSectionBlocks(section.value).flatMap((block) => {
-        const words = block.kind === 'figure' ? wordsIn(block) : 0;
-        const reason = `${words} words in its question, options and outcome; a figure should have ${formatAmountRange(FIGURE_WORD_RANGE)}`;
-        return issueIf(!isInAmountRange(words, FIGURE_WORD_RANGE), section, block.id, reason);
+        const wordCount = block.kind === 'figure' ? countFigureWords(block) : 0;
+        const reason = `${wordCount} words in its question, options and outcome; a figure should have ${formatAmountRange(FIGURE_WORD_RANGE)}`;
+        return issueIf(!isInAmountRange(wordCount, FIGURE_WORD_RANGE), section, block.id, reason);
       }),
     ),
   ];
 }
 
-/** An entry of a list and the caption of a frame count as paragraphs too, and so does what is folded. */
-function paragraphIssues({ module, sections }: CourseModule, range: AmountRange): readonly ContentIssue[] {
-  const outside = (file: Located<unknown>, path: string, block: Block) =>
+/** List items and frame captions also count as paragraphs, and so does collapsed text. */
+function checkParagraphLengths({ module, sections }: CourseModule, range: AmountRange): readonly ContentIssue[] {
+  const checkBlock = (location: Located<unknown>, path: string, block: Block) =>
     getBlockProse(block)
       .map(countWords)
-      .flatMap((words) =>
+      .flatMap((wordCount) =>
         issueIf(
-          !isInAmountRange(words, range),
-          file,
+          !isInAmountRange(wordCount, range),
+          location,
           path,
-          `${words} words; a paragraph of the core should have ${formatAmountRange(range)}`,
+          `${wordCount} words; a paragraph of the core should have ${formatAmountRange(range)}`,
         ),
       );
   const { openingCase } = module.value;
   return [
-    ...(openingCase ? openingCaseToBlocks(openingCase) : []).flatMap((block) => outside(module, 'openingCase', block)),
+    ...(openingCase ? openingCaseToBlocks(openingCase) : []).flatMap((block) =>
+      checkBlock(module, 'openingCase', block),
+    ),
     ...sections.flatMap((section) =>
-      getSectionBlocks(section.value).flatMap((block) => outside(section, block.id, block)),
+      getSectionBlocks(section.value).flatMap((block) => checkBlock(section, block.id, block)),
     ),
   ];
 }
 
-const wordsIn = ({ prediction: { prompt, options }, outcome }: Figure): number =>
+const countFigureWords = ({ prediction: { prompt, options }, outcome }: Figure): number =>
   [prompt, ...options.flatMap(({ text, why }) => [text, why]), outcome].reduce(
     (sum, text) => sum + countWords(text),
     0,

@@ -13,96 +13,110 @@ import { listCompleteModules, type LintIndex, type LintRule } from './lint-index
 /** The pass mark is fixed, so a shorter check would be hard or impossible to pass. */
 export const checkBankSizes: LintRule = (course) =>
   listCompleteModules(course).flatMap((module) => {
-    const found = dedupeTwins(module.items.map(({ value }) => value)).length;
-    const reason = `a check asks ${ITEMS_PER_CHECK} questions on main steps, and this module has ${found}; add ${ITEMS_PER_CHECK - found} to a file in this folder (a twin doesn’t count)`;
-    return issueIf(found < ITEMS_PER_CHECK, getCheckFolderLocation(module), '', reason);
+    const itemCount = dedupeTwins(module.items.map(({ value }) => value)).length;
+    const reason = `a check asks ${ITEMS_PER_CHECK} questions on main steps, and this module has ${itemCount}; add ${ITEMS_PER_CHECK - itemCount} to a file in this folder (a twin doesn’t count)`;
+    return issueIf(itemCount < ITEMS_PER_CHECK, getCheckFolderLocation(module), '', reason);
   });
 
 /**
- * A bank must cover everything that its module teaches, and nobody should be able to answer its questions without
- * having understood the module.
+ * A bank must cover everything that its module teaches, and its questions must not be answerable without understanding
+ * the module.
  */
-export const checkBankFairness: LintRule = (course, known) =>
+export const checkBankFairness: LintRule = (course, lintIndex) =>
   listCompleteModules(course).flatMap((module) => {
-    const keyConcepts = course.concepts
+    const keyConceptIds = course.concepts
       .filter(({ value }) => value.isKey && value.module === module.module.value.id)
       .map(({ value }) => value.id);
-    return [...spreadIssues(module, keyConcepts), ...checkGuessableBank(module, known), ...repeatIssues(module, known)];
+    return [
+      ...checkBankCoverage(module, keyConceptIds),
+      ...checkGuessableBank(module, lintIndex),
+      ...checkDuplicateQuestions(module, lintIndex),
+    ];
   });
 
-function spreadIssues(module: CourseModule, keyConcepts: readonly string[]): readonly ContentIssue[] {
-  const situations = dedupeTwins(module.items.map(({ value }) => value));
+function checkBankCoverage(module: CourseModule, keyConceptIds: readonly string[]): readonly ContentIssue[] {
+  const distinctItems = dedupeTwins(module.items.map(({ value }) => value));
   const folder = getCheckFolderLocation(module);
-  const shortage = (key: 'objective' | 'concept', id: string, least: number): readonly ContentIssue[] => {
-    const found = situations.filter((item) => item[key] === id).length;
-    const reason = `the ${key} ${id} has ${formatCount(found, 'question')} on main steps and needs ${least}, so add ${least - found} with "${key}": "${id}"`;
-    return issueIf(found < least, folder, '', reason);
+  const checkMinimumItems = (key: 'objective' | 'concept', id: string, minCount: number): readonly ContentIssue[] => {
+    const itemCount = distinctItems.filter((item) => item[key] === id).length;
+    const reason = `the ${key} ${id} has ${formatCount(itemCount, 'question')} on main steps and needs ${minCount}, so add ${minCount - itemCount} with "${key}": "${id}"`;
+    return issueIf(itemCount < minCount, folder, '', reason);
   };
-  const applied = situations.filter(({ style }) => style !== 'recall').length;
+  const appliedCount = distinctItems.filter(({ style }) => style !== 'recall').length;
   return [
-    ...module.module.value.objectives.flatMap(({ id }) => shortage('objective', id, MIN_ITEMS_PER_OBJECTIVE)),
-    ...keyConcepts.flatMap((id) => shortage('concept', id, MIN_ITEMS_PER_KEY_CONCEPT)),
+    ...module.module.value.objectives.flatMap(({ id }) => checkMinimumItems('objective', id, MIN_ITEMS_PER_OBJECTIVE)),
+    ...keyConceptIds.flatMap((id) => checkMinimumItems('concept', id, MIN_ITEMS_PER_KEY_CONCEPT)),
     ...issueIf(
-      applied < situations.length * MIN_APPLIED_ITEM_SHARE,
+      appliedCount < distinctItems.length * MIN_APPLIED_ITEM_SHARE,
       folder,
       '',
-      `${applied} of ${situations.length} questions describe a situation and at least half must, so write more whose "style" is "scenario", "prediction" or "decision"`,
+      `${appliedCount} of ${distinctItems.length} questions describe a situation and at least half must, so write more whose "style" is "scenario", "prediction" or "decision"`,
     ),
   ];
 }
 
-/** If two questions share more than this part of their words, we treat them as the same question. */
-const sameQuestion = 0.8;
-/** Variants of an item may differ in a single word, so two items of a bank are only the same if all their words are. */
-const sameItem = 1;
+/** An item duplicates a question in a lesson if they share at least this fraction of their words. */
+const LESSON_SIMILARITY_THRESHOLD = 0.8;
+/**
+ * Variants of an item may differ by a single word, so two items in a bank are only duplicates if all their words match.
+ */
+const ITEM_SIMILARITY_THRESHOLD = 1;
 
-interface Asked {
+interface LocatedPrompt {
+  /** Describes the question's location for an issue's message, such as "the guess of <section>". */
   readonly where: string;
   readonly prompt: string;
 }
 
-/** An item must not ask what the reading, or another item, asks already. */
-function repeatIssues(module: CourseModule, known: LintIndex): readonly ContentIssue[] {
+/** An item must not repeat a question from the lessons, or another item. */
+function checkDuplicateQuestions(module: CourseModule, lintIndex: LintIndex): readonly ContentIssue[] {
   const items = listModuleItems(module);
-  const inReading = listModuleSections(module).flatMap(({ value: section }): readonly Asked[] => [
+  const lessonPrompts = listModuleSections(module).flatMap(({ value: section }): readonly LocatedPrompt[] => [
     ...(section.guess ? [{ where: `the guess of ${section.id}`, prompt: section.guess.prompt }] : []),
     ...(section.steps ?? []).flatMap(({ id, text = '', ask }) =>
       ask ? [{ where: `the step ${section.id}#${id}`, prompt: `${text} ${ask.prompt}` }] : [],
     ),
-    ...section.recall.map((id) => ({ where: `the recall card ${id}`, prompt: known.cards.get(id)?.prompt ?? '' })),
+    ...section.recall.map((id) => ({ where: `the recall card ${id}`, prompt: lintIndex.cards.get(id)?.prompt ?? '' })),
     ...getSectionBlocks(section).flatMap((block) => {
       const prediction = getBlockPrediction(block);
       return prediction ? [{ where: `the prediction of ${section.id}#${block.id}`, prompt: prediction.prompt }] : [];
     }),
   ]);
-  const withWords = (asked: Asked) => ({ ...asked, words: extractMeaningfulWords([asked.prompt]) });
-  const read = inReading.map(withWords);
-  const bank = items.map((item) => ({
+  const addWords = (locatedPrompt: LocatedPrompt) => ({
+    ...locatedPrompt,
+    words: extractMeaningfulWords([locatedPrompt.prompt]),
+  });
+  const lessonEntries = lessonPrompts.map(addWords);
+  const bankEntries = items.map((item) => ({
     item,
-    ...withWords({
+    ...addWords({
       where: `the item ${item.value.id}`,
       prompt: `${item.value.picture?.meaning ?? ''} ${getFullQuestionText(item.value)}`,
     }),
   }));
-  return bank.flatMap(({ item, words }, index) => {
-    const withoutPicture = extractMeaningfulWords([getFullQuestionText(item.value)]);
-    const repeated =
-      read.find((other) => isAlike(sameQuestion, other.words, withoutPicture)) ??
-      bank
+  return bankEntries.flatMap(({ item, words }, index) => {
+    const wordsWithoutPicture = extractMeaningfulWords([getFullQuestionText(item.value)]);
+    const duplicate =
+      lessonEntries.find((entry) => isSimilar(LESSON_SIMILARITY_THRESHOLD, entry.words, wordsWithoutPicture)) ??
+      bankEntries
         .slice(0, index)
-        .find((other) => isAlike(sameItem, other.words, words) && other.item.value.id !== item.value.twin?.id);
-    return repeated === undefined
+        .find(
+          (entry) =>
+            isSimilar(ITEM_SIMILARITY_THRESHOLD, entry.words, words) && entry.item.value.id !== item.value.twin?.id,
+        );
+    return duplicate === undefined
       ? []
       : withRemedy('Describe a different situation.', [
-          issueAt(item, 'prompt', `it asks the same as ${repeated.where}`),
+          issueAt(item, 'prompt', `it asks the same as ${duplicate.where}`),
         ]);
   });
 }
 
-/** Whether the shared words are at least this part of the words in either text. */
-function isAlike(least: number, ones: ReadonlySet<string>, others: ReadonlySet<string>): boolean {
-  if (Math.min(ones.size, others.size) / Math.max(ones.size, others.size) < least) return false;
-  let shared = 0;
-  for (const word of ones) if (others.has(word)) shared++;
-  return shared > 0 && shared / (ones.size + others.size - shared) >= least;
+/** Returns whether the Jaccard similarity of two word sets (intersection over union) reaches the threshold. */
+function isSimilar(threshold: number, wordsA: ReadonlySet<string>, wordsB: ReadonlySet<string>): boolean {
+  // The ratio of the sizes is an upper bound on the similarity, so this is a cheap early exit.
+  if (Math.min(wordsA.size, wordsB.size) / Math.max(wordsA.size, wordsB.size) < threshold) return false;
+  let sharedCount = 0;
+  for (const word of wordsA) if (wordsB.has(word)) sharedCount++;
+  return sharedCount > 0 && sharedCount / (wordsA.size + wordsB.size - sharedCount) >= threshold;
 }

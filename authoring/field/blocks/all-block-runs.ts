@@ -5,12 +5,12 @@ import { operatorBlocks } from './module-5-2-operators.ts';
 import { conflictBlocks } from './module-5-3-conflicts.ts';
 import { replicaBlocks } from './module-5-3-replicas.ts';
 
-/** Lets each script begin with the shell functions of a file in this folder. */
-const using = (file: string, runs: readonly CodeBlockRun[]): readonly CodeBlockRun[] =>
+/** Makes each run's script start by sourcing a file of shell functions from this folder. */
+const withShellHelpers = (file: string, runs: readonly CodeBlockRun[]): readonly CodeBlockRun[] =>
   runs.map((run) => ({ ...run, script: `. "$ROOT/authoring/field/blocks/${file}"\n${run.script}` }));
 
 export const allCodeBlockRuns: readonly CodeBlockRun[] = [
   ...fundamentalsBlocks,
-  ...using('consensus.sh', [...clientBlocks, ...operatorBlocks]),
-  ...using('replication.sh', [...replicaBlocks, ...conflictBlocks]),
+  ...withShellHelpers('consensus.sh', [...clientBlocks, ...operatorBlocks]),
+  ...withShellHelpers('replication.sh', [...replicaBlocks, ...conflictBlocks]),
 ];

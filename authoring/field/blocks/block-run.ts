@@ -1,16 +1,17 @@
 import type { FieldProgram } from '../systems.ts';
 
-/** How to run one code block of a section exactly as it is printed. */
+/** Describes how to run one of a section's code blocks exactly as it's printed. */
 export interface CodeBlockRun {
-  /** As `section-id#block-id`. */
+  /** The block's reference, as `section-id#block-id`. */
   readonly block: string;
-  /** The programs whose versions the block will name. */
+  /** The programs whose versions are recorded in the block's `checked` field. */
   readonly programs: readonly [FieldProgram, ...FieldProgram[]];
   /**
-   * Bash that sets the scene and runs the file `$BLOCK`, which holds the printed lines. It starts in an empty folder and
-   * a network of its own, can use the functions of `servers.sh`, and stops at the first command that fails.
+   * A Bash script that sets up the test and runs the file `$BLOCK`, which contains the printed lines. It starts in an
+   * empty folder with its own network, can use the functions in `servers.sh`, and stops at the first command that
+   * fails.
    */
   readonly script: string;
-  /** What the script has to print, so that the block does what its section says. */
+  /** The output that shows that the block does what its section claims. */
   readonly expectedOutput: RegExp;
 }

@@ -1,11 +1,14 @@
+/** Test scripts for the code blocks in module 5.1. */
 import type { CodeBlockRun } from './block-run.ts';
 import { fundamentalsQueries } from './module-5-1-queries.ts';
 
-const scene = (name: string): string => `. "$ROOT/authoring/field/blocks/scenes/${name}.sh"`;
-/** Runs the block between two pieces of Python, with Debian's libraries. */
-const python = (before: string, after: string): string =>
+/** Returns a script that sources one of the longer test scripts in `scenes/`. */
+const buildSceneScript = (name: string): string => `. "$ROOT/authoring/field/blocks/scenes/${name}.sh"`;
+/** Returns a script that runs the block between two Python snippets, using Debian's Python libraries. */
+const buildPythonScript = (before: string, after: string): string =>
   `{ cat <<'END'\n${before}\nEND\ncat "$BLOCK" - <<'END'\n${after}\nEND\n} > scene.py; /usr/bin/python3 scene.py`;
-const saveShop = `python3 -c 'import json, sys
+/** Extracts the code block `the-small-shop` from its section into shop.py, for the blocks that start that server. */
+const saveShopScript = `python3 -c 'import json, sys
 section = json.load(open(sys.argv[1]))
 print(*next(b for s in section["screens"] for b in s["blocks"] if b["id"] == "the-small-shop")["lines"], sep="\\n")
 ' "$ROOT/content/distributed-systems/modules/5.1/sections/what-a-design-assumes.json" > shop.py`;
@@ -23,8 +26,8 @@ export const fundamentalsBlocks: readonly CodeBlockRun[] = [
   {
     block: 'slow-or-dead#find-the-percentile',
     programs: ['Prometheus'],
-    // Of 10,000 charges a minute, 9,980 take up to half a second, and the others up to a second, so their p99.9 is 750 ms.
-    // The other 99 % of the requests are cheap, and lower the result to 461 ms if the query does not leave them out.
+    // Of 10,000 charges a minute, 9,980 take up to half a second and the rest up to a second, so their p99.9 is 750 ms.
+    // The other 99% of requests are cheap, and lower the result to 461 ms unless the query excludes them.
     script: `bucket() {
         echo "{series: 'http_server_request_duration_seconds_bucket{job=\\"payments\\",http_request_method=\\"$1\\",http_route=\\"$2\\",le=\\"$3\\"}', values: 0+$4x60},"
       }
@@ -39,7 +42,7 @@ export const fundamentalsBlocks: readonly CodeBlockRun[] = [
   {
     block: 'no-clock-to-agree-on#measure-a-duration',
     programs: ['Python'],
-    script: python('import time\ndef send_request(): time.sleep(0.2)', 'print(0.2 <= seconds < 5)'),
+    script: buildPythonScript('import time\ndef send_request(): time.sleep(0.2)', 'print(0.2 <= seconds < 5)'),
     expectedOutput: /^True/,
   },
   {
@@ -52,7 +55,7 @@ export const fundamentalsBlocks: readonly CodeBlockRun[] = [
   {
     block: 'the-silence-has-three-meanings#store-before-the-call',
     programs: ['Python'],
-    script: python(
+    script: buildPythonScript(
       `import http.server, requests, threading, time
 class Payments(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
@@ -76,7 +79,7 @@ print(*stored.values())`,
     programs: ['Python', 'Redis'],
     script: `start_redis; redis-server --port 6380 > /dev/null & wait_until redis-cli -p 6380 set shoes second
       redis-cli set shoes first
-      ${python(
+      ${buildPythonScript(
         'import redis.asyncio',
         `async def main():
     first, second, gone = [redis.asyncio.Redis(port=port) for port in (6379, 6380, 6381)]
@@ -98,19 +101,19 @@ asyncio.run(main())`,
   {
     block: 'what-a-design-assumes#freeze-and-continue',
     programs: ['Python', 'curl'],
-    script: `${saveShop}; bash "$BLOCK"`,
+    script: `${saveShopScript}; bash "$BLOCK"`,
     expectedOutput: /\(28\).*\ncharged \/order-7\ncharged \/order-7\n$/s,
   },
   {
     block: 'what-a-design-assumes#kill-and-restart',
     programs: ['Python', 'curl'],
-    script: `${saveShop}; bash "$BLOCK"`,
+    script: `${saveShopScript}; bash "$BLOCK"`,
     expectedOutput: /\(7\).*charged \/order-7\ncharged \/order-7\n/s,
   },
   {
     block: 'work-nobody-waits-for#pass-the-context',
     programs: ['Go'],
-    script: scene('deadline'),
+    script: buildSceneScript('deadline'),
     expectedOutput: /left for the stock service: 2s\n&\{7\} <nil>/,
   },
 ];

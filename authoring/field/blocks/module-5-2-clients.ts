@@ -1,4 +1,4 @@
-/** The code of module 5.2 that belongs into a program. */
+/** Test scripts for the application code blocks in module 5.2. */
 import type { CodeBlockRun } from './block-run.ts';
 
 export const clientBlocks: readonly CodeBlockRun[] = [

@@ -1,4 +1,4 @@
-/** The commands and queries with which module 5.2 looks at etcd. */
+/** Test scripts for the commands and queries that module 5.2 uses to inspect etcd. */
 import type { CodeBlockRun } from './block-run.ts';
 
 export const operatorBlocks: readonly CodeBlockRun[] = [

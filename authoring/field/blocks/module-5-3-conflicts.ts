@@ -1,7 +1,7 @@
-/** The code blocks about writes that collide: version checks, transactions and CRDTs. */
+/** Test scripts for the code blocks about conflicting writes: version checks, transactions and CRDTs. */
 import type { CodeBlockRun } from './block-run.ts';
 
-const shop = `start_postgresql
+const shopSetupScript = `start_postgresql
   psql -qc "create table product as select 42 id, 50 price, 'old' as text, 7 as version;
     create table coupon (product int, amount int)"`;
 
@@ -9,7 +9,7 @@ export const conflictBlocks: readonly CodeBlockRun[] = [
   {
     block: 'when-writes-collide#update-if-version',
     programs: ['PostgreSQL'],
-    script: `${shop}
+    script: `${shopSetupScript}
       sql_with "'Ann'"; sql_with "'Ben'"; rows 'select text, version from product'`,
     expectedOutput: /UPDATE 1\nUPDATE 0\nAnn\|8/,
   },
@@ -29,14 +29,14 @@ export const conflictBlocks: readonly CodeBlockRun[] = [
   {
     block: 'isolation-and-write-skew#retry-loop',
     programs: ['PostgreSQL', 'psycopg'],
-    script: `${shop}
+    script: `${shopSetupScript}
       /usr/bin/python3 "$ROOT/authoring/field/blocks/programs/coupon.py"`,
     expectedOutput: /attempts: 2, added: False, coupons: 0/,
   },
   {
     block: 'isolation-and-write-skew#lock-first',
     programs: ['PostgreSQL'],
-    script: `${shop}
+    script: `${shopSetupScript}
       mkfifo ben; psql -Xq < ben > /dev/null & exec 3> ben
       echo 'begin; select from product for update; insert into coupon values (42, 15);' >&3
       wait_until is_true "select count(*) = 1 from pg_stat_activity where query like 'insert%'"

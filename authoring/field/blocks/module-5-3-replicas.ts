@@ -1,7 +1,7 @@
-/** The code blocks about caches, read models and followers. */
+/** Test scripts for the code blocks about caches, read models and followers. */
 import type { CodeBlockRun } from './block-run.ts';
 
-const shop = `start_postgresql
+const shopSetupScript = `start_postgresql
   psql -qc 'create table product (id int primary key, price int, listed bool, version int);
     create table bargains (like product including all); create table outbox (event jsonb)'`;
 
@@ -21,7 +21,7 @@ export const replicaBlocks: readonly CodeBlockRun[] = [
   {
     block: 'copies-that-disagree#apply-if-newer',
     programs: ['PostgreSQL'],
-    script: `${shop}
+    script: `${shopSetupScript}
       rows 'insert into bargains values (42, 40, true, 7)' > /dev/null; sql_with; sql_with
       rows 'update bargains set price = 30, version = 9'; sql_with; rows 'delete from bargains'; sql_with`,
     expectedOutput: /INSERT 0 1\nINSERT 0 0\nUPDATE 1\nINSERT 0 0\nDELETE 1\nINSERT 0 1/,
@@ -29,21 +29,21 @@ export const replicaBlocks: readonly CodeBlockRun[] = [
   {
     block: 'building-a-read-model#change-with-event',
     programs: ['PostgreSQL'],
-    script: `${shop}
+    script: `${shopSetupScript}
       rows 'insert into product values (42, 40, true, 7)'; sql_with; rows 'table outbox'`,
     expectedOutput: /"id": 42, "price": 35, "listed": true, "version": 8/,
   },
   {
     block: 'building-a-read-model#apply-any-event',
     programs: ['PostgreSQL'],
-    script: `${shop}
+    script: `${shopSetupScript}
       rows 'insert into bargains values (42, 40, true, 7)'; sql_with; sql_with; rows 'table bargains'`,
     expectedOutput: /INSERT 0 0\n42\|35\|f\|9/,
   },
   {
     block: 'building-a-read-model#find-drift',
     programs: ['PostgreSQL'],
-    script: `${shop}
+    script: `${shopSetupScript}
       rows 'insert into product values (1, 40, true, 7), (2, 40, true, 7), (3, 40, true, 7)'
       rows 'insert into bargains values (1, 40, true, 7), (2, 35, true, 7), (4, 40, true, 7)'
       echo "differ: $(psql -XAtf "$BLOCK" | sort | xargs)"`,

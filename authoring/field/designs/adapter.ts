@@ -1,4 +1,7 @@
-/** What a product needs so that the counterexamples of its design model can be played on real servers. */
+/**
+ * The interface that each product implements so that its design model's counterexamples can be replayed on real
+ * servers.
+ */
 import type { FaultScope } from '#simulation/design/harm-finder.ts';
 import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
@@ -6,36 +9,43 @@ import type { Recorder } from '../recorder.ts';
 
 export interface DesignAdapter<Move> {
   readonly model: DesignModel;
-  /** Starts real servers with these settings. They end with the pass, through `recorder.start` or `atTheEnd`. */
+  /**
+   * Starts real servers with these settings. Use `recorder.start` or `recorder.atTheEnd`, so that they're stopped when
+   * the pass ends. Each case has two passes: one before its change, and one after.
+   */
   readonly start: (recorder: Recorder, settings: SettingValues) => Promise<LiveCluster<Move>>;
 }
 
 export interface LiveCluster<Move> {
   /**
-   * Does to the servers what the move says, and records it. If a fault is only imitated, the recorded event says how.
-   * The same moves are played again after the change, so a move is an attempt: a write may have to wait, and
-   * the settings may send a read elsewhere or promote another server. Throws if it cannot play this kind of move.
+   * Performs the move on the servers and records it. If a fault is only imitated, the recorded event says how. Throws
+   * if this kind of move isn't supported.
+   *
+   * The same moves are replayed after the change, so a move is only an attempt: a write may have to wait, and the
+   * settings may route a read elsewhere or promote a different server.
    */
   readonly play: (move: Move) => Promise<void>;
-  /** Judges by what the servers have answered, and never by the model or by which pass it is. */
+  /**
+   * Decides whether the harm occurred, based only on the servers' responses, never on the model or the current pass.
+   */
   readonly observe: (question: string) => Promise<HarmObservation>;
 }
 
 export interface HarmObservation {
   readonly isHarmed: boolean;
-  /** What was seen, as a whole sentence that is the same in every recording. */
+  /** Describes what was observed, in a full sentence that's identical in every recording. */
   readonly text: string;
 }
 
-/** Which answer to play. The moves come from the search. */
+/** Specifies which of the model's answers to replay. The moves come from the model's search. */
 export interface DesignCase {
   readonly question: string;
-  /** All of them, apart from added settings that have their default. */
+  /** Must list every setting, except that one added to the model later (`isAdded`) can be left at its default. */
   readonly settings: SettingValues;
   readonly ruledOut?: readonly FaultKind[];
   readonly scope?: FaultScope;
-  /** The settings that differ in the second pass, including those that only apply then. */
+  /** The settings that differ in the second pass, including any that only apply in that pass. */
   readonly change: SettingValues;
-  /** How the record names the change, if not with today's labels of the form. */
+  /** Describes the change in the record. By default, the description is built from the design form's current labels. */
   readonly changeInWords?: string;
 }

@@ -1,4 +1,7 @@
-/** Plays a counterexample of a design model on real servers: first as it was found, and then after a change that prevents it. */
+/**
+ * Replays a design model's counterexample on real servers twice: first as the search found it, and then after a
+ * configuration change that prevents the harm.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import type { RecordedRun } from '#content/figures/record.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
@@ -7,13 +10,16 @@ import type { Recorder, RunScripts } from '../recorder.ts';
 import type { DesignAdapter, DesignCase, HarmObservation } from './adapter.ts';
 import { countFaultsInReplay, requireExplicitSettings, predictCounterexample } from './prediction.ts';
 
-/** A run fails, and so is never kept, unless the servers show the harm before the change and not after it. */
+/** A run fails, and so is never saved, unless the servers show the harm before the change and not after it. */
 export function createDesignRuns<Move>(
   adapter: DesignAdapter<Move>,
   cases: Readonly<Record<string, DesignCase>>,
 ): RunScripts {
   return Object.fromEntries(
-    Object.entries(cases).map(([id, asked]) => [id, (recorder: Recorder) => playCase(recorder, adapter, id, asked)]),
+    Object.entries(cases).map(([id, designCase]) => [
+      id,
+      (recorder: Recorder) => playCase(recorder, adapter, id, designCase),
+    ]),
   );
 }
 
@@ -21,50 +27,68 @@ async function playCase<Move>(
   recorder: Recorder,
   adapter: DesignAdapter<Move>,
   id: string,
-  asked: DesignCase,
+  designCase: DesignCase,
 ): Promise<void> {
   const { model } = adapter;
-  const { question, ruledOut = [], scope = 'servers' } = asked;
-  const settings = requireExplicitSettings(model, asked.settings);
-  const change = changedSettings(model, settings, asked.change);
-  const moves = movesFor(model, id, asked);
+  const { question, ruledOut = [], scope = 'servers' } = designCase;
+  const settings = requireExplicitSettings(model, designCase.settings);
+  const changedSettings = applySettingsChange(model, settings, designCase.change);
+  const moves = loadOrPredictMoves(model, id, designCase);
 
-  const before = await playPass(recorder, adapter, settings, moves, question);
-  if (!before.isHarmed) throw new Error(`The model predicts the harm ${question}. The servers show: ${before.text}`);
-  recorder.fact('harm', before.text);
+  const observationBefore = await playPass(recorder, adapter, settings, moves, question);
+  if (!observationBefore.isHarmed)
+    throw new Error(`The model predicts the harm ${question}. The servers show: ${observationBefore.text}`);
+  recorder.fact('harm', observationBefore.text);
 
   await recorder.endServers();
-  const changed = asked.changeInWords ?? inWords(model, settings, change);
-  recorder.event('operator', `starts again with ${changed}, and the same steps follow`);
-  const after = await playPass(recorder, adapter, change, moves, question);
-  if (after.isHarmed) throw new Error(`The change, ${changed}, does not help: ${after.text}`);
-  recorder.fact('after-change', `With ${changed}, the same steps end differently. ${after.text}`);
+  const changeDescription = designCase.changeInWords ?? describeChange(model, settings, changedSettings);
+  recorder.event('operator', `starts again with ${changeDescription}, and the same steps follow`);
+  const observationAfter = await playPass(recorder, adapter, changedSettings, moves, question);
+  if (observationAfter.isHarmed)
+    throw new Error(`The change, ${changeDescription}, does not help: ${observationAfter.text}`);
+  recorder.fact('after-change', `With ${changeDescription}, the same steps end differently. ${observationAfter.text}`);
 
-  recorder.design({ model: model.id, question, scope, settings, ruledOut: [...ruledOut], moves: [...moves], change });
+  recorder.design({
+    model: model.id,
+    question,
+    scope,
+    settings,
+    ruledOut: [...ruledOut],
+    moves: [...moves],
+    change: changedSettings,
+  });
 }
 
-/** Leaves out the settings that the change has made pointless. */
-function changedSettings(model: DesignModel, settings: SettingValues, change: SettingValues): SettingValues {
-  const applying = completeSettings(model, { ...settings, ...change });
-  const kept = Object.entries(settings).filter(([id]) => id in applying);
-  return requireExplicitSettings(model, { ...Object.fromEntries(kept), ...change });
+/** Drops any settings that no longer apply after the change. */
+function applySettingsChange(model: DesignModel, settings: SettingValues, change: SettingValues): SettingValues {
+  const applicableSettings = completeSettings(model, { ...settings, ...change });
+  const remainingEntries = Object.entries(settings).filter(([id]) => id in applicableSettings);
+  return requireExplicitSettings(model, { ...Object.fromEntries(remainingEntries), ...change });
 }
 
-/** A record keeps its moves for as long as the model agrees with them, even if the search now prefers others. */
-function movesFor(model: DesignModel, id: string, asked: DesignCase): readonly string[] {
+/**
+ * A record keeps its saved moves as long as they still cause the harm in the model, even if the search prefers others.
+ */
+function loadOrPredictMoves(model: DesignModel, id: string, designCase: DesignCase): readonly string[] {
   const file = `content/distributed-systems/records/${id}.json`;
-  const kept = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedRun).design?.moves : undefined;
-  if (kept && countFaultsInReplay(model, requireExplicitSettings(model, asked.settings), asked.question, kept) !== null)
-    return kept;
-  return predictCounterexample(model, asked).steps.map(({ move }) => JSON.stringify(move));
+  const savedMoves = existsSync(file)
+    ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedRun).design?.moves
+    : undefined;
+  if (
+    savedMoves &&
+    countFaultsInReplay(model, requireExplicitSettings(model, designCase.settings), designCase.question, savedMoves) !==
+      null
+  )
+    return savedMoves;
+  return predictCounterexample(model, designCase).steps.map(({ move }) => JSON.stringify(move));
 }
 
-const inWords = (model: DesignModel, before: SettingValues, after: SettingValues): string =>
+const describeChange = (model: DesignModel, before: SettingValues, after: SettingValues): string =>
   model.settings
     .filter(({ id }) => id in before && id in after && before[id] !== after[id])
     .map(({ id, label, isCode, choices }) => {
-      const to = choices(after).find(({ value }) => value === after[id])?.label;
-      return isCode ? `\`${label} = ${to}\`` : `“${label}: ${to}”`;
+      const newLabel = choices(after).find(({ value }) => value === after[id])?.label;
+      return isCode ? `\`${label} = ${newLabel}\`` : `“${label}: ${newLabel}”`;
     })
     .join(' and ');
 

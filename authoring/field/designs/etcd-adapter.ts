@@ -1,4 +1,4 @@
-/** The counterexamples of the etcd model that are played on real servers. */
+/** The etcd model's counterexamples that are replayed on real servers. */
 import { etcdModel } from '#simulation/design/models/etcd/model.ts';
 import type { Move } from '#simulation/design/models/etcd/moves.ts';
 import { toEtcdConfig } from '#simulation/design/models/etcd/settings.ts';
@@ -25,7 +25,7 @@ const adapter: DesignAdapter<Move> = {
   },
 };
 
-const three = {
+const threeMembers = {
   members: '3',
   zones: '1+1+1',
   learners: '0',
@@ -34,27 +34,31 @@ const three = {
   repair: 'snapshot',
   retry: 'none',
 };
-const toFive = {
+const changeToFiveMembers = {
   change: { members: '5', zones: '2+2+1' },
   changeInWords: 'five voting members in three zones (2 + 2 + 1)',
 };
 
 export const etcdDesignRuns = createDesignRuns(adapter, {
-  'etcd-two-disks': { question: 'lostWrite', settings: three, ...toFive },
-  'etcd-empty-member': { question: 'lostWrite', settings: { ...three, repair: 'rejoin' }, ...toFive },
+  'etcd-two-disks': { question: 'lostWrite', settings: threeMembers, ...changeToFiveMembers },
+  'etcd-empty-member': {
+    question: 'lostWrite',
+    settings: { ...threeMembers, repair: 'rejoin' },
+    ...changeToFiveMembers,
+  },
   'etcd-old-leader-read': {
     question: 'staleRead',
-    settings: { ...three, consistency: 'serializable', reads: 'leader' },
+    settings: { ...threeMembers, consistency: 'serializable', reads: 'leader' },
     change: { consistency: 'linearizable' },
   },
   'etcd-repeated-change': {
     question: 'doneTwice',
-    settings: { ...three, retry: 'plain' },
+    settings: { ...threeMembers, retry: 'plain' },
     change: { retry: 'guarded' },
   },
   'etcd-two-zones': {
     question: 'writesStop',
-    settings: { ...three, zones: '2+1' },
+    settings: { ...threeMembers, zones: '2+1' },
     scope: 'zone',
     change: { zones: '1+1+1' },
     changeInWords: 'one member in each of three zones',

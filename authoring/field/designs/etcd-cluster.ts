@@ -1,4 +1,4 @@
-/** Plays the moves of the etcd model on real members. Elections are left to them. */
+/** Performs the etcd model's moves on a real cluster. The members hold their own elections. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatList } from '#base/format-list.ts';
@@ -12,11 +12,12 @@ import type { LiveCluster, HarmObservation } from './adapter.ts';
 
 type Member = EtcdCluster['A'];
 
+/** The port of the proxy that drops the response to a client's write. */
 const CLIENT_LINK_PORT = 2300;
-/** How "put x 2" looks inside a request. */
+/** The bytes that encode "put x 2" in a gRPC request. */
 const PUT_BYTES = '\n\u0001x\u0012\u00012';
-/** In a new cluster, x got its first value in revision 2. */
-const guardedPut = `printf 'mod("x") = "2"\\n\\nput x 2\\n\\n\\n' | etcdctl txn`;
+/** Writes x only if it's unchanged. In a new cluster, x got its first value in revision 2. */
+const GUARDED_PUT_COMMAND = `printf 'mod("x") = "2"\\n\\nput x 2\\n\\n\\n' | etcdctl txn`;
 
 export class LiveEtcd implements LiveCluster<Move> {
   readonly #recorder: Recorder;
@@ -24,9 +25,13 @@ export class LiveEtcd implements LiveCluster<Move> {
   readonly #etcd: EtcdCluster;
   /** The members that are dead or cut off. */
   readonly #away = new Set<Member>();
+  /** Whether some followers are temporarily cut off to imitate replication lag. */
   #isLagging = false;
+  /** Whether the client's write was acknowledged. */
   #isConfirmed = false;
+  /** Whether the operator has given up on the cluster, which then has to be restored from the snapshot. */
   #isAbandoned = false;
+  /** The result of the latest `read` move. */
   #read: CommandResult | null = null;
 
   constructor(recorder: Recorder, config: Config, etcd: EtcdCluster) {
@@ -60,13 +65,14 @@ export class LiveEtcd implements LiveCluster<Move> {
         return this.#destroy(member);
       case 'lostZone':
         this.#recorder.event('Zone 1', 'is lost, which we imitate by killing its members');
-        for (const [one, zone] of this.#config.zones.entries()) if (zone === 0) await this.#kill(this.#member(one));
+        for (const [nodeIndex, zone] of this.#config.zones.entries())
+          if (zone === 0) await this.#kill(this.#member(nodeIndex));
         return;
       case 'return':
         return this.#restart(member);
       case 'abandon':
         this.#isAbandoned = !(await this.#canWrite('operator', 'probe'));
-        if (this.#isAbandoned) for (const one of this.#present()) await this.#kill(one);
+        if (this.#isAbandoned) for (const survivor of this.#present()) await this.#kill(survivor);
         return;
       case 'restore':
         return this.#isAbandoned ? this.#restore(member) : this.#recorder.event('operator', 'has no need to restore');
@@ -82,10 +88,10 @@ export class LiveEtcd implements LiveCluster<Move> {
     }
     if (question === 'staleRead') {
       const isHarmed = this.#isConfirmed && this.#read?.output === '1';
-      const otherwise = this.#read?.ok
+      const harmlessText = this.#read?.ok
         ? 'The read saw the write.'
         : 'The read failed instead of returning a stale value.';
-      return { isHarmed, text: isHarmed ? 'A read returned 1 after 2 was acknowledged.' : otherwise };
+      return { isHarmed, text: isHarmed ? 'A read returned 1 after 2 was acknowledged.' : harmlessText };
     }
     const { output, ok } = await this.#get(await this.#etcd.leader(this.#present()), true);
     if (!ok) throw new Error(output);
@@ -97,40 +103,44 @@ export class LiveEtcd implements LiveCluster<Move> {
   }
 
   #member = (node: number): Member => this.#etcd.members.find(({ name }) => name === memberName(node)) as Member;
+  /**
+   * Returns the members in the model's order (A, B, C…), which can differ from the order in which they were started.
+   */
   #byName = (): readonly Member[] => this.#etcd.members.map((_, node) => this.#member(node));
-  #present = (): readonly Member[] => this.#byName().filter((one) => !this.#away.has(one));
+  /** Returns the members that are running and reachable. */
+  #present = (): readonly Member[] => this.#byName().filter((member) => !this.#away.has(member));
   #hasMajority = (): boolean => this.#present().length >= this.#config.majority;
 
-  #get = (at: Member, isLinearizable: boolean): Promise<CommandResult> =>
+  #get = (member: Member, isLinearizable: boolean): Promise<CommandResult> =>
     this.#recorder.type('reader', `etcdctl get x${isLinearizable ? '' : ' --consistency=s'} --print-value-only`, {
-      at,
+      at: member,
     });
 
-  /** As in the model, only a bare majority gets the write. */
+  /** As in the model, only a bare majority receives the write. */
   async #put(leader: Member): Promise<void> {
-    const others = this.#present().filter((one) => one !== leader);
-    const lagging = others.slice(this.#config.majority - 1);
-    if (lagging.length > 0 && this.#away.size === 0) {
-      const names = formatList(lagging.map(({ name }) => name));
+    const followers = this.#present().filter((member) => member !== leader);
+    const laggingFollowers = followers.slice(this.#config.majority - 1);
+    if (laggingFollowers.length > 0 && this.#away.size === 0) {
+      const names = formatList(laggingFollowers.map(({ name }) => name));
       this.#recorder.event('network', `imitates replication lag by cutting off ${names} for a moment`);
-      for (const one of lagging) this.#etcd.isolate(one);
+      for (const follower of laggingFollowers) this.#etcd.isolate(follower);
       this.#isLagging = true;
     }
     this.#isConfirmed = (await this.#recorder.type('client', 'etcdctl put x 2', { at: leader })).ok;
   }
 
-  /** Ends the lag, and gives the members the time to elect a leader if they can. */
+  /** Ends any imitated lag, and waits for a leader if a majority is available. */
   async #settle(): Promise<void> {
     if (this.#isLagging) this.#etcd.heal();
     this.#isLagging = false;
     if (this.#hasMajority()) await this.#etcd.leader(this.#present());
   }
 
-  async #awaitElection(expected: Member): Promise<void> {
+  async #awaitElection(expectedLeader: Member): Promise<void> {
     await this.#settle();
     const leader = await this.#etcd.leader(this.#present());
-    // Before the write, the followers are all alike, so the winner can take the name that the model expects.
-    if (!this.#isConfirmed) this.#etcd.nameLeader(expected.name, leader);
+    // Before the write, the followers are interchangeable, so the winner can take the name that the model expects.
+    if (!this.#isConfirmed) this.#etcd.nameLeader(expectedLeader.name, leader);
     this.#recorder.event(leader.name, 'is the leader now');
   }
 
@@ -154,15 +164,17 @@ export class LiveEtcd implements LiveCluster<Move> {
 
   async #canWrite(who: string, key: string): Promise<boolean> {
     await this.#settle();
-    const at = this.#present().at(-1) as Member;
-    return (await this.#recorder.type(who, `etcdctl put ${key} 2`, { at })).ok;
+    const member = this.#present().at(-1) as Member;
+    return (await this.#recorder.type(who, `etcdctl put ${key} 2`, { at: member })).ok;
   }
 
   async #restore(member: Member): Promise<void> {
     const url = `http://127.0.0.1:${member.linkPort}`;
-    const alone = `--name ${member.id} --initial-cluster ${member.id}=${url} --initial-advertise-peer-urls ${url}`;
+    const singleMemberFlags = `--name ${member.id} --initial-cluster ${member.id}=${url} --initial-advertise-peer-urls ${url}`;
     const command = 'etcdctl snapshot restore backup.db';
-    const { ok, output } = await this.#recorder.run(`${command} --data-dir restored ${alone}`, { at: member });
+    const { ok, output } = await this.#recorder.run(`${command} --data-dir restored ${singleMemberFlags}`, {
+      at: member,
+    });
     if (!ok) throw new Error(output);
     this.#recorder.step({ who: 'operator', at: member.name, command });
     this.#etcd.start(member, 'restored');
@@ -173,18 +185,21 @@ export class LiveEtcd implements LiveCluster<Move> {
   async #writeWithoutAnswer(leader: Member): Promise<void> {
     const link = await openProxyLink(this.#recorder, CLIENT_LINK_PORT, leader.port);
     link.loseAnswerTo(PUT_BYTES);
-    const at = {
+    const leaderViaProxy = {
       ...leader,
       environment: { ...leader.environment, ETCDCTL_ENDPOINTS: `127.0.0.1:${CLIENT_LINK_PORT}` },
     };
     await this.#get(leader, true);
-    const command = this.#config.retry === 'guarded' ? guardedPut : 'etcdctl put x 2';
-    if ((await this.#recorder.type('client', command, { at })).ok) throw new Error('The answer was not lost.');
+    const command = this.#config.retry === 'guarded' ? GUARDED_PUT_COMMAND : 'etcdctl put x 2';
+    if ((await this.#recorder.type('client', command, { at: leaderViaProxy })).ok)
+      throw new Error('The answer was not lost.');
   }
 
-  async #repeat(at: Member): Promise<void> {
+  async #repeat(member: Member): Promise<void> {
     const isGuarded = this.#config.retry === 'guarded';
-    const command = isGuarded ? guardedPut : `etcdctl put x ${Number((await this.#get(at, true)).output) + 1}`;
-    await this.#recorder.type('client', command, { at });
+    const command = isGuarded
+      ? GUARDED_PUT_COMMAND
+      : `etcdctl put x ${Number((await this.#get(member, true)).output) + 1}`;
+    await this.#recorder.type('client', command, { at: member });
   }
 }

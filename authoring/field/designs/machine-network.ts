@@ -1,43 +1,46 @@
 /**
- * Gives each server a loopback address of its own, and drops the packets between two addresses on demand. Unlike a
- * proxy, this also cuts the connections that servers open to addresses which they have found out by themselves.
+ * Simulates network partitions between servers that each have their own loopback address, by dropping the packets
+ * between two addresses. Unlike a proxy, this also cuts connections to addresses that the servers discover by
+ * themselves.
  */
 import { networkInterfaces } from 'node:os';
 import type { Recorder } from '../recorder.ts';
 
 export interface MachineNetwork {
-  /** Drops packets silently in both directions, until the function that it returns is called. */
-  readonly block: (some: readonly string[], others: readonly string[]) => Promise<() => Promise<void>>;
+  /**
+   * Silently drops packets between two groups of IP addresses, in both directions. Returns a function that undoes this.
+   */
+  readonly block: (groupA: readonly string[], groupB: readonly string[]) => Promise<() => Promise<void>>;
 }
 
 export async function openMachineNetwork(recorder: Recorder): Promise<MachineNetwork> {
   if (Object.keys(networkInterfaces()).some((name) => name !== 'lo')) {
     throw new Error('This changes routing rules, so it runs only in the network namespace of `npm run field`.');
   }
-  const ip = async (commands: readonly string[]): Promise<void> => {
+  const runIpCommands = async (commands: readonly string[]): Promise<void> => {
     const { ok, output } = await recorder.run(`ip -batch - <<'END'\n${commands.join('\n')}\nEND`);
     if (!ok) throw new Error(output);
   };
-  // The rule for local addresses comes before all others, so it has to make room.
-  await ip(['rule add pref 1000 lookup local', 'rule del pref 0']);
-  const undos = new Set<() => Promise<void>>();
+  // The routing rule for local addresses has the highest priority (0), so move it down to make room for ours.
+  await runIpCommands(['rule add pref 1000 lookup local', 'rule del pref 0']);
+  const pendingUndos = new Set<() => Promise<void>>();
   recorder.atTheEnd(async () => {
-    for (const undo of undos) await undo();
-    await ip(['rule add pref 0 lookup local', 'rule del pref 1000']);
+    for (const undo of pendingUndos) await undo();
+    await runIpCommands(['rule add pref 0 lookup local', 'rule del pref 1000']);
   });
-  let blocks = 0;
+  let blockCount = 0;
   return {
-    block: async (some, others) => {
-      blocks += 1;
-      const rules = some.flatMap((one) =>
-        others.flatMap((other) => [`from ${one} to ${other}`, `from ${other} to ${one}`]),
+    block: async (groupA, groupB) => {
+      blockCount += 1;
+      const rules = groupA.flatMap((addressA) =>
+        groupB.flatMap((addressB) => [`from ${addressA} to ${addressB}`, `from ${addressB} to ${addressA}`]),
       );
-      const numbered = rules.map((rule) => `pref ${blocks} ${rule} blackhole`);
-      await ip(numbered.map((rule) => `rule add ${rule}`));
+      const blackholeRules = rules.map((rule) => `pref ${blockCount} ${rule} blackhole`);
+      await runIpCommands(blackholeRules.map((rule) => `rule add ${rule}`));
       const undo = async (): Promise<void> => {
-        if (undos.delete(undo)) await ip(numbered.map((rule) => `rule del ${rule}`));
+        if (pendingUndos.delete(undo)) await runIpCommands(blackholeRules.map((rule) => `rule del ${rule}`));
       };
-      undos.add(undo);
+      pendingUndos.add(undo);
       return undo;
     },
   };

@@ -1,4 +1,7 @@
-/** PostgreSQL servers under a real Patroni, with an etcd of their own. Patroni alone decides who is promoted. */
+/**
+ * Runs PostgreSQL servers under a real Patroni, with a separate etcd cluster. Patroni alone decides which one is
+ * promoted.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '#simulation/design/models/postgresql/settings.ts';
@@ -7,33 +10,37 @@ import { waitFor, type Recorder } from '../recorder.ts';
 import { PATRONI_ETCD_PORTS, startPatroniEtcd } from './patroni-etcd.ts';
 import { createPostgresServers, type ReplicatedServers } from './postgresql-servers.ts';
 
-const PATIENCE = { timeoutMs: 120_000, everyMs: 500 };
-/** Three times as long as the leader key lives. */
-const FAILOVER_MS = 60_000;
+const WAIT_OPTIONS = { timeoutMs: 120_000, everyMs: 500 };
+/** Three times the leader key's TTL. */
+const FAILOVER_TIMEOUT_MS = 60_000;
 
 export async function startPatroniServers(
   recorder: Recorder,
-  sql: PostgresCluster,
+  postgres: PostgresCluster,
   config: Config,
 ): Promise<ReplicatedServers> {
   if ((config.isManaged && config.isQuorum) || config.dcs === 'servers' || config.isFenced) {
     throw new Error('Quorum mode, an etcd on the database servers and a watchdog cannot be played.');
   }
   const servers = createPostgresServers(recorder, config);
-  const first = servers[0] as PostgresServer;
+  const primary = servers[0] as PostgresServer;
   await startPatroniEtcd(recorder);
   for (const [index, server] of servers.entries()) {
-    writePatroniFile(recorder, config, server);
-    startPatroni(recorder, sql, server);
-    // One after the other, so that A is the primary and the first standbys are the synchronous ones, as in the model.
-    const streaming = `select count(*) from pg_stat_replication where state = 'streaming'`;
-    await waitFor(server.name, async () => (await sql.query(first, streaming)) === `${index}`, PATIENCE);
+    writePatroniConfig(recorder, config, server);
+    startPatroni(recorder, postgres, server);
+    // Start them one at a time, so that A is the primary and the first standbys are synchronous, as in the model.
+    const countStreamingSql = `select count(*) from pg_stat_replication where state = 'streaming'`;
+    await waitFor(
+      server.name,
+      async () => (await postgres.query(primary, countStreamingSql)) === `${index}`,
+      WAIT_OPTIONS,
+    );
     if (!config.isManaged || !config.voters.includes(index)) continue;
-    const published = `ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/sync`;
+    const readSyncStateCommand = `ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/sync`;
     await waitFor(
       'a synchronous standby',
-      async () => (await recorder.run(published)).output.includes(server.name),
-      PATIENCE,
+      async () => (await recorder.run(readSyncStateCommand)).output.includes(server.name),
+      WAIT_OPTIONS,
     );
   }
   const { output: version } = await recorder.run('patroni --version');
@@ -44,54 +51,59 @@ export async function startPatroniServers(
 
   return {
     servers,
-    // A Patroni that survived would start its PostgreSQL again.
+    // Patroni is killed too, because it would otherwise restart its PostgreSQL server.
     async crash(server) {
       recorder.event(server.name, 'and its Patroni are killed with `kill -9`');
-      await sql.kill(server);
+      await postgres.kill(server);
     },
     hang(server) {
       recorder.event(server.name, 'runs on, but its Patroni is paused with `kill -STOP`');
       process.kill(server.process.pid, 'SIGSTOP');
     },
-    async failOver(old, standbys) {
-      const next = await waitFor(
+    async failOver(oldPrimary, standbys) {
+      const newPrimary = await waitFor(
         'Patroni to promote a standby',
         async () => {
-          for (const one of standbys) if ((await sql.query(one, 'select pg_is_in_recovery()')) === 'f') return one;
+          for (const standby of standbys)
+            if ((await postgres.query(standby, 'select pg_is_in_recovery()')) === 'f') return standby;
           return null;
         },
-        { ...PATIENCE, timeoutMs: FAILOVER_MS },
+        { ...WAIT_OPTIONS, timeoutMs: FAILOVER_TIMEOUT_MS },
       ).catch(() => null);
-      recorder.event('Patroni', `promotes ${next?.name ?? `nobody within ${FAILOVER_MS / 1000} seconds`}`);
-      for (const one of next ? [] : standbys.slice(0, 1)) {
-        await recorder.type('operator', `grep -o 'My wal position.*' ${one.name}.log | uniq`, { at: one });
+      recorder.event(
+        'Patroni',
+        `promotes ${newPrimary?.name ?? `nobody within ${FAILOVER_TIMEOUT_MS / 1000} seconds`}`,
+      );
+      // If no standby was promoted, record the reason from the first standby's log.
+      for (const standby of newPrimary ? [] : standbys.slice(0, 1)) {
+        await recorder.type('operator', `grep -o 'My wal position.*' ${standby.name}.log | uniq`, { at: standby });
       }
-      return next ?? old;
+      return newPrimary ?? oldPrimary;
     },
   };
 }
 
-const patroniFile = ({ name }: PostgresServer): string => `${name}.yml`;
+const getPatroniFileName = ({ name }: PostgresServer): string => `${name}.yml`;
 
-function writePatroniFile(recorder: Recorder, config: Config, server: PostgresServer): void {
-  writeFileSync(join(recorder.folder, patroniFile(server)), JSON.stringify(configuration(config, server)));
+function writePatroniConfig(recorder: Recorder, config: Config, server: PostgresServer): void {
+  writeFileSync(join(recorder.folder, getPatroniFileName(server)), JSON.stringify(buildPatroniConfig(config, server)));
 }
 
-function startPatroni(recorder: Recorder, sql: PostgresCluster, server: PostgresServer): void {
-  server.process = recorder.start([...postgresUserPrefix, 'patroni', patroniFile(server)], server.environment, {
+function startPatroni(recorder: Recorder, postgres: PostgresCluster, server: PostgresServer): void {
+  server.process = recorder.start([...postgresUserPrefix, 'patroni', getPatroniFileName(server)], server.environment, {
     logFile: `${server.name}.log`,
   });
-  recorder.atTheEnd(() => sql.kill(server));
+  recorder.atTheEnd(() => postgres.kill(server));
 }
 
-function configuration(config: Config, { name, port, folder }: PostgresServer): object {
+function buildPatroniConfig(config: Config, { name, port, folder }: PostgresServer): object {
   const address = `127.0.0.1:${port}`;
-  const api = `127.0.0.1:${port + 3000}`;
+  const restApiAddress = `127.0.0.1:${port + 3000}`;
   return {
     scope: 'shop',
     name,
-    restapi: { listen: api, connect_address: api },
-    etcd3: { hosts: PATRONI_ETCD_PORTS.map((member) => `127.0.0.1:${member}`) },
+    restapi: { listen: restApiAddress, connect_address: restApiAddress },
+    etcd3: { hosts: PATRONI_ETCD_PORTS.map((etcdPort) => `127.0.0.1:${etcdPort}`) },
     watchdog: { mode: 'off' },
     bootstrap: {
       initdb: [{ auth: 'trust' }, { locale: 'C' }, 'no-sync'],

@@ -1,4 +1,7 @@
-/** Plays the moves of the PostgreSQL model on real servers. Lag is made by pausing the processes that would end it. */
+/**
+ * Performs the PostgreSQL model's moves on real servers. Replication lag is imitated by pausing the processes that send
+ * or replay the WAL.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { postgresqlModel } from '#simulation/design/models/postgresql/model.ts';
@@ -15,30 +18,32 @@ import {
   type ReplicatedServers,
 } from './postgresql-servers.ts';
 
-const WRITE = 'insert into paid values (20)';
-const READ = 'select count(*) from paid where n = 20';
-const WAITING = `from pg_stat_activity where wait_event = 'SyncRep'`;
-/** Longer than Patroni needs to notice a failure. */
-const STALL_MS = 30_000;
+const WRITE_SQL = 'insert into paid values (20)';
+const READ_SQL = 'select count(*) from paid where n = 20';
+/** The end of a query that selects the sessions whose commit is waiting for a synchronous standby. */
+const FROM_WAITING_COMMITS = `from pg_stat_activity where wait_event = 'SyncRep'`;
+/** How long a write may stall before it counts as stopped. It's longer than Patroni needs to detect a failure. */
+const STALL_TIMEOUT_MS = 30_000;
 
 export const postgresqlAdapter: DesignAdapter<Move> = {
   model: postgresqlModel,
   async start(recorder: Recorder, settings: SettingValues) {
     const config = toPostgresConfig(settings);
-    const sql = new PostgresCluster(recorder);
+    const postgres = new PostgresCluster(recorder);
     const cluster = await (config.failover === 'patroni'
-      ? startPatroniServers(recorder, sql, config)
-      : startServersWithoutPatroni(recorder, sql, config, formatStandbyNames(settings['names'] ?? 'none')));
+      ? startPatroniServers(recorder, postgres, config)
+      : startServersWithoutPatroni(recorder, postgres, config, formatStandbyNames(settings['names'] ?? 'none')));
     const [primary, ...standbys] = cluster.servers as [PostgresServer, ...PostgresServer[]];
-    await sql.query(primary, 'create table paid (n int)');
-    // A standby that restarts goes back to its last checkpoint, which should at least have the table.
+    await postgres.query(primary, 'create table paid (n int)');
+    // A restarted standby replays from its last checkpoint, so make sure that checkpoint includes the table.
     for (const server of cluster.servers) {
-      await sql.until(server, READ, '0');
-      await sql.query(server, 'checkpoint');
-      const end = await sql.query(primary, 'select pg_current_wal_flush_lsn()');
-      for (const standby of standbys) await sql.until(standby, `select pg_last_wal_replay_lsn() >= '${end}'`, 't');
+      await postgres.until(server, READ_SQL, '0');
+      await postgres.query(server, 'checkpoint');
+      const walEnd = await postgres.query(primary, 'select pg_current_wal_flush_lsn()');
+      for (const standby of standbys)
+        await postgres.until(standby, `select pg_last_wal_replay_lsn() >= '${walEnd}'`, 't');
     }
-    return new LivePostgres(recorder, sql, config, cluster);
+    return new LivePostgres(recorder, postgres, config, cluster);
   },
 };
 
@@ -49,28 +54,30 @@ class LivePostgres implements LiveCluster<Move> {
   readonly #cluster: ReplicatedServers;
   /** The servers that have crashed or are cut off. */
   readonly #failed = new Set<PostgresServer>();
-  /** The process id of each paused WAL sender, by the name of its standby. */
+  /** The process ID of each paused WAL sender, keyed by its standby's name. */
   readonly #senders = new Map<string, number>();
   #primary: PostgresServer;
+  /** Whether the `write` move has finished, so that a later response to the commit needs its own transcript step. */
   #hasWaited = false;
+  /** The response to the client's write, once it has arrived. */
   #commit: CommandResult | null = null;
   #read: { readonly at: PostgresServer; readonly answer: CommandResult } | null = null;
 
-  constructor(recorder: Recorder, sql: PostgresCluster, config: Config, cluster: ReplicatedServers) {
+  constructor(recorder: Recorder, postgres: PostgresCluster, config: Config, cluster: ReplicatedServers) {
     this.#recorder = recorder;
-    this.#sql = sql;
+    this.#sql = postgres;
     this.#config = config;
     this.#cluster = cluster;
     this.#primary = cluster.servers[0] as PostgresServer;
   }
 
   async play(move: Move): Promise<void> {
-    const unplayable = (): never => {
+    const throwUnplayable = (): never => {
       throw new Error(`The move ${JSON.stringify(move)} cannot be played on these servers.`);
     };
-    if (!('server' in move)) return unplayable();
+    if (!('server' in move)) return throwUnplayable();
     const server = this.#cluster.servers[move.server] as PostgresServer;
-    const { crash, cut = unplayable, hang = unplayable, restart = unplayable } = this.#cluster;
+    const { crash, cut = throwUnplayable, hang = throwUnplayable, restart = throwUnplayable } = this.#cluster;
     if (move.kind === 'crash' || move.kind === 'cut' || move.kind === 'lostDisk') this.#failed.add(server);
     switch (move.kind) {
       case 'write':
@@ -80,7 +87,7 @@ class LivePostgres implements LiveCluster<Move> {
       case 'confirm':
         return this.#confirm(server);
       case 'cancel':
-        await this.#sql.type('timeout', server, `select pg_cancel_backend(pid) ${WAITING}`);
+        await this.#sql.type('timeout', server, `select pg_cancel_backend(pid) ${FROM_WAITING_COMMITS}`);
         return void (await waitFor('the commit to return', () => this.#commit));
       case 'read':
         return this.#readAt(server);
@@ -105,21 +112,21 @@ class LivePostgres implements LiveCluster<Move> {
       case 'promote':
         return this.#failOver(server);
       default:
-        return unplayable();
+        return throwUnplayable();
     }
   }
 
   async observe(question: string): Promise<HarmObservation> {
     const commit = this.#commit;
     const hasWarning = commit?.output.includes('canceling wait for synchronous replication') ?? false;
-    const isSaved = commit?.ok === true && (this.#config.trustsCancelled || !hasWarning);
+    const isAcknowledged = commit?.ok === true && (this.#config.trustsCancelled || !hasWarning);
     if (question === 'writesStop') {
-      if (isSaved) return { isHarmed: false, text: 'The write is acknowledged.' };
+      if (isAcknowledged) return { isHarmed: false, text: 'The write is acknowledged.' };
       const isRefused = commit?.output.includes('Connection refused') ?? false;
-      const fate = isRefused
+      const outcome = isRefused
         ? 'fails, because no standby has taken over'
-        : `gets no acknowledgement in ${STALL_MS / 1000} seconds`;
-      return { isHarmed: true, text: `The write ${fate}.` };
+        : `gets no acknowledgement in ${STALL_TIMEOUT_MS / 1000} seconds`;
+      return { isHarmed: true, text: `The write ${outcome}.` };
     }
     if (question === 'lostWrite') {
       if (!(await this.#isUp(this.#primary))) await this.#cluster.restart?.(this.#primary);
@@ -129,59 +136,65 @@ class LivePostgres implements LiveCluster<Move> {
     if (commit === null || this.#read === null || !(this.#read.answer.ok || hasNoTable)) {
       throw new Error('The write or the read got no answer.');
     }
-    const isThere = this.#read.answer.output === '1';
-    const told = isSaved
+    const isWriteVisible = this.#read.answer.output === '1';
+    const clientOutcome = isAcknowledged
       ? `is told that its write succeeded${hasWarning ? ', with a warning' : ''}`
       : 'doesn’t treat its write as successful';
-    // Which of two equal standbys Patroni promotes is a matter of chance.
-    const where = this.#read.at === this.#primary ? 'the primary' : this.#read.at.name;
+    // Patroni picks either of two equivalent standbys by chance, so avoid naming the one that was promoted.
+    const serverName = this.#read.at === this.#primary ? 'the primary' : this.#read.at.name;
     return {
-      isHarmed: isSaved && !isThere,
-      text: `The client ${told}, and in the end ${where} ${isThere ? 'shows' : 'does not show'} that write.`,
+      isHarmed: isAcknowledged && !isWriteVisible,
+      text: `The client ${clientOutcome}, and in the end ${serverName} ${isWriteVisible ? 'shows' : 'does not show'} that write.`,
     };
   }
 
-  /** Starts the commit while everything that it need not wait for is held back. */
-  async #write(at: PostgresServer): Promise<void> {
-    await this.#pauseSenders(at);
+  /**
+   * Pauses WAL sending, replay or flushing, and starts the commit. Returns once the commit has finished or is waiting.
+   */
+  async #write(server: PostgresServer): Promise<void> {
+    await this.#pauseSenders(server);
     for (const standby of this.#config.reads === 'primary' ? [] : this.#standbys) {
       await this.#sql.type('operator', standby, 'select pg_wal_replay_pause()');
       await this.#sql.until(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
     }
-    const writer = await this.#sql.query(at, `select pid from pg_stat_activity where backend_type = 'walwriter'`);
+    const walWriterPid = await this.#sql.query(
+      server,
+      `select pid from pg_stat_activity where backend_type = 'walwriter'`,
+    );
     if (this.#cluster.servers.length === 1) {
-      process.kill(Number(writer), 'SIGSTOP');
-      this.#recorder.event(at.name, 'has its WAL writer paused, to stretch the moment before its next flush');
+      process.kill(Number(walWriterPid), 'SIGSTOP');
+      this.#recorder.event(server.name, 'has its WAL writer paused, to stretch the moment before its next flush');
     }
-    void this.#commitAt(at);
+    void this.#commitAt(server);
     await waitFor(
       'the commit',
-      async () => this.#commit ?? (await this.#sql.query(at, `select count(*) ${WAITING}`)) === '1',
+      async () => this.#commit ?? (await this.#sql.query(server, `select count(*) ${FROM_WAITING_COMMITS}`)) === '1',
     );
     this.#hasWaited = true;
   }
 
-  async #pauseSenders(at: PostgresServer): Promise<void> {
-    const senders = await this.#sql.query(at, 'select application_name, pid from pg_stat_replication');
+  async #pauseSenders(server: PostgresServer): Promise<void> {
+    const senders = await this.#sql.query(server, 'select application_name, pid from pg_stat_replication');
     for (const [, name = '', pid] of senders.matchAll(/^(\w)\|(\d+)$/gm)) this.#senders.set(name, Number(pid));
     for (const pid of this.#senders.values()) process.kill(pid, 'SIGSTOP');
-    if (this.#senders.size > 0) this.#recorder.event(at.name, 'has its WAL senders paused, to imitate replication lag');
+    if (this.#senders.size > 0)
+      this.#recorder.event(server.name, 'has its WAL senders paused, to imitate replication lag');
   }
 
-  /** The load is never committed, so it waits for no standby, and no client is promised any of it. */
+  /** The bulk load is rolled back, so it doesn't wait for any standby, and none of it is acknowledged to a client. */
   async #letStandbysLag(): Promise<void> {
-    const at = this.#primary;
-    await this.#pauseSenders(at);
-    await this.#sql.type('bulk load', at, 'begin; insert into paid select generate_series(100, 200000); rollback');
-    const published = 'ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/status';
-    const end = Number(await this.#sql.query(at, `select pg_current_wal_lsn() - '0/0'`));
+    const primary = this.#primary;
+    await this.#pauseSenders(primary);
+    await this.#sql.type('bulk load', primary, 'begin; insert into paid select generate_series(100, 200000); rollback');
+    const readStatusCommand = 'ETCDCTL_API=3 etcdctl get --print-value-only /service/shop/status';
+    const walEnd = Number(await this.#sql.query(primary, `select pg_current_wal_lsn() - '0/0'`));
     await waitFor(
       'Patroni to publish its position',
-      async () => Number(/"optime":(\d+)/.exec((await this.#recorder.run(published)).output)?.[1]) >= end,
+      async () => Number(/"optime":(\d+)/.exec((await this.#recorder.run(readStatusCommand)).output)?.[1]) >= walEnd,
     );
   }
 
-  /** A server that refuses to start is replaced like any other that has failed. */
+  /** A server that refuses to start is replaced like any other failed server. */
   async #startEmpty(server: PostgresServer): Promise<void> {
     const { startsEmpty } = this.#config;
     const isUp = await startPostgresWithCommand(
@@ -190,65 +203,71 @@ class LivePostgres implements LiveCluster<Move> {
       server,
       buildPostgresStartCommand(server.folder, startsEmpty),
     );
-    const how = startsEmpty
+    const startMethod = startsEmpty
       ? 'by a script that first runs `initdb`, as the Docker image does'
       : 'with `postgres` alone';
-    this.#recorder.event(server.name, `is started ${how}, and ${isUp ? 'accepts connections' : 'ends with an error'}`);
+    this.#recorder.event(
+      server.name,
+      `is started ${startMethod}, and ${isUp ? 'accepts connections' : 'ends with an error'}`,
+    );
     if (!isUp) await this.#failOver(this.#standbys[0]);
   }
 
-  /** An answer that comes after other steps is recorded after them. */
-  async #commitAt(at: PostgresServer): Promise<void> {
-    const command = `psql -Atc "${WRITE}"`;
-    const step = this.#recorder.step({ who: 'client', at: at.name, command });
-    const answer = await this.#recorder.run(command, { at, timeoutMs: 120_000 });
-    (this.#hasWaited ? this.#recorder.step({ who: 'client' }) : step).output = answer.output.split('\n');
-    this.#commit = answer;
+  /** Runs the client's write. If its response arrives after other steps, the response is recorded as a later step. */
+  async #commitAt(server: PostgresServer): Promise<void> {
+    const command = `psql -Atc "${WRITE_SQL}"`;
+    const step = this.#recorder.step({ who: 'client', at: server.name, command });
+    const response = await this.#recorder.run(command, { at: server, timeoutMs: 120_000 });
+    (this.#hasWaited ? this.#recorder.step({ who: 'client' }) : step).output = response.output.split('\n');
+    this.#commit = response;
   }
 
+  /** Resumes the WAL sender for this standby, and waits until the standby has received the write. */
   async #letThrough(name: string): Promise<void> {
     const pid = this.#senders.get(name);
-    const standby = this.#cluster.servers.find((one) => one.name === name);
+    const standby = this.#cluster.servers.find((server) => server.name === name);
     if (pid === undefined || standby === undefined) return;
     this.#senders.delete(name);
-    const end = await this.#sql.query(this.#primary, 'select pg_current_wal_flush_lsn()');
+    const walEnd = await this.#sql.query(this.#primary, 'select pg_current_wal_flush_lsn()');
     this.#recorder.event(name, 'is allowed to receive the write');
     process.kill(pid, 'SIGCONT');
-    await this.#sql.until(standby, `select pg_last_wal_receive_lsn() >= '${end}'`, 't');
+    await this.#sql.until(standby, `select pg_last_wal_receive_lsn() >= '${walEnd}'`, 't');
   }
 
-  /** If the settings make the commit wait, it is given what it waits for, one thing at a time. */
-  async #confirm(at: PostgresServer): Promise<void> {
-    const voters = `select application_name from pg_stat_replication where sync_state in ('sync', 'quorum') order by 1`;
-    const names = (await this.#sql.query(at, voters)).split('\n').filter((name) => this.#senders.has(name));
-    const helps = [
-      ...names.map((name) => () => this.#letThrough(name)),
+  /** If the settings make the commit wait, resumes the WAL senders and then replay, one at a time, until it returns. */
+  async #confirm(server: PostgresServer): Promise<void> {
+    const syncStandbysSql = `select application_name from pg_stat_replication where sync_state in ('sync', 'quorum') order by 1`;
+    const pausedStandbyNames = (await this.#sql.query(server, syncStandbysSql))
+      .split('\n')
+      .filter((name) => this.#senders.has(name));
+    const unblockingSteps = [
+      ...pausedStandbyNames.map((name) => () => this.#letThrough(name)),
       ...this.#standbys.map((standby) => () => this.#sql.type('operator', standby, 'select pg_wal_replay_resume()')),
     ];
-    for (const help of helps) {
+    for (const unblock of unblockingSteps) {
       await sleep(this.#commit ? 0 : 1500);
       if (this.#commit) return;
       this.#recorder.event('client', 'is still waiting for its commit');
-      await help();
+      await unblock();
     }
     await waitFor('the commit to return', () => this.#commit);
   }
 
-  async #readAt(wanted: PostgresServer): Promise<void> {
-    const at = this.#config.reads === 'primary' ? await this.#orPrimary(wanted) : wanted;
-    this.#read = { at, answer: await this.#sql.type('client', at, READ) };
+  async #readAt(requestedServer: PostgresServer): Promise<void> {
+    const server = this.#config.reads === 'primary' ? await this.#orPrimary(requestedServer) : requestedServer;
+    this.#read = { at: server, answer: await this.#sql.type('client', server, READ_SQL) };
   }
 
   async #tryToWrite(): Promise<void> {
     if (this.#failed.has(this.#primary)) await this.#failOver();
-    this.#commit = await this.#sql.type('client', this.#primary, WRITE, STALL_MS);
+    this.#commit = await this.#sql.type('client', this.#primary, WRITE_SQL, STALL_TIMEOUT_MS);
   }
 
-  async #failOver(wanted?: PostgresServer): Promise<void> {
-    this.#primary = await this.#cluster.failOver(this.#primary, this.#standbys, wanted);
+  async #failOver(preferredStandby?: PostgresServer): Promise<void> {
+    this.#primary = await this.#cluster.failOver(this.#primary, this.#standbys, preferredStandby);
   }
 
-  /** A client that looks for a primary stays with any server that says it is one. */
+  /** Returns `server` if it claims to be a primary, because a client would stay with it, or else the current one. */
   async #orPrimary(server: PostgresServer): Promise<PostgresServer> {
     return (await this.#sql.query(server, 'select pg_is_in_recovery()')) === 'f' ? server : this.#primary;
   }
@@ -256,6 +275,6 @@ class LivePostgres implements LiveCluster<Move> {
   #isUp = async (server: PostgresServer): Promise<boolean> => (await this.#sql.query(server, 'select 1')) === '1';
 
   get #standbys(): readonly PostgresServer[] {
-    return this.#cluster.servers.filter((one) => one !== this.#primary && !this.#failed.has(one));
+    return this.#cluster.servers.filter((server) => server !== this.#primary && !this.#failed.has(server));
   }
 }

@@ -1,9 +1,10 @@
+/** The PostgreSQL model's counterexamples that are replayed on real servers. */
 import { withNewerServers } from '../newer-servers.ts';
 import type { RunScripts } from '../recorder.ts';
 import { createDesignRuns } from './design-runs.ts';
 import { postgresqlAdapter } from './postgresql-adapter.ts';
 
-const plain = {
+const asyncPair = {
   standbys: '1',
   zones: '1+1',
   failover: 'hand',
@@ -12,11 +13,11 @@ const plain = {
   commit: 'on',
   reads: 'primary',
 };
-const waiting = { names: 'first-1-B', cancelled: 'saved' };
-const pair = { ...plain, ...waiting };
-const three = { standbys: '2', zones: '1+1+1' };
-const patroni = {
-  ...three,
+const waitForStandby = { names: 'first-1-B', cancelled: 'saved' };
+const syncPair = { ...asyncPair, ...waitForStandby };
+const threeServers = { standbys: '2', zones: '1+1+1' };
+const patroniDefaults = {
+  ...threeServers,
   failover: 'patroni',
   mode: 'off',
   dcs: 'apart',
@@ -25,8 +26,8 @@ const patroni = {
   reads: 'primary',
 };
 
-const onDebian = createDesignRuns(postgresqlAdapter, {
-  'pg-default-failover': { question: 'lostWrite', settings: plain, change: waiting },
+const debianRuns = createDesignRuns(postgresqlAdapter, {
+  'pg-default-failover': { question: 'lostWrite', settings: asyncPair, change: waitForStandby },
   'pg-commit-off': {
     question: 'lostWrite',
     settings: { standbys: '0', zones: '1', commit: 'off' },
@@ -35,62 +36,62 @@ const onDebian = createDesignRuns(postgresqlAdapter, {
   },
   'pg-wrong-standby': {
     question: 'lostWrite',
-    settings: { ...pair, ...three, names: 'any-1-BC' },
+    settings: { ...syncPair, ...threeServers, names: 'any-1-BC' },
     change: { failover: 'furthest' },
   },
   'pg-cancelled-wait': {
     question: 'lostWrite',
-    settings: pair,
+    settings: syncPair,
     ruledOut: ['lostDisk'],
     change: { cancelled: 'unknown' },
   },
-  'pg-old-primary': { question: 'staleRead', settings: plain, change: { fencing: 'fenced' } },
+  'pg-old-primary': { question: 'staleRead', settings: asyncPair, change: { fencing: 'fenced' } },
   'pg-unreplayed-read': {
     question: 'staleRead',
-    settings: { ...pair, reads: 'standby' },
+    settings: { ...syncPair, reads: 'standby' },
     change: { commit: 'remote_apply' },
   },
   'pg-restarted-standby': {
     question: 'staleRead',
-    settings: { ...pair, commit: 'remote_apply', cancelled: 'unknown', reads: 'standby' },
+    settings: { ...syncPair, commit: 'remote_apply', cancelled: 'unknown', reads: 'standby' },
     change: { reads: 'primary' },
   },
   'pg-one-named-standby': {
     question: 'writesStop',
-    settings: { ...pair, ...three, failover: 'furthest' },
+    settings: { ...syncPair, ...threeServers, failover: 'furthest' },
     change: { names: 'first-1-BC' },
   },
   'patroni-default-failover': {
     question: 'lostWrite',
-    settings: patroni,
+    settings: patroniDefaults,
     change: { mode: 'on', strict: 'false', count: '1', cancelled: 'saved' },
   },
   'patroni-strict-pair': {
     question: 'writesStop',
-    settings: { ...patroni, standbys: '1', zones: '1+1', mode: 'on', strict: 'true', cancelled: 'saved' },
+    settings: { ...patroniDefaults, standbys: '1', zones: '1+1', mode: 'on', strict: 'true', cancelled: 'saved' },
     change: { strict: 'false' },
   },
   'patroni-lagging-standbys': {
     question: 'writesStop',
-    settings: patroni,
+    settings: patroniDefaults,
     change: { mode: 'on', strict: 'true', count: '1', maxLag: 'raised', cancelled: 'saved' },
     changeInWords: 'strict synchronous mode and a `maximum_lag_on_failover` of 1 TB',
   },
   'patroni-lagging-sync-standby': {
     question: 'writesStop',
-    settings: { ...patroni, mode: 'on', strict: 'false', count: '1', cancelled: 'saved' },
+    settings: { ...patroniDefaults, mode: 'on', strict: 'false', count: '1', cancelled: 'saved' },
     change: { maxLag: 'raised' },
     changeInWords: 'a `maximum_lag_on_failover` of 1 TB',
   },
 });
 
-const onNewest = createDesignRuns(postgresqlAdapter, {
+const newerServerRuns = createDesignRuns(postgresqlAdapter, {
   'pg-empty-volume': {
     question: 'lostWrite',
-    settings: pair,
+    settings: syncPair,
     change: { emptyVolume: 'refuses' },
     changeInWords: 'a start command that never runs `initdb`',
   },
 });
 
-export const postgresqlDesignRuns: RunScripts = { ...onDebian, ...withNewerServers('postgresql', onNewest) };
+export const postgresqlDesignRuns: RunScripts = { ...debianRuns, ...withNewerServers('postgresql', newerServerRuns) };

@@ -1,4 +1,6 @@
-/** The servers A, B, C … of a PostgreSQL set-up, and the faults that differ with who runs them. */
+/**
+ * Starts the servers A, B, C… for a PostgreSQL configuration. Some faults work differently with and without Patroni.
+ */
 import { postgresServerName, type Config } from '#simulation/design/models/postgresql/settings.ts';
 import { openProxyLink, type ProxyLink } from '../proxy-link.ts';
 import { postgresUserPrefix, createPostgresServer, type PostgresServer, type PostgresCluster } from '../postgresql.ts';
@@ -7,80 +9,92 @@ import { waitFor, type Recorder } from '../recorder.ts';
 export interface ReplicatedServers {
   readonly servers: readonly PostgresServer[];
   readonly crash: (server: PostgresServer) => Promise<void>;
-  /** Replaces the primary in the way that the settings say, and returns the new one. Only an operator takes `wanted`. */
+  /**
+   * Fails over as the settings specify, and returns the resulting primary. `preferredStandby` is only used if the
+   * failover setting is `hand`.
+   */
   readonly failOver: (
-    old: PostgresServer,
+    oldPrimary: PostgresServer,
     standbys: readonly PostgresServer[],
-    wanted?: PostgresServer,
+    preferredStandby?: PostgresServer,
   ) => Promise<PostgresServer>;
-  /** These are absent where the fault cannot be played. */
+  /** The remaining faults are absent if these servers don't support them. */
   readonly cut?: (server: PostgresServer) => void;
   readonly hang?: (server: PostgresServer) => void;
   readonly restart?: (server: PostgresServer) => Promise<void>;
 }
 
-/** The shell command that starts a server. With `startsEmpty`, it does what the entry point of the Docker image does. */
+/**
+ * Builds the shell command that starts a server. With `startsEmpty`, it first initialises an empty data directory, as
+ * the Docker image's entry point does.
+ */
 export const buildPostgresStartCommand = (folder: string, startsEmpty: boolean): string =>
   `${startsEmpty ? `test -s ${folder}/PG_VERSION || initdb -D ${folder} -U postgres -A trust -N --locale=C; ` : ''}exec postgres -D ${folder} -k ''`;
 
-/** Returns whether the server came up. */
+/** Returns whether the server started successfully. */
 export async function startPostgresWithCommand(
   recorder: Recorder,
-  sql: PostgresCluster,
+  postgres: PostgresCluster,
   server: PostgresServer,
-  line: string,
+  command: string,
 ): Promise<boolean> {
-  server.process = recorder.start([...postgresUserPrefix, 'bash', '-c', line], server.environment, {
+  server.process = recorder.start([...postgresUserPrefix, 'bash', '-c', command], server.environment, {
     logFile: `${server.name}.log`,
   });
-  recorder.atTheEnd(() => sql.kill(server));
-  let hasEnded = false;
-  void server.process.exited.then(() => (hasEnded = true));
-  await waitFor(server.name, async () => hasEnded || (await sql.query(server, 'select 1')) === '1');
-  return !hasEnded;
+  recorder.atTheEnd(() => postgres.kill(server));
+  let hasExited = false;
+  void server.process.exited.then(() => (hasExited = true));
+  await waitFor(server.name, async () => hasExited || (await postgres.query(server, 'select 1')) === '1');
+  return !hasExited;
 }
 
 export const createPostgresServers = (recorder: Recorder, { zones }: Config): readonly PostgresServer[] =>
   zones.map((_, id) => createPostgresServer(recorder, postgresServerName(id), 5432 + id));
 
-/** Servers without Patroni. Where the settings name a failover tool, this code stands in for it. */
+/** Starts servers without Patroni. If the settings specify a failover tool, this code imitates it. */
 export async function startServersWithoutPatroni(
   recorder: Recorder,
-  sql: PostgresCluster,
+  postgres: PostgresCluster,
   config: Config,
   standbyNames: string,
 ): Promise<ReplicatedServers> {
   const servers = createPostgresServers(recorder, config);
-  const [first, ...others] = servers as [PostgresServer, ...PostgresServer[]];
+  const [firstPrimary, ...firstStandbys] = servers as [PostgresServer, ...PostgresServer[]];
   const links: { readonly ends: readonly PostgresServer[]; readonly link: ProxyLink }[] = [];
-  const isCrashed = new Set<PostgresServer>();
+  const crashedServers = new Set<PostgresServer>();
 
-  async function connectionFrom(standby: PostgresServer, primary: PostgresServer): Promise<string> {
+  /** Opens a proxy from a standby to its primary, and returns the connection string that goes through it. */
+  async function openReplicationLink(standby: PostgresServer, primary: PostgresServer): Promise<string> {
     const port = 6000 + links.length;
     links.push({ ends: [standby, primary], link: await openProxyLink(recorder, port, primary.port) });
     return `host=127.0.0.1 port=${port} user=postgres application_name=${standby.name}`;
   }
 
   async function crash(server: PostgresServer): Promise<void> {
-    isCrashed.add(server);
-    await sql.crash(server);
+    crashedServers.add(server);
+    await postgres.crash(server);
   }
 
-  async function furthestOf(standbys: readonly PostgresServer[]): Promise<PostgresServer> {
-    const positions: number[] = [];
+  async function findMostAdvancedStandby(standbys: readonly PostgresServer[]): Promise<PostgresServer> {
+    const walPositions: number[] = [];
     for (const standby of standbys) {
-      const { output } = await sql.type('failover tool', standby, `select pg_last_wal_receive_lsn() - '0/0'`);
-      positions.push(Number(output));
+      const { output } = await postgres.type('failover tool', standby, `select pg_last_wal_receive_lsn() - '0/0'`);
+      walPositions.push(Number(output));
     }
-    return standbys[positions.indexOf(Math.max(...positions))] as PostgresServer;
+    return standbys[walPositions.indexOf(Math.max(...walPositions))] as PostgresServer;
   }
 
-  await sql.startPrimary(
+  await postgres.startPrimary(
     { fsync: 'on', synchronous_commit: config.commit, synchronous_standby_names: standbyNames },
-    first,
+    firstPrimary,
   );
-  for (const standby of others) await sql.startCopy(standby, await connectionFrom(standby, first));
-  await sql.until(first, `select count(*) from pg_stat_replication where state = 'streaming'`, `${others.length}`);
+  for (const standby of firstStandbys)
+    await postgres.startCopy(standby, await openReplicationLink(standby, firstPrimary));
+  await postgres.until(
+    firstPrimary,
+    `select count(*) from pg_stat_replication where state = 'streaming'`,
+    `${firstStandbys.length}`,
+  );
 
   return {
     servers,
@@ -90,30 +104,34 @@ export async function startServersWithoutPatroni(
       recorder.event('network', `${server.name} is cut off from the other servers`);
     },
     async restart(server) {
-      // Only a standby heeds this, and only once its data is consistent.
+      // The delay only affects a standby, and only once its data is consistent.
       const isStandby = (await recorder.run(`test -e ${server.folder}/standby.signal`)).ok;
-      await sql.start(server, ['-c', 'recovery_min_apply_delay=1h']);
-      isCrashed.delete(server);
+      await postgres.start(server, ['-c', 'recovery_min_apply_delay=1h']);
+      crashedServers.delete(server);
       recorder.event(
         server.name,
         `starts again${isStandby ? ', with `recovery_min_apply_delay` to imitate a long replay' : ''}`,
       );
     },
-    async failOver(old, standbys, wanted) {
-      if (config.failover === 'nobody') return old;
+    async failOver(oldPrimary, standbys, preferredStandby) {
+      if (config.failover === 'nobody') return oldPrimary;
       const who = config.isByHand ? 'operator' : 'failover tool';
-      const next = config.failover === 'hand' ? (wanted ?? old) : await furthestOf(standbys);
-      if (next === old) return old;
-      if (config.isFenced && !isCrashed.has(old)) {
-        recorder.event(who, `switches ${old.name} off`);
-        await crash(old);
+      const newPrimary =
+        config.failover === 'hand' ? (preferredStandby ?? oldPrimary) : await findMostAdvancedStandby(standbys);
+      if (newPrimary === oldPrimary) return oldPrimary;
+      if (config.isFenced && !crashedServers.has(oldPrimary)) {
+        recorder.event(who, `switches ${oldPrimary.name} off`);
+        await crash(oldPrimary);
       }
-      await sql.type(who, next, 'select pg_promote()');
-      for (const standby of standbys.filter((one) => one !== next)) {
-        await sql.query(standby, `alter system set primary_conninfo = '${await connectionFrom(standby, next)}'`);
-        await sql.query(standby, 'select pg_reload_conf(), pg_wal_replay_resume()');
+      await postgres.type(who, newPrimary, 'select pg_promote()');
+      for (const standby of standbys.filter((server) => server !== newPrimary)) {
+        await postgres.query(
+          standby,
+          `alter system set primary_conninfo = '${await openReplicationLink(standby, newPrimary)}'`,
+        );
+        await postgres.query(standby, 'select pg_reload_conf(), pg_wal_replay_resume()');
       }
-      return next;
+      return newPrimary;
     },
   };
 }

@@ -1,17 +1,17 @@
-/** What a design model says about a case, and about the moves that were played earlier. */
+/** Asks a design model for a case's counterexample, and checks previously recorded moves against the model. */
 import { computeDesignAnswers, type Finding } from '#simulation/design/answers.ts';
 import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 import { createStateGraph } from '#simulation/design/state-graph.ts';
 import type { DesignCase } from './adapter.ts';
 
-/** The shortest harmful run, as the app would show it. Throws without one. */
-export function predictCounterexample(model: DesignModel, asked: Omit<DesignCase, 'change'>): Finding {
-  const { question, ruledOut = [], scope = 'servers' } = asked;
-  const alone = { ...model, questions: model.questions.filter(({ id }) => id === question) };
-  const { answers } = computeDesignAnswers(alone, {
+/** Returns the shortest harmful run, as the app would show it. Throws if there isn't one. */
+export function predictCounterexample(model: DesignModel, designCase: Omit<DesignCase, 'change'>): Finding {
+  const { question, ruledOut = [], scope = 'servers' } = designCase;
+  const singleQuestionModel = { ...model, questions: model.questions.filter(({ id }) => id === question) };
+  const { answers } = computeDesignAnswers(singleQuestionModel, {
     model: model.id,
-    settings: requireExplicitSettings(model, asked.settings),
+    settings: requireExplicitSettings(model, designCase.settings),
     ruledOut,
   });
   const finding = answers[0]?.[scope];
@@ -20,18 +20,23 @@ export function predictCounterexample(model: DesignModel, asked: Omit<DesignCase
 }
 
 /**
- * Throws unless every setting is named, so that a new default of the form changes no case. Only a setting that was added
- * later may be left out, because its default never changes.
+ * Throws unless every setting is specified, so that changing a default in the design form can't change a case. Only a
+ * setting that was added later may be omitted, because its default never changes.
  */
-export function requireExplicitSettings(model: DesignModel, named: SettingValues): SettingValues {
-  const settings = validateDesignSettings(model, named);
+export function requireExplicitSettings(model: DesignModel, explicitSettings: SettingValues): SettingValues {
+  const settings = validateDesignSettings(model, explicitSettings);
   if (!settings.ok) throw new Error(settings.error);
-  const unnamed = model.settings.find(({ id, isAdded }) => !isAdded && id in settings.value && !(id in named));
-  if (unnamed) throw new Error(`The case does not name the setting ${unnamed.id}.`);
+  const omittedSetting = model.settings.find(
+    ({ id, isAdded }) => !isAdded && id in settings.value && !(id in explicitSettings),
+  );
+  if (omittedSetting) throw new Error(`The case does not name the setting ${omittedSetting.id}.`);
   return settings.value;
 }
 
-/** How many faults the moves hold, or `null` unless the model allows them and they end in the harm. Each move is JSON. */
+/**
+ * Replays JSON-encoded moves in the model, and returns how many of them are faults. Returns `null` if the model doesn't
+ * allow the moves, or if they don't end in the harm.
+ */
 export function countFaultsInReplay(
   model: DesignModel,
   settings: SettingValues,
@@ -42,13 +47,15 @@ export function countFaultsInReplay(
   if (search === undefined) return null;
   const { system, isHarmed } = search;
   let state: unknown = system.init();
-  let faults = 0;
-  for (const text of moves) {
-    const move: unknown = (system.allMoves ?? system.moves)(state).find((one) => JSON.stringify(one) === text);
+  let faultCount = 0;
+  for (const moveJson of moves) {
+    const move: unknown = (system.allMoves ?? system.moves)(state).find(
+      (candidate) => JSON.stringify(candidate) === moveJson,
+    );
     if (move === undefined) return null;
-    if (system.faultOf(move, state) !== null) faults += 1;
+    if (system.faultOf(move, state) !== null) faultCount += 1;
     state = system.apply(state, move);
   }
   const graph = createStateGraph({ ...system, init: () => state });
-  return isHarmed(state, (goal) => graph.canReach(graph.start, goal)) ? faults : null;
+  return isHarmed(state, (goal) => graph.canReach(graph.start, goal)) ? faultCount : null;
 }

@@ -1,4 +1,4 @@
-/** The counterexamples of the Redis model that are played on real servers. */
+/** The Redis model's counterexamples that are replayed on real servers. */
 import { redisModel } from '#simulation/design/models/redis/model.ts';
 import type { Move } from '#simulation/design/models/redis/moves.ts';
 import { toRedisConfig, type Config } from '#simulation/design/models/redis/settings.ts';
@@ -10,16 +10,16 @@ import { openMachineNetwork } from './machine-network.ts';
 import { LiveRedis } from './redis-cluster.ts';
 import { getRealisticRedisTimers, shortRedisTimers, startRedisServers, type RedisTimers } from './redis-servers.ts';
 
-const adapterWith = (timersFor: (config: Config) => RedisTimers): DesignAdapter<Move> => ({
+const createAdapter = (getTimers: (config: Config) => RedisTimers): DesignAdapter<Move> => ({
   model: redisModel,
   start: async (recorder, settings) => {
     const config = toRedisConfig(settings);
     const network = await openMachineNetwork(recorder);
-    return new LiveRedis(recorder, config, network, await startRedisServers(recorder, config, timersFor(config)));
+    return new LiveRedis(recorder, config, network, await startRedisServers(recorder, config, getTimers(config)));
   },
 });
 
-const three = {
+const threeServers = {
   replicas: '2',
   zones: '1+1+1',
   persistence: 'rdb',
@@ -30,44 +30,48 @@ const three = {
   restart: 'automatic',
   reads: 'master',
 };
-const pair = { ...three, replicas: '1', zones: '1+1' };
+const twoServers = { ...threeServers, replicas: '1', zones: '1+1' };
 
-const older = createDesignRuns(
-  adapterWith(() => shortRedisTimers),
+const debianRuns = createDesignRuns(
+  createAdapter(() => shortRedisTimers),
   {
     'sentinel-loses-write': {
       question: 'lostWrite',
-      settings: three,
+      settings: threeServers,
       change: { wait: 'wait-2', count: 'checked', restart: 'held' },
     },
-    'sentinel-two-masters': { question: 'twoMasters', settings: three, change: { 'min-replicas': '1' } },
-    'sentinel-pair': { question: 'writesStop', settings: pair, change: { sentinels: 'witness' } },
-    'empty-master': { question: 'lostData', settings: { ...three, persistence: 'none' }, change: { restart: 'held' } },
+    'sentinel-two-masters': { question: 'twoMasters', settings: threeServers, change: { 'min-replicas': '1' } },
+    'sentinel-pair': { question: 'writesStop', settings: twoServers, change: { sentinels: 'witness' } },
+    'empty-master': {
+      question: 'lostData',
+      settings: { ...threeServers, persistence: 'none' },
+      change: { restart: 'held' },
+    },
     'redis-replica-read': {
       question: 'staleRead',
-      settings: { ...three, reads: 'replica' },
+      settings: { ...threeServers, reads: 'replica' },
       change: { reads: 'master' },
     },
     'wait-count-ignored': {
       question: 'lostWrite',
-      settings: { ...pair, persistence: 'always', wait: 'wait-1', count: 'ignored', sentinels: 'witness' },
+      settings: { ...twoServers, persistence: 'always', wait: 'wait-1', count: 'ignored', sentinels: 'witness' },
       change: { count: 'checked' },
     },
   },
 );
 
-const newer = createDesignRuns(adapterWith(getRealisticRedisTimers), {
+const newerServerRuns = createDesignRuns(createAdapter(getRealisticRedisTimers), {
   'redis-empty-volume': {
     question: 'lostData',
-    settings: { ...three, persistence: 'always' },
+    settings: { ...threeServers, persistence: 'always' },
     change: { restart: 'held' },
   },
   'sentinel-quick-failover': {
     question: 'twoMasters',
-    settings: { ...three, 'min-replicas': '1', 'down-after': 'shorter' },
+    settings: { ...threeServers, 'min-replicas': '1', 'down-after': 'shorter' },
     change: { 'down-after': 'longer' },
     changeInWords: '`down-after-milliseconds 15000` instead of 5000',
   },
 });
 
-export const redisDesignRuns: RunScripts = { ...older, ...withNewerServers('redis-server', newer) };
+export const redisDesignRuns: RunScripts = { ...debianRuns, ...withNewerServers('redis-server', newerServerRuns) };

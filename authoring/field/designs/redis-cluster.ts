@@ -1,4 +1,4 @@
-/** Plays the moves of the Redis model on real servers. Failovers are left to real Sentinels. */
+/** Performs the Redis model's moves on real servers. Real Sentinels carry out the failovers. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Move } from '#simulation/design/models/redis/moves.ts';
 import type { Config } from '#simulation/design/models/redis/settings.ts';
@@ -9,7 +9,7 @@ import { simulateVolumeLoss, type RedisProcess, type RedisServers } from './redi
 
 type Undo = () => Promise<void>;
 
-const patiently = { timeoutMs: 90_000, everyMs: 200 };
+const WAIT_OPTIONS = { timeoutMs: 90_000, everyMs: 200 };
 
 export class LiveRedis implements LiveCluster<Move> {
   readonly #recorder: Recorder;
@@ -18,13 +18,16 @@ export class LiveRedis implements LiveCluster<Move> {
   readonly #servers: RedisProcess[];
   readonly #sentinels: RedisServers['sentinels'];
   readonly #timers: RedisServers['timers'];
-  /** The replicas from which the write is still held back. */
+  /** The replicas that the write is still held back from, each with a function that lets it through. */
   readonly #delays = new Map<RedisProcess, Undo>();
+  /** A function to heal each network partition. */
   readonly #cuts: Undo[] = [];
   /** The processes that are dead or cut off. */
   readonly #away = new Set<RedisProcess>();
   #master: RedisProcess;
+  /** Resolves to whether the client treats its latest write as acknowledged. */
   #answer: Promise<boolean> = Promise.resolve(false);
+  /** The output of the latest `read` move. */
   #read: string | null = null;
 
   constructor(
@@ -83,12 +86,12 @@ export class LiveRedis implements LiveCluster<Move> {
   }
 
   async observe(question: string): Promise<HarmObservation> {
-    const seen = (isHarmed: boolean, harm: string, none: string): HarmObservation => ({
+    const toObservation = (isHarmed: boolean, harmText: string, noHarmText: string): HarmObservation => ({
       isHarmed,
-      text: isHarmed ? harm : none,
+      text: isHarmed ? harmText : noHarmText,
     });
     if (question === 'writesStop') {
-      return seen(
+      return toObservation(
         !(await this.#writesAgain()),
         'For ten times `down-after-milliseconds`, no replica was promoted, and no write succeeded.',
         'Sentinel promoted the replica, which acknowledged the next write.',
@@ -98,11 +101,15 @@ export class LiveRedis implements LiveCluster<Move> {
       const values = [];
       for (const server of this.#servers) values.push(await this.#get(server));
       const isEmpty = values.every((value) => value === '(nil)');
-      return seen(isEmpty, 'Every server has lost x, which was written long before.', 'The servers still have x.');
+      return toObservation(
+        isEmpty,
+        'Every server has lost x, which was written long before.',
+        'The servers still have x.',
+      );
     }
     if (!(await this.#answer)) return { isHarmed: false, text: 'The client was told that its write had failed.' };
     if (question === 'staleRead') {
-      return seen(
+      return toObservation(
         this.#read !== '"2"',
         'A read missed the acknowledged write.',
         'The read saw the acknowledged write.',
@@ -110,7 +117,7 @@ export class LiveRedis implements LiveCluster<Move> {
     }
     if (this.#cuts.length > 0) await this.#rejoin();
     const isLost = (await this.#get(this.#master)) !== '"2"';
-    return seen(
+    return toObservation(
       isLost,
       'The write was acknowledged, and the master does not have it.',
       'The master has the acknowledged write.',
@@ -119,21 +126,21 @@ export class LiveRedis implements LiveCluster<Move> {
 
   #server = (node: number): RedisProcess => this.#servers[node] as RedisProcess;
 
-  #get = async (at: RedisProcess): Promise<string> =>
-    (await this.#recorder.type('reader', 'redis-cli GET x', { at })).output;
+  #get = async (server: RedisProcess): Promise<string> =>
+    (await this.#recorder.type('reader', 'redis-cli GET x', { at: server })).output;
 
-  /** Whether the client takes the write as acknowledged. */
-  async #write(at: RedisProcess): Promise<boolean> {
+  /** Returns whether the client treats the write as acknowledged. */
+  async #write(server: RedisProcess): Promise<boolean> {
     const { waitCommand, waitCount, ignoresCount } = this.#config;
     const command =
       waitCommand === null ? 'redis-cli SET x 2' : `printf 'SET x 2\\n${waitCommand} 3000\\n' | redis-cli`;
-    const { output } = await this.#recorder.type('client', command, { at });
-    const count = Number(/\(integer\) (\d+)/.exec(output)?.[1] ?? 0);
-    return output.startsWith('OK') && (ignoresCount || count >= waitCount);
+    const { output } = await this.#recorder.type('client', command, { at: server });
+    const ackCount = Number(/\(integer\) (\d+)/.exec(output)?.[1] ?? 0);
+    return output.startsWith('OK') && (ignoresCount || ackCount >= waitCount);
   }
 
   async #writeWithDelay(master: RedisProcess): Promise<void> {
-    for (const replica of this.#servers.filter((one) => one !== master)) {
+    for (const replica of this.#servers.filter((server) => server !== master)) {
       this.#delays.set(replica, await this.#network.block([master.address], [replica.address]));
     }
     this.#recorder.event(
@@ -145,7 +152,7 @@ export class LiveRedis implements LiveCluster<Move> {
     if (this.#config.waitCommand === null) await this.#answer;
   }
 
-  /** Lag is no fault and passes by itself, so a client that waits gets its answer before the next step. */
+  /** Lag isn't a fault and clears by itself, so a waiting client gets its response before the next step. */
   async #letClientFinish(): Promise<void> {
     if (this.#config.waitCommand === null || this.#delays.size === 0) return;
     this.#recorder.event('network', 'lets the write through while the client is waiting');
@@ -158,14 +165,14 @@ export class LiveRedis implements LiveCluster<Move> {
     this.#delays.clear();
   }
 
-  async #kill(node: number, isMachine: boolean): Promise<void> {
+  async #kill(node: number, isPowerLoss: boolean): Promise<void> {
     await this.#letClientFinish();
     const server = this.#server(node);
-    if (isMachine && this.#config.hasAof) throw new Error('Killing a process does not lose unflushed data.');
-    if (isMachine) this.#recorder.event(server.name, 'loses power, which we imitate by killing everything on it');
-    for (const one of isMachine ? this.#processesOn([node]) : [server]) {
-      await this.#recorder.kill(one);
-      this.#away.add(one);
+    if (isPowerLoss && this.#config.hasAof) throw new Error('Killing a process does not lose unflushed data.');
+    if (isPowerLoss) this.#recorder.event(server.name, 'loses power, which we imitate by killing everything on it');
+    for (const victim of isPowerLoss ? this.#processesOn([node]) : [server]) {
+      await this.#recorder.kill(victim);
+      this.#away.add(victim);
     }
   }
 
@@ -181,11 +188,13 @@ export class LiveRedis implements LiveCluster<Move> {
     nodes.flatMap((node) => [this.#server(node), this.#sentinels.get(node) ?? []].flat());
 
   async #cut(nodes: readonly number[]): Promise<void> {
-    const far = this.#processesOn(nodes);
-    const near = [...this.#servers, ...this.#sentinels.values()].filter((one) => !far.includes(one));
-    const addresses = (all: readonly RedisProcess[]): string[] => all.map(({ address }) => address);
-    this.#cuts.push(await this.#network.block(addresses(far), addresses(near)));
-    for (const one of far) this.#away.add(one);
+    const cutOffProcesses = this.#processesOn(nodes);
+    const otherProcesses = [...this.#servers, ...this.#sentinels.values()].filter(
+      (redis) => !cutOffProcesses.includes(redis),
+    );
+    const toAddresses = (processes: readonly RedisProcess[]): string[] => processes.map(({ address }) => address);
+    this.#cuts.push(await this.#network.block(toAddresses(cutOffProcesses), toAddresses(otherProcesses)));
+    for (const redis of cutOffProcesses) this.#away.add(redis);
     const names = nodes.map((node) => this.#server(node).name).join(' and ');
     this.#recorder.event('network', `drops all packets between ${names} and the other machines`);
   }
@@ -198,50 +207,63 @@ export class LiveRedis implements LiveCluster<Move> {
 
   async #rejoin(): Promise<void> {
     await this.#heal();
-    for (const server of this.#servers.filter((one) => this.#away.has(one))) await this.#follow(server);
+    for (const server of this.#servers.filter((candidate) => this.#away.has(candidate))) await this.#follow(server);
   }
 
+  /** Lets a replica reach the master, and waits until it has synchronised. */
   async #follow(server: RedisProcess): Promise<void> {
     if (server === this.#master) return;
     await this.#delays.get(server)?.();
-    const isLinked = async (): Promise<boolean> => {
-      const own = await server.ask('INFO replication');
-      const masters = await this.#master.ask('INFO replication');
-      return own.includes('master_link_status:up') && own.includes(/master_replid:\w+/.exec(masters)?.[0] ?? 'none');
+    const isSynchronised = async (): Promise<boolean> => {
+      const replicaInfo = await server.ask('INFO replication');
+      const masterInfo = await this.#master.ask('INFO replication');
+      return (
+        replicaInfo.includes('master_link_status:up') &&
+        replicaInfo.includes(/master_replid:\w+/.exec(masterInfo)?.[0] ?? 'none')
+      );
     };
-    await waitFor(`${server.name} to follow`, isLinked, patiently);
+    await waitFor(`${server.name} to follow`, isSynchronised, WAIT_OPTIONS);
     this.#recorder.event(server.name, `has synchronised with the master ${this.#master.name}`);
   }
 
-  /** The server that a client's Sentinel names as the master. */
+  /** Returns the server that a reachable Sentinel reports as the master. */
   async #namedMaster(): Promise<RedisProcess | undefined> {
-    const sentinel = [...this.#sentinels.values()].find((one) => !this.#away.has(one));
-    const named = (await sentinel?.ask('SENTINEL get-master-addr-by-name main'))?.split('\n')[0];
-    return this.#servers.find(({ address }) => address === named);
+    const sentinel = [...this.#sentinels.values()].find((candidate) => !this.#away.has(candidate));
+    const masterAddress = (await sentinel?.ask('SENTINEL get-master-addr-by-name main'))?.split('\n')[0];
+    return this.#servers.find(({ address }) => address === masterAddress);
   }
 
-  /** Sentinel chooses among equal replicas by chance, so the one that it chooses gets the name that the model expects. */
-  async #awaitFailover(expected: RedisProcess): Promise<void> {
-    const isNew = (one?: RedisProcess): RedisProcess | undefined => (one === this.#master ? undefined : one);
-    const chosen = await waitFor('a failover', async () => isNew(await this.#namedMaster()), patiently);
-    const from = this.#servers.indexOf(chosen);
-    const to = this.#servers.indexOf(expected);
-    [this.#servers[from], this.#servers[to]] = [expected, chosen];
-    [chosen.name, expected.name] = [expected.name, chosen.name];
-    this.#master = chosen;
+  /** Sentinel picks among equivalent replicas by chance, so the one it promotes is given the name the model expects. */
+  async #awaitFailover(expectedServer: RedisProcess): Promise<void> {
+    const unlessCurrentMaster = (server?: RedisProcess): RedisProcess | undefined =>
+      server === this.#master ? undefined : server;
+    const promotedServer = await waitFor(
+      'a failover',
+      async () => unlessCurrentMaster(await this.#namedMaster()),
+      WAIT_OPTIONS,
+    );
+    const promotedIndex = this.#servers.indexOf(promotedServer);
+    const expectedIndex = this.#servers.indexOf(expectedServer);
+    [this.#servers[promotedIndex], this.#servers[expectedIndex]] = [expectedServer, promotedServer];
+    [promotedServer.name, expectedServer.name] = [expectedServer.name, promotedServer.name];
+    this.#master = promotedServer;
     this.#recorder.event(
       'Sentinel',
-      `promotes ${chosen.name}, with down-after-milliseconds shortened to ${this.#timers.downAfterMs}`,
+      `promotes ${promotedServer.name}, with down-after-milliseconds shortened to ${this.#timers.downAfterMs}`,
     );
   }
 
+  /** Allows time for a failover, and returns whether a write to the reported master then succeeds. */
   async #writesAgain(): Promise<boolean> {
-    const isReplaced = async (): Promise<boolean> => (await this.#namedMaster()) !== this.#master;
-    await waitFor('a failover', isReplaced, { timeoutMs: 10 * this.#timers.downAfterMs, everyMs: 200 }).catch(
+    const isMasterReplaced = async (): Promise<boolean> => (await this.#namedMaster()) !== this.#master;
+    await waitFor('a failover', isMasterReplaced, { timeoutMs: 10 * this.#timers.downAfterMs, everyMs: 200 }).catch(
       () => null,
     );
-    const at = (await this.#namedMaster()) ?? this.#master;
-    this.#recorder.event('Sentinel', `${at === this.#master ? 'still names' : 'names'} ${at.name} as the master`);
-    return this.#write(at);
+    const master = (await this.#namedMaster()) ?? this.#master;
+    this.#recorder.event(
+      'Sentinel',
+      `${master === this.#master ? 'still names' : 'names'} ${master.name} as the master`,
+    );
+    return this.#write(master);
   }
 }

@@ -1,12 +1,13 @@
-/** Starts Redis servers and Sentinels with the settings of the design model. */
+/** Starts Redis servers and Sentinels with the design model's settings. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Config } from '#simulation/design/models/redis/settings.ts';
 import { unstartedProcess, waitFor, type Recorder, type FieldServer } from '../recorder.ts';
 
 export interface RedisProcess extends FieldServer {
+  /** The process's own loopback IP address. */
   readonly address: string;
-  /** Holds its data. The configuration file is elsewhere. */
+  /** The data directory. The configuration file is outside it. */
   readonly folder: string;
   readonly start: () => Promise<void>;
   /** Sends a command without recording it. */
@@ -15,7 +16,7 @@ export interface RedisProcess extends FieldServer {
 
 export interface RedisServers {
   readonly servers: readonly RedisProcess[];
-  /** By the number of the machine in the model. */
+  /** Keyed by the machine's index in the model. */
   readonly sentinels: ReadonlyMap<number, RedisProcess>;
   readonly timers: RedisTimers;
 }
@@ -25,18 +26,20 @@ export interface RedisTimers {
   readonly maxLagMs: number;
 }
 
-/** The defaults are 30 and 10 seconds. Both are shortened, and keep their order. */
+/** Redis's defaults are 30 and 10 seconds. These are shorter, but `downAfterMs` is still the longer of the two. */
 export const shortRedisTimers: RedisTimers = { downAfterMs: 4000, maxLagMs: 2000 };
 
-/** Values that the form's choice stands for, with the default of `min-replicas-max-lag`. */
+/**
+ * Returns a realistic `down-after-milliseconds` for the design form's choice, and the default `min-replicas-max-lag`.
+ */
 export const getRealisticRedisTimers = ({ failsOverEarly }: Config): RedisTimers => ({
   downAfterMs: failsOverEarly ? 5000 : 15_000,
   maxLagMs: 10_000,
 });
 
-const FIRST_MASTER = '127.0.0.11';
+const INITIAL_MASTER_ADDRESS = '127.0.0.11';
 
-/** When it returns, x is 1 in the memory of every server, and on its disk if it has persistence. */
+/** When this resolves, x is 1 in every server's memory, and also on disk if persistence is enabled. */
 export async function startRedisServers(
   recorder: Recorder,
   config: Config,
@@ -45,9 +48,9 @@ export async function startRedisServers(
   const servers = config.machines
     .slice(0, config.servers)
     .map(({ name }, node) =>
-      newProcess(recorder, name, `127.0.0.${11 + node}`, [
-        ...serverLines(config, timers),
-        ...(node === 0 ? [] : [`replicaof ${FIRST_MASTER} 6379`]),
+      createRedisProcess(recorder, name, `127.0.0.${11 + node}`, [
+        ...buildServerConfig(config, timers),
+        ...(node === 0 ? [] : [`replicaof ${INITIAL_MASTER_ADDRESS} 6379`]),
       ]),
     );
   for (const server of servers) await server.start();
@@ -57,45 +60,55 @@ export async function startRedisServers(
 
   const sentinels = new Map<number, RedisProcess>();
   config.machines.forEach(({ name, hasSentinel }, node) => {
-    const title = node < config.servers ? `Sentinel on ${name}` : name;
+    const sentinelName = node < config.servers ? `Sentinel on ${name}` : name;
     if (hasSentinel) {
-      sentinels.set(node, newProcess(recorder, title, `127.0.0.${21 + node}`, sentinelLines(config, timers)));
+      sentinels.set(
+        node,
+        createRedisProcess(recorder, sentinelName, `127.0.0.${21 + node}`, buildSentinelConfig(config, timers)),
+      );
     }
   });
   for (const sentinel of sentinels.values()) await sentinel.start();
-  const known = `slaves=${servers.length - 1},sentinels=${sentinels.size}`;
+  const expectedInfo = `slaves=${servers.length - 1},sentinels=${sentinels.size}`;
   for (const { ask } of sentinels.values()) {
-    await waitFor('the Sentinels to meet', async () => (await ask('INFO sentinel')).includes(known), { everyMs: 200 });
+    await waitFor('the Sentinels to meet', async () => (await ask('INFO sentinel')).includes(expectedInfo), {
+      everyMs: 200,
+    });
   }
   recorder.event('client', 'has set x to 1, and every server has it');
   return { servers, sentinels, timers };
 }
 
-const serverLines = (config: Config, { maxLagMs }: RedisTimers): readonly string[] => [
-  ...persistenceLines(config),
+const buildServerConfig = (config: Config, { maxLagMs }: RedisTimers): readonly string[] => [
+  ...buildPersistenceConfig(config),
   `min-replicas-to-write ${config.minReplicas}`,
   `min-replicas-max-lag ${maxLagMs / 1000}`,
   'repl-diskless-sync-delay 0',
 ];
 
-const sentinelLines = ({ sentinelMajority }: Config, { downAfterMs }: RedisTimers): readonly string[] => [
-  `sentinel monitor main ${FIRST_MASTER} 6379 ${sentinelMajority}`,
+const buildSentinelConfig = ({ sentinelMajority }: Config, { downAfterMs }: RedisTimers): readonly string[] => [
+  `sentinel monitor main ${INITIAL_MASTER_ADDRESS} 6379 ${sentinelMajority}`,
   `sentinel down-after-milliseconds main ${downAfterMs}`,
   'sentinel failover-timeout main 6000',
 ];
 
-function persistenceLines({ persistence, hasAof }: Config): readonly string[] {
+function buildPersistenceConfig({ persistence, hasAof }: Config): readonly string[] {
   if (hasAof) return ['appendonly yes', `appendfsync ${persistence}`];
   return persistence === 'none' ? ['save ""'] : [];
 }
 
-/** The lines of its configuration decide whether it is a server or a Sentinel. */
-function newProcess(recorder: Recorder, name: string, address: string, lines: readonly string[]): RedisProcess {
-  const isSentinel = lines.some((line) => line.startsWith('sentinel '));
+/** Creates a process without starting it. `configLines` determines whether it's a server or a Sentinel. */
+function createRedisProcess(
+  recorder: Recorder,
+  name: string,
+  address: string,
+  configLines: readonly string[],
+): RedisProcess {
+  const isSentinel = configLines.some((line) => line.startsWith('sentinel '));
   const port = isSentinel ? 26_379 : 6379;
   const folder = join(recorder.folder, address);
-  const file = `${folder}.conf`;
-  const common = [
+  const configFile = `${folder}.conf`;
+  const commonLines = [
     `port ${port}`,
     `bind ${address}`,
     `bind-source-addr ${address}`,
@@ -103,16 +116,17 @@ function newProcess(recorder: Recorder, name: string, address: string, lines: re
     `dir ${folder}`,
   ];
   mkdirSync(folder);
-  writeFileSync(file, [...common, ...lines, ''].join('\n'));
+  writeFileSync(configFile, [...commonLines, ...configLines, ''].join('\n'));
   const server: RedisProcess = {
     name,
     address,
     folder,
+    // An exported Bash function adds the host, so that the transcript can show a plain `redis-cli` command.
     environment: { 'BASH_FUNC_redis-cli%%': `() { command redis-cli --no-raw -h ${address} "$@"; }` },
     process: unstartedProcess,
     ask: async (command) => (await recorder.run(`redis-cli -h ${address} -p ${port} ${command}`)).output,
     start: async () => {
-      const command = ['redis-server', file, ...(isSentinel ? ['--sentinel'] : [])];
+      const command = ['redis-server', configFile, ...(isSentinel ? ['--sentinel'] : [])];
       server.process = recorder.start(command, {}, { logFile: `${address}.log` });
       await waitFor(name, async () => (await server.ask('PING')) === 'PONG');
     },
@@ -120,7 +134,7 @@ function newProcess(recorder: Recorder, name: string, address: string, lines: re
   return server;
 }
 
-/** Kills the server and leaves it an empty volume. */
+/** Kills the server and empties its data directory. */
 export async function simulateVolumeLoss(recorder: Recorder, server: RedisProcess): Promise<void> {
   await recorder.kill(server);
   rmSync(server.folder, { recursive: true });

@@ -1,10 +1,12 @@
-/** The command lists that the course prints for readers to paste: those of the records, and the exercises in sections. */
+/**
+ * Reads the command lists that the course prints for learners to paste: those in records, and the sections' exercises.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RecordedRun } from '#content/figures/record.ts';
 
 export interface CommandList {
-  /** The id of the record or of the block. */
+  /** The ID of the record or code block. */
   readonly id: string;
   readonly lines: readonly string[];
 }
@@ -13,28 +15,32 @@ interface CodeBlock extends CommandList {
   readonly language: string;
 }
 
-/** The first line of a list that brings its own servers. Whatever shell it is pasted into, bash runs the rest. */
+/**
+ * The first line of a list that starts its own servers. It makes bash run the rest, whichever shell it's pasted into.
+ */
 export const ISOLATED_SHELL_LINE = `env -i PATH="$PATH" LC_ALL=C bash <<'END'`;
 
 export const usesIsolatedShell = ({ lines }: CommandList): boolean => lines[0] === ISOLATED_SHELL_LINE;
 
 export const readRecordCommandLists = (root: string): readonly CommandList[] =>
-  filesIn(root, /^records\/.*\.json$/).map((text) => {
+  readContentFiles(root, /^records\/.*\.json$/).map((text) => {
     const { id, tryIt } = JSON.parse(text) as RecordedRun;
     return { id, lines: tryIt };
   });
 
 export const readCodeBlocks = (root: string): readonly CodeBlock[] =>
-  filesIn(root, /^(modules\/.*\/sections|concepts)\/.*\.json$/).flatMap((text) => codeIn(JSON.parse(text)));
+  readContentFiles(root, /^(modules\/.*\/sections|concepts)\/.*\.json$/).flatMap((text) =>
+    findCodeBlocks(JSON.parse(text)),
+  );
 
-function codeIn(value: unknown): readonly CodeBlock[] {
+function findCodeBlocks(value: unknown): readonly CodeBlock[] {
   if (typeof value !== 'object' || value === null) return [];
   return 'kind' in value && value.kind === 'code'
     ? [value as unknown as CodeBlock]
-    : Object.values(value).flatMap(codeIn);
+    : Object.values(value).flatMap(findCodeBlocks);
 }
 
-function filesIn(root: string, pattern: RegExp): readonly string[] {
+function readContentFiles(root: string, pattern: RegExp): readonly string[] {
   const folder = join(root, 'content/distributed-systems');
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => pattern.test(file.replaceAll('\\', '/')))

@@ -1,4 +1,4 @@
-/** What each list has to show, so that it still makes the point of its record or section. */
+/** The output that each list must print to support the point of its record or section, keyed by the list's ID. */
 export const expectedListOutputs: Readonly<Record<string, RegExp>> = {
   'answer-lost': /INSERT 0 1\nINSERT 0 0/,
   'async-loses': /promoted.* 20\n\(1 row\)/s,

@@ -1,4 +1,7 @@
-/** Somebody who pastes a list into a terminal. PostgreSQL refuses to run as root, so root hands this to `nobody`. */
+/**
+ * Simulates a learner pasting a command list into a terminal. PostgreSQL refuses to run as root, so if we're root, the
+ * shell runs as the user `nobody`.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, mkdtempSync } from 'node:fs';
@@ -14,7 +17,7 @@ export function createTempFolder(): string {
   return folder;
 }
 
-/** Interactive shells, because those treat `!` and `#` in other ways than a script does. */
+/** The shells are interactive, because an interactive shell treats `!` and `#` differently from a script. */
 export const interactiveShellArgs = { bash: ['--norc', '--noediting', '-i'], zsh: ['-f', '-i', '+Z'] } as const;
 
 export interface Terminal {
@@ -23,10 +26,10 @@ export interface Terminal {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** What the reader's shell prints last, if it is still there with its own job, its folder and its settings. */
+/** The learner's shell prints this last, if it has survived with its background job, folder and variables intact. */
 export const TERMINAL_INTACT_MESSAGE = 'The terminal is as it was.';
 
-/** Returns everything that the terminal showed. */
+/** Returns everything that the terminal printed. */
 export async function pasteIntoTerminal(
   lines: readonly string[],
   { shell, folder, environment }: Terminal,
@@ -39,13 +42,17 @@ export async function pasteIntoTerminal(
     timeout: 180_000,
     killSignal: 'SIGKILL',
   });
-  const state = '"$PWD $PATH $ETCDCTL_ENDPOINTS $PGHOST $PGPORT"';
-  const before = ['exec 2>&1', 'sleep 200 > /dev/null 2>&1 &', 'job=$!', `state=${state}`];
-  const after = [`kill $job && [ "$state" = ${state} ] && echo "${TERMINAL_INTACT_MESSAGE}"`, 'exit', ''];
-  child.stdin.end([...before, ...lines, ...after].join('\n'));
-  let shown = '';
-  child.stdout.on('data', (chunk: Buffer) => (shown += chunk.toString()));
+  const stateExpression = '"$PWD $PATH $ETCDCTL_ENDPOINTS $PGHOST $PGPORT"';
+  const setupLines = ['exec 2>&1', 'sleep 200 > /dev/null 2>&1 &', 'job=$!', `state=${stateExpression}`];
+  const checkLines = [
+    `kill $job && [ "$state" = ${stateExpression} ] && echo "${TERMINAL_INTACT_MESSAGE}"`,
+    'exit',
+    '',
+  ];
+  child.stdin.end([...setupLines, ...lines, ...checkLines].join('\n'));
+  let output = '';
+  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
   child.stderr.resume();
   await once(child, 'close');
-  return shown;
+  return output;
 }

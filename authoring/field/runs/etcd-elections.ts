@@ -14,9 +14,9 @@ export const etcdElectionRuns: RunScripts = {
     const B = etcd.nameLeader('B', await etcd.leader([etcd.B, etcd.C]));
     await sleep(200);
 
-    const ofElection = etcd.messagesSince(killedMs).filter(({ from, to }) => from !== 'A' && to !== 'A');
-    const firstVote = ofElection.findIndex(({ kind }) => kind === 'RequestVote');
-    const messages = ofElection.slice(firstVote).filter(({ kind }) => !kind.startsWith('Heartbeat'));
+    const survivorMessages = etcd.messagesSince(killedMs).filter(({ from, to }) => from !== 'A' && to !== 'A');
+    const firstRequestVoteIndex = survivorMessages.findIndex(({ kind }) => kind === 'RequestVote');
+    const messages = survivorMessages.slice(firstRequestVoteIndex).filter(({ kind }) => !kind.startsWith('Heartbeat'));
     const [request, vote, append] = messages;
     const isGranted = vote?.kind === 'Vote' && vote.voteGranted;
     const hasOneEntry = append?.kind === 'AppendEntries' && append.entryTerms.length === 1;
@@ -34,21 +34,23 @@ export const etcdElectionRuns: RunScripts = {
   'cut-leader': async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
-    const others = [etcd.B, etcd.C];
+    const followers = [etcd.B, etcd.C];
     await recorder.type('client', 'etcdctl put x 1', { at: A });
     await sleep(300);
     const cutMs = recorder.atMs;
     etcd.cutOff(A);
-    const lonelyWrite = recorder.type('client 1', 'etcdctl put x lonely --command-timeout=4s', { at: A });
-    const lonelyRead = recorder.type('client 2', 'etcdctl get x --command-timeout=4s', { at: A });
-    const stepsDown = waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined).then(() => {
-      recorder.event('A', 'no longer takes itself for the leader');
-      return recorder.atMs;
-    });
-    const B = etcd.nameLeader('B', await etcd.leader(others));
+    const isolatedWrite = recorder.type('client 1', 'etcdctl put x lonely --command-timeout=4s', { at: A });
+    const isolatedRead = recorder.type('client 2', 'etcdctl get x --command-timeout=4s', { at: A });
+    const pendingStepDown = waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined).then(
+      () => {
+        recorder.event('A', 'no longer takes itself for the leader');
+        return recorder.atMs;
+      },
+    );
+    const B = etcd.nameLeader('B', await etcd.leader(followers));
     const electedMs = recorder.atMs;
     recorder.event('B', 'is the new leader');
-    const steppedDownMs = await stepsDown;
+    const steppedDownMs = await pendingStepDown;
     recorder.time('new-leader', 'From the cut until B leads', electedMs - cutMs);
     recorder.time('old-leader', 'From the cut until A steps down', steppedDownMs - cutMs);
     recorder.time('two-leaders', 'Both believe that they lead', Math.max(0, steppedDownMs - electedMs));
@@ -57,28 +59,28 @@ export const etcdElectionRuns: RunScripts = {
     recorder.fact('write-at-new-leader', `The new leader ${write.ok ? 'confirms' : 'does not confirm'} a write.`);
     recorder.fact(
       'write-at-old-leader',
-      `The old leader ${(await lonelyWrite).ok ? 'confirms' : 'never confirms'} the write that it was sent after the cut.`,
+      `The old leader ${(await isolatedWrite).ok ? 'confirms' : 'never confirms'} the write that it was sent after the cut.`,
     );
     recorder.fact(
       'read-at-old-leader',
-      `The old leader ${(await lonelyRead).ok ? 'answers' : 'does not answer'} an ordinary read.`,
+      `The old leader ${(await isolatedRead).ok ? 'answers' : 'does not answer'} an ordinary read.`,
     );
-    const old = await recorder.type('client 2', 'etcdctl get x --consistency=s --print-value-only', { at: A });
+    const staleRead = await recorder.type('client 2', 'etcdctl get x --consistency=s --print-value-only', { at: A });
     recorder.fact(
       'serializable-read',
-      `A serializable read at the old leader returns ${old.output}, when the others already have 2.`,
+      `A serializable read at the old leader returns ${staleRead.output}, when the others already have 2.`,
     );
     etcd.heal();
     await waitFor('x at A', async () => (await etcd.localValue(A, 'x')) === '2');
-    const end = await recorder.type('client 2', 'etcdctl get x --print-value-only', { at: A });
+    const finalRead = await recorder.type('client 2', 'etcdctl get x --print-value-only', { at: A });
     recorder.fact(
       'afterwards',
-      `When the network works again, the old leader has ${end.output}, and the write “lonely” is gone.`,
+      `When the network works again, the old leader has ${finalRead.output}, and the write “lonely” is gone.`,
     );
   },
 
-  'returning-follower': (recorder) => returningFollower(recorder, []),
-  'returning-follower-prevote': (recorder) => returningFollower(recorder, ['--pre-vote=true']),
+  'returning-follower': (recorder) => playReturningFollower(recorder, []),
+  'returning-follower-prevote': (recorder) => playReturningFollower(recorder, ['--pre-vote=true']),
 
   'half-cut': async (recorder) => {
     const etcd = await startEtcd(recorder);
@@ -86,24 +88,24 @@ export const etcdElectionRuns: RunScripts = {
     const { term } = await etcd.status(A);
     await recorder.type('client', 'etcdctl put x 1', { at: A });
     etcd.cut(A, C);
-    const writes = keepWriting(() => etcd.put(B, 'x', '2', 1000));
+    const writer = keepWriting(() => etcd.put(B, 'x', '2', 1000));
     await waitFor('three elections', () => etcd.newestTerm(C) >= term + 3);
-    const { failed } = await writes.stop();
-    const elections = etcd.newestTerm(C) - term;
+    const { failed: failureCount } = await writer.stop();
+    const electionCount = etcd.newestTerm(C) - term;
     recorder.event('C', 'has called an election three times');
-    const ignored = /ignored MsgVote from \w+ [^"]*lease is not expired/.test(etcd.log(B));
+    const wereRequestsIgnored = /ignored MsgVote from \w+ [^"]*lease is not expired/.test(etcd.log(B));
     const { leader } = await etcd.status(B);
     recorder.fact(
       'elections',
-      `C cannot hear the leader, and calls ${elections > 1 ? 'one election after another' : 'no election'}.`,
+      `C cannot hear the leader, and calls ${electionCount > 1 ? 'one election after another' : 'no election'}.`,
     );
     recorder.fact(
       'ignored',
-      `B ${ignored ? 'ignores C’s requests for a vote, because it still hears the leader' : 'answers C’s requests for a vote'}.`,
+      `B ${wereRequestsIgnored ? 'ignores C’s requests for a vote, because it still hears the leader' : 'answers C’s requests for a vote'}.`,
     );
     recorder.fact(
       'leader',
-      `While C calls elections, ${leader === 'A' ? 'A goes on leading' : 'the leader changes'}, and ${failed === 0 ? 'no write fails' : 'writes fail'}.`,
+      `While C calls elections, ${leader === 'A' ? 'A goes on leading' : 'the leader changes'}, and ${failureCount === 0 ? 'no write fails' : 'writes fail'}.`,
     );
 
     const healedMs = recorder.atMs;
@@ -117,16 +119,16 @@ export const etcdElectionRuns: RunScripts = {
   'slow-disk': async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
-    const others = [etcd.B, etcd.C];
+    const followers = [etcd.B, etcd.C];
     await recorder.type('client', 'etcdctl put x 1', { at: A });
-    const disk = await slowDownDisk(recorder, A, 3);
+    const slowDisk = await slowDownDisk(recorder, A, 3);
     const startedMs = recorder.atMs;
     const write = recorder.type('client', 'etcdctl put x 2', { at: A });
-    const B = etcd.nameLeader('B', await etcd.leader(others));
+    const B = etcd.nameLeader('B', await etcd.leader(followers));
     recorder.time('new-leader', 'From the write until another member leads', recorder.atMs - startedMs);
     recorder.event('B', 'is the new leader');
     await write;
-    disk.signal('SIGTERM');
+    slowDisk.signal('SIGTERM');
     const { ok } = await recorder.type('client', 'etcdctl put x 3', { at: B });
     recorder.fact(
       'deposed',
@@ -136,19 +138,19 @@ export const etcdElectionRuns: RunScripts = {
   },
 
   'slow-follower': async (recorder) => {
-    // With a long election timeout, the slow disk does not cost the leader its role as well.
+    // A long election timeout stops the slow disk from also costing the leader its role.
     const etcd = await startEtcd(recorder, { flags: ['--election-timeout=5000'] });
     const { A, B, C } = etcd;
-    const write = async (value: number) => {
+    const writeAndDescribeWait = async (value: number) => {
       const startedMs = recorder.atMs;
       await recorder.type('client', `etcdctl put x ${value}`, { at: A });
       return recorder.atMs - startedMs < 2000 ? 'does not wait' : 'has to wait';
     };
-    const disk = await slowDownDisk(recorder, C, 2);
-    recorder.fact('hidden', `While A and B are up, a write ${await write(1)} for the slow disk of C.`);
+    const slowDisk = await slowDownDisk(recorder, C, 2);
+    recorder.fact('hidden', `While A and B are up, a write ${await writeAndDescribeWait(1)} for the slow disk of C.`);
     await recorder.kill(B);
-    recorder.fact('exposed', `Once B is down, a write ${await write(2)} for it.`);
-    disk.signal('SIGTERM');
+    recorder.fact('exposed', `Once B is down, a write ${await writeAndDescribeWait(2)} for it.`);
+    slowDisk.signal('SIGTERM');
     await recorder.kill(C);
     await waitFor('A to step down', async () => (await etcd.status(A)).leader === undefined);
     const status = await recorder.type('operator', 'etcdctl endpoint status', { at: A });
@@ -158,17 +160,19 @@ export const etcdElectionRuns: RunScripts = {
   },
 };
 
-/** Ending the process that is returned makes the disk fast again. */
+/**
+ * Uses strace to delay each of the member's `fdatasync` calls. Stop the returned process to make the disk fast again.
+ */
 async function slowDownDisk(recorder: Recorder, member: FieldServer, seconds: number): Promise<RunningProcess> {
-  const slow = `strace -qq -f -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=${seconds * 1e6}`;
-  const disk = recorder.start([...slow.split(' '), '-p', `${member.process.pid}`]);
+  const straceCommand = `strace -qq -f -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=${seconds * 1e6}`;
+  const slowDisk = recorder.start([...straceCommand.split(' '), '-p', `${member.process.pid}`]);
   await sleep(1000);
   recorder.event(member.name, `now needs ${seconds} s to save anything on its disk`);
-  return disk;
+  return slowDisk;
 }
 
-/** A member that was cut off comes back, and has called elections in the meantime. */
-async function returningFollower(recorder: Recorder, flags: readonly string[]): Promise<void> {
+/** A follower is cut off, calls elections in the meantime, and then rejoins the cluster. */
+async function playReturningFollower(recorder: Recorder, flags: readonly string[]): Promise<void> {
   const etcd = await startEtcd(recorder, { flags });
   const { A, B, C } = etcd;
   const { term } = await etcd.status(A);
@@ -178,37 +182,43 @@ async function returningFollower(recorder: Recorder, flags: readonly string[]): 
   await recorder.type('client', 'etcdctl put x 2', { at: A });
   const isAhead = etcd.newestTerm(C) > term;
   recorder.fact('term', `While it is cut off, C ${isAhead ? 'raises its term again and again' : 'keeps its term'}.`);
-  const writes = keepWriting(() => etcd.put(B, 'x', '3', 300));
+  const writer = keepWriting(() => etcd.put(B, 'x', '3', 300));
   await sleep(300);
   etcd.heal();
   await sleep(4000);
-  const { longestPauseMs } = await writes.stop();
-  const now = await etcd.status(B);
-  recorder.event(now.leader ?? 'nobody', now.term > term ? 'leads in a new term' : 'still leads in the same term');
-  recorder.fact('leader', `When C is back, ${now.term > term ? 'the healthy leader is deposed' : 'the leader stays'}.`);
+  const { longestPauseMs } = await writer.stop();
+  const finalStatus = await etcd.status(B);
+  recorder.event(
+    finalStatus.leader ?? 'nobody',
+    finalStatus.term > term ? 'leads in a new term' : 'still leads in the same term',
+  );
+  recorder.fact(
+    'leader',
+    `When C is back, ${finalStatus.term > term ? 'the healthy leader is deposed' : 'the leader stays'}.`,
+  );
   recorder.time('writes', 'The longest time without a successful write', longestPauseMs);
 }
 
-/** Writes again and again, as a busy client would. */
+/** Writes in a loop, as a busy client would. `stop` returns the failure count and the longest gap between successes. */
 function keepWriting(write: () => Promise<boolean>) {
-  const stopped = new AbortController();
-  let failed = 0;
+  const stopController = new AbortController();
+  let failureCount = 0;
   let longestPauseMs = 0;
-  const finished = (async () => {
-    let lastMs = performance.now();
-    while (!stopped.signal.aborted) {
+  const writeLoop = (async () => {
+    let lastSuccessMs = performance.now();
+    while (!stopController.signal.aborted) {
       if (await write()) {
-        longestPauseMs = Math.max(longestPauseMs, performance.now() - lastMs);
-        lastMs = performance.now();
-      } else failed += 1;
+        longestPauseMs = Math.max(longestPauseMs, performance.now() - lastSuccessMs);
+        lastSuccessMs = performance.now();
+      } else failureCount += 1;
       await sleep(5);
     }
   })();
   return {
     stop: async () => {
-      stopped.abort();
-      await finished;
-      return { failed, longestPauseMs };
+      stopController.abort();
+      await writeLoop;
+      return { failed: failureCount, longestPauseMs };
     },
   };
 }

@@ -13,20 +13,20 @@ export const etcdReadRuns: RunScripts = {
     await recorder.kill(B);
 
     const read = await recorder.type('client', 'etcdctl get x --command-timeout=3s', { at: C });
-    const local = await recorder.type('client', 'etcdctl get x --consistency=s', { at: C });
+    const serializableRead = await recorder.type('client', 'etcdctl get x --consistency=s', { at: C });
     const write = await recorder.type('client', 'etcdctl put x new --command-timeout=3s', { at: C });
     recorder.fact('read', `One member of three ${read.ok ? 'answers' : 'does not answer'} an ordinary read.`);
     recorder.fact(
       'serializable-read',
-      `One member of three ${local.ok ? 'still answers' : 'does not even answer'} a serializable read.`,
+      `One member of three ${serializableRead.ok ? 'still answers' : 'does not even answer'} a serializable read.`,
     );
     recorder.fact('write', `One member of three ${write.ok ? 'accepts' : 'does not accept'} a write.`);
 
     recorder.event(A.name, 'is started again');
     etcd.start(A);
     await etcd.leader([A, C]);
-    const later = await recorder.type('client', 'etcdctl get x --print-value-only', { at: A });
-    recorder.fact('afterwards', `With two members up again, x is “${later.output}”.`);
+    const laterRead = await recorder.type('client', 'etcdctl get x --print-value-only', { at: A });
+    recorder.fact('afterwards', `With two members up again, x is “${laterRead.output}”.`);
   },
 
   'cut-follower-reads': async (recorder) => {
@@ -34,32 +34,34 @@ export const etcdReadRuns: RunScripts = {
     const { A, C } = etcd;
     await recorder.type('client', 'etcdctl put x 1', { at: A });
     await waitFor('x at C', () => etcd.localValue(C, 'x'));
-    const strict = recorder.typeAndFollow('watcher 1', 'etcdctl watch x', C);
-    const shorten = `grep --line-buffered -oE '"created"|"value":"[^"]*"'`;
-    const plainWatch = `curl -sN $ETCDCTL_ENDPOINTS/v3/watch -d '${watchX}' | ${shorten}`;
-    const plain = recorder.typeAndFollow('watcher 2', plainWatch, C);
-    await waitFor('the second watch', () => plain.printed().includes('created'));
+    const strictWatcher = recorder.typeAndFollow('watcher 1', 'etcdctl watch x', C);
+    const filterCommand = `grep --line-buffered -oE '"created"|"value":"[^"]*"'`;
+    const plainWatchCommand = `curl -sN $ETCDCTL_ENDPOINTS/v3/watch -d '${WATCH_X_REQUEST}' | ${filterCommand}`;
+    const plainWatcher = recorder.typeAndFollow('watcher 2', plainWatchCommand, C);
+    await waitFor('the second watch', () => plainWatcher.printed().includes('created'));
     await sleep(500);
 
     etcd.cutOff(C);
     await recorder.type('client', 'etcdctl put x 2', { at: A });
-    const local = await recorder.type('client', 'etcdctl get x --consistency=s --print-value-only', { at: C });
+    const serializableRead = await recorder.type('client', 'etcdctl get x --consistency=s --print-value-only', {
+      at: C,
+    });
     const read = await recorder.type('client', 'etcdctl get x --command-timeout=2s', { at: C });
-    await waitFor('the end of the first watch', () => strict.printed().includes('no leader'));
+    await waitFor('the end of the first watch', () => strictWatcher.printed().includes('no leader'));
     recorder.fact(
       'serializable-read',
-      `A serializable read at the cut-off member returns ${local.output}, after 2 was written.`,
+      `A serializable read at the cut-off member returns ${serializableRead.output}, after 2 was written.`,
     );
     recorder.fact('read', `An ordinary read at the cut-off member ${read.ok ? 'is answered' : 'gets no answer'}.`);
     recorder.fact('strict-watch', '`etcdctl watch` ends with an error, because the member knows of no leader.');
-    const heard = plain.printed().includes('"value"')
+    const plainWatchOutcome = plainWatcher.printed().includes('"value"')
       ? 'hears of the change'
       : 'hears nothing, and is not told that it misses something';
-    recorder.fact('plain-watch', `A plain watch at the cut-off member ${heard}.`);
+    recorder.fact('plain-watch', `A plain watch at the cut-off member ${plainWatchOutcome}.`);
 
     const healedMs = recorder.atMs;
     etcd.heal();
-    await waitFor('the news', () => plain.printed().includes('"value"'));
+    await waitFor('the news', () => plainWatcher.printed().includes('"value"'));
     recorder.time(
       'news',
       'From the repair of the network until the plain watch has the news',
@@ -73,29 +75,34 @@ export const etcdReadRuns: RunScripts = {
     await etcd.put(A, 'x', '0');
     await sleep(1000);
     const logsBefore = await etcd.logEnds();
-    // Ordinary heartbeats go on all the time, whatever the clients do.
-    const messagesSince = (sinceMs: number) =>
+    // Ignore ordinary heartbeats, which are sent regardless of what the clients do.
+    const listRelevantMessages = (sinceMs: number) =>
       etcd.messagesSince(sinceMs).filter((message) => !isHeartbeat(message) || message.isReadCheck);
-    const firstMs = recorder.atMs;
+    const firstCommandMs = recorder.atMs;
 
-    const messagesOf = async (command: string): Promise<string> => {
+    const runAndCountMessages = async (command: string): Promise<string> => {
       const startedMs = recorder.atMs;
       await recorder.type('client', command, { at: A });
       await sleep(300);
-      const kinds = messagesSince(startedMs).map(({ kind }) => kind);
-      return [...new Set(kinds)].map((kind) => `${kinds.filter((other) => other === kind).length} ${kind}`).join(', ');
+      const kinds = listRelevantMessages(startedMs).map(({ kind }) => kind);
+      return [...new Set(kinds)]
+        .map((kind) => `${kinds.filter((otherKind) => otherKind === kind).length} ${kind}`)
+        .join(', ');
     };
-    const write = await messagesOf('etcdctl put x 1');
-    const read = await messagesOf('etcdctl get x');
-    const local = await messagesOf('etcdctl get x --consistency=s');
-    recorder.fact('write', `One write costs these messages between three members: ${write}.`);
-    recorder.fact('read', `One ordinary read costs these messages: ${read}.`);
-    recorder.fact('serializable-read', `One serializable read costs ${local || 'no message at all'}.`);
-    recorder.messages(messagesSince(firstMs), logsBefore);
+    const writeMessages = await runAndCountMessages('etcdctl put x 1');
+    const readMessages = await runAndCountMessages('etcdctl get x');
+    const serializableReadMessages = await runAndCountMessages('etcdctl get x --consistency=s');
+    recorder.fact('write', `One write costs these messages between three members: ${writeMessages}.`);
+    recorder.fact('read', `One ordinary read costs these messages: ${readMessages}.`);
+    recorder.fact(
+      'serializable-read',
+      `One serializable read costs ${serializableReadMessages || 'no message at all'}.`,
+    );
+    recorder.messages(listRelevantMessages(firstCommandMs), logsBefore);
   },
 };
 
 const isHeartbeat = (message: RecordedMessage) => message.kind === 'Heartbeat' || message.kind === 'HeartbeatReply';
 
-/** etcd's API wants keys in base64, and answers in base64 too. */
-const watchX = '{"create_request": {"key": "eA=="}}';
+/** etcd's HTTP API uses base64 for keys and values, in both directions. `eA==` is the key x. */
+const WATCH_X_REQUEST = '{"create_request": {"key": "eA=="}}';

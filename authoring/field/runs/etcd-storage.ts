@@ -4,27 +4,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { startEtcd, type EtcdCluster } from '../etcd.ts';
 import { waitFor, type Recorder, type RunScripts } from '../recorder.ts';
 
-/** The options of a watch that a reader would end with Ctrl+C. */
-const aSecond = { timeoutMs: 1500 };
+/** Ends a watch after a moment, as a learner would with Ctrl+C. */
+const watchOptions = { timeoutMs: 1500 };
 
 export const etcdStorageRuns: RunScripts = {
   silence: async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
     await recorder.type('client', 'etcdctl put x 1', { at: A });
-    const write = await writeWithoutAnswer(recorder, etcd, 'etcdctl put x 2');
+    const write = await writeWithoutResponse(recorder, etcd, 'etcdctl put x 2');
     recorder.fact('answer', `The client ${write.ok ? 'is told that the write succeeded' : 'gets no answer in time'}.`);
-    const version = async () => {
+    const readValueAndVersion = async () => {
       const { output } = await recorder.type('client', 'etcdctl get x -w fields | grep -E "Version|Value"', { at: A });
       return [/"Value" : "(\d+)"/.exec(output)?.[1], /"Version" : (\d+)/.exec(output)?.[1]];
     };
-    const [value, writes] = await version();
+    const [value, writeCount] = await readValueAndVersion();
     recorder.fact('value', `The write ${value === '2' ? 'was kept, although the client had given up' : 'is gone'}.`);
     await recorder.type('client', 'etcdctl put x 2', { at: A });
-    const [, writesAfterRetry] = await version();
+    const [, writeCountAfterRetry] = await readValueAndVersion();
     recorder.fact(
       'retry',
-      `The key has been written ${writes} times, and ${writesAfterRetry} times after the client has tried again.`,
+      `The key has been written ${writeCount} times, and ${writeCountAfterRetry} times after the client has tried again.`,
     );
   },
 
@@ -38,36 +38,37 @@ export const etcdStorageRuns: RunScripts = {
       'mod("stock") = "2"\ncreate("sales/8c42") = "0"\n\nput stock 9\nput sales/8c42 sold\n\nget sales/8c42\n\n',
     );
     await recorder.type('client', 'cat sell.txt');
-    const first = await writeWithoutAnswer(recorder, etcd, 'etcdctl txn < sell.txt');
-    const again = await recorder.type('client', 'etcdctl txn < sell.txt', { at: A });
-    recorder.fact('answer', `The first attempt ${first.ok ? 'is answered' : 'gets no answer in time'}.`);
+    const firstAttempt = await writeWithoutResponse(recorder, etcd, 'etcdctl txn < sell.txt');
+    const retry = await recorder.type('client', 'etcdctl txn < sell.txt', { at: A });
+    recorder.fact('answer', `The first attempt ${firstAttempt.ok ? 'is answered' : 'gets no answer in time'}.`);
     recorder.fact(
       'retry',
-      `The same transaction, sent again, ends with ${again.output.split('\n')[0]}, and ${again.output.includes('sold') ? 'finds' : 'does not find'} the mark of the first attempt.`,
+      `The same transaction, sent again, ends with ${retry.output.split('\n')[0]}, and ${retry.output.includes('sold') ? 'finds' : 'does not find'} the mark of the first attempt.`,
     );
-    const end = await recorder.type('client', 'etcdctl get stock -w fields | grep -E "Version|Value"', { at: A });
-    const version = /"Version" : (\d+)/.exec(end.output)?.[1];
+    const finalRead = await recorder.type('client', 'etcdctl get stock -w fields | grep -E "Version|Value"', { at: A });
+    const version = /"Version" : (\d+)/.exec(finalRead.output)?.[1];
     recorder.fact('once', `The key has been written ${version} times: once at the beginning, and once for the sale.`);
   },
 
   compacted: async (recorder) => {
     const { A } = await startEtcd(recorder);
     const watch = (revision: number) =>
-      recorder.type('watcher', `etcdctl watch x --rev=${revision}`, { at: A, ...aSecond });
-    const news = (output: string) => (output.includes('PUT') ? 'brings the change to 7' : 'brings nothing');
+      recorder.type('watcher', `etcdctl watch x --rev=${revision}`, { at: A, ...watchOptions });
+    const describeWatchOutput = (output: string) =>
+      output.includes('PUT') ? 'brings the change to 7' : 'brings nothing';
     await recorder.type('writer', 'etcdctl put x 4', { at: A });
     await recorder.type('writer', 'etcdctl put x 7', { at: A });
     await recorder.type('operator', 'etcdctl compact 3', { at: A });
-    const tooOld = await watch(2);
-    const isTold = tooOld.output.includes('required revision has been compacted');
+    const tooOldWatch = await watch(2);
+    const isCancelled = tooOldWatch.output.includes('required revision has been compacted');
     recorder.fact(
       'too-old',
-      `A watch from revision 2 ${isTold ? 'is cancelled, because that revision has been compacted' : 'goes on'}.`,
+      `A watch from revision 2 ${isCancelled ? 'is cancelled, because that revision has been compacted' : 'goes on'}.`,
     );
-    recorder.fact('next', `A watch from revision 4 ${news((await watch(4)).output)}.`);
+    recorder.fact('next', `A watch from revision 4 ${describeWatchOutput((await watch(4)).output)}.`);
     recorder.fact(
       'latest',
-      `A watch from revision 3, the one that compaction keeps, ${news((await watch(3)).output)}.`,
+      `A watch from revision 3, the one that compaction keeps, ${describeWatchOutput((await watch(3)).output)}.`,
     );
     const read = await recorder.type('watcher', 'etcdctl get x --print-value-only', { at: A });
     recorder.fact('read', `A read returns the present value, ${read.output}.`);
@@ -75,67 +76,73 @@ export const etcdStorageRuns: RunScripts = {
     await recorder.type('operator', 'etcdctl compact 4', { at: A });
     recorder.fact(
       'other-key',
-      `If another key made the revision that is kept, a watch from there ${news((await watch(4)).output)}.`,
+      `If another key made the revision that is kept, a watch from there ${describeWatchOutput((await watch(4)).output)}.`,
     );
   },
 
   'file-size': async (recorder) => {
     const { A } = await startEtcd(recorder, { size: 1 });
-    const thirtyWrites = 'for i in {1..30}; do head -c 300000 /dev/zero | tr "\\0" x | etcdctl put x; done > /dev/null';
-    const size = async () => {
+    const thirtyWritesCommand =
+      'for i in {1..30}; do head -c 300000 /dev/zero | tr "\\0" x | etcdctl put x; done > /dev/null';
+    const readDbSize = async () => {
       const { output } = await recorder.type('operator', 'etcdctl endpoint status -w fields | grep DBSize', { at: A });
       return Number(/\d+/.exec(output)?.[0]);
     };
-    await recorder.type('writer', thirtyWrites, { at: A, timeoutMs: 60_000 });
-    const written = await size();
+    await recorder.type('writer', thirtyWritesCommand, { at: A, timeoutMs: 60_000 });
+    const sizeAfterWrites = await readDbSize();
     await recorder.type('operator', 'etcdctl compact 31 --physical', { at: A });
     await sleep(500);
-    const compacted = await size();
-    await recorder.type('writer', thirtyWrites, { at: A, timeoutMs: 60_000 });
-    const writtenAgain = await size();
+    const sizeAfterCompaction = await readDbSize();
+    await recorder.type('writer', thirtyWritesCommand, { at: A, timeoutMs: 60_000 });
+    const sizeAfterMoreWrites = await readDbSize();
     await recorder.type('operator', 'etcdctl compact 61 --physical', { at: A });
     await recorder.type('operator', 'etcdctl defrag', { at: A });
-    const defragmented = await size();
-    recorder.fact('compaction', `Compaction ${compacted < written ? 'shrinks the file' : 'does not shrink the file'}.`);
+    const sizeAfterDefrag = await readDbSize();
+    recorder.fact(
+      'compaction',
+      `Compaction ${sizeAfterCompaction < sizeAfterWrites ? 'shrinks the file' : 'does not shrink the file'}.`,
+    );
     recorder.fact(
       'reuse',
-      `Writing as much again ${writtenAgain < 1.5 * written ? 'reuses the space that compaction has freed' : 'makes the file grow'}.`,
+      `Writing as much again ${sizeAfterMoreWrites < 1.5 * sizeAfterWrites ? 'reuses the space that compaction has freed' : 'makes the file grow'}.`,
     );
     recorder.fact(
       'defragmentation',
-      `Defragmentation ${defragmented < written / 5 ? 'gives the space back to the disk' : 'changes little'}.`,
+      `Defragmentation ${sizeAfterDefrag < sizeAfterWrites / 5 ? 'gives the space back to the disk' : 'changes little'}.`,
     );
   },
 
   'lease-outlives': async (recorder) => {
     const etcd = await startEtcd(recorder);
     const { A } = etcd;
-    const others = [etcd.B, etcd.C];
-    const granted = await recorder.type('owner', 'etcdctl lease grant 4', { at: A });
+    const followers = [etcd.B, etcd.C];
+    const grantResult = await recorder.type('owner', 'etcdctl lease grant 4', { at: A });
     const grantedMs = recorder.atMs;
-    const lease = /lease (\w+)/.exec(granted.output)?.[1] ?? '';
-    await recorder.type('owner', `etcdctl put job mine --lease=${lease}`, { at: A });
+    const leaseId = /lease (\w+)/.exec(grantResult.output)?.[1] ?? '';
+    await recorder.type('owner', `etcdctl put job mine --lease=${leaseId}`, { at: A });
     await sleep(3000 - (recorder.atMs - grantedMs));
     await recorder.kill(A);
-    const B = etcd.nameLeader('B', await etcd.leader(others));
+    const B = etcd.nameLeader('B', await etcd.leader(followers));
     await waitFor('the end of the lease', async () => (await etcd.localValue(B, 'job')) === undefined);
-    const livedMs = recorder.atMs - grantedMs;
+    const lifetimeMs = recorder.atMs - grantedMs;
     recorder.event('B', 'deletes the key');
-    recorder.time('key', 'The key with a lease of 4 s was there for', livedMs);
+    recorder.time('key', 'The key with a lease of 4 s was there for', lifetimeMs);
     recorder.fact(
       'outlived',
-      `The key ${livedMs > 5500 ? 'outlives its lease of 4 seconds, because the new leader starts every lease anew' : 'goes when 4 seconds are over'}.`,
+      `The key ${lifetimeMs > 5500 ? 'outlives its lease of 4 seconds, because the new leader starts every lease anew' : 'goes when 4 seconds are over'}.`,
     );
   },
 };
 
-/** The leader stores the write, but the other members are too slow to confirm it before the client gives up. */
-async function writeWithoutAnswer(recorder: Recorder, { A, B, C }: EtcdCluster, command: string) {
+/**
+ * The leader stores the write, but the followers are paused, so they can't acknowledge it before the client gives up.
+ */
+async function writeWithoutResponse(recorder: Recorder, { A, B, C }: EtcdCluster, command: string) {
   recorder.pause('B', B.process);
   recorder.pause('C', C.process);
-  const answer = await recorder.type('client', command, { at: A, timeoutMs: 700 });
+  const result = await recorder.type('client', command, { at: A, timeoutMs: 700 });
   recorder.resume('B', B.process);
   recorder.resume('C', C.process);
   await sleep(500);
-  return answer;
+  return result;
 }

@@ -2,12 +2,12 @@ import type { ProxyLink } from '../proxy-link.ts';
 import { PostgresCluster } from '../postgresql.ts';
 import type { Recorder, RunScripts } from '../recorder.ts';
 
-const payments = 'select n from paid order by n';
-const inOneLine = (output: string): string => output.replaceAll('\n', ', ');
+const SELECT_PAYMENTS_SQL = 'select n from paid order by n';
+const joinLines = (output: string): string => output.replaceAll('\n', ', ');
 
 export const postgresqlRuns: RunScripts = {
   'async-loses': async (recorder) => {
-    const { database, link } = await startPair(recorder);
+    const { database, link } = await startPrimaryAndStandby(recorder);
     const { primary, standby } = database;
     link.hold();
     recorder.event('network', 'what the primary sends to the standby is delayed');
@@ -15,34 +15,34 @@ export const postgresqlRuns: RunScripts = {
     await database.crash(primary);
     link.cut();
     await database.promoteStandby();
-    const rows = await database.type('shop', standby, payments);
+    const rows = await database.type('shop', standby, SELECT_PAYMENTS_SQL);
     recorder.fact('answer', `The shop is told “${output}”.`);
     recorder.fact(
       'lost',
-      `The new primary has ${inOneLine(rows.output)}, so the confirmed payment is ${rows.output.includes('20') ? 'there' : 'lost'}.`,
+      `The new primary has ${joinLines(rows.output)}, so the confirmed payment is ${rows.output.includes('20') ? 'there' : 'lost'}.`,
     );
   },
 
   'sync-cancelled': async (recorder) => {
-    const { database, link } = await startPair(recorder, { isSynchronous: true });
+    const { database, link } = await startPrimaryAndStandby(recorder, { isSynchronous: true });
     const { primary, standby } = database;
     link.cut();
     recorder.event('network', 'the standby is cut off');
     const write = database.type('shop', primary, 'insert into paid values (20)');
-    const waiting = `select count(*) from pg_stat_activity where wait_event = 'SyncRep'`;
-    await database.until(primary, waiting, '1');
-    const cancel = `select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'`;
-    await database.type('operator', primary, cancel);
+    const countWaitingSql = `select count(*) from pg_stat_activity where wait_event = 'SyncRep'`;
+    await database.until(primary, countWaitingSql, '1');
+    const cancelWaitSql = `select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'`;
+    await database.type('operator', primary, cancelWaitSql);
     const { output } = await write;
     recorder.fact(
       'answer',
       `When the wait for the standby is cancelled, the shop is told ${output.includes('INSERT 0 1') ? '“INSERT 0 1”, with a warning' : 'that the write has failed'}.`,
     );
-    const before = await database.type('shop', primary, payments);
-    recorder.fact('primary', `The primary now shows ${inOneLine(before.output)}.`);
+    const rowsBeforeCrash = await database.type('shop', primary, SELECT_PAYMENTS_SQL);
+    recorder.fact('primary', `The primary now shows ${joinLines(rowsBeforeCrash.output)}.`);
     await database.crash(primary);
     await database.promoteStandby();
-    const rows = await database.type('shop', standby, payments);
+    const rows = await database.type('shop', standby, SELECT_PAYMENTS_SQL);
     recorder.fact(
       'lost',
       `After the failover, the payment of 20 is ${rows.output.includes('20') ? 'there' : 'lost, although replication was synchronous'}.`,
@@ -50,53 +50,53 @@ export const postgresqlRuns: RunScripts = {
   },
 
   'pg-own-write': async (recorder) => {
-    const { database } = await startPair(recorder, { isSynchronous: true });
+    const { database } = await startPrimaryAndStandby(recorder, { isSynchronous: true });
     const { primary, standby } = database;
     await database.type('operator', standby, 'select pg_wal_replay_pause()');
     await database.until(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
     const write = await database.type('Ann', primary, 'insert into paid values (20)');
-    const read = await database.type('Ann', standby, payments);
+    const read = await database.type('Ann', standby, SELECT_PAYMENTS_SQL);
     recorder.fact('answer', `The synchronous write is ${write.ok ? 'confirmed' : 'not confirmed'}.`);
     recorder.fact(
       'read',
       `Ann’s next read at the standby ${read.output.includes('20') ? 'shows' : 'does not show'} her own write.`,
     );
-    const apply = 'set synchronous_commit = remote_apply; insert into paid values (30)';
-    const slower = await database.type('Ann', primary, apply, 2000);
+    const remoteApplySql = 'set synchronous_commit = remote_apply; insert into paid values (30)';
+    const remoteApplyWrite = await database.type('Ann', primary, remoteApplySql, 2000);
     recorder.fact(
       'remote-apply',
-      `With remote_apply, the write ${slower.ok ? 'is confirmed at once' : 'is not confirmed before the standby shows it'}.`,
+      `With remote_apply, the write ${remoteApplyWrite.ok ? 'is confirmed at once' : 'is not confirmed before the standby shows it'}.`,
     );
     await database.type('operator', standby, 'select pg_wal_replay_resume()');
     await database.until(standby, 'select count(*) from paid', '3');
-    await database.type('Ann', standby, payments);
+    await database.type('Ann', standby, SELECT_PAYMENTS_SQL);
   },
 
   'commit-levels': async (recorder) => {
-    const { database, link } = await startPair(recorder, { isSynchronous: true });
+    const { database, link } = await startPrimaryAndStandby(recorder, { isSynchronous: true });
     const { primary, standby } = database;
-    const answered = async (levels: readonly string[], amount: number): Promise<string[]> => {
-      const confirmed: string[] = [];
+    const findAcknowledgedLevels = async (levels: readonly string[], amount: number): Promise<string[]> => {
+      const acknowledgedLevels: string[] = [];
       for (const level of levels) {
-        const write = `set synchronous_commit = ${level}; insert into paid values (${amount})`;
-        if ((await database.type('shop', primary, write, 2000)).ok) confirmed.push(level);
+        const writeSql = `set synchronous_commit = ${level}; insert into paid values (${amount})`;
+        if ((await database.type('shop', primary, writeSql, 2000)).ok) acknowledgedLevels.push(level);
       }
-      return confirmed;
+      return acknowledgedLevels;
     };
     const levels = ['off', 'local', 'remote_write', 'on', 'remote_apply'];
     await database.type('operator', standby, 'select pg_wal_replay_pause()');
     await database.until(standby, 'select pg_get_wal_replay_pause_state()', 'paused');
-    const withoutReplay = await answered(levels, 20);
+    const levelsWithoutReplay = await findAcknowledgedLevels(levels, 20);
     recorder.fact(
       'received',
-      `If the standby has received a change but does not show it yet, these levels confirm the write: ${withoutReplay.join(', ')}.`,
+      `If the standby has received a change but does not show it yet, these levels confirm the write: ${levelsWithoutReplay.join(', ')}.`,
     );
     link.hold();
     recorder.event('network', 'what the primary sends to the standby is delayed');
-    const withoutNetwork = await answered(levels, 30);
+    const levelsWithoutNetwork = await findAcknowledgedLevels(levels, 30);
     recorder.fact(
       'not-received',
-      `If the change does not reach the standby, only these levels confirm the write: ${withoutNetwork.join(', ')}.`,
+      `If the change does not reach the standby, only these levels confirm the write: ${levelsWithoutNetwork.join(', ')}.`,
     );
   },
 
@@ -108,29 +108,29 @@ export const postgresqlRuns: RunScripts = {
       'create table charge (amount int); create table charge_once (purchase text primary key, amount int)',
     );
     const { link, shop } = await database.openLinkForClients();
-    const chargesIn = async (table: string) =>
+    const countCharges = async (table: string) =>
       (await database.type('bank', primary, `select count(*) from ${table}`)).output;
 
-    const charge = 'insert into charge values (40)';
+    const chargeSql = 'insert into charge values (40)';
     link.loseAnswerTo('insert');
-    const lost = await database.type('shop', shop, charge);
+    const firstAttempt = await database.type('shop', shop, chargeSql);
     link.heal();
     recorder.fact(
       'answer',
-      `The shop ${lost.ok ? 'is told that the charge succeeded' : 'loses the connection and gets no answer'}.`,
+      `The shop ${firstAttempt.ok ? 'is told that the charge succeeded' : 'loses the connection and gets no answer'}.`,
     );
-    recorder.fact('charged', `The card has been charged ${timesIn(await chargesIn('charge'))} all the same.`);
-    await database.type('shop', shop, charge);
-    recorder.fact('retry', `After a plain retry, it has been charged ${timesIn(await chargesIn('charge'))}.`);
+    recorder.fact('charged', `The card has been charged ${formatTimes(await countCharges('charge'))} all the same.`);
+    await database.type('shop', shop, chargeSql);
+    recorder.fact('retry', `After a plain retry, it has been charged ${formatTimes(await countCharges('charge'))}.`);
 
-    const chargeOnce = `insert into charge_once values ('order-7', 40) on conflict do nothing`;
+    const chargeOnceSql = `insert into charge_once values ('order-7', 40) on conflict do nothing`;
     link.loseAnswerTo('insert');
-    await database.type('shop', shop, chargeOnce);
+    await database.type('shop', shop, chargeOnceSql);
     link.heal();
-    await database.type('shop', shop, chargeOnce);
+    await database.type('shop', shop, chargeOnceSql);
     recorder.fact(
       'key',
-      `With a key that names the purchase, it has been charged ${timesIn(await chargesIn('charge_once'))} after the retry.`,
+      `With a key that names the purchase, it has been charged ${formatTimes(await countCharges('charge_once'))} after the retry.`,
     );
   },
 
@@ -141,31 +141,34 @@ export const postgresqlRuns: RunScripts = {
       primary,
       'create table seat (id int primary key, passenger text); insert into seat values (1, null)',
     );
-    const prepare = `begin; update seat set passenger = 'Ann' where id = 1; prepare transaction 'trip-7'`;
-    await database.type('coordinator', primary, prepare);
+    const prepareSql = `begin; update seat set passenger = 'Ann' where id = 1; prepare transaction 'trip-7'`;
+    await database.type('coordinator', primary, prepareSql);
     recorder.event('coordinator', 'crashes before it has decided');
-    const update = `set lock_timeout = '1s'; update seat set passenger = 'Bob' where id = 1`;
-    const blocked = await database.type('other', primary, update);
-    recorder.fact('blocked', `Nobody else ${blocked.ok ? 'has to wait' : 'can change the seat'}.`);
+    const updateSql = `set lock_timeout = '1s'; update seat set passenger = 'Bob' where id = 1`;
+    const updateWhilePrepared = await database.type('other', primary, updateSql);
+    recorder.fact('blocked', `Nobody else ${updateWhilePrepared.ok ? 'has to wait' : 'can change the seat'}.`);
     await database.crash(primary);
     await database.start(primary);
     recorder.event('primary', 'is started again');
-    const stillBlocked = await database.type('other', primary, update);
+    const updateAfterRestart = await database.type('other', primary, updateSql);
     recorder.fact(
       'restart',
-      `After the database has crashed and restarted, the lock is ${stillBlocked.ok ? 'gone' : 'still there'}.`,
+      `After the database has crashed and restarted, the lock is ${updateAfterRestart.ok ? 'gone' : 'still there'}.`,
     );
     await database.type('operator', primary, 'select gid from pg_prepared_xacts');
     await database.type('operator', primary, `rollback prepared 'trip-7'`);
-    const free = await database.type('other', primary, update);
-    recorder.fact('decided', `As soon as an operator decides, the update ${free.ok ? 'succeeds' : 'still fails'}.`);
+    const updateAfterRollback = await database.type('other', primary, updateSql);
+    recorder.fact(
+      'decided',
+      `As soon as an operator decides, the update ${updateAfterRollback.ok ? 'succeeds' : 'still fails'}.`,
+    );
   },
 };
 
-const timesIn = (count: string): string => (count === '1' ? 'once' : count === '2' ? 'twice' : `${count} times`);
+const formatTimes = (count: string): string => (count === '1' ? 'once' : count === '2' ? 'twice' : `${count} times`);
 
-/** A primary and its standby, with one payment that both have. */
-async function startPair(
+/** Starts a primary and its standby, and waits until both have the first payment. */
+async function startPrimaryAndStandby(
   recorder: Recorder,
   { isSynchronous = false } = {},
 ): Promise<{ readonly database: PostgresCluster; readonly link: ProxyLink }> {
@@ -179,6 +182,6 @@ async function startPair(
     await database.until(primary, 'select sync_state from pg_stat_replication', 'sync');
   }
   await database.query(primary, 'insert into paid values (10)');
-  await database.until(database.standby, payments, '10');
+  await database.until(database.standby, SELECT_PAYMENTS_SQL, '10');
   return { database, link };
 }

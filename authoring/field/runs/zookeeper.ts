@@ -7,13 +7,16 @@ export const zookeeperRuns: RunScripts = {
     const [server] = await startZooKeeper(recorder);
     const clients = [1, 2, 3, 4, 5, 6].map((number) => new ZooKeeperClient(recorder, `client ${number}`, server));
     for (const client of clients) await client.isConnected();
-    const herd = await passLockOn(recorder, clients, '/herd', () => 0);
-    const queue = await passLockOn(recorder, clients, '/queue', (index) => index - 1);
+    const herdNotificationCount = await passLockAlong(recorder, clients, '/herd', () => 0);
+    const queueNotificationCount = await passLockAlong(recorder, clients, '/queue', (index) => index - 1);
     recorder.fact(
       'herd',
-      `If all of six clients watch the holder of the lock, they get ${herd} notices until each of them has had it.`,
+      `If all of six clients watch the holder of the lock, they get ${herdNotificationCount} notices until each of them has had it.`,
     );
-    recorder.fact('queue', `If each of six clients watches only the one before it, they get ${queue} notices.`);
+    recorder.fact(
+      'queue',
+      `If each of six clients watches only the one before it, they get ${queueNotificationCount} notices.`,
+    );
   },
 
   'stale-read': async (recorder) => {
@@ -28,77 +31,78 @@ export const zookeeperRuns: RunScripts = {
     link?.hold();
     recorder.event('network', 'what A sends to B is delayed');
     await writer.type('set /x 2');
-    const old = await reader.type('get /x');
-    recorder.fact('read', `After the write is done at A, a read at B returns ${old.output}.`);
-    const sync = reader.type('sync /x');
+    const staleRead = await reader.type('get /x');
+    recorder.fact('read', `After the write is done at A, a read at B returns ${staleRead.output}.`);
+    const pendingSync = reader.type('sync /x');
     await sleep(1000);
     link?.release();
     recorder.event('network', 'A’s messages reach B');
-    await sync;
-    const fresh = await reader.type('get /x');
-    recorder.fact('sync', `After sync, a read at B returns ${fresh.output}.`);
+    await pendingSync;
+    const freshRead = await reader.type('get /x');
+    recorder.fact('sync', `After sync, a read at B returns ${freshRead.output}.`);
   },
 
   'paused-owner': async (recorder) => {
     const [server] = await startZooKeeper(recorder);
-    const first = new ZooKeeperClient(recorder, 'client 1', server, 4000);
-    const second = new ZooKeeperClient(recorder, 'client 2', server, 10_000);
-    await first.isConnected();
-    await second.isConnected();
-    await second.run('create /result nothing');
-    await first.type('create -e /lock');
-    recorder.pause('client 1', first.process);
+    const client1 = new ZooKeeperClient(recorder, 'client 1', server, 4000);
+    const client2 = new ZooKeeperClient(recorder, 'client 2', server, 10_000);
+    await client1.isConnected();
+    await client2.isConnected();
+    await client2.run('create /result nothing');
+    await client1.type('create -e /lock');
+    recorder.pause('client 1', client1.process);
     const pausedMs = recorder.atMs;
-    await waitFor('the end of the session', async () => !(await second.run('stat /lock')).ok);
+    await waitFor('the end of the session', async () => !(await client2.run('stat /lock')).ok);
     recorder.time('session', 'From the pause of client 1 until its lock is gone', recorder.atMs - pausedMs);
-    await second.type('create -e /lock');
+    await client2.type('create -e /lock');
     await recorder.type('client 2', 'echo "client 2" > result.txt');
-    await second.type('set /result client-2');
-    recorder.resume('client 1', first.process);
+    await client2.type('set /result client-2');
+    recorder.resume('client 1', client1.process);
     await recorder.type('client 1', 'echo "client 1" > result.txt');
-    const late = await first.type('set /result client-1');
-    const file = await recorder.type('reader', 'cat result.txt');
-    const node = await second.type('get /result');
-    recorder.fact('file', `The file has the late result of ${file.output}.`);
+    const lateWrite = await client1.type('set /result client-1');
+    const fileRead = await recorder.type('reader', 'cat result.txt');
+    const nodeRead = await client2.type('get /result');
+    recorder.fact('file', `The file has the late result of ${fileRead.output}.`);
     recorder.fact(
       'zookeeper',
-      `ZooKeeper ${late.ok ? 'accepts' : 'refuses'} the late write, and keeps the result of ${node.output.replace('-', ' ')}.`,
+      `ZooKeeper ${lateWrite.ok ? 'accepts' : 'refuses'} the late write, and keeps the result of ${nodeRead.output.replace('-', ' ')}.`,
     );
   },
 };
 
 /**
- * Each client creates a numbered node, and the lowest number has the lock. `watched` says whose node a client watches,
- * as places in the queue. Returns how many notices the clients got until each had had the lock.
+ * Each client creates a sequential node, and the one with the lowest number holds the lock. `getWatchedIndex` maps a
+ * client's position in the queue to the position that it watches. Returns the total number of watch notifications sent
+ * until every client has held the lock.
  */
-async function passLockOn(
+async function passLockAlong(
   recorder: Recorder,
   clients: readonly ZooKeeperClient[],
-  folder: string,
-  watched: (index: number) => number,
+  parentPath: string,
+  getWatchedIndex: (index: number) => number,
 ): Promise<number> {
-  await clients[0]?.run(`create ${folder}`);
+  await clients[0]?.run(`create ${parentPath}`);
   let queue: { readonly client: ZooKeeperClient; readonly node: string }[] = [];
   for (const client of clients) {
-    const { output } = await client.run(`create -e -s ${folder}/lock-`);
+    const { output } = await client.run(`create -e -s ${parentPath}/lock-`);
     queue.push({ client, node: output.replace('Created ', '') });
   }
-  recorder.step({ who: 'clients 1 to 6', command: `create -e -s ${folder}/lock-` });
-  const watch = (index: number) => queue[index]?.client.run(`stat -w ${queue[watched(index)]?.node}`);
+  recorder.step({ who: 'clients 1 to 6', command: `create -e -s ${parentPath}/lock-` });
+  const watch = (index: number) => queue[index]?.client.run(`stat -w ${queue[getWatchedIndex(index)]?.node}`);
   for (const index of queue.keys()) if (index > 0) await watch(index);
   recorder.event(
     'clients 2 to 6',
-    watched(5) === 0 ? 'all watch the first node' : 'each watch the node before their own',
+    getWatchedIndex(5) === 0 ? 'all watch the first node' : 'each watch the node before their own',
   );
-  let notices = 0;
+  let notificationCount = 0;
   while (queue.length > 1) {
-    const [holder, ...others] = queue;
+    const [holder, ...waiters] = queue;
     await holder?.client.type(`delete ${holder.node}`);
     await sleep(300);
-    queue = others;
-    const told = others.flatMap(({ client }, index) => (client.newNotices() > 0 ? [index] : []));
-    notices += told.length;
-    for (const index of told) if (index > 0) await watch(index);
+    queue = waiters;
+    const notifiedIndexes = waiters.flatMap(({ client }, index) => (client.newNotices() > 0 ? [index] : []));
+    notificationCount += notifiedIndexes.length;
+    for (const index of notifiedIndexes) if (index > 0) await watch(index);
   }
-  return notices;
+  return notificationCount;
 }
