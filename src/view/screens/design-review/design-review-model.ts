@@ -9,73 +9,81 @@ import { loadAndWatch, createModelState } from '#view/features/page/screen-model
 import { applyJournalEdits } from '#view/features/writing/writing-model.ts';
 
 interface DesignReviewState {
-  /**
-   * All reviews, the newest first, including those that are still in the journal. `null` until the log has been read.
-   */
+  /** All reviews, newest first, including those that are still in the journal. `null` until the log has been read. */
   readonly reviews: readonly WritingRow[] | null;
-  /** The review that is open, as it was when it was opened, or `null` while the list is shown. */
+  /** A snapshot of the open review, taken when it was opened. `null` while the list is shown. */
   readonly opened: WritingRow | null;
   readonly error: StorageError | null;
 }
 
 export type DesignReviewModel = ReturnType<typeof createDesignReviewModel>;
 
-/** The list of the learner's reviews. Each is a writing with the field `system` and a field for each question. */
+/**
+ * Manages the list of the learner's design reviews, and which one is open. Each review is a writing with a `system`
+ * field and one field per question.
+ */
 export function createDesignReviewModel(services: Services, exampleIds: readonly string[]) {
   const { progress, journal, navigation } = services;
   const { state, set } = createModelState<DesignReviewState>({ reviews: null, opened: null, error: null });
   const queue = createWriteQueue(services, (error) => set({ error }));
-  const newReview = () => createEmptyWriting(createVersionId(services));
+  const createEmptyReview = () => createEmptyWriting(createVersionId(services));
 
-  /** Worked examples are shown with the list, so a link to one doesn't open a review. */
-  const namesExample = (): boolean => exampleIds.includes(navigation.currentUrl().fragment);
-  const namedKey = (): string | null =>
-    namesExample() ? null : new URLSearchParams(navigation.currentUrl().query).get('review');
+  /** Whether the URL links to a worked example. Examples are shown with the list, so such a link opens no review. */
+  const isExampleLinked = (): boolean => exampleIds.includes(navigation.currentUrl().fragment);
+  const getLinkedReviewKey = (): string | null =>
+    isExampleLinked() ? null : new URLSearchParams(navigation.currentUrl().query).get('review');
 
-  /** Reads the reviews from the log. At first, this opens the one that the address names, or a new one if there are none. */
+  /**
+   * Reads the reviews from the log. The first load also opens the review that the URL links to, or a new review if the
+   * learner has none.
+   */
   const load = async () => {
     await queue.leftoversWritten;
     const rows = await progress.rows('designReview');
     if (!rows.ok) {
       set({
         reviews: state.value.reviews ?? [],
-        opened: namesExample() ? null : (state.value.opened ?? newReview()),
+        opened: isExampleLinked() ? null : (state.value.opened ?? createEmptyReview()),
         error: rows.error,
       });
       return;
     }
-    const kept = [...applyJournalEdits('designReview', rows.value, journal.entries()).values()]
+    const reviews = [...applyJournalEdits('designReview', rows.value, journal.entries()).values()]
       .filter(hasWritingContent)
-      .sort((one, other) => other.changedAt - one.changedAt);
-    const isFirst = state.value.reviews === null;
-    set({ reviews: kept });
-    const opened = kept.length === 0 ? newReview() : kept.find(({ key }) => key === namedKey());
-    if (isFirst && opened && !namesExample()) show(opened);
+      .sort((a, b) => b.changedAt - a.changedAt);
+    const isFirstLoad = state.value.reviews === null;
+    set({ reviews });
+    const reviewToOpen =
+      reviews.length === 0 ? createEmptyReview() : reviews.find(({ key }) => key === getLinkedReviewKey());
+    if (isFirstLoad && reviewToOpen && !isExampleLinked()) openInPlace(reviewToOpen);
   };
 
-  const show = (opened: WritingRow): void => {
-    set({ opened });
-    navigation.rewriteUrl({ query: designReviewQuery(opened.key) });
+  /** Opens a review without adding a history entry. */
+  const openInPlace = (review: WritingRow): void => {
+    set({ opened: review });
+    navigation.rewriteUrl({ query: designReviewQuery(review.key) });
   };
 
-  /** A review has its own entry in the history, so that Back leads to the list. */
-  const open = (opened: WritingRow): void => {
-    set({ opened });
-    navigation.go(`/questions/review/${designReviewQuery(opened.key)}`);
+  /** Opens a review in a new history entry, so that Back returns to the list. */
+  const open = (review: WritingRow): void => {
+    set({ opened: review });
+    navigation.go(`/questions/review/${designReviewQuery(review.key)}`);
   };
 
   return {
     state,
     watch: () => loadAndWatch(progress, load, ['designReview']),
-    begin: () => open(newReview()),
+    begin: () => open(createEmptyReview()),
     open,
-    /** An example that's opened while the reviews are still loading must not be replaced by a review. */
+    /** Puts an example that's opened during loading in the URL, so that `load` doesn't replace it with a review. */
     stayOnExample: (id: string): void => {
       if (state.value.reviews === null) navigation.rewriteUrl({ fragment: id });
     },
+    /** Shows the review that the URL links to, or the list if there's no such review. */
     followAddress: (): void => {
       const { reviews, opened } = state.value;
-      if (opened?.key !== namedKey()) set({ opened: reviews?.find(({ key }) => key === namedKey()) ?? null });
+      if (opened?.key !== getLinkedReviewKey())
+        set({ opened: reviews?.find(({ key }) => key === getLinkedReviewKey()) ?? null });
     },
     remove: (review: WritingRow) =>
       queue.write(buildTextsWrittenEvents('designReview', [buildDeleteEdit(review)], createVersionId(services))),

@@ -13,7 +13,7 @@ import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 
 interface DesignReviewData {
   readonly pages: QuestionPages;
-  /** The last module's, as on the other pages about the questions. */
+  /** The last module's hue, which the other pages about the questions use too. */
   readonly hue: Hue | undefined;
 }
 
@@ -31,19 +31,20 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
   const exampleIds = pages.workedExamples.map(({ id }) => id);
   const model = useScreenModel((services) => createDesignReviewModel(services, exampleIds));
   const { reviews, opened, error } = model.state.value;
-  const shown = opened?.key ?? (reviews === null ? null : 'list');
-  useFocusOnChange(shown);
+  // The open review's key, 'list' for the list, or `null` while the reviews are loading.
+  const view = opened?.key ?? (reviews === null ? null : 'list');
+  useFocusOnChange(view);
   useUrlSync({ onChange: model.followAddress });
-  const back =
+  const backLink =
     opened && reviews?.length
       ? { path: '/questions/review/', name: 'Your design reviews' }
       : { path: '/questions/', name: 'Questions to ask' };
   return (
     <div class="page" data-hue={hue}>
-      <PageHeader title="Design review" back={back} />
+      <PageHeader title="Design review" back={backLink} />
       {!opened && <StorageNotice error={error} onRetry={() => void model.retry()} />}
       {!opened && exampleIds.length > 0 && <WorkedExamples pages={pages} onOpen={model.stayOnExample} />}
-      {shown === null && (
+      {view === null && (
         <p class="read">Pick a system you run or have to approve, and work through the course’s questions.</p>
       )}
       {opened && <ReviewForm key={opened.key} opened={opened} model={model} questions={questions} />}
@@ -54,12 +55,12 @@ function DesignReviewView({ data: { pages, hue } }: { readonly data: DesignRevie
 
 /** Moves the focus when the learner goes from the list to a review or back, but not when the page opens. */
 function useFocusOnChange(view: string | null) {
-  const shown = useRef<string | null>(null);
+  const previousView = useRef<string | null>(null);
   useLayoutEffect(() => {
-    if (shown.current !== null && shown.current !== view) {
+    if (previousView.current !== null && previousView.current !== view) {
       document.querySelector<HTMLElement>('main h2[tabindex]')?.focus({ preventScroll: true });
       window.scrollTo(0, 0);
     }
-    shown.current = view;
+    previousView.current = view;
   }, [view]);
 }

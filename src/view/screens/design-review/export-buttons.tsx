@@ -17,17 +17,22 @@ interface ExportButtonsProps {
 /** Offers the review as Markdown, either as a file or copied to the clipboard. */
 export function ExportButtons({ review, questions, isDisabled }: ExportButtonsProps) {
   const { device } = useServices();
-  const text = () => designReviewMarkdown(review.finish(), questions, fullHref);
-  const save = async (): Promise<void> => {
-    const isSaved = await saveFile(device, `${fileNameOf(review.text('system'))}.md`, 'text/markdown', text());
+  const buildMarkdown = () => designReviewMarkdown(review.finish(), questions, fullHref);
+  const exportFile = async (): Promise<void> => {
+    const isSaved = await saveFile(
+      device,
+      `${buildFileName(review.text('system'))}.md`,
+      'text/markdown',
+      buildMarkdown(),
+    );
     if (isSaved) announce('Review exported.');
   };
   return (
     <>
-      <CopyButton isDisabled={isDisabled} text={text} failureHint="Export the file instead.">
+      <CopyButton isDisabled={isDisabled} text={buildMarkdown} failureHint="Export the file instead.">
         Copy
       </CopyButton>
-      <Button variant="go" isDisabled={isDisabled} onClick={() => void save()}>
+      <Button variant="go" isDisabled={isDisabled} onClick={() => void exportFile()}>
         <span>
           Export<span class="hidden-text"> as Markdown</span>
         </span>
@@ -36,8 +41,8 @@ export function ExportButtons({ review, questions, isDisabled }: ExportButtonsPr
   );
 }
 
-/** Makes a file name such as "design-review-checkout", which only has characters that every file system allows. */
-function fileNameOf(system: string): string {
-  const words = system.normalize('NFKD').match(/[A-Za-z0-9]+/g) ?? [];
+/** Returns a file name such as "design-review-checkout", using only characters that every file system allows. */
+function buildFileName(systemName: string): string {
+  const words = systemName.normalize('NFKD').match(/[A-Za-z0-9]+/g) ?? [];
   return ['design-review', ...words].join('-').toLowerCase().slice(0, 60);
 }

@@ -18,7 +18,7 @@ import { scrollFieldIntoView } from '#view/ui/controls/scroll-field-into-view.ts
 import styles from './design-review-screen.module.css';
 import { Bullets, DisclosureTitle, RelatedRisks } from './review-components.tsx';
 
-interface QuestionPartProps {
+interface ReviewQuestionSectionProps {
   readonly question: Question;
   readonly number: number;
   readonly summary: QuestionSummary;
@@ -27,7 +27,7 @@ interface QuestionPartProps {
   readonly startsOpen: boolean;
 }
 
-const answerFieldId = (question: string): string => `answer-${question}`;
+const answerFieldId = (questionId: string): string => `answer-${questionId}`;
 
 export function ReviewQuestionSection({
   question,
@@ -36,18 +36,19 @@ export function ReviewQuestionSection({
   risks,
   review,
   startsOpen,
-}: QuestionPartProps): VNode {
+}: ReviewQuestionSectionProps): VNode {
   const { id, text, traps, examples } = question;
+  // Only the initial value counts, so the section doesn't close once the learner starts answering.
   const [isOpen] = useState(startsOpen);
-  const related = risks.filter((risk) => risk.finding && risk.question === id);
-  const status = statusWords(summary, review.text(id));
+  const relatedRisks = risks.filter((risk) => risk.finding && risk.question === id);
+  const status = formatQuestionStatus(summary, review.text(id));
   return (
     <Disclosure
       isOpen={isOpen}
       summary={<DisclosureTitle id={`${answerFieldId(id)}-label`} title={`${number}. ${text}`} note={status} />}
     >
       <AnswerField question={question} review={review} />
-      <RelatedRisks numbers={related.map((risk) => risk.number)} />
+      <RelatedRisks numbers={relatedRisks.map((risk) => risk.number)} />
       {traps.length > 0 && <h4 class="kicker">Traps</h4>}
       {traps.map((trap) => (
         <TrapChoice key={trap.id} trap={trap} review={review} />
@@ -63,7 +64,7 @@ export function ReviewQuestionSection({
   );
 }
 
-function statusWords({ isAnswered, traps: { applying, unchecked } }: QuestionSummary, answer: string): string {
+function formatQuestionStatus({ isAnswered, traps: { applying, unchecked } }: QuestionSummary, answer: string): string {
   if (checkTextLength(answer) !== null) return 'Too long to save';
   const parts = [isAnswered ? 'Answered' : 'Not answered'];
   if (applying.length > 0) parts.push(applying.length > 1 ? `${applying.length} traps apply` : '1 trap applies');
@@ -71,19 +72,22 @@ function statusWords({ isAnswered, traps: { applying, unchecked } }: QuestionSum
   return parts.join(' · ');
 }
 
-function AnswerField({ question: { id, why }, review }: Pick<QuestionPartProps, 'question' | 'review'>): VNode {
-  const field = answerFieldId(id);
+function AnswerField({
+  question: { id, why },
+  review,
+}: Pick<ReviewQuestionSectionProps, 'question' | 'review'>): VNode {
+  const fieldId = answerFieldId(id);
   return (
     <div class={`field ${styles.answer}`} data-printed-answer={review.text(id)}>
-      <p class="quiet" id={`${field}-help`}>
+      <p class="quiet" id={`${fieldId}-help`}>
         <Prose text={why} />
       </p>
       <textarea
-        id={field}
+        id={fieldId}
         rows={4}
         data-print="no"
-        aria-labelledby={`${field}-label`}
-        aria-describedby={`${field}-help`}
+        aria-labelledby={`${fieldId}-label`}
+        aria-describedby={`${fieldId}-help`}
         value={review.text(id)}
         onInput={(event) => review.type(id, event.currentTarget.value)}
         onFocus={scrollFieldIntoView}
@@ -100,8 +104,8 @@ function TrapChoice({ trap, review }: { readonly trap: QuestionTrap; readonly re
   const field = trapField(trap);
   const element = useRef<HTMLDivElement>(null);
   const holdInPlace = useScrollAnchor();
-  const choose = (mark: string): void => {
-    // A trap that applies joins the risks further up the page.
+  const markTrap = (mark: string): void => {
+    // A trap that applies is added to the risks further up the page, which would push this one down.
     holdInPlace(element.current);
     review.type(field, mark);
     void review.save();
@@ -112,7 +116,7 @@ function TrapChoice({ trap, review }: { readonly trap: QuestionTrap; readonly re
         legend={markupToPlainText(trap.text)}
         options={trapOptions}
         chosen={review.text(field)}
-        onChoose={choose}
+        onChoose={markTrap}
       />
     </div>
   );

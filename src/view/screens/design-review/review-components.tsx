@@ -14,13 +14,13 @@ export const Bullets = ({ texts }: { readonly texts: readonly string[] }): VNode
   </ul>
 );
 
-interface FoldTitleProps {
+interface DisclosureTitleProps {
   readonly id?: string;
   readonly title: string;
   readonly note: string;
 }
 
-export const DisclosureTitle = ({ id, title, note }: FoldTitleProps): VNode => (
+export const DisclosureTitle = ({ id, title, note }: DisclosureTitleProps): VNode => (
   <span class={styles.foldTitle}>
     <span id={id}>
       <TextWithCode text={title} />
@@ -50,6 +50,7 @@ export function RelatedRisks({ numbers }: { readonly numbers: readonly number[] 
   );
 }
 
+/** Opens the first disclosure inside the element with this ID. */
 export function openDisclosureById(id: string): void {
   document.getElementById(id)?.querySelector('details')?.toggleAttribute('open', true);
 }

@@ -11,6 +11,7 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import styles from './design-review-screen.module.css';
 import { Bullets } from './review-components.tsx';
 
+/** Lists the configurations that were added to the review from the design tool. */
 export function ReviewConfigs({
   setUps,
   review,
@@ -18,10 +19,10 @@ export function ReviewConfigs({
   readonly setUps: readonly ReviewConfig[];
   readonly review: WritingEditor;
 }): VNode {
-  const remove = (setUp: ReviewConfig): void => {
-    review.type(setUp.field, '');
+  const remove = (config: ReviewConfig): void => {
+    review.type(config.field, '');
     void review.save();
-    announce(`Removed ${setUp.name} and its findings.`);
+    announce(`Removed ${config.name} and its findings.`);
   };
   return (
     <section class="stack" data-print={setUps.length === 0 ? 'no' : undefined}>
@@ -32,17 +33,17 @@ export function ReviewConfigs({
         </p>
       ) : (
         <Sheet tone="list">
-          {setUps.map((setUp) => (
-            <Disclosure key={setUp.field} summary={setUp.name}>
+          {setUps.map((config) => (
+            <Disclosure key={config.field} summary={config.name}>
               <div class={`stack ${styles.small}`}>
                 <h4 class="kicker">Settings</h4>
-                <Bullets texts={setUp.settings} />
+                <Bullets texts={config.settings} />
                 <h4 class="kicker">Limits of the model</h4>
-                <Bullets texts={setUp.limits} />
+                <Bullets texts={config.limits} />
               </div>
               <div class="ways">
-                <Button href={href(setUp.path)}>Open configuration</Button>
-                <Button onClick={() => remove(setUp)}>Remove from review</Button>
+                <Button href={href(config.path)}>Open configuration</Button>
+                <Button onClick={() => remove(config)}>Remove from review</Button>
               </div>
             </Disclosure>
           ))}

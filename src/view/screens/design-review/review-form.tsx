@@ -22,6 +22,7 @@ import { ReviewConfigs, ReviewConfigWarning } from './review-configs.tsx';
 import { ExportButtons } from './export-buttons.tsx';
 
 interface ReviewFormProps {
+  /** The review as it was when it was opened. */
   readonly opened: WritingRow;
   readonly model: DesignReviewModel;
   readonly questions: readonly Question[];
@@ -33,7 +34,7 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
   const { setUps, risks } = summary;
   const hasFindings = setUps.length + risks.length > 0;
   const isBlank = !hasFindings && !summary.questions.some(({ isAnswered }) => isAnswered);
-  const labels = Object.fromEntries(questions.map(({ id }, index) => [id, `Answer ${index + 1}`]));
+  const answerLabels = Object.fromEntries(questions.map(({ id }, index) => [id, `Answer ${index + 1}`]));
   return (
     <form
       class={classNames('page', styles.form)}
@@ -47,25 +48,26 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
       <ConflictResolver
         kind="designReview"
         row={review.row}
-        labels={{ ...buildReviewFieldLabels(questions), ...labels, system: 'The name' }}
+        labels={{ ...buildReviewFieldLabels(questions), ...answerLabels, system: 'The name' }}
       />
       <div class={styles.cover} data-print="no">
         <ProgressRing nodes={summary.questions.map(({ isAnswered }) => ({ isLit: isAnswered }))} />
         <NameField review={review} />
       </div>
-      {!import.meta.env.WITHOUT_LAB && setUps.map((setUp) => <ReviewConfigWarning key={setUp.field} setUp={setUp} />)}
+      {!import.meta.env.WITHOUT_LAB &&
+        setUps.map((config) => <ReviewConfigWarning key={config.field} setUp={config} />)}
       {hasFindings && <ReviewRisks summary={summary} review={review} />}
       <ReviewOptions summary={summary} />
       {!import.meta.env.WITHOUT_LAB && <ReviewConfigs setUps={setUps} review={review} />}
       <section class="stack">
         <h3>Questions</h3>
         <Sheet tone="list">
-          {summary.questions.map((part, index) => (
+          {summary.questions.map((questionSummary, index) => (
             <ReviewQuestionSection
-              key={part.question.id}
+              key={questionSummary.question.id}
               question={questions[index] as Question}
               number={index + 1}
-              summary={part}
+              summary={questionSummary}
               risks={risks}
               review={review}
               startsOpen={isBlank && index === 0}
@@ -80,7 +82,7 @@ export function ReviewForm({ opened, model, questions }: ReviewFormProps) {
       </section>
       <Footer isOneRow>
         <div class={styles.exports}>
-          <p class="quiet">{savingWords(review)}</p>
+          <p class="quiet">{formatSaveStatus(review)}</p>
           <ExportButtons review={review} questions={questions} isDisabled={isBlank} />
         </div>
       </Footer>
@@ -107,12 +109,12 @@ const NameField = ({ review }: { readonly review: WritingEditor }): VNode => (
   </div>
 );
 
-function focusFirstAnswer(name: HTMLElement): void {
-  name.closest('form')?.querySelector('textarea')?.closest('details')?.toggleAttribute('open', true);
-  focusNextTextarea(name);
+function focusFirstAnswer(nameInput: HTMLElement): void {
+  nameInput.closest('form')?.querySelector('textarea')?.closest('details')?.toggleAttribute('open', true);
+  focusNextTextarea(nameInput);
 }
 
-function savingWords({ isTooLong, isSaved }: WritingEditor): string {
+function formatSaveStatus({ isTooLong, isSaved }: WritingEditor): string {
   if (isTooLong) return 'Some text is too long to save';
   return isSaved ? 'Saved on this device' : 'Saves when you leave the field';
 }

@@ -15,10 +15,13 @@ import { TextWithCode } from '#view/ui/text/text-with-code.tsx';
 import styles from './design-review-screen.module.css';
 import { DisclosureTitle } from './review-components.tsx';
 
-/** An option's gains, costs and pitfalls always open together. */
+/**
+ * Lists the options of all the review's configurations. Each has a single disclosure, so its gains, costs and pitfalls
+ * are always shown together.
+ */
 export function ReviewOptions({ summary }: { readonly summary: DesignReviewSummary }): VNode | null {
-  const options = summary.setUps.flatMap((setUp) =>
-    setUp.options.map((option) => ({ ...option, scope: describeOptionScope(option, setUp, summary) })),
+  const options = summary.setUps.flatMap((config) =>
+    config.options.map((option) => ({ ...option, scope: describeOptionScope(option, config, summary) })),
   );
   if (options.length === 0) return null;
   return (
@@ -29,8 +32,8 @@ export function ReviewOptions({ summary }: { readonly summary: DesignReviewSumma
         {options.map(({ letter, title, scope, details }) => (
           <div key={letter} id={`option-${letter}`} tabIndex={-1}>
             <Disclosure summary={<DisclosureTitle title={`${letter}. ${title}`} note={scope} />}>
-              {groupOptionDetails(details).map((part) => (
-                <Part key={part.label} {...part} />
+              {groupOptionDetails(details).map((section) => (
+                <OptionDetailSection key={section.label} {...section} />
               ))}
             </Disclosure>
           </div>
@@ -40,31 +43,35 @@ export function ReviewOptions({ summary }: { readonly summary: DesignReviewSumma
   );
 }
 
-const hues: Readonly<Record<string, string>> = { [CHANGE_LABEL]: 'teal', [PITFALL_LABEL]: 'amber' };
+const hueBySectionLabel: Readonly<Record<string, string>> = { [CHANGE_LABEL]: 'teal', [PITFALL_LABEL]: 'amber' };
 
-const Part = ({ label, paragraphs }: OptionSection): VNode => (
-  <div class={`stack tight ${styles.optionPart}`} data-hue={hues[label]}>
+const OptionDetailSection = ({ label, paragraphs }: OptionSection): VNode => (
+  <div class={`stack tight ${styles.optionPart}`} data-hue={hueBySectionLabel[label]}>
     {label && <h4 class="kicker">{label}</h4>}
-    {(label === CHANGE_LABEL ? paragraphs.flatMap(linePerSetting) : paragraphs).map((text, index) => (
+    {(label === CHANGE_LABEL ? paragraphs.flatMap(splitSettingLines) : paragraphs).map((text, index) => (
       <Paragraph key={index} text={text} />
     ))}
   </div>
 );
 
-/** Settings that are only assumed stay together in their sentence, so that they don't read as changes to make. */
-function linePerSetting(text: string): readonly string[] {
-  const [changes = '', ...assumed] = text.split(/\.(?: |$)/).filter(Boolean);
-  return [...changes.split('; '), ...assumed];
+/**
+ * Splits the list of changed settings into one line per setting. Settings that are only assumed stay together in their
+ * sentence, so that they don't read as changes to make.
+ */
+function splitSettingLines(text: string): readonly string[] {
+  const [changes = '', ...assumedSentences] = text.split(/\.(?: |$)/).filter(Boolean);
+  return [...changes.split('; '), ...assumedSentences];
 }
 
+/** Renders text with its source URLs as links. The pattern captures the URL, so every second segment is a URL. */
 const Paragraph = ({ text }: { readonly text: string }): VNode => (
   <p>
-    {text.split(SOURCE_URL_PATTERN).map((part, index) =>
+    {text.split(SOURCE_URL_PATTERN).map((segment, index) =>
       index % 2 === 0 ? (
-        <TextWithCode key={index} text={part} />
+        <TextWithCode key={index} text={segment} />
       ) : (
-        <a key={index} href={part}>
-          {getUrlHost(part)}
+        <a key={index} href={segment}>
+          {getUrlHost(segment)}
         </a>
       ),
     )}

@@ -55,7 +55,7 @@ export function ReviewRisks({
 function RiskRow({ risk, review }: { readonly risk: ReviewRisk; readonly review: WritingEditor }): VNode {
   const { number, kind, text, caveat, finding, isAccepted } = risk;
   const id = `risk-${number}`;
-  const toggle = (path: string): void => {
+  const toggleAccepted = (path: string): void => {
     review.type(acceptedField(path), isAccepted ? '' : RISK_ACCEPTED);
     void review.save();
   };
@@ -78,7 +78,7 @@ function RiskRow({ risk, review }: { readonly risk: ReviewRisk; readonly review:
             type="checkbox"
             checked={isAccepted}
             aria-describedby={`${id}-title ${id}-caveat`}
-            onChange={() => toggle(finding.path)}
+            onChange={() => toggleAccepted(finding.path)}
           />
           Accept
         </label>

@@ -15,17 +15,17 @@ import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { DesignReviewModel } from './design-review-model.ts';
 import styles from './design-review-screen.module.css';
 
-interface KeptReviewsProps {
+interface SavedReviewsProps {
   /** Newest first. */
   readonly reviews: readonly WritingRow[];
   readonly model: DesignReviewModel;
   readonly questions: readonly Question[];
 }
 
-const nameOf = (review: WritingRow): string => formatSystemName(getFieldText(review, 'system'));
+const getReviewName = (review: WritingRow): string => formatSystemName(getFieldText(review, 'system'));
 
-export function SavedReviews({ reviews, model, questions }: KeptReviewsProps) {
-  const [leaving, setLeaving] = useState<WritingRow | null>(null);
+export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
+  const [reviewToDelete, setReviewToDelete] = useState<WritingRow | null>(null);
   return (
     <>
       <h2 class={styles.listTitle} tabIndex={-1}>
@@ -41,14 +41,18 @@ export function SavedReviews({ reviews, model, questions }: KeptReviewsProps) {
             <div key={review.key} class={styles.kept}>
               <ProgressRing nodes={questions.map(({ id }) => ({ isLit: getFieldText(review, id).trim() !== '' }))} />
               <button type="button" data-print="yes" onClick={() => model.open(review)}>
-                <span>{nameOf(review)}</span>
+                <span>{getReviewName(review)}</span>
                 <span class="quiet">
                   {questions.filter(({ id }) => getFieldText(review, id).trim()).length} of {questions.length} answered
                   · {formatRiskCount(summariseDesignReview(review, questions))}
                   {hasWritingConflict(review) && ' · has conflicting versions'}
                 </span>
               </button>
-              <IconButton icon="cross" label={`Delete ${nameOf(review)}`} onClick={() => setLeaving(review)} />
+              <IconButton
+                icon="cross"
+                label={`Delete ${getReviewName(review)}`}
+                onClick={() => setReviewToDelete(review)}
+              />
             </div>
           ))}
         </Sheet>
@@ -58,7 +62,7 @@ export function SavedReviews({ reviews, model, questions }: KeptReviewsProps) {
           New review
         </Button>
       </Footer>
-      <DeleteDialog review={leaving} model={model} onClose={() => setLeaving(null)} />
+      <DeleteDialog review={reviewToDelete} model={model} onClose={() => setReviewToDelete(null)} />
     </>
   );
 }
@@ -74,13 +78,13 @@ function DeleteDialog({ review, model, onClose }: DeleteDialogProps) {
     if (review === null) return;
     onClose();
     if (!(await model.remove(review))) return;
-    announce(`Deleted ${nameOf(review)}.`);
-    // The button that opened the dialog has disappeared together with its row, so the heading gets the focus.
+    announce(`Deleted ${getReviewName(review)}.`);
+    // The button that opened the dialog was removed along with its row, so focus the heading instead.
     document.querySelector<HTMLElement>('main h2[tabindex]')?.focus();
   };
   return (
     <Dialog
-      title={review ? `Delete ${nameOf(review)}?` : 'Delete'}
+      title={review ? `Delete ${getReviewName(review)}?` : 'Delete'}
       isOpen={review !== null}
       onClose={onClose}
       actions={

@@ -13,7 +13,7 @@ import { ReferencesProvider } from '#view/features/reading/references-provider.t
 import styles from './design-review-screen.module.css';
 
 /**
- * Finished reviews of well-known kinds of systems, which the learner can read as examples. The #hash of a link can name
+ * Finished reviews of well-known kinds of system, for the learner to read as examples. The URL's fragment can select
  * the example to open.
  */
 export function WorkedExamples({
@@ -23,11 +23,11 @@ export function WorkedExamples({
   readonly pages: QuestionPages;
   readonly onOpen: (id: string) => void;
 }) {
-  const [named, setNamed] = useState('');
+  const [linkedExampleId, setLinkedExampleId] = useState('');
   const { navigation } = useServices();
-  useEffect(() => setNamed(navigation.currentUrl().fragment), []);
+  useEffect(() => setLinkedExampleId(navigation.currentUrl().fragment), []);
   useUrlSync({
-    onChange: ({ fragment }) => pages.workedExamples.some(({ id }) => id === fragment) && setNamed(fragment),
+    onChange: ({ fragment }) => pages.workedExamples.some(({ id }) => id === fragment) && setLinkedExampleId(fragment),
   });
   return (
     <section class={classNames('stack', styles.examples)} aria-labelledby="examples">
@@ -39,7 +39,7 @@ export function WorkedExamples({
           <div key={example.id} id={example.id}>
             <Disclosure
               summary={example.title}
-              isOpen={example.id === named}
+              isOpen={example.id === linkedExampleId}
               onToggle={(isOpen) => isOpen && onOpen(example.id)}
             >
               <Example example={example} pages={pages} />
@@ -57,12 +57,12 @@ interface ExampleProps {
 }
 
 function Example({ example: { system, answers }, pages: { questions, sources, meanings } }: ExampleProps) {
-  const cited = listCitedSources([system, answers], sources);
+  const citedSources = listCitedSources([system, answers], sources);
   return (
-    <ReferencesProvider sources={cited} meanings={meanings}>
+    <ReferencesProvider sources={citedSources} meanings={meanings}>
       <Prose as="p" class="read" text={system} />
       {questions.map(({ id, text }, index) => {
-        // An example may skip a question, and the others keep the numbers that they have in the table.
+        // An example may skip a question. The remaining questions keep their numbers from the table of questions.
         const answer = answers.find(({ question }) => question === id);
         return (
           answer && (
@@ -75,7 +75,7 @@ function Example({ example: { system, answers }, pages: { questions, sources, me
           )
         );
       })}
-      {cited.length > 0 && <SourceList sources={cited} />}
+      {citedSources.length > 0 && <SourceList sources={citedSources} />}
     </ReferencesProvider>
   );
 }

@@ -31,13 +31,13 @@ interface AddToReviewProps {
 
 export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   const [isOpen, setOpen] = useState(false);
-  const filed = isOpen ? buildSavedDesignConfig(design, setUp, report) : null;
+  const savedConfig = isOpen ? buildSavedDesignConfig(design, setUp, report) : null;
   return (
     <>
       <Button onClick={() => setOpen(true)}>Add to a review</Button>
       <Dialog title="Add to a design review" isOpen={isOpen} onClose={() => setOpen(false)}>
-        {filed ? (
-          <ReviewChoice filed={filed} />
+        {savedConfig ? (
+          <ReviewPicker filed={savedConfig} />
         ) : (
           <p>{report.hasFailed ? 'The search failed, so there’s nothing to add.' : 'The search is still running…'}</p>
         )}
@@ -46,57 +46,63 @@ export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   );
 }
 
-function ReviewChoice({ filed }: { readonly filed: SavedDesignConfig }) {
+function ReviewPicker({ filed: savedConfig }: { readonly filed: SavedDesignConfig }) {
   const services = useServices();
   const [reviews, setReviews] = useState<readonly WritingRow[] | null>(null);
   const [error, setError] = useState<StorageError | null>(null);
-  const [chosen, setChosen] = useState<{ readonly key: string; readonly isSaved: boolean } | null>(null);
+  const [chosenReview, setChosenReview] = useState<{ readonly key: string; readonly isSaved: boolean } | null>(null);
   const queue = useMemo(() => createWriteQueue(services, setError), []);
-  const words = useFocus<HTMLParagraphElement>(reviews !== null && `${chosen?.isSaved === true}`);
+  // Focus the message once the reviews have loaded, and again when the configuration has been saved.
+  const messageRef = useFocus<HTMLParagraphElement>(reviews !== null && `${chosenReview?.isSaved === true}`);
   useEffect(() => {
     void queue.add(async () => {
       const rows = await services.progress.rows('designReview');
-      if (rows.ok)
-        setReviews(rows.value.filter(hasWritingContent).sort((one, other) => other.changedAt - one.changedAt));
+      if (rows.ok) setReviews(rows.value.filter(hasWritingContent).sort((a, b) => b.changedAt - a.changedAt));
       return rows;
     });
   }, []);
-  const addTo = async (review?: WritingRow): Promise<void> => {
-    if (chosen) return;
+  /** Adds the configuration to `review`, or to a new review if it's omitted. */
+  const addToReview = async (review?: WritingRow): Promise<void> => {
+    if (chosenReview) return;
     const key = review?.key ?? createVersionId(services);
-    setChosen({ key, isSaved: false });
-    const edit = buildWritingEdit(key, review, buildAddConfigFields(filed, review));
-    setChosen({
+    setChosenReview({ key, isSaved: false });
+    const edit = buildWritingEdit(key, review, buildAddConfigFields(savedConfig, review));
+    setChosenReview({
       key,
       isSaved: await queue.write(buildTextsWrittenEvents('designReview', [edit], createVersionId(services))),
     });
   };
   const retry = async (): Promise<void> => {
     await queue.flush();
-    setChosen((was) => was && { ...was, isSaved: services.journal.entries().length === 0 });
+    setChosenReview((previous) => previous && { ...previous, isSaved: services.journal.entries().length === 0 });
   };
   return (
     <>
       <StorageNotice error={error} onRetry={() => void retry()} />
-      <p ref={words}>
-        {chosen?.isSaved
+      <p ref={messageRef}>
+        {chosenReview?.isSaved
           ? 'The configuration is in the review, along with its risks and options.'
           : 'A review lists these risks and your options, so you can decide which risks to accept and export the result for a design document.'}
       </p>
-      {chosen?.isSaved ? (
-        <Button variant="go" href={href(designReviewPath(chosen.key))}>
+      {chosenReview?.isSaved ? (
+        <Button variant="go" href={href(designReviewPath(chosenReview.key))}>
           Open the review
         </Button>
       ) : (
         reviews && (
           <div class="stack">
             {reviews.map((review) => (
-              <ReviewButton key={review.key} review={review} filed={filed} onClick={() => void addTo(review)} />
+              <ReviewButton
+                key={review.key}
+                review={review}
+                filed={savedConfig}
+                onClick={() => void addToReview(review)}
+              />
             ))}
-            {reviews.some((review) => countReopenedRisks(filed, review) > 0) && (
+            {reviews.some((review) => countReopenedRisks(savedConfig, review) > 0) && (
               <p class="quiet">This replaces the earlier findings, so you’ll need to accept any changed risks again.</p>
             )}
-            <Button variant="go" onClick={() => void addTo()}>
+            <Button variant="go" onClick={() => void addToReview()}>
               A new review
             </Button>
           </div>
@@ -112,13 +118,13 @@ interface ReviewButtonProps {
   readonly onClick: () => void;
 }
 
-function ReviewButton({ review, filed, onClick }: ReviewButtonProps): VNode {
-  const reopened = countReopenedRisks(filed, review);
+function ReviewButton({ review, filed: savedConfig, onClick }: ReviewButtonProps): VNode {
+  const reopenedCount = countReopenedRisks(savedConfig, review);
   return (
     <Button onClick={onClick}>
       <span>
         <bdi>{formatSystemName(getFieldText(review, 'system'))}</bdi>
-        {reopened > 0 && ` (reopens ${formatCount(reopened, 'accepted risk')})`}
+        {reopenedCount > 0 && ` (reopens ${formatCount(reopenedCount, 'accepted risk')})`}
       </span>
     </Button>
   );

@@ -1,4 +1,4 @@
-/** One alternative. Its settings, pitfall, gains and cost are always shown together. */
+/** One alternative configuration, in a disclosure. Its settings, pitfalls, gains and cost are always shown together. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useId } from 'preact/hooks';
 import { capitalise } from '#base/capitalise.ts';
@@ -31,27 +31,27 @@ export interface AlternativeBaseProps {
   readonly onTry: (title: string, settings: SettingValues) => void;
 }
 
-interface AlternativeFoldProps extends AlternativeBaseProps {
+interface AlternativeDisclosureProps extends AlternativeBaseProps {
   readonly alternative: Alternative;
-  /** Identifies the fold in the history entry. */
+  /** The key under which the history entry remembers whether this disclosure is open. */
   readonly name: string;
   readonly startsOpen: boolean;
 }
 
-export function AlternativeDisclosure(props: AlternativeFoldProps): JSX.Element {
+export function AlternativeDisclosure(props: AlternativeDisclosureProps): JSX.Element {
   const { design, alternative, name, startsOpen, onTry } = props;
-  const fold = usePersistedDisclosure(name, startsOpen);
+  const disclosureState = usePersistedDisclosure(name, startsOpen);
   const titleId = useId();
   const title = formatAlternativeTitle(design.page, alternative);
-  const risks = [...new Set(alternative.gains.map(({ before }) => `“${before.question.title}”`))];
+  const riskTitles = [...new Set(alternative.gains.map(({ before }) => `“${before.question.title}”`))];
   const summary = (
     <span class={styles.title}>
-      <span id={titleId}>{title}</span> <span class="quiet">Aimed at {formatList(risks)}</span>
+      <span id={titleId}>{title}</span> <span class="quiet">Aimed at {formatList(riskTitles)}</span>
     </span>
   );
   return (
     <div role="group" aria-labelledby={titleId}>
-      <Disclosure summary={summary} {...fold}>
+      <Disclosure summary={summary} {...disclosureState}>
         <Differences {...props} />
         <Pitfalls {...props} />
         <Effects {...props} />
@@ -64,9 +64,9 @@ export function AlternativeDisclosure(props: AlternativeFoldProps): JSX.Element 
   );
 }
 
-function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.Element {
+function Differences({ design, setUp, alternative }: AlternativeDisclosureProps): JSX.Element {
   const differences = listSettingDifferences(design, setUp.settings, alternative);
-  const assumed = describeAssumedSettings(differences);
+  const assumedSettingsNote = describeAssumedSettings(differences);
   return (
     <div class={`stack tight ${styles.differences}`}>
       <ChangedTopology design={design} settings={alternative.settings} yours={setUp.settings} />
@@ -90,26 +90,27 @@ function Differences({ design, setUp, alternative }: AlternativeFoldProps): JSX.
             </li>
           ))}
       </ul>
-      {assumed && (
+      {assumedSettingsNote && (
         <p class="quiet">
-          <TextWithCode text={assumed} />
+          <TextWithCode text={assumedSettingsNote} />
         </p>
       )}
     </div>
   );
 }
 
-function Pitfalls({ design: { page, allSources }, alternative }: AlternativeFoldProps): JSX.Element {
+function Pitfalls({ design: { page, allSources }, alternative }: AlternativeDisclosureProps): JSX.Element {
   const changes = getAlternativeChanges(page, alternative);
   const links = changes
     .flatMap((change) => getReadingLinks(change, allSources).links)
-    .filter(({ name }, index, all) => all.findIndex((link) => link.name === name) === index);
+    .filter(({ name }, index, allLinks) => allLinks.findIndex((link) => link.name === name) === index);
   return (
     <div class={`stack tight ${styles.pitfall}`} data-hue="amber">
       <p class="kicker">{CHANGE_SECTION_LABELS.trap}</p>
       {changes.map(({ id, trap }) => trap && <Prose key={id} as="p" text={trap} />)}
       <p class={styles.reading}>
         {links.map(({ name, author, title, url }, index) => {
+          // Don't repeat the author of the previous link.
           const text = links[index - 1]?.author === author ? title : name;
           return [
             index === 0 ? 'Read first: ' : ' · ',
@@ -127,30 +128,33 @@ function Pitfalls({ design: { page, allSources }, alternative }: AlternativeFold
   );
 }
 
-function Effects({ design: { page }, setUp, alternative }: AlternativeFoldProps): JSX.Element {
-  const written = (part: 'why' | 'price' | 'requires'): ComponentChildren[] =>
-    getAlternativeChanges(page, alternative).map(({ id, [part]: text }) => text && <Prose key={id} text={text} />);
+function Effects({ design: { page }, setUp, alternative }: AlternativeDisclosureProps): JSX.Element {
+  const renderChangeTexts = (field: 'why' | 'price' | 'requires'): ComponentChildren[] =>
+    getAlternativeChanges(page, alternative).map(({ id, [field]: text }) => text && <Prose key={id} text={text} />);
   const gains = buildGainTexts(page, alternative).map(({ result, limits }) => (
     <span key={result}>
       <strong>{capitalise(result)}</strong>
       <TextWithCode text={limits} />
     </span>
   ));
-  const unseen = findNewUnseenLosses(setUp, alternative.settings).map((loss) => (
+  const unseenLosses = findNewUnseenLosses(setUp, alternative.settings).map((loss) => (
     <TextWithCode key={loss} text={loss} />
   ));
   return (
     <>
-      <Part title="How it works" paragraphs={written('why')} />
-      <Part title="Gain in the model" paragraphs={[...gains, describeExcludedFaults(setUp)]} />
-      <Part title="New risks outside the model" paragraphs={unseen} />
-      <Part title={CHANGE_SECTION_LABELS.price} paragraphs={[...written('price'), describeSetbacks(alternative)]} />
-      <Part title={CHANGE_SECTION_LABELS.requires} paragraphs={written('requires')} />
+      <EffectSection title="How it works" paragraphs={renderChangeTexts('why')} />
+      <EffectSection title="Gain in the model" paragraphs={[...gains, describeExcludedFaults(setUp)]} />
+      <EffectSection title="New risks outside the model" paragraphs={unseenLosses} />
+      <EffectSection
+        title={CHANGE_SECTION_LABELS.price}
+        paragraphs={[...renderChangeTexts('price'), describeSetbacks(alternative)]}
+      />
+      <EffectSection title={CHANGE_SECTION_LABELS.requires} paragraphs={renderChangeTexts('requires')} />
     </>
   );
 }
 
-function Part({
+function EffectSection({
   title,
   paragraphs,
 }: {

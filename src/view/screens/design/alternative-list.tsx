@@ -1,4 +1,4 @@
-/** The configurations that do better than the learner's. They aren't ranked, and none is called the best. */
+/** Lists the configurations that do better than the learner's. They aren't ranked, and none is called the best. */
 import type { JSX } from 'preact';
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
@@ -17,68 +17,82 @@ import {
 import { COMPARE_SECTION_ID } from './jump-to-section.ts';
 import { SEARCH_FAILED_MESSAGE, type DesignReport } from './use-design-report.ts';
 
-interface ReportProps extends AlternativeBaseProps {
+interface AlternativesProps extends AlternativeBaseProps {
   readonly report: DesignReport;
   readonly answer: DesignAnswer;
 }
 
 const noSources: LoadedDesign['sources'] = [];
-const idOf = ({ changes }: Alternative): string => changes.join();
+const getAlternativeId = ({ changes }: Alternative): string => changes.join();
 
-/** The alternatives against one risk. The one that's open in the verdict is open here too, or else the first. */
+/**
+ * Lists the alternatives that help with one risk. If the alternative that's expanded in the verdict is among them, it's
+ * expanded here too. Otherwise the first one is, once the comparison has finished.
+ */
 export function AlternativeList({
   report,
   answer,
   risk,
   ...props
-}: ReportProps & { readonly risk: RiskRef }): JSX.Element {
+}: AlternativesProps & { readonly risk: RiskRef }): JSX.Element {
   const alternatives = listAlternativesForRisk(report, risk);
   if (alternatives.length === 0) {
     return <p class={styles.none}>{explainNoAlternative(props.design.page, report, risk)}</p>;
   }
-  const inVerdict = findAlternativeToExpand(report, answer);
+  const expandedInVerdict = findAlternativeToExpand(report, answer);
   const fallback = isComparing(report) ? undefined : alternatives[0];
-  const opened = alternatives.find((each) => inVerdict && idOf(each) === idOf(inVerdict)) ?? fallback;
-  return <Folds {...props} {...{ alternatives, opened }} />;
+  const expanded =
+    alternatives.find(
+      (alternative) => expandedInVerdict && getAlternativeId(alternative) === getAlternativeId(expandedInVerdict),
+    ) ?? fallback;
+  return <AlternativeDisclosures {...props} {...{ alternatives, opened: expanded }} />;
 }
 
-/** Every alternative, starting with an open one against the harm in the verdict's headline. */
-export function AlternativesSection({ report, answer, ...props }: ReportProps): JSX.Element {
+/** Lists every alternative. If one helps with the harm in the verdict's headline, it comes first and is expanded. */
+export function AlternativesSection({ report, answer, ...props }: AlternativesProps): JSX.Element {
   const { model, page } = props.design;
-  const opened = findAlternativeToExpand(report, answer);
-  const operations = describeOperationsCaveat(model, props.setUp.settings);
-  const all = listAllAlternatives(report);
-  const others = all.filter((each) => (opened ? idOf(each) !== idOf(opened) : !isComparing(report)));
-  const alternatives = opened ? [opened, ...others] : others;
+  const expanded = findAlternativeToExpand(report, answer);
+  const operationsCaveat = describeOperationsCaveat(model, props.setUp.settings);
+  const allAlternatives = listAllAlternatives(report);
+  // Show nothing until the first alternative is known or the comparison has finished.
+  const otherAlternatives = allAlternatives.filter((alternative) =>
+    expanded ? getAlternativeId(alternative) !== getAlternativeId(expanded) : !isComparing(report),
+  );
+  const alternatives = expanded ? [expanded, ...otherAlternatives] : otherAlternatives;
   return (
     <section class="stack">
       <h3 id={COMPARE_SECTION_ID}>Compare</h3>
-      {!opened && (
+      {!expanded && (
         <p class={styles.none}>
           {report.combinations && <span class="kicker quiet">Risk: {answer.question.title}. </span>}
           {explainNoAlternative(page, report, { question: answer.question.id })}
         </p>
       )}
-      {alternatives.length > 0 && <Folds {...props} {...{ alternatives, opened }} />}
-      {opened && report.hasFailed && <p class={styles.none}>{SEARCH_FAILED_MESSAGE}</p>}
-      {operations && <p class="quiet">{operations}</p>}
+      {alternatives.length > 0 && <AlternativeDisclosures {...props} {...{ alternatives, opened: expanded }} />}
+      {expanded && report.hasFailed && <p class={styles.none}>{SEARCH_FAILED_MESSAGE}</p>}
+      {operationsCaveat && <p class="quiet">{operationsCaveat}</p>}
     </section>
   );
 }
 
-interface FoldsProps extends AlternativeBaseProps {
+interface AlternativeDisclosuresProps extends AlternativeBaseProps {
   readonly alternatives: readonly Alternative[];
+  /** The alternative whose disclosure starts open. */
   readonly opened?: Alternative | undefined;
 }
 
-function Folds({ alternatives, opened, ...props }: FoldsProps): JSX.Element {
+function AlternativeDisclosures({
+  alternatives,
+  opened: expanded,
+  ...props
+}: AlternativeDisclosuresProps): JSX.Element {
   return (
-    // Each change names its own sources, so its citations get no numbers.
+    // Each change lists its own sources, so its citations aren't numbered.
     <ReferencesProvider sources={noSources} meanings={props.design.meanings}>
       <div class={`box lines ${styles.list}`}>
         {alternatives.map((alternative) => {
-          const startsOpen = alternative === opened;
-          const name = `${idOf(alternative)} ${startsOpen}`;
+          const startsOpen = alternative === expanded;
+          const name = `${getAlternativeId(alternative)} ${startsOpen}`;
           return <AlternativeDisclosure key={name} {...props} {...{ name, alternative, startsOpen }} />;
         })}
       </div>

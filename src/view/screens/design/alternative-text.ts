@@ -1,4 +1,4 @@
-/** Says how the verdict differs with an alternative. Backticks in the sentences mark code. */
+/** Describes how an alternative changes the settings and the verdict. Backticks in the text mark code. */
 import { formatList } from '#base/format-list.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { DesignAdvice } from '#content/simulations/design.ts';
@@ -26,22 +26,24 @@ import type { LoadedDesign } from './load-design.ts';
 import { findMatchingAssumption } from './assumptions.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
-type Compared = Pick<LoadedDesign, 'model' | 'page'>;
+type ModelAndPage = Pick<LoadedDesign, 'model' | 'page'>;
 
 export interface SettingDifference {
   readonly setting: DesignSetting;
-  /** Absent if the setting only applies to the alternative. */
+  /** `undefined` if the setting only applies to the alternative. */
   readonly currentLabel: string | undefined;
   readonly alternativeLabel: string;
-  /** A new field that no change sets. It only has its default, which must not read as advice. */
+  /**
+   * True if the setting newly applies but no change sets it. Its value is only a default, and mustn't read as advice.
+   */
   readonly isAssumed: boolean;
 }
 
-/** The two parts form one passage, and are never shown apart. */
+/** The two parts form one passage, and are always shown together. */
 interface GainText {
   /** A clause such as "a crash can no longer stop writes". */
   readonly result: string;
-  /** Finishes that sentence with its conditions, and says what still causes the harm. */
+  /** Completes the sentence with its conditions, and says what can still cause the harm. */
   readonly limits: string;
 }
 
@@ -53,70 +55,77 @@ export const formatAlternativeTitle = (page: DesignPage, alternative: Alternativ
     .map(({ title }) => title)
     .join(' + ');
 
-/** Every setting that differs, so that nothing changes silently, least of all where a new server goes. */
+/**
+ * Lists the settings that differ, so that nothing changes silently, especially the placement of a new server. Settings
+ * about how a team operates are left out.
+ */
 export function listSettingDifferences(
-  design: Compared,
-  before: SettingValues,
+  design: ModelAndPage,
+  currentSettings: SettingValues,
   alternative: Alternative,
 ): readonly SettingDifference[] {
-  const chosen = chosenSettingIds(design, before, alternative);
+  const explicitIds = listExplicitSettingIds(design, currentSettings, alternative);
   return design.model.settings.flatMap((setting) => {
-    const yours = getSettingChoiceLabel(setting, before);
-    const other = getSettingChoiceLabel(setting, alternative.settings);
-    if (other === undefined || other === yours || setting.operating) return [];
+    const currentLabel = getSettingChoiceLabel(setting, currentSettings);
+    const alternativeLabel = getSettingChoiceLabel(setting, alternative.settings);
+    if (alternativeLabel === undefined || alternativeLabel === currentLabel || setting.operating) return [];
     return {
       setting,
-      currentLabel: yours,
-      alternativeLabel: other,
-      isAssumed: yours === undefined && !chosen.includes(setting.id),
+      currentLabel,
+      alternativeLabel,
+      isAssumed: currentLabel === undefined && !explicitIds.includes(setting.id),
     };
   });
 }
 
-function chosenSettingIds(
-  { model, page }: Compared,
-  before: SettingValues,
+/** Returns the IDs of the settings that the alternative's changes set explicitly. */
+function listExplicitSettingIds(
+  { model, page }: ModelAndPage,
+  currentSettings: SettingValues,
   alternative: Alternative,
 ): readonly string[] {
-  let settings = before;
+  let settings = currentSettings;
   return getAlternativeChanges(page, alternative).flatMap((change) => {
-    const applied = change.cases.find(({ when }) => matchesCondition(when, settings));
+    const matchingCase = change.cases.find(({ when }) => matchesCondition(when, settings));
     settings = applyChangeRule(model, settings, change) ?? settings;
-    return Object.keys(applied?.set ?? {});
+    return Object.keys(matchingCase?.set ?? {});
   });
 }
 
-/** "`acks`: 1 → all; Replicas: 1 → 3. Also assumed: …" */
+/** Returns text such as "`acks`: 1 → all; Replicas: 1 → 3. Also assumed: …". */
 export const describeSettingDifferences = (differences: readonly SettingDifference[]): string =>
   joinSentences(
-    differenceList(differences.filter(({ isAssumed }) => !isAssumed)),
+    formatDifferenceList(differences.filter(({ isAssumed }) => !isAssumed)),
     describeAssumedSettings(differences),
   );
 
 export function describeAssumedSettings(differences: readonly SettingDifference[]): string {
-  const assumed = differences.filter(({ isAssumed }) => isAssumed);
-  return assumed.length === 0 ? '' : `Also assumed: ${differenceList(assumed)}`;
+  const assumedDifferences = differences.filter(({ isAssumed }) => isAssumed);
+  return assumedDifferences.length === 0 ? '' : `Also assumed: ${formatDifferenceList(assumedDifferences)}`;
 }
 
-const differenceList = (differences: readonly SettingDifference[]): string =>
+const formatDifferenceList = (differences: readonly SettingDifference[]): string =>
   `${differences.map(({ setting, currentLabel, alternativeLabel }) => formatSettingLine(setting, currentLabel ? `${currentLabel} → ${alternativeLabel}` : alternativeLabel)).join('; ')}.`;
 
-/** The losses that the model does not see, and that only come with the changed settings. */
-export function findNewUnseenLosses({ model, settings }: DesignConfig, after: SettingValues): readonly string[] {
-  const known = listUnseenLosses(model, settings);
-  return listUnseenLosses(model, after).filter((loss) => !known.includes(loss));
+/** Returns the losses that the model can't detect and that only become possible with the new settings. */
+export function findNewUnseenLosses({ model, settings }: DesignConfig, newSettings: SettingValues): readonly string[] {
+  const existingLosses = listUnseenLosses(model, settings);
+  return listUnseenLosses(model, newSettings).filter((loss) => !existingLosses.includes(loss));
 }
 
-/** "it gets easier to stop writing", or an empty text if the search finds nothing that gets worse. */
+/** Returns a clause such as "it gets easier to stop writing", or '' if the search found nothing that gets worse. */
 export const formatCostClause = ({ setbacks }: VerdictEffect): string =>
   setbacks.length === 0 ? '' : `it gets easier to ${formatList(setbacks.map(({ after }) => after.question.effect))}`;
 
-/** One passage for each harm that gets harder to cause. A combination may also help against harms that it doesn't list. */
+/**
+ * Returns one passage for each harm that gets harder to cause. A combination of changes may also help with harms that
+ * aren't listed in its gains.
+ */
 export const buildGainTexts = (page: DesignPage, { gains, settings }: VerdictEffect): readonly GainText[] =>
   [...new Set(gains.map(({ question }) => question))].flatMap((id) => {
-    const own = gains.filter(({ question }) => question === id);
-    const deepest = own.find(({ scope }) => scope === 'servers') ?? own[0];
-    return deepest ? { result: gainClause(deepest), limits: gainLimits(page, settings, deepest) } : [];
+    const questionGains = gains.filter(({ question }) => question === id);
+    const mainGain = questionGains.find(({ scope }) => scope === 'servers') ?? questionGains[0];
+    return mainGain ? { result: formatGainClause(mainGain), limits: formatGainLimits(page, settings, mainGain) } : [];
   });
 
 export const describeGains = (page: DesignPage, effect: VerdictEffect): string =>
@@ -124,48 +133,50 @@ export const describeGains = (page: DesignPage, effect: VerdictEffect): string =
     .map(({ result, limits }) => `In the model, ${result}${limits}`)
     .join('\n');
 
-function gainClause({ scope, before, after }: Gain): string {
+/** Returns the `result` of a `GainText`. */
+function formatGainClause({ scope, before, after }: Gain): string {
   const { effect } = before.question;
-  const count = countFindingFaults(before[scope]);
-  if (count <= 1 && listSufficientFaults(after).length === 0) {
+  const faultsBefore = countFindingFaults(before[scope]);
+  if (faultsBefore <= 1 && listSufficientFaults(after).length === 0) {
     return `the search found no single fault${countFindingFaults(before.zone) === 1 ? ', not even a lost zone,' : ''} that can ${effect}`;
   }
-  if (count === 0) return `it takes at least one fault to ${effect}`;
-  if (count === 1) {
+  if (faultsBefore === 0) return `it takes at least one fault to ${effect}`;
+  if (faultsBefore === 1) {
     return `${formatAnyOfFaults(listSufficientFaults(before).filter((kind) => !listSufficientFaults(after).includes(kind)))} can no longer ${effect}`;
   }
   if (scope === 'zone' && before.zone) return `${formatFindingCause(before.zone)} can no longer ${effect}`;
   if (!after.servers) {
-    return `the search found no ${formatFaultCount(count)}${after.zone ? ', apart from a lost zone,' : ''} that can ${effect}`;
+    return `the search found no ${formatFaultCount(faultsBefore)}${after.zone ? ', apart from a lost zone,' : ''} that can ${effect}`;
   }
-  const zone = before.zone && !after.zone ? ', nor can a lost zone alone' : '';
-  return `${formatFaultList(subtractFaultPairs(before, after)[0] ?? [])} can no longer ${effect}${zone}`;
+  const zoneClause = before.zone && !after.zone ? ', nor can a lost zone alone' : '';
+  return `${formatFaultList(subtractFaultPairs(before, after)[0] ?? [])} can no longer ${effect}${zoneClause}`;
 }
 
-function gainLimits(page: DesignPage, settings: SettingValues, { question, before, after }: Gain): string {
+/** Returns the `limits` of a `GainText`. */
+function formatGainLimits(page: DesignPage, settings: SettingValues, { question, before, after }: Gain): string {
   const { asLongAs, fewestFaults, text = '' } = findMatchingAssumption(page, settings, question) ?? {};
-  const remaining = formatCauseList(after);
-  // The usual condition rules out cancelled waits, which would make a gain against one circular.
-  if (remaining && subtractFaultPairs(before, after)[0]?.includes('cancelledWait')) {
-    return joinSentences(`, but it can still happen with ${remaining}.`, stripMarkupExceptCode(text));
+  const remainingCauses = formatCauseList(after);
+  // The usual `asLongAs` condition rules out cancelled waits, so it would be circular for a gain against them.
+  if (remainingCauses && subtractFaultPairs(before, after)[0]?.includes('cancelledWait')) {
+    return joinSentences(`, but it can still happen with ${remainingCauses}.`, stripMarkupExceptCode(text));
   }
   return joinSentences(
     asLongAs ? `, as long as ${stripMarkupExceptCode(asLongAs)}.` : ', but only under the model’s assumptions.',
     asLongAs ? '' : stripMarkupExceptCode(text),
     asLongAs && fewestFaults !== undefined ? `Otherwise, ${formatOutsideRiskClause(fewestFaults)}.` : '',
-    remaining && `Either way, it can still happen with ${remaining}.`,
+    remainingCauses && `Either way, it can still happen with ${remainingCauses}.`,
   );
 }
 
-/** What comes more easily after the change, according to the search. Empty if nothing does. */
+/** Describes the harms that the change makes easier to cause, according to the search. Empty if there are none. */
 export const describeSetbacks = ({ setbacks }: VerdictEffect): string =>
-  setbacks.length === 0 ? '' : `With this change, ${setbacks.map(setbackClause).join(', and ')}.`;
+  setbacks.length === 0 ? '' : `With this change, ${setbacks.map(formatSetbackClause).join(', and ')}.`;
 
-function setbackClause({ before, after, criticalServers }: Setback): string {
+function formatSetbackClause({ before, after, criticalServers }: Setback): string {
   const { effect } = after.question;
   if (criticalServers.length > 0) return `a crash of ${criticalServers.join(' or ')} alone can ${effect}`;
-  const further = listSingleFaults(after).filter((kind) => !before || !listSingleFaults(before).includes(kind));
-  if (further.length > 0) return `${formatAnyOfFaults(further)} can ${effect}`;
+  const newFaultKinds = listSingleFaults(after).filter((kind) => !before || !listSingleFaults(before).includes(kind));
+  if (newFaultKinds.length > 0) return `${formatAnyOfFaults(newFaultKinds)} can ${effect}`;
   const finding =
     before && countFindingFaults(after.servers) < countFindingFaults(before.servers)
       ? after.servers

@@ -1,4 +1,7 @@
-/** The counts that the small print of a set-up names, so that no headline or label is more comforting than that. */
+/**
+ * Looks up the fault counts in a configuration's caveats, so that no headline or label is more reassuring than those
+ * caveats are.
+ */
 import type { DesignPage } from '#content/compiled.ts';
 import type { Assumption } from '#content/simulations/design.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
@@ -6,23 +9,30 @@ import { matchesCondition } from '#simulation/design/condition.ts';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { countFindingFaults } from '#simulation/design/risks.ts';
 
-/** A harm that takes fewer faults outside the model than in it. */
+/** A harm that takes fewer faults outside the model than inside it. */
 export interface OutsideRisk {
   readonly answer: DesignAnswer;
+  /** The fewest faults that can cause the harm outside the model: 0 or 1. */
   readonly faults: number;
 }
 
 export const findMatchingAssumption = (
   { assumes }: DesignPage,
   settings: SettingValues,
-  question: string,
-): Assumption | undefined => assumes?.[question]?.find(({ when = {} }) => matchesCondition(when, settings));
+  questionId: string,
+): Assumption | undefined => assumes?.[questionId]?.find(({ when = {} }) => matchesCondition(when, settings));
 
-/** One fault of a server counts as less than a lost zone here. */
+/**
+ * Returns `null` unless the harm takes fewer faults outside the model than inside it. The run with a lost zone is
+ * ignored, because a single server fault counts as less than a lost zone.
+ */
 export function findOutsideRisk(page: DesignPage, settings: SettingValues, answer: DesignAnswer): OutsideRisk | null {
   const faults = findMatchingAssumption(page, settings, answer.question.id)?.fewestFaults;
   return faults !== undefined && faults < countFindingFaults(answer.servers) ? { answer, faults } : null;
 }
 
-/** A harm that takes several faults or a whole zone sounds reassuring, so its row states its own exception. */
+/**
+ * Whether the harm takes several faults or a whole zone. That sounds reassuring, so the harm's caveat is shown in its
+ * own row rather than with the risks outside the model.
+ */
 export const survivesOneServerFault = ({ servers }: DesignAnswer): boolean => countFindingFaults(servers) > 1;

@@ -1,4 +1,4 @@
-/** Puts a set-up, its answers and its alternatives into the words that a design review keeps. */
+/** Converts a configuration, its answers and its alternatives into the text that a design review stores. */
 import type { DesignPage } from '#content/compiled.ts';
 import type { DesignAdvice } from '#content/simulations/design.ts';
 import type { Alternative } from '#simulation/design/alternatives.ts';
@@ -44,137 +44,149 @@ import { listAllAlternatives, listAlternativesForRisk } from './risk-alternative
 import type { DesignReport } from './use-design-report.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
-/** `null` until the search has all answers and has compared the alternatives. */
+/** Returns `null` until the search has found all the answers and compared the alternatives. */
 export function buildSavedDesignConfig(
   design: LoadedDesign,
-  setUp: DesignConfig,
+  config: DesignConfig,
   report: DesignReport,
 ): SavedDesignConfig | null {
   const { model, page } = design;
   if (!report.answers || !report.combinations) return null;
   return {
     title: page.title,
-    path: designConfigPath(model, setUp),
+    path: designConfigPath(model, config),
     revision: modelRevisions[model.id] ?? 1,
-    settings: formatSettingLines(model, setUp),
+    settings: formatSettingLines(model, config),
     limits: [
       describeModelBasis(page),
       SEARCH_SCOPE_NOTE,
-      describeOperationsCaveat(model, setUp.settings),
-      describeExcludedFaults(setUp),
+      describeOperationsCaveat(model, config.settings),
+      describeExcludedFaults(config),
       ...page.leavesOut.map(stripMarkupExceptCode),
     ].filter(Boolean),
-    findings: rankAnswers(report.answers.answers).flatMap((answer) => filedFindings(design, setUp, answer, report)),
-    advice: listAllAlternatives(report).map((alternative) => filedAlternative(design, setUp, alternative)),
+    findings: rankAnswers(report.answers.answers).flatMap((answer) =>
+      buildSavedFindings(design, config, answer, report),
+    ),
+    advice: listAllAlternatives(report).map((alternative) => buildSavedAlternative(design, config, alternative)),
   };
 }
 
-function filedFindings(
+function buildSavedFindings(
   { model, page }: LoadedDesign,
-  setUp: DesignConfig,
+  config: DesignConfig,
   answer: DesignAnswer,
   report: DesignReport,
 ): readonly SavedFinding[] {
   const { question } = answer;
-  const topics = [`${setUp.model}/${question.id}`, question.harm];
-  // It is part of the headline, so that no list and no older release shows a count without it.
-  const caveat = stripMarkupExceptCode(getAssumptionText(page, setUp.settings, answer));
-  const outside = findOutsideRisk(page, setUp.settings, answer);
-  const shortCaveat = describeOutsideRisk(outside, question);
-  // People accept a risk by its title, so a reassuring count can't wait for the caveat to correct it.
-  const qualified = (count: string): string =>
-    outside ? `${count.slice(0, -1)} in the model, but in practice ${formatOutsideRiskClause(outside.faults)}.` : count;
+  const topics = [`${config.model}/${question.id}`, question.harm];
+  // The caveat goes in the headline, so that no list and no older release shows a fault count without it.
+  const caveat = stripMarkupExceptCode(getAssumptionText(page, config.settings, answer));
+  const outsideRisk = findOutsideRisk(page, config.settings, answer);
+  const shortCaveat = describeOutsideRisk(outsideRisk, question);
+  // People accept a risk by its title, so a reassuring count is qualified in the same sentence, ahead of the caveat.
+  const qualifyCount = (sentence: string): string =>
+    outsideRisk
+      ? `${sentence.slice(0, -1)} in the model, but in practice ${formatOutsideRiskClause(outsideRisk.faults)}.`
+      : sentence;
   if (!answer.servers && !answer.zone) {
     return [
       {
-        headline: joinSentences(qualified(formatAnswerHeadline(answer)), caveat, describeExcludedFaults(setUp)),
+        headline: joinSentences(qualifyCount(formatAnswerHeadline(answer)), caveat, describeExcludedFaults(config)),
         topics,
         path: '',
         details: [],
-        ...(outside && { faults: outside.faults }),
+        ...(outsideRisk && { faults: outsideRisk.faults }),
       },
     ];
   }
   return (['servers', 'zone'] as const).flatMap((scope) => {
     const finding = answer[scope];
     if (finding === null) return [];
-    const id = { question: question.id, scope };
-    const isCountOfAnswer = scope === 'servers' || !answer.servers;
+    const findingId = { question: question.id, scope };
+    const isMainFinding = scope === 'servers' || !answer.servers;
     const pairs = scope === 'servers' ? answer.pairs.map(formatFaultList) : [];
-    const count = countSentence(answer, finding);
-    const isUnderstated = finding.faults.length > 1;
+    const countSentence = describeFaultCount(answer, finding);
+    const takesSeveralFaults = finding.faults.length > 1;
     return {
       headline: joinSentences(
-        isUnderstated ? qualified(count) : count,
-        isCountOfAnswer || isUnderstated ? caveat : shortCaveat,
-        describeExcludedFaults(setUp),
+        takesSeveralFaults ? qualifyCount(countSentence) : countSentence,
+        isMainFinding || takesSeveralFaults ? caveat : shortCaveat,
+        describeExcludedFaults(config),
       ),
-      topics: [...causeTopics(finding), ...topics],
-      path: findingPath(model, setUp, id),
+      topics: [...getCauseTopics(finding), ...topics],
+      path: findingPath(model, config, findingId),
       title: finding.faults.includes('lostZone') ? `${question.title} (with a lost zone)` : question.title,
       rank: question.severity,
       faults: finding.faults.length,
       details: [
         joinSentences(...finding.steps.map(({ sentence }) => `${sentence}.`), finding.outcome),
-        ...(scope === 'servers' ? answer.others.map((other) => `Another way: ${describeFaultSteps(other)}`) : []),
+        ...(scope === 'servers'
+          ? answer.others.map((otherFinding) => `Another way: ${describeFaultSteps(otherFinding)}`)
+          : []),
         ...(pairs.length > 1 ? [`Each of these is enough: ${pairs.join('; ')}.`] : []),
-        comparedWords(page, report, id),
+        describeBetterAlternatives(page, report, findingId),
       ],
     };
   });
 }
 
-function countSentence(answer: DesignAnswer, finding: Finding): string {
+function describeFaultCount(answer: DesignAnswer, finding: Finding): string {
   const { question, servers } = answer;
-  const [ordinary] = listSufficientFaults(answer);
-  // The stored link opens this finding's run, which may not have the most ordinary fault.
-  if (finding === servers && finding.faults.length === 1 && ordinary) {
-    return `One fault, such as ${formatAnyOfFaults([...new Set([ordinary, ...finding.faults])])}, can ${question.effect}.`;
+  const [commonestFault] = listSufficientFaults(answer);
+  // Name this finding's own fault too, because the stored link opens its run, which may not use the commonest fault.
+  if (finding === servers && finding.faults.length === 1 && commonestFault) {
+    return `One fault, such as ${formatAnyOfFaults([...new Set([commonestFault, ...finding.faults])])}, can ${question.effect}.`;
   }
-  // Beside the finding about a lost zone, this one must not read like the whole answer.
+  // If a lost zone takes fewer faults, it has its own finding, and this one mustn't read like the whole answer.
   const condition = finding === servers && getEasiestFinding(answer) !== finding ? 'even if no zone is lost, ' : '';
   return clauseToSentence(condition + formatFindingClause(question, finding));
 }
 
-/** Which alternatives do better against a finding, or why none does. `namesOption` relies on this wording. */
-function comparedWords(page: DesignPage, report: DesignReport, id: FindingId): string {
-  const titles = listAlternativesForRisk(report, id).map((alternative) => {
+/**
+ * Says which alternatives do better against a finding, or why none does. `mentionsOption` and `findSetback` in
+ * `review-options.ts` parse this wording.
+ */
+function describeBetterAlternatives(page: DesignPage, report: DesignReport, findingId: FindingId): string {
+  const titles = listAlternativesForRisk(report, findingId).map((alternative) => {
     const cost = formatCostClause(alternative);
     return `“${formatAlternativeTitle(page, alternative)}”${cost && ` (but ${cost})`}`;
   });
-  if (titles.length === 0) return explainNoAlternative(page, report, id);
+  if (titles.length === 0) return explainNoAlternative(page, report, findingId);
   return `In the model, the verdict is better with ${titles.join(', or ')}. The costs are listed with the configuration.`;
 }
 
-/** A lost zone says more about a finding than its harm does, and so does a single fault. */
-function causeTopics({ faults }: Finding): readonly string[] {
+/**
+ * Returns the topics that take priority over the harm: a lost zone or a single fault says more about a finding than its
+ * harm does.
+ */
+function getCauseTopics({ faults }: Finding): readonly string[] {
   if (faults.includes('lostZone')) return ['lostZone'];
   return faults.length === 1 ? faults : [];
 }
 
-function filedAlternative(design: LoadedDesign, setUp: DesignConfig, alternative: Alternative): SavedAlternative {
+function buildSavedAlternative(design: LoadedDesign, config: DesignConfig, alternative: Alternative): SavedAlternative {
   const { page } = design;
   const setbacks = describeSetbacks(alternative);
   return {
     title: formatAlternativeTitle(page, alternative),
     details: [
-      `${CHANGE_LABEL}: ${describeSettingDifferences(listSettingDifferences(design, setUp.settings, alternative))}`,
-      joinSentences('Gain:', describeGains(page, alternative), describeExcludedFaults(setUp)),
-      ...findNewUnseenLosses(setUp, alternative.settings).map((loss) => `New risk outside the model: ${loss}`),
-      ...getAlternativeChanges(page, alternative).flatMap((change) => changeLines(design, change)),
+      `${CHANGE_LABEL}: ${describeSettingDifferences(listSettingDifferences(design, config.settings, alternative))}`,
+      joinSentences('Gain:', describeGains(page, alternative), describeExcludedFaults(config)),
+      ...findNewUnseenLosses(config, alternative.settings).map((loss) => `New risk outside the model: ${loss}`),
+      ...getAlternativeChanges(page, alternative).flatMap((change) => formatChangeLines(design, change)),
       ...(setbacks ? [`${CHANGE_SECTION_LABELS.price}: ${setbacks}`] : []),
     ],
     steps: [],
   };
 }
 
-function changeLines({ allSources }: LoadedDesign, change: DesignAdvice): readonly string[] {
+function formatChangeLines({ allSources }: LoadedDesign, change: DesignAdvice): readonly string[] {
   const { label, links } = getReadingLinks(change, allSources);
-  const reading = links.map(({ name, url }) => (url ? `${name} (${url})` : name));
+  const readingList = links.map(({ name, url }) => (url ? `${name} (${url})` : name));
   const { why, trap = '', price, requires } = change;
-  const pitfall = [stripMarkupExceptCode(trap), `${label}: ${reading.join('; ')}.`];
+  const pitfallLines = [stripMarkupExceptCode(trap), `${label}: ${readingList.join('; ')}.`];
   return [
-    `${CHANGE_SECTION_LABELS.trap}: ${pitfall.filter(Boolean).join('\n')}`,
+    `${CHANGE_SECTION_LABELS.trap}: ${pitfallLines.filter(Boolean).join('\n')}`,
     `How it works: ${stripMarkupExceptCode(why)}`,
     `${CHANGE_SECTION_LABELS.price}: ${stripMarkupExceptCode(price)}`,
     ...(requires ? [`${CHANGE_SECTION_LABELS.requires}: ${stripMarkupExceptCode(requires)}`] : []),

@@ -9,35 +9,39 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import styles from './design-screen.module.css';
 import type { LoadedDesign } from './load-design.ts';
 
-interface SetUpFormProps {
+interface DesignConfigFormProps {
   readonly design: LoadedDesign;
   readonly setUp: DesignConfig;
   readonly onChange: (setUp: DesignConfig) => void;
 }
 
-/** The settings under the product's own names, and the kinds of fault that the search may use. */
-export function DesignConfigForm({ design: { model, page }, setUp, onChange }: SetUpFormProps) {
+/** A form with the settings, named as the product names them, and the kinds of fault that the search may use. */
+export function DesignConfigForm({ design: { model, page }, setUp, onChange }: DesignConfigFormProps) {
   const { settings, ruledOut } = setUp;
   const form = useRef<HTMLFormElement>(null);
-  const read = (): void => {
+  const readForm = (): void => {
     const values = new FormData(form.current ?? undefined);
-    const wanted = Object.fromEntries(Object.keys(settings).map((id) => [id, values.get(id) as string]));
-    const without = model.faults.filter((kind) => !values.has(`fault-${kind}`));
-    const next = { ...setUp, settings: completeSettings(model, wanted), ruledOut: inOrder(without) };
-    if (JSON.stringify(next) !== JSON.stringify(setUp)) onChange(next);
+    const chosenSettings = Object.fromEntries(Object.keys(settings).map((id) => [id, values.get(id) as string]));
+    const excludedFaults = model.faults.filter((kind) => !values.has(`fault-${kind}`));
+    const nextConfig = {
+      ...setUp,
+      settings: completeSettings(model, chosenSettings),
+      ruledOut: sortFaultKinds(excludedFaults),
+    };
+    if (JSON.stringify(nextConfig) !== JSON.stringify(setUp)) onChange(nextConfig);
   };
-  // The page is painted before the app runs, and what the learner has chosen in between counts.
-  useLayoutEffect(read, []);
-  const [showsLookUp, setShowsLookUp] = useState(false);
-  const allowed = model.faults.filter((kind) => !ruledOut.includes(kind));
+  // The prerendered page is usable before the app starts, so pick up anything that the learner has already chosen.
+  useLayoutEffect(readForm, []);
+  const [showsLookUpHints, setShowsLookUpHints] = useState(false);
+  const allowedFaults = model.faults.filter((kind) => !ruledOut.includes(kind));
   return (
-    <form class={`box lines ${styles.form}`} ref={form} onChange={read} autocomplete="off">
+    <form class={`box lines ${styles.form}`} ref={form} onChange={readForm} autocomplete="off">
       {page.lookUp && (
         <label class={styles.tick}>
           <input
             type="checkbox"
-            checked={showsLookUp}
-            onChange={(event) => setShowsLookUp(event.currentTarget.checked)}
+            checked={showsLookUpHints}
+            onChange={(event) => setShowsLookUpHints(event.currentTarget.checked)}
           />
           Show how to look up each value
         </label>
@@ -49,15 +53,15 @@ export function DesignConfigForm({ design: { model, page }, setUp, onChange }: S
             key={setting.id}
             setting={setting}
             setUp={setUp}
-            lookUp={showsLookUp ? page.lookUp?.[setting.id] : undefined}
+            lookUp={showsLookUpHints ? page.lookUp?.[setting.id] : undefined}
           />
         ))}
-      <Disclosure summary={`Faults: ${allowed.length} of ${model.faults.length} kinds`}>
+      <Disclosure summary={`Faults: ${allowedFaults.length} of ${model.faults.length} kinds`}>
         <fieldset>
           <legend class="quiet">Untick a fault to exclude it from the search and see what else can go wrong.</legend>
           {model.faults.map((kind) => (
             <label key={kind} class={styles.tick}>
-              <input type="checkbox" name={`fault-${kind}`} checked={allowed.includes(kind)} />
+              <input type="checkbox" name={`fault-${kind}`} checked={allowedFaults.includes(kind)} />
               {capitalise(faultNames[kind])}
             </label>
           ))}
@@ -67,29 +71,30 @@ export function DesignConfigForm({ design: { model, page }, setUp, onChange }: S
   );
 }
 
-const inOrder = (kinds: readonly FaultKind[]): readonly FaultKind[] =>
+const sortFaultKinds = (kinds: readonly FaultKind[]): readonly FaultKind[] =>
   faultKinds.filter((kind) => kinds.includes(kind));
 
 interface SettingRowProps {
   readonly setting: DesignSetting;
   readonly setUp: DesignConfig;
+  /** Markup that explains how to look up the value on a live system, if that hint is shown. */
   readonly lookUp: string | undefined;
 }
 
 function SettingRow({ setting, setUp: { settings }, lookUp }: SettingRowProps) {
   const { id, label, isCode, help, choices } = setting;
-  const field = useId();
+  const fieldId = useId();
   return (
     <div class={styles.setting}>
-      <label for={field}>{isCode ? <code>{label}</code> : label}</label>
-      <select id={field} name={id} value={settings[id]} aria-describedby={`${field}-help`}>
+      <label for={fieldId}>{isCode ? <code>{label}</code> : label}</label>
+      <select id={fieldId} name={id} value={settings[id]} aria-describedby={`${fieldId}-help`}>
         {choices(settings).map((choice) => (
           <option key={choice.value} value={choice.value}>
             {choice.label}
           </option>
         ))}
       </select>
-      <div class="quiet" id={`${field}-help`}>
+      <div class="quiet" id={`${fieldId}-help`}>
         {help && (
           <p>
             <TextWithCode text={help} />

@@ -8,9 +8,10 @@ import { COMPARE_SECTION_ID, jumpToVerdictSection } from './jump-to-section.ts';
 import { VerdictSummary, type VerdictPanelProps } from './verdict-panel.tsx';
 import type { DesignVisit } from './design-visit.ts';
 
-interface FormFootProps extends Pick<VerdictPanelProps, 'words' | 'headline'>, Pick<DesignVisit, 'view'> {
-  /** Why the model can't judge these settings. */
+interface DesignFormFooterProps extends Pick<VerdictPanelProps, 'words' | 'headline'>, Pick<DesignVisit, 'view'> {
+  /** Why the model can't assess these settings, or `null` if it can. */
   readonly refusal: string | null;
+  /** Whether the screen is wide enough for two columns. */
   readonly isSplit: boolean;
   readonly onShow: () => void;
 }
@@ -18,7 +19,7 @@ interface FormFootProps extends Pick<VerdictPanelProps, 'words' | 'headline'>, P
 export const InvalidSettingsNotice = ({
   refusal,
   headline,
-}: Pick<FormFootProps, 'refusal' | 'headline'>): VNode | null =>
+}: Pick<DesignFormFooterProps, 'refusal' | 'headline'>): VNode | null =>
   refusal === null ? null : (
     <Notice tone="bad">
       <p>
@@ -27,15 +28,15 @@ export const InvalidSettingsNotice = ({
     </Notice>
   );
 
-/** In a single column, the result stays in view with the button, so that a changed setting shows its effect at once. */
-export function DesignFormFooter({ view, isSplit, onShow, ...result }: FormFootProps): VNode {
-  const isRefused = result.refusal !== null;
-  const hasResult = !isSplit && (isRefused || view === 'form');
+/** In a single column, the footer also shows the result, so that a changed setting has a visible effect at once. */
+export function DesignFormFooter({ view, isSplit, onShow, ...resultProps }: DesignFormFooterProps): VNode {
+  const isInvalid = resultProps.refusal !== null;
+  const showsResult = !isSplit && (isInvalid || view === 'form');
   return (
     <Footer>
-      <div class="stack" data-whole={hasResult || undefined}>
-        {hasResult && (isRefused ? <InvalidSettingsNotice {...result} /> : <VerdictSummary {...result} />)}
-        <Button variant="go" isDisabled={isRefused} onClick={onShow}>
+      <div class="stack" data-whole={showsResult || undefined}>
+        {showsResult && (isInvalid ? <InvalidSettingsNotice {...resultProps} /> : <VerdictSummary {...resultProps} />)}
+        <Button variant="go" isDisabled={isInvalid} onClick={onShow}>
           Show the answers
         </Button>
       </div>
@@ -43,13 +44,13 @@ export function DesignFormFooter({ view, isSplit, onShow, ...result }: FormFootP
   );
 }
 
-interface VerdictFootProps {
+interface VerdictFooterProps {
   readonly isDisabled: boolean;
   readonly isSplit: boolean;
   readonly onEdit: () => void;
 }
 
-export const VerdictFooter = ({ isDisabled, isSplit, onEdit }: VerdictFootProps): VNode => (
+export const VerdictFooter = ({ isDisabled, isSplit, onEdit }: VerdictFooterProps): VNode => (
   <StudyFooter>
     {!isSplit && <Button onClick={onEdit}>Change settings</Button>}
     <Button variant="go" isDisabled={isDisabled} onClick={(event) => jumpToVerdictSection(COMPARE_SECTION_ID, event)}>

@@ -3,7 +3,7 @@ import { parseFindingQuery, resolveFinding, designConfigPath } from '#simulation
 import { parseConfigFragment } from '#simulation/design/config-link.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import layout from '#view/features/page/board-page.module.css';
+import styles from '#view/features/page/board-page.module.css';
 import { useUrlSync } from '#view/features/page/use-url-sync.ts';
 import { href, type UrlParts } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
@@ -22,49 +22,57 @@ export const designRunScreen: Screen<LoadedDesign> = {
   View: DesignRunView,
 };
 
-/** The address holds only the set-up and the question, so the run is searched again unless it is still known. */
+/**
+ * Shows the run of one finding. The URL only contains the configuration and the question, so the search runs again
+ * unless its results are still cached.
+ */
 function DesignRunView({ data: design }: { readonly data: LoadedDesign }) {
   const { model, page } = design;
-  const address = useRunAddress();
-  const name = address && parseFindingQuery(address.query);
-  const linked = useMemo(() => (address?.fragment ? parseConfigFragment(model, address.fragment) : null), [address]);
-  const setUp = linked?.ok ? linked.value : createDesignVisit(model).setUp;
-  const linkError = linked?.ok === false ? linked.error : null;
-  const report = useDesignReport(name && linkError === null ? setUp : null, page.advice);
-  const question = model.questions.find(({ id }) => id === name?.question);
-  const answer = report.answers?.answers.find((each) => each.question.id === name?.question);
-  const finding = name && answer && resolveFinding(answer, name);
-  const reason =
+  const url = useRunUrl();
+  const findingRef = url && parseFindingQuery(url.query);
+  const parsedConfig = useMemo(() => (url?.fragment ? parseConfigFragment(model, url.fragment) : null), [url]);
+  const setUp = parsedConfig?.ok ? parsedConfig.value : createDesignVisit(model).setUp;
+  const linkError = parsedConfig?.ok === false ? parsedConfig.error : null;
+  const report = useDesignReport(findingRef && linkError === null ? setUp : null, page.advice);
+  const question = model.questions.find(({ id }) => id === findingRef?.question);
+  const answer = report.answers?.answers.find((candidate) => candidate.question.id === findingRef?.question);
+  const finding = findingRef && answer && resolveFinding(answer, findingRef);
+  const errorMessage =
     linkError ?? (report.answers && !finding ? 'The search found no such run for this configuration.' : null);
-  const answersPath = name && linkError === null ? designConfigPath(model, setUp) : `/design/${model.id}/`;
+  const verdictPath = findingRef && linkError === null ? designConfigPath(model, setUp) : `/design/${model.id}/`;
   const header = (
-    <PageHeader title={question?.text ?? page.title} back={{ path: answersPath, name: 'Back to the verdict' }} />
+    <PageHeader title={question?.text ?? page.title} back={{ path: verdictPath, name: 'Back to the verdict' }} />
   );
   return (
-    <StudyFrame class={layout.page} hue={page.hue} header={header}>
-      {reason !== null && (
-        <InvalidLinkNotice reason={reason}>
-          <Button href={href(answersPath)}>Open the model</Button>
+    <StudyFrame class={styles.page} hue={page.hue} header={header}>
+      {errorMessage !== null && (
+        <InvalidLinkNotice reason={errorMessage}>
+          <Button href={href(verdictPath)}>Open the model</Button>
         </InvalidLinkNotice>
       )}
-      {reason === null && !finding && <p class="quiet">{report.hasFailed ? SEARCH_FAILED_MESSAGE : 'Searching…'}</p>}
-      {reason === null && finding && (
-        <FindingRun key={answersPath + address?.query} {...{ design, setUp, report, answer, finding }} id={name} />
+      {errorMessage === null && !finding && (
+        <p class="quiet">{report.hasFailed ? SEARCH_FAILED_MESSAGE : 'Searching…'}</p>
+      )}
+      {errorMessage === null && finding && (
+        <FindingRun key={verdictPath + url?.query} {...{ design, setUp, report, answer, finding }} id={findingRef} />
       )}
     </StudyFrame>
   );
 }
 
-/** `null` until it has been read, which a prerendered page cannot do. The link that skips to the content does not count. */
-function useRunAddress(): UrlParts | null {
+/**
+ * Returns the current URL, or `null` until it has been read, which a prerendered page can't do. Following the "skip to
+ * content" link restores the previous fragment, because that contains the configuration.
+ */
+function useRunUrl(): UrlParts | null {
   const { navigation } = useServices();
-  const [address, setAddress] = useState<UrlParts | null>(null);
-  useLayoutEffect(() => setAddress(navigation.currentUrl()), []);
+  const [url, setUrl] = useState<UrlParts | null>(null);
+  useLayoutEffect(() => setUrl(navigation.currentUrl()), []);
   useUrlSync({
-    onChange: (next) => {
-      if (document.getElementById(next.fragment)) navigation.rewriteUrl({ fragment: address?.fragment });
-      else setAddress(next);
+    onChange: (nextUrl) => {
+      if (document.getElementById(nextUrl.fragment)) navigation.rewriteUrl({ fragment: url?.fragment });
+      else setUrl(nextUrl);
     },
   });
-  return address;
+  return url;
 }

@@ -33,49 +33,52 @@ export const designScreen: Screen<LoadedDesign> = {
   View: ({ data }) => <DesignView key={data.model.id} design={data} />,
 };
 
-/** A phone shows either the form or the verdict. A wide screen shows both. */
+/** The page of one design model. A phone shows either the form or the verdict, and a wide screen shows both. */
 function DesignView({ design }: { readonly design: LoadedDesign }) {
   const { model, page, sources, meanings } = design;
   const { visit, linkError, isAddressRead, setVisit } = useDesignVisit(model);
   const { setUp, view } = visit;
   const isSplit = useIsSplit();
-  // Either part may be in use when the window narrows, so both stay until the learner asks for one.
+  // The form or the verdict may be in use when the window narrows, so both stay until the learner asks for one.
   const showsBoth = useRef(false);
   showsBoth.current ||= isSplit;
   const refusal = useMemo(() => model.refusal?.(setUp.settings) ?? null, [setUp]);
-  const isUsable = linkError === null && refusal === null;
-  const report = useDesignReport(isAddressRead && isUsable ? setUp : null, page.advice);
-  const { words, result, kicker, cause, details } = panelContent(design, visit, report);
+  const isTestable = linkError === null && refusal === null;
+  const report = useDesignReport(isAddressRead && isTestable ? setUp : null, page.advice);
+  const { words: verdict, result, kicker, cause, details } = buildPanelContent(design, visit, report);
   const path = designConfigPath(model, setUp);
   const hasVerdict = view !== 'first' && (showsBoth.current || (view === 'verdict' && refusal === null));
-  const { heading, requestFocus } = useHeading({
+  const { heading, requestFocus } = useVerdictAnnouncement({
     news: refusal ?? (view === 'first' ? null : result && joinSentences(kicker, result)),
     details,
     path: isAddressRead ? path : null,
     hasVerdict,
   });
-  const show = (next: DesignVisit): void => {
+  const showVisit = (nextVisit: DesignVisit): void => {
     showsBoth.current = isSplit;
-    setVisit(next);
+    setVisit(nextVisit);
     requestFocus();
   };
   const hasForm = !hasVerdict || showsBoth.current;
-  const headline = headlineOf(refusal, result);
-  const share = isUsable && <ShareConfigButton path={path} title={page.title} />;
-  const header = <PageHeader title={page.title} back={{ path: '/design/', name: 'All models' }} end={share} />;
+  const headline = getHeadline(refusal, result);
+  const shareButton = isTestable && <ShareConfigButton path={path} title={page.title} />;
+  const header = <PageHeader title={page.title} back={{ path: '/design/', name: 'All models' }} end={shareButton} />;
   return (
     <ReferencesProvider sources={sources} meanings={meanings}>
-      {/* Orca jumps to any `select` that appears, unless it shares a block of text with the focus, which `main` is not. */}
+      {/*
+       * The Orca screen reader jumps to any `select` that appears, unless it's in the same block of text as the focus.
+       * `main` doesn't count as one, hence the role.
+       */}
       <StudyFrame isLong role="article" class={styles.design} hue={page.hue} header={header}>
         {linkError === null ? (
           <>
             {hasVerdict && (
               <DesignVerdict
                 key="verdict"
-                {...{ design, visit, report, words, headline, kicker }}
+                {...{ design, visit, report, words: verdict, headline, kicker }}
                 cause={refusal ?? cause}
                 headingRef={heading}
-                onShow={show}
+                onShow={showVisit}
               />
             )}
             {hasForm && (
@@ -83,30 +86,34 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
                 key="settings"
                 {...{ design, setUp }}
                 headingRef={hasVerdict ? null : heading}
-                onChange={(next) => setVisit(editVisitConfig(visit, next))}
+                onChange={(config) => setVisit(editVisitConfig(visit, config))}
               />
             )}
             {view === 'first' && (
               <FaultCountGuess
                 model={model}
                 settings={setUp.settings}
-                onGuess={(guess) => show({ ...visit, view: 'verdict', guess })}
+                onGuess={(guess) => showVisit({ ...visit, view: 'verdict', guess })}
               />
             )}
             {!hasVerdict && isSplit && <InvalidSettingsNotice {...{ refusal, headline }} />}
-            {(!hasVerdict || words) && <ModelNotes key="notes" design={design} />}
+            {(!hasVerdict || verdict) && <ModelNotes key="notes" design={design} />}
             {hasVerdict ? (
-              <VerdictFooter isDisabled={!words} isSplit={isSplit} onEdit={() => show({ ...visit, view: 'form' })} />
+              <VerdictFooter
+                isDisabled={!verdict}
+                isSplit={isSplit}
+                onEdit={() => showVisit({ ...visit, view: 'form' })}
+              />
             ) : (
               <DesignFormFooter
-                {...{ view, refusal, words, headline, isSplit }}
-                onShow={() => show({ ...visit, view: 'verdict' })}
+                {...{ view, refusal, words: verdict, headline, isSplit }}
+                onShow={() => showVisit({ ...visit, view: 'verdict' })}
               />
             )}
           </>
         ) : (
           <InvalidLinkNotice reason={linkError}>
-            <Button onClick={() => show(createDesignVisit(model))}>Start from the defaults</Button>
+            <Button onClick={() => showVisit(createDesignVisit(model))}>Start from the defaults</Button>
           </InvalidLinkNotice>
         )}
       </StudyFrame>
@@ -114,62 +121,64 @@ function DesignView({ design }: { readonly design: LoadedDesign }) {
   );
 }
 
-const headlineOf = (refusal: string | null, result: string | null): string =>
+const getHeadline = (refusal: string | null, result: string | null): string =>
   refusal === null ? (result ?? 'Searching…') : 'These settings can’t be tested.';
 
-interface PanelContent extends Pick<VerdictPanelProps, 'words' | 'kicker' | 'cause'>, Pick<Announcement, 'details'> {
-  /** The headline or the search's failure, or `null` while it's running. */
+interface PanelContent
+  extends Pick<VerdictPanelProps, 'words' | 'kicker' | 'cause'>, Pick<VerdictAnnouncement, 'details'> {
+  /** The verdict's headline or the search's error message, or `null` while the search is running. */
   readonly result: string | null;
 }
 
-function panelContent(design: LoadedDesign, visit: DesignVisit, report: DesignReport): PanelContent {
-  const change = visit.tried.at(-1)?.title;
-  const kicker = change ? `With the change “${change}”:` : '';
+function buildPanelContent(design: LoadedDesign, visit: DesignVisit, report: DesignReport): PanelContent {
+  const changeTitle = visit.tried.at(-1)?.title;
+  const kicker = changeTitle ? `With the change “${changeTitle}”:` : '';
   if (!report.answers) {
     return { words: null, result: report.hasFailed ? SEARCH_FAILED_MESSAGE : null, kicker, cause: '', details: '' };
   }
   const { answers } = report.answers;
-  const words = buildVerdictText(design.page, visit.setUp, answers);
+  const verdict = buildVerdictText(design.page, visit.setUp, answers);
   const cause =
-    words.tone === 'red' ? describeRelevantSettings(design, visit.setUp.settings, report, words.answer) : '';
+    verdict.tone === 'red' ? describeRelevantSettings(design, visit.setUp.settings, report, verdict.answer) : '';
   const details = joinSentences(
     cause ?? '',
-    formatVerdictDetails(words),
+    formatVerdictDetails(verdict),
     buildGuessAnnouncement({ model: design.model, visit, answers }),
   );
-  return { words, result: words.headline, kicker, cause, details };
+  return { words: verdict, result: verdict.headline, kicker, cause, details };
 }
 
-interface Announcement {
-  /** The headline, or why there isn't one. */
+interface VerdictAnnouncement {
+  /** The headline, or why there isn't one. `null` if there's nothing to announce. */
   readonly news: string | null;
-  /** The rest of the panel, without which the headline would be too reassuring. */
+  /** The rest of the panel's text, without which the headline would be too reassuring. */
   readonly details: string;
+  /** The configuration's URL path, or `null` until the URL has been read. */
   readonly path: string | null;
   readonly hasVerdict: boolean;
 }
 
 /**
- * After `requestFocus`, the heading takes the focus, and the rest of its panel is announced. Otherwise the whole panel is
- * announced when it arrives.
+ * Announces the verdict to screen readers. After `requestFocus`, the heading gets the focus and the rest of its panel
+ * is announced. Otherwise, the whole panel is announced when the result arrives.
  */
-function useHeading({ news, details, path, hasVerdict }: Announcement) {
+function useVerdictAnnouncement({ news, details, path, hasVerdict }: VerdictAnnouncement) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const [requests, setRequests] = useState(0);
-  const served = useRef(0);
-  const hasArrived = useRef(false);
+  const [focusRequestCount, setFocusRequestCount] = useState(0);
+  const handledRequestCount = useRef(0);
+  const hasPageOpened = useRef(false);
   useLayoutEffect(() => {
-    // What is known on arrival is no news, since the learner is coming back to it.
-    const isNews = news !== null && hasArrived.current;
-    hasArrived.current = path !== null;
-    if (served.current === requests) {
-      if (isNews) announce(stripBackticks(joinSentences(news, details)));
+    // Don't announce a result that's already there when the page opens, because the learner is coming back to it.
+    const shouldAnnounce = news !== null && hasPageOpened.current;
+    hasPageOpened.current = path !== null;
+    if (handledRequestCount.current === focusRequestCount) {
+      if (shouldAnnounce) announce(stripBackticks(joinSentences(news, details)));
       return;
     }
-    served.current = requests;
+    handledRequestCount.current = focusRequestCount;
     moveFocus(heading.current);
     if (hasVerdict && details) announce(stripBackticks(details));
     window.scrollTo(0, 0);
-  }, [requests, news, path]);
-  return { heading, requestFocus: (): void => setRequests((count) => count + 1) };
+  }, [focusRequestCount, news, path]);
+  return { heading, requestFocus: (): void => setFocusRequestCount((count) => count + 1) };
 }

@@ -1,4 +1,7 @@
-/** What the page says about a configuration: the panel, a row for each harm, the risks outside the model, and alternatives. */
+/**
+ * Everything the page says about a configuration: the verdict panel, a row for each harm, the risks outside the model
+ * and the alternatives.
+ */
 import type { JSX } from 'preact';
 import type { SettingValues } from '#simulation/design/model.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -13,22 +16,22 @@ import { VerdictPanel, type VerdictPanelProps } from './verdict-panel.tsx';
 import styles from './design-verdict.module.css';
 import { tryAlternative, undoTriedAlternative, type DesignVisit } from './design-visit.ts';
 
-interface VerdictProps extends VerdictPanelProps {
+interface DesignVerdictProps extends VerdictPanelProps {
   readonly design: LoadedDesign;
   readonly visit: DesignVisit;
   readonly report: DesignReport;
   readonly onShow: (visit: DesignVisit) => void;
 }
 
-export function DesignVerdict({ design, visit, report, onShow, ...panel }: VerdictProps): JSX.Element {
+export function DesignVerdict({ design, visit, report, onShow, ...panelProps }: DesignVerdictProps): JSX.Element {
   const { setUp, tried } = visit;
-  const { words } = panel;
+  const { words } = panelProps;
   const answers = report.answers?.answers ?? [];
   const onTry = (title: string, settings: SettingValues): void => onShow(tryAlternative(visit, title, settings));
   return (
     <div class={styles.verdict}>
       <GuessFeedback model={design.model} {...{ visit, answers }} />
-      <VerdictPanel {...panel} />
+      <VerdictPanel {...panelProps} />
       {tried.length > 0 && (
         <div class="buttons">
           <Button onClick={() => onShow(undoTriedAlternative(visit))}>Undo the change</Button>

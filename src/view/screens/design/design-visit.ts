@@ -1,4 +1,7 @@
-/** What a learner has entered, guessed and tried for one model. The history entry holds it, so a run or a lesson loses nothing. */
+/**
+ * Tracks what a learner has entered, guessed and tried for one model. It's stored in the history entry, so nothing is
+ * lost when they open a run or a lesson and come back.
+ */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { DesignModel, SettingValues, DesignConfig } from '#simulation/design/model.ts';
 import { toConfigFragment, parseConfigFragment } from '#simulation/design/config-link.ts';
@@ -7,11 +10,11 @@ import type { HistoryStateKey } from '#device/services/device/navigation-service
 
 export interface DesignVisit {
   readonly setUp: DesignConfig;
-  /** `first` is the form before any answer was shown, which offers a guess. */
+  /** `first` is the form before any verdict has been shown. Only that view asks for a guess. */
   readonly view: 'first' | 'form' | 'verdict';
-  /** The number of faults that the learner has guessed for this set-up. */
+  /** The number of faults that the learner guessed for this configuration. */
   readonly guess?: number;
-  /** The changes that have led to this set-up, with the latest last. */
+  /** The alternatives that the learner tried to reach this configuration, oldest first, so that they can be undone. */
   readonly tried: readonly { readonly title: string; readonly before: DesignConfig }[];
 }
 
@@ -23,23 +26,30 @@ export const createDesignVisit = (model: DesignModel): DesignVisit => ({
   tried: [],
 });
 
-/** A link opens with its verdict, unless the entry already holds a visit to the same set-up. Fails with the reason. */
+/**
+ * Returns the visit for a link's fragment. A link opens at its verdict, unless the history entry already has a visit to
+ * the same configuration. If the link is invalid, the error says why.
+ */
 export function resolveLinkedVisit(
   model: DesignModel,
   fragment: string,
-  held: DesignVisit | undefined,
+  savedVisit: DesignVisit | undefined,
 ): Result<DesignVisit, string> {
-  if (held && toConfigFragment(model, held.setUp) === fragment)
-  // An update may have added a setting since.
+  if (savedVisit && toConfigFragment(model, savedVisit.setUp) === fragment)
+  // An update may have added a setting since the visit was saved.
   {
-    return ok({ ...held, setUp: { ...held.setUp, settings: completeSettings(model, held.setUp.settings) } });
+    return ok({
+      ...savedVisit,
+      setUp: { ...savedVisit.setUp, settings: completeSettings(model, savedVisit.setUp.settings) },
+    });
   }
-  const linked = parseConfigFragment(model, fragment);
-  return linked.ok ? ok({ setUp: linked.value, view: 'verdict', tried: [] }) : failed(linked.error);
+  const parsedConfig = parseConfigFragment(model, fragment);
+  return parsedConfig.ok ? ok({ setUp: parsedConfig.value, view: 'verdict', tried: [] }) : failed(parsedConfig.error);
 }
 
-export const editVisitConfig = ({ view }: DesignVisit, setUp: DesignConfig): DesignVisit => ({
-  setUp,
+/** Applies a manual edit, which discards the guess and the tried alternatives. */
+export const editVisitConfig = ({ view }: DesignVisit, config: DesignConfig): DesignVisit => ({
+  setUp: config,
   view,
   tried: [],
 });

@@ -10,76 +10,78 @@ import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { formatFaultCount } from './finding-text.ts';
 import type { DesignVisit } from './design-visit.ts';
 
-const MORE = MAX_SEARCH_FAULTS + 1;
-const guessWords = (faults: number): string =>
-  faults === MORE ? `more than ${formatFaultCount(MAX_SEARCH_FAULTS)}` : formatFaultCount(faults);
+/** The guess that means "more faults than the search tries". */
+const BEYOND_SEARCH_LIMIT = MAX_SEARCH_FAULTS + 1;
+const formatGuess = (faults: number): string =>
+  faults === BEYOND_SEARCH_LIMIT ? `more than ${formatFaultCount(MAX_SEARCH_FAULTS)}` : formatFaultCount(faults);
 
-/** Zero comes last, so that the key 1 means one fault. */
-const options = [...Array.from({ length: MORE }, (_, index) => index + 1), 0].map((faults) => ({
+/** Zero comes last, so that pressing the 1 key means one fault. */
+const guessOptions = [...Array.from({ length: BEYOND_SEARCH_LIMIT }, (_, index) => index + 1), 0].map((faults) => ({
   id: String(faults),
-  text: faults === 0 ? 'No fault at all' : capitalise(guessWords(faults)),
+  text: faults === 0 ? 'No fault at all' : capitalise(formatGuess(faults)),
 }));
 
-const zoneClause = ({ faults }: DesignModel): string => (faults.includes('lostZone') ? ', if no zone is lost' : '');
+const formatZoneClause = ({ faults }: DesignModel): string =>
+  faults.includes('lostZone') ? ', if no zone is lost' : '';
 
-interface GuessProps {
+interface FaultCountGuessProps {
   readonly model: DesignModel;
   readonly settings: SettingValues;
   readonly onGuess: (faults: number) => void;
 }
 
-export function FaultCountGuess({ model, settings, onGuess }: GuessProps): JSX.Element | null {
-  const question = guessedQuestion(model, settings);
+export function FaultCountGuess({ model, settings, onGuess }: FaultCountGuessProps): JSX.Element | null {
+  const question = findQuestionToGuess(model, settings);
   if (!question) return null;
   return (
     <div class="stack">
       <p class="kicker">Guess first if you like</p>
       <p class="ask">
         How many faults does it take to {question.effect}
-        {zoneClause(model)}?
+        {formatZoneClause(model)}?
       </p>
-      <AnswerButtons options={options} onTap={(id) => onGuess(Number(id))} />
+      <AnswerButtons options={guessOptions} onTap={(id) => onGuess(Number(id))} />
     </div>
   );
 }
 
-interface Guessed {
+interface GuessFeedbackProps {
   readonly model: DesignModel;
   readonly visit: DesignVisit;
   readonly answers: readonly DesignAnswer[];
 }
 
-export function GuessFeedback(props: Guessed): JSX.Element | null {
-  const result = guessResult(props);
+export function GuessFeedback(props: GuessFeedbackProps): JSX.Element | null {
+  const result = gradeGuess(props);
   if (!result) return null;
   const { text, why, isRight } = result;
   return <AnsweredOptions options={[{ id: text, text, why }]} chosen={[text]} right={isRight ? [text] : []} />;
 }
 
-export function buildGuessAnnouncement(props: Guessed): string {
-  const result = guessResult(props);
+export function buildGuessAnnouncement(props: GuessFeedbackProps): string {
+  const result = gradeGuess(props);
   return result ? `${result.isRight ? 'Correct' : 'Wrong'}: ${result.text} ${result.why}` : '';
 }
 
-function guessResult({
+function gradeGuess({
   model,
   visit: { guess, setUp },
   answers,
-}: Guessed): { text: string; why: string; isRight: boolean } | null {
+}: GuessFeedbackProps): { text: string; why: string; isRight: boolean } | null {
   if (guess === undefined) return null;
-  const asked = guessedQuestion(model, setUp.settings);
-  const answer = answers.find(({ question }) => question.id === asked?.id);
+  const guessedQuestion = findQuestionToGuess(model, setUp.settings);
+  const answer = answers.find(({ question }) => question.id === guessedQuestion?.id);
   if (!answer) return null;
-  const count = countFindingFaults(answer.servers);
-  const found = answer.servers
-    ? `In the model, it takes ${guessWords(count)}`
+  const faultCount = countFindingFaults(answer.servers);
+  const searchResult = answer.servers
+    ? `In the model, it takes ${formatGuess(faultCount)}`
     : `With up to ${formatFaultCount(MAX_SEARCH_FAULTS)}, the search found no way`;
-  const why = `${found} to ${answer.question.effect}${answer.zone ? zoneClause(model) : ''}.`;
-  return { text: `You guessed ${guessWords(guess)}.`, why, isRight: guess === count };
+  const why = `${searchResult} to ${answer.question.effect}${answer.zone ? formatZoneClause(model) : ''}.`;
+  return { text: `You guessed ${formatGuess(guess)}.`, why, isRight: guess === faultCount };
 }
 
-/** The first kind of loss that these settings can have, which isn't always the one in the headline. */
-function guessedQuestion(model: DesignModel, settings: SettingValues): DesignQuestion | undefined {
+/** Returns the first data-loss question that applies to these settings. It isn't always the one in the headline. */
+function findQuestionToGuess(model: DesignModel, settings: SettingValues): DesignQuestion | undefined {
   const searches = model.refusal?.(settings) ? {} : model.searches(settings);
   return model.questions.find(({ id, severity }) => severity === 'loss' && Object.hasOwn(searches, id));
 }

@@ -11,27 +11,30 @@ import {
 import type { LoadedDesign } from './load-design.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
-/** The start of an own card about a finding. It names the whole set-up, because a review shows nothing else. */
+/**
+ * Returns the initial text for an own card about a finding. The prompt lists the whole configuration, because the
+ * learner sees nothing but the card during a review.
+ */
 export function buildFindingCard(
   { model, page }: LoadedDesign,
-  setUp: DesignConfig,
+  config: DesignConfig,
   answer: DesignAnswer,
   finding: Finding,
 ): Partial<CardText> {
   const { question } = answer;
   const zoneHint = finding.faults.includes('lostZone') ? 'A whole zone may be lost.' : '';
-  const paragraphs = (...texts: readonly string[]): string => texts.filter(Boolean).join('\n\n');
+  const joinParagraphs = (...texts: readonly string[]): string => texts.filter(Boolean).join('\n\n');
   return {
-    prompt: paragraphs(
-      [page.title, ...formatSettingLines(model, setUp)].join('\n'),
-      describeExcludedFaults(setUp),
+    prompt: joinParagraphs(
+      [page.title, ...formatSettingLines(model, config)].join('\n'),
+      describeExcludedFaults(config),
       zoneHint,
       `${question.text} If so, how?`,
     ),
-    answer: paragraphs(
+    answer: joinParagraphs(
       `${describeFindingVerdict(finding)} ${finding.outcome}`,
-      stripMarkupExceptCode(getAssumptionText(page, setUp.settings, answer)),
-      ...(question.severity === 'loss' ? listUnseenLosses(model.id, setUp.settings) : []),
+      stripMarkupExceptCode(getAssumptionText(page, config.settings, answer)),
+      ...(question.severity === 'loss' ? listUnseenLosses(model.id, config.settings) : []),
     ),
     tags: ['design', model.id],
     place: page.lessons[question.id]?.path ?? '',

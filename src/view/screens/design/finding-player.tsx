@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import type { Finding } from '#simulation/design/answers.ts';
-import page from '#view/features/page/board-page.module.css';
+import boardPageStyles from '#view/features/page/board-page.module.css';
 import { StepList } from '#view/figures/player/step-list.tsx';
 import type { RunPlayer } from '#view/figures/player/use-run-player.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -22,44 +22,46 @@ export interface FindingPlayback {
 interface FindingPlayerProps extends FindingPlayback {
   /** What has gone wrong by the end of the run, in a few words. */
   readonly harm: string;
-  /** Stands between the step's sentence and the buttons. */
+  /** Rendered between the step's sentence and the buttons. */
   readonly children?: ComponentChildren;
-  /** What the main button becomes at the end of the run. */
+  /** The primary button's label and action at the end of the run. */
   readonly atEnd: { readonly label: string; readonly onClick: () => void };
   readonly onMakeCard: () => void;
 }
 
-/** Plays a finding on the timeline, one step for each tap. Its parts are meant for a `StudyFrame`. */
+/** Plays a finding on the timeline, one step per tap. Render it inside a `StudyFrame`. */
 export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }: FindingPlayerProps) {
   const { finding } = playback;
   const step = playback.player.until;
   const isOver = step === finding.steps.length;
-  const back = () => goToStep(playback, step - 1);
-  // A screen reader does not notice that the focused button has got another job.
-  const next = () => goToStep(playback, step + 1, ` The main button is now “${atEnd.label}”.`);
-  useShortcuts({ ArrowLeft: back, ArrowRight: next, ' ': next });
-  const main = isOver ? atEnd : { label: 'Next', onClick: next };
-  const moments = [...finding.steps.keys(), finding.steps.length];
+  const goBack = () => goToStep(playback, step - 1);
+  // Screen readers don't notice when the focused button changes its purpose, so announce that.
+  const goForward = () => goToStep(playback, step + 1, ` The main button is now “${atEnd.label}”.`);
+  useShortcuts({ ArrowLeft: goBack, ArrowRight: goForward, ' ': goForward });
+  const primaryAction = isOver ? atEnd : { label: 'Next', onClick: goForward };
+  // Step 0 is the initial state, so there's one more position than there are steps.
+  const stepNumbers = [...finding.steps.keys(), finding.steps.length];
   return (
     <>
       <div data-progress>
-        <ProgressDots dots={moments.map((each) => ({ isLit: each <= step }))} currentIndex={step} />
+        <ProgressDots dots={stepNumbers.map((stepNumber) => ({ isLit: stepNumber <= step }))} currentIndex={step} />
       </div>
-      <div class={page.board} data-diagram="board">
+      <div class={boardPageStyles.board} data-diagram="board">
         <FindingTimeline {...{ finding, step, harm }} />{' '}
       </div>
       <div class={styles.words}>
         <div>
-          <p class="kicker">{countWords(finding, step)}</p>
+          <p class="kicker">{formatStepCounter(finding, step)}</p>
           <div class={styles.sentences}>
             <p>
               <strong>
-                <TextWithCode text={stepSentence(finding, step)} />
+                <TextWithCode text={getStepSentence(finding, step)} />
               </strong>{' '}
               {isOver && <TextWithCode text={finding.outcome} />}
             </p>
-            {moments.map((each) => (
-              <span key={each} data-sentence={stepSentence(finding, each)} />
+            {/* Invisible copies of all the sentences reserve space for the longest, so the diagram doesn't move. */}
+            {stepNumbers.map((stepNumber) => (
+              <span key={stepNumber} data-sentence={getStepSentence(finding, stepNumber)} />
             ))}
           </div>
         </div>
@@ -67,15 +69,15 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
         <StudyFooter
           secondary={
             <>
-              <FooterAction isDisabled={step === 0} onClick={back} shortcut="ArrowLeft">
+              <FooterAction isDisabled={step === 0} onClick={goBack} shortcut="ArrowLeft">
                 Back
               </FooterAction>
               <FooterAction onClick={onMakeCard}>Make a card</FooterAction>
             </>
           }
         >
-          <Button variant="go" onClick={main.onClick}>
-            {main.label}
+          <Button variant="go" onClick={primaryAction.onClick}>
+            {primaryAction.label}
           </Button>
         </StudyFooter>
       </div>
@@ -83,7 +85,7 @@ export function FindingPlayer({ harm, children, atEnd, onMakeCard, ...playback }
   );
 }
 
-/** All steps of a finding as sentences, each of which leads to its moment. */
+/** Lists a finding's steps as sentences. Choosing one moves the player to that step. */
 export function FindingSteps(playback: FindingPlayback) {
   const { until } = playback.player;
   const steps = playback.finding.steps.map(({ sentence, fault }, index) => (
@@ -101,25 +103,25 @@ export function FindingSteps(playback: FindingPlayback) {
   );
 }
 
-/** `atEnd` is said after the last step. */
-function goToStep({ finding, player }: FindingPlayback, step: number, atEnd = ''): void {
+/** Moves the player to `step` and announces it. `endMessage` is added to the announcement of the last step. */
+function goToStep({ finding, player }: FindingPlayback, step: number, endMessage = ''): void {
   if (step < 0 || step > finding.steps.length) return;
   player.seek(step);
-  announce(buildStepAnnouncement(finding, step) + (step === finding.steps.length ? atEnd : ''));
+  announce(buildStepAnnouncement(finding, step) + (step === finding.steps.length ? endMessage : ''));
 }
 
 export function buildStepAnnouncement(finding: Finding, step: number): string {
-  const end = step === finding.steps.length ? ` ${finding.outcome}` : '';
-  return stripBackticks(`${countWords(finding, step)}: ${stepSentence(finding, step)}${end}`);
+  const outcome = step === finding.steps.length ? ` ${finding.outcome}` : '';
+  return stripBackticks(`${formatStepCounter(finding, step)}: ${getStepSentence(finding, step)}${outcome}`);
 }
 
-function countWords({ steps, faults }: Finding, step: number): string {
+function formatStepCounter({ steps, faults }: Finding, step: number): string {
   if (step === 0) return 'Start';
-  const struck = steps.slice(0, step).filter(({ fault }) => fault).length;
-  return `Step ${step} of ${steps.length}${steps[step - 1]?.fault ? `, fault ${struck} of ${faults.length}` : ''}`;
+  const faultsSoFar = steps.slice(0, step).filter(({ fault }) => fault).length;
+  return `Step ${step} of ${steps.length}${steps[step - 1]?.fault ? `, fault ${faultsSoFar} of ${faults.length}` : ''}`;
 }
 
-function stepSentence({ steps, faults }: Finding, step: number): string {
-  const length = formatCount(steps.length, 'step');
-  return `${steps[step - 1]?.sentence ?? `The shortest run has ${length} and ${formatFaultCount(faults.length)}`}.`;
+function getStepSentence({ steps, faults }: Finding, step: number): string {
+  const stepCount = formatCount(steps.length, 'step');
+  return `${steps[step - 1]?.sentence ?? `The shortest run has ${stepCount} and ${formatFaultCount(faults.length)}`}.`;
 }

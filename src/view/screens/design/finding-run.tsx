@@ -22,7 +22,7 @@ import { OtherRuns, listOtherRuns } from './other-runs.tsx';
 import { RecordLink } from './record-link.tsx';
 import type { DesignReport } from './use-design-report.ts';
 import { TextWithCode, stripBackticks } from '#view/ui/text/text-with-code.tsx';
-import layout from '#view/features/page/board-page.module.css';
+import boardPageStyles from '#view/features/page/board-page.module.css';
 import { href, type HistoryStateKey } from '#device/services/device/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Dialog } from '#view/ui/controls/dialog.tsx';
@@ -35,7 +35,7 @@ import { listAlternativesForRisk } from './risk-alternatives.ts';
 import { tryAlternative, DESIGN_VISIT_KEY } from './design-visit.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
-interface WatchedFindingProps {
+interface FindingRunProps {
   readonly design: LoadedDesign;
   readonly setUp: DesignConfig;
   readonly report: DesignReport;
@@ -44,55 +44,56 @@ interface WatchedFindingProps {
   readonly id: FindingId;
 }
 
-/** A finding's run, and the configurations that do better against it. */
-export function FindingRun({ design, setUp, report, answer, finding, id }: WatchedFindingProps) {
+/** Plays a finding's run, and offers the configurations that do better against it. */
+export function FindingRun({ design, setUp, report, answer, finding, id }: FindingRunProps) {
   const { navigation } = useServices();
   const isSplit = useIsSplit();
-  const kept = useKeptPlayer(finding);
-  // Preact runs waiting effects before it renders a step, so they cannot learn of that step from the state.
+  const persistedPlayer = usePersistedPlayer(finding);
+  // A ref, because Preact runs pending effects before it renders a step, so they wouldn't see that step in the state.
   const hasStepped = useRef(false);
   const player: RunPlayer = {
-    ...kept,
+    ...persistedPlayer,
     seek(step) {
       hasStepped.current = true;
-      kept.seek(step);
-      setOpen(null);
+      persistedPlayer.seek(step);
+      setOpenDialog(null);
     },
   };
-  const [open, setOpen] = useState<'steps' | 'others' | 'alternatives' | null>(null);
-  const [saved, setSaved] = useState('');
-  const card = useCardDialog((words) => {
-    setSaved(words);
-    announce(words);
+  const [openDialog, setOpenDialog] = useState<'steps' | 'others' | 'alternatives' | null>(null);
+  const [savedMessage, setSavedMessage] = useState('');
+  const cardDialog = useCardDialog((message) => {
+    setSavedMessage(message);
+    announce(message);
   });
-  const outside = findOutsideRisk(design.page, setUp.settings, answer);
+  const outsideRisk = findOutsideRisk(design.page, setUp.settings, answer);
   const headline = joinSentences(
     formatFindingHeadline(answer.question, finding),
-    outside ? describeRiskInPractice(outside) : '',
+    outsideRisk ? describeRiskInPractice(outsideRisk) : '',
   );
   useEffect(() => {
-    // The opening words must not replace those of a step that the learner has already made.
+    // The opening announcement mustn't replace the announcement of a step that the learner has already taken.
     if (!hasStepped.current) announce(`${headline} ${buildStepAnnouncement(finding, player.until)}`);
   }, []);
-  // The dialog gives the focus to these words when it opens, so they are only announced if they change later.
-  const count = listAlternativesForRisk(report, id).length;
-  const news =
-    count > 0
-      ? `In the model, ${formatCount(count, 'other configuration does', 'other configurations do')} better against this risk.`
+  // The dialog focuses this summary when it opens, so it only needs announcing if it changes afterwards.
+  const alternativeCount = listAlternativesForRisk(report, id).length;
+  const alternativesSummary =
+    alternativeCount > 0
+      ? `In the model, ${formatCount(alternativeCount, 'other configuration does', 'other configurations do')} better against this risk.`
       : explainNoAlternative(design.page, report, id);
   useEffect(() => {
-    if (open === 'alternatives') announce(stripBackticks(news));
-  }, [news]);
+    if (openDialog === 'alternatives') announce(stripBackticks(alternativesSummary));
+  }, [alternativesSummary]);
   const tryChange = (title: string, settings: SettingValues): void => {
     const visit = tryAlternative({ setUp, tried: [] }, title, settings);
     navigation.setNextEntryState(DESIGN_VISIT_KEY, visit);
     navigation.go(designConfigPath(design.model, visit.setUp));
   };
-  const makeCard = (): void => card.open({ kind: 'new', start: buildFindingCard(design, setUp, answer, finding) });
+  const makeCard = (): void =>
+    cardDialog.open({ kind: 'new', start: buildFindingCard(design, setUp, answer, finding) });
   const lesson = design.page.lessons[id.question];
-  const runs = listOtherRuns(answer, finding);
+  const otherRuns = listOtherRuns(answer, finding);
   const caveat = getAssumptionText(design.page, setUp.settings, answer);
-  const steps = <FindingSteps {...{ finding, player }} />;
+  const stepList = <FindingSteps {...{ finding, player }} />;
   const overview = (
     <>
       {caveat && (
@@ -100,7 +101,7 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Watch
           <TextWithCode text={stripMarkupExceptCode(caveat)} />
         </p>
       )}
-      {!isSplit && steps}
+      {!isSplit && stepList}
       <p class="quiet">
         <TextWithCode text={[design.page.title, ...formatSettingLines(design.model, setUp)].join(' · ')} />.{' '}
         {describeExcludedFaults(setUp)}
@@ -115,22 +116,22 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Watch
       <FindingPlayer
         {...{ finding, player }}
         harm={answer.question.title}
-        atEnd={{ label: 'Compare', onClick: () => setOpen('alternatives') }}
+        atEnd={{ label: 'Compare', onClick: () => setOpenDialog('alternatives') }}
         onMakeCard={makeCard}
       >
-        {saved && (
-          <Notice tone="good" onDismiss={() => setSaved('')}>
-            {saved}
+        {savedMessage && (
+          <Notice tone="good" onDismiss={() => setSavedMessage('')}>
+            {savedMessage}
           </Notice>
         )}
         <p class={`${styles.links} ${styles.underBoard}`}>
           {lesson && <a href={href(lesson.path)}>See the lesson: {lesson.title}</a>}
-          {runs.length > 0 && (
-            <button type="button" class={layout.opener} onClick={() => setOpen('others')}>
+          {otherRuns.length > 0 && (
+            <button type="button" class={boardPageStyles.opener} onClick={() => setOpenDialog('others')}>
               Other faults
             </button>
           )}
-          <button type="button" class={layout.opener} onClick={() => setOpen('steps')}>
+          <button type="button" class={boardPageStyles.opener} onClick={() => setOpenDialog('steps')}>
             All steps
           </button>
         </p>
@@ -141,30 +142,38 @@ export function FindingRun({ design, setUp, report, answer, finding, id }: Watch
           </section>
         )}
       </FindingPlayer>
-      <Dialog title={isSplit ? 'All steps' : headline} isOpen={open === 'steps'} onClose={() => setOpen(null)}>
-        {isSplit ? steps : overview}
+      <Dialog
+        title={isSplit ? 'All steps' : headline}
+        isOpen={openDialog === 'steps'}
+        onClose={() => setOpenDialog(null)}
+      >
+        {isSplit ? stepList : overview}
       </Dialog>
-      <Dialog title="Other ways this can happen" isOpen={open === 'others'} onClose={() => setOpen(null)}>
-        <OtherRuns model={design.model} {...{ setUp, runs }} />
+      <Dialog title="Other ways this can happen" isOpen={openDialog === 'others'} onClose={() => setOpenDialog(null)}>
+        <OtherRuns model={design.model} {...{ setUp, runs: otherRuns }} />
       </Dialog>
-      <Dialog title="With another setting or placement" isOpen={open === 'alternatives'} onClose={() => setOpen(null)}>
-        {count > 0 && <p>{news}</p>}
+      <Dialog
+        title="With another setting or placement"
+        isOpen={openDialog === 'alternatives'}
+        onClose={() => setOpenDialog(null)}
+      >
+        {alternativeCount > 0 && <p>{alternativesSummary}</p>}
         <AlternativeList {...{ design, setUp, report, answer }} risk={id} onTry={tryChange} />
       </Dialog>
-      {card.dialog}
+      {cardDialog.dialog}
     </>
   );
 }
 
-const STEP: HistoryStateKey<number> = { name: 'step' };
+const STEP_KEY: HistoryStateKey<number> = { name: 'step' };
 
-/** The step is kept in the history entry, so that it survives a lesson and a reload. */
-function useKeptPlayer({ steps }: Finding): RunPlayer {
+/** Saves the current step in the history entry, so that it survives a reload or a visit to a lesson. */
+function usePersistedPlayer({ steps }: Finding): RunPlayer {
   const { navigation } = useServices();
-  const [kept] = useState(() => Math.min(navigation.entryState(STEP) ?? 0, steps.length));
-  const player = useRunPlayer(steps.length, kept);
+  const [initialStep] = useState(() => Math.min(navigation.entryState(STEP_KEY) ?? 0, steps.length));
+  const player = useRunPlayer(steps.length, initialStep);
   useLayoutEffect(() => {
-    if (player.isMoved) navigation.setEntryState(STEP, player.until);
+    if (player.isMoved) navigation.setEntryState(STEP_KEY, player.until);
   }, [player.until]);
   return player;
 }

@@ -1,4 +1,4 @@
-/** Turns the events that a design model has stated for each step of a run into the story of a timeline. */
+/** Converts the events that a design model gives for each step of a run into a `Story`, which a timeline can draw. */
 import { groupBy } from '#base/group-by.ts';
 import type { Finding } from '#simulation/design/answers.ts';
 import { mark, type MarkKind, type StepEvent } from '#simulation/design/step-events.ts';
@@ -7,56 +7,66 @@ import { orderLanes, type Story, type StoryEvent } from '#view/figures/timeline/
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { stripBackticks } from '#view/ui/text/text-with-code.tsx';
 
-interface Context {
+interface StepContext {
+  /** The step's number, counting from 1, or 0 for the initial state. */
   readonly move: number;
-  /** The boards from this step on, as far as the run has been played. */
+  /** The boards from this step up to the last step that has been played. */
   readonly boards: readonly BoardState[];
+  /** The story's events so far. */
   readonly earlier: readonly StoryEvent[];
 }
 
-/** Events share a row if their times are closer than this. */
-const APART = 3;
+/** The time between events. They could share a row of the timeline if they were any closer. */
+const EVENT_TIME_GAP = 3;
 
-/** The story of the first `until` steps. That of the whole run ends with the name of the `harm`. */
-export function buildFindingStory(finding: Finding, until: number, harm: string): Story {
+/** Builds the story of the first `stepCount` steps. The story of a whole run ends with a note that names the `harm`. */
+export function buildFindingStory(finding: Finding, stepCount: number, harm: string): Story {
   const { start, steps } = finding;
   const { nodes } = start;
-  const played = steps.slice(0, until);
-  const boards = [start, ...played.map(({ board }) => board)];
-  const opening = nodes.flatMap(({ summary, role }, node) =>
+  const playedSteps = steps.slice(0, stepCount);
+  const boards = [start, ...playedSteps.map(({ board }) => board)];
+  const initialEvents = nodes.flatMap(({ summary, role }, node) =>
     summary.isInCharge ? mark('crown', node, role ?? '') : [],
   );
   const events: StoryEvent[] = [];
-  for (const [move, stated] of [opening, ...played.map((step) => step.events)].entries()) {
-    for (const event of stated) {
-      const at = events.length * APART;
+  for (const [move, stepEvents] of [initialEvents, ...playedSteps.map((step) => step.events)].entries()) {
+    for (const event of stepEvents) {
+      const time = events.length * EVENT_TIME_GAP;
       events.push(
-        ...drawn(event, { move, boards: boards.slice(move), earlier: events }).map((each) => ({ ...each, at })),
+        ...toStoryEvents(event, { move, boards: boards.slice(move), earlier: events }).map((storyEvent) => ({
+          ...storyEvent,
+          at: time,
+        })),
       );
     }
   }
-  if (until === steps.length) {
-    events.push({ kind: 'note', move: until, label: harm.charAt(0).toLowerCase() + harm.slice(1), tone: 'bad' });
+  if (stepCount === steps.length) {
+    events.push({ kind: 'note', move: stepCount, label: harm.charAt(0).toLowerCase() + harm.slice(1), tone: 'bad' });
   }
   return {
     names: nodes.map(({ name }) => name),
     zones: nodes.map(({ zone }) => zone),
-    lanes: lanesOfRun(finding),
+    lanes: orderRunLanes(finding),
     crowned: nodes.map((_, node) => isInCharge(boards.at(-1)?.nodes[node])),
     events,
-    moves: played.map(({ sentence }) => stripBackticks(sentence)),
+    moves: playedSteps.map(({ sentence }) => stripBackticks(sentence)),
     highlightsLastMove: true,
   };
 }
 
-/** Servers on the same side of every partition are neighbours, so that it's drawn as one wall. Within a side, so are those of a zone. */
-function lanesOfRun({ start: { nodes }, steps }: Finding): readonly number[] {
-  const splits = steps.filter(({ events }) => events.some(({ kind }) => kind === 'network'));
-  const cutsOf = (node: number): readonly boolean[] =>
-    splits.flatMap(({ board }) => nodes.map((_, other) => other !== node && isCutBetween(board, node, other)));
+/**
+ * Orders the lanes so that servers on the same side of every partition are adjacent, which lets a partition be drawn as
+ * one wall. Within a side, servers in the same zone are adjacent too.
+ */
+function orderRunLanes({ start: { nodes }, steps }: Finding): readonly number[] {
+  const networkSteps = steps.filter(({ events }) => events.some(({ kind }) => kind === 'network'));
+  const getCutPattern = (node: number): readonly boolean[] =>
+    networkSteps.flatMap(({ board }) =>
+      nodes.map((_, otherNode) => otherNode !== node && isCutBetween(board, node, otherNode)),
+    );
   const byZone = groupBy(orderLanes(nodes, {}), (node) => nodes[node]?.zone ?? node);
   const bySide = groupBy([...byZone.values()].flat(), (node) =>
-    cutsOf(node).includes(true) ? cutsOf(node).join() : node,
+    getCutPattern(node).includes(true) ? getCutPattern(node).join() : node,
   );
   return [...bySide.values()].flat();
 }
@@ -64,13 +74,14 @@ function lanesOfRun({ start: { nodes }, steps }: Finding): readonly number[] {
 const isInCharge = (node: BoardNode | undefined): boolean =>
   node?.summary.isInCharge === true && node.status !== 'down';
 
-function drawn(event: StepEvent, context: Context): readonly StoryEvent[] {
+function toStoryEvents(event: StepEvent, context: StepContext): readonly StoryEvent[] {
   const { move, earlier } = context;
-  if (event.kind === 'network') return networkEvents(event, context);
-  if ('message' in event) return [flightEvent(event.kind, event.message, context)];
+  if (event.kind === 'network') return buildNetworkEvents(event, context);
+  if ('message' in event) return [buildFlightEvent(event.kind, event.message, context)];
   const { label } = event;
   if (!('nodes' in event)) return [{ kind: 'note', move, label, ...(event.kind === 'alert' && { tone: 'bad' }) }];
-  if (!('from' in event)) return event.nodes.map((node) => markEvent(event.kind, node, label, context));
+  if (!('from' in event)) return event.nodes.map((node) => buildMarkEvent(event.kind, node, label, context));
+  // A message that's sent and arrives (or is lost) within one step, which is drawn as a level arrow.
   const kind = event.kind === 'message' ? 'arrival' : 'loss';
   return event.nodes.map((node) => ({
     kind,
@@ -83,55 +94,73 @@ function drawn(event: StepEvent, context: Context): readonly StoryEvent[] {
   }));
 }
 
-function markEvent(kind: MarkKind, node: number, label: string, { move, boards }: Context): StoryEvent {
-  const own = { move, node, label };
+function buildMarkEvent(kind: MarkKind, node: number, label: string, { move, boards }: StepContext): StoryEvent {
+  const baseEvent = { move, node, label };
   switch (kind) {
     case 'crown': {
-      const steps = boards.findIndex(({ nodes }) => !isInCharge(nodes[node]));
-      return { ...own, kind: 'fact', hasCrown: true, lasts: 'bar', untilMove: steps < 0 ? Infinity : move + steps };
+      const stepsInCharge = boards.findIndex(({ nodes }) => !isInCharge(nodes[node]));
+      return {
+        ...baseEvent,
+        kind: 'fact',
+        hasCrown: true,
+        lasts: 'bar',
+        untilMove: stepsInCharge < 0 ? Infinity : move + stepsInCharge,
+      };
     }
     case 'fact':
     case 'harm':
-      return { ...own, kind: 'fact', hasCrown: false, ...(kind === 'harm' && { tone: 'bad' }) };
+      return { ...baseEvent, kind: 'fact', hasCrown: false, ...(kind === 'harm' && { tone: 'bad' }) };
     case 'stop':
-      return { ...own, kind: 'crash' };
+      return { ...baseEvent, kind: 'crash' };
     case 'trouble':
-      return { ...own, kind: 'erasure' };
+      return { ...baseEvent, kind: 'erasure' };
     default:
-      return { ...own, kind };
+      return { ...baseEvent, kind };
   }
 }
 
-function flightEvent(
+/** Builds an event for a message that stays in flight between steps. */
+function buildFlightEvent(
   kind: 'sending' | 'arrival' | 'loss',
   message: BoardMessage,
-  { move, boards, earlier }: Context,
+  { move, boards, earlier }: StepContext,
 ): StoryEvent {
   const { key, from, to, brief: label } = message;
-  // A message that is sent again has the same key.
+  // A resent message has the same key, so the ID also counts how often it has already arrived or been lost.
   const id = `${key} ${earlier.filter((event) => 'sending' in event && event.sending.startsWith(`${key} `)).length}`;
   if (kind !== 'sending') return { kind, move, label, node: to, from, sending: id };
-  const isInFlight = boards.every(({ messages }) => messages.some((other) => other.key === key));
+  const isInFlight = boards.every(({ messages }) => messages.some((candidate) => candidate.key === key));
   return { kind, move, label, node: from, id, waiting: isInFlight ? [message] : [] };
 }
 
-function networkEvents({ cuts, label }: StepEvent & { kind: 'network' }, context: Context): readonly StoryEvent[] {
-  const links = linkEvents(cuts ?? context.boards[0]?.cuts ?? [], context);
-  if (label === undefined) return links;
-  // The other side may have no lane, like Kafka's controller.
-  if (links.every(({ kind }) => kind !== 'cut')) return [...links, ...drawn({ kind: 'alert', label }, context)];
-  return links.map((link) => (link.kind === 'cut' ? { ...link, words: label } : link));
+function buildNetworkEvents(
+  { cuts, label }: StepEvent & { kind: 'network' },
+  context: StepContext,
+): readonly StoryEvent[] {
+  const linkEvents = buildLinkEvents(cuts ?? context.boards[0]?.cuts ?? [], context);
+  if (label === undefined) return linkEvents;
+  // If no link is newly cut, show the label as an alert. The other side may have no lane, like Kafka's controller.
+  if (linkEvents.every(({ kind }) => kind !== 'cut'))
+    return [...linkEvents, ...toStoryEvents({ kind: 'alert', label }, context)];
+  return linkEvents.map((event) => (event.kind === 'cut' ? { ...event, words: label } : event));
 }
 
-/** Heals and cuts links until exactly the `cuts` are left. */
-function linkEvents(cuts: NonNullable<BoardState['cuts']>, { move, boards, earlier }: Context): readonly StoryEvent[] {
-  const all = boards[0]?.nodes.map((_, node) => node) ?? [];
-  const changes = all.flatMap((node) =>
-    all.slice(node + 1).flatMap((other): StoryEvent[] => {
-      const last = earlier.findLast((event) => 'other' in event && event.node === node && event.other === other);
-      const isCut = cuts.some((ends) => ends.includes(node) && ends.includes(other));
-      if (isCut === (last?.kind === 'cut')) return [];
-      return [{ move, node, other, kind: isCut ? 'cut' : 'heal', label: isCut ? 'link cut' : 'link restored' }];
+/** Returns the `heal` events and then the `cut` events that are needed for exactly these links to be cut. */
+function buildLinkEvents(
+  cuts: NonNullable<BoardState['cuts']>,
+  { move, boards, earlier }: StepContext,
+): readonly StoryEvent[] {
+  const allNodes = boards[0]?.nodes.map((_, node) => node) ?? [];
+  const changes = allNodes.flatMap((node) =>
+    allNodes.slice(node + 1).flatMap((otherNode): StoryEvent[] => {
+      const lastLinkEvent = earlier.findLast(
+        (event) => 'other' in event && event.node === node && event.other === otherNode,
+      );
+      const isCut = cuts.some((ends) => ends.includes(node) && ends.includes(otherNode));
+      if (isCut === (lastLinkEvent?.kind === 'cut')) return [];
+      return [
+        { move, node, other: otherNode, kind: isCut ? 'cut' : 'heal', label: isCut ? 'link cut' : 'link restored' },
+      ];
     }),
   );
   return ['heal', 'cut'].flatMap((kind) => changes.filter((change) => change.kind === kind));

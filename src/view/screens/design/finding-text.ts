@@ -1,4 +1,4 @@
-/** Puts answers into sentences. A good answer always names the limit of the search, and never says "safe". */
+/** Puts the search's answers into sentences. Good news always states the limit of the search, and never says "safe". */
 import { capitalise } from '#base/capitalise.ts';
 import { formatList } from '#base/format-list.ts';
 import type { DesignPage } from '#content/compiled.ts';
@@ -14,19 +14,19 @@ import type {
 import { countFindingFaults } from '#simulation/design/risks.ts';
 import { findMatchingAssumption, type OutsideRisk } from './assumptions.ts';
 
-const numbers = ['no', 'one', 'two', 'three'];
+const numberWords = ['no', 'one', 'two', 'three'];
 
-/** "one fault", "two more faults" */
-export const formatFaultCount = (count: number, more = ''): string =>
-  `${numbers[count] ?? count} ${more}fault${count > 1 ? 's' : ''}`;
+/** Returns text such as "one fault" or, if `modifier` is 'more ', "two more faults". */
+export const formatFaultCount = (count: number, modifier = ''): string =>
+  `${numberWords[count] ?? count} ${modifier}fault${count > 1 ? 's' : ''}`;
 
-const UP_TO = `up to ${formatFaultCount(MAX_SEARCH_FAULTS)}`;
+const SEARCH_LIMIT_PHRASE = `up to ${formatFaultCount(MAX_SEARCH_FAULTS)}`;
 
 /** Each question has its own search, which only injects some of the model's kinds of fault. */
-export const SEARCH_SCOPE_NOTE = `The search tries ${UP_TO}, but not every kind of fault for every question.`;
+export const SEARCH_SCOPE_NOTE = `The search tries ${SEARCH_LIMIT_PHRASE}, but not every kind of fault for every question.`;
 
-/** Lower ranks are more ordinary. Naming a rare fault when an everyday one is enough would understate the risk. */
-const rarity: Readonly<Record<FaultKind, number>> = {
+/** Lower ranks are more common. Naming a rare fault when an everyday one is enough would understate the risk. */
+const rarityByFault: Readonly<Record<FaultKind, number>> = {
   lostMessage: 0,
   crash: 1,
   cut: 2,
@@ -38,33 +38,33 @@ const rarity: Readonly<Record<FaultKind, number>> = {
   lostZone: 8,
 };
 
-const rarityOf = (faults: readonly FaultKind[]): number => faults.reduce((sum, kind) => sum + rarity[kind], 0);
+const sumRarity = (faults: readonly FaultKind[]): number => faults.reduce((sum, kind) => sum + rarityByFault[kind], 0);
 
-/** The kinds of fault that cause the harm on their own, including a lost zone, with the most ordinary first. */
+/** Returns the kinds of fault that cause the harm on their own, including a lost zone, with the commonest first. */
 export const listSufficientFaults = (answer: DesignAnswer): readonly FaultKind[] =>
   [...listSingleFaults(answer), ...(answer.zone?.faults.length === 1 ? answer.zone.faults : [])].toSorted(
-    (one, other) => rarity[one] - rarity[other],
+    (a, b) => rarityByFault[a] - rarityByFault[b],
   );
 
-export const clauseToSentence = (words: string): string => `${capitalise(words)}.`;
+export const clauseToSentence = (clause: string): string => `${capitalise(clause)}.`;
 
-/** "a crash, a lost disk or a long pause" */
+/** Returns a list such as "a crash, a lost disk or a long pause". The regex turns the last "and" into "or". */
 export const formatAnyOfFaults = (kinds: readonly FaultKind[]): string =>
   formatList(kinds.map((kind) => faultNames[kind])).replace(/ and (?!.* and )/, ' or ');
 
-/** "one fault", or "a lost zone and two more faults". */
+/** Returns text such as "one fault" or "a lost zone and two more faults". */
 export function formatFindingCause({ faults }: Finding): string {
   if (!faults.includes('lostZone')) return formatFaultCount(faults.length);
   return faults.length === 1 ? 'a lost zone' : `a lost zone and ${formatFaultCount(faults.length - 1, 'more ')}`;
 }
 
-/** "one fault can lose an acknowledged write" */
+/** Returns a clause such as "one fault can lose an acknowledged write". */
 export const formatFindingClause = ({ effect }: DesignQuestion, finding: Finding): string =>
   finding.faults.length === 0
     ? `this design can ${effect} without any fault`
     : `${formatFindingCause(finding)} can ${effect}`;
 
-/** "One fault can lose an acknowledged write." */
+/** Returns a sentence such as "One fault can lose an acknowledged write." */
 export const formatFindingHeadline = (question: DesignQuestion, finding: Finding): string =>
   clauseToSentence(formatFindingClause(question, finding));
 
@@ -76,15 +76,18 @@ export const formatOutsideRiskClause = (faults: number): string =>
 export const describeRiskInPractice = ({ faults }: OutsideRisk): string =>
   `In practice, ${formatOutsideRiskClause(faults)}.`;
 
-/** The sentence that follows a count of the model, which is about the question `named`. Empty without such a risk. */
-export function describeOutsideRisk(risk: OutsideRisk | null, named: DesignQuestion | undefined): string {
+/**
+ * Returns the sentence that follows the model's fault count for `currentQuestion`, or '' if there's no risk outside the
+ * model. It only names the harm if the risk is about a different question.
+ */
+export function describeOutsideRisk(risk: OutsideRisk | null, currentQuestion: DesignQuestion | undefined): string {
   if (risk === null) return '';
   const { id, effect } = risk.answer.question;
-  if (id === named?.id) return `Outside the model, ${formatOutsideRiskClause(risk.faults)}.`;
+  if (id === currentQuestion?.id) return `Outside the model, ${formatOutsideRiskClause(risk.faults)}.`;
   return `Outside the model, ${risk.faults === 0 ? `this design can ${effect} without any fault` : `one fault can ${effect}`}.`;
 }
 
-/** Answers the question: "Yes, with two faults: a crash and a lost disk." */
+/** Answers the question in a sentence such as "Yes, with two faults: a crash and a lost disk." */
 export function describeFindingVerdict(finding: Finding): string {
   const { faults } = finding;
   if (faults.length === 0) return 'Yes, without any fault.';
@@ -92,30 +95,31 @@ export function describeFindingVerdict(finding: Finding): string {
   return `Yes, with ${formatFaultCount(faults.length)}: ${formatFaultList(faults)}.`;
 }
 
-/** "two crashes and a lost disk" */
+/** Returns a list such as "two crashes and a lost disk". */
 export function formatFaultList(faults: readonly FaultKind[]): string {
-  const nameOf = (kind: FaultKind): string => {
-    const count = faults.filter((each) => each === kind).length;
-    return count === 1 ? faultNames[kind] : `${numbers[count]} ${faultPlurals[kind]}`;
+  const formatKind = (kind: FaultKind): string => {
+    const count = faults.filter((fault) => fault === kind).length;
+    return count === 1 ? faultNames[kind] : `${numberWords[count]} ${faultPlurals[kind]}`;
   };
-  return formatList([...new Set(faults)].map(nameOf));
+  return formatList([...new Set(faults)].map(formatKind));
 }
 
-/** Answers the question in a badge. A lost zone is named if it takes fewer faults than single servers do. */
+/** Returns the answer as badge text. It mentions a lost zone if the run with one takes fewer faults. */
 export function formatAnswerBadge({ servers, zone }: DesignAnswer): string {
-  const count = countFindingFaults(servers);
-  const withZone = countFindingFaults(zone);
-  if (withZone < count) return withZone === 1 ? 'Yes, 1 zone' : `Takes a zone + ${withZone - 1}`;
+  const serverFaultCount = countFindingFaults(servers);
+  const zoneFaultCount = countFindingFaults(zone);
+  if (zoneFaultCount < serverFaultCount)
+    return zoneFaultCount === 1 ? 'Yes, 1 zone' : `Takes a zone + ${zoneFaultCount - 1}`;
   if (servers === null) return 'Not found';
-  return ['Yes, without a fault', 'Yes, 1 fault'][count] ?? `Takes ${count} faults`;
+  return ['Yes, without a fault', 'Yes, 1 fault'][serverFaultCount] ?? `Takes ${serverFaultCount} faults`;
 }
 
-/** "a crash or a lost zone", or "two faults, such as two crashes". Empty if the search found nothing. */
+/** Returns text such as "a crash or a lost zone" or "two faults, such as two crashes". Empty if nothing was found. */
 export function formatCauseList(answer: DesignAnswer): string {
   const { servers, zone, pairs } = answer;
   if (countFindingFaults(servers) === 1) return formatAnyOfFaults(listSufficientFaults(answer));
-  const likeliest = pairs.toSorted((one, other) => rarityOf(one) - rarityOf(other)).slice(0, 2);
-  const examples = servers && (pairs.length > 0 ? likeliest : [servers.faults]).map(formatFaultList).join(', or ');
+  const likeliestPairs = pairs.toSorted((a, b) => sumRarity(a) - sumRarity(b)).slice(0, 2);
+  const examples = servers && (pairs.length > 0 ? likeliestPairs : [servers.faults]).map(formatFaultList).join(', or ');
   return [
     zone && formatFaultList(zone.faults),
     examples && `${formatFaultCount(countFindingFaults(servers))}, such as ${examples}`,
@@ -124,22 +128,25 @@ export function formatCauseList(answer: DesignAnswer): string {
     .join(', or ');
 }
 
-/** The line under a question. It never lists a fault as harmless, because the search may not have tried that kind. */
+/** Returns the line under a question. It never calls a fault harmless, as the search may not have tried that kind. */
 export function describeAnswerCauses(answer: DesignAnswer): string {
   const { question, servers } = answer;
   const causes = formatCauseList(answer);
-  // If no fault is needed, or the question already names it, the outcome says more.
+  // If the harm needs no fault, or the question already names the fault, the outcome is more informative.
   if (servers && (servers.faults.length === 0 || question.text.includes(causes))) return servers.outcome;
-  return clauseToSentence(causes || `searched with ${UP_TO}`);
+  return clauseToSentence(causes || `searched with ${SEARCH_LIMIT_PHRASE}`);
 }
 
-/** The line under a question whose badge doesn't give the model's count. */
+/** Returns the line under a question whose badge doesn't show the model's fault count. */
 export const describeModelFaultCount = (answer: DesignAnswer): string =>
   formatCauseList(answer)
     ? `In the model, it takes ${formatCauseList(answer)}.`
-    : `Not found in the model, with ${UP_TO}.`;
+    : `Not found in the model, with ${SEARCH_LIMIT_PHRASE}.`;
 
-/** What could lower the count of an answer, as markup. Nothing can if the harm takes no fault. */
+/**
+ * Returns the caveat, as markup, that says what could lower an answer's fault count. It's empty if there's no such
+ * caveat, or if the harm needs no fault anyway.
+ */
 export function getAssumptionText(
   page: DesignPage,
   settings: SettingValues,
@@ -149,17 +156,19 @@ export function getAssumptionText(
   return findMatchingAssumption(page, settings, question.id)?.text ?? '';
 }
 
-/** The whole answer in one or two sentences that need no question before them. */
+/** Returns the whole answer in one or two sentences that make sense without the question. */
 export function formatAnswerHeadline({ question, servers, zone }: DesignAnswer): string {
-  const found = [servers, zone].flatMap((finding) => (finding ? formatFindingHeadline(question, finding) : []));
-  return found.length > 0 ? found.join(' ') : `With ${UP_TO}, the search found no way to ${question.effect}.`;
+  const sentences = [servers, zone].flatMap((finding) => (finding ? formatFindingHeadline(question, finding) : []));
+  return sentences.length > 0
+    ? sentences.join(' ')
+    : `With ${SEARCH_LIMIT_PHRASE}, the search found no way to ${question.effect}.`;
 }
 
-/** What the search did not try, as a sentence, or an empty text. */
+/** Returns a sentence about the faults that the learner excluded from the search, or '' if there are none. */
 export const describeExcludedFaults = ({ ruledOut }: Pick<DesignConfig, 'ruledOut'>): string =>
   ruledOut.length === 0 ? '' : `You excluded ${formatList(ruledOut.map((kind) => faultNames[kind]))} from the search.`;
 
-/** One line for each setting, such as "`acks`: all". The only markup in them is code. */
+/** Returns one line per setting, such as "`acks`: all". The only markup is backticks for code. */
 export const formatSettingLines = (
   model: DesignModel,
   { settings }: Pick<DesignConfig, 'settings'>,
@@ -172,10 +181,10 @@ export const formatSettingLines = (
 export const formatSettingLine = ({ label, isCode }: DesignSetting, choice: string): string =>
   `${isCode ? `\`${label}\`` : label}${label.endsWith('?') ? '' : ':'} ${choice}`;
 
-/** `undefined` if the setting does not apply. */
+/** Returns the label of the setting's current value, or `undefined` if the setting doesn't apply. */
 export const getSettingChoiceLabel = ({ id, choices }: DesignSetting, settings: SettingValues): string | undefined =>
   choices(settings).find(({ value }) => value === settings[id])?.label;
 
-/** The faults of a run in sentences. Its other steps can be watched. */
+/** Describes only the steps of a run that are faults. The learner can watch the run to see the others. */
 export const describeFaultSteps = ({ steps }: Finding): string =>
   steps.flatMap(({ sentence, fault }) => (fault === null ? [] : `${sentence}.`)).join(' ');

@@ -10,22 +10,28 @@ interface FindingTimelineProps {
   readonly finding: Finding;
   /** How many steps have been played. */
   readonly step: number;
+  /** The name of the harm, which is shown at the end of the run. */
   readonly harm: string;
 }
 
-const STRIP: StripConfig = { telling: {}, showsDisk: true };
+const STRIP_CONFIG: StripConfig = { telling: {}, showsDisk: true };
 
-/** On a phone, more columns would be too narrow for their words. */
-const MOST_COLUMNS = 5;
+/** With more lanes, the state strip uses rows, because columns would be too narrow for their text on a phone. */
+const MAX_STRIP_COLUMNS = 5;
 
-/** The steps so far, above what each node holds now. */
+/** A timeline of the steps so far, above a strip that shows each node's current state. */
 export function FindingTimeline({ finding, step, harm }: FindingTimelineProps): VNode {
   const story = useMemo(() => buildFindingStory(finding, step, harm), [finding, step, harm]);
   const boards = [finding.start, ...finding.steps.map(({ board }) => board)];
-  const Strip = story.lanes.length > MOST_COLUMNS ? StateStripRows : StateStrip;
+  const Strip = story.lanes.length > MAX_STRIP_COLUMNS ? StateStripRows : StateStrip;
   return (
     <Timeline story={story} title="The run so far" scrolls>
-      <Strip state={boards[step] ?? finding.start} before={boards[step - 1]} lanes={story.lanes} setting={STRIP} />
+      <Strip
+        state={boards[step] ?? finding.start}
+        before={boards[step - 1]}
+        lanes={story.lanes}
+        setting={STRIP_CONFIG}
+      />
     </Timeline>
   );
 }

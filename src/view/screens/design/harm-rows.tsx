@@ -1,4 +1,4 @@
-/** One row for each question, the worst first. A row opens the run that shows its harm. */
+/** Shows one row per question, worst first. If the search found the harm, the row links to its run. */
 import type { JSX } from 'preact';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
 import type { DesignConfig } from '#simulation/design/model.ts';
@@ -52,19 +52,19 @@ export function HarmRows({ design, setUp, answers }: DesignAnswersProps): JSX.El
   );
 }
 
-type RowProps = Omit<DesignAnswersProps, 'answers'> & { readonly answer: DesignAnswer };
+type HarmRowProps = Omit<DesignAnswersProps, 'answers'> & { readonly answer: DesignAnswer };
 
-function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
+function HarmRow({ design, setUp, answer }: HarmRowProps): JSX.Element {
   const { id, text } = answer.question;
   const lesson = design.page.lessons[id];
   const hasRun = getEasiestFinding(answer) !== null;
-  const outside = survivesOneServerFault(answer) ? findOutsideRisk(design.page, setUp.settings, answer) : null;
-  const exception = survivesOneServerFault(answer) && getAssumptionText(design.page, setUp.settings, answer);
-  const hasUnseen =
+  const outsideRisk = survivesOneServerFault(answer) ? findOutsideRisk(design.page, setUp.settings, answer) : null;
+  const caveat = survivesOneServerFault(answer) && getAssumptionText(design.page, setUp.settings, answer);
+  const hasUnseenLosses =
     id === getUnseenLossQuestionId(setUp.model) && listUnseenLosses(setUp.model, setUp.settings).length > 0;
-  // Someone who only scans the badges must not see a count that's lower in practice.
-  const isUnderstated = !takesAtMostOneFault(answer) && (outside !== null || hasUnseen);
-  const head = (
+  // Someone who only scans the badges mustn't be shown a fault count that would be lower in practice.
+  const isUnderstated = !takesAtMostOneFault(answer) && (outsideRisk !== null || hasUnseenLosses);
+  const rowHeading = (
     <>
       <span>{text}</span>{' '}
       <b data-found={takesAtMostOneFault(answer)} data-understated={isUnderstated}>
@@ -77,19 +77,19 @@ function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
       {hasRun ? (
         <a
           class={styles.head}
-          href={href(findingPath(design.model, setUp, ordinaryRun(answer)))}
+          href={href(findingPath(design.model, setUp, getLikeliestRun(answer)))}
           aria-describedby={`${harmRowId(answer)}-details`}
         >
-          {head}
+          {rowHeading}
           <Icon name="chevron" />
         </a>
       ) : (
-        <p class={styles.head}>{head}</p>
+        <p class={styles.head}>{rowHeading}</p>
       )}
       <div id={`${harmRowId(answer)}-details`} class="stack tight">
-        {(outside || isUnderstated) && (
+        {(outsideRisk || isUnderstated) && (
           <p class={styles.exception}>
-            <strong>{outside ? describeRiskInPractice(outside) : UNSEEN_LOSSES_WARNING}</strong>
+            <strong>{outsideRisk ? describeRiskInPractice(outsideRisk) : UNSEEN_LOSSES_WARNING}</strong>
           </p>
         )}
         <p class="quiet">
@@ -100,9 +100,9 @@ function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
             </a>
           )}
         </p>
-        {exception && (
+        {caveat && (
           <p class={styles.exception}>
-            <TextWithCode text={stripMarkupExceptCode(exception)} />
+            <TextWithCode text={stripMarkupExceptCode(caveat)} />
           </p>
         )}
       </div>
@@ -110,9 +110,9 @@ function HarmRow({ design, setUp, answer }: RowProps): JSX.Element {
   );
 }
 
-/** The run with the fault that the row and the headline name first. */
-function ordinaryRun(answer: DesignAnswer): FindingRef {
+/** Returns the run with the commonest sufficient fault, which the row and the headline name first. */
+function getLikeliestRun(answer: DesignAnswer): FindingRef {
   const [fault] = listSufficientFaults(answer);
-  const isOther = answer.others.some(({ faults }) => faults[0] === fault);
-  return { ...getEasiestFindingId(answer), ...(isOther && fault && { fault }) };
+  const isInOtherRuns = answer.others.some(({ faults }) => faults[0] === fault);
+  return { ...getEasiestFindingId(answer), ...(isInOtherRuns && fault && { fault }) };
 }

@@ -4,7 +4,7 @@ import { TextWithCode, stripBackticks } from '#view/ui/text/text-with-code.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
 
-/** Takes the place of the whole screen, so that nobody mistakes other answers for those of the link. */
+/** Replaces the whole screen, so that another configuration's answers can't be mistaken for the link's. */
 export function InvalidLinkNotice({
   reason,
   children,

@@ -6,10 +6,10 @@ export const COMPARE_SECTION_ID = 'compare';
 export const OUTSIDE_RISKS_ID = 'outside-risks';
 export const harmRowId = ({ question }: DesignAnswer): string => `risk-${question.id}`;
 
-/** Jumps to a part of the verdict without changing the URL, whose fragment contains the settings. */
+/** Jumps to a section of the verdict without changing the URL, whose fragment contains the settings. */
 export function jumpToVerdictSection(id: string, event: Event): void {
   event.preventDefault();
-  const part = document.getElementById(id);
-  moveFocus(part);
-  bringIntoView(part, 'start');
+  const section = document.getElementById(id);
+  moveFocus(section);
+  bringIntoView(section, 'start');
 }

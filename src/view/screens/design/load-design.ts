@@ -5,22 +5,22 @@ import type { DesignModel } from '#simulation/design/model.ts';
 import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 
-/** A model with its prose. */
+/** A design model, together with the course's text about it. */
 export interface LoadedDesign {
   readonly model: DesignModel;
   readonly page: DesignPage;
   readonly meanings: DesignPages['meanings'];
-  /** In the order in which the prose cites them. */
+  /** The sources that the model's notes cite, in order of citation. */
   readonly sources: readonly Source[];
-  /** Those of all models, from which a change picks its own. */
+  /** The sources of all models. Each change looks up its own sources here. */
   readonly allSources: readonly Source[];
 }
 
-/** `undefined` unless both the catalog and the course have a model of this id. */
+/** Returns `undefined` unless both the catalogue and the course have a model with this ID. */
 export async function loadDesign(id: string, content: ContentService): Promise<LoadedDesign | undefined> {
   if (!Object.hasOwn(designModels, id)) return undefined;
   const [model, { designs, meanings, sources }] = await Promise.all([designModels[id]?.(), content.designs()]);
-  const page = designs.find((each) => each.id === id);
+  const page = designs.find((design) => design.id === id);
   if (!model || !page) return undefined;
   return {
     model,

@@ -1,4 +1,7 @@
-/** What a model rests on and what it leaves out. These must stand inside `References` with the design's sources. */
+/**
+ * Explains what a model is based on and what it leaves out. Render `ModelNotes` inside a `ReferencesProvider` that has
+ * the design's sources.
+ */
 import type { DesignPage } from '#content/compiled.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { outagePath } from '#study/progress/course/outages.ts';
@@ -17,7 +20,7 @@ const Bullets = ({ texts }: { readonly texts: readonly string[] }) => (
   </ul>
 );
 
-/** The folds at the end of a model's page. */
+/** The collapsible sections at the end of a model's page. */
 export function ModelNotes({ design: { page, sources } }: { readonly design: LoadedDesign }) {
   const { outages = [] } = page;
   return (
@@ -51,12 +54,12 @@ export function ModelNotes({ design: { page, sources } }: { readonly design: Loa
 export const wasComparedWithServers = ({ restsOn, records }: DesignPage): boolean =>
   restsOn !== 'protocols' && records.length > 0;
 
-/** Says which version the model follows, and whether anybody has compared it with real servers. */
+/** Says which version the model follows, and whether it has been compared with real servers. */
 export function describeModelBasis(page: DesignPage): string {
-  const check = wasComparedWithServers(page)
+  const comparisonClause = wasComparedWithServers(page)
     ? 'some of its runs were reproduced on real servers'
     : 'wasn’t compared with real servers';
   return page.restsOn === 'protocols'
-    ? `This model is based on the course’s protocols, and ${check}. It represents ${page.version}.`
-    : `This model follows the documentation for ${page.version}, and ${check}.`;
+    ? `This model is based on the course’s protocols, and ${comparisonClause}. It represents ${page.version}.`
+    : `This model follows the documentation for ${page.version}, and ${comparisonClause}.`;
 }

@@ -6,7 +6,8 @@ import { href } from '#device/services/device/navigation-service.ts';
 import styles from './design-run.module.css';
 import { formatFaultList } from './finding-text.ts';
 
-interface NamedRun {
+interface OtherRun {
+  /** Identifies the run in a URL. */
   readonly name: FindingRef;
   readonly finding: Finding;
 }
@@ -14,28 +15,28 @@ interface NamedRun {
 interface OtherRunsProps {
   readonly model: DesignModel;
   readonly setUp: DesignConfig;
-  readonly runs: readonly NamedRun[];
+  readonly runs: readonly OtherRun[];
 }
 
-/** The runs that cause the same harm as `shown`, with another kind of fault or with a lost zone. */
-export function listOtherRuns(answer: DesignAnswer, shown: Finding): readonly NamedRun[] {
+/** Lists the runs that cause the same harm as `currentFinding`, with another kind of fault or with a lost zone. */
+export function listOtherRuns(answer: DesignAnswer, currentFinding: Finding): readonly OtherRun[] {
   const question = answer.question.id;
-  const names: readonly FindingRef[] = [
+  const findingRefs: readonly FindingRef[] = [
     { question, scope: 'servers' },
     ...answer.others.map(({ faults }): FindingRef => ({ question, scope: 'servers', fault: faults.join() })),
     { question, scope: 'zone' },
   ];
-  return names.flatMap((name) => {
-    const finding = resolveFinding(answer, name);
-    return finding && finding !== shown ? { name, finding } : [];
+  return findingRefs.flatMap((findingRef) => {
+    const finding = resolveFinding(answer, findingRef);
+    return finding && finding !== currentFinding ? { name: findingRef, finding } : [];
   });
 }
 
 export function OtherRuns({ model, setUp, runs }: OtherRunsProps): VNode {
   return (
     <p class={styles.links}>
-      {runs.map(({ name, finding }, index) => (
-        <a key={index} href={href(findingPath(model, setUp, name))}>
+      {runs.map(({ name: findingRef, finding }, index) => (
+        <a key={index} href={href(findingPath(model, setUp, findingRef))}>
           With {formatFaultList(finding.faults)}
         </a>
       ))}

@@ -9,28 +9,28 @@ import { survivesOneServerFault, findOutsideRisk } from './assumptions.ts';
 import { OUTSIDE_RISKS_ID } from './jump-to-section.ts';
 import styles from './design-verdict.module.css';
 
-/** The caveats that no row states, grouped by harm. They never collapse. */
+/** Shows the caveats that aren't already in a harm's row, grouped by harm. They're never collapsed. */
 export function OutsideRisks({
   design: { page },
   setUp: { model, settings },
   answers,
 }: DesignAnswersProps): JSX.Element | null {
-  const withUnseen = answers.find(({ question }) => question.id === getUnseenLossQuestionId(model)) ?? answers[0];
+  const unseenLossAnswer = answers.find(({ question }) => question.id === getUnseenLossQuestionId(model)) ?? answers[0];
   const risks = rankAnswers(answers)
     .map((answer) => ({
       question: answer.question,
       assumption: survivesOneServerFault(answer) ? '' : getAssumptionText(page, settings, answer),
       needsNoFault: findOutsideRisk(page, settings, answer)?.faults === 0,
-      unseen: answer === withUnseen ? listUnseenLosses(model, settings) : [],
+      unseen: answer === unseenLossAnswer ? listUnseenLosses(model, settings) : [],
     }))
     .filter(({ assumption, unseen }) => assumption || unseen.length > 0);
   if (risks.length === 0) return null;
-  const hasExceptions = answers.some(
+  const hasCaveatsInRows = answers.some(
     (answer) => survivesOneServerFault(answer) && getAssumptionText(page, settings, answer),
   );
   return (
     <section class="stack">
-      <h3 id={OUTSIDE_RISKS_ID}>{hasExceptions ? 'More risks' : 'Risks'} outside the model</h3>
+      <h3 id={OUTSIDE_RISKS_ID}>{hasCaveatsInRows ? 'More risks' : 'Risks'} outside the model</h3>
       <div class={`box lines ${styles.outside}`}>
         {risks.map(({ question, assumption, needsNoFault, unseen }) => (
           <div key={question.id} class="stack">

@@ -15,24 +15,27 @@ interface RecordLinkProps {
 
 type DesignRecord = DesignPage['records'][number];
 
-/** Links to the nearest run on real servers. It says "Seen on" only if both the settings and the moves were the same. */
+/**
+ * Links to the most similar run that was recorded on real servers. The link only says "Seen on" if both the settings
+ * and the moves were the same.
+ */
 export function RecordLink({ design: { model, page }, setUp, id, finding }: RecordLinkProps) {
-  const played = finding.steps.map(({ move }) => JSON.stringify(move)).join();
-  const differences = ({ settings, moves }: DesignRecord): number => {
-    // A recording does not name the settings that were added after it.
-    const recorded = completeSettings(model, settings);
+  const findingMoves = finding.steps.map(({ move }) => JSON.stringify(move)).join();
+  const countDifferences = ({ settings, moves }: DesignRecord): number => {
+    // A recording doesn't include the settings that were added to the model later.
+    const recordedSettings = completeSettings(model, settings);
     return (
-      model.settings.filter((one) => recorded[one.id] !== setUp.settings[one.id]).length +
-      Number(moves.join() !== played)
+      model.settings.filter((setting) => recordedSettings[setting.id] !== setUp.settings[setting.id]).length +
+      Number(moves.join() !== findingMoves)
     );
   };
   const [record] = page.records
     .filter(({ question, scope }) => question === id.question && scope === id.scope)
-    .toSorted((one, other) => differences(one) - differences(other));
+    .toSorted((a, b) => countDifferences(a) - countDifferences(b));
   if (!record) return null;
   return (
     <a href={href(`/learn/records/${record.id}/`)}>
-      {differences(record) === 0 ? formatSeenOn(record) : `A similar run on ${record.system} ${record.version}`}
+      {countDifferences(record) === 0 ? formatSeenOn(record) : `A similar run on ${record.system} ${record.version}`}
     </a>
   );
 }

@@ -13,14 +13,14 @@ import {
 } from './risk-alternatives.ts';
 import type { DesignReport } from './use-design-report.ts';
 
-/** What fits in the space that the panel reserves on a phone. The comparison lists every setting. */
-const MOST_CHARACTERS = 105;
-/** Naming one of a pair would suggest that changing it alone is enough. */
-const FEWEST_NAMED = 2;
+/** This much text fits in the space that the panel reserves on a phone. The comparison lists every setting anyway. */
+const MAX_LIST_CHARACTERS = 105;
+/** Naming only one of a pair of settings would suggest that changing it alone is enough. */
+const MIN_LISTED_SETTINGS = 2;
 
 /**
- * Names the learner's own values behind a harm, or returns `null` while searching. Other values only appear in a
- * comparison, with their cost and pitfall.
+ * Names the learner's current settings that contribute to a harm, or returns `null` while the search is running. It
+ * never suggests other values: those only appear in a comparison, alongside their cost and pitfalls.
  */
 export function describeRelevantSettings(
   design: LoadedDesign,
@@ -36,17 +36,17 @@ export function describeRelevantSettings(
       : 'We found no setting or placement on our list that prevents this.';
   }
   const differences = listSettingDifferences(design, settings, alternative).filter(({ isAssumed }) => !isAssumed);
-  const all = differences.flatMap(({ setting, currentLabel }) =>
+  const allLines = differences.flatMap(({ setting, currentLabel }) =>
     currentLabel === undefined ? [] : formatSettingLine(setting, currentLabel),
   );
-  const named = all.filter(
-    (_, index) => index < FEWEST_NAMED || all.slice(0, index + 1).join().length <= MOST_CHARACTERS,
+  const listedLines = allLines.filter(
+    (_, index) => index < MIN_LISTED_SETTINGS || allLines.slice(0, index + 1).join().length <= MAX_LIST_CHARACTERS,
   );
-  const list = `${named.join('; ')}.`;
-  // Of several settings, one may only make up for the cost of another.
+  const list = `${listedLines.join('; ')}.`;
+  // Only name a cause if a single setting differs. With several, one may just offset the cost of another.
   if (differences.length === 1 && findDecisiveAlternative(report, answer)) {
     return `Your setting that causes this in the model:\n${list}`;
   }
-  const share = named.length < all.length ? ' include' : '';
-  return `Your relevant ${pluralise(all.length, 'setting')}${share}:\n${list}`;
+  const suffix = listedLines.length < allLines.length ? ' include' : '';
+  return `Your relevant ${pluralise(allLines.length, 'setting')}${suffix}:\n${list}`;
 }

@@ -9,15 +9,15 @@ import { DesignConfigForm } from './config-form.tsx';
 import { Topology } from './topology.tsx';
 import { createDesignVisit } from './design-visit.ts';
 
-interface SettingsPartProps {
+interface DesignSettingsPanelProps {
   readonly design: LoadedDesign;
   readonly setUp: DesignConfig;
   readonly headingRef: Ref<HTMLHeadingElement>;
   readonly onChange: (setUp: DesignConfig) => void;
 }
 
-/** The learner's system, as a drawing and a form. */
-export function DesignSettingsPanel({ design, setUp, headingRef, onChange }: SettingsPartProps): VNode {
+/** Shows the learner's configuration as a diagram and a form. */
+export function DesignSettingsPanel({ design, setUp, headingRef, onChange }: DesignSettingsPanelProps): VNode {
   const defaults = createDesignVisit(design.model).setUp;
   const reset = (): void => {
     onChange(defaults);

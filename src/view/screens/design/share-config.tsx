@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
-import page from '#view/features/page/board-page.module.css';
+import styles from '#view/features/page/board-page.module.css';
 import { ShareDialog } from '#view/features/page/share-dialog.tsx';
 
 export function ShareConfigButton({ path, title }: { readonly path: string; readonly title: string }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" class={page.opener} onClick={() => setOpen(true)}>
+      <button type="button" class={styles.opener} onClick={() => setOpen(true)}>
         Share
       </button>
       <ShareDialog heading="Share this configuration" {...{ path, title, isOpen }} onClose={() => setOpen(false)}>

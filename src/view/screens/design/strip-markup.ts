@@ -1,12 +1,12 @@
 import { parseMarkup, type MarkupNode } from '#content/text/markup.ts';
 
-/** A text of the course without its citations and links, for places that know no markup but code. */
-export const stripMarkupExceptCode = (markup: string): string => textOf(parseMarkup(markup));
+/** Converts the course's markup to plain text, without citations or links. Only the backticks around code remain. */
+export const stripMarkupExceptCode = (markup: string): string => flattenNodes(parseMarkup(markup));
 
-function textOf(nodes: readonly MarkupNode[]): string {
+function flattenNodes(nodes: readonly MarkupNode[]): string {
   const texts = nodes.map((node, index) => {
     if (node.kind === 'citation') return '';
-    if ('children' in node) return textOf(node.children);
+    if ('children' in node) return flattenNodes(node.children);
     if (node.kind === 'code') return `\`${node.text}\``;
     return nodes[index + 1]?.kind === 'citation' ? node.text.trimEnd() : node.text;
   });

@@ -15,9 +15,9 @@ interface TopologyProps {
   readonly settings: SettingValues;
 }
 
-/** The servers that the search starts with. A model without zones gets the drawing from its tile. */
+/** Draws the servers that the search starts with. A model without zones shows the drawing from its tile instead. */
 export function Topology({ design: { model, page }, settings }: TopologyProps): VNode {
-  const zones = zonesOf(model, settings);
+  const zones = groupServersByZone(model, settings);
   return (
     <div class={styles.topology}>
       {zones.length > 0 ? <Zones zones={zones} title="In the model" /> : <DrawingView drawing={page.drawing} />}
@@ -31,19 +31,19 @@ export function ChangedTopology({
   settings,
   yours,
 }: TopologyProps & { readonly yours: SettingValues }): VNode | null {
-  const zones = zonesOf(model, settings);
-  return zones.length > 0 && describe(zones) !== describe(zonesOf(model, yours)) ? (
+  const zones = groupServersByZone(model, settings);
+  return zones.length > 0 && describeZones(zones) !== describeZones(groupServersByZone(model, yours)) ? (
     <Zones zones={zones} title="The alternative" />
   ) : null;
 }
 
-function zonesOf(model: LoadedDesign['model'], settings: SettingValues): readonly Zone[] {
+function groupServersByZone(model: LoadedDesign['model'], settings: SettingValues): readonly Zone[] {
   const [search] = model.refusal?.(settings) ? [] : Object.values(model.searches(settings));
   const servers = search?.system.board(search.system.init()).nodes.filter(({ zone }) => zone) ?? [];
   return [...groupBy(servers, ({ zone }) => zone).values()];
 }
 
-const describe = (zones: readonly Zone[]): string =>
+const describeZones = (zones: readonly Zone[]): string =>
   zones
     .flat()
     .map(({ name, role, zone }) => [name, role, zone].filter(Boolean).join(', '))
@@ -51,37 +51,38 @@ const describe = (zones: readonly Zone[]): string =>
 
 function Zones({ zones, title }: { readonly zones: readonly Zone[]; readonly title: string }): VNode {
   const servers = zones.flat();
+  // If the first server is in charge, it's drawn with a line to each of the others.
   const followers = servers[0]?.summary.isInCharge ? servers.slice(1) : [];
-  const hasRoles = servers.length <= 4;
-  const width = hasRoles ? 88 : 52;
-  const centre = (index: number): number => (index + 0.5) * width;
+  const showsRoles = servers.length <= 4;
+  const serverWidth = showsRoles ? 88 : 52;
+  const getCentreX = (index: number): number => (index + 0.5) * serverWidth;
   return (
     <svg
       class={svgCanvasClass}
-      viewBox={`0 0 ${servers.length * width} 100`}
+      viewBox={`0 0 ${servers.length * serverWidth} 100`}
       role="img"
-      aria-label={`${title}: ${describe(zones)}`}
+      aria-label={`${title}: ${describeZones(zones)}`}
     >
       {zones.map((members, index) => (
-        <g key={index} transform={`translate(${zones.slice(0, index).flat().length * width})`}>
-          <rect class={styles.zone} x={3} y={2} width={members.length * width - 6} height={80} rx={14} />
-          <TextShape at={[(members.length * width) / 2, 93]} text={members[0]?.zone ?? ''} />
+        <g key={index} transform={`translate(${zones.slice(0, index).flat().length * serverWidth})`}>
+          <rect class={styles.zone} x={3} y={2} width={members.length * serverWidth - 6} height={80} rx={14} />
+          <TextShape at={[(members.length * serverWidth) / 2, 93]} text={members[0]?.zone ?? ''} />
         </g>
       ))}
       {followers.map(({ name }, index) => (
         <path
           key={name}
           stroke="var(--bright)"
-          d={`M${centre(0)} 44Q${centre((index + 1) / 2)} ${index === 0 ? 44 : -6 * index} ${centre(index + 1)} 44`}
+          d={`M${getCentreX(0)} 44Q${getCentreX((index + 1) / 2)} ${index === 0 ? 44 : -6 * index} ${getCentreX(index + 1)} 44`}
         />
       ))}
       {servers.map(({ name, role, summary }, index) => (
         <NodeShape
           key={name}
-          at={[centre(index), 44]}
+          at={[getCentreX(index), 44]}
           label={name}
           size="medium"
-          {...(hasRoles && role && { name: role })}
+          {...(showsRoles && role && { name: role })}
           {...(summary.isInCharge && { state: 'filled', hasCrown: true })}
         />
       ))}

@@ -1,4 +1,7 @@
-/** Searches the set-up that a component shows, and remembers the latest results, so that going back needs no search. */
+/**
+ * Runs the search for the configuration that a component shows. Recent results are cached, so that going back doesn't
+ * need another search.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import type { Alternative } from '#simulation/design/alternatives.ts';
 import type { DesignAnswers } from '#simulation/design/answers.ts';
@@ -8,7 +11,7 @@ import type { DesignConfig } from '#simulation/design/model.ts';
 import type { DesignReply } from '#simulation/design/replies.ts';
 import { searchDesign } from '#device/services/design/search-design.ts';
 
-/** What is known about one set-up so far. Each part is `null` until the search has it. */
+/** The search results for one configuration so far. Each result is `null` until the search has produced it. */
 export interface DesignReport {
   readonly answers: DesignAnswers | null;
   /** The alternatives that are one change away. */
@@ -19,35 +22,40 @@ export interface DesignReport {
 
 export const SEARCH_FAILED_MESSAGE = 'The search failed on this device. Reload the page to try again.';
 
-const MOST_REPORTS = 20;
-const nothingYet: DesignReport = { answers: null, singles: null, combinations: null, hasFailed: false };
-const reports = new Map<string, DesignReport>();
+const MAX_CACHED_REPORTS = 20;
+const emptyReport: DesignReport = { answers: null, singles: null, combinations: null, hasFailed: false };
+const reportCache = new Map<string, DesignReport>();
 
-/** The report is looked up by the set-up at every render, so it never belongs to an earlier one. `null` searches nothing. */
-export function useDesignReport(setUp: DesignConfig | null, changes: readonly ChangeRule[] = []): DesignReport {
-  const key = JSON.stringify([setUp, changes.length]);
-  const [, setLatest] = useState(nothingYet);
+/**
+ * Returns the report for `config`, or searches nothing if that's `null`. The report is looked up in the cache on every
+ * render, so it never belongs to a previous configuration.
+ */
+export function useDesignReport(config: DesignConfig | null, changes: readonly ChangeRule[] = []): DesignReport {
+  const key = JSON.stringify([config, changes.length]);
+  // This state only triggers a render. The report itself is read from the cache.
+  const [, setLatestReport] = useState(emptyReport);
   const [failedKey, setFailedKey] = useState<string | null>(null);
   useEffect(() => {
-    if (setUp === null || reports.get(key)?.combinations) return undefined;
-    const search = new AbortController();
-    const onReply = (reply: DesignReply) => setLatest(remember(key, reply));
+    if (config === null || reportCache.get(key)?.combinations) return undefined;
+    const controller = new AbortController();
+    const onReply = (reply: DesignReply) => setLatestReport(cacheReply(key, reply));
     setFailedKey(null);
-    searchDesign({ setUp, changes }, { onReply, signal: search.signal }).catch((error: unknown) => {
+    searchDesign({ setUp: config, changes }, { onReply, signal: controller.signal }).catch((error: unknown) => {
       console.error(error);
       setFailedKey(key);
     });
-    return () => search.abort();
+    return () => controller.abort();
   }, [key]);
-  const report = reports.get(key) ?? nothingYet;
+  const report = reportCache.get(key) ?? emptyReport;
   return failedKey === key ? { ...report, hasFailed: true } : report;
 }
 
-function remember(key: string, reply: DesignReply): DesignReport {
-  const { kind: _, ...part } = reply;
-  const report = { ...(reports.get(key) ?? nothingYet), ...part };
-  reports.delete(key);
-  reports.set(key, report);
-  for (const oldest of [...reports.keys()].slice(0, -MOST_REPORTS)) reports.delete(oldest);
+/** Merges a reply into the cached report, and evicts the reports that were updated least recently. */
+function cacheReply(key: string, reply: DesignReply): DesignReport {
+  const { kind: _, ...results } = reply;
+  const report = { ...(reportCache.get(key) ?? emptyReport), ...results };
+  reportCache.delete(key);
+  reportCache.set(key, report);
+  for (const oldKey of [...reportCache.keys()].slice(0, -MAX_CACHED_REPORTS)) reportCache.delete(oldKey);
   return report;
 }

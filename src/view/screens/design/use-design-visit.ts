@@ -8,13 +8,13 @@ import { createDesignVisit, DESIGN_VISIT_KEY, resolveLinkedVisit, type DesignVis
 
 interface VisitState {
   readonly visit: DesignVisit;
-  /** Why the link that was opened cannot be used. */
+  /** Why the link that was opened can't be used. */
   readonly linkError: string | null;
-  /** A prerendered page cannot read the address, so nothing is searched before this. */
+  /** Whether the URL has been read. A prerendered page can't read it, and no search starts until then. */
   readonly isAddressRead: boolean;
 }
 
-/** Keeps the visit, the fragment of the address and the history entry in step. */
+/** Keeps the visit in sync with the URL's fragment and the history entry. */
 export function useDesignVisit(model: DesignModel): VisitState & { readonly setVisit: (visit: DesignVisit) => void } {
   const { navigation } = useServices();
   const [state, setState] = useState<VisitState>({
@@ -22,24 +22,24 @@ export function useDesignVisit(model: DesignModel): VisitState & { readonly setV
     linkError: null,
     isAddressRead: false,
   });
-  const follow = ({ fragment }: UrlParts): void => {
-    const held = navigation.entryState(DESIGN_VISIT_KEY);
-    // A citation and the link that skips to the content use the fragment too, but name no set-up.
+  const syncFromUrl = ({ fragment }: UrlParts): void => {
+    const savedVisit = navigation.entryState(DESIGN_VISIT_KEY);
+    // Citations and the "skip to content" link use the fragment too, but for an element rather than a configuration.
     const anchor = document.getElementById(fragment);
     anchor?.closest('details')?.setAttribute('open', '');
-    const linked = anchor || fragment === '' ? null : resolveLinkedVisit(model, fragment, held);
+    const linkedVisit = anchor || fragment === '' ? null : resolveLinkedVisit(model, fragment, savedVisit);
     setState(({ visit }) => ({
-      visit: linked?.ok ? linked.value : (held ?? visit),
-      linkError: linked?.ok === false ? linked.error : null,
+      visit: linkedVisit?.ok ? linkedVisit.value : (savedVisit ?? visit),
+      linkError: linkedVisit?.ok === false ? linkedVisit.error : null,
       isAddressRead: true,
     }));
   };
-  useUrlSync({ onChange: follow });
-  useLayoutEffect(() => follow(navigation.currentUrl()), []);
+  useUrlSync({ onChange: syncFromUrl });
+  useLayoutEffect(() => syncFromUrl(navigation.currentUrl()), []);
   useLayoutEffect(() => {
     if (!state.isAddressRead || state.linkError !== null) return;
     navigation.setEntryState(DESIGN_VISIT_KEY, state.visit);
     navigation.rewriteUrl({ fragment: toConfigFragment(model, state.visit.setUp) });
   }, [state]);
-  return { ...state, setVisit: (visit) => setState((was) => ({ ...was, visit, linkError: null })) };
+  return { ...state, setVisit: (visit) => setState((previous) => ({ ...previous, visit, linkError: null })) };
 }

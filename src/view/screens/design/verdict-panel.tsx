@@ -6,13 +6,16 @@ import { formatVerdictSummary, type VerdictText } from './verdict-text.ts';
 import styles from './design-verdict.module.css';
 
 export interface VerdictPanelProps {
-  /** `null` until the search has answered. */
+  /** The verdict's text, or `null` until the search has answered. */
   readonly words: VerdictText | null;
   /** The verdict's headline, or why there isn't one. */
   readonly headline: string;
   /** Names the change that the learner is trying, if any. */
   readonly kicker: string;
-  /** The learner's settings behind bad news or a refusal, or `null` until they're known. */
+  /**
+   * Names the settings behind bad news, or says why the settings are invalid. `null` while the relevant settings are
+   * still being searched for, and '' if there's nothing to show.
+   */
   readonly cause: string | null;
   readonly headingRef: Ref<HTMLHeadingElement>;
 }
@@ -43,7 +46,7 @@ export const VerdictSummary = ({ words, headline }: Pick<VerdictPanelProps, 'wor
 );
 
 function Caveats({ conditions, outsideRisk, outsideWarning, unseenLossWarning }: VerdictText): JSX.Element {
-  const explanation =
+  const explanationId =
     outsideRisk && survivesOneServerFault(outsideRisk.answer) ? harmRowId(outsideRisk.answer) : OUTSIDE_RISKS_ID;
   return (
     <>
@@ -54,7 +57,7 @@ function Caveats({ conditions, outsideRisk, outsideWarning, unseenLossWarning }:
       )}
       {(outsideWarning || unseenLossWarning) && (
         <p>
-          {outsideWarning && <Warning text={outsideWarning} target={explanation} link="See how" />}{' '}
+          {outsideWarning && <Warning text={outsideWarning} target={explanationId} link="See how" />}{' '}
           {unseenLossWarning && <Warning text={unseenLossWarning} target={OUTSIDE_RISKS_ID} link="See which" />}
         </p>
       )}

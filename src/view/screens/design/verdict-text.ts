@@ -1,4 +1,7 @@
-/** The text and colour of the verdict's panel. The headline is about data, and good news always comes with its conditions. */
+/**
+ * Builds the text and colour of the verdict panel. The headline is about data, and good news always comes with its
+ * conditions.
+ */
 import { assert } from '#base/assert.ts';
 import type { DesignPage } from '#content/compiled.ts';
 import type { DesignAnswer } from '#simulation/design/answers.ts';
@@ -17,20 +20,22 @@ import {
 import { findMatchingAssumption, findOutsideRisk, type OutsideRisk } from './assumptions.ts';
 import { stripMarkupExceptCode } from './strip-markup.ts';
 
-/** Backticks mark code, and a part that doesn't apply is empty. */
+/** Backticks mark code. A field that doesn't apply is empty. */
 export interface VerdictText {
   /** The harm that the headline is about. */
   readonly answer: DesignAnswer;
+  /** Red is bad news. Good news is amber if it has a warning, grey if faults were excluded, and otherwise indigo. */
   readonly tone: 'red' | 'amber' | 'indigo' | 'grey';
   readonly headline: string;
+  /** The assumptions that good news depends on. */
   readonly conditions: string;
   /** The loss that takes the fewest faults outside the model, if that's fewer than the search found. */
   readonly outsideRisk: OutsideRisk | undefined;
   readonly outsideWarning: string;
   readonly unseenLossWarning: string;
-  /** An outage that takes at most one fault, and a loss that the headline's faults don't account for. */
+  /** Describes an outage that takes at most one fault, and a loss that the headline's faults don't account for. */
   readonly otherHarms: string;
-  /** What the search left out. */
+  /** Says what the search left out. */
   readonly scope: string;
 }
 
@@ -39,57 +44,71 @@ export const UNSEEN_LOSSES_WARNING = 'There are also ways to lose or corrupt dat
 export const takesAtMostOneFault = (answer: DesignAnswer): boolean =>
   countFindingFaults(getEasiestFinding(answer)) <= 1;
 
-export function buildVerdictText(page: DesignPage, setUp: DesignConfig, answers: readonly DesignAnswer[]): VerdictText {
+export function buildVerdictText(
+  page: DesignPage,
+  config: DesignConfig,
+  answers: readonly DesignAnswer[],
+): VerdictText {
   const [answer] = rankAnswers(answers);
   assert(answer !== undefined, 'every configuration has a question');
-  const isBad = takesAtMostOneFault(answer);
-  const outside = outsideLosses(page, setUp, answers);
-  const [outsideRisk] = outside;
-  const hasUnseen = listUnseenLosses(setUp.model, setUp.settings).length > 0;
-  const outage = nearestOutage(answers);
-  const hasWarning = outsideRisk || hasUnseen || !hasOutsideCounts(page) || (outage && !outage.question.isTradeOff);
-  const hasExclusions = setUp.ruledOut.length > 0;
-  const clause = isBad ? harmClause(answer) : `the search found no single fault that can ${answer.question.effect}`;
+  const isBadNews = takesAtMostOneFault(answer);
+  const outsideLossRisks = listOutsideLossRisks(page, config, answers);
+  const [outsideRisk] = outsideLossRisks;
+  const hasUnseenLosses = listUnseenLosses(config.model, config.settings).length > 0;
+  const outage = findEasyOutage(answers);
+  const hasWarning =
+    outsideRisk || hasUnseenLosses || !hasOutsideCounts(page) || (outage && !outage.question.isTradeOff);
+  const hasExclusions = config.ruledOut.length > 0;
+  const clause = isBadNews
+    ? formatHarmClause(answer)
+    : `the search found no single fault that can ${answer.question.effect}`;
   return {
     answer,
-    tone: isBad ? 'red' : goodNewsTone(Boolean(hasWarning), hasExclusions),
+    tone: isBadNews ? 'red' : getGoodNewsTone(Boolean(hasWarning), hasExclusions),
     headline: clauseToSentence(hasExclusions ? `apart from the faults that you excluded, ${clause}` : clause),
-    conditions: isBad ? '' : conditionWords(page, setUp, [answer, ...outside.map((risk) => risk.answer)]),
+    conditions: isBadNews
+      ? ''
+      : describeConditions(page, config, [answer, ...outsideLossRisks.map((risk) => risk.answer)]),
     outsideRisk,
-    outsideWarning: outsideRisk ? outsideWarning(outsideRisk, answer) : '',
-    unseenLossWarning: hasUnseen && !(isBad && outsideRisk) ? UNSEEN_LOSSES_WARNING : '',
-    otherHarms: joinSentences(otherLossWords(answer, answers), outage ? outageWords(outage, isBad) : ''),
-    scope: joinSentences(describeExcludedFaults(setUp), isBad ? '' : SEARCH_SCOPE_NOTE),
+    outsideWarning: outsideRisk ? formatOutsideWarning(outsideRisk, answer) : '',
+    unseenLossWarning: hasUnseenLosses && !(isBadNews && outsideRisk) ? UNSEEN_LOSSES_WARNING : '',
+    otherHarms: joinSentences(describeOtherLoss(answer, answers), outage ? describeOutage(outage, isBadNews) : ''),
+    scope: joinSentences(describeExcludedFaults(config), isBadNews ? '' : SEARCH_SCOPE_NOTE),
   };
 }
 
-/** Everything that follows the headline, for screen readers. */
+/** Returns all the text that follows the headline, for screen readers. */
 export const formatVerdictDetails = ({
   conditions,
-  outsideWarning: outside,
+  outsideWarning,
   unseenLossWarning,
   otherHarms,
   scope,
-}: VerdictText): string => joinSentences(conditions, outside, unseenLossWarning, otherHarms, scope);
+}: VerdictText): string => joinSentences(conditions, outsideWarning, unseenLossWarning, otherHarms, scope);
 
-/** The verdict in brief, for the footer of the form. */
+/** Returns a short version of the verdict, for the form's footer. */
 export const formatVerdictSummary = ({
   tone,
   headline,
-  outsideWarning: outside,
+  outsideWarning,
   unseenLossWarning,
   otherHarms,
 }: VerdictText): string =>
   tone === 'red'
-    ? joinSentences(headline, outside)
-    : joinSentences(headline, outside || unseenLossWarning || 'That holds only under certain conditions.', otherHarms);
+    ? joinSentences(headline, outsideWarning)
+    : joinSentences(
+        headline,
+        outsideWarning || unseenLossWarning || 'That holds only under certain conditions.',
+        otherHarms,
+      );
 
-function goodNewsTone(hasWarning: boolean, hasExclusions: boolean): VerdictText['tone'] {
+function getGoodNewsTone(hasWarning: boolean, hasExclusions: boolean): VerdictText['tone'] {
   if (hasWarning) return 'amber';
   return hasExclusions ? 'grey' : 'indigo';
 }
 
-const outsideLosses = (
+/** Lists the losses that take fewer faults outside the model than inside it, fewest faults first. */
+const listOutsideLossRisks = (
   page: DesignPage,
   { settings }: DesignConfig,
   answers: readonly DesignAnswer[],
@@ -97,20 +116,21 @@ const outsideLosses = (
   rankAnswers(answers)
     .filter(({ question }) => question.severity === 'loss')
     .flatMap((answer) => findOutsideRisk(page, settings, answer) ?? [])
-    .toSorted((one, other) => one.faults - other.faults);
+    .toSorted((a, b) => a.faults - b.faults);
 
-/** An older course never says how few faults are enough outside the model, so its silence isn't good news. */
+/** An older course never says how few faults are enough outside the model, so having no warning isn't good news. */
 const hasOutsideCounts = ({ assumes = {} }: DesignPage): boolean =>
-  Object.values(assumes).some((list) => list.some(({ fewestFaults }) => fewestFaults !== undefined));
+  Object.values(assumes).some((assumptions) => assumptions.some(({ fewestFaults }) => fewestFaults !== undefined));
 
-function nearestOutage(answers: readonly DesignAnswer[]): DesignAnswer | undefined {
+/** Finds an outage that takes at most one fault, preferring one that isn't a trade-off. */
+function findEasyOutage(answers: readonly DesignAnswer[]): DesignAnswer | undefined {
   const outages = rankAnswers(answers).filter(
     (answer) => answer.question.severity === 'outage' && takesAtMostOneFault(answer),
   );
   return outages.find(({ question }) => !question.isTradeOff) ?? outages[0];
 }
 
-function harmClause(answer: DesignAnswer): string {
+function formatHarmClause(answer: DesignAnswer): string {
   const { effect } = answer.question;
   const [fault] = listSufficientFaults(answer);
   return fault
@@ -118,36 +138,46 @@ function harmClause(answer: DesignAnswer): string {
     : `this design can ${effect} without any fault`;
 }
 
-/** A headline about a lost disk must not suggest that the data survives a crash, if a crash causes another kind of loss. */
-function otherLossWords(headline: DesignAnswer, answers: readonly DesignAnswer[]): string {
-  const other = rankAnswers(answers).find((answer) => {
+/**
+ * Describes a loss that's caused by a fault that the headline doesn't cover. For example, a headline about a lost disk
+ * mustn't suggest that the data survives a crash, if a crash causes another kind of loss.
+ */
+function describeOtherLoss(headlineAnswer: DesignAnswer, answers: readonly DesignAnswer[]): string {
+  const otherLoss = rankAnswers(answers).find((answer) => {
     const [fault] = listSufficientFaults(answer);
-    return answer.question.severity === 'loss' && fault && !listSufficientFaults(headline).includes(fault);
+    return answer.question.severity === 'loss' && fault && !listSufficientFaults(headlineAnswer).includes(fault);
   });
-  return other ? clauseToSentence(harmClause(other)) : '';
+  return otherLoss ? clauseToSentence(formatHarmClause(otherLoss)) : '';
 }
 
-const outageWords = (outage: DesignAnswer, isBad: boolean): string =>
+const describeOutage = (outage: DesignAnswer, isBadNews: boolean): string =>
   clauseToSentence(
-    harmClause(outage) + (outage.question.isTradeOff && !isBad ? ', which is the price of protecting your data' : ''),
+    formatHarmClause(outage) +
+      (outage.question.isTradeOff && !isBadNews ? ', which is the price of protecting your data' : ''),
   );
 
-function conditionWords(page: DesignPage, { settings }: DesignConfig, losses: readonly DesignAnswer[]): string {
+function describeConditions(page: DesignPage, { settings }: DesignConfig, losses: readonly DesignAnswer[]): string {
   const assumptions = losses.flatMap(({ question }) => findMatchingAssumption(page, settings, question.id) ?? []);
-  const all = [...new Set(assumptions.flatMap(({ asLongAs }) => (asLongAs ? `as long as ${asLongAs}` : [])))];
-  const clauses = all.filter((clause) => !all.some((other) => other.startsWith(`${clause} and `)));
-  const texts = new Set(assumptions.flatMap(({ asLongAs, text }) => (asLongAs ? [] : text)));
+  const allClauses = [...new Set(assumptions.flatMap(({ asLongAs }) => (asLongAs ? `as long as ${asLongAs}` : [])))];
+  // Drop a clause if a longer one starts with it.
+  const clauses = allClauses.filter(
+    (clause) => !allClauses.some((otherClause) => otherClause.startsWith(`${clause} and `)),
+  );
+  const standaloneTexts = new Set(assumptions.flatMap(({ asLongAs, text }) => (asLongAs ? [] : text)));
   return stripMarkupExceptCode(
-    joinSentences(`That holds only ${clauses.join(', and ') || 'within the limits of this model'}.`, ...texts),
+    joinSentences(
+      `That holds only ${clauses.join(', and ') || 'within the limits of this model'}.`,
+      ...standaloneTexts,
+    ),
   );
 }
 
-function outsideWarning(risk: OutsideRisk, headline: DesignAnswer): string {
-  if (risk.faults === 0 && countFindingFaults(headline.servers) > 0) {
+function formatOutsideWarning(risk: OutsideRisk, headlineAnswer: DesignAnswer): string {
+  if (risk.faults === 0 && countFindingFaults(headlineAnswer.servers) > 0) {
     return 'Outside the model, your data is at risk even when nothing fails.';
   }
-  if (risk.answer === headline && takesAtMostOneFault(headline)) {
+  if (risk.answer === headlineAnswer && takesAtMostOneFault(headlineAnswer)) {
     return 'Outside the model, one fault can be enough even if no zone is lost.';
   }
-  return describeOutsideRisk(risk, headline.question);
+  return describeOutsideRisk(risk, headlineAnswer.question);
 }

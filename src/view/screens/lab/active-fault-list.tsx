@@ -6,21 +6,24 @@ import type { LabModel } from './lab-model.ts';
 import { getLabNarration } from './narration.tsx';
 import type { RunProgress } from './lab-state.ts';
 
-interface FaultsPartProps {
+interface ActiveFaultListProps {
   readonly model: LabModel;
   readonly progress: RunProgress;
-  /** Called when a fault's button is about to disappear, so that the focus can go elsewhere. */
+  /** Called when the focused button is about to disappear, so that the focus can be moved elsewhere. */
   readonly onRepaired: () => void;
 }
 
-/** Everything that is wrong with the cluster at the moment. A tap on a fault repairs it. */
-export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }: FaultsPartProps) {
+/** Lists the faults that currently affect the cluster. Tapping a fault repairs it. */
+export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }: ActiveFaultListProps) {
   const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
-  // A question needs the room. It explains its answer itself, and the odd lost message plays no part in it.
-  const isAsked = model.asked.value !== null;
-  const faults = listActiveFaults(setUp, world, model.pastHere()).filter(({ ends }) => !isAsked || ends === undefined);
-  // The hint takes the same room, so that the cluster stays where it is when the first fault comes.
-  if (faults.length === 0 && isAsked) return <div class={styles.hint} />;
+  // During a what-if question, hide message loss and duplication. The question needs the space, it explains its own
+  // answer, and the odd lost message plays no part in that.
+  const isWhatIfActive = model.asked.value !== null;
+  const faults = listActiveFaults(setUp, world, model.pastHere()).filter(
+    ({ ends }) => !isWhatIfActive || ends === undefined,
+  );
+  // The hint takes up the same space as the list, so that the cluster doesn't move when the first fault appears.
+  if (faults.length === 0 && isWhatIfActive) return <div class={styles.hint} />;
   if (faults.length === 0 && run.hasEnded() && model.cursor.value === run.history().length - 1) {
     return (
       <p class={styles.hint}>
@@ -42,7 +45,7 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
       {faults.map((fault) => (
         <li key={fault.repairLabel}>
           <button type="button" data-chance={fault.ends !== undefined} onClick={() => repair(fault)}>
-            <span>{typeof fault.text === 'string' ? fault.text : <Split sides={fault.text} />}</span>
+            <span>{typeof fault.text === 'string' ? fault.text : <PartitionLabel sides={fault.text} />}</span>
             <span class="hidden-text">: {fault.repairLabel}</span>
             <Icon name="cross" />
           </button>
@@ -52,11 +55,11 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
   );
 }
 
-function Split({ sides: [ones, others] }: { readonly sides: readonly [string, string] }) {
+function PartitionLabel({ sides: [firstSide, secondSide] }: { readonly sides: readonly [string, string] }) {
   return (
     <>
-      {ones} <span class="hidden-text">cut off from</span>
-      <Icon name="cut" /> {others}
+      {firstSide} <span class="hidden-text">cut off from</span>
+      <Icon name="cut" /> {secondSide}
     </>
   );
 }

@@ -11,49 +11,49 @@ import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import type { LabModel } from './lab-model.ts';
 import { LabNumberField } from './lab-number-field.tsx';
-import form from './lab-fields.module.css';
+import fieldStyles from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import { LabSelect } from './lab-select.tsx';
 
-const USUAL_RANGE = [0, 20] as const;
+const DEFAULT_OPTION_RANGE = [0, 20] as const;
 
 interface ClusterOptionsProps {
   readonly model: LabModel;
   readonly entry: CatalogEntry;
-  /** Called when a run has been put on the board for the reader to watch. */
+  /** Called when a run has been put on the board for the learner to watch. */
   readonly onRunShown: () => void;
 }
 
 /**
- * The size of the cluster and the protocol's own options, with what they lead to. Values that are refused stay in their
- * fields, because a change of another field may make them right, as when the reader raises R first and N second.
+ * Fields for the cluster's size and the protocol's options, with an assessment of the result. Rejected values stay in
+ * their fields, because changing another field may make them valid, as when the learner raises R first and then N.
  */
 export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps) {
-  const [refused, setRefused] = useState<Pick<LabSettings, 'size' | 'options'> | null>(null);
-  const settings = { ...model.settings.value, ...refused };
-  const change = (part: Pick<LabSettings, 'size' | 'options'>): void => {
-    const next = { ...settings, ...part };
-    const isRefused = validateLabSettings(entry, next) !== null;
-    setRefused(isRefused ? { size: next.size, options: next.options } : null);
-    if (!isRefused) model.change(next);
+  const [rejectedValues, setRejectedValues] = useState<Pick<LabSettings, 'size' | 'options'> | null>(null);
+  const settings = { ...model.settings.value, ...rejectedValues };
+  const applyChange = (patch: Pick<LabSettings, 'size' | 'options'>): void => {
+    const nextSettings = { ...settings, ...patch };
+    const isRejected = validateLabSettings(entry, nextSettings) !== null;
+    setRejectedValues(isRejected ? { size: nextSettings.size, options: nextSettings.options } : null);
+    if (!isRejected) model.change(nextSettings);
   };
-  const set = (name: string, value: unknown) => change({ options: { ...settings.options, [name]: value } });
-  const values = resolveProtocolOptions(entry, settings);
+  const setOption = (name: string, value: unknown) => applyChange({ options: { ...settings.options, [name]: value } });
+  const optionValues = resolveProtocolOptions(entry, settings);
   const assessment = assessLabSettings(entry, settings);
   const { sizes = [], optionFields = {}, sizeLabel = 'Servers' } = entry;
   return (
     <>
-      <div class={form.fields}>
+      <div class={fieldStyles.fields}>
         {sizes.length > 1 && (
           <LabSelect
             label={sizeLabel}
-            options={sizes.toSorted((one, other) => one - other).map((size) => [String(size), String(size)])}
+            options={sizes.toSorted((a, b) => a - b).map((size) => [String(size), String(size)])}
             value={String(resolveClusterSize(entry, settings))}
-            onChange={(size) => change({ size: Number(size) })}
+            onChange={(size) => applyChange({ size: Number(size) })}
           />
         )}
-        {Object.entries(optionFields).map(([name, { label, range = USUAL_RANGE, isTime }]) => {
-          const value = values[name];
+        {Object.entries(optionFields).map(([name, { label, range = DEFAULT_OPTION_RANGE, isTime }]) => {
+          const value = optionValues[name];
           return typeof value === 'number' ? (
             <LabNumberField
               key={name}
@@ -61,11 +61,11 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
               value={value}
               range={range}
               isInteger
-              onChange={(to) => set(name, to)}
+              onChange={(newValue) => setOption(name, newValue)}
             />
           ) : (
-            <label key={name} class={form.tick}>
-              <input type="checkbox" checked={value === true} onChange={() => set(name, !value)} />
+            <label key={name} class={fieldStyles.tick}>
+              <input type="checkbox" checked={value === true} onChange={() => setOption(name, !value)} />
               <span>{label}</span>
             </label>
           );
@@ -76,7 +76,7 @@ export function ClusterOptions({ model, entry, onRunShown }: ClusterOptionsProps
           <p aria-live="polite">
             {assessment.kind === 'unsafe' && <b>Unsafe: </b>}
             {assessment.text}
-            {refused && ' The lab keeps the last valid configuration.'}
+            {rejectedValues && ' The lab keeps the last valid configuration.'}
           </p>
           {assessment.kind === 'unsafe' && (
             <Button onClick={() => (model.showUnsafeRun(), onRunShown())}>Show the run that breaks it</Button>

@@ -15,15 +15,15 @@ import { getDefaultLabSettings, healthyNetwork, labLimits, type LabSettings } fr
 import { SavedLabConfigs } from './saved-configs.tsx';
 import { EnvironmentSection } from './environment-section.tsx';
 
-interface SetUpDialogProps {
+interface LabConfigDialogProps {
   readonly model: LabModel;
   readonly progress: RunProgress;
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }
 
-/** Everything that one can choose before a run. Each change starts a new one. */
-export function LabConfigDialog({ model, progress, isOpen, onClose }: SetUpDialogProps) {
+/** All the settings for a run. Changing any of them starts a new run. */
+export function LabConfigDialog({ model, progress, isOpen, onClose }: LabConfigDialogProps) {
   return (
     <Dialog
       title="Configuration"
@@ -35,7 +35,7 @@ export function LabConfigDialog({ model, progress, isOpen, onClose }: SetUpDialo
         </Button>
       }
     >
-      <Cluster model={model} onClose={onClose} />
+      <ClusterSection model={model} onClose={onClose} />
       <EnvironmentSection model={model} setUp={progress.setUp} />
       <Disclosure summary="Saved configurations">
         <SavedLabConfigs model={model} />
@@ -44,16 +44,17 @@ export function LabConfigDialog({ model, progress, isOpen, onClose }: SetUpDialo
   );
 }
 
-const SOUND = '';
+/** The value of the option in which no rule is broken. */
+const NO_BROKEN_RULE = '';
 
-/** The rule that the protocol lacks, how many nodes it has, and the seed that decides all chance. */
-function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>) {
+/** Fields for the rule to break, the cluster's size and options, and the seed that determines all randomness. */
+function ClusterSection({ model, onClose }: Pick<LabConfigDialogProps, 'model' | 'onClose'>) {
   const { newSeed } = useServices();
   const settings = model.settings.value;
   const entry = model.entries.find(({ id }) => id === settings.protocol);
   return (
     <>
-      {entry && Object.keys(entry.brokenRules).length > 0 && <Rules model={model} entry={entry} />}
+      {entry && Object.keys(entry.brokenRules).length > 0 && <BrokenRuleField model={model} entry={entry} />}
       {entry && settings.broken === undefined && (
         <ClusterOptions key={entry.id} model={model} entry={entry} onRunShown={onClose} />
       )}
@@ -74,41 +75,43 @@ function Cluster({ model, onClose }: Pick<SetUpDialogProps, 'model' | 'onClose'>
   );
 }
 
-function Rules({ model, entry }: { readonly model: LabModel; readonly entry: CatalogEntry }) {
+function BrokenRuleField({ model, entry }: { readonly model: LabModel; readonly entry: CatalogEntry }) {
   const settings = model.settings.value;
-  const others = settings.broken === undefined ? null : otherNodes(entry, settings);
+  const changedNodeNames = settings.broken === undefined ? null : findChangedNodeNames(entry, settings);
   return (
     <>
       <LabSelect
         label="Rules"
         options={[
-          [SOUND, 'All rules apply'],
-          ...Object.entries(entry.brokenRules).map(([rule, words]) => [rule, `Broken: ${words}`] as const),
+          [NO_BROKEN_RULE, 'All rules apply'],
+          ...Object.entries(entry.brokenRules).map(([rule, description]) => [rule, `Broken: ${description}`] as const),
         ]}
-        value={settings.broken ?? SOUND}
-        onChange={(rule) => model.change(withRule(settings, rule))}
+        value={settings.broken ?? NO_BROKEN_RULE}
+        onChange={(rule) => model.change(getSettingsForRule(settings, rule))}
       />
-      {others !== null && (
+      {changedNodeNames !== null && (
         <p>
-          <b>The cluster now has {others}, which is enough to show what goes wrong.</b>
+          <b>The cluster now has {changedNodeNames}, which is enough to show what goes wrong.</b>
         </p>
       )}
     </>
   );
 }
 
-/** A rule that is missing shows best in the cluster of the example, so that is the one to begin with. */
-const withRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
-  rule === SOUND ? { ...getDefaultLabSettings(protocol), seed } : { protocol, seed, broken: rule, ...healthyNetwork };
+/** Resets the settings, because a broken rule is easiest to see in the protocol's example cluster. */
+const getSettingsForRule = ({ protocol, seed }: LabSettings, rule: string): LabSettings =>
+  rule === NO_BROKEN_RULE
+    ? { ...getDefaultLabSettings(protocol), seed }
+    : { protocol, seed, broken: rule, ...healthyNetwork };
 
 /**
- * Switching a rule off can change which nodes the cluster has, and that would look like a mistake if we did not say so.
- * Returns the names of the nodes, or `null` if they are the same as with every rule switched on.
+ * Breaking a rule can change which nodes the cluster has, which would look like a bug if we didn't point it out.
+ * Returns the nodes' names, or `null` if they're the same as when no rule is broken.
  */
-function otherNodes(entry: CatalogEntry, settings: LabSettings): string | null {
-  const [now, usual] = [settings, withRule(settings, SOUND)].map((each) => {
-    const made = buildLabConfig(entry, each);
-    return made.ok ? made.value.order.map((node) => made.value.names[node]).join(', ') : '';
+function findChangedNodeNames(entry: CatalogEntry, settings: LabSettings): string | null {
+  const [currentNames, defaultNames] = [settings, getSettingsForRule(settings, NO_BROKEN_RULE)].map((variant) => {
+    const result = buildLabConfig(entry, variant);
+    return result.ok ? result.value.order.map((node) => result.value.names[node]).join(', ') : '';
   });
-  return now === usual || now === undefined ? null : now;
+  return currentNames === defaultNames || currentNames === undefined ? null : currentNames;
 }

@@ -1,4 +1,7 @@
-/** The stretch of a run that is drawn when it stands still, and which event of the picture is which instant of the run. */
+/**
+ * Builds the message diagram for a window of recent moves in a paused run, and maps the diagram's events back to
+ * entries of the run's history.
+ */
 import type { Run, RunEvent } from '#content/figures/figure.ts';
 import { traceToRun } from '#view/figures/runs/trace-to-run.ts';
 import { classifyMessage, getMessageLabel } from '#simulation/lab/guides/guide.ts';
@@ -10,85 +13,89 @@ import type { TimedMove } from '#simulation/simulator/schedule.ts';
 import { nodeName } from '#simulation/simulator/node-name.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
-type AnyHappening = TimedMove<AnyProtocol>;
+type AnyTimedMove = TimedMove<AnyProtocol>;
 
-/** So many moves are drawn at once, and they are looked for among so many. */
-const SHOWN = 16;
-const SEARCHED = 400;
-/** Units of the picture for each of them. */
-const UNITS = 4;
+/** The most moves that the diagram draws at once. */
+const MAX_DRAWN_MOVES = 16;
+/** How many moves to search back through for moves that are worth drawing. */
+const MAX_SEARCHED_MOVES = 400;
+/** The gap between two drawn moves, in the diagram's time units. */
+const MOVE_SPACING = 4;
 
 export interface DiagramWindow {
+  /** The window's moves, in the format that `RunDiagram` draws. */
   readonly run: Run;
-  /** The event that the last happening of the stretch brought, where it brought one. */
+  /** The index of the event that shows the window's last move, or `null` if there's no such event. */
   readonly latest: number | null;
-  /** The position among all kept happenings of the one that an event shows. */
+  /** Converts the index of a diagram event to the index of its move in the run's history. */
   readonly indexOf: (event: number) => number;
 }
 
 /**
- * What led up to the moment. Routine messages and repeated losses are left out, unless they were told or came last. The moves that remain
- * stand equally far apart, so the picture shows their order and not their times.
+ * Builds a diagram of the moves that led up to the moment. Routine messages and repeated losses are left out, unless
+ * they were narrated or are the last move. The remaining moves are evenly spaced, so the diagram shows their order but
+ * not their times.
  */
 export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): DiagramWindow {
-  const config = inWordsOfBoard(setUp);
-  const kept = labRun.history();
-  const worldBefore = (index: number) => kept[index - 1]?.world ?? labRun.worldBeforeHistory();
+  const config = withBoardLabels(setUp);
+  const history = labRun.history();
+  const getWorldBefore = (index: number) => history[index - 1]?.world ?? labRun.worldBeforeHistory();
   const isDrawn = (index: number): boolean => {
-    const { move, event } = kept[index] as RunHistoryEntry;
+    const { move, event } = history[index] as RunHistoryEntry;
     return (
       index === cursor ||
       event !== null ||
       ('packet' in move &&
         move.kind !== 'drop' &&
-        classifyMessage(setUp, worldBefore(index), move.packet) !== 'routine')
+        classifyMessage(setUp, getWorldBefore(index), move.packet) !== 'routine')
     );
   };
-  let first = cursor + 1;
-  for (let count = 0; first > 0 && count < SHOWN && cursor - first < SEARCHED;) if (isDrawn(--first)) count++;
-  const shown = kept.slice(first, cursor + 1);
-  const drawn = shown.map((_, index) => isDrawn(first + index));
+  let firstIndex = cursor + 1;
+  for (let count = 0; firstIndex > 0 && count < MAX_DRAWN_MOVES && cursor - firstIndex < MAX_SEARCHED_MOVES;)
+    if (isDrawn(--firstIndex)) count++;
+  const windowMoves = history.slice(firstIndex, cursor + 1);
+  const drawnFlags = windowMoves.map((_, index) => isDrawn(firstIndex + index));
   let rank = 0;
-  const at = drawn.map((isCounted) => (isCounted ? ++rank : rank + 0.5) * UNITS);
-  const start = worldBefore(first);
-  const ranked = shown.map((happening, index) => ({ ...happening, at: at[index] ?? 0 }));
-  const run = traceToRun(config, start, ranked, {
+  // A move that isn't drawn goes halfway between the drawn moves on either side of it.
+  const times = drawnFlags.map((isMoveDrawn) => (isMoveDrawn ? ++rank : rank + 0.5) * MOVE_SPACING);
+  const startWorld = getWorldBefore(firstIndex);
+  const spacedMoves = windowMoves.map((timedMove, index) => ({ ...timedMove, at: times[index] ?? 0 }));
+  const run = traceToRun(config, startWorld, spacedMoves, {
     scale: 1,
     showsClocks: false,
-    showsTimers: timersOf(
+    showsTimers: listFiredTimers(
       config,
-      shown.filter((_, index) => drawn[index]),
+      windowMoves.filter((_, index) => drawnFlags[index]),
     ),
     hides: ['underWay'],
-    hidesMessageAt: (index) => !drawn[index],
+    hidesMessageAt: (index) => !drawnFlags[index],
   });
-  const events = [...standingAt(config, start), ...run.events];
+  const events = [...buildInitialStatusEvents(config, startWorld), ...run.events];
   return {
     run: { ...run, events },
-    latest: latestOf(events, at.at(-1) ?? 0, config, shown.at(-1)?.move),
-    indexOf: (event) => {
-      const end = endOf(events[event]);
-      const index = at.findIndex((moment) => moment >= end - 1);
-      return first + (index < 0 ? at.length - 1 : index);
+    latest: findLastMoveEventIndex(events, times.at(-1) ?? 0, config, windowMoves.at(-1)?.move),
+    indexOf: (eventIndex) => {
+      const endTime = getEventEndTime(events[eventIndex]);
+      const index = times.findIndex((time) => time >= endTime - 1);
+      return firstIndex + (index < 0 ? times.length - 1 : index);
     },
   };
 }
 
-/** The board and the picture call a message by the same name, such as "vote?" instead of "RequestVote(term 2)". */
-function inWordsOfBoard({ config, guide }: LabConfig): RunConfig<AnyProtocol> {
+/** Makes the diagram use the board's labels for messages, such as "vote?" instead of "RequestVote(term 2)". */
+function withBoardLabels({ config, guide }: LabConfig): RunConfig<AnyProtocol> {
   const { change } = guide;
   const { labels } = config.protocol;
-  const message: typeof labels.message = (each) => getMessageLabel({ config, guide }, each);
+  const message: typeof labels.message = (protocolMessage) => getMessageLabel({ config, guide }, protocolMessage);
   return { ...config, protocol: { ...config.protocol, labels: { ...labels, message, ...(change && { change }) } } };
 }
 
-/** The timers that fired. */
-const timersOf = (config: RunConfig<AnyProtocol>, shown: readonly AnyHappening[]): readonly string[] => [
-  ...new Set(shown.flatMap(({ move }) => (move.kind === 'fire' ? [config.protocol.labels.timer(move.timer)] : []))),
+const listFiredTimers = (config: RunConfig<AnyProtocol>, moves: readonly AnyTimedMove[]): readonly string[] => [
+  ...new Set(moves.flatMap(({ move }) => (move.kind === 'fire' ? [config.protocol.labels.timer(move.timer)] : []))),
 ];
 
-/** Who was down or paused before the stretch begins. */
-const standingAt = (config: RunConfig<AnyProtocol>, { nodes }: World<AnyProtocol>): readonly RunEvent[] =>
+/** Returns an event at time 0 for each node that's already down or paused when the window starts. */
+const buildInitialStatusEvents = (config: RunConfig<AnyProtocol>, { nodes }: World<AnyProtocol>): readonly RunEvent[] =>
   nodes.flatMap(({ status }, node): RunEvent[] =>
     status === 'up'
       ? []
@@ -102,24 +109,27 @@ const standingAt = (config: RunConfig<AnyProtocol>, { nodes }: World<AnyProtocol
         ],
   );
 
-function endOf(event: RunEvent | undefined): number {
+function getEventEndTime(event: RunEvent | undefined): number {
   if (event === undefined) return 0;
   return event.kind === 'message' ? event.arrives : event.at;
 }
 
-/** The event that shows the last happening: of a message its arrow, and not what it changed or what else arrived just then. */
-function latestOf(
+/**
+ * Finds the event that shows the last move. For a message, that's its arrow, rather than the change that it caused or
+ * another message that arrived at the same time.
+ */
+function findLastMoveEventIndex(
   events: readonly RunEvent[],
-  end: number,
+  endTime: number,
   { protocol }: RunConfig<AnyProtocol>,
-  move: AnyHappening['move'] | undefined,
+  move: AnyTimedMove['move'] | undefined,
 ): number | null {
-  const isShown = (event: RunEvent): boolean => {
+  const showsMove = (event: RunEvent): boolean => {
     if (event.kind !== 'message') return event.kind !== 'span' && !(move && 'packet' in move);
     if (event.isUnderWay || !move || !('packet' in move)) return false;
     const { from, to, message } = move.packet;
     return event.from === `n${from}` && event.to === `n${to}` && event.label.endsWith(protocol.labels.message(message));
   };
-  const index = events.findLastIndex((event) => isShown(event) && Math.abs(endOf(event) - end) <= 1);
+  const index = events.findLastIndex((event) => showsMove(event) && Math.abs(getEventEndTime(event) - endTime) <= 1);
   return index < 0 ? null : index;
 }

@@ -4,7 +4,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { IconButton } from '#view/ui/controls/icon-button.tsx';
 import { LabNumberField, LabRangeField } from './lab-number-field.tsx';
 import { LabSelect } from './lab-select.tsx';
-import form from './lab-fields.module.css';
+import fieldStyles from './lab-fields.module.css';
 import styles from './lab-screen.module.css';
 import type { LabModel } from './lab-model.ts';
 import { DEFAULT_REQUEST_ROUNDS, type LabConfig } from '#simulation/lab/lab-config.ts';
@@ -17,34 +17,34 @@ import {
 } from '#simulation/lab/lab-settings.ts';
 import { describeLabFault, labFaultVerbs, formatTimeFieldLabel } from '#simulation/lab/lab-text.ts';
 
-interface SurroundingsPartProps {
+interface EnvironmentSectionProps {
   readonly model: LabModel;
   readonly setUp: LabConfig;
 }
 
-/** What the cluster lives in: its network, its clients, its clocks, and what goes wrong. */
-export function EnvironmentSection({ model, setUp }: SurroundingsPartProps) {
+/** The settings for the cluster's environment: its network, clients, clocks and scheduled faults. */
+export function EnvironmentSection({ model, setUp }: EnvironmentSectionProps) {
   return (
     <section class={styles.stack} aria-label="Environment">
       <Disclosure summary="Network">
-        <Network model={model} setUp={setUp} />
+        <NetworkFields model={model} setUp={setUp} />
       </Disclosure>
       {setUp.requestingNodes.length > 0 && (
         <Disclosure summary="Clients">
-          <Clients model={model} setUp={setUp} />
+          <ClientFields model={model} setUp={setUp} />
         </Disclosure>
       )}
       <Disclosure summary="Clocks">
-        <Clocks model={model} setUp={setUp} />
+        <ClockFields model={model} setUp={setUp} />
       </Disclosure>
       <Disclosure summary={`Scheduled faults (${setUp.faults.length})`}>
-        <Faults model={model} setUp={setUp} />
+        <ScheduledFaults model={model} setUp={setUp} />
       </Disclosure>
     </section>
   );
 }
 
-function Network({ model, setUp }: SurroundingsPartProps) {
+function NetworkFields({ model, setUp }: EnvironmentSectionProps) {
   const settings = model.settings.value;
   const { latency, loss, duplication } = setUp.timed.link;
   return (
@@ -53,31 +53,31 @@ function Network({ model, setUp }: SurroundingsPartProps) {
         legend={formatTimeFieldLabel('Message latency', setUp.entry)}
         value={latency}
         range={labLimits.latency}
-        onChange={(next) => model.change({ ...settings, latency: next })}
+        onChange={(newLatency) => model.change({ ...settings, latency: newLatency })}
       />
-      <div class={form.fields}>
+      <div class={fieldStyles.fields}>
         <LabNumberField
           label="Loss rate, 0 to 0.9"
           value={loss}
           range={labLimits.share}
-          onChange={(next) => model.change({ ...settings, loss: next })}
+          onChange={(newLoss) => model.change({ ...settings, loss: newLoss })}
         />
         <LabNumberField
           label="Duplication rate, 0 to 0.9"
           value={duplication}
           range={labLimits.share}
-          onChange={(next) => model.change({ ...settings, duplication: next })}
+          onChange={(newDuplication) => model.change({ ...settings, duplication: newDuplication })}
         />
       </div>
     </div>
   );
 }
 
-function Clients({ model, setUp }: SurroundingsPartProps) {
+function ClientFields({ model, setUp }: EnvironmentSectionProps) {
   const settings = model.settings.value;
   return (
     <div class={styles.stack}>
-      <div class={form.fields}>
+      <div class={fieldStyles.fields}>
         <LabNumberField
           label="Active clients"
           value={Math.min(settings.clients ?? setUp.requestingNodes.length, setUp.requestingNodes.length)}
@@ -103,7 +103,7 @@ function Clients({ model, setUp }: SurroundingsPartProps) {
   );
 }
 
-function Clocks({ model, setUp }: SurroundingsPartProps) {
+function ClockFields({ model, setUp }: EnvironmentSectionProps) {
   const settings = model.settings.value;
   const rates = setUp.names.map((_, node) => setUp.timed.clockRates?.[node] ?? 1);
   return (
@@ -111,7 +111,7 @@ function Clocks({ model, setUp }: SurroundingsPartProps) {
       <p class="quiet">
         Set how fast each node’s clock runs: 1 is accurate, and 2 is twice as fast. This also affects its timers.
       </p>
-      <div class={form.fields}>
+      <div class={fieldStyles.fields}>
         {setUp.names.map((name, node) => (
           <LabNumberField
             key={node}
@@ -119,7 +119,10 @@ function Clocks({ model, setUp }: SurroundingsPartProps) {
             value={rates[node] ?? 1}
             range={labLimits.clockRate}
             onChange={(rate) =>
-              model.change({ ...settings, clockRates: rates.map((own, each) => (each === node ? rate : own)) })
+              model.change({
+                ...settings,
+                clockRates: rates.map((oldRate, index) => (index === node ? rate : oldRate)),
+              })
             }
           />
         ))}
@@ -128,57 +131,57 @@ function Clocks({ model, setUp }: SurroundingsPartProps) {
   );
 }
 
-function Faults({ model, setUp }: SurroundingsPartProps) {
+function ScheduledFaults({ model, setUp }: EnvironmentSectionProps) {
   const settings = model.settings.value;
-  const [at, setAt] = useState(500);
+  const [time, setTime] = useState(500);
   const [kind, setKind] = useState<LabFaultKind>('crash');
   const [node, setNode] = useState(0);
-  const set = (faults: readonly LabFault[]) => model.change({ ...settings, faults });
+  const setFaults = (faults: readonly LabFault[]) => model.change({ ...settings, faults });
   return (
     <div class={styles.stack}>
       {setUp.faults.length === 0 && <p class="quiet">No faults are scheduled.</p>}
-      <ul class={form.faults}>
+      <ul class={fieldStyles.faults}>
         {setUp.faults
-          .toSorted((one, other) => one.at - other.at)
+          .toSorted((a, b) => a.at - b.at)
           .map((fault) => (
             <li key={JSON.stringify(fault)}>
               <span>{describeLabFault(fault, setUp)}</span>
               <IconButton
                 icon="cross"
                 label={`Remove: ${describeLabFault(fault, setUp)}`}
-                onClick={() => set(setUp.faults.filter((other) => other !== fault))}
+                onClick={() => setFaults(setUp.faults.filter((otherFault) => otherFault !== fault))}
               />
             </li>
           ))}
       </ul>
-      <div class={form.fields}>
+      <div class={fieldStyles.fields}>
         <LabNumberField
           label={formatTimeFieldLabel('Time', setUp.entry)}
-          value={at}
+          value={time}
           range={labLimits.at}
-          onChange={setAt}
+          onChange={setTime}
         />
         <LabSelect
           label="Node"
-          options={setUp.names.map((name, each) => [String(each), name])}
+          options={setUp.names.map((name, index) => [String(index), name])}
           value={String(node)}
-          onChange={(each) => setNode(Number(each))}
+          onChange={(value) => setNode(Number(value))}
         />
         <LabSelect
           label="What happens"
-          options={labFaultKinds.map((each) => [each, labFaultVerbs[each]])}
+          options={labFaultKinds.map((faultKind) => [faultKind, labFaultVerbs[faultKind]])}
           value={kind}
-          onChange={(each) => setKind(each as LabFaultKind)}
+          onChange={(value) => setKind(value as LabFaultKind)}
         />
       </div>
-      <div class={form.buttons}>
+      <div class={fieldStyles.buttons}>
         <Button
           isDisabled={setUp.faults.length >= MAX_LAB_FAULTS}
-          onClick={() => set([...setUp.faults, { at, kind, node }])}
+          onClick={() => setFaults([...setUp.faults, { at: time, kind, node }])}
         >
           Add this fault
         </Button>
-        <Button isDisabled={setUp.faults.length === 0} onClick={() => set([])}>
+        <Button isDisabled={setUp.faults.length === 0} onClick={() => setFaults([])}>
           Remove all
         </Button>
       </div>

@@ -6,76 +6,85 @@ import type { Move } from '#simulation/simulator/move.ts';
 import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import type { LabState } from './lab-state.ts';
 
-/** A phone tries this many in some ten seconds. */
-const SEEDS_TRIED = 20_000;
+/** A phone can try this many seeds in about ten seconds. */
+const MAX_SEED_ATTEMPTS = 20_000;
 
-/** Finds and shows runs in which the rule that is switched off, or an unsafe set-up, does harm. */
+/** Finds and shows runs in which a broken rule or an unsafe configuration causes harm. */
 export function createHarmSearch(state: LabState) {
   const { entries, settings, error, progress, comparison, lookAt, show } = state;
-  /** Whether seeds are being tried. */
+  /** Whether `findHarm` is trying seeds. */
   const isSearching = signal(false);
 
-  /** Rises whenever the reader asks for the shortest run without a rule, which the screen then searches for. */
+  /**
+   * Incremented whenever the learner asks for the shortest run that goes wrong with the rule broken. The screen then
+   * searches for that run.
+   */
   const shortestRunsAsked = signal(0);
 
-  /** A comparison stays, because the way back to the reader's own run leads through it. */
-  const begin = (next: LabSettings): void => {
-    const compared = comparison.peek();
+  /** Starts a new run but keeps the comparison, because that's how the learner gets back to their own run. */
+  const beginKeepingComparison = (nextSettings: LabSettings): void => {
+    const currentComparison = comparison.peek();
     batch(() => {
-      state.begin(next);
-      comparison.value = compared;
+      state.begin(nextSettings);
+      comparison.value = currentComparison;
     });
   };
 
-  /** Shows a run from its beginning. */
-  const showHarm = (script: readonly string[], made: readonly Move<AnyProtocol>[] = [], seed?: number): void => {
-    const { protocol, broken, seed: own } = settings.peek();
-    begin({ protocol, broken, seed: seed ?? own, rounds: 1, script, ...healthyNetwork });
-    showFromStart(made);
+  /** Sets up a harmful run, given as script lines or as moves, and shows it from the start. */
+  const showHarm = (script: readonly string[], moves: readonly Move<AnyProtocol>[] = [], seed?: number): void => {
+    const { protocol, broken, seed: currentSeed } = settings.peek();
+    beginKeepingComparison({ protocol, broken, seed: seed ?? currentSeed, rounds: 1, script, ...healthyNetwork });
+    showFromStart(moves);
   };
 
-  const showFromStart = (made: readonly Move<AnyProtocol>[]): void => {
-    for (const move of made) progress.peek()?.run.makeMove(move);
+  const showFromStart = (moves: readonly Move<AnyProtocol>[]): void => {
+    for (const move of moves) progress.peek()?.run.makeMove(move);
     show();
     lookAt(-1);
   };
 
-  /** Shows the run that breaks a set-up: in the reader's own cluster, or in that of the example if a rule is broken. */
-  const showUnsafeRun = (unsafe: LabConfig | undefined = progress.peek()?.setUp): void => {
-    if (unsafe === undefined) return;
-    const { protocol, broken, size, options, seed, latency, loss = 0 } = unsafe.settings;
+  /**
+   * Shows the run that breaks a configuration. It uses the learner's own cluster or, if a rule is broken, the
+   * protocol's example cluster.
+   */
+  const showUnsafeRun = (unsafeConfig: LabConfig | undefined = progress.peek()?.setUp): void => {
+    if (unsafeConfig === undefined) return;
+    const { protocol, broken, size, options, seed, latency, loss = 0 } = unsafeConfig.settings;
     if (broken !== undefined) {
-      begin({ protocol, broken, seed, ...healthyNetwork });
+      beginKeepingComparison({ protocol, broken, seed, ...healthyNetwork });
       shortestRunsAsked.value++;
-    } else if (unsafe.assessment?.kind === 'unsafe') {
-      begin({ protocol, size, options, seed, rounds: 1, ...healthyNetwork, latency, loss });
+    } else if (unsafeConfig.assessment?.kind === 'unsafe') {
+      beginKeepingComparison({ protocol, size, options, seed, rounds: 1, ...healthyNetwork, latency, loss });
       const config = progress.peek()?.setUp.config;
-      if (config) showFromStart(unsafe.assessment.breakingRun(config));
+      if (config) showFromStart(unsafeConfig.assessment.breakingRun(config));
     }
   };
 
-  /** Looks for another run. If the reader changes the settings in the meantime, the search ends without a word. */
-  const findHarm = async (isLate: () => boolean, rest: () => Promise<void>): Promise<void> => {
-    const from = settings.peek();
-    const { broken, protocol } = from;
+  /**
+   * Looks for another harmful run by trying one seed after another. If the learner changes the settings in the
+   * meantime, the search stops silently.
+   */
+  const findHarm = async (isSliceOver: () => boolean, yieldToBrowser: () => Promise<void>): Promise<void> => {
+    const initialSettings = settings.peek();
+    const { broken, protocol } = initialSettings;
     const entry = entries.find(({ id }) => id === protocol);
-    const told = entry?.harmfulRuns?.[broken ?? ''];
-    if (told) return showHarm(told);
+    const script = entry?.harmfulRuns?.[broken ?? ''];
+    if (script) return showHarm(script);
     if (!entry) return;
     isSearching.value = true;
     const example = entry.example(broken);
-    const last = from.seed + SEEDS_TRIED;
-    let found: readonly Move<AnyProtocol>[] | null = null;
-    let { seed } = from;
-    while (found === null && seed < last) {
-      found = fuzzForViolation(example, ++seed);
-      if (found !== null || !isLate()) continue;
-      await rest();
-      if (settings.peek() !== from) break;
+    const lastSeed = initialSettings.seed + MAX_SEED_ATTEMPTS;
+    let harmfulMoves: readonly Move<AnyProtocol>[] | null = null;
+    let { seed } = initialSettings;
+    while (harmfulMoves === null && seed < lastSeed) {
+      harmfulMoves = fuzzForViolation(example, ++seed);
+      if (harmfulMoves !== null || !isSliceOver()) continue;
+      await yieldToBrowser();
+      if (settings.peek() !== initialSettings) break;
     }
     isSearching.value = false;
-    if (settings.peek() !== from) return;
-    if (found) showHarm([], found, seed);
+    if (settings.peek() !== initialSettings) return;
+    if (harmfulMoves) showHarm([], harmfulMoves, seed);
     else error.value = 'The lab tried other runs, but none hit the ordering of events that breaks it.';
   };
 

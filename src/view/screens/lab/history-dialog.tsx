@@ -10,7 +10,7 @@ import type { LabModel } from './lab-model.ts';
 import type { RunProgress } from './lab-state.ts';
 import type { RunHistoryEntry } from '#simulation/lab/lab-run.ts';
 import { getLabMoment } from '#simulation/lab/moment.ts';
-import past from './history.module.css';
+import historyStyles from './history.module.css';
 import styles from './lab-screen.module.css';
 import { buildDiagramWindow } from './diagram-window.ts';
 import { labHref } from './settings-link.ts';
@@ -18,55 +18,54 @@ import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import { listOperationLines, formatVirtualTime } from '#simulation/lab/lab-text.ts';
 import { CopyLink } from '#view/features/page/copy-link.tsx';
 
-interface HistoryPartProps {
+interface HistoryProps {
   readonly model: LabModel;
   readonly progress: RunProgress;
 }
 
-/** How many events are listed, and how many requests of clients. */
-const LISTED = 4;
-const LISTED_WHILE_PLAYING = 10;
-const RECENT = 12;
+const MAX_EVENTS_WHILE_PAUSED = 4;
+const MAX_EVENTS_WHILE_PLAYING = 10;
+const MAX_CLIENT_OPERATIONS = 12;
 
 export function HistoryDialog({
   isOpen,
   onClose,
-  ...rest
-}: HistoryPartProps & { readonly isOpen: boolean; readonly onClose: () => void }) {
+  ...historyProps
+}: HistoryProps & { readonly isOpen: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog title="History" isWide={rest.progress.count > 0} isOpen={isOpen} onClose={onClose}>
-      <HistoryPart {...rest} />
+    <Dialog title="History" isWide={historyProps.progress.count > 0} isOpen={isOpen} onClose={onClose}>
+      <HistoryContent {...historyProps} />
     </Dialog>
   );
 }
 
-/** The events so far, the messages over time, a way back to any moment, and what clients were told. */
-function HistoryPart({ model, progress }: HistoryPartProps) {
+/** Shows a diagram of the messages, a slider to go back to any moment, the recent events and the clients' requests. */
+function HistoryContent({ model, progress }: HistoryProps) {
   return (
-    <div class={past.columns}>
+    <div class={historyStyles.columns}>
       <div class={styles.stack}>
         <PausedDiagram model={model} progress={progress} />
       </div>
       <div class={styles.stack}>
         <RecentLabEvents model={model} progress={progress} />
-        <Operations model={model} progress={progress} />
-        {/* A link that was made for another moment must not stay on the screen. */}
+        <ClientOperations model={model} progress={progress} />
+        {/* The key resets the component, so that a link made for another moment doesn't stay on screen. */}
         <LinkToMoment key={`${progress.count} ${model.cursor.value}`} model={model} />
       </div>
     </div>
   );
 }
 
-/** The latest events up to the moment that is looked at. A tap on one goes back to it. */
-export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryPartProps) {
+/** Lists the latest events up to the moment being viewed. Tapping an event goes back to it. */
+export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryProps) {
   const cursor = model.cursor.value;
   const events = run
     .history()
     .flatMap(({ event, at }, index) => (event && index <= cursor ? [{ ...event, at, index }] : []))
-    .slice(model.isPlaying.value ? -LISTED_WHILE_PLAYING : -LISTED);
+    .slice(model.isPlaying.value ? -MAX_EVENTS_WHILE_PLAYING : -MAX_EVENTS_WHILE_PAUSED);
   if (events.length === 0) return null;
   return (
-    <ol class={past.events} aria-label="Latest events">
+    <ol class={historyStyles.events} aria-label="Latest events">
       {events.map(({ kind, text, at, index }) => (
         <li key={index} data-kind={kind}>
           <button type="button" data-print="yes" onClick={() => (model.seek(index), announce(text))}>
@@ -79,43 +78,43 @@ export function RecentLabEvents({ model, progress: { setUp, run } }: HistoryPart
   );
 }
 
-function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartProps) {
-  const [isText, setText] = useState(false);
+function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryProps) {
+  const [showsText, setShowsText] = useState(false);
   const cursor = model.cursor.value;
-  const kept = run.history();
-  const picture = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, count, cursor]);
-  const happening = kept[cursor];
-  if (kept.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
-  const choose = (event: number) => model.seek(picture.indexOf(event));
+  const history = run.history();
+  const diagram = useMemo(() => buildDiagramWindow(getLabMoment({ setUp, run }, cursor)), [run, count, cursor]);
+  const currentEntry = history[cursor];
+  if (history.length === 0) return <p class="quiet">Nothing has happened yet.</p>;
+  const seekToEvent = (eventIndex: number) => model.seek(diagram.indexOf(eventIndex));
   return (
     <>
-      {picture.run.events.length > 0 && (
-        <div class={past.still}>
-          <RunDiagram run={picture.run} selected={picture.latest} onSelect={choose} title={setUp.entry.name} />
+      {diagram.run.events.length > 0 && (
+        <div class={historyStyles.still}>
+          <RunDiagram run={diagram.run} selected={diagram.latest} onSelect={seekToEvent} title={setUp.entry.name} />
         </div>
       )}
       <p class="quiet">The diagram leaves out routine messages, such as heartbeats, and repeated losses.</p>
-      {isText && (
+      {showsText && (
         <StepList
-          steps={picture.run.events.map(({ text }) => markupToPlainText(text))}
-          current={picture.latest}
-          onChoose={choose}
+          steps={diagram.run.events.map(({ text }) => markupToPlainText(text))}
+          current={diagram.latest}
+          onChoose={seekToEvent}
         />
       )}
-      <Marks kept={kept} />
-      <div class={past.under}>
+      <SliderMarks kept={history} />
+      <div class={historyStyles.under}>
         <input
-          class={past.scrub}
+          class={historyStyles.scrub}
           type="range"
           min={0}
-          max={kept.length - 1}
+          max={history.length - 1}
           step={1}
           value={cursor}
           aria-label="Moment"
-          aria-valuetext={`Move ${cursor + 1} of ${kept.length}${happening?.event ? `: ${happening.event.text}` : ''}`}
+          aria-valuetext={`Move ${cursor + 1} of ${history.length}${currentEntry?.event ? `: ${currentEntry.event.text}` : ''}`}
           onInput={(event) => model.seek(Number(event.currentTarget.value))}
         />
-        <Button variant="quiet" isPressed={isText} onClick={() => setText(!isText)}>
+        <Button variant="quiet" isPressed={showsText} onClick={() => setShowsText(!showsText)}>
           As text
         </Button>
       </div>
@@ -123,16 +122,16 @@ function PausedDiagram({ model, progress: { setUp, run, count } }: HistoryPartPr
   );
 }
 
-/** Marks above the slider: the tall ones are changes of who is in charge, and the dashed ones are faults. */
-function Marks({ kept }: { readonly kept: readonly RunHistoryEntry[] }) {
+/** Draws the marks above the slider. Tall marks are changes of who's in charge, and dashed marks are faults. */
+function SliderMarks({ kept: history }: { readonly kept: readonly RunHistoryEntry[] }) {
   return (
     <svg
-      class={past.marks}
-      viewBox={`0 0 ${Math.max(1, kept.length - 1)} 10`}
+      class={historyStyles.marks}
+      viewBox={`0 0 ${Math.max(1, history.length - 1)} 10`}
       preserveAspectRatio="none"
       aria-hidden="true"
     >
-      {kept.flatMap(({ event }, index) =>
+      {history.flatMap(({ event }, index) =>
         event && event.kind !== 'change' && event.kind !== 'loss'
           ? [
               <line
@@ -150,13 +149,13 @@ function Marks({ kept }: { readonly kept: readonly RunHistoryEntry[] }) {
   );
 }
 
-/** What clients asked for and were told, the latest first. */
-function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
+/** Lists the clients' requests and the responses that they got, newest first. */
+function ClientOperations({ model, progress: { setUp, run } }: HistoryProps) {
   const world = run.history()[model.cursor.value]?.world ?? run.worldBeforeHistory();
-  const lines = listOperationLines(setUp.config, setUp.names, world, RECENT);
+  const lines = listOperationLines(setUp.config, setUp.names, world, MAX_CLIENT_OPERATIONS);
   if (lines.length === 0) return null;
   return (
-    <table class={past.operations}>
+    <table class={historyStyles.operations}>
       <thead>
         <tr>
           <th scope="col">Client</th>
@@ -177,7 +176,7 @@ function Operations({ model, progress: { setUp, run } }: HistoryPartProps) {
   );
 }
 
-function LinkToMoment({ model }: Pick<HistoryPartProps, 'model'>) {
+function LinkToMoment({ model }: Pick<HistoryProps, 'model'>) {
   const makeLink = () => new URL(labHref(serialiseLabSettings(model.settingsHere())), siteOrigin()).href;
   return <CopyLink makeLink={makeLink}>Copy a link to this moment</CopyLink>;
 }

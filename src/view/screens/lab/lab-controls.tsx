@@ -8,69 +8,72 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 import { getLabNarration } from './narration.tsx';
-import layout from './workspace.module.css';
+import workspaceStyles from './workspace.module.css';
 
-/** The result is announced, because a screen reader does not reliably say that the label of a button has changed. */
+/** Plays or pauses, and announces the new state, because screen readers don't reliably report a button's new label. */
 export function toggleLabPlayback(model: LabModel): void {
   (model.isPlaying.peek() ? model.pause : model.play)();
   announce(model.isPlaying.peek() ? 'Running.' : 'Paused.');
 }
 
-/** What the last move was, also if it did not matter. */
-function lastMoveOf(model: LabModel): string {
+/** Describes the last move, even if it was too routine to be narrated as an event. */
+function describeLastMove(model: LabModel): string {
   const moment = model.moment();
-  const last = moment?.run.history()[moment.cursor];
-  if (!moment || !last) return getLabNarration(model);
-  const before = moment.run.history()[moment.cursor - 1]?.world ?? moment.run.worldBeforeHistory();
-  return last.event?.text ?? `${moveSentence(moment.setUp.config, before, last.move)}.`;
+  const lastEntry = moment?.run.history()[moment.cursor];
+  if (!moment || !lastEntry) return getLabNarration(model);
+  const worldBefore = moment.run.history()[moment.cursor - 1]?.world ?? moment.run.worldBeforeHistory();
+  return lastEntry.event?.text ?? `${moveSentence(moment.setUp.config, worldBefore, lastEntry.move)}.`;
 }
 
-interface ControlsProps {
+interface LabControlsProps {
   readonly model: LabModel;
+  /** False if the learner prefers reduced motion, in which case the run can only be stepped through. */
   readonly hasMotion: boolean;
+  /** Whether the protocol has any what-if questions. */
   readonly hasQuestions: boolean;
+  /** Opens a dialog. `again` is the comparison, and `setUp` is the configuration. */
   readonly onOpen: (dialog: 'whatIf' | 'again' | 'history' | 'setUp') => void;
 }
 
-/** What moves the run. A paused run is in the reader’s hands, and continues from wherever they leave it. */
-export function LabControls(props: ControlsProps): VNode {
+/** The playback controls. The learner can move through a paused run, and it continues from wherever they leave it. */
+export function LabControls(props: LabControlsProps): VNode {
   const { model, hasMotion } = props;
   const isPlaying = model.isPlaying.value;
   const isIntro = model.isIntro.value;
   const run = model.progress.value?.run;
-  /** Whether nothing is left to happen, and nothing to be shown again either. */
+  /** Whether the run has ended and there's nothing left to replay. */
   const isOver = run?.hasEnded() === true && model.cursor.value === run.history().length - 1;
-  // The primary button and Space would give away the answer.
+  // Hide the player while the learner is guessing, because the primary button and Space would give away the answer.
   const isGuessing = model.asked.value?.guess === null && !isPlaying;
-  const announced =
-    (command: () => void, textOf = getLabNarration) =>
+  const withAnnouncement =
+    (command: () => void, getText = getLabNarration) =>
     (): void => {
       model.isIntro.value = false;
       command();
-      announce(textOf(model));
+      announce(getText(model));
     };
-  const back = announced(model.previousEvent);
-  const next = announced(model.nextEvent);
-  const start = announced(() => model.change(model.settings.peek()));
-  const toggle = (): void => toggleLabPlayback(model);
+  const goBack = withAnnouncement(model.previousEvent);
+  const goForward = withAnnouncement(model.nextEvent);
+  const startOwnRun = withAnnouncement(() => model.change(model.settings.peek()));
+  const togglePlayback = (): void => toggleLabPlayback(model);
   useShortcuts({
-    ...(hasMotion && !isGuessing && { ' ': toggle }),
-    ArrowLeft: back,
-    ArrowRight: next,
-    s: announced(model.step, lastMoveOf),
+    ...(hasMotion && !isGuessing && { ' ': togglePlayback }),
+    ArrowLeft: goBack,
+    ArrowRight: goForward,
+    s: withAnnouncement(model.step, describeLastMove),
   });
   return (
-    <div class={layout.foot} data-foot="words">
+    <div class={workspaceStyles.foot} data-foot="words">
       <div data-whole>
         {!isIntro && <Tools {...props} />}
         {!isGuessing && (
-          <div class={layout.player}>
+          <div class={workspaceStyles.player}>
             {!isIntro && (
               <PlayerButton
                 symbol="previous"
                 label="Previous step"
                 isDisabled={model.cursor.value < 0}
-                onClick={back}
+                onClick={goBack}
               />
             )}
             {hasMotion && (
@@ -78,7 +81,7 @@ export function LabControls(props: ControlsProps): VNode {
                 symbol={isPlaying ? 'pause' : 'play'}
                 label={isPlaying ? 'Pause' : 'Play'}
                 isDisabled={isOver}
-                onClick={toggle}
+                onClick={togglePlayback}
               />
             )}
             {hasMotion && !isIntro && (
@@ -87,7 +90,12 @@ export function LabControls(props: ControlsProps): VNode {
                 {`${model.speed.value}×`}
               </Button>
             )}
-            <Button key="primary" variant="go" isDisabled={isOver && !isIntro} onClick={isIntro ? start : next}>
+            <Button
+              key="primary"
+              variant="go"
+              isDisabled={isOver && !isIntro}
+              onClick={isIntro ? startOwnRun : goForward}
+            >
               {!isIntro && <PlayerSymbol name="next" />}
               {isIntro ? 'Start your own run' : 'Next step'}
             </Button>
@@ -98,18 +106,18 @@ export function LabControls(props: ControlsProps): VNode {
   );
 }
 
-function Tools({ model, hasQuestions, onOpen }: ControlsProps): VNode {
-  const tool = (label: string, dialog: Parameters<typeof onOpen>[0]): VNode => (
+function Tools({ model, hasQuestions, onOpen }: LabControlsProps): VNode {
+  const renderTool = (label: string, dialog: Parameters<typeof onOpen>[0]): VNode => (
     <button type="button" class={styles.tool} onClick={() => onOpen(dialog)}>
       {label}
     </button>
   );
   return (
     <div class={styles.tools}>
-      {hasQuestions && tool('What if?', 'whatIf')}
-      {tool(model.comparison.value ? 'Comparison' : 'Compare', 'again')}
-      {tool('History', 'history')}
-      {tool('Configure', 'setUp')}
+      {hasQuestions && renderTool('What if?', 'whatIf')}
+      {renderTool(model.comparison.value ? 'Comparison' : 'Compare', 'again')}
+      {renderTool('History', 'history')}
+      {renderTool('Configure', 'setUp')}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** Everything that the lab's screen can read and do. Its parts share one `LabState`. */
+/** Everything that the lab's screen can read and do. The actions all share one `LabState`. */
 import { batch } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import type { ActiveFault } from '#simulation/lab/active-faults.ts';
@@ -22,15 +22,15 @@ import { createLabPlayback } from './playback.ts';
 
 export type LabModel = ReturnType<typeof createLabModel>;
 
-type Act = Pick<ActiveFault, 'moves' | 'ends'>;
+type LearnerAction = Pick<ActiveFault, 'moves' | 'ends'>;
 
 /** By this time, Raft has a leader and some log entries, so there's something to look at. */
 const introSettings: LabSettings = { ...initialLabSettings, time: 900 };
 
-/** Without settings, the lab opens with its introduction. */
-export function createLabModel(entries: readonly CatalogEntry[], first?: LabSettings) {
-  const state = createLabState(entries, first ?? introSettings);
-  state.isIntro.value = first === undefined;
+/** If there are no initial settings, the lab opens with its introduction. */
+export function createLabModel(entries: readonly CatalogEntry[], initialSettings?: LabSettings) {
+  const state = createLabState(entries, initialSettings ?? introSettings);
+  state.isIntro.value = initialSettings === undefined;
   const { settings, error, progress, isPlaying, asked, time, isQuiet, own, moment } = state;
   return {
     entries,
@@ -48,20 +48,21 @@ export function createLabModel(entries: readonly CatalogEntry[], first?: LabSett
     moment,
     ...createLabPlayback(state),
     ...createHarmSearch(state),
+    /** Starts a new run with the given settings. */
     change: state.begin,
     chooseProtocol: (protocol: string) => chooseProtocol(state, protocol),
-    pastHere: () => pastHere(state),
-    settingsHere: () => settingsHere(state),
-    act: (made: Act) => act(state, made),
+    pastHere: () => getPathToMoment(state),
+    settingsHere: () => getSettingsForMoment(state),
+    act: (action: LearnerAction) => applyAction(state, action),
     ask: (whatIf: WhatIf) => ask(state, whatIf),
     watch: (comparison: RunComparison, side: ComparisonSide, mark: TimelineMark) =>
-      watch(state, comparison, side, mark),
+      watchComparedRun(state, comparison, side, mark),
     closeComparison: () => closeComparison(state),
-    guess: (option: string, hasMotion: boolean) => guess(state, option, hasMotion),
+    guess: (option: string, hasMotion: boolean) => submitGuess(state, option, hasMotion),
   };
 }
 
-/** The introduction stays, and shows the new protocol's questions. */
+/** Switches protocol. If the introduction is showing, it stays and lists the new protocol's questions. */
 function chooseProtocol(state: LabState, protocol: string): void {
   const isIntro = state.isIntro.peek();
   batch(() => {
@@ -70,61 +71,67 @@ function chooseProtocol(state: LabState, protocol: string): void {
   });
 }
 
-/** What led to the moment that is looked at. */
-function pastHere({ progress, looked }: LabState): RunPath {
+/** Returns the path that led to the moment being viewed. */
+function getPathToMoment({ progress, looked }: LabState): RunPath {
   const run = progress.peek()?.run;
   const index = looked.peek();
   return (index === null ? run?.currentPath() : run?.history()[index]?.past) ?? emptyRunPath;
 }
 
-/** The settings for a link to the moment that is looked at. */
-function settingsHere(state: LabState): LabSettings {
-  const shown = state.progress.peek();
-  if (shown === null) return state.settings.peek();
-  const question = state.asked.peek()?.whatIf;
-  if (question) return { protocol: question.protocol, seed: question.seed, ask: question.id };
-  const place = getRunLocation(shown, state.looked.peek());
+/** Returns the settings for a link to the moment being viewed. */
+function getSettingsForMoment(state: LabState): LabSettings {
+  const progress = state.progress.peek();
+  if (progress === null) return state.settings.peek();
+  const whatIf = state.asked.peek()?.whatIf;
+  if (whatIf) return { protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id };
+  const location = getRunLocation(progress, state.looked.peek());
   const comparison = state.comparison.peek();
-  if (comparison?.setUp === shown.setUp) return { ...toComparisonSettings(comparison), changed: place };
-  return { ...state.settings.peek(), ...place };
+  if (comparison?.setUp === progress.setUp) return { ...toComparisonSettings(comparison), changed: location };
+  return { ...state.settings.peek(), ...location };
 }
 
-/** Makes moves of the reader, or repairs the network, at the moment that is looked at. What came after it is forgotten. */
-function act(state: LabState, { moves, ends = [] }: Act): void {
-  // What happens from here on has nothing to do with the question any more.
+/** Makes the learner's moves, or repairs the network, at the moment being viewed. Any later moves are discarded. */
+function applyAction(state: LabState, { moves, ends = [] }: LearnerAction): void {
+  // Once the learner intervenes, the run has nothing to do with the what-if question any more.
   state.asked.value = null;
   state.isIntro.value = false;
-  const shown = state.progress.peek();
-  if (shown === null) return;
-  // With a new move, the reader's own run is no longer the one that was compared.
-  if (state.comparison.peek()?.original.setUp === shown.setUp) state.comparison.value = null;
-  const run = state.looked.peek() === null ? shown.run : createLabRun(shown.setUp, pastHere(state));
+  const progress = state.progress.peek();
+  if (progress === null) return;
+  // After a new move, the learner's own run is no longer the one that was compared.
+  if (state.comparison.peek()?.original.setUp === progress.setUp) state.comparison.value = null;
+  const run = state.looked.peek() === null ? progress.run : createLabRun(progress.setUp, getPathToMoment(state));
   for (const move of moves) run.makeMove(move);
   for (const fault of ends) run.repairNetwork(fault);
   state.looked.value = null;
-  state.show({ setUp: shown.setUp, run });
+  state.show({ setUp: progress.setUp, run });
 }
 
-/** Asks a question about a cluster of its own. The run stops where the question is asked, and waits for a guess. */
+/** Asks a what-if question, which has its own cluster. The run stops at the question's start and waits for a guess. */
 function ask(state: LabState, whatIf: WhatIf): void {
   const { protocol, system, seed, from, faults } = whatIf;
-  const left = state.isIntro.peek() ? null : (state.own.peek() ?? settingsHere(state));
+  const returnSettings = state.isIntro.peek() ? null : (state.own.peek() ?? getSettingsForMoment(state));
   state.begin({ protocol, ...system, seed, told: faults, time: from });
   state.asked.value = { whatIf, guess: null, isAnswered: false };
-  // Whoever has followed a link to a question has no run of their own.
-  state.own.value = left?.ask === undefined ? left : null;
+  // A learner who followed a link to a question has no run of their own to return to.
+  state.own.value = returnSettings?.ask === undefined ? returnSettings : null;
 }
 
-/** Puts one of the two runs on the board, at a moment of its timeline. */
-function watch(state: LabState, comparison: RunComparison, side: ComparisonSide, { steps }: TimelineMark): void {
+/** Puts one of the two compared runs on the board, at a moment of its timeline. */
+function watchComparedRun(
+  state: LabState,
+  comparison: RunComparison,
+  side: ComparisonSide,
+  { steps }: TimelineMark,
+): void {
   const { original } = comparison;
   const setUp = side === 'own' ? original.setUp : comparison.setUp;
-  // The reader's own run is played to its end and then looked back on, so that the later moves are not forgotten.
-  const { made, steps: taken } = side === 'own' ? original.past : emptyRunPath;
-  let run = createLabRun(setUp, { made, steps: Math.max(steps, taken) });
-  const indexOfMark = (): number => run.history().findLastIndex(({ past }) => past.steps <= steps);
-  if (indexOfMark() < 0 && run.history().length < run.moveCount()) {
-    run = createLabRun(setUp, { made: made.filter(({ after }) => after <= steps), steps });
+  // Play the learner's own run to its end and then seek back, so that their later moves aren't lost.
+  const { made: interventions, steps: stepsTaken } = side === 'own' ? original.past : emptyRunPath;
+  let run = createLabRun(setUp, { made: interventions, steps: Math.max(steps, stepsTaken) });
+  const findMarkIndex = (): number => run.history().findLastIndex(({ past }) => past.steps <= steps);
+  // If the mark is too old to be in the run's history, play the run only as far as the mark.
+  if (findMarkIndex() < 0 && run.history().length < run.moveCount()) {
+    run = createLabRun(setUp, { made: interventions.filter(({ after }) => after <= steps), steps });
   }
   batch(() => {
     state.isPlaying.value = false;
@@ -135,21 +142,24 @@ function watch(state: LabState, comparison: RunComparison, side: ComparisonSide,
     state.comparison.value = comparison;
     state.isComparisonLinked.value = false;
     state.show({ setUp, run });
-    state.lookAt(indexOfMark());
+    state.lookAt(findMarkIndex());
   });
 }
 
-/** Any other run on the board keeps the comparison, because the way back to the reader's own run leads through it. */
+/**
+ * Discards the comparison only if the learner's own run is on the board. With any other run, they need the comparison
+ * to get back to their own.
+ */
 function closeComparison({ comparison, isComparisonLinked, progress }: LabState): void {
   isComparisonLinked.value = false;
   if (comparison.peek()?.original.setUp === progress.peek()?.setUp) comparison.value = null;
 }
 
-/** Plays the answer, or shows its end at once. */
-function guess(state: LabState, option: string, hasMotion: boolean): void {
+/** Records the guess, and then plays the run up to the answer or, without motion, jumps straight to it. */
+function submitGuess(state: LabState, option: string, hasMotion: boolean): void {
   const whatIf = state.asked.peek()?.whatIf;
   if (whatIf === undefined) return;
-  // The reader may have played on or interfered in the meantime, and the answer must not depend on that.
+  // Restart the question. The learner may have played on or intervened, and the answer mustn't depend on that.
   ask(state, whatIf);
   state.asked.value = { whatIf, guess: option, isAnswered: !hasMotion };
   state.isPlaying.value = hasMotion;

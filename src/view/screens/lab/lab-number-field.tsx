@@ -3,7 +3,7 @@ import { describeAmbiguousNumber, formatNumberInput, parseNumberInput } from '#v
 import styles from './lab-fields.module.css';
 import type { NumericRange } from '#simulation/lab/lab-settings.ts';
 
-interface LabNumberProps {
+interface LabNumberFieldProps {
   readonly label: string;
   readonly value: number;
   readonly range: NumericRange;
@@ -11,14 +11,15 @@ interface LabNumberProps {
   readonly onChange: (value: number) => void;
 }
 
-/** A number between two others, taken when the field is left or Enter is pressed. */
-export function LabNumberField({ label, value, range: [least, most], isInteger = false, onChange }: LabNumberProps) {
+/** A field for a number within a range. A valid value is committed on blur or when Enter is pressed. */
+export function LabNumberField({ label, value, range: [min, max], isInteger = false, onChange }: LabNumberFieldProps) {
   const id = useId();
+  // The typed text. `of` is the value that it was typed over, so the draft is ignored once `value` changes.
   const [draft, setDraft] = useState<{ readonly of: number; readonly text: string } | null>(null);
   const text = draft?.of === value ? draft.text : formatNumberInput(value);
   const number = parseNumberInput(text) ?? Number.NaN;
   const ambiguity = describeAmbiguousNumber(text);
-  const isFine = number >= least && number <= most && (!isInteger || Number.isInteger(number));
+  const isValid = number >= min && number <= max && (!isInteger || Number.isInteger(number));
   return (
     <div class={styles.field}>
       <label class={styles.label} for={id}>
@@ -31,14 +32,14 @@ export function LabNumberField({ label, value, range: [least, most], isInteger =
         inputMode="decimal"
         autoComplete="off"
         value={text}
-        aria-invalid={!isFine}
-        aria-describedby={isFine && !ambiguity ? undefined : `${id}-error`}
+        aria-invalid={!isValid}
+        aria-describedby={isValid && !ambiguity ? undefined : `${id}-error`}
         onInput={(event) => setDraft({ of: value, text: event.currentTarget.value })}
-        onChange={() => isFine && number !== value && onChange(number)}
+        onChange={() => isValid && number !== value && onChange(number)}
       />
-      {(!isFine || ambiguity) && (
+      {(!isValid || ambiguity) && (
         <p class="quiet" id={`${id}-error`}>
-          {[ambiguity, !isFine && `${isInteger ? 'Enter a whole number' : 'Enter a number'} from ${least} to ${most}.`]
+          {[ambiguity, !isValid && `${isInteger ? 'Enter a whole number' : 'Enter a number'} from ${min} to ${max}.`]
             .filter(Boolean)
             .join(' ')}
         </p>
@@ -47,29 +48,29 @@ export function LabNumberField({ label, value, range: [least, most], isInteger =
   );
 }
 
-interface LabSpanProps {
+interface LabRangeFieldProps {
   readonly legend: string;
   readonly value: NumericRange;
   readonly range: NumericRange;
   readonly onChange: (value: NumericRange) => void;
 }
 
-/** The least and the most of something; whichever is changed, the other makes room. */
-export function LabRangeField({ legend, value: [least, most], range, onChange }: LabSpanProps) {
+/** Fields for a minimum and a maximum. If one is moved past the other, the other moves with it. */
+export function LabRangeField({ legend, value: [min, max], range, onChange }: LabRangeFieldProps) {
   return (
     <fieldset class={styles.span}>
       <legend class={styles.label}>{legend}</legend>
       <LabNumberField
         label="Minimum"
-        value={least}
+        value={min}
         range={range}
-        onChange={(next) => onChange([next, Math.max(next, most)])}
+        onChange={(newMin) => onChange([newMin, Math.max(newMin, max)])}
       />
       <LabNumberField
         label="Maximum"
-        value={most}
+        value={max}
         range={range}
-        onChange={(next) => onChange([Math.min(least, next), next])}
+        onChange={(newMax) => onChange([Math.min(min, newMax), newMax])}
       />
     </fieldset>
   );

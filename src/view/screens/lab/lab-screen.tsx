@@ -15,26 +15,29 @@ export const labScreen: Screen<object> = {
 
 const loadLab = async () => (await import('./lab.tsx')).Lab;
 
-/** The page without the simulator, which is loaded after the first paint. */
+/** The page's frame. The simulator is loaded lazily, after the first paint. */
 function LabView() {
-  const [protocol, setProtocol] = useState<string | undefined>(undefined);
+  const [protocolName, setProtocolName] = useState<string | undefined>(undefined);
   const [isChoosing, setChoosing] = useState(false);
-  const picker = protocol && (
+  const protocolButton = protocolName && (
     <button
       type="button"
       class={styles.protocol}
       aria-haspopup="dialog"
-      aria-label={`Protocol: ${protocol}`}
+      aria-label={`Protocol: ${protocolName}`}
       onClick={() => setChoosing(true)}
     >
-      {protocol}
+      {protocolName}
       <Icon name="chevron" />
     </button>
   );
-  const header = <PageHeader title="Lab" back={{ path: '/practise/', name: 'Practise' }} end={picker} />;
+  const header = <PageHeader title="Lab" back={{ path: '/practise/', name: 'Practise' }} end={protocolButton} />;
   return (
     <StudyFrame class={styles.page} hue="indigo" header={header}>
-      <Deferred load={loadLab} props={{ onProtocol: setProtocol, isChoosing, onChosen: () => setChoosing(false) }} />
+      <Deferred
+        load={loadLab}
+        props={{ onProtocol: setProtocolName, isChoosing, onChosen: () => setChoosing(false) }}
+      />
     </StudyFrame>
   );
 }

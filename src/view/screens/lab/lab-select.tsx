@@ -12,9 +12,9 @@ export function LabSelect({ label, options, value, onChange }: LabSelectProps) {
     <label class={styles.field}>
       <span class={styles.label}>{label}</span>
       <select class={styles.number} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
-        {options.map(([each, words]) => (
-          <option key={each} value={each}>
-            {words}
+        {options.map(([optionValue, optionLabel]) => (
+          <option key={optionValue} value={optionValue}>
+            {optionLabel}
           </option>
         ))}
       </select>

@@ -1,6 +1,6 @@
 /**
- * The lab's state: a set-up, the run that is made of it, the moment that is looked at, and the question that the reader
- * has asked. The run itself is no signal, because it changes in every frame.
+ * The lab's state: the settings, the run built from them, the moment being viewed and any active what-if question. The
+ * run itself isn't a signal, because it changes on every frame.
  */
 import { batch, signal } from '@preact/signals';
 import type { WhatIf } from '#content/simulations/what-if.ts';
@@ -11,52 +11,54 @@ import { getLabMoment, type LabMoment } from '#simulation/lab/moment.ts';
 import type { StartedRun } from '#simulation/lab/start-run.ts';
 import type { CatalogEntry } from '#simulation/protocols/kit/catalog-entry.ts';
 
-/** How far a run has come, for what is not drawn in every frame. */
+/** A run and how far it has got, for components that don't render on every frame. */
 export interface RunProgress extends StartedRun {
-  /** Changes whenever the run has moved on. */
+  /** The number of moves so far, which changes whenever the run advances. */
   readonly count: number;
 }
 
-/** A question about the cluster, from the guess to the answer. */
+/** The state of a what-if question, from when it's asked until its answer has been shown. */
 export interface ActiveWhatIf {
   readonly whatIf: WhatIf;
-  /** The option that the reader has chosen. */
+  /** The option that the learner chose, or `null` if they haven't guessed yet. */
   readonly guess: string | null;
+  /** Whether the run has reached the answer. */
   readonly isAnswered: boolean;
 }
 
 export type LabState = ReturnType<typeof createLabState>;
 
-export function createLabState(entries: readonly CatalogEntry[], first: LabSettings) {
-  const settings = signal(first);
-  /** Why the settings make no cluster, or why a link does not lead where it did, in a sentence. */
+export function createLabState(entries: readonly CatalogEntry[], initialSettings: LabSettings) {
+  const settings = signal(initialSettings);
+  /** A sentence that says why the settings are invalid, or why a link no longer leads to the same moment. */
   const error = signal<string | null>(null);
   const progress = signal<RunProgress | null>(null);
   const isPlaying = signal(false);
+  /** The active what-if question, if any. */
   const asked = signal<ActiveWhatIf | null>(null);
-  /** The place among the kept happenings that is looked at, or `null` for the latest. */
+  /** The index of the history entry being viewed, or `null` for the latest moment. */
   const looked = signal<number | null>(null);
-  /** The virtual time that is drawn. It changes in every frame, so only what moves may read it. */
+  /** The virtual time being drawn. It changes on every frame, so only animated components may read it. */
   const time = signal(0);
-  /** Whether the reader has asked for the next event, and none has come. */
+  /** Whether the learner asked for the next event and none happened. */
   const isQuiet = signal(false);
-  /** The reader's own run, while a question has put another cluster on the board. */
+  /** The settings that restore the learner's own run, while a what-if question has another cluster on the board. */
   const own = signal<LabSettings | null>(null);
   /** Whether the lab is showing its introduction, with a run that the learner hasn't touched. */
   const isIntro = signal(false);
 
   /** The comparison that the run on the board belongs to. */
   const comparison = signal<RunComparison | null>(null);
-  /** Whether a link has led to the comparison itself, and the reader has not closed it yet. */
+  /** Whether a link opened the comparison dialog itself, and the learner hasn't closed it yet. */
   const isComparisonLinked = signal(false);
 
-  /** The moment that is looked at. Reading it subscribes to nothing. */
+  /** Returns the moment being viewed, without subscribing to any signal. */
   const moment = (): LabMoment | null => {
-    const shown = progress.peek();
-    return shown && getLabMoment(shown, looked.peek(), time.peek());
+    const currentProgress = progress.peek();
+    return currentProgress && getLabMoment(currentProgress, looked.peek(), time.peek());
   };
 
-  /** Draws a run as it stands now. Without an argument, that is the run that was shown last. */
+  /** Updates the signals so that a run is drawn in its current state. Defaults to the run that's already shown. */
   const show = (started: StartedRun | null = progress.peek()): void => {
     batch(() => {
       progress.value = started && { setUp: started.setUp, run: started.run, count: started.run.moveCount() };
@@ -65,29 +67,31 @@ export function createLabState(entries: readonly CatalogEntry[], first: LabSetti
     });
   };
 
-  /** Looks at the moment of a kept happening, or with -1 at the one before the first. */
+  /** Moves the view to the history entry at `index`, or to just before the first entry if `index` is -1. */
   const lookAt = (index: number): void => {
-    const kept = progress.peek()?.run.history() ?? [];
-    looked.value = index >= kept.length - 1 ? null : Math.max(-1, index);
-    time.value = kept[index]?.at ?? (kept.length < (progress.peek()?.count ?? 0) ? (kept[0]?.at ?? 0) : 0);
+    const history = progress.peek()?.run.history() ?? [];
+    looked.value = index >= history.length - 1 ? null : Math.max(-1, index);
+    // Without an entry, the time is 0, or that of the oldest entry if earlier ones have been dropped from the history.
+    time.value = history[index]?.at ?? (history.length < (progress.peek()?.count ?? 0) ? (history[0]?.at ?? 0) : 0);
     show();
   };
 
-  const begin = (next: LabSettings): void => {
+  /** Starts a new run with the given settings. */
+  const begin = (nextSettings: LabSettings): void => {
     isPlaying.value = false;
     asked.value = null;
     own.value = null;
     isIntro.value = false;
     looked.value = null;
-    const start = startRunWithComparison(entries, next);
-    comparison.value = start.comparison;
-    isComparisonLinked.value = start.comparison !== null && next.changed === undefined;
-    error.value = start.error;
-    settings.value = start.settings;
-    show(start.started);
+    const startResult = startRunWithComparison(entries, nextSettings);
+    comparison.value = startResult.comparison;
+    isComparisonLinked.value = startResult.comparison !== null && nextSettings.changed === undefined;
+    error.value = startResult.error;
+    settings.value = startResult.settings;
+    show(startResult.started);
   };
 
-  begin(first);
+  begin(initialSettings);
   return {
     entries,
     settings,

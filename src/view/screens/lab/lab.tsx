@@ -13,14 +13,14 @@ import { getLabGuide } from '#simulation/lab/guides/guides.ts';
 import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 
 interface LabProps {
-  /** Tells the page which protocol is on the board, by its name. */
+  /** Gives the page the name of the protocol on the board. */
   readonly onProtocol: (name: string | undefined) => void;
-  /** Whether the list of protocols is open. Its button is in the page's header. */
+  /** Whether the protocol dialog is open. Its button is in the page's header. */
   readonly isChoosing: boolean;
   readonly onChosen: () => void;
 }
 
-/** The lab itself, once all protocols have been loaded. */
+/** Loads all the protocols, and then renders the lab. */
 export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   const { content, navigation } = useServices();
   const [loaded, setLoaded] = useState<{ readonly model: LabModel; readonly whatIfs: readonly WhatIf[] } | null>(null);
@@ -29,23 +29,23 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   useEffect(() => {
     const load = async () => {
       const [entries, { whatIfs }] = await Promise.all([
-        Promise.all(Object.values(protocolCatalog).map((entry) => entry())),
+        Promise.all(Object.values(protocolCatalog).map((loadEntry) => loadEntry())),
         content.whatIfs(),
       ]);
-      const given = readInitialLabSettings(navigation);
-      const model = createLabModel(entries, given);
-      const question = whatIfs.find(({ id }) => id === given?.ask);
-      if (question) model.ask(question);
-      // Whoever follows a link wants to see the moment that it leads to.
-      if (given === undefined && hasMotion) model.play();
+      const linkedSettings = readInitialLabSettings(navigation);
+      const model = createLabModel(entries, linkedSettings);
+      const linkedWhatIf = whatIfs.find(({ id }) => id === linkedSettings?.ask);
+      if (linkedWhatIf) model.ask(linkedWhatIf);
+      // Only the introduction plays automatically. Someone who follows a link wants to see the moment that it leads to.
+      if (linkedSettings === undefined && hasMotion) model.play();
       setLoaded({ model, whatIfs });
     };
     load().catch(() => setUnavailable(true));
   }, []);
-  useSettingsInAddress(loaded?.model);
+  useSettingsInUrl(loaded?.model);
   useSaveRunOnLeave(loaded?.model);
-  const name = loaded ? nameOf(loaded.model) : undefined;
-  useEffect(() => onProtocol(name), [name]);
+  const protocolName = loaded ? formatProtocolName(loaded.model) : undefined;
+  useEffect(() => onProtocol(protocolName), [protocolName]);
   if (isUnavailable) {
     return <p>The protocols haven’t been downloaded to this device yet. Connect to the internet and reload.</p>;
   }
@@ -59,25 +59,30 @@ export function Lab({ onProtocol, isChoosing, onChosen }: LabProps) {
   );
 }
 
-/** With the options that the reader has switched on, such as "Raft + Pre-Vote", because the board does not show them. */
-function nameOf({ entries, settings }: LabModel): string {
+/** Includes the options that the learner has enabled, as in "Raft + Pre-Vote", because the board doesn't show them. */
+function formatProtocolName({ entries, settings }: LabModel): string {
   const { protocol, options } = settings.value;
   const entry = entries.find(({ id }) => id === protocol);
-  const switched = Object.keys(getLabGuide(protocol).switches ?? {}).filter((option) => options?.[option] === true);
+  const enabledOptions = Object.keys(getLabGuide(protocol).switches ?? {}).filter(
+    (option) => options?.[option] === true,
+  );
   if (entry === undefined) return 'Choose one';
-  return [entry.name, ...switched.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
+  return [entry.name, ...enabledOptions.map((option) => entry.optionFields?.[option]?.label)].join(' + ');
 }
 
-/** The address names the set-up, so that going back and bookmarks lead to it again. The introduction has none. */
-function useSettingsInAddress(model: LabModel | undefined): void {
+/**
+ * Keeps the settings in the URL's fragment, so that Back and bookmarks restore them. The introduction has no fragment.
+ * Also pauses the run on unmount.
+ */
+function useSettingsInUrl(model: LabModel | undefined): void {
   const settings = model?.isIntro.value ? undefined : model?.settings.value;
   useUrlSync({
     fragment: settings && serialiseLabSettings(settings),
     onChange: ({ fragment }) => {
-      const named = parseLabFragment(fragment);
-      if (!model || !named) return;
-      if (model.isIntro.peek() || serialiseLabSettings(named) !== serialiseLabSettings(model.settings.peek()))
-        model.change(named);
+      const linkedSettings = parseLabFragment(fragment);
+      if (!model || !linkedSettings) return;
+      if (model.isIntro.peek() || serialiseLabSettings(linkedSettings) !== serialiseLabSettings(model.settings.peek()))
+        model.change(linkedSettings);
     },
   });
   useLayoutEffect(() => () => model?.pause(), [model]);

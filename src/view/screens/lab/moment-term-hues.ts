@@ -2,7 +2,7 @@ import { assignTermHues } from '#content/figures/term-hues.ts';
 import { getLeadershipStatus, getNodeSummary } from '#simulation/lab/guides/guide.ts';
 import type { LabMoment } from '#simulation/lab/moment.ts';
 
-/** The colour of every term that a node is in or has in its log, so that the ring and the logs agree. */
+/** Assigns a colour to every term that a node is in or has in its log, so that the ring and the logs agree. */
 export function getMomentTermHues({ setUp, world }: LabMoment): Record<string, string> {
   const terms = setUp.order.flatMap((node) => [
     getLeadershipStatus(setUp, world, node)?.term ?? 0,

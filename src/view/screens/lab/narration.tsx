@@ -4,51 +4,57 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import type { LabModel } from './lab-model.ts';
 import styles from './lab-screen.module.css';
 
-/** The last event that mattered up to the moment that is looked at, with its cause. */
+/** Returns the text of the last event up to the moment being viewed, including its cause, or a fallback message. */
 export function getLabNarration(model: LabModel): string {
   const moment = model.moment();
   if (moment === null) return '';
   const { setUp, run, cursor } = moment;
-  const told = run.history().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
-  const isAtStart = told === undefined && run.history().length === run.moveCount();
+  const lastEventText = run.history().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
+  const isAtStart = lastEventText === undefined && run.history().length === run.moveCount();
   const about = setUp.guide.about ?? 'Nothing has happened yet.';
-  if (!model.isQuiet.peek()) return told ?? (isAtStart ? about : 'There have only been routine messages recently.');
+  if (!model.isQuiet.peek())
+    return lastEventText ?? (isAtStart ? about : 'There have only been routine messages recently.');
   return run.hasEnded()
     ? 'The run is over, because there are no events left.'
     : 'There have only been routine messages for a while. Tap a node to cause a fault, or repair one.';
 }
 
-/** Whether the run stands where a question has been answered. */
+/** Whether the view is at the moment at which the what-if question was answered. */
 export function isAtWhatIfAnswer(model: LabModel): boolean {
   const asked = model.asked.peek();
   return asked?.isAnswered === true && model.moment()?.at === asked.whatIf.until;
 }
 
-/** While the run plays, screen readers hear each event, and the run waits for as long as it takes to read it. */
+/**
+ * Shows the latest event. During playback, each event is announced to screen readers, and the run waits for as long as
+ * the event takes to read.
+ */
 export function LabNarration({
   model,
   words,
 }: {
   readonly model: LabModel;
+  /** Lets the parent move the focus to the narration. */
   readonly words: Ref<HTMLParagraphElement>;
 }) {
   const isQuiet = model.isQuiet.value;
   const text = model.progress.value && getLabNarration(model);
   const asked = model.asked.value;
-  // A question and its answer need the room, and say more than the last event does.
-  const isCovered =
+  // Hide the narration for a what-if question and its answer, which need the space and say more than the last event.
+  const isHidden =
     asked !== null && (asked.guess === null ? model.moment()?.at === asked.whatIf.from : isAtWhatIfAnswer(model));
   useEffect(() => {
     if (text && model.isPlaying.peek()) announce(text);
   }, [text]);
-  // This effect comes second, so that a broken rule replaces the sentence about its event.
-  useSpokenViolation(model);
+  // This effect comes second, so that a violation's announcement replaces the announcement of its event.
+  useViolationAnnouncement(model);
   return (
     <p
       class={styles.narration}
-      hidden={isCovered}
+      hidden={isHidden}
       data-narration
       data-quiet={isQuiet}
+      // Long text gets a smaller font.
       data-long={(text?.length ?? 0) > 104}
       ref={words}
     >
@@ -57,12 +63,13 @@ export function LabNarration({
   );
 }
 
-/** Screen readers hear that a rule is broken. */
-function useSpokenViolation(model: LabModel): void {
+/** Announces an invariant violation to screen readers once the view has reached it. */
+function useViolationAnnouncement(model: LabModel): void {
   const run = model.progress.value?.run;
   const violation = run?.violation();
-  const isSeen = run && violation && run.moveCount() - run.history().length + model.cursor.value + 1 >= violation.step;
+  const isReached =
+    run && violation && run.moveCount() - run.history().length + model.cursor.value + 1 >= violation.step;
   useEffect(() => {
-    if (isSeen) announce(`${getLabNarration(model)} ${violation.invariant} is violated: ${violation.why}`);
-  }, [isSeen && violation]);
+    if (isReached) announce(`${getLabNarration(model)} ${violation.invariant} is violated: ${violation.why}`);
+  }, [isReached && violation]);
 }

@@ -3,19 +3,19 @@ import type { LabMoment } from '#simulation/lab/moment.ts';
 import { computePlaybackRate, estimateEventReadingMs } from '#simulation/lab/playback-rate.ts';
 import type { LabState } from './lab-state.ts';
 
-/** What stands still is drawn this often while the run plays, and at every event. */
-const DRAW_EVERY_MS = 150;
-/** A tab that slept does not catch up. */
-const LONGEST_FRAME_MS = 50;
-/** If so many moves in a row change nothing, the cluster has settled. */
-const QUIET_MOVES = 400;
+/** During playback, the parts that aren't animated are redrawn at this interval, and at every event. */
+const REDRAW_INTERVAL_MS = 150;
+/** Caps the time played in one frame, so that a tab that was asleep doesn't catch up. */
+const MAX_FRAME_MS = 50;
+/** After this many moves in a row without an event, the cluster counts as settled. */
+const MAX_QUIET_MOVES = 400;
 const SPEEDS = [1, 3, 0.5] as const;
 
-/** The controls of the player: play, pause, step, seek, speed, and from one event to the next. */
+/** Creates the playback actions: play, pause, step, seek, change speed, and go to the next or previous event. */
 export function createLabPlayback(state: LabState) {
   const { progress, isPlaying, looked, lookAt, show } = state;
   const speed = signal<number>(SPEEDS[0]);
-  const player = framePlayer(state, () => speed.peek());
+  const player = createFramePlayer(state, () => speed.peek());
   const pause = (): void => {
     isPlaying.value = false;
     show();
@@ -26,31 +26,32 @@ export function createLabPlayback(state: LabState) {
   };
   return {
     speed,
-    /** The position among the kept happenings that is looked at. -1 is before the first. */
+    /** The index of the history entry being viewed, or -1 for just before the first entry. */
     cursor: computed(() => looked.value ?? (progress.value?.run.history().length ?? 0) - 1),
-    /** Goes on from the moment that is looked at. What has happened already is shown again. */
+    /** Resumes from the moment being viewed. Any moves that have already been made after it are replayed. */
     play: (): void => {
-      const shown = progress.peek();
+      const currentProgress = progress.peek();
       player.goOn();
-      if (shown !== null && (!shown.run.hasEnded() || looked.peek() !== null)) isPlaying.value = true;
+      if (currentProgress !== null && (!currentProgress.run.hasEnded() || looked.peek() !== null))
+        isPlaying.value = true;
     },
     pause,
     changeSpeed: (): void => {
-      speed.value = SPEEDS[(SPEEDS.findIndex((each) => each === speed.peek()) + 1) % SPEEDS.length] ?? 1;
+      speed.value = SPEEDS[(SPEEDS.findIndex((candidate) => candidate === speed.peek()) + 1) % SPEEDS.length] ?? 1;
     },
     step: (): void => {
       const index = looked.peek();
       if (index !== null) return seek(index + 1);
       const run = progress.peek()?.run;
-      const end = endOfQuestion(state);
-      if (end === Infinity || run?.isDue(end)) run?.step();
-      else run?.advance(end, () => true);
-      noteAnswer(state);
+      const answerTime = getAnswerTime(state);
+      if (answerTime === Infinity || run?.isDue(answerTime)) run?.step();
+      else run?.advance(answerTime, () => true);
+      revealAnswerIfReached(state);
       pause();
     },
     nextEvent: (): void => {
       isPlaying.value = false;
-      nextEvent(state);
+      goToNextEvent(state);
     },
     previousEvent: (): void => {
       const moment = state.moment();
@@ -62,94 +63,102 @@ export function createLabPlayback(state: LabState) {
   };
 }
 
-function nextEvent(state: LabState): void {
+function goToNextEvent(state: LabState): void {
   const moment = state.moment();
   if (moment === null) return;
   const { run, cursor } = moment;
-  const known = run.history().findIndex(({ event }, index) => event !== null && index > cursor);
-  if (known >= 0) return state.lookAt(known);
-  const limit = run.moveCount() + QUIET_MOVES;
-  const isFound = run.advanceToEvent(endOfQuestion(state), () => run.moveCount() < limit);
-  const isAnswered = noteAnswer(state);
+  const historyIndex = run.history().findIndex(({ event }, index) => event !== null && index > cursor);
+  if (historyIndex >= 0) return state.lookAt(historyIndex);
+  const moveLimit = run.moveCount() + MAX_QUIET_MOVES;
+  const hasFoundEvent = run.advanceToEvent(getAnswerTime(state), () => run.moveCount() < moveLimit);
+  const isAnswered = revealAnswerIfReached(state);
   state.lookAt(Infinity);
-  state.isQuiet.value = !isFound && !isAnswered;
+  state.isQuiet.value = !hasFoundEvent && !isAnswered;
 }
 
-/** Makes the function that lets time pass. Its `isLate` says whether this frame has used up its share. */
-function framePlayer(state: LabState, speed: () => number) {
-  let sinceDrawnMs = 0;
-  /** How much longer the last event has to stay. */
+/**
+ * Creates the `frame` function that advances the run on each animation frame. Its `isOverBudget` callback says whether
+ * the frame has used up its time.
+ */
+function createFramePlayer(state: LabState, getSpeed: () => number) {
+  let msSinceRedraw = 0;
+  /** How much longer the last event has to stay on screen, so that it can be read. */
   let holdMs = 0;
-  /** The last move that the player has seen. If the reader has made one since, that one has to be read too. */
-  let seen: object | undefined;
-  const lastMove = () => {
+  /** The last move that playback has seen. If the learner has made a move since, that needs reading time too. */
+  let lastSeenMove: object | undefined;
+  const getLastMove = () => {
     const moment = state.moment();
     return moment?.run.history()[moment.cursor];
   };
-  const frame = (elapsedMs: number, isLate: () => boolean): void => {
+  const frame = (elapsedMs: number, isOverBudget: () => boolean): void => {
     const moment = state.moment();
     if (moment === null || !state.isPlaying.peek()) return;
-    if (lastMove() !== seen) holdMs = estimateEventReadingMs(lastMove()?.event);
-    const playedMs = Math.min(elapsedMs, LONGEST_FRAME_MS) * speed();
+    if (getLastMove() !== lastSeenMove) holdMs = estimateEventReadingMs(getLastMove()?.event);
+    const playedMs = Math.min(elapsedMs, MAX_FRAME_MS) * getSpeed();
     holdMs -= playedMs;
-    sinceDrawnMs += elapsedMs;
+    msSinceRedraw += elapsedMs;
     const until = moment.at + playedMs * computePlaybackRate(moment, holdMs > 0);
-    const play = state.looked.peek() === null ? playOn : replay;
-    const isEvent = play(state, moment, { until, isHeld: holdMs > 0, isOverBudget: isLate });
-    seen = lastMove();
-    if (isEvent) holdMs = estimateEventReadingMs(lastMove()?.event);
-    if (!isEvent && state.isPlaying.peek() && sinceDrawnMs < DRAW_EVERY_MS) return;
-    sinceDrawnMs = 0;
+    const play = state.looked.peek() === null ? playLive : replayHistory;
+    const hasReachedEvent = play(state, moment, { until, isHeld: holdMs > 0, isOverBudget });
+    lastSeenMove = getLastMove();
+    if (hasReachedEvent) holdMs = estimateEventReadingMs(getLastMove()?.event);
+    if (!hasReachedEvent && state.isPlaying.peek() && msSinceRedraw < REDRAW_INTERVAL_MS) return;
+    msSinceRedraw = 0;
     state.show();
   };
-  const goOn = (): void => {
+  /** Skips any remaining reading time, so that playback resumes at once. */
+  const resume = (): void => {
     holdMs = 0;
-    seen = lastMove();
+    lastSeenMove = getLastMove();
   };
-  return { frame, goOn };
+  return { frame, goOn: resume };
 }
 
-interface Stretch {
+interface FrameLimits {
+  /** The virtual time to play up to. */
   readonly until: number;
-  /** While an event is being read, messages may creep on, but no move is made. */
+  /** Whether an event is being read. Messages may keep creeping forward meanwhile, but no move is made. */
   readonly isHeld: boolean;
   readonly isOverBudget: () => boolean;
 }
 
-/** Plays the run itself, or the answer to the open question. Returns whether it has come to an event. */
-function playOn(state: LabState, { run }: LabMoment, { until, isHeld, isOverBudget }: Stretch): boolean {
-  const end = Math.min(until, endOfQuestion(state));
-  if (isHeld && run.isDue(end)) return false;
-  const isAsked = endOfQuestion(state) < Infinity;
-  const hadBroken = run.violation() !== null;
-  const isEvent = run.advanceToEvent(end, () => !isOverBudget());
+/** Makes new moves, going no further than the answer to a what-if question. Returns whether it reached an event. */
+function playLive(state: LabState, { run }: LabMoment, { until, isHeld, isOverBudget }: FrameLimits): boolean {
+  const endTime = Math.min(until, getAnswerTime(state));
+  if (isHeld && run.isDue(endTime)) return false;
+  const isPlayingAnswer = getAnswerTime(state) < Infinity;
+  const hadViolation = run.violation() !== null;
+  const hasReachedEvent = run.advanceToEvent(endTime, () => !isOverBudget());
   state.time.value = run.now();
-  const isOver = isAsked ? noteAnswer(state) : run.hasEnded() || (!hadBroken && run.violation() !== null);
-  if (isOver) state.isPlaying.value = false;
-  return isEvent;
+  const shouldStop = isPlayingAnswer
+    ? revealAnswerIfReached(state)
+    : run.hasEnded() || (!hadViolation && run.violation() !== null);
+  if (shouldStop) state.isPlaying.value = false;
+  return hasReachedEvent;
 }
 
-function replay(state: LabState, { run, cursor }: LabMoment, { until, isHeld }: Stretch): boolean {
-  const next = run.history()[cursor + 1];
-  if (next && next.at > until) state.time.value = until;
-  if (next === undefined || next.at > until || isHeld) return false;
+/** Plays moves that are already in the history. Returns whether it reached an event. */
+function replayHistory(state: LabState, { run, cursor }: LabMoment, { until, isHeld }: FrameLimits): boolean {
+  const nextEntry = run.history()[cursor + 1];
+  if (nextEntry && nextEntry.at > until) state.time.value = until;
+  if (nextEntry === undefined || nextEntry.at > until || isHeld) return false;
   state.lookAt(cursor + 1);
-  // A run that broke a rule with its last move has come to its point.
+  // If the run ends in a violation, stop there, because that's what it was meant to show.
   if (state.looked.peek() === null && run.violation() !== null) state.isPlaying.value = false;
-  return next.event !== null;
+  return nextEntry.event !== null;
 }
 
-/** When the answer that is being played is complete. */
-function endOfQuestion({ asked }: LabState): number {
+/** Returns the virtual time at which the answer being played is complete, or `Infinity` if none is being played. */
+function getAnswerTime({ asked }: LabState): number {
   const question = asked.peek();
   return question === null || question.guess === null || question.isAnswered ? Infinity : question.whatIf.until;
 }
 
-/** Shows the answer if the run has come far enough, and returns whether it has. */
-function noteAnswer(state: LabState): boolean {
+/** Marks the what-if question as answered if the run has got far enough, and returns whether it did. */
+function revealAnswerIfReached(state: LabState): boolean {
   const question = state.asked.peek();
   const run = state.progress.peek()?.run;
-  if (!question || !run || run.now() < endOfQuestion(state) || run.isDue(run.now())) return false;
+  if (!question || !run || run.now() < getAnswerTime(state) || run.isDue(run.now())) return false;
   state.asked.value = { ...question, isAnswered: true };
   return true;
 }

@@ -12,16 +12,16 @@ interface ProtocolDialogProps {
 
 export function ProtocolDialog({ model, onClose }: ProtocolDialogProps): VNode {
   useLayoutEffect(model.pause, []);
-  const current = model.settings.value.protocol;
+  const currentProtocol = model.settings.value.protocol;
   const choose = (protocol: string): void => {
-    if (protocol !== current || model.progress.peek() === null) model.chooseProtocol(protocol);
+    if (protocol !== currentProtocol || model.progress.peek() === null) model.chooseProtocol(protocol);
     onClose();
   };
   return (
     <Dialog title="Choose a protocol" isOpen onClose={onClose}>
       <div class={styles.tiles}>
         {model.entries.map(({ id, name }) => (
-          <Button key={id} isPressed={id === current} onClick={() => choose(id)}>
+          <Button key={id} isPressed={id === currentProtocol} onClick={() => choose(id)}>
             {name}
           </Button>
         ))}

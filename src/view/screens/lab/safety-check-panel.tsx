@@ -10,36 +10,40 @@ import type { HistoryViolation } from '#simulation/lab/violations.ts';
 import { formatOperationLabel, formatViolationReason } from '#simulation/lab/lab-text.ts';
 import { moveFocus } from '#view/ui/layout/focus.ts';
 
-/** How many worlds the search for a broken rule may look at, and how long the search for another run keeps the page busy. */
-const MOST_WORLDS = 50_000;
+/** The most worlds that the search for a violation may visit. */
+const MAX_SEARCH_WORLDS = 50_000;
+/** How long the search for another run may block the main thread at a time. */
 const SLICE_MS = 30;
 
-interface VerdictPartProps {
+interface SafetyCheckPanelProps {
   readonly model: LabModel;
   readonly progress: RunProgress;
 }
 
-/** What went wrong, if something did. If a rule is missing or the set-up is unsafe, it also offers a run in which that does harm. */
-export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPartProps) {
-  const words = useRef<HTMLParagraphElement>(null);
-  /** A button that has put a run on the board disappears, so the focus goes to the sentence about that run. */
-  const focusWords = () => void setTimeout(() => moveFocus(words.current));
+/**
+ * Reports the run's violation, if it has one. If a rule is broken or the configuration is unsafe, it also offers a run
+ * in which that causes harm.
+ */
+export function SafetyCheckPanel({ model, progress: { setUp, run } }: SafetyCheckPanelProps) {
+  const messageRef = useRef<HTMLParagraphElement>(null);
+  /** A button disappears once it has put a run on the board, so move the focus to the message about that run. */
+  const focusMessage = () => void setTimeout(() => moveFocus(messageRef.current));
   const violation = run.violation();
-  const missing = setUp.entry.brokenRules[setUp.settings.broken ?? ''];
-  /** The position of the move that broke something among those that are kept. */
-  const index = violation ? run.history().length - 1 - (run.moveCount() - violation.step) : -1;
-  const isSeen = violation !== null && model.cursor.value >= index;
-  const isPast = isSeen && index >= 0 && model.cursor.value > index;
-  const isLooking = useShortestRun(model, { setUp, run });
-  // A verdict would first give away the answer to a question, and then repeat it and cover the board on a phone.
+  const brokenRule = setUp.entry.brokenRules[setUp.settings.broken ?? ''];
+  /** The index in the run's history of the move that caused the violation. */
+  const violationIndex = violation ? run.history().length - 1 - (run.moveCount() - violation.step) : -1;
+  const isViolationReached = violation !== null && model.cursor.value >= violationIndex;
+  const isPastViolation = isViolationReached && violationIndex >= 0 && model.cursor.value > violationIndex;
+  const isAwaitingSearch = useShortestRun(model, { setUp, run });
+  // During a what-if question, this panel would give away the answer, and then repeat it and cover a phone's board.
   const asked = model.asked.value;
   const isInQuestion = asked !== null && (!asked.isAnswered || run.now() <= asked.whatIf.until);
   const { assessment } = setUp;
   const warning = assessment?.kind === 'sound' || asked !== null ? null : assessment;
-  if (isInQuestion || (!isSeen && missing === undefined && warning === null)) return null;
+  if (isInQuestion || (!isViolationReached && brokenRule === undefined && warning === null)) return null;
   return (
-    <section class={styles.verdict} data-tone={isSeen ? 'bad' : 'plain'} aria-label="Safety check">
-      {isSeen ? (
+    <section class={styles.verdict} data-tone={isViolationReached ? 'bad' : 'plain'} aria-label="Safety check">
+      {isViolationReached ? (
         <>
           <p>
             <b>{formatViolationReason(violation.why)}</b> That violates “{violation.invariant}”.
@@ -47,39 +51,41 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPar
           {violation.history && (
             <Disclosure summary="What the clients saw">
               <p>{violation.history.explanation}</p>
-              <History violation={violation.history} names={setUp.names} />
+              <ClientHistoryDiagram violation={violation.history} names={setUp.names} />
             </Disclosure>
           )}
         </>
       ) : (
-        <p ref={words} tabIndex={-1}>
-          {warning ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}` : `Broken rule: ${missing}`}
-          {violation ? ' Step through the run to see what goes wrong.' : !warning && noHarmYet(isLooking)}
+        <p ref={messageRef} tabIndex={-1}>
+          {warning ? `${warning.kind === 'unsafe' ? 'Unsafe: ' : ''}${warning.text}` : `Broken rule: ${brokenRule}`}
+          {violation
+            ? ' Step through the run to see what goes wrong.'
+            : !warning && describeNoHarmYet(isAwaitingSearch)}
         </p>
       )}
       <div class={styles.offers}>
-        {isPast && (
-          <Button variant="quiet" onClick={() => model.seek(index)}>
+        {isPastViolation && (
+          <Button variant="quiet" onClick={() => model.seek(violationIndex)}>
             Go to that step
           </Button>
         )}
         {warning?.kind === 'unsafe' && !violation && (
-          <Button variant="quiet" onClick={() => (model.showUnsafeRun(), focusWords())}>
+          <Button variant="quiet" onClick={() => (model.showUnsafeRun(), focusMessage())}>
             Show the run that breaks it
           </Button>
         )}
-        {/* While a run that breaks it is being watched, the board needs the room. */}
-        {missing !== undefined && !model.isPlaying.value && (isSeen || !violation) && (
+        {/* While the learner is watching a harmful run, the board needs the space. */}
+        {brokenRule !== undefined && !model.isPlaying.value && (isViolationReached || !violation) && (
           <Button
             variant="quiet"
             isDisabled={model.isSearching.value}
-            onClick={() => void findAnother(model).then(focusWords)}
+            onClick={() => void findAnotherRun(model).then(focusMessage)}
           >
             {model.isSearching.value ? (
               'Trying other runs'
             ) : (
               <span>
-                Find another run <span class={isPast ? 'hidden-text' : undefined}>that breaks it</span>
+                Find another run <span class={isPastViolation ? 'hidden-text' : undefined}>that breaks it</span>
               </span>
             )}
           </Button>
@@ -89,68 +95,79 @@ export function SafetyCheckPanel({ model, progress: { setUp, run } }: VerdictPar
   );
 }
 
-const noHarmYet = (isLooking: boolean): string =>
-  isLooking ? ' Looking for the run that breaks it.' : ' It hasn’t done any harm so far.';
+const describeNoHarmYet = (isAwaitingSearch: boolean): string =>
+  isAwaitingSearch ? ' Looking for the run that breaks it.' : ' It hasn’t done any harm so far.';
 
 /**
- * A rule is best understood from a run that goes wrong without it, so that run is the first one, unless the board shows one
- * of two compared runs. Returns whether the board is waiting for the search.
+ * When a rule is broken, shows the shortest run that goes wrong, because that's the best way to understand the rule.
+ * Does nothing if the board shows one of two compared runs. Returns whether the board is waiting for the search.
  */
 function useShortestRun(model: LabModel, { setUp, run }: StartedRun): boolean {
   const { searches } = useServices();
   const { protocol, broken } = setUp.settings;
-  const [isLooking, setLooking] = useState(false);
+  const [isSearching, setSearching] = useState(false);
   useEffect(() => {
     if (broken === undefined || run.moveCount() > 0 || model.asked.value !== null) return;
-    const compared = model.comparison.peek();
-    if (compared?.setUp === setUp || compared?.original.setUp === setUp) return;
-    const told = setUp.entry.harmfulRuns?.[broken];
-    if (told) return model.showHarm(told);
-    const search = new AbortController();
-    const question = { protocol, broken, limit: MOST_WORLDS };
-    setLooking(true);
-    void searches.run(question, { signal: search.signal, onProgress: () => undefined }).then((outcome) => {
-      if (!search.signal.aborted) setLooking(false);
+    const comparison = model.comparison.peek();
+    if (comparison?.setUp === setUp || comparison?.original.setUp === setUp) return;
+    const script = setUp.entry.harmfulRuns?.[broken];
+    if (script) return model.showHarm(script);
+    const controller = new AbortController();
+    const request = { protocol, broken, limit: MAX_SEARCH_WORLDS };
+    setSearching(true);
+    void searches.run(request, { signal: controller.signal, onProgress: () => undefined }).then((outcome) => {
+      if (!controller.signal.aborted) setSearching(false);
       if (outcome.kind === 'found' && model.progress.peek()?.run === run && run.moveCount() === 0) {
         model.showHarm([], outcome.path);
       }
     });
     return () => {
-      search.abort();
-      setLooking(false);
+      controller.abort();
+      setSearching(false);
     };
   }, [protocol, broken, model.shortestRunsAsked.value]);
-  return isLooking && run.moveCount() === 0;
+  return isSearching && run.moveCount() === 0;
 }
 
-/** Searches in slices, so that the page still responds. */
-async function findAnother(model: LabModel): Promise<void> {
-  let start = performance.now();
+/** Searches in time slices, so that the page stays responsive. */
+async function findAnotherRun(model: LabModel): Promise<void> {
+  let sliceStart = performance.now();
   await model.findHarm(
-    () => performance.now() - start > SLICE_MS,
+    () => performance.now() - sliceStart > SLICE_MS,
     async () => {
       await new Promise((resolve) => setTimeout(resolve));
-      start = performance.now();
+      sliceStart = performance.now();
     },
   );
 }
 
-const ROW_PX = 30;
-const STEP_PX = 34;
-const NAMES_PX = 62;
+const ROW_HEIGHT_PX = 30;
+const STEP_WIDTH_PX = 34;
+const NAME_COLUMN_WIDTH_PX = 62;
 
-/** The operations as the bars that the check sees; numbers are their order, and the one without a position stands out. */
-function History({ violation, names }: { readonly violation: HistoryViolation; readonly names: readonly string[] }) {
+/**
+ * Draws each operation as a bar, as the linearisability checker sees it. The numbers give the operations' order, and
+ * the operation that doesn't fit in that order is highlighted.
+ */
+function ClientHistoryDiagram({
+  violation,
+  names,
+}: {
+  readonly violation: HistoryViolation;
+  readonly names: readonly string[];
+}) {
   const { operations, order, cannotPlace } = violation;
-  // What began after the one without a position can have no part in it.
-  const end = cannotPlace.returnedAt ?? Infinity;
-  const shown = operations.filter(({ invokedAt }) => invokedAt < end).slice(-24);
-  const first = Math.min(...shown.map(({ invokedAt }) => invokedAt));
-  const last = Math.max(...shown.map(({ returnedAt, invokedAt }) => returnedAt ?? invokedAt + 1));
-  const processes = [...new Set(shown.map(({ process }) => process))].toSorted((one, other) => one - other);
-  const x = (rank: number): number => NAMES_PX + (Math.min(rank, last + 1) - first) * STEP_PX;
-  const width = x(last + 1) + 12;
-  const height = processes.length * ROW_PX + 6;
+  // Operations that started after the highlighted one returned can't have played any part in the violation.
+  const cutoff = cannotPlace.returnedAt ?? Infinity;
+  const visibleOperations = operations.filter(({ invokedAt }) => invokedAt < cutoff).slice(-24);
+  // The checker's times are ranks: positions in the sequence of all invocations and responses.
+  const firstRank = Math.min(...visibleOperations.map(({ invokedAt }) => invokedAt));
+  const lastRank = Math.max(...visibleOperations.map(({ returnedAt, invokedAt }) => returnedAt ?? invokedAt + 1));
+  const processes = [...new Set(visibleOperations.map(({ process }) => process))].toSorted((a, b) => a - b);
+  const rankToX = (rank: number): number =>
+    NAME_COLUMN_WIDTH_PX + (Math.min(rank, lastRank + 1) - firstRank) * STEP_WIDTH_PX;
+  const width = rankToX(lastRank + 1) + 12;
+  const height = processes.length * ROW_HEIGHT_PX + 6;
   return (
     <div class={styles.history} role="group" aria-label="Client history" tabIndex={0}>
       <svg
@@ -161,17 +178,22 @@ function History({ violation, names }: { readonly violation: HistoryViolation; r
         aria-label="Each client operation, from its request to its response"
       >
         {processes.map((process, row) => (
-          <text key={process} x="0" y={row * ROW_PX + 24}>
+          <text key={process} x="0" y={row * ROW_HEIGHT_PX + 24}>
             {names[process]}
           </text>
         ))}
-        {shown.map((operation, index) => {
-          const y = processes.indexOf(operation.process) * ROW_PX + 22;
+        {visibleOperations.map((operation, index) => {
+          const y = processes.indexOf(operation.process) * ROW_HEIGHT_PX + 22;
           const position = order.get(operation);
           return (
             <g key={index} class={operation === cannotPlace ? styles.misplaced : undefined}>
-              <line x1={x(operation.invokedAt)} x2={x(operation.returnedAt ?? last + 1)} y1={y + 3} y2={y + 3} />
-              <text x={x(operation.invokedAt)} y={y - 4}>
+              <line
+                x1={rankToX(operation.invokedAt)}
+                x2={rankToX(operation.returnedAt ?? lastRank + 1)}
+                y1={y + 3}
+                y2={y + 3}
+              />
+              <text x={rankToX(operation.invokedAt)} y={y - 4}>
                 {position !== undefined && `${position}. `}
                 {formatOperationLabel(operation)}
               </text>

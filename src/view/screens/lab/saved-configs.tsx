@@ -20,20 +20,20 @@ import type { LabModel } from './lab-model.ts';
 import styles from './lab-fields.module.css';
 import { labHref, parseLabFragment } from './settings-link.ts';
 
-/** A set-up is a writing whose key is its name, and whose only field is the text of its link. */
-function createSetUpsModel(services: Services) {
+/** A saved configuration is a writing whose key is its name, and whose only field is the fragment of its link. */
+function createSavedConfigsModel(services: Services) {
   const { state, set } = createModelState({ rows: [] as readonly WritingRow[], error: null as StorageError | null });
   const queue = createWriteQueue(services, (error) => set({ error }));
   const load = async () => {
     const rows = await services.progress.rows('labSetUp');
-    if (rows.ok) set({ rows: rows.value.toSorted((one, other) => one.key.localeCompare(other.key)) });
+    if (rows.ok) set({ rows: rows.value.toSorted((a, b) => a.key.localeCompare(b.key)) });
   };
   const write = async (edit: WritingEdit | null) =>
     edit === null || queue.write(buildTextsWrittenEvents('labSetUp', [edit], createVersionId(services)));
   return {
     state,
     watch: () => loadAndWatch(services.progress, load, ['labSetUp']),
-    /** Replaces a set-up of the same name. */
+    /** Replaces any configuration with the same name. */
     save: (name: string, link: string) =>
       write(
         buildWritingEdit(
@@ -48,19 +48,19 @@ function createSetUpsModel(services: Services) {
 }
 
 export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
-  const setUps = useScreenModel(createSetUpsModel);
-  const { rows, error } = setUps.state.value;
+  const savedConfigs = useScreenModel(createSavedConfigsModel);
+  const { rows, error } = savedConfigs.state.value;
   const [name, setName] = useState('');
-  const id = useId();
+  const nameFieldId = useId();
   const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
   const save = async () => {
     setName('');
-    if (await setUps.save(name.trim(), serialiseLabSettings(model.settings.peek())))
+    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.settings.peek())))
       announce(`Saved “${name.trim()}”.`);
   };
   const remove = async (row: WritingRow) => {
-    document.getElementById(id)?.focus();
-    if (await setUps.remove(row)) announce(`Deleted “${row.key}”.`);
+    document.getElementById(nameFieldId)?.focus();
+    if (await savedConfigs.remove(row)) announce(`Deleted “${row.key}”.`);
   };
   return (
     <>
@@ -72,11 +72,11 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
         }}
       >
         <div class={styles.field}>
-          <label class={styles.label} for={id}>
+          <label class={styles.label} for={nameFieldId}>
             Configuration name
           </label>
           <input
-            id={id}
+            id={nameFieldId}
             class={styles.number}
             type="text"
             value={name}
@@ -89,7 +89,7 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
         </Button>
       </form>
       <LengthNotice text={name.trim()} limit={MAX_IDENTIFIER_CHARACTERS} />
-      <StorageNotice error={error} onRetry={() => void setUps.retry()} />
+      <StorageNotice error={error} onRetry={() => void savedConfigs.retry()} />
       <ul class={styles.faults} aria-label="Saved configurations">
         {rows.filter(hasWritingContent).map((row) => (
           <li key={row.key}>

@@ -1,4 +1,4 @@
-/** What the reader chooses before a comparison. */
+/** The choices that the learner makes before a comparison. */
 import { useId } from 'preact/hooks';
 import type { LabChange } from '#simulation/lab/comparison/lab-changes.ts';
 import { formatNodeList } from '#simulation/lab/comparison/comparison-text.ts';
@@ -8,18 +8,19 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from '../lab-screen.module.css';
 
-interface ChangeListProps {
+interface LabChangePickerProps {
   readonly original: OriginalRun;
   readonly changes: readonly LabChange[];
+  /** Whether the board is showing a run other than the learner's own. */
   readonly isOtherOnBoard: boolean;
   readonly onChoose: (change: LabChange) => void;
 }
 
-export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }: ChangeListProps) {
+export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }: LabChangePickerProps) {
   const id = useId();
-  const intro = useFocus<HTMLParagraphElement>();
-  const has = (group: LabChange['group']): boolean => changes.some((change) => change.group === group);
-  const list = (group: LabChange['group']) => (
+  const introRef = useFocus<HTMLParagraphElement>();
+  const hasGroup = (group: LabChange['group']): boolean => changes.some((change) => change.group === group);
+  const renderGroup = (group: LabChange['group']) => (
     <div class={styles.choices}>
       {changes
         .filter((change) => change.group === group)
@@ -35,32 +36,34 @@ export function LabChangePicker({ original, changes, isOtherOnBoard, onChoose }:
   );
   return (
     <>
-      <p ref={intro}>
+      <p ref={introRef}>
         {original.faults.length === 0 && original.manualMoves.length === 0
           ? 'Pick one change to replay your run with. There haven’t been any faults yet, so you’ll see its effect on a healthy cluster.'
           : 'Pick one change to replay your run with. Your faults and moves happen at the same times, and messages and timers that occur in both runs keep their delays, unless you change those.'}
         {isOtherOnBoard && ' The change applies to your own run, not the one on screen.'}
       </p>
-      {has('switch') ? list('switch') : list('number')}
-      {has('switch') && has('number') && <Disclosure summary="Change a number">{list('number')}</Disclosure>}
-      {has('rule') && <Disclosure summary="Break a rule">{list('rule')}</Disclosure>}
+      {hasGroup('switch') ? renderGroup('switch') : renderGroup('number')}
+      {hasGroup('switch') && hasGroup('number') && (
+        <Disclosure summary="Change a number">{renderGroup('number')}</Disclosure>
+      )}
+      {hasGroup('rule') && <Disclosure summary="Break a rule">{renderGroup('rule')}</Disclosure>}
     </>
   );
 }
 
-interface SideQuestionProps {
+interface PartitionSidePickerProps {
   readonly original: OriginalRun;
-  /** The name of the node that is added. */
+  /** The name of the node that the change adds. */
   readonly newcomer: string;
-  /** Called with a node of the chosen side. */
+  /** Called with one of the nodes on the chosen side. */
   readonly onChoose: (node: number) => void;
 }
 
-export function PartitionSidePicker({ original, newcomer, onChoose }: SideQuestionProps) {
-  const question = useFocus<HTMLParagraphElement>(newcomer);
+export function PartitionSidePicker({ original, newcomer, onChoose }: PartitionSidePickerProps) {
+  const questionRef = useFocus<HTMLParagraphElement>(newcomer);
   return (
     <>
-      <p key={newcomer} ref={question}>
+      <p key={newcomer} ref={questionRef}>
         <b>Which side does {newcomer} join?</b> It loses and regains the same links as the nodes on that side.
       </p>
       <div class={styles.choices}>

@@ -16,32 +16,36 @@ import { getLabNarration } from '../narration.tsx';
 import { LabChangePicker, PartitionSidePicker } from './change-pickers.tsx';
 import { ComparisonPanel } from './comparison-panel.tsx';
 
-interface AgainDialogProps {
+interface CompareDialogProps {
   readonly model: LabModel;
   readonly started: StartedRun;
   readonly onClose: () => void;
 }
 
-/** A change whose new servers do not all have their side yet. */
-interface Pending {
+/** A change that adds servers, while the learner is still choosing which side of the partition each one joins. */
+interface PendingChange {
   readonly change: LabChange;
+  /** For each new server so far, an existing node on the side that it joins. */
   readonly joins: readonly number[];
 }
 
-/** The reader picks one change, and sees what becomes of their run with it. */
-export function CompareDialog({ model, started, onClose }: AgainDialogProps) {
-  const onBoard = model.comparison.peek();
-  const isOtherOnBoard = onBoard !== null && onBoard.original.setUp !== started.setUp;
-  const original = useMemo(() => (isOtherOnBoard ? onBoard.original : captureOriginalRun(started)), [started.run]);
+/** Lets the learner pick one change and see how their run turns out with it. */
+export function CompareDialog({ model, started, onClose }: CompareDialogProps) {
+  const currentComparison = model.comparison.peek();
+  const isOtherOnBoard = currentComparison !== null && currentComparison.original.setUp !== started.setUp;
+  const original = useMemo(
+    () => (isOtherOnBoard ? currentComparison.original : captureOriginalRun(started)),
+    [started.run],
+  );
   const changes = useMemo(() => listLabChanges(original), [original]);
-  const [shown, setShown] = useState<RunComparison | null>(onBoard);
-  const [pending, setPending] = useState<Pending | null>(null);
+  const [displayedComparison, setDisplayedComparison] = useState<RunComparison | null>(currentComparison);
+  const [pendingChange, setPendingChange] = useState<PendingChange | null>(null);
 
   const choose = (change: LabChange, joins: readonly number[]): void => {
     const isComplete = joins.length === change.added.length;
-    if (!isComplete && groupNodesByPartition(original).length > 1) return setPending({ change, joins });
-    setPending(null);
-    setShown(compareRuns(original, change, isComplete ? joins : change.added.map(() => 0)));
+    if (!isComplete && groupNodesByPartition(original).length > 1) return setPendingChange({ change, joins });
+    setPendingChange(null);
+    setDisplayedComparison(compareRuns(original, change, isComplete ? joins : change.added.map(() => 0)));
   };
   const close = (): void => {
     model.closeComparison();
@@ -54,41 +58,46 @@ export function CompareDialog({ model, started, onClose }: AgainDialogProps) {
       `${comparedRunLabels[side]}, at ${formatVirtualTime(mark.at, comparison.setUp.entry)}. ${getLabNarration(model)}`,
     );
   };
-  const showBreakingRun = (comparison: RunComparison, unsafe: LabConfig): void => {
+  const showBreakingRun = (comparison: RunComparison, unsafeConfig: LabConfig): void => {
     model.comparison.value = comparison;
-    model.showUnsafeRun(unsafe);
+    model.showUnsafeRun(unsafeConfig);
     onClose();
     announce('The run that breaks it starts here. Play it, or step through it.');
   };
-  const another = <Button onClick={() => (setShown(null), setPending(null))}>Another change</Button>;
+  const anotherChangeButton = (
+    <Button onClick={() => (setDisplayedComparison(null), setPendingChange(null))}>Another change</Button>
+  );
 
-  if (shown) {
-    const { side, mark } = summariseComparison(shown);
+  if (displayedComparison) {
+    const { side, mark } = summariseComparison(displayedComparison);
     const actions = (
       <>
-        {another}
-        <Button variant="go" onClick={() => watch(shown, side, mark ?? getFirstFaultMark(shown[side]))}>
+        {anotherChangeButton}
+        <Button
+          variant="go"
+          onClick={() => watch(displayedComparison, side, mark ?? getFirstFaultMark(displayedComparison[side]))}
+        >
           {mark ? 'See that moment' : 'Watch it'}
         </Button>
       </>
     );
     return (
-      <Dialog title={TITLE} isOpen onClose={close} actions={actions}>
+      <Dialog title={DIALOG_TITLE} isOpen onClose={close} actions={actions}>
         <ComparisonPanel
-          comparison={shown}
-          onOpen={(...moment) => watch(shown, ...moment)}
-          onBreakingRun={(unsafe) => showBreakingRun(shown, unsafe)}
+          comparison={displayedComparison}
+          onOpen={(...sideAndMark) => watch(displayedComparison, ...sideAndMark)}
+          onBreakingRun={(unsafeConfig) => showBreakingRun(displayedComparison, unsafeConfig)}
         />
       </Dialog>
     );
   }
   return (
-    <Dialog title={TITLE} isOpen onClose={close} actions={pending ? another : undefined}>
-      {pending ? (
+    <Dialog title={DIALOG_TITLE} isOpen onClose={close} actions={pendingChange ? anotherChangeButton : undefined}>
+      {pendingChange ? (
         <PartitionSidePicker
           original={original}
-          newcomer={pending.change.added[pending.joins.length] ?? ''}
-          onChoose={(node) => choose(pending.change, [...pending.joins, node])}
+          newcomer={pendingChange.change.added[pendingChange.joins.length] ?? ''}
+          onChoose={(node) => choose(pendingChange.change, [...pendingChange.joins, node])}
         />
       ) : (
         <LabChangePicker {...{ original, changes, isOtherOnBoard }} onChoose={(change) => choose(change, [])} />
@@ -97,4 +106,4 @@ export function CompareDialog({ model, started, onClose }: AgainDialogProps) {
   );
 }
 
-const TITLE = 'Compare with one change';
+const DIALOG_TITLE = 'Compare with one change';

@@ -20,17 +20,19 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import styles from '../lab-screen.module.css';
 import { labHref } from '../settings-link.ts';
-import css from './comparison.module.css';
+import comparisonStyles from './comparison.module.css';
 import { ComparisonTimelines } from './timelines.tsx';
 
-interface ComparisonPartProps {
+interface ComparisonPanelProps {
   readonly comparison: RunComparison;
+  /** Called to show one of the two runs on the board, at the given moment. */
   readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
+  /** Called to show the run that breaks an unsafe configuration. */
   readonly onBreakingRun: (unsafe: LabConfig) => void;
 }
 
-/** What is known about the change, its result, the timelines as a picture and as sentences, and what they add up to. */
-export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: ComparisonPartProps) {
+/** Shows a comparison: any warning about the change, the result, both timelines (drawn and as text) and the totals. */
+export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: ComparisonPanelProps) {
   const { sentence, cause, mark, side } = summariseComparison(comparison);
   const entries = useMemo(
     () => ({ own: listTimelineEntries(comparison, 'own'), changed: listTimelineEntries(comparison, 'changed') }),
@@ -38,21 +40,21 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
   );
   const makeLink = (): string =>
     new URL(labHref(serialiseLabSettings(toComparisonSettings(comparison))), siteOrigin()).href;
-  const told = [cause, ...listComparisonCaveats(comparison)].filter((each) => each !== null);
+  const explanations = [cause, ...listComparisonCaveats(comparison)].filter((text) => text !== null);
   return (
     <>
       <Headline {...{ comparison, sentence, onBreakingRun }} />
       <ComparisonTimelines {...{ comparison, entries, onOpen }} highlight={mark && { side, at: mark.at }} />
-      {told.length > 0 && <p class={css.told}>{told.join(' ')}</p>}
+      {explanations.length > 0 && <p class={comparisonStyles.told}>{explanations.join(' ')}</p>}
       <Totals comparison={comparison} />
       <Disclosure summary="The timelines, as text">
-        {(['own', 'changed'] as const).map((each) => (
-          <div key={each}>
-            <h3 class={css.listName}>{comparedRunLabels[each]}</h3>
-            <ol class={css.entries}>
-              {entries[each].map((entry) => (
+        {(['own', 'changed'] as const).map((runSide) => (
+          <div key={runSide}>
+            <h3 class={comparisonStyles.listName}>{comparedRunLabels[runSide]}</h3>
+            <ol class={comparisonStyles.entries}>
+              {entries[runSide].map((entry) => (
                 <li key={entry.at}>
-                  <button type="button" data-print="yes" onClick={() => onOpen(each, entry)}>
+                  <button type="button" data-print="yes" onClick={() => onOpen(runSide, entry)}>
                     {entry.text}
                   </button>
                 </li>
@@ -69,17 +71,17 @@ export function ComparisonPanel({ comparison, onOpen, onBreakingRun }: Compariso
   );
 }
 
-type HeadlineProps = Omit<ComparisonPartProps, 'onOpen'> & { readonly sentence: string };
+type HeadlineProps = Omit<ComparisonPanelProps, 'onOpen'> & { readonly sentence: string };
 
-/** One run shows what happened once, so a warning about all runs comes before its result. */
+/** A single run only shows what happened once, so a warning that applies to all runs comes before the result. */
 function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
-  const words = useFocus<HTMLParagraphElement>(comparison);
-  const name = <b>{comparison.change.name.replace(/\.$/, '')}. </b>;
+  const headlineRef = useFocus<HTMLParagraphElement>(comparison);
+  const changeName = <b>{comparison.change.name.replace(/\.$/, '')}. </b>;
   const warning = getComparisonWarning(comparison);
   if (warning === null) {
     return (
-      <p class={css.finding} ref={words}>
-        {name}
+      <p class={comparisonStyles.finding} ref={headlineRef}>
+        {changeName}
         {sentence}
       </p>
     );
@@ -88,8 +90,8 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
   return (
     <>
       <div class={styles.verdict} data-tone={tone}>
-        <p class={css.finding} ref={words}>
-          {name}
+        <p class={comparisonStyles.finding} ref={headlineRef}>
+          {changeName}
           <strong>{label}: </strong>
           {text}
         </p>
@@ -99,7 +101,7 @@ function Headline({ comparison, sentence, onBreakingRun }: HeadlineProps) {
           </Button>
         )}
       </div>
-      <p class={css.finding}>{sentence}</p>
+      <p class={comparisonStyles.finding}>{sentence}</p>
     </>
   );
 }
@@ -108,7 +110,7 @@ function Totals({ comparison }: { readonly comparison: RunComparison }) {
   const totals = listComparisonTotals(comparison);
   if (totals.length === 0) return null;
   return (
-    <table class={css.totals}>
+    <table class={comparisonStyles.totals}>
       <thead>
         <tr>
           <th scope="col">

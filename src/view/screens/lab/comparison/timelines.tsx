@@ -1,4 +1,7 @@
-/** The two runs on one axis of time. The picture is for eyes and fingers, and the same entries are also listed as buttons. */
+/**
+ * Draws the two runs on one time axis. The drawing needs sight and a pointer, so `ComparisonPanel` also lists the same
+ * entries as buttons.
+ */
 import type { VNode } from 'preact';
 import type { RunComparison } from '#simulation/lab/comparison/compare.ts';
 import {
@@ -20,53 +23,53 @@ import { Icon } from '#view/ui/styles/icon.tsx';
 import { getTermHue } from '#content/figures/term-hues.ts';
 import styles from './comparison.module.css';
 
-interface TimelinesProps {
+interface ComparisonTimelinesProps {
   readonly comparison: RunComparison;
   readonly entries: Readonly<Record<ComparisonSide, readonly LabTimelineEntry[]>>;
-  /** The moment that the sentence above the picture is about. */
+  /** The moment that the sentence above the timelines is about. */
   readonly highlight: { readonly side: ComparisonSide; readonly at: number } | null;
   readonly onOpen: (side: ComparisonSide, mark: TimelineMark) => void;
 }
 
-/** Where a time lies on the axis, from 0 to 1. */
-type Scale = (at: number) => number;
+/** Converts a time to its position on the axis, from 0 to 1. */
+type TimeScale = (at: number) => number;
 
-const percent = (share: number): string => `${share * 100}%`;
-/** Numbers that are closer than this share of the axis would cover each other. */
-const CLOSEST = 0.08;
-/** On a phone, a letter takes about this share of the axis. */
-const LETTER = 0.026;
-/** What a node holds can be long, and its beginning is worth showing. Any other label is shown whole or not at all. */
-const LEAST_LETTERS = 5;
+const toPercent = (fraction: number): string => `${fraction * 100}%`;
+/** Fault numbers would overlap if they were closer together than this fraction of the axis. */
+const MIN_FAULT_GAP_FRACTION = 0.08;
+/** On a phone, one letter takes up about this fraction of the axis. */
+const LETTER_WIDTH_FRACTION = 0.026;
+/** A node's value can be long, so it's shown if this many letters fit. Other labels are shown in full or not at all. */
+const MIN_VALUE_LETTERS = 5;
 
-export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: TimelinesProps) {
+export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: ComparisonTimelinesProps) {
   const { original, setUp, span, own, changed } = comparison;
   const [from, until] = span;
-  const scale: Scale = (at) => Math.max(0, Math.min(1, (at - from) / (until - from)));
+  const scale: TimeScale = (time) => Math.max(0, Math.min(1, (time - from) / (until - from)));
   const lanes = [...own.lanes, ...changed.lanes];
-  const held = [
+  const heldValues = [
     ...new Set(
       lanes.flatMap(({ stretches }) => stretches.flatMap(({ tone, label }) => (tone === 'held' ? [label] : []))),
     ),
   ];
-  const faults = grouped(own.faults, scale);
+  const faultGroups = groupNearbyFaults(own.faults, scale);
   const showsOutcomes = [...own.requests, ...changed.requests].some(
     ({ hasFailed, client }) => hasFailed && lanes.some(({ name }) => name === client),
   );
-  const longestName = Math.max(...lanes.map(({ name }) => name.length));
-  const openNearest = (side: ComparisonSide, share: number): void => {
-    const distance = ({ at }: TimelineMark): number => Math.abs(scale(at) - share);
-    const [nearest] = entries[side].toSorted((one, other) => distance(one) - distance(other));
+  const maxNameLength = Math.max(...lanes.map(({ name }) => name.length));
+  const openNearest = (side: ComparisonSide, position: number): void => {
+    const distanceTo = ({ at }: TimelineMark): number => Math.abs(scale(at) - position);
+    const [nearest] = entries[side].toSorted((a, b) => distanceTo(a) - distanceTo(b));
     if (nearest) onOpen(side, nearest);
   };
   return (
     <div
       class={styles.timelines}
-      style={{ '--names': longestName === 0 ? '0px' : `${Math.min(longestName, 9) + 1.5}ch` }}
+      style={{ '--names': maxNameLength === 0 ? '0px' : `${Math.min(maxNameLength, 9) + 1.5}ch` }}
     >
       <p class={styles.topic}>
         {getTimelineTopic(setUp).title}
-        {held.length > 1 && ', where equal states share a colour'}.
+        {heldValues.length > 1 && ', where equal states share a colour'}.
         {showsOutcomes && ' A request succeeds at ✓, and is rejected or times out at ✕.'} Tap to watch.
       </p>
       {(['own', 'changed'] as const).map((side) => (
@@ -84,23 +87,23 @@ export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: 
           <Lanes
             timeline={comparison[side]}
             highlightTime={highlight?.side === side ? highlight.at : null}
-            onTap={(share) => openNearest(side, share)}
-            {...{ scale, held, showsOutcomes }}
+            onTap={(position) => openNearest(side, position)}
+            {...{ scale, held: heldValues, showsOutcomes }}
           />
         </div>
       ))}
       <div class={styles.axis} aria-hidden="true">
-        {faults.map(([first], index) => (
-          <b key={index} class={styles.number} style={{ left: percent(scale(first?.at ?? 0)) }}>
+        {faultGroups.map(([firstFault], index) => (
+          <b key={index} class={styles.number} style={{ left: toPercent(scale(firstFault?.at ?? 0)) }}>
             {index + 1}
           </b>
         ))}
         <span>{formatVirtualTime(from, setUp.entry)}</span>
         <span>{formatVirtualTime(until, setUp.entry)}</span>
       </div>
-      {faults.length > 0 && (
+      {faultGroups.length > 0 && (
         <ol class={styles.faults} aria-label="Faults in both runs">
-          {faults.map((group, index) => (
+          {faultGroups.map((group, index) => (
             <li key={index}>
               <b class={styles.number} aria-hidden="true">
                 {index + 1}
@@ -118,39 +121,40 @@ export function ComparisonTimelines({ comparison, entries, highlight, onOpen }: 
 
 interface LanesProps {
   readonly timeline: LabTimeline;
-  readonly scale: Scale;
-  /** All values of both runs, so that equal ones get the same colour. */
+  readonly scale: TimeScale;
+  /** Every value that a node holds in either run, so that equal values get the same colour. */
   readonly held: readonly string[];
   readonly showsOutcomes: boolean;
   readonly highlightTime: number | null;
+  /** Called with the tap's position on the axis, from 0 to 1. */
   readonly onTap: (share: number) => void;
 }
 
 function Lanes({
   timeline: { lanes, takeovers, faults, requests },
   scale,
-  held,
+  held: heldValues,
   showsOutcomes,
   highlightTime,
   onTap,
 }: LanesProps) {
-  const at = (time: number) => ({ left: percent(scale(time)) });
-  // Where a lane names who holds the lock, crowns would only repeat it.
+  const styleAtTime = (time: number) => ({ left: toPercent(scale(time)) });
+  // If a lane already names the lock's holder, crowns would only repeat that.
   const elections = lanes.some(({ stretches }) => stretches.some(({ tone }) => tone === 'good')) ? takeovers : [];
-  const tap = ({ clientX, currentTarget }: MouseEvent): void => {
+  const handleTap = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = (currentTarget as HTMLElement).getBoundingClientRect();
     onTap((clientX - left) / width);
   };
   return (
-    <div class={styles.lanes} aria-hidden="true" data-timeline data-single={lanes.length === 1} onClick={tap}>
+    <div class={styles.lanes} aria-hidden="true" data-timeline data-single={lanes.length === 1} onClick={handleTap}>
       {lanes.map(({ name, stretches }) => (
         <div key={name} class={styles.lane}>
           <span class={styles.node}>{name}</span>
-          {stretches.map((stretch, index) => (
+          {stretches.map((segment, index) => (
             <Bar
               key={index}
-              {...{ stretch, held }}
-              from={scale(stretch.at)}
+              {...{ stretch: segment, held: heldValues }}
+              from={scale(segment.at)}
               until={scale(stretches[index + 1]?.at ?? Infinity)}
             />
           ))}
@@ -158,16 +162,16 @@ function Lanes({
         </div>
       ))}
       {faults.map((fault) => (
-        <i key={fault.at} class={styles.fault} style={at(fault.at)} />
+        <i key={fault.at} class={styles.fault} style={styleAtTime(fault.at)} />
       ))}
       {elections
-        .filter((crown) => scale(crown.at) > 0)
-        .map((crown, index) => (
-          <svg key={index} class={styles.crown} style={at(crown.at)} viewBox="-10 -8 20 16">
+        .filter((election) => scale(election.at) > 0)
+        .map((election, index) => (
+          <svg key={index} class={styles.crown} style={styleAtTime(election.at)} viewBox="-10 -8 20 16">
             <Crown at={[0, 0]} />
           </svg>
         ))}
-      {highlightTime !== null && <i class={styles.found} style={at(highlightTime)} />}
+      {highlightTime !== null && <i class={styles.found} style={styleAtTime(highlightTime)} />}
     </div>
   );
 }
@@ -178,7 +182,7 @@ const Outcomes = ({ requests, scale }: Pick<LabTimeline, 'requests'> & Pick<Lane
       ({ endedAt, hasFailed }, index) =>
         endedAt !== null &&
         scale(endedAt) > 0 && (
-          <span key={index} class={styles.outcome} data-failed={hasFailed} style={{ left: percent(scale(endedAt)) }}>
+          <span key={index} class={styles.outcome} data-failed={hasFailed} style={{ left: toPercent(scale(endedAt)) }}>
             <Icon name={hasFailed ? 'cross' : 'check'} />
           </span>
         ),
@@ -193,27 +197,27 @@ interface BarProps {
   readonly until: number;
 }
 
-function Bar({ stretch: { label, tone }, held, from, until }: BarProps) {
+function Bar({ stretch: { label, tone }, held: heldValues, from, until }: BarProps) {
   if (until === from) return null;
-  const letters = tone === 'held' ? Math.min(label.length, LEAST_LETTERS) : label.length;
+  const lettersNeeded = tone === 'held' ? Math.min(label.length, MIN_VALUE_LETTERS) : label.length;
   return (
     <span
       class={styles.bar}
       data-tone={tone}
-      data-hue={tone === 'held' ? getTermHue(3 + held.indexOf(label)) : undefined}
-      style={{ left: percent(from), width: percent(until - from) }}
+      data-hue={tone === 'held' ? getTermHue(3 + heldValues.indexOf(label)) : undefined}
+      style={{ left: toPercent(from), width: toPercent(until - from) }}
     >
-      {until - from >= (letters + 1) * LETTER && <span>{label}</span>}
+      {until - from >= (lettersNeeded + 1) * LETTER_WIDTH_FRACTION && <span>{label}</span>}
     </span>
   );
 }
 
-/** Faults that follow each other closely share one number. */
-function grouped(faults: readonly TimelineMark[], scale: Scale): readonly (readonly TimelineMark[])[] {
+/** Groups the faults that are close together on the axis. Each group shares one number. */
+function groupNearbyFaults(faults: readonly TimelineMark[], scale: TimeScale): readonly (readonly TimelineMark[])[] {
   const groups: TimelineMark[][] = [];
   for (const fault of faults) {
-    const last = groups.at(-1);
-    if (last?.[0] && scale(fault.at) - scale(last[0].at) < CLOSEST) last.push(fault);
+    const lastGroup = groups.at(-1);
+    if (lastGroup?.[0] && scale(fault.at) - scale(lastGroup[0].at) < MIN_FAULT_GAP_FRACTION) lastGroup.push(fault);
     else groups.push([fault]);
   }
   return groups;

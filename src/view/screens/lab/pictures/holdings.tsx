@@ -4,13 +4,14 @@ import type { FactColumn, NodeSummary } from '#simulation/simulator/node-summary
 import { getTermHue } from '#content/figures/term-hues.ts';
 import styles from './pictures.module.css';
 
-/** So many cells of a row are shown, the newest last. */
-const MOST_CELLS = 7;
-const MOST_CELLS_BESIDE_FACTS = 3;
+/** Only this many of a row's newest cells are shown, with the newest last. */
+const MAX_CELLS = 7;
+const MAX_CELLS_BESIDE_FACTS = 3;
 
 /**
- * What each node holds. Replicas stand in a table with a column for each fact, and those that hold the same have the
- * same colour. Other nodes hold different things, so each gets a line of its own.
+ * Shows the data that each node holds. If `isCompared` is set, the nodes are replicas: they're shown in a table with a
+ * column per fact, and those in the same state share a colour. Otherwise, the nodes hold different kinds of data, so
+ * each gets its own line.
  */
 export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMoment; readonly isCompared: boolean }) {
   const { setUp, world } = moment;
@@ -53,7 +54,7 @@ export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMo
   const states = nodes.map(({ summary }) =>
     JSON.stringify([columns.map((column) => findFactValue(summary, column)), summary.row?.cells]),
   );
-  const groups = [...new Set(states)];
+  const distinctStates = [...new Set(states)];
   return (
     <>
       <table
@@ -76,7 +77,7 @@ export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMo
         </thead>
         <tbody>
           {nodes.map(({ node, summary }, index) => (
-            <tr key={node} data-hue={getTermHue(3 + groups.indexOf(states[index] ?? ''))}>
+            <tr key={node} data-hue={getTermHue(3 + distinctStates.indexOf(states[index] ?? ''))}>
               <th scope="row">{names[node]}</th>
               {columns.map((column) => {
                 const value = findFactValue(summary, column);
@@ -103,7 +104,9 @@ export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMo
       </table>
       {nodes.length > 1 && (
         <p class={styles.legend}>
-          {groups.length === 1 ? 'They’re all in the same state.' : `They’re in ${groups.length} different states.`}
+          {distinctStates.length === 1
+            ? 'They’re all in the same state.'
+            : `They’re in ${distinctStates.length} different states.`}
         </p>
       )}
     </>
@@ -113,11 +116,11 @@ export function HoldingsPicture({ moment, isCompared }: { readonly moment: LabMo
 function Cells({ summary: { row }, isShort = false }: { readonly summary: NodeSummary; readonly isShort?: boolean }) {
   const cells = row?.cells ?? [];
   if (cells.length === 0) return <>none</>;
-  const most = isShort ? MOST_CELLS_BESIDE_FACTS : MOST_CELLS;
+  const maxCells = isShort ? MAX_CELLS_BESIDE_FACTS : MAX_CELLS;
   return (
     <>
-      {cells.length > most && `${cells.length - most} earlier, then `}
-      {cells.slice(-most).map(({ text, tag, mark }, index) => (
+      {cells.length > maxCells && `${cells.length - maxCells} earlier, then `}
+      {cells.slice(-maxCells).map(({ text, tag, mark }, index) => (
         <b key={`${index} ${text} ${tag}`} class={styles.value} data-mark={mark}>
           {text}
           {tag !== undefined && <small> {tag}</small>}

@@ -7,27 +7,27 @@ import { LogEntryCell } from '#view/figures/stage/log-entry.tsx';
 import { getMomentTermHues } from '../moment-term-hues.ts';
 import styles from './pictures.module.css';
 
-/** A row for each server and a column for each index. Below the logs stand the entries that they have lost, struck out. */
+/** Shows the logs, with a row per server and a column per index. Overwritten entries appear below, struck out. */
 export function LogPicture({ moment }: { readonly moment: LabMoment }) {
   const { setUp, world } = moment;
   const hasLongNames = setUp.order.some(
     (node) => !setUp.clients.includes(node) && (setUp.names[node]?.length ?? 0) > 2,
   );
   const columnsOnPhone = hasLongNames ? 5 : 6;
-  const mostColumns = useIsWide() ? 9 : columnsOnPhone;
-  const { columns, rows } = layOutLogGrid(moment, mostColumns);
-  const standings = rows.flatMap(({ node }) => getLeadershipStatus(setUp, world, node) ?? []);
-  const leader = standings.filter(({ followers }) => followers).toSorted((one, other) => other.term - one.term)[0];
+  const maxColumns = useIsWide() ? 9 : columnsOnPhone;
+  const { columns, rows } = layOutLogGrid(moment, maxColumns);
+  const leadershipStatuses = rows.flatMap(({ node }) => getLeadershipStatus(setUp, world, node) ?? []);
+  const leader = leadershipStatuses.filter(({ followers }) => followers).toSorted((a, b) => b.term - a.term)[0];
   const hues = getMomentTermHues(moment);
-  const hasTerms = standings.length > 0;
-  const losers = rows.filter(({ overwritten }) => columns.some((index) => overwritten.has(index ?? 0)));
-  // Columns that no log has reached yet only keep the grid steady, so screen readers are spared them.
-  const longest = Math.max(0, ...rows.flatMap(({ cells, overwritten }) => [cells.length, ...overwritten.keys()]));
-  const hiddenIfUnused = (index: number | null | undefined) => (index ?? 0) > longest || undefined;
+  const hasTerms = leadershipStatuses.length > 0;
+  const overwrittenRows = rows.filter(({ overwritten }) => columns.some((index) => overwritten.has(index ?? 0)));
+  // Columns that no log has reached yet only keep the grid's width stable, so they're hidden from screen readers.
+  const lastUsedIndex = Math.max(0, ...rows.flatMap(({ cells, overwritten }) => [cells.length, ...overwritten.keys()]));
+  const hiddenIfUnused = (index: number | null | undefined) => (index ?? 0) > lastUsedIndex || undefined;
   // Servers that have lost the same entries share a row.
-  const lost = (row: LogGridRow): string => JSON.stringify([...row.overwritten]);
-  const cellsOf = (row: LogGridRow, isStruck: boolean) => {
-    const match = leader?.followers?.find(({ node }) => node === row.node)?.match;
+  const getOverwrittenKey = (row: LogGridRow): string => JSON.stringify([...row.overwritten]);
+  const renderCells = (row: LogGridRow, isStruck: boolean) => {
+    const matchIndex = leader?.followers?.find(({ node }) => node === row.node)?.match;
     const cells = columns.map((index) => (isStruck ? row.overwritten.get(index ?? 0) : row.cells[(index ?? 0) - 1]));
     if (!isStruck && row.cells.length > 0 && !cells.some(Boolean)) {
       return (
@@ -36,11 +36,11 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
         </td>
       );
     }
-    return cells.map((cell, place) => (
+    return cells.map((cell, column) => (
       <td
-        key={columns[place]}
-        aria-hidden={hiddenIfUnused(columns[place])}
-        data-match={!isStruck && columns[place] === match}
+        key={columns[column]}
+        aria-hidden={hiddenIfUnused(columns[column])}
+        data-match={!isStruck && columns[column] === matchIndex}
       >
         {cell && (
           <LogEntryCell
@@ -49,11 +49,11 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
             isFilled={!isStruck && (!hasTerms || cell.mark === 'committed')}
             isStruck={isStruck}
           >
-            {cell.tag !== undefined && cell.tag !== cells[place - 1]?.tag && (
+            {cell.tag !== undefined && cell.tag !== cells[column - 1]?.tag && (
               <small aria-hidden="true">T{cell.tag}</small>
             )}
             {cell.text}
-            {(hasTerms || isStruck) && <span class="hidden-text">{stateWords(cell, isStruck)}</span>}
+            {(hasTerms || isStruck) && <span class="hidden-text">{describeEntryState(cell, isStruck)}</span>}
           </LogEntryCell>
         )}
       </td>
@@ -82,20 +82,25 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
           {rows.map((row) => (
             <tr key={row.node}>
               <th scope="row">{setUp.names[row.node]}</th>
-              {cellsOf(row, false)}
+              {renderCells(row, false)}
             </tr>
           ))}
-          {[...new Map(losers.map((row) => [lost(row), row]))].map(([key, row]) => (
+          {[...new Map(overwrittenRows.map((row) => [getOverwrittenKey(row), row]))].map(([key, row]) => (
             <tr key={key} class={styles.struck}>
               <th scope="row">
-                {losers.flatMap((each) => (lost(each) === key ? setUp.names[each.node] : [])).join(', ')} had
+                {overwrittenRows
+                  .flatMap((overwrittenRow) =>
+                    getOverwrittenKey(overwrittenRow) === key ? setUp.names[overwrittenRow.node] : [],
+                  )
+                  .join(', ')}{' '}
+                had
               </th>
-              {cellsOf(row, true)}
+              {renderCells(row, true)}
             </tr>
           ))}
         </tbody>
       </table>
-      {hasTerms && losers.length === 0 && (
+      {hasTerms && overwrittenRows.length === 0 && (
         <p class={styles.legend} aria-hidden="true">
           <span>T = term</span>
           <span>
@@ -108,8 +113,11 @@ export function LogPicture({ moment }: { readonly moment: LabMoment }) {
   );
 }
 
-/** A server learns only from the leader what is committed, and forgets it in a crash. */
-function stateWords({ tag, mark }: SummaryCell, isStruck: boolean): string {
-  const known = mark === 'committed' ? 'committed' : 'not known to be committed';
-  return `${tag === undefined ? '' : `, term ${tag}`}, ${isStruck ? 'overwritten' : known}`;
+/**
+ * Describes an entry for screen readers. It never says "uncommitted", because a server only learns from the leader
+ * what's committed, and forgets that in a crash.
+ */
+function describeEntryState({ tag, mark }: SummaryCell, isStruck: boolean): string {
+  const commitStatus = mark === 'committed' ? 'committed' : 'not known to be committed';
+  return `${tag === undefined ? '' : `, term ${tag}`}, ${isStruck ? 'overwritten' : commitStatus}`;
 }

@@ -7,20 +7,20 @@ import { LeasePicture } from './lease-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
 import styles from './pictures.module.css';
 
-/** What the nodes hold, in the form that explains their family of protocols. It scrolls if it lacks room. */
+/** Shows the nodes' state in the form that best explains their family of protocols. It scrolls if it doesn't fit. */
 export function NodeStatePicture({ model, moment }: { readonly model: LabModel; readonly moment: LabMoment }) {
   const slot = useRef<HTMLDivElement>(null);
   const { height } = useStageSize(slot);
   return (
     <div class={styles.slot} ref={slot} data-node-state>
       <div class={styles.card} style={{ height: `${height}px` }} role="group" aria-label="Node state" tabIndex={0}>
-        {pictureOf(model, moment)}
+        {renderPicture(model, moment)}
       </div>
     </div>
   );
 }
 
-function pictureOf(model: LabModel, moment: LabMoment) {
+function renderPicture(model: LabModel, moment: LabMoment) {
   const { picture } = moment.setUp.guide;
   if (picture === 'logs') return <LogPicture moment={moment} />;
   if (picture === 'leases') return <LeasePicture model={model} />;
