@@ -3,12 +3,13 @@ import { markupToPlainText } from '#content/text/markup.ts';
 import { memoiseByText } from './memoise.ts';
 
 /**
- * The meaningful words of some texts, in lower case, without duplicates, and in order. Very common words are left out.
+ * Returns the distinct words in the texts, in lower case and in order of appearance. Stop words and words of one or two
+ * characters are left out.
  */
 export const extractMeaningfulWords = (texts: readonly string[]): ReadonlySet<string> =>
-  new Set(texts.flatMap(wordsIn));
+  new Set(texts.flatMap(extractWords));
 
-const wordsIn = memoiseByText((text): readonly string[] => {
+const extractWords = memoiseByText((text): readonly string[] => {
   const words =
     markupToPlainText(text)
       .toLowerCase()

@@ -1,6 +1,6 @@
 /**
- * Computes the result only once for each object, for as long as that object lives. Nothing in a course is ever changed in
- * place, so the result cannot go stale, provided that it depends on nothing but the object.
+ * Caches the result for each object, for as long as that object is alive. A course is never mutated, so the result
+ * can't go stale as long as it only depends on the object.
  */
 export function memoiseByObject<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const results = new WeakMap<Key, Value>();
@@ -10,7 +10,9 @@ export function memoiseByObject<Key extends object, Value>(compute: (key: Key) =
   };
 }
 
-/** The same for texts. They are never forgotten, which is fine for the few megabytes of a course. */
+/**
+ * Caches the result for each string. Entries are never evicted, which is fine because a course is only a few megabytes.
+ */
 export function memoiseByText<Value>(compute: (text: string) => Value): (text: string) => Value {
   const results = new Map<string, Value>();
   return (text) => {

@@ -10,58 +10,66 @@ import type { Block, Section } from '#content/lessons/section.ts';
 import { toSectionLogKey } from '#content/lessons/section-log-key.ts';
 import type { Concept } from '#content/reference/concept.ts';
 
-/** Text that teaches something: a block of the reading, a paragraph on a concept's page, or the lesson of an outage. */
+/**
+ * Text that teaches something: a block or step in a section, a paragraph on a concept's page, or an outage's lesson.
+ */
 export interface TeachingParagraph {
+  /** How cards and questions refer to it: `<section>#<block>`, `concept/<id>#<paragraph>` or `outage/<id>#lesson`. */
   readonly ref: string;
-  /** Absent if the paragraph is not in a section. */
+  /** The section's ID. Absent if the paragraph isn't in a section. */
   readonly section?: string;
-  /** Whether it stands under "At work", where a reader may never see it. */
+  /** Whether it's in the collapsed "At work" panel, which a learner might never open. */
   readonly isFolded?: boolean;
-  /** If it is an extra step, the name under which the log says that it was played. */
+  /** If it's an extra step, the key under which the progress log records that the learner has done it. */
   readonly extraStep?: string;
-  /** The title of the section, or the name of the concept. */
+  /** The title of the section or outage, or the name of the concept. */
   readonly title: string;
   readonly texts: readonly string[];
+  /** The IDs of the sources that it cites. */
   readonly citations: readonly string[];
 }
 
-/** All paragraphs by reference, in reading order: for each module, its sections, its concept pages and its outages. */
+/**
+ * Indexes all paragraphs by reference. They're in reading order: each module's sections, then its concept pages, then
+ * its outages.
+ */
 export function indexParagraphs(course: Course): ReadonlyMap<string, TeachingParagraph> {
   const paragraphs = new Map<string, TeachingParagraph>();
-  for (const each of course.modules) {
-    const pages = course.concepts.filter((concept) => concept.value.module === each.module.value.id);
+  for (const courseModule of course.modules) {
+    const concepts = course.concepts.filter((concept) => concept.value.module === courseModule.module.value.id);
     const outages = course.outages.filter(({ value }) =>
-      listModuleSections(each).some((one) => one.value.id === value.section),
+      listModuleSections(courseModule).some((section) => section.value.id === value.section),
     );
-    const taught = [
-      ...listModuleSections(each).flatMap((section) => inSection(section.value)),
-      ...pages.flatMap((page) => onPage(page.value)),
-      ...outages.map(({ value }) => inOutage(value)),
+    const moduleParagraphs = [
+      ...listModuleSections(courseModule).flatMap((section) => listSectionParagraphs(section.value)),
+      ...concepts.flatMap((concept) => listConceptParagraphs(concept.value)),
+      ...outages.map(({ value }) => getOutageParagraph(value)),
     ];
-    for (const paragraph of taught) paragraphs.set(paragraph.ref, paragraph);
+    for (const paragraph of moduleParagraphs) paragraphs.set(paragraph.ref, paragraph);
   }
   return paragraphs;
 }
 
-const inSection = memoiseByObject((section: Section): readonly TeachingParagraph[] => {
-  const folded = [...(section.atWork ?? []), ...section.screens.flatMap(({ atWork = [] }) => atWork)];
+const listSectionParagraphs = memoiseByObject((section: Section): readonly TeachingParagraph[] => {
+  const atWorkBlocks = [...(section.atWork ?? []), ...section.screens.flatMap(({ atWork = [] }) => atWork)];
   return getSectionBlocks(section).flatMap((block) => {
-    const replacing =
+    const stepOrScreen =
       section.steps?.find(({ id }) => id === block.id) ?? section.screens.find(({ blocks }) => blocks[0] === block);
-    const replaced = replacing?.replaces ?? [];
-    return [block.id, ...replaced].map((id) => ({
+    const replacedIds = stepOrScreen?.replaces ?? [];
+    // A block is also listed under each ID that it replaces, so that old references still resolve.
+    return [block.id, ...replacedIds].map((id) => ({
       ref: `${section.id}#${id}`,
       section: section.id,
-      isFolded: folded.some((each) => each === block),
+      isFolded: atWorkBlocks.some((atWorkBlock) => atWorkBlock === block),
       ...(refersToExtraStep(section, `${section.id}#${id}`) && { extraStep: toSectionLogKey(section, block.id) }),
       title: section.title,
       texts: listBlockTexts(block),
-      citations: [...sourcesOf(block), ...listBlockTexts(block).flatMap(findCitations)],
+      citations: [...listBlockSources(block), ...listBlockTexts(block).flatMap(findCitations)],
     }));
   });
 });
 
-/** All texts of a block, including those of a figure or a map. */
+/** Returns all the text in a block, including the text inside a figure or a map of consistency models. */
 export function listBlockTexts(block: Block): readonly string[] {
   if (block.kind === 'figure') {
     return [...getFigureRuns(block).flatMap((run) => run.events.map((event) => event.text)), block.outcome];
@@ -73,12 +81,12 @@ export function listBlockTexts(block: Block): readonly string[] {
   return block.kind === 'code' ? [...getBlockProse(block), ...block.lines] : getBlockProse(block);
 }
 
-function sourcesOf(block: Block): readonly string[] {
+function listBlockSources(block: Block): readonly string[] {
   if (block.kind === 'figure') return block.sources ?? [];
   return block.kind === 'models' ? [...new Set(block.models.flatMap(({ sources }) => sources))] : [];
 }
 
-const onPage = memoiseByObject((concept: Concept): readonly TeachingParagraph[] =>
+const listConceptParagraphs = memoiseByObject((concept: Concept): readonly TeachingParagraph[] =>
   concept.explanation.map((paragraph) => ({
     ref: `concept/${concept.id}#${paragraph.id}`,
     title: concept.name,
@@ -91,17 +99,18 @@ export const getOutageLessonRef = (id: string): string => `outage/${id}#lesson`;
 
 export const isOutageRef = (ref: string): boolean => ref.startsWith('outage/');
 
-const inOutage = ({ id, title, lesson }: OutageFile): TeachingParagraph => ({
+const getOutageParagraph = ({ id, title, lesson }: OutageFile): TeachingParagraph => ({
   ref: getOutageLessonRef(id),
   title,
   texts: [lesson],
   citations: findCitations(lesson),
 });
 
-/** Each block of the reading, with the place where it is written. */
-export const allBlocks = (course: Course): readonly Located<Block>[] => allSections(course).flatMap(blocksIn);
+/** Returns every block in every section, with its location. Steps are converted to blocks. */
+export const allBlocks = (course: Course): readonly Located<Block>[] =>
+  allSections(course).flatMap(locateSectionBlocks);
 
-const blocksIn = memoiseByObject((section: Located<Section>): readonly Located<Block>[] => [
+const locateSectionBlocks = memoiseByObject((section: Located<Section>): readonly Located<Block>[] => [
   ...section.value.screens.flatMap((screen, screenIndex) =>
     (['blocks', 'atWork'] as const).flatMap((key) =>
       (screen[key] ?? []).map((block, index) =>
@@ -114,9 +123,9 @@ const blocksIn = memoiseByObject((section: Located<Section>): readonly Located<B
 ]);
 
 /**
- * For each card, the section that brings it into the reviews once it is read. If a section's own text teaches the card,
- * it is that section. If a concept's page teaches it, it is the first section of the module that teaches the concept.
- * The card of an outage has none, because the outage itself asks it.
+ * Maps each card's ID to the section that adds the card to the learner's reviews once it's been read. If a section
+ * teaches the card, that's the section. If a concept's page teaches it, it's the module's first section that teaches
+ * the concept. An outage's card has no section, because the outage itself asks it.
  */
 export function mapCardsToSections(
   course: Course,
@@ -125,9 +134,10 @@ export function mapCardsToSections(
   return new Map(
     course.modules.flatMap((module) =>
       module.cards.flatMap(({ value: { id, concept, paragraph } }): readonly (readonly [string, string])[] => {
-        const teaching = listModuleSections(module).find(({ value }) => value.concepts.includes(concept))?.value.id;
-        const section = paragraphs.get(paragraph)?.section ?? teaching;
-        return section === undefined || isOutageRef(paragraph) ? [] : [[id, section]];
+        const conceptSectionId = listModuleSections(module).find(({ value }) => value.concepts.includes(concept))?.value
+          .id;
+        const sectionId = paragraphs.get(paragraph)?.section ?? conceptSectionId;
+        return sectionId === undefined || isOutageRef(paragraph) ? [] : [[id, sectionId]];
       }),
     ),
   );

@@ -1,6 +1,7 @@
 /**
- * A file with a fault is checked all the same, with gaps where it could not be read. This decides which issues may only
- * follow from those gaps. They are held back until the gaps are mended, so that each issue names a fault of its own.
+ * A file with parse errors is still linted, with gaps where its values couldn't be read. This module decides which lint
+ * issues might only be side effects of those gaps. Those issues are suppressed until the parse errors are fixed, so
+ * that each reported issue is a separate mistake.
  */
 import type { ContentIssue } from './issue.ts';
 import { isWithinPath } from './json-path.ts';
@@ -11,26 +12,29 @@ export interface FileParseGap extends ParseGap {
 }
 
 /**
- * What a rule has to read for one of its issues: a single `value`, a `picture`, an `entry` such as a step or a card, or
- * the whole `course`. With `names`, it also looks up ids in other entries and files.
+ * How much a rule has to read to produce one issue: a single `value`, a `picture`, an `entry` such as a step or a card,
+ * or the whole `course`. `and names` means that it also looks up IDs in other entries and files.
  */
 export type RuleScope = 'value' | 'value and names' | 'picture' | 'entry' | 'entry and names' | 'course';
 
-/** The issues that `find` would also have found if the gaps were mended. */
+/** Returns only the issues that `findIssues` would still report if the gaps were fixed. */
 export function findReliableIssues(
-  find: () => readonly ContentIssue[],
-  reach: RuleScope,
+  findIssues: () => readonly ContentIssue[],
+  scope: RuleScope,
   gaps: readonly FileParseGap[],
 ): readonly ContentIssue[] {
-  if (gaps.length === 0) return find();
-  if (reach === 'course' && !gaps.every(isInPicture)) return [];
-  if (reach.endsWith('names') && gaps.some(losesNames)) return [];
-  const isInDoubt = ({ file, path, reason }: ContentIssue): boolean =>
-    reason.includes(MISSING_TEXT_PLACEHOLDER) || gaps.some((gap) => gap.file === file && touches(gap, path, reach));
-  return (tryDespiteParseGaps(find) ?? []).filter((issue) => !isInDoubt(issue));
+  if (gaps.length === 0) return findIssues();
+  if (scope === 'course' && !gaps.every(isInPicture)) return [];
+  if (scope.endsWith('names') && gaps.some(couldHideIds)) return [];
+  const isUnreliable = ({ file, path, reason }: ContentIssue): boolean =>
+    reason.includes(MISSING_TEXT_PLACEHOLDER) || gaps.some((gap) => gap.file === file && couldAffect(gap, path, scope));
+  return (tryDespiteParseGaps(findIssues) ?? []).filter((issue) => !isUnreliable(issue));
 }
 
-/** The rules rely on the schemas, so one may throw at a gap. It has its turn when the fault behind the gap is mended. */
+/**
+ * Returns `undefined` if `compute` throws. Rules assume that the content matches its schema, so a gap can make one
+ * throw. That rule gets to run once the parse error is fixed.
+ */
 export function tryDespiteParseGaps<Value>(compute: () => Value): Value | undefined {
   try {
     return compute();
@@ -39,33 +43,38 @@ export function tryDespiteParseGaps<Value>(compute: () => Value): Value | undefi
   }
 }
 
-function touches(gap: ParseGap, path: string, reach: RuleScope): boolean {
+/** Whether the gap could have caused an issue at `path` in the same file, for a rule with this scope. */
+function couldAffect(gap: ParseGap, path: string, scope: RuleScope): boolean {
   if (isWithinPath(path, gap.path)) return true;
-  if (reach === 'picture') return preventsPictureLayout(gap) && isWithinPath(path, entryOf(gap));
-  if (!reach.startsWith('entry') || isInPicture(gap) || isProse(gap)) return false;
-  return isWithinPath(path, entryOf(gap)) || isWithinPath(gap.path, path);
+  if (scope === 'picture') return preventsPictureLayout(gap) && isWithinPath(path, getEntryPath(gap));
+  if (!scope.startsWith('entry') || isInPicture(gap) || isProse(gap)) return false;
+  return isWithinPath(path, getEntryPath(gap)) || isWithinPath(gap.path, path);
 }
 
-/** Such as `steps[3]`, or a key at the top of the file. */
-const entryOf = ({ path }: ParseGap): string => /^\w*(\[\d+\])?/.exec(path)?.[0] ?? '';
+/** Returns the path of the entry that contains the gap, such as `steps[3]` or a top-level key. */
+const getEntryPath = ({ path }: ParseGap): string => /^\w*(\[\d+\])?/.exec(path)?.[0] ?? '';
 
 const isInPicture = ({ path }: ParseGap): boolean => /\.(picture|after)\b/.test(path);
 
-/** The texts from which no rule draws conclusions, unlike ids, the texts of options or the prompts of cards and twins. */
-const PROSE_KEY = /\b(why|title|caption|meaning|label|name|note|missed|ask\.prompt|(steps|blocks)\[\d+\]\.text)$/;
+/** Matches text that no rule draws conclusions from, unlike IDs, option text, and the prompts of cards and twins. */
+const PROSE_KEY_PATTERN =
+  /\b(why|title|caption|meaning|label|name|note|missed|ask\.prompt|(steps|blocks)\[\d+\]\.text)$/;
 
-const isProse = ({ path, lost }: ParseGap): boolean => lost === 'text' && PROSE_KEY.test(path);
+const isProse = ({ path, lost }: ParseGap): boolean => lost === 'text' && PROSE_KEY_PATTERN.test(path);
 
-/** A picture can still be laid out without a label or a state, but not without its parts or the changes of its action. */
+/**
+ * A picture can be laid out without a label or a state, but not without its parts or the changes that the step's action
+ * makes to it.
+ */
 export const preventsPictureLayout = (gap: ParseGap): boolean =>
   isInPicture(gap)
     ? gap.lost === 'parts' || /\.(id|basedOn)$/.test(gap.path)
     : gap.lost === 'parts' && /^steps\[\d+\](\.ask(\.\w+(\[\d+\])?)?)?$/.test(gap.path);
 
-/** The keys that give something an id, a place in the course, or parts that have ids. */
-const NAMING_KEY =
+/** Matches the keys that give something an ID or a position in the course, or that contain parts with IDs. */
+const ID_KEY_PATTERN =
   /\b(id|module|concept|paragraph|teaches|isKey|replaces|steps|blocks|atWork|screens|cards|items|concepts|explanation|questions|sources|facts|objectives|covers|sections|deeper|modules|hues|tombstones|diagram(\.\w+)?)(\[\d+\])?$/;
 
-const losesNames = ({ path, lost }: ParseGap): boolean =>
+const couldHideIds = ({ path, lost }: ParseGap): boolean =>
   (lost === 'parts' && /^[\w-]*$/.test(path)) ||
-  (NAMING_KEY.test(path) && !/\.(picture|after|ask|options)\b/.test(path));
+  (ID_KEY_PATTERN.test(path) && !/\.(picture|after|ask|options)\b/.test(path));

@@ -1,8 +1,11 @@
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 
-/** The round with its puzzle's guide merged into its own, which is the only form that the app and the solver handle. */
-export function mergeSharedGuide(round: Round, { guide: shared }: Pick<Puzzle, 'guide'>): Round {
-  if (!shared) return round;
-  const mistakes = [...(round.guide?.mistakes ?? []), ...(shared.mistakes ?? [])];
-  return { ...round, guide: { ...shared, ...round.guide, mistakes } };
+/**
+ * Merges the puzzle's shared guide into the round's own guide. The app and the solver only handle rounds in this merged
+ * form.
+ */
+export function mergeSharedGuide(round: Round, { guide: sharedGuide }: Pick<Puzzle, 'guide'>): Round {
+  if (!sharedGuide) return round;
+  const mistakes = [...(round.guide?.mistakes ?? []), ...(sharedGuide.mistakes ?? [])];
+  return { ...round, guide: { ...sharedGuide, ...round.guide, mistakes } };
 }

@@ -1,4 +1,4 @@
-/** Decides which issues stop a build, and formats what the build prints about them. */
+/** Decides which issues stop a build, and formats the report that the build prints. */
 import { formatCount } from '#base/plural.ts';
 import { formatIssue, type ContentIssue, type Severity } from './issue.ts';
 
@@ -18,49 +18,51 @@ export interface BuildVerdict {
   readonly report: string | null;
 }
 
-/** The most serious comes first. */
+/** Ordered from most to least serious. */
 const SEVERITIES: readonly Severity[] = ['broken', 'progress', 'flaw', 'style'];
 
-const STOPS_FOR: Readonly<Record<BuildPurpose, readonly Severity[]>> = {
+const BLOCKING_SEVERITIES: Readonly<Record<BuildPurpose, readonly Severity[]>> = {
   draft: [],
   serve: ['broken'],
   publish: ['broken', 'progress'],
 };
 
 /** More warnings than this would scroll the first ones off the screen. */
-const MOST_WARNINGS = 25;
+const MAX_PRINTED_WARNINGS = 25;
 
 export function decideBuildVerdict({ issues, warnings }: ContentFindings, purpose: BuildPurpose): BuildVerdict {
-  const errors = issues.filter((issue) => STOPS_FOR[purpose].includes(severityOf(issue)));
-  if (errors.length > 0) return { mustStop: true, report: stopReport(errors) };
-  const all = [...issues.toSorted((one, other) => rankOf(one) - rankOf(other)), ...warnings];
-  return { mustStop: false, report: all.length > 0 ? warningReport(all) : null };
+  const errors = issues.filter((issue) => BLOCKING_SEVERITIES[purpose].includes(getSeverity(issue)));
+  if (errors.length > 0) return { mustStop: true, report: formatStopReport(errors) };
+  const allWarnings = [...issues.toSorted((a, b) => getSeverityRank(a) - getSeverityRank(b)), ...warnings];
+  return { mustStop: false, report: allWarnings.length > 0 ? formatWarningReport(allWarnings) : null };
 }
 
 export function formatIssueReport(issues: readonly ContentIssue[]): string {
   return [`The content has ${formatCount(issues.length, 'issue')}:`, ...issues.map(formatIssue)].join('\n');
 }
 
-const severityOf = ({ severity = 'broken' }: ContentIssue): Severity => severity;
-const rankOf = (issue: ContentIssue): number => SEVERITIES.indexOf(severityOf(issue));
+const getSeverity = ({ severity = 'broken' }: ContentIssue): Severity => severity;
+const getSeverityRank = (issue: ContentIssue): number => SEVERITIES.indexOf(getSeverity(issue));
 
-function stopReport(errors: readonly ContentIssue[]): string {
-  const isBroken = errors.some((error) => severityOf(error) === 'broken');
+function formatStopReport(errors: readonly ContentIssue[]): string {
+  const isBroken = errors.some((error) => getSeverity(error) === 'broken');
   const reason = isBroken
     ? 'The app can’t show the course until you fix this.'
     : 'Publishing this could damage learners’ progress. You can still try it out with “npm start”.';
   return `${formatIssueReport(errors)}\n${reason}`;
 }
 
-function warningReport(warnings: readonly ContentIssue[]): string {
-  const shown = warnings.slice(0, MOST_WARNINGS);
-  const files = [...new Set(shown.map(({ file }) => file))];
-  const linesOf = (file: string): readonly string[] =>
-    shown.filter((each) => each.file === file).map((each) => `  ${formatIssue({ ...each, file: '' })}`);
-  const hidden = warnings.length - shown.length;
+function formatWarningReport(warnings: readonly ContentIssue[]): string {
+  const printedWarnings = warnings.slice(0, MAX_PRINTED_WARNINGS);
+  const files = [...new Set(printedWarnings.map(({ file }) => file))];
+  const formatFileWarnings = (file: string): readonly string[] =>
+    printedWarnings
+      .filter((warning) => warning.file === file)
+      .map((warning) => `  ${formatIssue({ ...warning, file: '' })}`);
+  const hiddenCount = warnings.length - printedWarnings.length;
   return [
     `The content has ${formatCount(warnings.length, 'warning')}:`,
-    ...files.flatMap((file) => [file, ...linesOf(file)]),
-    ...(hidden > 0 ? [`… and ${hidden} more. Run “npm run content:check” to see them all.`] : []),
+    ...files.flatMap((file) => [file, ...formatFileWarnings(file)]),
+    ...(hiddenCount > 0 ? [`… and ${hiddenCount} more. Run “npm run content:check” to see them all.`] : []),
   ].join('\n');
 }

@@ -2,12 +2,15 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const project = join(import.meta.dirname, '..');
-const formatter = join(project, 'node_modules/oxfmt/bin/oxfmt');
+const PROJECT_ROOT = join(import.meta.dirname, '..');
+const FORMATTER_PATH = join(PROJECT_ROOT, 'node_modules/oxfmt/bin/oxfmt');
 
-/** Writes a JSON file of the course as `npm run format` would lay it out, even if the course lies outside the project. */
+/**
+ * Writes one of the course's JSON files, formatted as `npm run format` would, even if the course is outside the
+ * project.
+ */
 export function writeContentFile(path: string, json: string): void {
-  // The made-up name only tells the formatter to use the settings for content.
-  const args = [formatter, '--stdin-filepath', 'content/file.json'];
-  writeFileSync(path, execFileSync(process.execPath, args, { cwd: project, input: json }));
+  // This file name is made up. It only tells the formatter to use its settings for content.
+  const args = [FORMATTER_PATH, '--stdin-filepath', 'content/file.json'];
+  writeFileSync(path, execFileSync(process.execPath, args, { cwd: PROJECT_ROOT, input: json }));
 }

@@ -4,7 +4,7 @@ export interface BannedPhrase {
   readonly reason: string;
 }
 
-/** Phrases to avoid in all texts. */
+/** Phrases to avoid anywhere in the course. */
 export const bannedPhrases: readonly BannedPhrase[] = [
   { pattern: /!/, reason: 'no exclamation marks' },
   { pattern: /\boops\b/i, reason: 'no “Oops”' },
@@ -16,7 +16,7 @@ export const bannedPhrases: readonly BannedPhrase[] = [
 ];
 
 /**
- * Phrases to avoid in the options of a question, because they give the answer away, or test careful reading instead of
+ * Phrases to avoid in a question's options, because they give the answer away or test careful reading rather than
  * knowledge.
  */
 export const bannedOptionPhrases: readonly BannedPhrase[] = [
@@ -29,19 +29,20 @@ export const bannedOptionPhrases: readonly BannedPhrase[] = [
   { pattern: /\bnever\b/i, reason: 'no “never” in an option' },
 ];
 
-const undone =
+/** Regex alternatives for words that are already negative, so putting "not" before one makes a double negative. */
+const NEGATIVE_WORDS =
   'unlikely|unsafe|unable|unavailable|unreachable|unrelated|uncommon|unreliable|unaware|unknown|unusual|impossible|improbable|incorrect|invalid|inconsistent|without|nothing|never|none|no';
 
 /** Phrases to avoid in both the prompt and the options of a question. */
 export const doubleNegatives: readonly BannedPhrase[] = [
-  { pattern: new RegExp(`\\b(not|cannot|n[’']t) (${undone})\\b`, 'i'), reason: 'no double negative' },
+  { pattern: new RegExp(`\\b(not|cannot|n[’']t) (${NEGATIVE_WORDS})\\b`, 'i'), reason: 'no double negative' },
   { pattern: /\b(can ?not|n[’']t) not\b/i, reason: 'no double negative' },
   { pattern: /\b(never|not) fails? to\b/i, reason: 'no double negative' },
 ];
 
 /**
- * Matches a question that asks which statement is not true. Its options may then contain no negation. "Which is this,
- * but not that?" is fine, because it asks for something that is true.
+ * Matches a question that asks which statement is not true. The options of such a question mustn't contain a negation.
+ * "Which is this, but not that?" doesn't match, because it asks for something that is true.
  */
 export const NEGATIVE_QUESTION_PATTERN = /\bwhich\b[^.?]*(?<!\b(but|and) )(\bnot\b|\bexcept\b|n[’']t\b)[^.?]*\?/i;
 export const NEGATION_PATTERN = /\b(not|no|cannot|nothing|nobody|without)\b|n[’']t\b/i;

@@ -8,50 +8,51 @@ import { findSemanticErrors } from '#authoring/pictures/semantic-errors.ts';
 import { findPictureProblems, type PictureProblems } from '#authoring/pictures/picture-problems.ts';
 import type { LintRule } from './lint-index.ts';
 
-/** Answers should have fewer than 12 words. With more than 20, a card no longer asks for a single fact. */
-const mostWordsOfAnswer = 20;
-const mostInList = 4;
-const mostRows = 7;
+/** Aim for fewer than 12 words in an answer. With more than 20, the card is no longer asking for a single fact. */
+const MAX_ANSWER_WORDS = 20;
+const MAX_ANSWER_LIST_ITEMS = 4;
+const MAX_SEQUENCE_ROWS = 7;
 
-/** Each card asks for a single fact, and nobody can answer it without knowing that fact. */
+/** Checks that each card asks for a single fact, and that a learner can't answer it without knowing that fact. */
 export const checkCards: LintRule = (course) =>
-  allCards(course).flatMap((card) => [...formIssues(card), ...markAsStyle(factIssues(card))]);
+  allCards(course).flatMap((card) => [...checkCardFormat(card), ...markAsStyle(checkSingleFact(card))]);
 
 export const checkCardFigures: LintRule = (course) =>
   allCards(course).flatMap((card) => {
     const { figure } = card.value;
     if (!figure) return [];
-    const isConverted = hasLegacyFigure(getValueAtPath(course.writtenFiles.get(card.file), card.path));
-    const { errors, flaws } = figureFaults(figure, isConverted);
-    const located = (reason: string): ContentIssue => issueAt(card, 'figure', reason);
-    return [...errors.map(located), ...markAsFlaw(flaws.map(located))];
+    const isLegacy = hasLegacyFigure(getValueAtPath(course.writtenFiles.get(card.file), card.path));
+    const { errors, flaws } = findFigureProblems(figure, isLegacy);
+    const toIssue = (reason: string): ContentIssue => issueAt(card, 'figure', reason);
+    return [...errors.map(toIssue), ...markAsFlaw(flaws.map(toIssue))];
   });
 
-/** A converted figure was made for another layout, so it only has to make sense. */
-function figureFaults(figure: AnswerFigure, isConverted: boolean): Pick<PictureProblems, 'errors' | 'flaws'> {
+/** A figure converted from a legacy format was designed for a different layout, so its layout isn't checked. */
+function findFigureProblems(figure: AnswerFigure, isLegacy: boolean): Pick<PictureProblems, 'errors' | 'flaws'> {
   if (figure.kind === 'drawing') return { errors: [], flaws: [] };
-  if (isConverted) return { errors: figure.kind === 'sequence' ? findSemanticErrors(figure, []) : [], flaws: [] };
+  if (isLegacy) return { errors: figure.kind === 'sequence' ? findSemanticErrors(figure, []) : [], flaws: [] };
   const { errors, shortRows, flaws } = findPictureProblems([], { id: 'figure', picture: figure });
-  const rows = figure.kind === 'sequence' ? figure.events.filter(({ isBeside }) => !isBeside).length : 0;
-  const tooLong = rows > mostRows ? [`it has ${rows} rows; at most ${mostRows} fit below an answer`] : [];
-  return { errors, flaws: [...shortRows, ...flaws, ...tooLong] };
+  const rowCount = figure.kind === 'sequence' ? figure.events.filter(({ isBeside }) => !isBeside).length : 0;
+  const lengthFlaws =
+    rowCount > MAX_SEQUENCE_ROWS ? [`it has ${rowCount} rows; at most ${MAX_SEQUENCE_ROWS} fit below an answer`] : [];
+  return { errors, flaws: [...shortRows, ...flaws, ...lengthFlaws] };
 }
 
-function formIssues(card: Located<Card>): readonly ContentIssue[] {
-  const gaps = listMarkupNodes(card.value.prompt).filter((node) => node.kind === 'blank').length;
+function checkCardFormat(card: Located<Card>): readonly ContentIssue[] {
+  const clozeCount = listMarkupNodes(card.value.prompt).filter((node) => node.kind === 'blank').length;
   const hasAnswer = card.value.answer !== undefined;
   return [
-    ...markAsFlaw(issueIf(gaps > 1, card, 'prompt', `a cloze hides one thing, not ${gaps}`)),
-    ...markAsFlaw(issueIf(gaps > 0 && hasAnswer, card, 'answer', 'a cloze has its answer in the prompt')),
-    ...issueIf(gaps === 0 && !hasAnswer, card, 'answer', 'a card has an answer, or one {{blank}} in its prompt'),
+    ...markAsFlaw(issueIf(clozeCount > 1, card, 'prompt', `a cloze hides one thing, not ${clozeCount}`)),
+    ...markAsFlaw(issueIf(clozeCount > 0 && hasAnswer, card, 'answer', 'a cloze has its answer in the prompt')),
+    ...issueIf(clozeCount === 0 && !hasAnswer, card, 'answer', 'a card has an answer, or one {{blank}} in its prompt'),
   ];
 }
 
-function factIssues(card: Located<Card>): readonly ContentIssue[] {
+function checkSingleFact(card: Located<Card>): readonly ContentIssue[] {
   if (card.value.answer === undefined) return [];
   const answer = markupToPlainText(card.value.answer);
-  const words = countWords(answer);
-  const listed = measureLongestList(answer);
+  const wordCount = countWords(answer);
+  const listLength = measureLongestList(answer);
   return [
     ...issueIf(
       isYesNoQuestion(markupToPlainText(card.value.prompt), answer),
@@ -59,26 +60,38 @@ function factIssues(card: Located<Card>): readonly ContentIssue[] {
       'prompt',
       'do not ask a yes-or-no question',
     ),
-    ...issueIf(words > mostWordsOfAnswer, card, 'answer', `${words} words; an answer has at most ${mostWordsOfAnswer}`),
-    ...issueIf(listed > mostInList, card, 'answer', `a list of ${listed}; at most ${mostInList}, or a card for each`),
+    ...issueIf(
+      wordCount > MAX_ANSWER_WORDS,
+      card,
+      'answer',
+      `${wordCount} words; an answer has at most ${MAX_ANSWER_WORDS}`,
+    ),
+    ...issueIf(
+      listLength > MAX_ANSWER_LIST_ITEMS,
+      card,
+      'answer',
+      `a list of ${listLength}; at most ${MAX_ANSWER_LIST_ITEMS}, or a card for each`,
+    ),
   ];
 }
 
-const auxiliary = /^(is|are|was|were|does|do|did|can|could|will|would|should|has|have|had|must|may|might)(n[’']t)? /i;
+const LEADING_AUXILIARY_VERB =
+  /^(is|are|was|were|does|do|did|can|could|will|would|should|has|have|had|must|may|might)(n[’']t)? /i;
 
 export function isYesNoQuestion(prompt: string, answer: string): boolean {
+  // The answer starts with "yes" or "no", except in phrases such as "no one" and "no longer".
   if (/^(yes|no)\b(?! (one|more|longer|node|other))/i.test(answer)) return true;
   const question = prompt.split(/(?<=[.?:]) /).at(-1) ?? prompt;
-  return auxiliary.test(question) && question.endsWith('?') && !/ or /i.test(question);
+  return LEADING_AUXILIARY_VERB.test(question) && question.endsWith('?') && !/ or /i.test(question);
 }
 
-/** The number of members in the longest list within a sentence. "a, b, c and d" has four. */
+/** Counts the items in the longest list in the text, separated by commas or semicolons. "a, b, c and d" has four. */
 export function measureLongestList(text: string): number {
-  const lists = text.match(/[^.;:()]+/g) ?? [];
-  const inline = lists.map((list) => {
-    const last = /(.*?),? (?:and|or) [^,]*$/is.exec(list)?.[1];
-    const commas = last?.match(/, /g)?.length ?? 0;
-    return commas === 0 ? 1 : commas + 2;
+  const clauses = text.match(/[^.;:()]+/g) ?? [];
+  const listLengths = clauses.map((clause) => {
+    const beforeLastItem = /(.*?),? (?:and|or) [^,]*$/is.exec(clause)?.[1];
+    const commaCount = beforeLastItem?.match(/, /g)?.length ?? 0;
+    return commaCount === 0 ? 1 : commaCount + 2;
   });
-  return Math.max(1, ...inline, (text.match(/;/g)?.length ?? 0) + 1);
+  return Math.max(1, ...listLengths, (text.match(/;/g)?.length ?? 0) + 1);
 }

@@ -1,13 +1,17 @@
-/** Reports an id that refers to nothing, with the id that was probably meant or the place to define it. */
+/**
+ * Reports a reference to an unknown ID. The issue suggests the ID that was probably meant, and says where to define a
+ * new one.
+ */
 import { issueAt, withRemedy, type ContentIssue, type Located } from '../issue.ts';
 import { findNearestWord } from '../parse/nearest-word.ts';
 import { joinWithOr, quoteValue } from '#authoring/parse/describe-schema.ts';
 
-type Lookup = ReadonlySet<string> | ReadonlyMap<string, unknown>;
+type IdLookup = ReadonlySet<string> | ReadonlyMap<string, unknown>;
 
-const MOST_LISTED = 12;
+const MAX_SUGGESTED_IDS = 12;
 
-const howToDefine: Readonly<Record<string, string>> = {
+/** Keyed by the `noun` that's passed to `checkReference`. */
+const DEFINITION_HINTS: Readonly<Record<string, string>> = {
   module: 'A new module needs a folder in modules/ with a module.json.',
   section: 'A new section goes in its module’s sections/ folder.',
   'section with the id': 'A new section goes in the sections/ folder next to this file.',
@@ -21,37 +25,42 @@ const howToDefine: Readonly<Record<string, string>> = {
   'topic in the module’s covers named': 'A new topic goes in "covers" in module.json.',
 };
 
+/**
+ * `noun` completes the message "there is no <noun> <id>". An undefined `id` is an omitted optional key, so it passes.
+ */
 export function checkReference(
   located: Located<unknown>,
   path: string,
   id: string | undefined,
-  among: Lookup,
+  validIds: IdLookup,
   noun: string,
 ): readonly ContentIssue[] {
-  if (id === undefined || among.has(id)) return [];
-  const remedy = [suggestion(id, [...among.keys()]), howToDefine[noun]].filter(Boolean).join(' ');
+  if (id === undefined || validIds.has(id)) return [];
+  const remedy = [suggestId(id, [...validIds.keys()]), DEFINITION_HINTS[noun]].filter(Boolean).join(' ');
   return withRemedy(remedy || undefined, [issueAt(located, path, `there is no ${noun} ${id}`)]);
 }
 
-/** In `path`, `[]` stands for the index of each id, as in `books[].source`. */
+/** In `path`, `[]` is a placeholder for the index of each ID, as in `books[].source`. */
 export function checkReferenceList(
   located: Located<unknown>,
   path: string,
   ids: readonly string[],
-  among: Lookup,
+  validIds: IdLookup,
   noun: string,
 ): readonly ContentIssue[] {
-  return ids.flatMap((id, index) => checkReference(located, path.replace('[]', `[${index}]`), id, among, noun));
+  return ids.flatMap((id, index) => checkReference(located, path.replace('[]', `[${index}]`), id, validIds, noun));
 }
 
-function suggestion(id: string, ids: readonly string[]): string | undefined {
-  // The steps of one section share most of their reference, so only the part after the # is compared.
-  const section = `${id.split('#')[0]}#`;
-  const prefix = ids.some((each) => each.startsWith(section)) ? section : '';
-  const names = ids.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
-  const nearest = findNearestWord(id.slice(prefix.length), names);
+function suggestId(id: string, validIds: readonly string[]): string | undefined {
+  // References to steps in the same section share a long prefix, so only the part after the # is compared.
+  const sectionPrefix = `${id.split('#')[0]}#`;
+  const prefix = validIds.some((validId) => validId.startsWith(sectionPrefix)) ? sectionPrefix : '';
+  const candidates = validIds
+    .filter((validId) => validId.startsWith(prefix))
+    .map((validId) => validId.slice(prefix.length));
+  const nearest = findNearestWord(id.slice(prefix.length), candidates);
   if (nearest !== undefined) return `Did you mean ${quoteValue(prefix + nearest)}?`;
-  return names.length > 0 && names.length <= MOST_LISTED
-    ? `You can use ${joinWithOr(names.map(quoteValue))}.`
+  return candidates.length > 0 && candidates.length <= MAX_SUGGESTED_IDS
+    ? `You can use ${joinWithOr(candidates.map(quoteValue))}.`
     : undefined;
 }

@@ -12,26 +12,26 @@ import { findMeasuredNumber, describeUnsourcedNumber } from './measured-numbers.
 const HOW_TO_CITE = 'cite one from sources/ as [@source-id]';
 
 /**
- * Text about something that happened or was measured must name its source, or a recorded run that shows it. A program
- * cannot recognise every claim, so it looks for two signs: incidents, and numbers that look measured.
+ * Text about a real event or measurement must cite a source, or a recorded run that demonstrates it. We can't detect
+ * every such claim automatically, so this looks for two kinds: incidents, and numbers that look measured.
  */
-export const checkCitations: LintRule = (course, known) => [
-  ...allBlocks(course).flatMap(blockIssues),
-  ...course.modules.flatMap(modulePageIssues),
-  ...frontIssues(course),
-  ...conceptIssues(course),
-  ...cardIssues(course, known),
+export const checkCitations: LintRule = (course, lintIndex) => [
+  ...allBlocks(course).flatMap(checkBlockCitations),
+  ...course.modules.flatMap(checkModulePageCitations),
+  ...checkTrackAndQuestionCitations(course),
+  ...checkConceptCitations(course),
+  ...checkCardCitations(course, lintIndex),
 ];
 
-function blockIssues(block: Located<Block>): readonly ContentIssue[] {
+function checkBlockCitations(block: Located<Block>): readonly ContentIssue[] {
   const texts = block.value.kind === 'own-words' ? listBlockTexts(block.value) : getBlockProse(block.value);
   if (texts.flatMap(findCitations).length > 0 || ('records' in block.value && block.value.records)) return [];
   if (block.value.kind === 'incident') return [issueAt(block, 'text', `an incident needs a source, so ${HOW_TO_CITE}`)];
-  const measured = texts.flatMap((text) => findMeasuredNumber(text) ?? [])[0];
-  return measured === undefined ? [] : [issueAt(block, '', describeUnsourcedNumber(measured))];
+  const measuredNumber = texts.flatMap((text) => findMeasuredNumber(text) ?? [])[0];
+  return measuredNumber === undefined ? [] : [issueAt(block, '', describeUnsourcedNumber(measuredNumber))];
 }
 
-function modulePageIssues({ module }: CourseModule): readonly ContentIssue[] {
+function checkModulePageCitations({ module }: CourseModule): readonly ContentIssue[] {
   const { openingCase, didYouKnow = [], mistakes = [], takeaways = [] } = module.value;
   const isCaseCited =
     !openingCase || openingCaseToBlocks(openingCase).flatMap(getBlockProse).flatMap(findCitations).length > 0;
@@ -51,7 +51,7 @@ function modulePageIssues({ module }: CourseModule): readonly ContentIssue[] {
   ];
 }
 
-function frontIssues({ track, questions }: Course): readonly ContentIssue[] {
+function checkTrackAndQuestionCitations({ track, questions }: Course): readonly ContentIssue[] {
   return [
     ...track.value.exactly.flatMap((text, index) => checkUncitedNumber(track, `exactly[${index}]`, text)),
     ...questions.flatMap((question) =>
@@ -62,7 +62,7 @@ function frontIssues({ track, questions }: Course): readonly ContentIssue[] {
   ];
 }
 
-function conceptIssues({ concepts }: Course): readonly ContentIssue[] {
+function checkConceptCitations({ concepts }: Course): readonly ContentIssue[] {
   return concepts.flatMap((concept) => {
     if (concept.value.sources.length > 0 || concept.value.records) return [];
     return concept.value.explanation.flatMap(({ text }, index) =>
@@ -72,25 +72,27 @@ function conceptIssues({ concepts }: Course): readonly ContentIssue[] {
 }
 
 export function checkUncitedNumber(located: Located<unknown>, path: string, text: string): readonly ContentIssue[] {
-  const measured = findCitations(text).length > 0 ? undefined : findMeasuredNumber(text);
-  return measured === undefined ? [] : markAsStyle([issueAt(located, path, describeUnsourcedNumber(measured))]);
+  const measuredNumber = findCitations(text).length > 0 ? undefined : findMeasuredNumber(text);
+  return measuredNumber === undefined
+    ? []
+    : markAsStyle([issueAt(located, path, describeUnsourcedNumber(measuredNumber))]);
 }
 
 /**
- * A card without a source claims that its fact is common knowledge. It must therefore contain no measured number, and its
- * paragraph must not cite anybody.
+ * A card without a source implies that its fact is common knowledge. So it mustn't contain a measured number, and the
+ * paragraph that teaches it mustn't cite any source.
  */
-function cardIssues(course: Course, known: LintIndex): readonly ContentIssue[] {
+function checkCardCitations(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
   return allCards(course).flatMap((card) => {
     const { sources, records, prompt, answer, paragraph } = card.value;
     if (sources.length > 0 || records) return [];
-    const measured = findMeasuredNumber(prompt) ?? findMeasuredNumber(answer ?? '');
-    if (measured !== undefined) return [issueAt(card, 'sources', describeUnsourcedNumber(measured))];
-    const cited = known.paragraphs.get(paragraph)?.citations ?? [];
-    const reason = `its paragraph cites ${cited.join(', ')}, so the card needs a source too`;
+    const measuredNumber = findMeasuredNumber(prompt) ?? findMeasuredNumber(answer ?? '');
+    if (measuredNumber !== undefined) return [issueAt(card, 'sources', describeUnsourcedNumber(measuredNumber))];
+    const citedSources = lintIndex.paragraphs.get(paragraph)?.citations ?? [];
+    const reason = `its paragraph cites ${citedSources.join(', ')}, so the card needs a source too`;
     return withRemedy(
-      `Write "sources": ["${cited[0]}"], if that one supports it.`,
-      issueIf(cited.length > 0, card, 'sources', reason),
+      `Write "sources": ["${citedSources[0]}"], if that one supports it.`,
+      issueIf(citedSources.length > 0, card, 'sources', reason),
     );
   });
 }

@@ -4,15 +4,16 @@ import { allBlocks } from '../paragraphs.ts';
 import type { LintRule } from './lint-index.ts';
 import { checkReference } from './check-reference.ts';
 
-/** Code may say that it was run only while its lines are the ones that `npm run field` ran. */
-export const checkCodeBlocks: LintRule = (course, known) =>
+/** A code block can only be marked as run if its lines haven't changed since `npm run field` ran them. */
+export const checkCodeBlocks: LintRule = (course, lintIndex) =>
   allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'code' || block.value.checked === undefined) return [];
     const { checked, lines } = block.value;
-    if (checked.how === 'read') return checkReference(block, 'checked.source', checked.source, known.sources, 'source');
-    const isAsRun = checked.version !== undefined && checked.digest === hashCodeLines(lines);
+    if (checked.how === 'read')
+      return checkReference(block, 'checked.source', checked.source, lintIndex.sources, 'source');
+    const isUnchangedSinceRun = checked.version !== undefined && checked.digest === hashCodeLines(lines);
     const reason = 'these lines have not been run; npm run field -- --blocks --write runs them';
-    return markAsFlaw(issueIf(!isAsRun, block, 'checked', reason));
+    return markAsFlaw(issueIf(!isUnchangedSinceRun, block, 'checked', reason));
   });
 
 export const hashCodeLines = (lines: readonly string[]): string =>

@@ -7,8 +7,8 @@ import type { LintRule } from './lint-index.ts';
 import { loadedDesignModels } from './loaded-models.ts';
 import { checkReference, checkReferenceList } from './check-reference.ts';
 
-/** Every rule of a design model says where it comes from, and the lessons that its answers link to exist. */
-export const checkDesigns: LintRule = ({ designs }, known) =>
+/** Checks that each rule of a design model cites its source, and that the lessons its answers link to exist. */
+export const checkDesigns: LintRule = ({ designs }, lintIndex) =>
   designs.flatMap((design) => {
     const { id, rules, lessons } = design.value;
     return [
@@ -33,12 +33,15 @@ export const checkDesigns: LintRule = ({ designs }, known) =>
         ),
       ),
       ...Object.entries(lessons).flatMap(([question, section]) =>
-        checkReference(design, `lessons.${question}`, section, known.sections, 'section'),
+        checkReference(design, `lessons.${question}`, section, lintIndex.sections, 'section'),
       ),
     ];
   });
 
-/** Every incident has an address of its own, cites its report, and has only set-ups that its model accepts. */
+/**
+ * Checks that each incident has a unique ID (for its URL), cites its report, and only uses configurations that its
+ * model accepts.
+ */
 export const checkIncidents: LintRule = ({ designs }) => {
   const incidents = designs.flatMap((design) =>
     (design.value.incidents ?? []).map((value, index) => ({
@@ -46,66 +49,79 @@ export const checkIncidents: LintRule = ({ designs }) => {
       model: loadedDesignModels.find(({ id }) => id === design.value.id),
     })),
   );
-  return incidents.flatMap(({ located, model }, index) => {
-    const { id, story, reported, assumed, changes } = located.value;
-    if (!model) return issueIf(true, located, 'id', 'src/simulation/design/catalog.ts has no model for this incident');
-    const refusals = (key: string, change?: SettingValues) => {
-      const setUp = buildIncidentConfig(model, located.value, change);
-      return setUp.ok ? [] : issueIf(true, located, key, `the model refuses this: ${setUp.error}`);
+  return incidents.flatMap(({ located: incident, model }, incidentIndex) => {
+    const { id, story, reported, assumed, changes } = incident.value;
+    if (!model) return issueIf(true, incident, 'id', 'src/simulation/design/catalog.ts has no model for this incident');
+    const checkConfig = (key: string, settingOverrides?: SettingValues) => {
+      const config = buildIncidentConfig(model, incident.value, settingOverrides);
+      return config.ok ? [] : issueIf(true, incident, key, `the model refuses this: ${config.error}`);
     };
-    const own = refusals('id');
-    const isRepeated = incidents.slice(0, index).some((other) => other.located.value.id === id);
+    const baseConfigIssues = checkConfig('id');
+    const isDuplicate = incidents.slice(0, incidentIndex).some((earlier) => earlier.located.value.id === id);
     return [
-      ...issueIf(isRepeated, located, 'id', `another incident has the id ${id}`),
+      ...issueIf(isDuplicate, incident, 'id', `another incident has the id ${id}`),
       ...markAsStyle(
-        issueIf(story.flatMap(findCitations).length === 0, located, 'story', 'the story cites its report'),
+        issueIf(story.flatMap(findCitations).length === 0, incident, 'story', 'the story cites its report'),
       ),
       ...Object.keys(assumed).flatMap((key) =>
         markAsFlaw(
-          issueIf(Object.hasOwn(reported, key), located, `assumed.${key}`, 'a setting is either reported or assumed'),
+          issueIf(Object.hasOwn(reported, key), incident, `assumed.${key}`, 'a setting is either reported or assumed'),
         ),
       ),
-      ...(own.length > 0 ? own : changes.flatMap(({ settings }, index) => refusals(`changes[${index}]`, settings))),
+      ...(baseConfigIssues.length > 0
+        ? baseConfigIssues
+        : changes.flatMap(({ settings }, changeIndex) => checkConfig(`changes[${changeIndex}]`, settings))),
     ];
   });
 };
 
-/** Every change cites a source, and the prose of a model names only its real questions and settings. */
+/**
+ * Checks that each change in a model's `advice` cites a source, and that the model's text only refers to questions and
+ * settings that exist.
+ */
 export const checkDesignAdvice: LintRule = ({ designs }, { sources, records }) =>
   designs.flatMap((design) => {
     const { id, advice = [], assumes = {}, lookUp = {}, removedRecords = [] } = design.value;
-    const model = loadedDesignModels.find((each) => each.id === id);
+    const model = loadedDesignModels.find((candidate) => candidate.id === id);
     if (!model) return [];
-    const named = (kind: 'question' | 'setting', path: string, ids: readonly string[]): readonly ContentIssue[] => {
-      const known = new Set(model[`${kind}s`].map((each) => each.id));
-      return ids.flatMap((each) => checkReference(design, path, each, known, `${kind} of this model named`));
+    const checkModelReferences = (
+      kind: 'question' | 'setting',
+      path: string,
+      referencedIds: readonly string[],
+    ): readonly ContentIssue[] => {
+      const validIds = new Set(model[`${kind}s`].map((entry) => entry.id));
+      return referencedIds.flatMap((referencedId) =>
+        checkReference(design, path, referencedId, validIds, `${kind} of this model named`),
+      );
     };
-    const conditions = Object.values(assumes).flatMap((list) => list.flatMap(({ when = {} }) => Object.keys(when)));
+    const conditionSettingIds = Object.values(assumes).flatMap((assumptions) =>
+      assumptions.flatMap(({ when = {} }) => Object.keys(when)),
+    );
     return [
-      ...named('question', 'assumes', Object.keys(assumes)),
-      ...named('setting', 'assumes', conditions),
-      ...named('setting', 'lookUp', Object.keys(lookUp)),
+      ...checkModelReferences('question', 'assumes', Object.keys(assumes)),
+      ...checkModelReferences('setting', 'assumes', conditionSettingIds),
+      ...checkModelReferences('setting', 'lookUp', Object.keys(lookUp)),
       ...removedRecords.flatMap((record) =>
         markAsFlaw(issueIf(records.has(record), design, 'removedRecords', `the record ${record} still exists`)),
       ),
-      ...advice.flatMap((one, index) => {
+      ...advice.flatMap((change, index) => {
         const path = `advice[${index}]`;
-        const settings = one.cases.flatMap(({ when, set }) => Object.keys({ ...when, ...set }));
-        const isRepeated = advice.findIndex((other) => other.id === one.id) < index;
-        const linked = (one.procedure ?? []).map(({ source }) => source);
+        const settingIds = change.cases.flatMap(({ when, set }) => Object.keys({ ...when, ...set }));
+        const isDuplicate = advice.findIndex((otherChange) => otherChange.id === change.id) < index;
+        const procedureSources = (change.procedure ?? []).map(({ source }) => source);
         return [
-          ...issueIf(isRepeated, design, `${path}.id`, `another change has the id ${one.id}`),
+          ...issueIf(isDuplicate, design, `${path}.id`, `another change has the id ${change.id}`),
           ...markAsStyle(
             issueIf(
-              findCitations(one.why).length === 0,
+              findCitations(change.why).length === 0,
               design,
               `${path}.why`,
               'a change cites a source for what it does',
             ),
           ),
-          ...checkReferenceList(design, `${path}.procedure[].source`, linked, sources, 'source'),
-          ...named('question', `${path}.against`, one.against),
-          ...named('setting', `${path}.cases`, settings),
+          ...checkReferenceList(design, `${path}.procedure[].source`, procedureSources, sources, 'source'),
+          ...checkModelReferences('question', `${path}.against`, change.against),
+          ...checkModelReferences('setting', `${path}.cases`, settingIds),
         ];
       }),
     ];

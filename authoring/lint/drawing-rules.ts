@@ -3,29 +3,27 @@ import { markAsFlaw, issueIf, type ContentIssue, type Located } from '../issue.t
 import type { LintRule } from './lint-index.ts';
 import { findValuesBySchema } from './texts.ts';
 
-/** Every wire of a drawing ends at a node that exists, and everything stands on the canvas. */
+/** Checks that each wire in a drawing ends at a node that exists, and that everything fits on the canvas. */
 export const checkDrawings: LintRule = (course) =>
-  findValuesBySchema(course, drawing).flatMap((located) => drawingIssues(located));
+  findValuesBySchema(course, drawing).flatMap((located) => checkDrawing(located));
 
-function drawingIssues(located: Located<Drawing>): readonly ContentIssue[] {
+function checkDrawing(located: Located<Drawing>): readonly ContentIssue[] {
   const { nodes, wires = [], notes = [], isWide } = located.value;
-  const ids = nodes.map(({ id }) => id);
-  const outside = (path: string, [across]: Point) =>
-    markAsFlaw(
-      issueIf(!isWide && across > 160, located, path, 'the canvas is 160 wide, unless the drawing has isWide'),
-    );
+  const nodeIds = nodes.map(({ id }) => id);
+  const checkFitsCanvas = (path: string, [x]: Point) =>
+    markAsFlaw(issueIf(!isWide && x > 160, located, path, 'the canvas is 160 wide, unless the drawing has isWide'));
   return [
     ...nodes.flatMap(({ id, at }, index) => [
-      ...issueIf(ids.indexOf(id) < index, located, `nodes[${index}].id`, `the drawing already has a node ${id}`),
-      ...outside(`nodes[${index}].at`, at),
+      ...issueIf(nodeIds.indexOf(id) < index, located, `nodes[${index}].id`, `the drawing already has a node ${id}`),
+      ...checkFitsCanvas(`nodes[${index}].at`, at),
     ]),
-    ...notes.flatMap(({ at }, index) => outside(`notes[${index}].at`, at)),
+    ...notes.flatMap(({ at }, index) => checkFitsCanvas(`notes[${index}].at`, at)),
     ...wires.flatMap((wire, index) =>
       (['from', 'to'] as const).flatMap((key) => {
         const end = wire[key];
         const path = `wires[${index}].${key}`;
-        if (typeof end !== 'string') return outside(path, end);
-        return issueIf(!ids.includes(end), located, path, `the drawing has no node ${end}`);
+        if (typeof end !== 'string') return checkFitsCanvas(path, end);
+        return issueIf(!nodeIds.includes(end), located, path, `the drawing has no node ${end}`);
       }),
     ),
   ];

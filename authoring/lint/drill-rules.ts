@@ -2,22 +2,27 @@ import { listModuleSections } from '../course.ts';
 import { issueAt, issueIf } from '../issue.ts';
 import type { LintRule } from './lint-index.ts';
 
-/** Drills are asked in the check of their module, so its core has to teach their rule, unless they are only for practice. */
-export const checkDrills: LintRule = (course, known) =>
+/**
+ * Drills appear in their module's check, so a core section of the module has to teach their rule. A practice-only drill
+ * can be taught by a deeper section too.
+ */
+export const checkDrills: LintRule = (course, lintIndex) =>
   course.drills.flatMap((family) => {
-    const { module: id, objective, concept, cards, teaches, isPracticeOnly } = family.value;
-    const own = course.modules.find(({ module }) => module.value.id === id);
-    if (own === undefined) return [issueAt(family, 'module', `there is no module ${id}`)];
-    const hasObjective = own.module.value.objectives.some((each) => each.id === objective);
-    const isTaught = (isPracticeOnly ? listModuleSections(own) : own.sections).some(
-      ({ value }) => value.id === known.paragraphs.get(teaches)?.section,
+    const { module: moduleId, objective, concept, cards, teaches, isPracticeOnly } = family.value;
+    const courseModule = course.modules.find(({ module }) => module.value.id === moduleId);
+    if (courseModule === undefined) return [issueAt(family, 'module', `there is no module ${moduleId}`)];
+    const hasObjective = courseModule.module.value.objectives.some(
+      (moduleObjective) => moduleObjective.id === objective,
+    );
+    const isTaught = (isPracticeOnly ? listModuleSections(courseModule) : courseModule.sections).some(
+      ({ value }) => value.id === lintIndex.paragraphs.get(teaches)?.section,
     );
     return [
-      ...issueIf(!hasObjective, family, 'objective', `module ${id} has no objective ${objective}`),
-      ...issueIf(!known.concepts.has(concept), family, 'concept', `there is no concept ${concept}`),
+      ...issueIf(!hasObjective, family, 'objective', `module ${moduleId} has no objective ${objective}`),
+      ...issueIf(!lintIndex.concepts.has(concept), family, 'concept', `there is no concept ${concept}`),
       ...cards.flatMap((card, index) =>
-        issueIf(!known.cards.has(card), family, `cards[${index}]`, `there is no card ${card}`),
+        issueIf(!lintIndex.cards.has(card), family, `cards[${index}]`, `there is no card ${card}`),
       ),
-      ...issueIf(!isTaught, family, 'teaches', `no core section of module ${id} has the paragraph ${teaches}`),
+      ...issueIf(!isTaught, family, 'teaches', `no core section of module ${moduleId} has the paragraph ${teaches}`),
     ];
   });

@@ -1,4 +1,4 @@
-/** Nobody should pass a check by looking only at the length or the wording of its options. */
+/** Checks that a learner can't pass a module's check just by looking at the length or wording of the options. */
 import type { Item } from '#content/questions/item.ts';
 import { getCheckFolderLocation, type CourseModule } from '../course.ts';
 import { issueAt, issueIf, withRemedy, type ContentIssue } from '../issue.ts';
@@ -19,60 +19,64 @@ import {
 } from './guesser.ts';
 import type { LintIndex } from './lint-index.ts';
 
-export function checkGuessableBank(module: CourseModule, known: LintIndex): readonly ContentIssue[] {
+export function checkGuessableBank(module: CourseModule, lintIndex: LintIndex): readonly ContentIssue[] {
   const bank = module.items.map(({ value }) => value).filter((item) => getSingleChoiceOptions(item).length > 0);
   if (bank.length < SMALL_BANK_LIMITS.least) return [];
-  const isSmall = bank.length <= SMALL_BANK_LIMITS.most;
+  const isSmallBank = bank.length <= SMALL_BANK_LIMITS.most;
   const folder = getCheckFolderLocation(module);
-  const longest = computeLongestCorrectShare(bank) ?? 0;
-  const likesFamiliar = createFamiliarWordsStrategy(wordsTaughtWith(known));
+  const longestCorrectShare = computeLongestCorrectShare(bank) ?? 0;
+  const rankByFamiliarWords = createFamiliarWordsStrategy(createTaughtWordsLookup(lintIndex));
+  // `picks` describes the strategy in the issue's message, and the strategy's score has to stay under `below`.
   const guessers = [
     { picks: 'the longest option', strategy: rankByLength, below: LENGTH_GUESS_SCORE_LIMIT },
     { picks: 'the shortest option', strategy: invertStrategy(rankByLength), below: LENGTH_GUESS_SCORE_LIMIT },
     {
       picks: 'the option with the most words from its section',
-      strategy: likesFamiliar,
+      strategy: rankByFamiliarWords,
       below: WORD_GUESS_SCORE_LIMIT,
     },
     {
       picks: 'the option with the fewest words from its section',
-      strategy: invertStrategy(likesFamiliar),
+      strategy: invertStrategy(rankByFamiliarWords),
       below: WORD_GUESS_SCORE_LIMIT,
     },
   ];
-  const tooLong = `the right option is the longest in ${inPercent(longest)} of the items; at most ${inPercent(MAX_LONGEST_CORRECT_SHARE)}`;
+  const longestCorrectReason = `the right option is the longest in ${formatPercent(longestCorrectShare)} of the items; at most ${formatPercent(MAX_LONGEST_CORRECT_SHARE)}`;
   return [
     ...withRemedy(
-      rewording(bank.filter((item) => computeLongestCorrectShare([item]) === 1)),
-      issueIf(!isSmall && longest > MAX_LONGEST_CORRECT_SHARE, folder, '', tooLong),
+      suggestRewording(bank.filter((item) => computeLongestCorrectShare([item]) === 1)),
+      issueIf(!isSmallBank && longestCorrectShare > MAX_LONGEST_CORRECT_SHARE, folder, '', longestCorrectReason),
     ),
     ...guessers.flatMap(({ picks, strategy, below }) => {
       const score = computeGuesserScore(bank, strategy) ?? 0;
-      const limit = isSmall ? SMALL_BANK_LIMITS.guessBelow : below;
+      const limit = isSmallBank ? SMALL_BANK_LIMITS.guessBelow : below;
       if (score < limit) return [];
-      const guessed = bank.filter((item) => (computeGuesserScore([item], strategy) ?? 0) >= limit);
-      const reason = `picking ${picks} scores ${inPercent(score)}; it must score less than ${inPercent(limit)}`;
-      return withRemedy(rewording(guessed), [issueAt(folder, '', reason)]);
+      const guessableItems = bank.filter((item) => (computeGuesserScore([item], strategy) ?? 0) >= limit);
+      const reason = `picking ${picks} scores ${formatPercent(score)}; it must score less than ${formatPercent(limit)}`;
+      return withRemedy(suggestRewording(guessableItems), [issueAt(folder, '', reason)]);
     }),
   ];
 }
 
-const inPercent = (share: number): string => `${(share * 100).toFixed(1)} %`;
+const formatPercent = (share: number): string => `${(share * 100).toFixed(1)} %`;
 
-const rewording = (items: readonly Item[]): string =>
+const suggestRewording = (items: readonly Item[]): string =>
   `Reword the options so that a wrong one fits that description in some of these: ${items.map(({ id }) => id).join(', ')}.`;
 
-/** The words of the section or page that teaches an item. They are gathered once for all the items that it teaches. */
-function wordsTaughtWith({ paragraphs }: LintIndex): (item: Item) => ReadonlySet<string> {
-  const byPlace = new Map<string, ReadonlySet<string>>();
+/**
+ * Returns a function that gives the words of the section or page that teaches an item. The words are cached for each
+ * section or page.
+ */
+function createTaughtWordsLookup({ paragraphs }: LintIndex): (item: Item) => ReadonlySet<string> {
+  const wordsByRefPrefix = new Map<string, ReadonlySet<string>>();
   return ({ teaches }) => {
-    const place = `${teaches.split('#')[0]}#`;
+    const refPrefix = `${teaches.split('#')[0]}#`;
     const words =
-      byPlace.get(place) ??
+      wordsByRefPrefix.get(refPrefix) ??
       extractMeaningfulWords(
-        [...paragraphs.values()].flatMap(({ ref, texts }) => (ref.startsWith(place) ? texts : [])),
+        [...paragraphs.values()].flatMap(({ ref, texts }) => (ref.startsWith(refPrefix) ? texts : [])),
       );
-    byPlace.set(place, words);
+    wordsByRefPrefix.set(refPrefix, words);
     return words;
   };
 }

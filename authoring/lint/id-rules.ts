@@ -5,11 +5,12 @@ import { allBlocks } from '../paragraphs.ts';
 import { findItemPartLists } from './item-parts.ts';
 import type { LintRule } from './lint-index.ts';
 
-const positional = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|figure|concept)?-?\d+$/;
+/** Matches IDs that are only a number with an optional generic prefix, such as `3`, `q1` and `card-2`. */
+const POSITIONAL_ID_PATTERN = /^(a|p|q|b|card|item|question|section|screen|block|paragraph|figure|concept)?-?\d+$/;
 
 /**
- * No id may appear twice within its owner. Ids that are also used outside must describe what they name, and never a
- * position.
+ * Checks that IDs are unique within their parent. An ID that's also used outside its parent must describe the content
+ * rather than its position.
  */
 export const checkIds: LintRule = (course) => [
   ...checkDuplicateIds(course.track, 'updateNotes', course.track.value.updateNotes ?? []),
@@ -33,7 +34,7 @@ export const checkIds: LintRule = (course) => [
   ...allItems(course).flatMap((item) =>
     findItemPartLists(item.value).flatMap(({ path, parts }) => checkDuplicateIds(item, path, parts)),
   ),
-  ...markAsStyle(positionalNames(course)),
+  ...markAsStyle(checkPositionalIds(course)),
 ];
 
 export function checkDuplicateIds(
@@ -42,12 +43,12 @@ export function checkDuplicateIds(
   parts: readonly { readonly id?: string }[],
 ): readonly ContentIssue[] {
   const ids = parts.flatMap(({ id }) => id ?? []);
-  const repeated = new Set(ids.filter((id, index) => ids.indexOf(id) !== index));
-  return [...repeated].map((id) => issueAt(located, path, `the id ${id} is used more than once`));
+  const duplicateIds = new Set(ids.filter((id, index) => ids.indexOf(id) !== index));
+  return [...duplicateIds].map((id) => issueAt(located, path, `the id ${id} is used more than once`));
 }
 
-function positionalNames(course: Course): readonly ContentIssue[] {
-  const named: readonly Located<{ readonly id: string }>[] = [
+function checkPositionalIds(course: Course): readonly ContentIssue[] {
+  const entries: readonly Located<{ readonly id: string }>[] = [
     ...allSections(course),
     ...allCards(course),
     ...allItems(course),
@@ -59,7 +60,7 @@ function positionalNames(course: Course): readonly ContentIssue[] {
   const paragraphs = course.concepts.flatMap((concept) =>
     concept.value.explanation.map((value, index) => locateChild(concept, `explanation[${index}]`, value)),
   );
-  return [...named, ...allBlocks(course), ...paragraphs]
-    .filter((each) => positional.test(each.value.id))
-    .map((each) => issueAt(each, 'id', `the id ${each.value.id} names a position; it should describe the content`));
+  return [...entries, ...allBlocks(course), ...paragraphs]
+    .filter((entry) => POSITIONAL_ID_PATTERN.test(entry.value.id))
+    .map((entry) => issueAt(entry, 'id', `the id ${entry.value.id} names a position; it should describe the content`));
 }

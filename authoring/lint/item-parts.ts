@@ -3,39 +3,40 @@ import type { Item, ItemOption } from '#content/questions/item.ts';
 import { item as itemSchema } from '#content/questions/item.ts';
 import { joinJsonPaths } from '../json-path.ts';
 
-/** A list of options, steps, pairs or the like in an item. */
+/** A list inside an item, such as its options, steps or pairs. */
 export interface ItemPartList {
-  /** Where the list is in the item, as in `blanks[0].options`. */
+  /** The list's JSON path within the item, as in `blanks[0].options`. */
   readonly path: string;
-  readonly parts: readonly Part[];
-  /** Whether the author says which of the parts are right. */
+  readonly parts: readonly ItemPart[];
+  /** Whether the author marks the correct parts in this list with `isRight`. */
   readonly hasRightParts: boolean;
 }
 
-type Part = Partial<ItemOption> & { readonly right?: string };
+/** An entry in one of these lists. `right` is the right-hand side of a pair in a matching question. */
+type ItemPart = Partial<ItemOption> & { readonly right?: string };
 
 /**
- * Every list of parts in an item. They are found with the help of the schema, so that the rules about parts apply to a
- * new kind of item too.
+ * Returns every list of parts in an item. The lists are found by walking the item's schema, so the rules about parts
+ * automatically apply to any new kind of item.
  */
 export function findItemPartLists(item: Item): readonly ItemPartList[] {
   const schema = itemSchema.options.find(({ shape }) => shape.kind.value === item.kind);
-  return schema === undefined ? [] : listsIn(schema.shape, item, '');
+  return schema === undefined ? [] : collectPartLists(schema.shape, item, '');
 }
 
-function listsIn(shape: z.core.$ZodShape, value: object, path: string): readonly ItemPartList[] {
-  return Object.entries(shape).flatMap(([key, written]) => {
-    const field = written instanceof z.ZodOptional ? written.unwrap() : written;
-    if (!(field instanceof z.ZodArray) || !(field.element instanceof z.ZodObject)) return [];
-    const inner = field.element.shape;
-    const parts = (value as Readonly<Record<string, readonly Part[]>>)[key] ?? [];
-    const list = joinJsonPaths(path, key);
+function collectPartLists(shape: z.core.$ZodShape, value: object, path: string): readonly ItemPartList[] {
+  return Object.entries(shape).flatMap(([key, fieldSchema]) => {
+    const unwrappedSchema = fieldSchema instanceof z.ZodOptional ? fieldSchema.unwrap() : fieldSchema;
+    if (!(unwrappedSchema instanceof z.ZodArray) || !(unwrappedSchema.element instanceof z.ZodObject)) return [];
+    const partShape = unwrappedSchema.element.shape;
+    const parts = (value as Readonly<Record<string, readonly ItemPart[]>>)[key] ?? [];
+    const listPath = joinJsonPaths(path, key);
     return [
-      { path: list, parts, hasRightParts: 'isRight' in inner },
-      ...parts.flatMap((part, index) => listsIn(inner, part, `${list}[${index}]`)),
+      { path: listPath, parts, hasRightParts: 'isRight' in partShape },
+      ...parts.flatMap((part, index) => collectPartLists(partShape, part, `${listPath}[${index}]`)),
     ];
   });
 }
 
-/** The options that a learner chooses from, if the item has one list of them. */
+/** Returns the options that the learner chooses from, or an empty list if the item has no top-level `options`. */
 export const getItemOptions = (item: Item): readonly ItemOption[] => ('options' in item ? item.options : []);

@@ -1,6 +1,6 @@
 /**
- * Finds everything that can still be wrong with a well-formed course. There is one file for each subject, and no way to
- * exempt a piece of content from a rule.
+ * Runs every lint rule on a parsed course. The rules are grouped into one file per topic, and there's no way to exempt
+ * content from a rule.
  */
 import type { Course } from '../course.ts';
 import { findReliableIssues, type FileParseGap, type RuleScope } from '../parse-gaps.ts';
@@ -39,10 +39,11 @@ import { checkMarkup, checkWording } from './wording.ts';
 import { checkWorkedExamples } from './worked-example-rules.ts';
 
 /**
- * Each rule with what it reads, which decides whether its issues count while a file has gaps, and with its severity.
- * A rule marks any less serious issues itself, using `asFlaw` or `asStyle`.
+ * Each rule with its scope and its default severity. The scope is how much of the course the rule reads, which decides
+ * whether its issues are reported while a file has parse gaps (see `parse-gaps.ts`). A rule downgrades its less serious
+ * issues itself, using `markAsFlaw` or `markAsStyle`.
  */
-const rules: readonly (readonly [LintRule, RuleScope, Severity])[] = [
+const LINT_RULES: readonly (readonly [LintRule, RuleScope, Severity])[] = [
   [({ ignored }) => ignored, 'value', 'style'],
   [checkReferences, 'value and names', 'broken'],
   [checkIds, 'entry', 'broken'],
@@ -90,12 +91,12 @@ const rules: readonly (readonly [LintRule, RuleScope, Severity])[] = [
 ];
 
 export function lintCourse(course: Course, gaps: readonly FileParseGap[] = []): readonly ContentIssue[] {
-  const known = buildLintIndex(course);
+  const lintIndex = buildLintIndex(course);
   const allGaps = [...gaps, ...findInheritedParseGaps(course, gaps)];
-  return rules.flatMap(([rule, reach, severity]) =>
+  return LINT_RULES.flatMap(([rule, scope, severity]) =>
     withSeverity(
       severity,
-      findReliableIssues(() => rule(course, known), reach, allGaps),
+      findReliableIssues(() => rule(course, lintIndex), scope, allGaps),
     ),
   );
 }

@@ -6,7 +6,7 @@ import type { RecordedRun } from '#content/figures/record.ts';
 import type { Section } from '#content/lessons/section.ts';
 import type { Concept } from '#content/reference/concept.ts';
 
-/** Everything in a course by id. It is computed once and used by all rules. */
+/** The course's content, indexed by ID. It's built once and shared by all the rules. */
 export interface LintIndex {
   readonly cards: ReadonlyMap<string, Card>;
   readonly sections: ReadonlyMap<string, Section>;
@@ -19,28 +19,33 @@ export interface LintIndex {
 }
 
 /**
- * A rule that a course must satisfy. Rules are pure functions: the same course gives the same issues, in the same
- * order.
+ * A rule that a course must satisfy. Rules are pure functions, so the same course always gives the same issues in the
+ * same order.
  */
-export type LintRule = (course: Course, known: LintIndex) => readonly ContentIssue[];
+export type LintRule = (course: Course, lintIndex: LintIndex) => readonly ContentIssue[];
 
 export function buildLintIndex(course: Course): LintIndex {
   return {
-    cards: byId(allCards(course)),
-    sections: byId(allSections(course)),
-    concepts: byId(course.concepts),
-    questions: new Set(byId(course.questions).keys()),
-    records: byId(course.records),
-    sources: new Set(byId(course.sources).keys()),
-    modules: new Set(byId(course.modules.map((each) => each.module)).keys()),
+    cards: indexById(allCards(course)),
+    sections: indexById(allSections(course)),
+    concepts: indexById(course.concepts),
+    questions: new Set(indexById(course.questions).keys()),
+    records: indexById(course.records),
+    sources: new Set(indexById(course.sources).keys()),
+    modules: new Set(indexById(course.modules.map((courseModule) => courseModule.module)).keys()),
     paragraphs: indexParagraphs(course),
   };
 }
 
-function byId<Value extends { readonly id: string }>(things: readonly Located<Value>[]): ReadonlyMap<string, Value> {
-  return new Map(things.map((thing) => [thing.value.id, thing.value]));
+function indexById<Value extends { readonly id: string }>(
+  entries: readonly Located<Value>[],
+): ReadonlyMap<string, Value> {
+  return new Map(entries.map((entry) => [entry.value.id, entry.value]));
 }
 
-/** The modules that can be read. The rules about sections, minutes and banks only apply to these. */
+/**
+ * Returns the modules that aren't just outlines. The rules about sections, minutes and question banks only apply to
+ * these.
+ */
 export const listCompleteModules = (course: Course): Course['modules'] =>
-  course.modules.filter((each) => each.module.value.status === 'complete');
+  course.modules.filter((courseModule) => courseModule.module.value.status === 'complete');

@@ -1,42 +1,46 @@
-/** Tells a number that somebody has measured or documented, which needs a source, from the number of an example. */
+/** Tells measured or documented numbers, which need a source, apart from numbers that were made up for an example. */
 import { listMarkupNodes } from '#content/text/markup.ts';
 
-const companies = '\\b(Amazon|AWS|Cloudflare|Figma|GitHub|Google|Jepsen|Meta|Microsoft|Netflix|Roblox|Stripe)\\b';
+const COMPANY_NAMES = '\\b(Amazon|AWS|Cloudflare|Figma|GitHub|Google|Jepsen|Meta|Microsoft|Netflix|Roblox|Stripe)\\b';
 
 /**
- * The numbers of an example are exact, because the author has chosen them: a 30-second lease, Client 2, 40 euros. A
- * number from the real world nearly always looks like one of these.
+ * Numbers in examples are exact, because the author chose them: a 30-second lease, Client 2, 40 euros. A real-world
+ * number nearly always matches one of these patterns.
  */
-const signs: readonly RegExp[] = [
-  // A share, and a decimal, but not an address, a time or a section such as §5.4.
+const MEASUREMENT_PATTERNS: readonly RegExp[] = [
+  // A percentage or a decimal, unless it's part of an address, a time or a section number such as §5.4.
   /(?<![\p{L}\d/.:§])\d[\d.,]*\s?(%|per ?cent)/u,
   /(?<![\p{L}\d/.:§])\d+(\.\d+)+/u,
-  // A year.
+  // A year from 1950 to 2039.
   /(?<![\p{L}\d/.,:])(19[5-9]|20[0-3])\d(?![\d,.:]\d|\d)/u,
-  // An estimate, and what is usual.
+  // An estimate, or a typical or default value.
   /\b(about|around|roughly|nearly|almost|up to|only) \d[\d,]*/iu,
   /\d.*?\b(by default|on average)\b|\b(usually|typically|by default|on average)\b.*?\d+/iu,
-  // What is said about somebody real.
-  new RegExp(`${companies}.*?\\d+|\\d.*?${companies}`, 'u'),
+  // A number in the same sentence as a real company or organisation.
+  new RegExp(`${COMPANY_NAMES}.*?\\d+|\\d.*?${COMPANY_NAMES}`, 'u'),
 ];
 
-/** Words that make the numbers of a sentence an example or the result of a queue, whatever they look like. */
-const example = /^(say|suppose|imagine)\b|\bsay,? (\w+ )?\d|\bfor example\b|\bour model\b/iu;
+/**
+ * Phrases that mark a sentence's numbers as an example or as a result of our queue model, however measured they look.
+ */
+const EXEMPT_SENTENCE_PATTERN = /^(say|suppose|imagine)\b|\bsay,? (\w+ )?\d|\bfor example\b|\bour model\b/iu;
 
-/** Numbers that only identify a part of the course, or the version of a program. */
-const names = /\b(module|version|chapter) \d[\d.]*/giu;
+/** Numbers that only identify a module, a chapter or a software version. */
+const IDENTIFIER_NUMBER_PATTERN = /\b(module|version|chapter) \d[\d.]*/giu;
 
-/** The first part of a text that looks like a measured number, or `undefined`. */
+/** Returns the first fragment of the text that looks like a measured number, or `undefined` if there is none. */
 export function findMeasuredNumber(text: string): string | undefined {
-  const words = listMarkupNodes(text).map((node) => (node.kind === 'text' || node.kind === 'blank' ? node.text : ' '));
-  return words
+  const fragments = listMarkupNodes(text).map((node) =>
+    node.kind === 'text' || node.kind === 'blank' ? node.text : ' ',
+  );
+  return fragments
     .join('')
-    .replaceAll(names, ' ')
+    .replaceAll(IDENTIFIER_NUMBER_PATTERN, ' ')
     .split(/(?<=[.!?:]) (?=\p{Lu})/u)
-    .filter((sentence) => !example.test(sentence))
-    .flatMap((sentence) => signs.flatMap((sign) => sign.exec(sentence)?.[0] ?? []))[0];
+    .filter((sentence) => !EXEMPT_SENTENCE_PATTERN.test(sentence))
+    .flatMap((sentence) => MEASUREMENT_PATTERNS.flatMap((pattern) => pattern.exec(sentence)?.[0] ?? []))[0];
 }
 
-/** Says what to do about a measured number without a source. */
+/** Returns the issue's message for a measured number that has no source. */
 export const describeUnsourcedNumber = (number: string): string =>
   `“${number}” looks measured, so name its source; if it is the number of an example, begin the sentence with “say” or “suppose”`;

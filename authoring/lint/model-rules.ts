@@ -6,19 +6,19 @@ import type { LintIndex, LintRule } from './lint-index.ts';
 import { checkReferenceList } from './check-reference.ts';
 
 /**
- * The models of a map must form a partial order, and what the map says about their histories must not contradict that
- * order.
+ * Checks each map of consistency models. Its models must form a partial order, and its claims about which models forbid
+ * each history must agree with that order.
  */
-export const checkConsistencyModels: LintRule = (course, known) =>
+export const checkConsistencyModels: LintRule = (course, lintIndex) =>
   allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'models') return [];
     const { models } = block.value;
     return models.flatMap((model, index) =>
-      modelIssues(locateChild(block, `models[${index}]`, model), index, models, known.sources),
+      checkModel(locateChild(block, `models[${index}]`, model), index, models, lintIndex.sources),
     );
   });
 
-function modelIssues(
+function checkModel(
   located: Located<ConsistencyModel>,
   index: number,
   models: readonly ConsistencyModel[],
@@ -26,51 +26,55 @@ function modelIssues(
 ): readonly ContentIssue[] {
   const model = located.value;
   const ids = new Set(models.map(({ id }) => id));
-  const isRepeated = models.findIndex(({ id }) => id === model.id) < index;
-  const goesRound = findImpliedModels(models, model.id).has(model.id);
+  const isDuplicate = models.findIndex(({ id }) => id === model.id) < index;
+  const hasCycle = findImpliedModels(models, model.id).has(model.id);
   return [
     ...checkReferenceList(located, 'sources[]', model.sources, sources, 'source'),
-    ...issueIf(isRepeated, located, 'id', `the id ${model.id} is used more than once`),
+    ...issueIf(isDuplicate, located, 'id', `the id ${model.id} is used more than once`),
     ...checkReferenceList(located, 'implies[]', model.implies, ids, 'model'),
-    ...issueIf(goesRound, located, 'implies', `${model.id} implies itself through other models`),
+    ...issueIf(hasCycle, located, 'implies', `${model.id} implies itself through other models`),
     ...checkReferenceList(located, 'history.forbiddenBy[]', model.history.forbiddenBy, ids, 'model'),
-    ...operationIssues(located),
-    ...markAsFlaw(verdictIssues(located, models)),
+    ...checkOperations(located),
+    ...markAsFlaw(checkForbiddenBy(located, models)),
   ];
 }
 
-function operationIssues(located: Located<ConsistencyModel>): readonly ContentIssue[] {
+function checkOperations(located: Located<ConsistencyModel>): readonly ContentIssue[] {
   const { operations } = located.value.history;
   return operations.flatMap(({ client, from, until }, index) => {
-    const at = `history.operations[${index}]`;
-    const before = operations.slice(0, index);
-    const isTooLate = before.some((other) => other.from > from);
-    const isBusy = before.some((other) => other.client === client && other.until >= from);
+    const path = `history.operations[${index}]`;
+    const earlierOperations = operations.slice(0, index);
+    const isOutOfOrder = earlierOperations.some((earlier) => earlier.from > from);
+    const isClientBusy = earlierOperations.some((earlier) => earlier.client === client && earlier.until >= from);
     return [
-      ...issueIf(until <= from, located, `${at}.until`, 'it ends before it begins'),
-      ...issueIf(isTooLate, located, `${at}.from`, 'operations must be in the order of their calls'),
-      ...markAsFlaw(issueIf(isBusy, located, `${at}.from`, `${client} asks again before it has its answer`)),
+      ...issueIf(until <= from, located, `${path}.until`, 'it ends before it begins'),
+      ...issueIf(isOutOfOrder, located, `${path}.from`, 'operations must be in the order of their calls'),
+      ...markAsFlaw(issueIf(isClientBusy, located, `${path}.from`, `${client} asks again before it has its answer`)),
     ];
   });
 }
 
 /**
- * A model allows its own history, and so do all models that it implies. The next stronger models forbid the history. If
- * a model forbids it, every stronger model must forbid it too.
+ * A model allows its own example history, and so does every model that it implies. The next stronger models must forbid
+ * that history. If any model forbids it, every stronger model must forbid it too.
  */
-function verdictIssues(
+function checkForbiddenBy(
   located: Located<ConsistencyModel>,
   models: readonly ConsistencyModel[],
 ): readonly ContentIssue[] {
   const { id, history } = located.value;
   const { forbiddenBy } = history;
   const path = 'history.forbiddenBy';
-  const allows = new Set([id, ...findImpliedModels(models, id)]);
-  const missing = [id, ...forbiddenBy]
-    .flatMap((each) => findStrongerModels(models, each).map((stronger) => stronger.id))
-    .filter((stronger) => !allows.has(stronger) && !forbiddenBy.includes(stronger));
+  const allowingIds = new Set([id, ...findImpliedModels(models, id)]);
+  const missingIds = [id, ...forbiddenBy]
+    .flatMap((modelId) => findStrongerModels(models, modelId).map((strongerModel) => strongerModel.id))
+    .filter((strongerId) => !allowingIds.has(strongerId) && !forbiddenBy.includes(strongerId));
   return [
-    ...Array.from(new Set(missing), (each) => issueAt(located, path, `the stronger model ${each} must forbid it too`)),
-    ...forbiddenBy.flatMap((each) => issueIf(allows.has(each), located, path, `${each} allows it, because ${id} does`)),
+    ...Array.from(new Set(missingIds), (modelId) =>
+      issueAt(located, path, `the stronger model ${modelId} must forbid it too`),
+    ),
+    ...forbiddenBy.flatMap((modelId) =>
+      issueIf(allowingIds.has(modelId), located, path, `${modelId} allows it, because ${id} does`),
+    ),
   ];
 }

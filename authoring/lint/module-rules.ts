@@ -7,15 +7,17 @@ import type { Section } from '#content/lessons/section.ts';
 import { isInAmountRange, MIN_ITEMS_PER_DEEPER_SECTION, formatAmountRange, SCREEN_WORD_RANGE } from './amounts.ts';
 import { listCompleteModules, type LintRule } from './lint-index.ts';
 
-/** A module teaches what it promises, and its sections can be read. */
+/**
+ * Checks that each complete module teaches the topics and objectives that it lists, and that its sections are readable.
+ */
 export const checkModules: LintRule = (course) =>
   listCompleteModules(course).flatMap((module) => [
-    ...markAsStyle(coverIssues(module)),
-    ...listModuleSections(module).flatMap(sectionIssues),
-    ...module.deeper.flatMap((section) => deeperIssues(section, module.deeperItems)),
+    ...markAsStyle(checkCoverage(module)),
+    ...listModuleSections(module).flatMap(checkSectionScreens),
+    ...module.deeper.flatMap((section) => checkDeeperSection(section, module.deeperItems)),
   ]);
 
-/** What the app cannot do without, although no single file's schema can ask for it. */
+/** Checks for content that the app needs, but that no single file's schema can require. */
 export const checkCourseEssentials: LintRule = ({ track, modules, questions, designs }) => {
   const needsQuestions = designs.length > 0 || track.value.closingSection !== undefined;
   return [
@@ -36,13 +38,13 @@ export const checkCourseEssentials: LintRule = ({ track, modules, questions, des
   ];
 };
 
-function coverIssues({ module, sections }: CourseModule): readonly ContentIssue[] {
-  const covered = new Set(sections.flatMap((section) => section.value.covers));
-  const aimedAt = new Set(sections.flatMap((section) => section.value.objectives));
+function checkCoverage({ module, sections }: CourseModule): readonly ContentIssue[] {
+  const coveredTopics = new Set(sections.flatMap((section) => section.value.covers));
+  const coveredObjectives = new Set(sections.flatMap((section) => section.value.objectives));
   return [
     ...module.value.covers.flatMap(({ id }, index) =>
       issueIf(
-        !covered.has(id),
+        !coveredTopics.has(id),
         module,
         `covers[${index}]`,
         `no section covers ${id}, so add it to a section’s "covers", or remove it here`,
@@ -50,7 +52,7 @@ function coverIssues({ module, sections }: CourseModule): readonly ContentIssue[
     ),
     ...module.value.objectives.flatMap(({ id }, index) =>
       issueIf(
-        !aimedAt.has(id),
+        !coveredObjectives.has(id),
         module,
         `objectives[${index}]`,
         `no section has the objective ${id}, so add it to a section’s "objectives", or remove it here`,
@@ -59,63 +61,69 @@ function coverIssues({ module, sections }: CourseModule): readonly ContentIssue[
   ];
 }
 
-function sectionIssues(section: Located<Section>): readonly ContentIssue[] {
+function checkSectionScreens(section: Located<Section>): readonly ContentIssue[] {
   const { screens, steps } = section.value;
   if (steps) return [];
   const hasFigure = getSectionBlocks(section.value).some((block) => block.kind === 'figure');
   return [
     ...markAsStyle(issueIf(!hasFigure, section, 'screens', 'a section has at least one figure')),
-    // The reader hides what follows a figure until the learner has made a prediction, and a wide screen only has room
-    // for one figure.
+    // The lesson screen hides everything after a figure until the learner has made a prediction, and even a wide screen
+    // only has room for one figure.
     ...screens.flatMap(({ blocks }, index) => {
-      const isCrowded = blocks.filter(isInteractiveBlock).length > 1;
-      return issueIf(isCrowded, section, `screens[${index}]`, 'a screen has at most one figure or map');
+      const hasSeveralFigures = blocks.filter(isInteractiveBlock).length > 1;
+      return issueIf(hasSeveralFigures, section, `screens[${index}]`, 'a screen has at most one figure or map');
     }),
     ...screens.flatMap(({ blocks }, index) => {
-      const isAnswered = blocks.slice(0, -1).some(({ kind }) => kind === 'own-words');
+      const hasBlockAfterOwnWords = blocks.slice(0, -1).some(({ kind }) => kind === 'own-words');
       const reason =
         'a question to answer in one’s own words comes last, because what follows it could give the answer';
-      return markAsStyle(issueIf(isAnswered, section, `screens[${index}]`, reason));
+      return markAsStyle(issueIf(hasBlockAfterOwnWords, section, `screens[${index}]`, reason));
     }),
     ...screens.flatMap(({ blocks }, index) => {
-      const words = countProseWords(blocks);
-      const reason = `${words} words; a screen needs ${formatAmountRange(SCREEN_WORD_RANGE)}`;
-      return markAsStyle(issueIf(!isInAmountRange(words, SCREEN_WORD_RANGE), section, `screens[${index}]`, reason));
+      const wordCount = countProseWords(blocks);
+      const reason = `${wordCount} words; a screen needs ${formatAmountRange(SCREEN_WORD_RANGE)}`;
+      return markAsStyle(issueIf(!isInAmountRange(wordCount, SCREEN_WORD_RANGE), section, `screens[${index}]`, reason));
     }),
   ];
 }
 
-/** A deeper section asks a few questions of its own, because the check of the module does not ask about it. */
-function deeperIssues(section: Located<Section>, items: readonly Located<Item>[]): readonly ContentIssue[] {
-  const situations = dedupeTwins(items.map(({ value }) => value));
-  const own = situations.filter(({ teaches }) => teaches.startsWith(`${section.value.id}#`)).length;
-  const reason = `${own} questions teach from this section; a deeper section needs ${MIN_ITEMS_PER_DEEPER_SECTION}, so add some in check/ whose "teaches" starts with ${section.value.id}#`;
-  return markAsStyle(issueIf(own < MIN_ITEMS_PER_DEEPER_SECTION, section, '', reason));
+/** A deeper section needs a few questions of its own, because the module's check doesn't cover it. */
+function checkDeeperSection(section: Located<Section>, items: readonly Located<Item>[]): readonly ContentIssue[] {
+  const distinctItems = dedupeTwins(items.map(({ value }) => value));
+  const itemCount = distinctItems.filter(({ teaches }) => teaches.startsWith(`${section.value.id}#`)).length;
+  const reason = `${itemCount} questions teach from this section; a deeper section needs ${MIN_ITEMS_PER_DEEPER_SECTION}, so add some in check/ whose "teaches" starts with ${section.value.id}#`;
+  return markAsStyle(issueIf(itemCount < MIN_ITEMS_PER_DEEPER_SECTION, section, '', reason));
 }
 
-/** The second half of a section follows the first. Both store their answers under the first half's id, so no step is in both. */
+/**
+ * When a section is split, the second half must come after the first. Both halves store their answers under the first
+ * half's ID, so they can't share a step ID.
+ */
 export const checkSplitSections: LintRule = (course) =>
   course.modules.map(listModuleSections).flatMap((sections) =>
     sections.flatMap((section, index) =>
-      splitIssues(
+      checkSplitSection(
         section,
         sections.slice(0, index).map(({ value }) => value),
       ),
     ),
   );
 
-function splitIssues(section: Located<Section>, earlier: readonly Section[]): readonly ContentIssue[] {
+function checkSplitSection(section: Located<Section>, earlierSections: readonly Section[]): readonly ContentIssue[] {
   const { splitFrom, steps } = section.value;
   if (splitFrom === undefined) return [];
-  const first = earlier.find(({ id }) => id === splitFrom);
-  if (!first?.steps || !steps || first.splitFrom !== undefined) {
+  const firstHalf = earlierSections.find(({ id }) => id === splitFrom);
+  if (!firstHalf?.steps || !steps || firstHalf.splitFrom !== undefined) {
     return [issueAt(section, 'splitFrom', 'both halves have steps, and the first comes earlier in the same module')];
   }
-  const taken = earlier.filter((each) => each === first || each.splitFrom === splitFrom).flatMap(stepIds);
-  return stepIds(section.value)
-    .filter((id) => taken.includes(id))
+  const usedStepIds = earlierSections
+    .filter((earlierSection) => earlierSection === firstHalf || earlierSection.splitFrom === splitFrom)
+    .flatMap(listStepIds);
+  return listStepIds(section.value)
+    .filter((id) => usedStepIds.includes(id))
     .map((id) => issueAt(section, 'steps', `the id ${id} is also used in another part of ${splitFrom}`));
 }
 
-const stepIds = ({ steps = [] }: Section): readonly string[] =>
+/** Includes the IDs that the steps replace. */
+const listStepIds = ({ steps = [] }: Section): readonly string[] =>
   steps.flatMap(({ id, replaces = [] }) => [id, ...replaces]);

@@ -19,27 +19,28 @@ import { getSectionBlocks } from '#content/lessons/blocks.ts';
 import { getItemOptions, findItemPartLists, type ItemPartList } from './item-parts.ts';
 import type { LintRule } from './lint-index.ts';
 
-/** How many times as long as the shortest option the longest may be, in characters. */
-const mostLengthRatio = 1.6;
-/** A reason needs a few words, because "Wrong." explains nothing. */
-const leastWordsOfReason = 4;
+/** The longest option can have at most this many times as many characters as the shortest. */
+const MAX_LENGTH_RATIO = 1.6;
+/** An explanation needs a few words, because "Wrong." explains nothing. */
+const MIN_EXPLANATION_WORDS = 4;
 
 export const checkOptions: LintRule = (course) => [
-  ...shuffledLists(course).flatMap(checkOptionCrossReferences),
-  ...hookIssues(course),
+  ...listShuffledOptionLists(course).flatMap(checkOptionCrossReferences),
+  ...checkHookOptions(course),
   ...allSections(course).flatMap((section) =>
     section.value.guess
       ? checkOneCorrectOption({ ...section, value: section.value.guess.options }, 'guess.options')
       : [],
   ),
   ...allItems(course).flatMap((item) => [
-    ...answerIssues(item),
-    ...markAsStyle(explanationIssues(item)),
-    ...optionLengthIssues(item),
+    ...checkItemAnswers(item),
+    ...markAsStyle(checkExplanations(item)),
+    ...checkItemOptionLengths(item),
   ]),
 ];
 
-function hookIssues({ track }: Course): readonly ContentIssue[] {
+/** The hook is the question that first-time visitors see. */
+function checkHookOptions({ track }: Course): readonly ContentIssue[] {
   const { hook } = track.value;
   if (!hook) return [];
   const reason = 'only a wrong answer has a drawing, because the right one plays the run';
@@ -51,16 +52,19 @@ function hookIssues({ track }: Course): readonly ContentIssue[] {
   ];
 }
 
-type Worded = readonly { readonly text?: string | undefined }[];
+type OptionList = readonly { readonly text?: string | undefined }[];
 
-/** Every list of options that learners see in another order than the written one. The action of a step checks its own. */
-const shuffledLists = (course: Course): readonly Located<Worded>[] => [
+/**
+ * Returns every list of options that's shuffled before learners see it, except those in steps, which each action checks
+ * itself.
+ */
+const listShuffledOptionLists = (course: Course): readonly Located<OptionList>[] => [
   locateChild(course.track, 'hook.options', course.track.value.hook?.options ?? []),
   ...allSections(course).flatMap((section) => [
     locateChild(section, 'guess.options', section.value.guess?.options ?? []),
     ...getSectionBlocks(section.value).flatMap((block) => {
-      const asked = block.kind === 'figure' ? block.prediction : block.kind === 'record' ? block.ask : undefined;
-      return asked ? [locateChild(section, 'screens', asked.options)] : [];
+      const question = block.kind === 'figure' ? block.prediction : block.kind === 'record' ? block.ask : undefined;
+      return question ? [locateChild(section, 'screens', question.options)] : [];
     }),
   ]),
   ...course.puzzles.flatMap((puzzle) =>
@@ -75,14 +79,19 @@ const shuffledLists = (course: Course): readonly Located<Worded>[] => [
   ),
 ];
 
-const mentionsOptions =
+const OPTION_REFERENCE_PATTERN =
   /\b(?:(?:first|second|third|last|previous|next|other) options?|options? [A-D1-4]|(?:both|either|neither) of (?:these|the above))\b/i;
 
-/** An option that refers to the others must be worded so that it is kept last. */
-export const checkOptionCrossReferences = (list: Located<Worded>): readonly ContentIssue[] =>
+/**
+ * An option that refers to the other options must use a wording that `refersToOtherOptions` recognises, so that it
+ * stays last.
+ */
+export const checkOptionCrossReferences = (list: Located<OptionList>): readonly ContentIssue[] =>
   markAsFlaw(
     list.value
-      .flatMap(({ text }) => (text && mentionsOptions.test(text) && !refersToOtherOptions({ text }) ? [text] : []))
+      .flatMap(({ text }) =>
+        text && OPTION_REFERENCE_PATTERN.test(text) && !refersToOtherOptions({ text }) ? [text] : [],
+      )
       .map((text) =>
         issueAt(
           list,
@@ -96,14 +105,14 @@ export function checkOneCorrectOption(
   options: Located<readonly Pick<ItemOption, 'isRight'>[]>,
   path: string,
 ): readonly ContentIssue[] {
-  const right = options.value.filter((option) => option.isRight === true).length;
+  const correctCount = options.value.filter((option) => option.isRight === true).length;
   return withRemedy(
     'Write "isRight": true on the correct one only.',
-    issueIf(right !== 1, options, path, `exactly one option must be right, not ${right}`),
+    issueIf(correctCount !== 1, options, path, `exactly one option must be right, not ${correctCount}`),
   );
 }
 
-function answerIssues(located: Located<Item>): readonly ContentIssue[] {
+function checkItemAnswers(located: Located<Item>): readonly ContentIssue[] {
   const { value: item } = located;
   const { hasMultipleCorrect, errors } = itemAuthoring[item.kind] as ItemAuthoring<Item, AnswerForm>;
   const lists = findItemPartLists(item);
@@ -111,41 +120,46 @@ function answerIssues(located: Located<Item>): readonly ContentIssue[] {
     ...lists
       .filter(({ hasRightParts }) => hasRightParts && !hasMultipleCorrect)
       .flatMap(({ path, parts }) => checkOneCorrectOption({ ...located, value: parts }, path)),
-    ...markAsFlaw(lists.flatMap(({ path, parts }) => distinct(located, path, parts))),
+    ...markAsFlaw(lists.flatMap(({ path, parts }) => checkDistinctTexts(located, path, parts))),
     ...(errors?.(item) ?? []).map(({ path, reason }) => issueAt(located, path, reason)),
   ];
 }
 
-function distinct(located: Located<Item>, path: string, parts: ItemPartList['parts']): readonly ContentIssue[] {
+function checkDistinctTexts(
+  located: Located<Item>,
+  path: string,
+  parts: ItemPartList['parts'],
+): readonly ContentIssue[] {
+  // The parts of a matching question are pairs, which are compared by their right-hand side.
   const texts = parts.flatMap(({ text, right = text }) =>
     right === undefined ? [] : [markupToPlainText(right).toLowerCase()],
   );
   return new Set(texts).size === texts.length ? [] : [issueAt(located, path, 'two of them have the same text')];
 }
 
-function explanationIssues(located: Located<Item>): readonly ContentIssue[] {
-  return reasonsIn(located.value)
-    .filter(({ why }) => countWords(why) < leastWordsOfReason)
+function checkExplanations(located: Located<Item>): readonly ContentIssue[] {
+  return listExplanations(located.value)
+    .filter(({ why }) => countWords(why) < MIN_EXPLANATION_WORDS)
     .map(({ path }) =>
-      issueAt(located, path, `say in at least ${leastWordsOfReason} words why this is right or wrong`),
+      issueAt(located, path, `say in at least ${MIN_EXPLANATION_WORDS} words why this is right or wrong`),
     );
 }
 
-function reasonsIn(item: Item): readonly { readonly path: string; readonly why: string }[] {
-  const ofParts = findItemPartLists(item).flatMap(({ path, parts }) =>
+function listExplanations(item: Item): readonly { readonly path: string; readonly why: string }[] {
+  const partExplanations = findItemPartLists(item).flatMap(({ path, parts }) =>
     parts.flatMap(({ why }, index) => (why === undefined ? [] : [{ path: `${path}[${index}].why`, why }])),
   );
-  return 'why' in item ? [{ path: 'why', why: item.why }, ...ofParts] : ofParts;
+  return 'why' in item ? [{ path: 'why', why: item.why }, ...partExplanations] : partExplanations;
 }
 
-const optionLengthIssues = (item: Located<Item>): readonly ContentIssue[] =>
+const checkItemOptionLengths = (item: Located<Item>): readonly ContentIssue[] =>
   checkOptionLengths(
     item,
     'options',
     getItemOptions(item.value).map(({ text }) => markupToPlainText(text)),
   );
 
-/** An option that is much longer than the others looks like the right one. */
+/** An option that's much longer than the others looks like the correct one. */
 export function checkOptionLengths(
   located: Located<unknown>,
   path: string,
@@ -154,8 +168,8 @@ export function checkOptionLengths(
   if (texts.length === 0) return [];
   const lengths = texts.map((text) => text.length);
   const ratio = Math.max(...lengths) / Math.min(...lengths);
-  if (ratio <= mostLengthRatio) return [];
-  const reason = `the longest option is ${ratio.toFixed(2)} times as long as the shortest; at most ${mostLengthRatio}`;
+  if (ratio <= MAX_LENGTH_RATIO) return [];
+  const reason = `the longest option is ${ratio.toFixed(2)} times as long as the shortest; at most ${MAX_LENGTH_RATIO}`;
   const [shortest, longest] = [Math.min(...lengths), Math.max(...lengths)].map(
     (length) => texts[lengths.indexOf(length)],
   );

@@ -9,71 +9,83 @@ import { findPictureProblems } from '#authoring/pictures/picture-problems.ts';
 import { memoiseByObject } from '../memoise.ts';
 import type { LintRule } from './lint-index.ts';
 
-/** The pictures of steps and summaries make sense, and would look whole on a small phone. */
+/** Checks that the pictures in steps and summaries are consistent, and that they lay out correctly on a small phone. */
 export const checkSectionPictures: LintRule = (course) =>
   allSections(course)
-    .flatMap(findingsIn)
+    .flatMap(inspectSectionPictures)
     .flatMap(({ issues, tolerated }) => (isStrict(course) ? [...issues, ...markAsFlaw(tolerated)] : issues));
 
-export const checkQuestionPictures: LintRule = (course) => allItems(course).flatMap(issuesOfQuestion);
+export const checkQuestionPictures: LintRule = (course) => allItems(course).flatMap(checkItemPictures);
 
-const issuesOfQuestion = memoiseByObject((item: Located<Item>): readonly ContentIssue[] => {
+const checkItemPictures = memoiseByObject((item: Located<Item>): readonly ContentIssue[] => {
   const { id, picture, solution, twin } = item.value;
+  // A twin without its own picture inherits the original question's picture, which is checked there.
   const isInherited = item.path.endsWith('.twin') && !twin?.picture;
-  const pictures = { picture: isInherited ? undefined : picture, 'solution.picture': solution?.picture };
-  return Object.entries(pictures).flatMap(([path, each]) => {
-    const { errors, shortRows, flaws } = findPictureProblems([], { id, picture: each });
-    const located = (reason: string): ContentIssue => issueAt(item, path, `in “${id}”: ${reason}`);
-    return [...errors.map(located), ...markAsFlaw([...shortRows, ...flaws].map(located))];
+  const picturesByPath = { picture: isInherited ? undefined : picture, 'solution.picture': solution?.picture };
+  return Object.entries(picturesByPath).flatMap(([path, pictureAtPath]) => {
+    const { errors, shortRows, flaws } = findPictureProblems([], { id, picture: pictureAtPath });
+    const toIssue = (reason: string): ContentIssue => issueAt(item, path, `in “${id}”: ${reason}`);
+    return [...errors.map(toIssue), ...markAsFlaw([...shortRows, ...flaws].map(toIssue))];
   });
 });
 
+/** Returns the tolerated issues as warnings. In a strict course, `checkSectionPictures` reports them instead. */
 export const findPictureWarnings = (course: Course): readonly ContentIssue[] =>
   isStrict(course)
     ? []
     : allSections(course)
-        .flatMap(findingsIn)
+        .flatMap(inspectSectionPictures)
         .flatMap(({ tolerated }) => tolerated);
 
 const isStrict = ({ track }: Course): boolean => track.value.isStrict === true;
 
-interface Findings {
+interface PictureFindings {
   readonly issues: readonly ContentIssue[];
-  /** What earlier releases let pass: rows that lack cells, and the flaws of a picture in pixels. */
+  /**
+   * Issues that earlier releases accepted: rows with missing cells, and layout flaws in a picture that's positioned in
+   * pixels.
+   */
   readonly tolerated: readonly ContentIssue[];
 }
 
-const findingsIn = memoiseByObject((section: Located<Section>): readonly Findings[] => {
+const inspectSectionPictures = memoiseByObject((section: Located<Section>): readonly PictureFindings[] => {
   const { steps = [], summary } = section.value;
-  const findings = (path: string, step: Step, earlier: readonly Step[]): Findings => {
-    const { errors, shortRows, flaws, isInPixels } = findPictureProblems(earlier, step);
-    const place = isInPixels ? '' : `in “${step.id}”: `;
-    const located = (reasons: readonly string[]) =>
-      reasons.map((reason) => issueAt(section, `${path}.picture`, place + reason));
+  const inspectPicture = (path: string, step: Step, possibleBaseSteps: readonly Step[]): PictureFindings => {
+    const { errors, shortRows, flaws, isInPixels } = findPictureProblems(possibleBaseSteps, step);
+    const prefix = isInPixels ? '' : `in “${step.id}”: `;
+    const toIssues = (reasons: readonly string[]) =>
+      reasons.map((reason) => issueAt(section, `${path}.picture`, prefix + reason));
     return isInPixels
-      ? { issues: located(errors), tolerated: located(flaws) }
-      : { issues: [...located(errors), ...markAsFlaw(located(flaws))], tolerated: located(shortRows) };
+      ? { issues: toIssues(errors), tolerated: toIssues(flaws) }
+      : { issues: [...toIssues(errors), ...markAsFlaw(toIssues(flaws))], tolerated: toIssues(shortRows) };
   };
   return [
-    ...steps.map((step, index) => findings(`steps[${index}]`, step, steps)),
+    ...steps.map((step, index) => inspectPicture(`steps[${index}]`, step, steps)),
     ...(summary && !('basedOn' in summary.picture)
-      ? [findings('summary', { id: 'summary', picture: summary.picture }, [])]
+      ? [inspectPicture('summary', { id: 'summary', picture: summary.picture }, [])]
       : []),
   ];
 });
 
-/** A picture is as unknown as the one that it is based on. If a step has lost its id, any later one may be based on it. */
+/**
+ * If a picture has a parse gap that prevents its layout, every picture that's `basedOn` it gets a gap too. And if a
+ * step's ID couldn't be read, a `basedOn` that matches no step might refer to that step, so that picture also gets a
+ * gap.
+ */
 export const findInheritedParseGaps = (course: Course, gaps: readonly FileParseGap[]): readonly FileParseGap[] =>
   allSections(course).flatMap(({ file, value: { steps = [] } }) => {
-    const own = gaps.filter((gap) => gap.file === file);
-    const unknown = new Set<string>();
+    const fileGaps = gaps.filter((gap) => gap.file === file);
+    const unreliableStepIds = new Set<string>();
     return steps.flatMap(({ id, picture }, index): readonly FileParseGap[] => {
-      const base = picture && 'basedOn' in picture ? picture.basedOn : undefined;
-      const hasLostBase =
-        !steps.some((step) => step.id === base) && own.some(({ path }) => /^steps\[\d+\](\.id)?$/.test(path));
-      const inherits = base !== undefined && (unknown.has(base) || hasLostBase);
-      if (inherits || own.some((gap) => preventsPictureLayout(gap) && isWithinPath(gap.path, `steps[${index}]`)))
-        unknown.add(id);
-      return inherits ? [{ file, path: `steps[${index}].picture`, lost: 'parts' }] : [];
+      const baseId = picture && 'basedOn' in picture ? picture.basedOn : undefined;
+      const mayHaveLostBase =
+        !steps.some((step) => step.id === baseId) && fileGaps.some(({ path }) => /^steps\[\d+\](\.id)?$/.test(path));
+      const inheritsGap = baseId !== undefined && (unreliableStepIds.has(baseId) || mayHaveLostBase);
+      if (
+        inheritsGap ||
+        fileGaps.some((gap) => preventsPictureLayout(gap) && isWithinPath(gap.path, `steps[${index}]`))
+      )
+        unreliableStepIds.add(id);
+      return inheritsGap ? [{ file, path: `steps[${index}].picture`, lost: 'parts' }] : [];
     });
   });

@@ -5,8 +5,9 @@ import { ROUND_OPENING_LIMITS } from './amounts.ts';
 import type { LintRule } from './lint-index.ts';
 
 /**
- * Each round's situation, goal and guess are short enough to share a phone's screen with its board. This only applies to a
- * strict course that ranks its puzzles by `difficulty`, so that a course written for an earlier release still passes.
+ * Checks that each round's situation, goal and guess are short enough to fit on a phone screen with its board. This
+ * only applies to a strict course that ranks its puzzles by `difficulty`, so that a course written for an earlier
+ * release still passes.
  */
 export const checkPuzzleOpenings: LintRule = ({ puzzles, track }) => {
   if (!track.value.isStrict || puzzles.every(({ value }) => value.difficulty === undefined)) return [];
@@ -21,23 +22,26 @@ export const checkPuzzleOpenings: LintRule = ({ puzzles, track }) => {
 
 function checkSituation(puzzle: Located<Puzzle>, { change, rules }: Round, path: string): readonly ContentIssue[] {
   const { intro, story } = puzzle.value;
-  const written = change ?? intro;
-  const words = countWords(written ?? [...story, rules ?? ''].join(' '));
+  const situation = change ?? intro;
+  const wordCount = countWords(situation ?? [...story, rules ?? ''].join(' '));
   const limit = ROUND_OPENING_LIMITS.situationWords;
-  const reason = `the round opens with ${words} words, and the limit is ${limit}`;
+  const reason = `the round opens with ${wordCount} words, and the limit is ${limit}`;
   const remedy =
-    written === undefined
+    situation === undefined
       ? 'Add an intro with only the facts that decide the round, because otherwise it opens with the story and its rules.'
       : 'Keep the facts that decide the round, and move the rest to the round’s rules or a move’s caption.';
-  return withRemedy(remedy, issueIf(words > limit, puzzle, change === undefined ? 'intro' : `${path}.change`, reason));
+  return withRemedy(
+    remedy,
+    issueIf(wordCount > limit, puzzle, change === undefined ? 'intro' : `${path}.change`, reason),
+  );
 }
 
 function checkGoal(puzzle: Located<Puzzle>, { ask }: Round, path: string): readonly ContentIssue[] {
-  const words = countWords(ask);
+  const wordCount = countWords(ask);
   const limit = ROUND_OPENING_LIMITS.goalWords;
   return withRemedy(
     'Say what the player does to whom, and explain any terms in the intro or the round’s change.',
-    issueIf(words > limit, puzzle, `${path}.ask`, `the goal has ${words} words, and the limit is ${limit}`),
+    issueIf(wordCount > limit, puzzle, `${path}.ask`, `the goal has ${wordCount} words, and the limit is ${limit}`),
   );
 }
 

@@ -6,20 +6,20 @@ import type { LintRule } from './lint-index.ts';
 import { allTexts } from './texts.ts';
 
 /**
- * What the course says of a recorded run stands in its record: each quoted fact exists, and a question about a run is
- * asked before the run has ended.
+ * Checks the course's text against its recorded runs: each quoted fact must exist, and a question about a run must be
+ * asked before the run ends.
  */
-export const checkRecords: LintRule = (course, known) => [
+export const checkRecords: LintRule = (course, lintIndex) => [
   ...allTexts(course).flatMap((text) =>
-    findUnresolvedFactQuotes(text.value).map((quoted) => issueAt(text, '', `no record has the fact ${quoted}`)),
+    findUnresolvedFactQuotes(text.value).map((quote) => issueAt(text, '', `no record has the fact ${quote}`)),
   ),
   ...allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'record' || block.value.ask === undefined) return [];
-    const record = known.records.get(block.value.id);
+    const record = lintIndex.records.get(block.value.id);
     const { shownBefore, answer, options } = block.value.ask;
-    const length = record === undefined ? Infinity : (recordToRun(record)?.events ?? record.steps).length;
+    const stepCount = record === undefined ? Infinity : (recordToRun(record)?.events ?? record.steps).length;
     return [
-      ...(shownBefore < length ? [] : [issueAt(block, 'ask.shownBefore', 'nothing is left to predict')]),
+      ...(shownBefore < stepCount ? [] : [issueAt(block, 'ask.shownBefore', 'nothing is left to predict')]),
       ...(options.some(({ id }) => id === answer)
         ? []
         : [issueAt(block, 'ask.answer', `there is no option ${answer}`)]),

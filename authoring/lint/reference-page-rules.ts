@@ -6,10 +6,10 @@ import { checkDuplicateIds } from './id-rules.ts';
 import { checkReference, checkReferenceList } from './check-reference.ts';
 
 /**
- * A page to look up a protocol belongs to one that the lab can run. It says what goes wrong without each rule that the
- * lab can switch off, and everything that it refers to exists.
+ * Checks that each reference page describes a protocol that the lab can run, that it says what goes wrong without each
+ * rule that the lab can turn off, and that everything it refers to exists.
  */
-export const checkReferencePages: LintRule = ({ referencePages }, known) =>
+export const checkReferencePages: LintRule = ({ referencePages }, lintIndex) =>
   referencePages.flatMap((page) => {
     const { protocol } = page.value;
     const entry = loadedProtocols.get(protocol);
@@ -17,53 +17,62 @@ export const checkReferencePages: LintRule = ({ referencePages }, known) =>
     return [
       ...markAsFlaw(issueIf(isMisnamed, page, 'protocol', `the file of this page must be called ${protocol}.json`)),
       ...(entry
-        ? harmIssues(page, Object.keys(entry.brokenRules))
+        ? checkHarms(page, Object.keys(entry.brokenRules))
         : [issueAt(page, 'protocol', `there is no protocol ${protocol} in the catalog`)]),
-      ...referenceIssues(page, known),
+      ...checkPageReferences(page, lintIndex),
     ];
   });
 
-function harmIssues(page: Located<ReferencePage>, breakable: readonly string[]): readonly ContentIssue[] {
-  const shown = harmsOf(page).flatMap((harm) => (harm.value.broken === undefined ? [] : [harm]));
-  const rules = new Set(shown.map(({ value }) => value.broken));
+function checkHarms(page: Located<ReferencePage>, breakableRules: readonly string[]): readonly ContentIssue[] {
+  const labHarms = listHarms(page).flatMap((harm) => (harm.value.broken === undefined ? [] : [harm]));
+  const explainedRules = new Set(labHarms.map(({ value }) => value.broken));
   return [
-    ...shown.flatMap((harm) => checkReference(harm, 'broken', harm.value.broken ?? '', new Set(breakable), 'rule')),
+    ...labHarms.flatMap((harm) =>
+      checkReference(harm, 'broken', harm.value.broken ?? '', new Set(breakableRules), 'rule'),
+    ),
     ...markAsFlaw(
-      breakable
-        .filter((rule) => !rules.has(rule))
+      breakableRules
+        .filter((rule) => !explainedRules.has(rule))
         .map((rule) => issueAt(page, '', `it does not say what goes wrong with ${rule}, which the lab can show`)),
     ),
   ];
 }
 
-function harmsOf(page: Located<ReferencePage>): readonly Located<RuleHarm>[] {
+/** Lists the page's descriptions of what goes wrong if a piece of state is lost or a rule is removed. */
+function listHarms(page: Located<ReferencePage>): readonly Located<RuleHarm>[] {
   const { state, rules } = page.value;
   return [
-    ...state.flatMap(({ keeps }, group) =>
-      keeps.map(({ ifLost }, index) => locateChild(page, `state[${group}].keeps[${index}].ifLost`, ifLost)),
+    ...state.flatMap(({ keeps }, groupIndex) =>
+      keeps.map(({ ifLost }, index) => locateChild(page, `state[${groupIndex}].keeps[${index}].ifLost`, ifLost)),
     ),
-    ...rules.flatMap((each, group) =>
-      each.rules.flatMap(({ without }, index) =>
-        without ? [locateChild(page, `rules[${group}].rules[${index}].without`, without)] : [],
+    ...rules.flatMap((group, groupIndex) =>
+      group.rules.flatMap(({ without }, index) =>
+        without ? [locateChild(page, `rules[${groupIndex}].rules[${index}].without`, without)] : [],
       ),
     ),
   ];
 }
 
-function referenceIssues(page: Located<ReferencePage>, known: LintIndex): readonly ContentIssue[] {
+function checkPageReferences(page: Located<ReferencePage>, lintIndex: LintIndex): readonly ContentIssue[] {
   const { sections, concepts, rules } = page.value;
   return [
-    ...checkReferenceList(page, 'sections[]', sections, known.sections, 'section'),
-    ...checkReferenceList(page, 'concepts[]', concepts, known.concepts, 'concept'),
-    ...rules.flatMap((each, group) =>
-      each.rules.flatMap(({ from }, index) =>
-        checkReference(page, `rules[${group}].rules[${index}].from.source`, from.source, known.sources, 'source'),
+    ...checkReferenceList(page, 'sections[]', sections, lintIndex.sections, 'section'),
+    ...checkReferenceList(page, 'concepts[]', concepts, lintIndex.concepts, 'concept'),
+    ...rules.flatMap((group, groupIndex) =>
+      group.rules.flatMap(({ from }, index) =>
+        checkReference(
+          page,
+          `rules[${groupIndex}].rules[${index}].from.source`,
+          from.source,
+          lintIndex.sources,
+          'source',
+        ),
       ),
     ),
     ...checkDuplicateIds(
       page,
       'rules',
-      rules.flatMap((each) => each.rules),
+      rules.flatMap((group) => group.rules),
     ),
   ];
 }

@@ -17,208 +17,230 @@ import { checkDuplicateIds } from './id-rules.ts';
 import { allTexts } from './texts.ts';
 import { checkReference, checkReferenceList } from './check-reference.ts';
 
-/** Every id that the content refers to must exist. */
-export const checkReferences: LintRule = (course, known) => [
-  ...trackReferences(course, known),
+/** Checks that every ID that the content refers to exists. */
+export const checkReferences: LintRule = (course, lintIndex) => [
+  ...checkTrackReferences(course, lintIndex),
   ...course.modules.flatMap((module) => [
-    ...moduleReferences(module, known),
-    ...listModuleSections(module).flatMap((section) => sectionReferences(section, module, known)),
+    ...checkModuleReferences(module, lintIndex),
+    ...listModuleSections(module).flatMap((section) => checkSectionReferences(section, module, lintIndex)),
   ]),
-  ...cardReferences(course, known),
-  ...itemReferences(course, known),
-  ...conceptReferences(course, known),
-  ...questionReferences(course, known),
-  ...linkReferences(course, known),
-  ...recordReferences(course, known),
+  ...checkCardReferences(course, lintIndex),
+  ...checkItemReferences(course, lintIndex),
+  ...checkConceptReferences(course, lintIndex),
+  ...checkQuestionReferences(course, lintIndex),
+  ...checkLinkReferences(course, lintIndex),
+  ...checkRecordReferences(course, lintIndex),
 ];
 
-const sourceOf = ({ source }: { readonly source: string }): string => source;
+const getSourceId = ({ source }: { readonly source: string }): string => source;
 
-const idsOf = (things: readonly { readonly id: string }[]): ReadonlySet<string> => new Set(things.map(({ id }) => id));
+const toIdSet = (entries: readonly { readonly id: string }[]): ReadonlySet<string> =>
+  new Set(entries.map(({ id }) => id));
 
-function trackReferences({ track, modules }: Course, known: LintIndex): readonly ContentIssue[] {
+function checkTrackReferences({ track, modules }: Course, lintIndex: LintIndex): readonly ContentIssue[] {
   const { path, books, papers, quote, hook, closingSection } = track.value;
-  const deeper = new Set(modules.flatMap(({ module }) => module.value.deeper ?? []));
-  const walked = new Set(path.modules);
+  const deeperSectionIds = new Set(modules.flatMap(({ module }) => module.value.deeper ?? []));
+  const modulesOnPath = new Set(path.modules);
   return [
-    ...checkReferenceList(track, 'path.modules[]', path.modules, known.modules, 'module'),
-    ...[...known.modules].flatMap((id) =>
+    ...checkReferenceList(track, 'path.modules[]', path.modules, lintIndex.modules, 'module'),
+    ...[...lintIndex.modules].flatMap((id) =>
       issueIf(
-        !walked.has(id),
+        !modulesOnPath.has(id),
         track,
         'path.modules',
         `add "${id}" to this list, where learners should take that module`,
       ),
     ),
-    ...checkReferenceList(track, 'books[].source', books.map(sourceOf), known.sources, 'source'),
-    ...checkReferenceList(track, 'papers[].source', papers.map(sourceOf), known.sources, 'source'),
-    ...checkReference(track, 'quote.source', quote?.source, known.sources, 'source'),
-    ...checkReference(track, 'hook.startsAt', hook?.startsAt, known.sections, 'section'),
-    ...checkReference(track, 'hook.goesDeeperIn', hook?.goesDeeperIn, known.sections, 'section'),
-    ...checkReference(track, 'closingSection', closingSection, deeper, 'deeper section'),
+    ...checkReferenceList(track, 'books[].source', books.map(getSourceId), lintIndex.sources, 'source'),
+    ...checkReferenceList(track, 'papers[].source', papers.map(getSourceId), lintIndex.sources, 'source'),
+    ...checkReference(track, 'quote.source', quote?.source, lintIndex.sources, 'source'),
+    ...checkReference(track, 'hook.startsAt', hook?.startsAt, lintIndex.sections, 'section'),
+    ...checkReference(track, 'hook.goesDeeperIn', hook?.goesDeeperIn, lintIndex.sections, 'section'),
+    ...checkReference(track, 'closingSection', closingSection, deeperSectionIds, 'deeper section'),
   ];
 }
 
-function moduleReferences(each: CourseModule, known: LintIndex): readonly ContentIssue[] {
-  const { module } = each;
+function checkModuleReferences(courseModule: CourseModule, lintIndex: LintIndex): readonly ContentIssue[] {
+  const { module } = courseModule;
   const { sections, deeper = [] } = module.value;
-  const here = idsOf(listModuleSections(each).map((section) => section.value));
-  const listed = new Set([...sections, ...deeper]);
-  const reading = module.value.furtherReading ?? [];
+  const sectionIdsInFolder = toIdSet(listModuleSections(courseModule).map((section) => section.value));
+  const listedSectionIds = new Set([...sections, ...deeper]);
+  const furtherReading = module.value.furtherReading ?? [];
   return [
-    ...checkReferenceList(module, 'sections[]', sections, here, 'section with the id'),
-    ...checkReferenceList(module, 'deeper[]', deeper, here, 'section with the id'),
-    ...[...here].flatMap((id) =>
+    ...checkReferenceList(module, 'sections[]', sections, sectionIdsInFolder, 'section with the id'),
+    ...checkReferenceList(module, 'deeper[]', deeper, sectionIdsInFolder, 'section with the id'),
+    ...[...sectionIdsInFolder].flatMap((id) =>
       issueIf(
-        !listed.has(id),
+        !listedSectionIds.has(id),
         module,
         'sections',
         `add "${id}" to this list, or to "deeper" if that section is optional`,
       ),
     ),
-    ...checkReferenceList(module, 'questions[]', module.value.questions, known.questions, 'question'),
-    ...checkReferenceList(module, 'furtherReading[].source', reading.map(sourceOf), known.sources, 'source'),
+    ...checkReferenceList(module, 'questions[]', module.value.questions, lintIndex.questions, 'question'),
+    ...checkReferenceList(
+      module,
+      'furtherReading[].source',
+      furtherReading.map(getSourceId),
+      lintIndex.sources,
+      'source',
+    ),
   ];
 }
 
-function sectionReferences(
+function checkSectionReferences(
   section: Located<Section>,
   { module }: CourseModule,
-  known: LintIndex,
+  lintIndex: LintIndex,
 ): readonly ContentIssue[] {
   const { covers, objectives, concepts, recall, guess, ask, id, screens, furtherReading = [] } = section.value;
-  const blocks = idsOf(getSectionBlocks(section.value));
-  const taughtHere = idsOf([...known.cards.values()].filter((card) => card.paragraph.startsWith(`${id}#`)));
-  const figures = screens.flatMap((screen, at) =>
+  const blockIds = toIdSet(getSectionBlocks(section.value));
+  const taughtCardIds = toIdSet([...lintIndex.cards.values()].filter((card) => card.paragraph.startsWith(`${id}#`)));
+  const figures = screens.flatMap((screen, screenIndex) =>
     screen.blocks.flatMap((block, index) =>
-      block.kind === 'figure' ? [{ block, path: `screens[${at}].blocks[${index}]` }] : [],
+      block.kind === 'figure' ? [{ block, path: `screens[${screenIndex}].blocks[${index}]` }] : [],
     ),
   );
   return [
     ...markAsFlaw(
-      checkReferenceList(section, 'covers[]', covers, idsOf(module.value.covers), 'topic in the module’s covers named'),
+      checkReferenceList(
+        section,
+        'covers[]',
+        covers,
+        toIdSet(module.value.covers),
+        'topic in the module’s covers named',
+      ),
     ),
     ...markAsFlaw(
       checkReferenceList(
         section,
         'objectives[]',
         objectives,
-        idsOf(module.value.objectives),
+        toIdSet(module.value.objectives),
         'objective of the module named',
       ),
     ),
-    ...checkReferenceList(section, 'concepts[]', concepts, known.concepts, 'concept'),
+    ...checkReferenceList(section, 'concepts[]', concepts, lintIndex.concepts, 'concept'),
     ...getSectionBlocks(section.value).flatMap((block) => {
       if (block.kind !== 'own-words') return [];
-      const others = new Set([...taughtHere].filter((card) => !recall.includes(card)));
+      const eligibleCardIds = new Set([...taughtCardIds].filter((cardId) => !recall.includes(cardId)));
       return checkReference(
         section,
         `${block.id}.card`,
         block.card,
-        others,
+        eligibleCardIds,
         'card taught in this section, and not asked at its end, named',
       );
     }),
-    ...checkReferenceList(section, 'recall[]', recall, taughtHere, 'card taught in this section named'),
+    ...checkReferenceList(section, 'recall[]', recall, taughtCardIds, 'card taught in this section named'),
     ...(guess
-      ? checkReference(section, 'guess.answeredBy', guess.answeredBy, blocks, 'block in this section named')
+      ? checkReference(section, 'guess.answeredBy', guess.answeredBy, blockIds, 'block in this section named')
       : []),
-    ...checkReferenceList(section, 'furtherReading[].source', furtherReading.map(sourceOf), known.sources, 'source'),
-    ...checkReference(section, 'ask.question', ask?.question, known.questions, 'question'),
+    ...checkReferenceList(
+      section,
+      'furtherReading[].source',
+      furtherReading.map(getSourceId),
+      lintIndex.sources,
+      'source',
+    ),
+    ...checkReference(section, 'ask.question', ask?.question, lintIndex.questions, 'question'),
     ...(section.value.steps ?? []).flatMap(({ question }, index) =>
-      checkReference(section, `steps[${index}].question`, question, known.questions, 'question'),
+      checkReference(section, `steps[${index}].question`, question, lintIndex.questions, 'question'),
     ),
     ...figures.flatMap(({ block, path }) =>
-      checkReferenceList(section, `${path}.sources[]`, block.sources ?? [], known.sources, 'source'),
+      checkReferenceList(section, `${path}.sources[]`, block.sources ?? [], lintIndex.sources, 'source'),
     ),
   ];
 }
 
-function cardReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
+function checkCardReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
   return allCards(course).flatMap((card) => [
-    ...checkReference(card, 'concept', card.value.concept, known.concepts, 'concept'),
-    ...checkReference(card, 'paragraph', card.value.paragraph, known.paragraphs, 'paragraph'),
-    ...markAsFlaw(checkReferenceList(card, 'sources[]', card.value.sources, known.sources, 'source')),
+    ...checkReference(card, 'concept', card.value.concept, lintIndex.concepts, 'concept'),
+    ...checkReference(card, 'paragraph', card.value.paragraph, lintIndex.paragraphs, 'paragraph'),
+    ...markAsFlaw(checkReferenceList(card, 'sources[]', card.value.sources, lintIndex.sources, 'source')),
   ]);
 }
 
-function itemReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
-  const ofModules = course.modules.flatMap((each) => {
-    const objectives = idsOf([...each.module.value.objectives, { id: WHOLE_MODULE_OBJECTIVE }]);
-    return listModuleItems(each).flatMap((item) =>
+function checkItemReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
+  const objectiveIssues = course.modules.flatMap((courseModule) => {
+    const objectives = toIdSet([...courseModule.module.value.objectives, { id: WHOLE_MODULE_OBJECTIVE }]);
+    return listModuleItems(courseModule).flatMap((item) =>
       checkReference(item, 'objective', item.value.objective, objectives, 'objective of the module named'),
     );
   });
-  const ofItems = allItems(course).flatMap((item) => [
-    ...checkReference(item, 'concept', item.value.concept, known.concepts, 'concept'),
-    ...checkReference(item, 'card', item.value.card, known.cards, 'card'),
-    ...checkReference(item, 'teaches', item.value.teaches, known.paragraphs, 'paragraph'),
+  const otherIssues = allItems(course).flatMap((item) => [
+    ...checkReference(item, 'concept', item.value.concept, lintIndex.concepts, 'concept'),
+    ...checkReference(item, 'card', item.value.card, lintIndex.cards, 'card'),
+    ...checkReference(item, 'teaches', item.value.teaches, lintIndex.paragraphs, 'paragraph'),
   ]);
-  return [...ofModules, ...ofItems];
+  return [...objectiveIssues, ...otherIssues];
 }
 
-function conceptReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
-  const keys = idsOf(course.concepts.map((each) => each.value).filter(({ isKey }) => isKey));
-  const coreOf = (id: string): ReadonlySet<string> =>
-    new Set(course.modules.find(({ module }) => module.value.id === id)?.module.value.sections);
+function checkConceptReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
+  const keyConceptIds = toIdSet(course.concepts.map((concept) => concept.value).filter(({ isKey }) => isKey));
+  const getCoreSectionIds = (moduleId: string): ReadonlySet<string> =>
+    new Set(course.modules.find(({ module }) => module.value.id === moduleId)?.module.value.sections);
   return course.concepts.flatMap((concept) => [
     ...checkReference(
       concept,
       'endsSection',
       concept.value.endsSection,
-      coreOf(concept.value.module),
+      getCoreSectionIds(concept.value.module),
       'core section of its module',
     ),
-    ...checkReference(concept, 'module', concept.value.module, known.modules, 'module'),
-    ...checkReferenceList(concept, 'sources[]', concept.value.sources, known.sources, 'source'),
-    ...concept.value.lookAlikes.flatMap((other, index) =>
-      checkReference(concept, `lookAlikes[${index}].concept`, other.concept, known.concepts, 'concept'),
+    ...checkReference(concept, 'module', concept.value.module, lintIndex.modules, 'module'),
+    ...checkReferenceList(concept, 'sources[]', concept.value.sources, lintIndex.sources, 'source'),
+    ...concept.value.lookAlikes.flatMap((lookAlike, index) =>
+      checkReference(concept, `lookAlikes[${index}].concept`, lookAlike.concept, lintIndex.concepts, 'concept'),
     ),
-    ...checkReference(concept, 'below', concept.value.below, keys, 'key concept'),
-    ...checkReference(concept, 'question', concept.value.question, known.questions, 'question'),
-    ...checkReferenceList(concept, 'sections[]', concept.value.sections ?? [], known.sections, 'section'),
+    ...checkReference(concept, 'below', concept.value.below, keyConceptIds, 'key concept'),
+    ...checkReference(concept, 'question', concept.value.question, lintIndex.questions, 'question'),
+    ...checkReferenceList(concept, 'sections[]', concept.value.sections ?? [], lintIndex.sections, 'section'),
   ]);
 }
 
-function questionReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
-  const pages = new Set([
-    ...known.paragraphs.keys(),
-    ...known.sections.keys(),
-    ...known.concepts.keys(),
-    ...known.questions,
+function checkQuestionReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
+  const linkTargets = new Set([
+    ...lintIndex.paragraphs.keys(),
+    ...lintIndex.sections.keys(),
+    ...lintIndex.concepts.keys(),
+    ...lintIndex.questions,
   ]);
   return course.questions.flatMap((question) => [
-    ...checkReferenceList(question, 'concepts[]', question.value.concepts, known.concepts, 'concept'),
+    ...checkReferenceList(question, 'concepts[]', question.value.concepts, lintIndex.concepts, 'concept'),
     ...checkDuplicateIds(
       question,
       'traps',
       question.value.traps.filter((trap) => typeof trap !== 'string'),
     ),
-    ...checkReference(question, 'section', question.value.section, known.sections, 'section'),
+    ...checkReference(question, 'section', question.value.section, lintIndex.sections, 'section'),
     ...question.value.links.flatMap((link, index) =>
-      checkReference(question, `links[${index}].to`, link.to, pages, 'section, concept, question or paragraph'),
+      checkReference(question, `links[${index}].to`, link.to, linkTargets, 'section, concept, question or paragraph'),
     ),
   ]);
 }
 
-function linkReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
-  const sections = new Set(allSections(course).map(({ value }) => `${value.module}/${value.id}`));
+function checkLinkReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
+  const sectionRefs = new Set(allSections(course).map(({ value }) => `${value.module}/${value.id}`));
   return allTexts(course).flatMap((text) => {
     if (!text.isMarkup) return [];
     return text.nodes.flatMap((node) => {
-      if (node.kind === 'concept') return checkReference(text, '', node.concept, known.concepts, 'concept');
-      if (node.kind === 'section') return checkReference(text, '', node.section, sections, 'section');
-      return node.kind === 'citation' ? checkReference(text, '', node.source, known.sources, 'source') : [];
+      if (node.kind === 'concept') return checkReference(text, '', node.concept, lintIndex.concepts, 'concept');
+      if (node.kind === 'section') return checkReference(text, '', node.section, sectionRefs, 'section');
+      return node.kind === 'citation' ? checkReference(text, '', node.source, lintIndex.sources, 'source') : [];
     });
   });
 }
 
-/** Blocks that show a recorded run, and the runs that support a paragraph, a card, an item or a concept. */
-function recordReferences(course: Course, known: LintIndex): readonly ContentIssue[] {
+/**
+ * Checks the blocks that show a recorded run, and the `records` that a paragraph, step, card, item or concept cites as
+ * evidence.
+ */
+function checkRecordReferences(course: Course, lintIndex: LintIndex): readonly ContentIssue[] {
   const blocks = allBlocks(course);
-  const supported: readonly Located<{ readonly records?: readonly string[] | undefined }>[] = [
-    ...blocks.flatMap(({ value, ...place }) =>
-      value.kind === 'paragraph' || value.kind === 'step' ? [{ ...place, value }] : [],
+  const entriesWithRecords: readonly Located<{ readonly records?: readonly string[] | undefined }>[] = [
+    ...blocks.flatMap(({ value, ...location }) =>
+      value.kind === 'paragraph' || value.kind === 'step' ? [{ ...location, value }] : [],
     ),
     ...allCards(course),
     ...allItems(course),
@@ -226,10 +248,10 @@ function recordReferences(course: Course, known: LintIndex): readonly ContentIss
   ];
   return [
     ...blocks.flatMap((block) =>
-      block.value.kind === 'record' ? checkReference(block, 'id', block.value.id, known.records, 'record') : [],
+      block.value.kind === 'record' ? checkReference(block, 'id', block.value.id, lintIndex.records, 'record') : [],
     ),
-    ...supported.flatMap((each) =>
-      checkReferenceList(each, 'records[]', each.value.records ?? [], known.records, 'record'),
+    ...entriesWithRecords.flatMap((entry) =>
+      checkReferenceList(entry, 'records[]', entry.value.records ?? [], lintIndex.records, 'record'),
     ),
   ];
 }

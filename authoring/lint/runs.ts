@@ -8,34 +8,32 @@ import type { LintRule } from './lint-index.ts';
 
 type LintError = readonly [path: string, reason: string];
 
-/**
- * The runs in figures must be possible: everything they show could have happened, in the order in which they show it.
- */
+/** Checks that the runs in figures are possible: every event could have happened, in the order shown. */
 export const checkRuns: LintRule = (course) => [
-  ...locatedRuns(course).flatMap((run) => findRunErrors(run.value).map(([path, reason]) => issueAt(run, path, reason))),
-  ...allBlocks(course).flatMap(figureIssues),
+  ...listRuns(course).flatMap((run) => findRunErrors(run.value).map(([path, reason]) => issueAt(run, path, reason))),
+  ...allBlocks(course).flatMap(checkFigurePrediction),
 ];
 
-function locatedRuns(course: Course): readonly Located<Run>[] {
-  const figures = allBlocks(course).flatMap((block) => {
+function listRuns(course: Course): readonly Located<Run>[] {
+  const figureRuns = allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'figure') return [];
     const { again } = block.value;
     return [locateChild(block, '', block.value), ...(again ? [locateChild(block, 'again', again)] : [])];
   });
-  const items = allItems(course).flatMap((item) =>
+  const itemRuns = allItems(course).flatMap((item) =>
     'run' in item.value ? [locateChild(item, 'run', item.value.run)] : [],
   );
   const { hook } = course.track.value;
-  return [...(hook ? [locateChild(course.track, 'hook.run', hook.run)] : []), ...figures, ...items];
+  return [...(hook ? [locateChild(course.track, 'hook.run', hook.run)] : []), ...figureRuns, ...itemRuns];
 }
 
 export function findRunErrors(run: Run): readonly LintError[] {
-  const nodes = run.nodes.map((node) => node.id);
-  const repeated = nodes.some((id, index) => nodes.indexOf(id) !== index);
+  const nodeIds = run.nodes.map((node) => node.id);
+  const hasDuplicateNode = nodeIds.some((id, index) => nodeIds.indexOf(id) !== index);
   return [
-    ...(repeated ? [['', 'a lane is listed more than once'] as const] : []),
+    ...(hasDuplicateNode ? [['', 'a lane is listed more than once'] as const] : []),
     ...run.events.flatMap((event, index) =>
-      eventErrors(event, index, run, new Set(nodes)).map(([path, reason]): LintError => [
+      findEventErrors(event, index, run, new Set(nodeIds)).map(([path, reason]): LintError => [
         joinJsonPaths(`events[${index}]`, path),
         reason,
       ]),
@@ -43,11 +41,12 @@ export function findRunErrors(run: Run): readonly LintError[] {
   ];
 }
 
-function eventErrors(event: RunEvent, index: number, run: Run, nodes: ReadonlySet<string>): readonly LintError[] {
-  const before = run.events[index - 1];
-  const strangers = nodesOf(event).filter((node) => !nodes.has(node));
-  const errors: LintError[] = strangers.map((node) => ['', `there is no lane ${node} in the run`]);
-  if (before !== undefined && before.at > event.at) errors.push(['', 'events must be in the order of their time']);
+function findEventErrors(event: RunEvent, index: number, run: Run, nodeIds: ReadonlySet<string>): readonly LintError[] {
+  const previousEvent = run.events[index - 1];
+  const unknownNodes = listEventNodes(event).filter((node) => !nodeIds.has(node));
+  const errors: LintError[] = unknownNodes.map((node) => ['', `there is no lane ${node} in the run`]);
+  if (previousEvent !== undefined && previousEvent.at > event.at)
+    errors.push(['', 'events must be in the order of their time']);
   if ('until' in event && event.until <= event.at) errors.push(['until', 'it ends before it begins']);
   if (event.kind !== 'message') return errors;
   if (event.arrives <= event.at) errors.push(['arrives', 'a message must arrive after it was sent']);
@@ -61,18 +60,18 @@ function eventErrors(event: RunEvent, index: number, run: Run, nodes: ReadonlySe
   return errors;
 }
 
-function nodesOf(event: RunEvent): readonly string[] {
+function listEventNodes(event: RunEvent): readonly string[] {
   if (event.kind === 'message') return [event.from, event.to];
   return event.kind === 'cut' ? event.between : [event.node];
 }
 
-/** Whether the node crashed strictly before `time`, and has not restarted by then. */
+/** Whether the node crashed strictly before `time`, and hasn't restarted by then. */
 function isDown(run: Run, node: string, time: number): boolean {
-  const changes = run.events.filter(
+  const crashesAndRestarts = run.events.filter(
     (event) => (event.kind === 'crash' || event.kind === 'restart') && event.node === node && event.at < time,
   );
   const restartsNow = run.events.some((event) => event.kind === 'restart' && event.node === node && event.at === time);
-  return changes.at(-1)?.kind === 'crash' && !restartsNow;
+  return crashesAndRestarts.at(-1)?.kind === 'crash' && !restartsNow;
 }
 
 function isCut(run: Run, from: string, to: string, time: number): boolean {
@@ -86,7 +85,7 @@ function isCut(run: Run, from: string, to: string, time: number): boolean {
   );
 }
 
-function figureIssues(block: Located<Block>): readonly ContentIssue[] {
+function checkFigurePrediction(block: Located<Block>): readonly ContentIssue[] {
   if (block.value.kind !== 'figure') return [];
   const { shownBefore, events, prediction } = block.value;
   const hasAnswer = prediction.options.some((option) => option.id === prediction.answer);

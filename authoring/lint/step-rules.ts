@@ -18,31 +18,35 @@ import {
 import { listMainSteps } from '../main-steps.ts';
 import type { LintRule } from './lint-index.ts';
 
-const MOST_STEPS = 12;
-const MOST_WORDS = 70;
+const MAX_MAIN_STEPS = 12;
+const MAX_STEP_WORDS = 70;
 
-/** A section of steps lets its reader act, and each step has what its action needs. */
+/**
+ * Checks that each section of steps keeps the learner active, and that each step has the fields that its action needs.
+ */
 export const checkSteps: LintRule = (course) =>
   allSections(course).flatMap((section) => {
     const { steps } = section.value;
     if (!steps) return [];
     return [
-      ...markAsStyle(paceIssues(section, steps)),
+      ...markAsStyle(checkPacing(section, steps)),
       ...steps.flatMap((step, index) => {
         const located = locateChild(section, `steps[${index}]`, step);
         return [
-          ...partIssues(located),
-          ...askIssues(located),
-          ...(course.track.value.isStrict ? markAsStyle(strictIssues(located)) : []),
+          ...checkStepFields(located),
+          ...checkStepAction(located),
+          ...(course.track.value.isStrict ? markAsStyle(checkStrictStep(located)) : []),
         ];
       }),
     ];
   });
 
-function paceIssues(section: Located<Section>, steps: readonly Step[]): readonly ContentIssue[] {
+function checkPacing(section: Located<Section>, steps: readonly Step[]): readonly ContentIssue[] {
   const asks = steps.flatMap(({ ask }) => ask ?? []);
-  const hasLull = steps.some((_, index) => index >= 2 && steps.slice(index - 2, index + 1).every(({ ask }) => !ask));
-  const isVaried = asks.some((ask) => getActionAuthoring(ask).isHandsOn);
+  const hasThreePassiveSteps = steps.some(
+    (_, index) => index >= 2 && steps.slice(index - 2, index + 1).every(({ ask }) => !ask),
+  );
+  const hasHandsOnAction = asks.some((ask) => getActionAuthoring(ask).isHandsOn);
   return [
     ...issueIf(
       asks.length * 3 < steps.length * 2,
@@ -50,9 +54,9 @@ function paceIssues(section: Located<Section>, steps: readonly Step[]): readonly
       'steps',
       'two steps in three need an action, so add an "ask" to more of them',
     ),
-    ...issueIf(hasLull, section, 'steps', 'three steps in a row have no action, so add an "ask" to one'),
+    ...issueIf(hasThreePassiveSteps, section, 'steps', 'three steps in a row have no action, so add an "ask" to one'),
     ...issueIf(
-      !isVaried,
+      !hasHandsOnAction,
       section,
       'steps',
       'a section needs more than multiple choice, so give one step an "ask" of the kind "point", "dial", "predict" or "move"',
@@ -60,13 +64,13 @@ function paceIssues(section: Located<Section>, steps: readonly Step[]): readonly
   ];
 }
 
-function partIssues(step: Located<Step>): readonly ContentIssue[] {
+function checkStepFields(step: Located<Step>): readonly ContentIssue[] {
   const { text, ask, why, picture, after } = step.value;
   const hasVerdict = hasStepVerdict(step.value);
-  const isWritten = ask !== undefined && !hasVerdict;
-  const wanted = ask ? getActionAuthoring(ask).picture : 'wanted';
+  const asksForOwnWords = ask !== undefined && !hasVerdict;
+  const pictureRequirement = ask ? getActionAuthoring(ask).picture : 'wanted';
   const textIssues = issueIf(
-    (text === undefined) !== isWritten,
+    (text === undefined) !== asksForOwnWords,
     step,
     'text',
     'every step has a text, unless it asks for own words',
@@ -88,11 +92,11 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
       ),
     ),
     ...withRemedy('Add one from docs/how-to/draw-a-picture.md.', [
-      ...markAsStyle(issueIf(!picture && wanted === 'wanted', step, 'picture', 'a step needs a picture')),
-      ...issueIf(!picture && wanted === 'needed', step, 'picture', 'a step needs a picture'),
+      ...markAsStyle(issueIf(!picture && pictureRequirement === 'wanted', step, 'picture', 'a step needs a picture')),
+      ...issueIf(!picture && pictureRequirement === 'needed', step, 'picture', 'a step needs a picture'),
     ]),
     ...issueIf(
-      picture !== undefined && wanted === 'own',
+      picture !== undefined && pictureRequirement === 'own',
       step,
       'picture',
       'the run or the stage is the picture of this step',
@@ -106,41 +110,48 @@ function partIssues(step: Located<Step>): readonly ContentIssue[] {
   ];
 }
 
-function askIssues(step: Located<Step>): readonly ContentIssue[] {
+function checkStepAction(step: Located<Step>): readonly ContentIssue[] {
   const { ask } = step.value;
   return ask ? getActionAuthoring(ask).issues(locateChild(step, 'ask', ask)) : [];
 }
 
-/** In a strict course, no wrong answer goes without a reason, and no option is only words in a picture. */
-function strictIssues(step: Located<Step>): readonly ContentIssue[] {
+/**
+ * In a strict course, every wrong answer needs an explanation, and a target in a picture can't be just a text label.
+ */
+function checkStrictStep(step: Located<Step>): readonly ContentIssue[] {
   const { ask } = step.value;
   const marking = ask && getActionRules(ask).marking;
   if (!ask || !marking) return [];
-  const unexplained = (getActionAuthoring(ask).wrongAnswers?.(ask) ?? []).filter(
+  const unexplainedAnswers = (getActionAuthoring(ask).wrongAnswers?.(ask) ?? []).filter(
     (answer) => !marking.mistake(ask, answer).why,
   );
-  const reasons = unexplained.map(
+  const reasons = unexplainedAnswers.map(
     (answer) => getActionAuthoring(ask).askForReason?.(ask, answer) ?? 'a wrong answer has no reason',
   );
-  const pills = (getActionRules(ask).targets?.(ask) ?? []).filter(({ label }) => label !== undefined);
+  const textOnlyTargets = (getActionRules(ask).targets?.(ask) ?? []).filter(({ label }) => label !== undefined);
   return [
     ...[...new Set(reasons)].map((reason) => issueAt(step, 'ask', reason)),
-    ...issueIf(pills.length > 0, step, 'ask.targets', 'answers that are only words are the options of a “choose”'),
+    ...issueIf(
+      textOnlyTargets.length > 0,
+      step,
+      'ask.targets',
+      'answers that are only words are the options of a “choose”',
+    ),
   ];
 }
 
-/** An author may pass these limits wherever understanding needs the room. */
+/** These limits only produce warnings, because an author can exceed them when an explanation needs the space. */
 export const findStepWarnings = (course: Course): readonly ContentIssue[] =>
   allSections(course).flatMap((section) => {
     const { steps = [] } = section.value;
-    const main = listMainSteps(section.value).length;
-    const tooMany = `${main} main steps; a section has at most ${MOST_STEPS}, so make some of them extra steps`;
+    const mainStepCount = listMainSteps(section.value).length;
+    const tooManyStepsReason = `${mainStepCount} main steps; a section has at most ${MAX_MAIN_STEPS}, so make some of them extra steps`;
     return [
-      ...issueIf(main > MOST_STEPS, section, 'steps', tooMany),
+      ...issueIf(mainStepCount > MAX_MAIN_STEPS, section, 'steps', tooManyStepsReason),
       ...steps.flatMap((step, index) => {
-        const words = countWords(`${step.text ?? ''} ${hasStepVerdict(step) ? step.ask?.prompt : ''}`);
-        const reason = `${words} words with the question; a step should have at most ${MOST_WORDS}`;
-        return issueIf(words > MOST_WORDS, section, `steps[${index}].text`, reason);
+        const wordCount = countWords(`${step.text ?? ''} ${hasStepVerdict(step) ? step.ask?.prompt : ''}`);
+        const reason = `${wordCount} words with the question; a step should have at most ${MAX_STEP_WORDS}`;
+        return issueIf(wordCount > MAX_STEP_WORDS, section, `steps[${index}].text`, reason);
       }),
     ];
   });

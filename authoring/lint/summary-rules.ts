@@ -7,15 +7,18 @@ import { markAsStyle, issueIf, type ContentIssue, type Located } from '../issue.
 import { checkUncitedNumber } from './citation-rules.ts';
 import type { LintRule } from './lint-index.ts';
 
-/** A summary can be read alone. In a strict course, every section of steps has one, and they replace the takeaways. */
+/**
+ * Checks that each summary makes sense without its steps. In a strict course, every section of steps needs a summary,
+ * and the summaries replace the module's `takeaways`.
+ */
 export const checkSummaries: LintRule = (course) => [
-  ...allSections(course).flatMap(summaryIssues),
+  ...allSections(course).flatMap(checkSummary),
   ...(course.track.value.isStrict
-    ? markAsStyle([...allSections(course).flatMap(missingIssues), ...course.modules.flatMap(takeawayIssues)])
+    ? markAsStyle([...allSections(course).flatMap(checkHasSummary), ...course.modules.flatMap(checkUnusedTakeaways)])
     : []),
 ];
 
-function summaryIssues(section: Located<Section>): readonly ContentIssue[] {
+function checkSummary(section: Located<Section>): readonly ContentIssue[] {
   const { summary, steps, takeaway } = section.value;
   if (!summary) return [];
   const isIdTaken =
@@ -31,7 +34,7 @@ function summaryIssues(section: Located<Section>): readonly ContentIssue[] {
   ];
 }
 
-function missingIssues(section: Located<Section>): readonly ContentIssue[] {
+function checkHasSummary(section: Located<Section>): readonly ContentIssue[] {
   const { steps, summary } = section.value;
   return issueIf(
     steps !== undefined && !summary,
@@ -41,7 +44,7 @@ function missingIssues(section: Located<Section>): readonly ContentIssue[] {
   );
 }
 
-function takeawayIssues({ module, sections }: CourseModule): readonly ContentIssue[] {
+function checkUnusedTakeaways({ module, sections }: CourseModule): readonly ContentIssue[] {
   const isUnused = module.value.takeaways !== undefined && canMakeRevisionSheet(sections.map(({ value }) => value));
   return issueIf(isUnused, module, 'takeaways', 'the revision sheet has taken their place, so remove them');
 }

@@ -1,4 +1,7 @@
-/** The tables of texts and questions. Those of steps and cards are checked as pictures. */
+/**
+ * Checks the tables in text blocks and questions. Tables in steps and cards are pictures, so the picture rules check
+ * those.
+ */
 import { grid, type Grid } from '#content/questions/item.ts';
 import type { Block } from '#content/lessons/section.ts';
 import type { Course } from '../course.ts';
@@ -8,35 +11,42 @@ import { describeCellCountMismatch } from '#authoring/pictures/semantic-errors.t
 import type { LintRule } from './lint-index.ts';
 import { findValuesBySchema } from './texts.ts';
 
-/** Every row has a cell for each column, because the cells after a missing one would stand under the wrong headings. */
-export const checkTables: LintRule = (course) => (course.track.value.isStrict ? unevenRows(course) : []);
+/**
+ * Every row needs a cell for each column, or else the cells after a missing one would appear under the wrong headings.
+ */
+export const checkTables: LintRule = (course) => (course.track.value.isStrict ? findUnevenRows(course) : []);
 
-/** Earlier releases let such rows pass. */
+/** Earlier releases accepted uneven rows, so they're only warnings unless the course is strict. */
 export const findTableWarnings = (course: Course): readonly ContentIssue[] =>
-  course.track.value.isStrict ? [] : unevenRows(course);
+  course.track.value.isStrict ? [] : findUnevenRows(course);
 
-const unevenRows = (course: Course): readonly ContentIssue[] => [
-  ...allBlocks(course).flatMap(blockIssues),
-  // A twin takes over the grid of its question.
+const findUnevenRows = (course: Course): readonly ContentIssue[] => [
+  ...allBlocks(course).flatMap(checkTableBlock),
+  // A twin inherits the original question's grid, so don't report that grid twice.
   ...findValuesBySchema(course, grid)
     .filter(({ path }) => !path.endsWith('.twin.grid'))
-    .flatMap(gridIssues),
+    .flatMap(checkGrid),
 ];
 
-const blockIssues = ({ value, ...place }: Located<Block>): readonly ContentIssue[] =>
-  value.kind === 'table' ? rowIssues(place, value.rows, value.head.length) : [];
+const checkTableBlock = ({ value, ...location }: Located<Block>): readonly ContentIssue[] =>
+  value.kind === 'table' ? checkRowLengths(location, value.rows, value.head.length) : [];
 
-/** Without headings, the rows are logs or lists, which may differ in length. */
-function gridIssues({ value: { rows, columns }, ...place }: Located<Grid>): readonly ContentIssue[] {
+/** In a grid without column headings, the rows are logs or lists, so they can differ in length. */
+function checkGrid({ value: { rows, columns }, ...location }: Located<Grid>): readonly ContentIssue[] {
   const cells = rows.map((row) => row.cells);
-  return columns ? rowIssues(place, cells, columns.length) : [];
+  return columns ? checkRowLengths(location, cells, columns.length) : [];
 }
 
-const rowIssues = (
+const checkRowLengths = (
   table: Omit<Located<unknown>, 'value'>,
   rows: readonly (readonly unknown[])[],
-  columns: number,
+  columnCount: number,
 ): readonly ContentIssue[] =>
   rows.flatMap(({ length }, index) =>
-    issueIf(length !== columns, table, `rows[${index}]`, `the row ${describeCellCountMismatch(length, columns)}`),
+    issueIf(
+      length !== columnCount,
+      table,
+      `rows[${index}]`,
+      `the row ${describeCellCountMismatch(length, columnCount)}`,
+    ),
   );

@@ -1,87 +1,117 @@
-/** Whatever a card or a question asks must be taught at a place that every reader passes. */
+/** Checks that everything a card or question asks about is taught somewhere that every learner will see. */
 import type { Section } from '#content/lessons/section.ts';
 import { allCards, allItems, allSections } from '../course.ts';
 import { markAsFlaw, issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 import { listExtraSteps, listMainSteps } from '../main-steps.ts';
 import type { LintIndex, LintRule } from './lint-index.ts';
 
-const LEAST_MAIN_STEPS = 2;
+const MIN_MAIN_STEPS = 2;
 
 /**
- * In a strict course, each card and question of the core names the step that teaches it. A block that a step replaces
- * is not enough, because the step may no longer say what the block said. "At work" has a rule of its own.
+ * In a strict course, each core card and question must name the step that teaches it. Naming a block that a step has
+ * replaced isn't enough, because the step may no longer say what the block said. `checkAskedTextIsVisible` handles the
+ * "At work" blocks.
  */
 export const checkTeachingStepReferences: LintRule = (course) => {
   if (!course.track.value.isStrict) return [];
-  const stepsByReplaced = new Map<string, string>(
+  const stepRefByReplacedRef = new Map<string, string>(
     course.modules
       .flatMap(({ sections }) => sections)
       .flatMap(({ value: { id, steps = [] } }) =>
-        steps.flatMap((step) => (step.replaces ?? []).map((block) => [`${id}#${block}`, `${id}#${step.id}`] as const)),
+        steps.flatMap((step) =>
+          (step.replaces ?? []).map((blockId) => [`${id}#${blockId}`, `${id}#${step.id}`] as const),
+        ),
       ),
   );
-  const replacedIssues = (asker: Located<unknown>, path: string, ref: string): readonly ContentIssue[] => {
-    const step = stepsByReplaced.get(ref);
-    if (step === undefined) return [];
-    return [issueAt(asker, path, `${ref} has been replaced; name the step that teaches this, such as ${step}`)];
+  const checkNotReplaced = (referrer: Located<unknown>, path: string, ref: string): readonly ContentIssue[] => {
+    const stepRef = stepRefByReplacedRef.get(ref);
+    if (stepRef === undefined) return [];
+    return [issueAt(referrer, path, `${ref} has been replaced; name the step that teaches this, such as ${stepRef}`)];
   };
   const questions = [...course.modules.flatMap(({ items, extraItems }) => [...items, ...extraItems]), ...course.drills];
   return [
-    ...allCards(course).flatMap((card) => replacedIssues(card, 'paragraph', card.value.paragraph)),
+    ...allCards(course).flatMap((card) => checkNotReplaced(card, 'paragraph', card.value.paragraph)),
     ...questions.flatMap((question) => {
       const { teaches } = question.value;
       const reason = `${teaches} is in no section, so a reader may not see it; name the step that teaches this`;
       return [
-        ...replacedIssues(question, 'teaches', teaches),
+        ...checkNotReplaced(question, 'teaches', teaches),
         ...issueIf(/^(concept|outage)\//.test(teaches), question, 'teaches', reason),
       ];
     }),
   ];
 };
 
-/** A reader may never open "At work", so nothing that is asked may be taught there. */
-export const checkAskedTextIsVisible: LintRule = (course, known) => {
-  const folded = (asker: Located<unknown>, path: string, ref: string) =>
-    issueIf(known.paragraphs.get(ref)?.isFolded === true, asker, path, `${ref} is folded, so a reader may not see it`);
+/**
+ * "At work" is collapsed and a learner might never open it, so cards and questions mustn't rely on anything that's
+ * taught there.
+ */
+export const checkAskedTextIsVisible: LintRule = (course, lintIndex) => {
+  const checkNotCollapsed = (referrer: Located<unknown>, path: string, ref: string) =>
+    issueIf(
+      lintIndex.paragraphs.get(ref)?.isFolded === true,
+      referrer,
+      path,
+      `${ref} is folded, so a reader may not see it`,
+    );
   return [
-    ...allCards(course).flatMap((card) => folded(card, 'paragraph', card.value.paragraph)),
-    ...[...allItems(course), ...course.drills].flatMap((item) => folded(item, 'teaches', item.value.teaches)),
+    ...allCards(course).flatMap((card) => checkNotCollapsed(card, 'paragraph', card.value.paragraph)),
+    ...[...allItems(course), ...course.drills].flatMap((item) =>
+      checkNotCollapsed(item, 'teaches', item.value.teaches),
+    ),
     ...allSections(course).flatMap((section) =>
       section.value.guess
-        ? folded(section, 'guess.answeredBy', `${section.value.id}#${section.value.guess.answeredBy}`)
+        ? checkNotCollapsed(section, 'guess.answeredBy', `${section.value.id}#${section.value.guess.answeredBy}`)
         : [],
     ),
   ];
 };
 
-/** A reader may never play the extra steps, so whatever follows from the main steps must not bring a card of theirs. */
-export const checkMainSteps: LintRule = (course, known) => {
+/**
+ * A learner might never do the extra steps. So the cards at the end of a section, and the questions and drills that
+ * main steps teach, mustn't use a card from an extra step.
+ */
+export const checkMainSteps: LintRule = (course, lintIndex) => {
   const questions = course.modules.flatMap(({ items }) => items);
-  const drills = course.drills.filter(({ value }) => !value.isPracticeOnly && !isExtra(value.teaches, known));
+  const drills = course.drills.filter(({ value }) => !value.isPracticeOnly && !isExtraStep(value.teaches, lintIndex));
   return [
-    ...allSections(course).flatMap((section) => sectionIssues(section, known)),
-    ...markAsFlaw(questions.flatMap((question) => cardIssues(question, 'card', question.value.card, known))),
-    ...markAsFlaw(drills.flatMap((drill) => cardIssues(drill, 'cards[0]', drill.value.cards[0], known))),
+    ...allSections(course).flatMap((section) => checkSectionExtraSteps(section, lintIndex)),
+    ...markAsFlaw(
+      questions.flatMap((question) => checkCardIsOnMainStep(question, 'card', question.value.card, lintIndex)),
+    ),
+    ...markAsFlaw(drills.flatMap((drill) => checkCardIsOnMainStep(drill, 'cards[0]', drill.value.cards[0], lintIndex))),
   ];
 };
 
-function sectionIssues(section: Located<Section>, known: LintIndex): readonly ContentIssue[] {
+function checkSectionExtraSteps(section: Located<Section>, lintIndex: LintIndex): readonly ContentIssue[] {
   const { extra, recall } = section.value;
   if (!extra) return [];
-  const isShort = listMainSteps(section.value).length < LEAST_MAIN_STEPS;
+  const hasTooFewMainSteps = listMainSteps(section.value).length < MIN_MAIN_STEPS;
   return [
     ...issueIf(listExtraSteps(section.value).length === 0, section, 'extra.from', `there is no step ${extra.from}`),
     ...markAsFlaw(
-      issueIf(isShort, section, 'extra.from', `at least ${LEAST_MAIN_STEPS} main steps come before the extra ones`),
+      issueIf(
+        hasTooFewMainSteps,
+        section,
+        'extra.from',
+        `at least ${MIN_MAIN_STEPS} main steps come before the extra ones`,
+      ),
     ),
-    ...markAsFlaw(recall.flatMap((card, index) => cardIssues(section, `recall[${index}]`, card, known))),
+    ...markAsFlaw(
+      recall.flatMap((cardId, index) => checkCardIsOnMainStep(section, `recall[${index}]`, cardId, lintIndex)),
+    ),
   ];
 }
 
-function cardIssues(asker: Located<unknown>, path: string, card: string, known: LintIndex): readonly ContentIssue[] {
-  const paragraph = known.cards.get(card)?.paragraph ?? '';
-  const reason = `the card ${card} belongs to the extra step ${paragraph}; name a card of a main step`;
-  return issueIf(isExtra(paragraph, known), asker, path, reason);
+function checkCardIsOnMainStep(
+  referrer: Located<unknown>,
+  path: string,
+  cardId: string,
+  lintIndex: LintIndex,
+): readonly ContentIssue[] {
+  const paragraph = lintIndex.cards.get(cardId)?.paragraph ?? '';
+  const reason = `the card ${cardId} belongs to the extra step ${paragraph}; name a card of a main step`;
+  return issueIf(isExtraStep(paragraph, lintIndex), referrer, path, reason);
 }
 
-const isExtra = (ref: string, { paragraphs }: LintIndex): boolean => paragraphs.get(ref)?.extraStep !== undefined;
+const isExtraStep = (ref: string, { paragraphs }: LintIndex): boolean => paragraphs.get(ref)?.extraStep !== undefined;

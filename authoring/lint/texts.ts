@@ -1,3 +1,4 @@
+/** Finds the text and the objects in a course by walking its values together with their zod schemas. */
 import * as z from 'zod';
 import { card } from '#content/questions/card.ts';
 import { allCards, allItems, allSections, type Course } from '../course.ts';
@@ -18,120 +19,135 @@ import { moduleFile, question, track, trap } from '#content/track.ts';
 import { whatIf } from '#content/simulations/what-if.ts';
 import { workedExample } from '#content/reference/worked-example.ts';
 
-/** A text that somebody reads, and where it is written. */
+/** A string that's shown to learners, with its location in the content. */
 export interface LocatedText extends Located<string> {
-  /** `false` for titles and labels, where markup has no meaning. */
+  /** `false` for titles and labels, which are plain text. */
   readonly isMarkup: boolean;
-  /** The text as markup, with parents before their children. */
+  /** The parsed markup as a flat list, with parents before their children. */
   readonly nodes: readonly MarkupNode[];
 }
 
 type Schema = z.core.$ZodType;
 
-interface Parts {
+interface WalkResult {
   readonly texts: LocatedText[];
   readonly objects: (Located<unknown> & { readonly schema: Schema })[];
 }
 
-/** Every text of the course, except for the list of sources, because other people wrote their titles. */
+/** Returns all the text in the course, except for the list of sources, whose titles we didn't write. */
 export const allTexts = memoiseByObject((course: Course): readonly LocatedText[] => [
-  ...ownParts(course).flatMap(({ texts }) => texts),
-  // Without the lines that the servers printed, because we do not choose their words.
-  ...course.records.flatMap((each) => collectLocatedTexts(recordFile, each)).filter(({ isMarkup }) => isMarkup),
+  ...walkCourse(course).flatMap(({ texts }) => texts),
+  // Skip the lines that the servers printed, because we don't control their wording.
+  ...course.records.flatMap((record) => collectLocatedTexts(recordFile, record)).filter(({ isMarkup }) => isMarkup),
 ]);
 
 export const collectLocatedTexts = (schema: Schema, located: Located<unknown>): readonly LocatedText[] =>
-  partsOf(schema)(located).texts;
+  createCollector(schema)(located).texts;
 
-/** Every object of the course that this very schema describes. */
-export const findValuesBySchema = <Value>(course: Course, wanted: z.ZodType<Value>): readonly Located<Value>[] =>
-  ownParts(course).flatMap(({ objects }) => objects.filter(({ schema }) => isSame(schema, wanted))) as Located<Value>[];
+/** Returns every object in the course that's described by exactly this schema. */
+export const findValuesBySchema = <Value>(course: Course, targetSchema: z.ZodType<Value>): readonly Located<Value>[] =>
+  walkCourse(course).flatMap(({ objects }) =>
+    objects.filter(({ schema }) => isSameSchema(schema, targetSchema)),
+  ) as Located<Value>[];
 
-const ownParts = (course: Course): readonly Parts[] => [
-  partsOf(track)(course.track),
-  ...course.modules.map((each) => partsOf(moduleFile)(each.module)),
-  ...allSections(course).map(partsOf(section)),
-  ...allCards(course).map(partsOf(card)),
-  // The texts of twins in one paragraph are left out, because released courses have some that would not pass.
-  ...allItems(course).map((each) => ({
-    ...partsOf(item)(each),
-    ...(each.value.twin && !each.value.text && !each.value.picture && { texts: [] }),
+/** Walks the course's own content. Sources and recorded runs aren't included. */
+const walkCourse = (course: Course): readonly WalkResult[] => [
+  createCollector(track)(course.track),
+  ...course.modules.map((courseModule) => createCollector(moduleFile)(courseModule.module)),
+  ...allSections(course).map(createCollector(section)),
+  ...allCards(course).map(createCollector(card)),
+  // Skip the text of twins that are written as one paragraph (with no `text` or `picture`), because released courses
+  // have some that would fail the rules.
+  ...allItems(course).map((locatedItem) => ({
+    ...createCollector(item)(locatedItem),
+    ...(locatedItem.value.twin && !locatedItem.value.text && !locatedItem.value.picture && { texts: [] }),
   })),
-  ...course.concepts.map(partsOf(concept)),
-  ...course.questions.map(partsOf(question)),
-  ...course.puzzles.map(partsOf(puzzle)),
-  ...course.workedExamples.map(partsOf(workedExample)),
-  ...course.referencePages.map(partsOf(referencePage)),
-  ...course.designs.map(partsOf(designText)),
-  ...course.outages.map((each) => partsOf(selectOutageSchema(each.value))(each)),
-  ...course.whatIfs.map(partsOf(whatIf)),
+  ...course.concepts.map(createCollector(concept)),
+  ...course.questions.map(createCollector(question)),
+  ...course.puzzles.map(createCollector(puzzle)),
+  ...course.workedExamples.map(createCollector(workedExample)),
+  ...course.referencePages.map(createCollector(referencePage)),
+  ...course.designs.map(createCollector(designText)),
+  ...course.outages.map((outage) => createCollector(selectOutageSchema(outage.value))(outage)),
+  ...course.whatIfs.map(createCollector(whatIf)),
 ];
 
-const partsOf = memoiseByObject((schema: Schema) =>
-  memoiseByObject((located: Located<unknown>): Parts => {
-    const parts: Parts = { texts: [], objects: [] };
-    walkerOf(schema)(located, parts);
-    return parts;
+/** Returns a function that collects the text and objects in a value of this schema. The results are cached. */
+const createCollector = memoiseByObject((schema: Schema) =>
+  memoiseByObject((located: Located<unknown>): WalkResult => {
+    const result: WalkResult = { texts: [], objects: [] };
+    getWalker(schema)(located, result);
+    return result;
   }),
 );
 
-/** Adds the parts of a value to those that were found so far. */
-type Walker = (located: Located<unknown>, found: Parts) => void;
+/** Adds the text and objects in a value to `result`. */
+type Walker = (located: Located<unknown>, result: WalkResult) => void;
 
 /**
- * Walks through the value and its schema together, so that the texts and drawings in a new field are checked as soon as
- * it is added to the schema. Asking zod what kind a schema has is slow, so that happens once for each schema.
+ * Returns a function that walks a value and its schema together, so the text and drawings in a new field are checked as
+ * soon as the field is added to the schema. Testing a zod schema's type is slow, so the walker is cached per schema.
  */
-const walkerOf: (schema: Schema) => Walker = memoiseByObject((schema: Schema): Walker => {
-  if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault) return walkerOf(schema.unwrap());
+const getWalker: (schema: Schema) => Walker = memoiseByObject((schema: Schema): Walker => {
+  if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault) return getWalker(schema.unwrap());
   if (schema instanceof z.ZodArray) {
-    return (located, found) =>
-      listOf(located.value).forEach((each, index) => walkInto(schema.element, located, `[${index}]`, each, found));
+    return (located, result) =>
+      toArray(located.value).forEach((element, index) =>
+        walkInto(schema.element, located, `[${index}]`, element, result),
+      );
   }
   if (schema instanceof z.ZodObject) {
     const fields = Object.entries<Schema>(schema.shape);
-    return (located, found) => {
-      found.objects.push({ ...located, schema });
-      for (const [key, inner] of fields) walkInto(inner, located, key, fieldOf(located.value, key), found);
+    return (located, result) => {
+      result.objects.push({ ...located, schema });
+      for (const [key, fieldSchema] of fields)
+        walkInto(fieldSchema, located, key, getField(located.value, key), result);
     };
   }
   if (schema instanceof z.ZodRecord) {
-    return (located, found) =>
-      Object.entries(located.value as object).forEach(([key, each]) =>
-        walkInto(schema.valueType, located, key, each, found),
+    return (located, result) =>
+      Object.entries(located.value as object).forEach(([key, entryValue]) =>
+        walkInto(schema.valueType, located, key, entryValue, result),
       );
   }
-  if (schema instanceof z.ZodDiscriminatedUnion) return unionWalker(schema);
+  if (schema instanceof z.ZodDiscriminatedUnion) return createUnionWalker(schema);
+  // A trap is either a plain string or an object, so its union has no discriminator.
   if (schema === trap) {
-    return (located, found) => walkerOf(trap.options[typeof located.value === 'string' ? 0 : 1])(located, found);
+    return (located, result) => getWalker(trap.options[typeof located.value === 'string' ? 0 : 1])(located, result);
   }
-  return schema instanceof z.ZodString ? textWalker(schema) : () => {};
+  return schema instanceof z.ZodString ? createTextWalker(schema) : () => {};
 });
 
-function walkInto(schema: Schema, { file, path }: Located<unknown>, key: string, value: unknown, found: Parts): void {
-  if (value !== undefined) walkerOf(schema)({ value, file, path: joinJsonPaths(path, key) }, found);
+function walkInto(
+  schema: Schema,
+  { file, path }: Located<unknown>,
+  key: string,
+  value: unknown,
+  result: WalkResult,
+): void {
+  if (value !== undefined) getWalker(schema)({ value, file, path: joinJsonPaths(path, key) }, result);
 }
 
-function unionWalker(union: z.ZodDiscriminatedUnion): Walker {
+function createUnionWalker(union: z.ZodDiscriminatedUnion): Walker {
   const key = union.def.discriminator;
-  return (located, found) => {
-    const kind = fieldOf(located.value, key) as z.core.util.Primitive;
+  return (located, result) => {
+    const kind = getField(located.value, key) as z.core.util.Primitive;
     const member = union.options.find((option) => option._zod.propValues?.[key]?.has(kind));
-    if (member) walkerOf(member)(located, found);
+    if (member) getWalker(member)(located, result);
   };
 }
 
-function textWalker(schema: z.ZodString): Walker {
-  const isMarkup = isSame(schema, markup);
-  // A string with further checks in the schema is an id, a revision or code, and not a text.
+function createTextWalker(schema: z.ZodString): Walker {
+  const isMarkup = isSameSchema(schema, markup);
+  // A string whose schema has extra checks is an ID, a revision or code, rather than text.
   if (!isMarkup && (schema.def.checks ?? []).length > 0) return () => {};
   return ({ value, file, path }, { texts }) => {
     if (typeof value === 'string') texts.push({ value, file, path, isMarkup, nodes: listMarkupNodes(value) });
   };
 }
 
-/** `describe` makes a copy of a schema, but that copy shares the definition of the original. */
-const isSame = (one: Schema, other: Schema): boolean => one._zod.def === other._zod.def;
+/** zod's `describe` returns a copy of a schema, so compare the definitions, which the copy shares with the original. */
+const isSameSchema = (a: Schema, b: Schema): boolean => a._zod.def === b._zod.def;
 
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const fieldOf = (value: unknown, key: string): unknown => (value as Readonly<Record<string, unknown>>)[key];
+const toArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const getField = (value: unknown, key: string): unknown => (value as Readonly<Record<string, unknown>>)[key];

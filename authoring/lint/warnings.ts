@@ -11,36 +11,39 @@ import { findStepWarnings } from './step-rules.ts';
 import { findTableWarnings } from './table-rules.ts';
 import { checkMarkup } from './wording.ts';
 
-/** Advice that only `npm run content:check` prints. It fails no command. */
+/** Returns advice that only `npm run content:check` prints. These warnings never fail a command. */
 export const findAdvisoryWarnings = (course: Course): readonly ContentIssue[] => [
-  ...lengthWarnings(course),
+  ...findLengthWarnings(course),
   ...markAsStyle(findRepeatedRoundWarnings(course)),
   ...findToleratedIssues(course),
 ];
 
 /**
- * Likely typos, which make the app leave something out or show raw markup. A strict course has them among its issues.
- * Any other course passes the check with them, so every command prints them as warnings.
+ * Returns likely typos, which make the app omit content or show raw markup. In a strict course, the lint rules already
+ * report these as issues. Any other course passes the content check despite them, so every command prints them as
+ * warnings.
  */
 export const findTypoWarnings = (course: Course): readonly ContentIssue[] =>
   course.track.value.isStrict ? [] : [...course.ignored, ...checkMarkup(course)];
 
-/** Limits on minutes, words and numbers of things. An author may pass them wherever understanding needs the room. */
-const lengthWarnings = (course: Course): readonly ContentIssue[] => [
+/**
+ * Checks the limits on minutes, words and other counts. An author can exceed them when an explanation needs the space.
+ */
+const findLengthWarnings = (course: Course): readonly ContentIssue[] => [
   ...findAmountWarnings(course),
   ...markAsStyle(findStepWarnings(course)),
 ];
 
-/** Faults that are no errors, because a course written for an earlier release must still work. */
+/** Returns problems that aren't treated as errors, because a course written for an earlier release must still work. */
 export const findToleratedIssues = (course: Course): readonly ContentIssue[] => [
-  ...adviceWarnings(course),
-  ...markAsStyle(misfiledSources(course)),
+  ...findDesignAdviceWarnings(course),
+  ...markAsStyle(findMisfiledSources(course)),
   ...findLegacyDigestWarnings(course),
   ...findPictureWarnings(course),
   ...findTableWarnings(course),
 ];
 
-const adviceWarnings = ({ designs }: Course): readonly ContentIssue[] =>
+const findDesignAdviceWarnings = ({ designs }: Course): readonly ContentIssue[] =>
   designs.flatMap((design) => [
     ...issueIf(
       (design.value.advice ?? []).length === 0,
@@ -48,12 +51,12 @@ const adviceWarnings = ({ designs }: Course): readonly ContentIssue[] =>
       'advice',
       'this model lists no changes, so its page has no other set-up to compare',
     ),
-    ...changesOfOperation(design),
+    ...checkOperatingSettings(design),
   ]);
 
-function changesOfOperation(design: Course['designs'][number]): readonly ContentIssue[] {
+function checkOperatingSettings(design: Course['designs'][number]): readonly ContentIssue[] {
   const { id, advice = [] } = design.value;
-  const model = loadedDesignModels.find((each) => each.id === id);
+  const model = loadedDesignModels.find((candidate) => candidate.id === id);
   if (!model) return [];
   return advice.flatMap(({ cases }, index) => {
     const [setting] = cases.flatMap(({ set }) => findOperatingSettings(model, set));
@@ -66,7 +69,7 @@ function changesOfOperation(design: Course['designs'][number]): readonly Content
   });
 }
 
-const files: Readonly<Record<Source['kind'], string>> = {
+const FILE_BY_SOURCE_KIND: Readonly<Record<Source['kind'], string>> = {
   paper: 'papers.json',
   book: 'books.json',
   documentation: 'documentation.json',
@@ -76,15 +79,18 @@ const files: Readonly<Record<Source['kind'], string>> = {
   'bug-report': 'incidents.json',
 };
 
-/** A source is easiest to find in the file of its kind, in the order of the ids. Learners see no difference. */
-const misfiledSources = ({ sources }: Course): readonly ContentIssue[] =>
+/**
+ * Sources are easiest to find when they're in the file for their kind, sorted by ID. This makes no difference to
+ * learners.
+ */
+const findMisfiledSources = ({ sources }: Course): readonly ContentIssue[] =>
   sources.flatMap((source, index) => {
     const { id, kind } = source.value;
-    if (!source.file.endsWith(`/${files[kind]}`)) {
-      return [issueAt(source, 'kind', `a source of the kind ${kind} belongs in sources/${files[kind]}`)];
+    if (!source.file.endsWith(`/${FILE_BY_SOURCE_KIND[kind]}`)) {
+      return [issueAt(source, 'kind', `a source of the kind ${kind} belongs in sources/${FILE_BY_SOURCE_KIND[kind]}`)];
     }
-    const before = sources[index - 1];
-    return before?.file === source.file && before.value.id > id
-      ? [issueAt(source, 'id', `${id} comes before ${before.value.id}, because the ids are in alphabetical order`)]
+    const previous = sources[index - 1];
+    return previous?.file === source.file && previous.value.id > id
+      ? [issueAt(source, 'id', `${id} comes before ${previous.value.id}, because the ids are in alphabetical order`)]
       : [];
   });

@@ -17,37 +17,39 @@ import { allTexts, type LocatedText } from './texts.ts';
 export const checkWording: LintRule = (course) =>
   withRemedy('Reword the text without that.', [
     ...allTexts(course).flatMap((text) =>
-      reasons(proseOf(text.nodes), bannedPhrases).map((reason) => issueAt(text, '', reason)),
+      findPhraseViolations(extractProse(text.nodes), bannedPhrases).map((reason) => issueAt(text, '', reason)),
     ),
     ...allItems(course).flatMap((item) => {
-      const facts = proseOf(listMarkupNodes(item.value.text ?? ''));
-      const prompt = proseOf(listMarkupNodes(item.value.prompt));
-      const isNegative = NEGATIVE_QUESTION_PATTERN.test(prompt);
+      const facts = extractProse(listMarkupNodes(item.value.text ?? ''));
+      const prompt = extractProse(listMarkupNodes(item.value.prompt));
+      const isNegativeQuestion = NEGATIVE_QUESTION_PATTERN.test(prompt);
       return [
-        ...reasons(facts, doubleNegatives).map((reason) => issueAt(item, 'text', reason)),
-        ...reasons(prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
+        ...findPhraseViolations(facts, doubleNegatives).map((reason) => issueAt(item, 'text', reason)),
+        ...findPhraseViolations(prompt, doubleNegatives).map((reason) => issueAt(item, 'prompt', reason)),
         ...getItemOptions(item.value).flatMap((option, index) => {
-          const prose = proseOf(listMarkupNodes(option.text));
-          const said = reasons(prose, [...bannedOptionPhrases, ...doubleNegatives]);
-          const twice =
-            isNegative && NEGATION_PATTERN.test(prose)
+          const prose = extractProse(listMarkupNodes(option.text));
+          const phraseViolations = findPhraseViolations(prose, [...bannedOptionPhrases, ...doubleNegatives]);
+          const negationViolations =
+            isNegativeQuestion && NEGATION_PATTERN.test(prose)
               ? ['no double negative: the question already asks what is not true']
               : [];
-          return [...said, ...twice].map((reason) => issueAt(item, `options[${index}].text`, reason));
+          return [...phraseViolations, ...negationViolations].map((reason) =>
+            issueAt(item, `options[${index}].text`, reason),
+          );
         }),
       ];
     }),
   ]);
 
-const reasons = (prose: string, phrases: readonly BannedPhrase[]): readonly string[] =>
+const findPhraseViolations = (prose: string, phrases: readonly BannedPhrase[]): readonly string[] =>
   phrases.filter(({ pattern }) => pattern.test(prose)).map(({ reason }) => reason);
 
-/** Without code and citations. */
-const proseOf = (nodes: readonly MarkupNode[]): string =>
+/** Returns the plain text of the nodes, without code and citations. */
+const extractProse = (nodes: readonly MarkupNode[]): string =>
   nodes.map((node) => (node.kind === 'text' || node.kind === 'blank' ? node.text : '')).join('');
 
-/** Characters that are left in plain text, but were probably meant as markup. */
-const leftovers: readonly (readonly [RegExp, string])[] = [
+/** Characters that were probably meant as markup but were parsed as plain text, each with the message to report. */
+const STRAY_MARKUP_PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/\*/, 'a * is not closed'],
   [/`/, 'a ` is not closed'],
   [/\[@/, 'a citation is written [@source-id], one id in each'],
@@ -58,30 +60,34 @@ const leftovers: readonly (readonly [RegExp, string])[] = [
 ];
 
 export const findMarkupErrors = (text: string, nodes = listMarkupNodes(text)): readonly string[] => [
-  ...leftovers
-    .filter(([pattern]) => nodes.some((node) => node.kind === 'text' && pattern.test(node.text)))
-    .map(([, reason]) => reason),
-  ...nodes.flatMap((node) => (node.kind === 'blank' ? ankiGapErrors(node.text) : [])),
+  ...STRAY_MARKUP_PATTERNS.filter(([pattern]) =>
+    nodes.some((node) => node.kind === 'text' && pattern.test(node.text)),
+  ).map(([, reason]) => reason),
+  ...nodes.flatMap((node) => (node.kind === 'blank' ? findAnkiClozeErrors(node.text) : [])),
 ];
 
-/** Learners' own cards use Anki's `{{c1::words::hint}}`, but a course card would show all of that as its answer. */
-function ankiGapErrors(gap: string): readonly string[] {
-  const words = /^c\d+::(.*?)(?:::|$)/i.exec(gap)?.[1];
-  return words === undefined ? [] : [`gaps in a course aren’t numbered, so write {{${words}}} instead of {{${gap}}}`];
+/**
+ * Learners' own cards use Anki's `{{c1::words::hint}}` syntax, but a course card would show all of that as its answer.
+ */
+function findAnkiClozeErrors(cloze: string): readonly string[] {
+  const answer = /^c\d+::(.*?)(?:::|$)/i.exec(cloze)?.[1];
+  return answer === undefined
+    ? []
+    : [`gaps in a course aren’t numbered, so write {{${answer}}} instead of {{${cloze}}}`];
 }
 
 export const checkMarkup = (course: Course): readonly ContentIssue[] =>
   allTexts(course)
     .filter((text) => text.isMarkup)
     .flatMap((text) =>
-      findMarkupErrors(text.value, nodesWithoutBreaks(text)).map((reason) => issueAt(text, '', reason)),
+      findMarkupErrors(text.value, listNodesWithoutParagraphBreaks(text)).map((reason) => issueAt(text, '', reason)),
     );
 
 /** Only a block's text and a concept's explanation may have paragraph breaks. Any other line break is reported. */
-function nodesWithoutBreaks({ path, value, nodes }: LocatedText): readonly MarkupNode[] {
+function listNodesWithoutParagraphBreaks({ path, value, nodes }: LocatedText): readonly MarkupNode[] {
   const allowsBreaks = /\b(blocks|atWork|explanation)\[\d+\]\.text$/.test(path);
-  return allowsBreaks ? parseParagraphs(value).flat().flatMap(withDescendants) : nodes;
+  return allowsBreaks ? parseParagraphs(value).flat().flatMap(flattenNode) : nodes;
 }
 
-const withDescendants = (node: MarkupNode): readonly MarkupNode[] =>
-  'children' in node ? [node, ...node.children.flatMap(withDescendants)] : [node];
+const flattenNode = (node: MarkupNode): readonly MarkupNode[] =>
+  'children' in node ? [node, ...node.children.flatMap(flattenNode)] : [node];

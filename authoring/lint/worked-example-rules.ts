@@ -7,25 +7,25 @@ import type { LintRule } from './lint-index.ts';
 import { checkReferenceList } from './check-reference.ts';
 
 /**
- * A worked example answers the questions in order, at about the length that a learner would write. It may skip some, so
- * that adding a question doesn't mean extending every example.
+ * Checks that a worked example answers the questions in order, at about the length that a learner would write. It can
+ * skip questions, so that adding a question doesn't mean extending every example.
  */
 export const checkWorkedExamples: LintRule = ({ workedExamples }, { questions }) =>
   workedExamples.flatMap((example) => {
     const { system, answers } = example.value;
-    const answered = answers.map(({ question }) => question);
+    const answeredIds = answers.map(({ question }) => question);
     return [
-      ...checkReferenceList(example, 'answers[].question', answered, questions, 'question'),
-      ...markAsFlaw(orderIssues(example, [...questions], answered)),
+      ...checkReferenceList(example, 'answers[].question', answeredIds, questions, 'question'),
+      ...markAsFlaw(checkAnswerOrder(example, [...questions], answeredIds)),
       ...answers.flatMap(({ text }, index) => {
-        const words = countWords(text);
-        const isLengthWrong = !isInAmountRange(words, EXAMPLE_ANSWER_WORD_RANGE);
+        const wordCount = countWords(text);
+        const isLengthWrong = !isInAmountRange(wordCount, EXAMPLE_ANSWER_WORD_RANGE);
         return markAsStyle(
           issueIf(
             isLengthWrong,
             example,
             `answers[${index}].text`,
-            `${words} words; ${formatAmountRange(EXAMPLE_ANSWER_WORD_RANGE)}`,
+            `${wordCount} words; ${formatAmountRange(EXAMPLE_ANSWER_WORD_RANGE)}`,
           ),
         );
       }),
@@ -34,12 +34,17 @@ export const checkWorkedExamples: LintRule = ({ workedExamples }, { questions })
     ];
   });
 
-function orderIssues(
+function checkAnswerOrder(
   example: Located<WorkedExample>,
-  asked: readonly string[],
-  answered: readonly string[],
+  questionIds: readonly string[],
+  answeredIds: readonly string[],
 ): readonly ContentIssue[] {
-  const written = answered.filter((id) => asked.includes(id)).join(', ');
-  const wanted = asked.filter((id) => answered.includes(id)).join(', ');
-  return issueIf(written !== wanted, example, 'answers', `answer each question once, in this order: ${wanted}`);
+  const actualOrder = answeredIds.filter((id) => questionIds.includes(id)).join(', ');
+  const expectedOrder = questionIds.filter((id) => answeredIds.includes(id)).join(', ');
+  return issueIf(
+    actualOrder !== expectedOrder,
+    example,
+    'answers',
+    `answer each question once, in this order: ${expectedOrder}`,
+  );
 }

@@ -1,4 +1,7 @@
-/** Checks what an author has written against a schema, and says which key is wrong, in what, and what is expected there. */
+/**
+ * Validates an author's JSON against a zod schema. Each error says which key is wrong, which entry it's in, and what
+ * was expected.
+ */
 import * as z from 'zod';
 import { formatCount } from '#base/plural.ts';
 import { failed, ok, type Result } from '#base/result.ts';
@@ -29,94 +32,100 @@ import {
 
 export type SchemaError = Omit<ContentIssue, 'file'>;
 
-type Issue = z.core.$ZodIssue;
+type ZodIssue = z.core.$ZodIssue;
 
-/** A value in a file, with its keys from the top of that file and the schema that it should fit. */
-interface Part {
+/** A value in a file, with its key path from the file's root and the schema that it should match. */
+interface JsonNode {
   readonly keys: KeyPath;
   readonly value: unknown;
   readonly schema: AnySchema;
 }
 
-interface Slip {
+/** One way in which a value doesn't match its schema. */
+interface Mismatch {
   readonly keys: KeyPath;
   readonly reason: string;
-  /** For a misspelt key, the path of the right one, which is then not also reported as missing. */
+  /** For a misspelt key, the path of the intended key, so that it isn't also reported as missing. */
   readonly meant?: string;
 }
 
-/** This takes the place of every message of zod, so an issue with another message has it from our own schema. */
+/** Replaces all of zod's default messages, so any other message on an issue must be a custom one from our schemas. */
 const NO_MESSAGE = 'no message';
 
-/** `keys` lead from the top of the file's `json` to the value that is checked. */
+/** Validates the value at `keys` in the file's `json`, which by default is the whole file. */
 export function checkSchema<Value>(
   schema: z.ZodType<Value>,
   json: unknown,
   keys: KeyPath = [],
 ): Result<Value, readonly SchemaError[]> {
   const value = keys.reduce(getMember, json);
-  const checked = schema.safeParse(value);
-  if (checked.success) return ok(checked.data);
-  const slips = slipsIn({ keys, value, schema });
-  const errors = slips
-    .filter((slip) => !slips.some(({ meant }) => meant === formatJsonPath(slip.keys)))
-    .map((slip) => {
-      const place = describeJsonLocation(json, slip.keys);
-      return { path: formatJsonPath(slip.keys), reason: place === '' ? slip.reason : `in ${place}: ${slip.reason}` };
+  const parsed = schema.safeParse(value);
+  if (parsed.success) return ok(parsed.data);
+  const mismatches = findMismatches({ keys, value, schema });
+  const errors = mismatches
+    .filter((mismatch) => !mismatches.some(({ meant }) => meant === formatJsonPath(mismatch.keys)))
+    .map((mismatch) => {
+      const location = describeJsonLocation(json, mismatch.keys);
+      return {
+        path: formatJsonPath(mismatch.keys),
+        reason: location === '' ? mismatch.reason : `in ${location}: ${mismatch.reason}`,
+      };
     });
+  // Remove duplicate errors.
   return failed([...new Map(errors.map((error) => [`${error.path} ${error.reason}`, error])).values()]);
 }
 
-const issuesOf = ({ schema, value }: Part): readonly Issue[] =>
+const getZodIssues = ({ schema, value }: JsonNode): readonly ZodIssue[] =>
   z.safeParse(schema, value, { error: () => NO_MESSAGE }).error?.issues ?? [];
 
-const partAt = (whole: Part, keys: KeyPath): Part => ({
-  keys: [...whole.keys, ...keys],
-  value: keys.reduce(getMember, whole.value),
-  schema: getSchemaAtPath(whole.schema, whole.value, keys),
+const getDescendant = (root: JsonNode, keys: KeyPath): JsonNode => ({
+  keys: [...root.keys, ...keys],
+  value: keys.reduce(getMember, root.value),
+  schema: getSchemaAtPath(root.schema, root.value, keys),
 });
 
-function slipsIn(whole: Part): readonly Slip[] {
-  return issuesOf(whole).flatMap((issue): readonly Slip[] => {
-    const part = partAt(whole, issue.path);
-    if (issue.code === 'unrecognized_keys') return issue.keys.map((key) => unknownKey(part, key));
-    if (issue.code === 'custom' && issue.message !== NO_MESSAGE) return [{ keys: part.keys, reason: issue.message }];
-    // A pair that lacks a number is wrong as a whole.
-    if (part.value === undefined && typeof part.keys.at(-1) === 'number') {
-      return [wrongValue(partAt(whole, issue.path.slice(0, -1)))];
+function findMismatches(root: JsonNode): readonly Mismatch[] {
+  return getZodIssues(root).flatMap((issue): readonly Mismatch[] => {
+    const node = getDescendant(root, issue.path);
+    if (issue.code === 'unrecognized_keys') return issue.keys.map((key) => reportUnknownKey(node, key));
+    if (issue.code === 'custom' && issue.message !== NO_MESSAGE) return [{ keys: node.keys, reason: issue.message }];
+    // If a tuple is missing an element, report the whole tuple.
+    if (node.value === undefined && typeof node.keys.at(-1) === 'number') {
+      return [reportWrongValue(getDescendant(root, issue.path.slice(0, -1)))];
     }
-    if (part.value === undefined) return [missingKey(part)];
-    if (issue.code === 'invalid_union') return unionSlips(part);
-    return [valueSlip(part, issue)];
+    if (node.value === undefined) return [reportMissingKey(node)];
+    if (issue.code === 'invalid_union') return findUnionMismatches(node);
+    return [reportValueIssue(node, issue)];
   });
 }
 
-function valueSlip(part: Part, issue: Issue): Slip {
-  const { keys, value, schema } = part;
+function reportValueIssue(node: JsonNode, issue: ZodIssue): Mismatch {
+  const { keys, value, schema } = node;
   if (issue.code === 'invalid_key') {
     const rule = issue.issues.find(({ message }) => message !== NO_MESSAGE)?.message ?? 'a key must not be empty';
     return { keys, reason: `${describeKeyPath(keys)} cannot be a key here, because ${rule}` };
   }
-  if (issue.message !== NO_MESSAGE) return brokenRule(part, [issue.message]);
-  const isAmount = issue.code === 'too_small' || issue.code === 'too_big';
-  if (!isAmount || resolveIntendedSchema(schema, value) instanceof z.ZodTuple) return wrongValue(part);
-  // Zod also measures a text that stands where a list belongs.
-  if (issuesOf(part).some(({ code, path }) => code === 'invalid_type' && path.length === 0)) return wrongValue(part);
-  return { keys, reason: `${describeKeyPath(keys)} ${amountWords(issue, value)}` };
+  if (issue.message !== NO_MESSAGE) return reportBrokenRules(node, [issue.message]);
+  const isSizeIssue = issue.code === 'too_small' || issue.code === 'too_big';
+  if (!isSizeIssue || resolveIntendedSchema(schema, value) instanceof z.ZodTuple) return reportWrongValue(node);
+  // zod also reports the length of a string that was written instead of a list, but the real problem is its type.
+  if (getZodIssues(node).some(({ code, path }) => code === 'invalid_type' && path.length === 0))
+    return reportWrongValue(node);
+  return { keys, reason: `${describeKeyPath(keys)} ${describeSizeLimit(issue, value)}` };
 }
 
-const missingKey = ({ keys, schema }: Part): Slip => ({
+const reportMissingKey = ({ keys, schema }: JsonNode): Mismatch => ({
   keys,
-  reason: `${describeKeyPath(keys)} is missing. It must be ${describeExpectedValue(schema)}.${meaningOf(schema)}`,
+  reason: `${describeKeyPath(keys)} is missing. It must be ${describeExpectedValue(schema)}.${describePurpose(schema)}`,
 });
 
-function wrongValue({ keys, value, schema }: Part): Slip {
-  const values = listAllowedValues(schema);
-  const nearest = typeof value === 'string' ? findNearestWord(value, values.map(String)) : undefined;
+function reportWrongValue({ keys, value, schema }: JsonNode): Mismatch {
+  const allowedValues = listAllowedValues(schema);
+  const nearest = typeof value === 'string' ? findNearestWord(value, allowedValues.map(String)) : undefined;
   const advice =
-    nearest === undefined || nearest === value ? meaningOf(schema) : ` Did you mean ${quoteValue(nearest)}?`;
+    nearest === undefined || nearest === value ? describePurpose(schema) : ` Did you mean ${quoteValue(nearest)}?`;
   const expected =
-    values.length === 1 && isOptionalSchema(schema)
+    allowedValues.length === 1 && isOptionalSchema(schema)
       ? `${describeExpectedValue(schema)} or left out`
       : describeExpectedValue(schema);
   return {
@@ -125,57 +134,60 @@ function wrongValue({ keys, value, schema }: Part): Slip {
   };
 }
 
-const brokenRule = ({ keys, value }: Part, rules: readonly string[]): Slip => ({
+const reportBrokenRules = ({ keys, value }: JsonNode, rules: readonly string[]): Mismatch => ({
   keys,
   reason: `${describeKeyPath(keys)} is ${describeActualValue(value)}, but ${rules.join(', or ')}`,
 });
 
-function meaningOf(schema: AnySchema): string {
+function describePurpose(schema: AnySchema): string {
   const description = getSchemaDescription(schema);
   return description === undefined ? '' : ` What it is for: ${description}`;
 }
 
-function unknownKey({ keys, value, schema }: Part, key: string): Slip {
-  const object = resolveIntendedSchema(schema, value);
-  const known = object instanceof z.ZodObject ? Object.keys(object.shape) : [];
+function reportUnknownKey({ keys, value, schema }: JsonNode, key: string): Mismatch {
+  const objectSchema = resolveIntendedSchema(schema, value);
+  const validKeys = objectSchema instanceof z.ZodObject ? Object.keys(objectSchema.shape) : [];
   const nearest = findNearestWord(
     key,
-    known.filter((each) => getMember(value, each) === undefined),
+    validKeys.filter((validKey) => getMember(value, validKey) === undefined),
   );
-  const unknown = `there is no key ${quoteValue(key)} here.`;
+  const message = `there is no key ${quoteValue(key)} here.`;
   if (nearest === undefined) {
-    return { keys: [...keys, key], reason: `${unknown} The keys are ${joinWithAnd(known.map(quoteValue))}.` };
+    return { keys: [...keys, key], reason: `${message} The keys are ${joinWithAnd(validKeys.map(quoteValue))}.` };
   }
   return {
     keys: [...keys, key],
-    reason: `${unknown} Did you mean ${quoteValue(nearest)}?`,
+    reason: `${message} Did you mean ${quoteValue(nearest)}?`,
     meant: formatJsonPath([...keys, nearest]),
   };
 }
 
-/** Only what is wrong for the member that the author meant. If that is not evident, all that would be right. */
-function unionSlips(part: Part): readonly Slip[] {
-  const union = unwrapSchema(part.schema);
-  if (!(union instanceof z.ZodUnion) || listAllowedValues(union).length > 0) return [wrongValue(part)];
-  const members = findClosestUnionMembers(union, part.value).map((schema) => ({ ...part, schema }));
-  const [only, other] = members;
-  if (only && !other) return slipsIn(only);
-  const rules = members.flatMap(issuesOf).map(({ message }) => message);
-  if (isObject(part.value) || rules.length === 0 || rules.includes(NO_MESSAGE)) return [wrongValue(part)];
-  return [brokenRule(part, rules)];
+/**
+ * Reports errors against the union member that the author meant. If it's unclear which one that is, describes
+ * everything that would be valid.
+ */
+function findUnionMismatches(node: JsonNode): readonly Mismatch[] {
+  const union = unwrapSchema(node.schema);
+  if (!(union instanceof z.ZodUnion) || listAllowedValues(union).length > 0) return [reportWrongValue(node)];
+  const members = findClosestUnionMembers(union, node.value).map((schema) => ({ ...node, schema }));
+  const [closestMember, tiedMember] = members;
+  if (closestMember && !tiedMember) return findMismatches(closestMember);
+  const rules = members.flatMap(getZodIssues).map(({ message }) => message);
+  if (isObject(node.value) || rules.length === 0 || rules.includes(NO_MESSAGE)) return [reportWrongValue(node)];
+  return [reportBrokenRules(node, rules)];
 }
 
-function amountWords(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig, value: unknown): string {
-  const isSmall = issue.code === 'too_small';
-  const limit = Number(isSmall ? issue.minimum : issue.maximum);
-  const [including, excluding] = isSmall ? ['at least', 'more than'] : ['at most', 'less than'];
-  const bound = issue.inclusive === false ? excluding : including;
+function describeSizeLimit(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig, value: unknown): string {
+  const isTooSmall = issue.code === 'too_small';
+  const limit = Number(isTooSmall ? issue.minimum : issue.maximum);
+  const [inclusiveWording, exclusiveWording] = isTooSmall ? ['at least', 'more than'] : ['at most', 'less than'];
+  const comparison = issue.inclusive === false ? exclusiveWording : inclusiveWording;
   if (typeof value !== 'string' && !Array.isArray(value)) {
-    return `must be ${bound} ${limit}, but it is ${String(value)}`;
+    return `must be ${comparison} ${limit}, but it is ${String(value)}`;
   }
   if (value.length === 0 && limit === 1) return 'must not be empty';
   const amount = Array.isArray(value)
     ? formatCount(limit, 'entry', 'entries')
     : formatCount(limit, 'character', 'characters');
-  return `must have ${issue.exact ? 'exactly' : bound} ${amount}, but it has ${value.length}`;
+  return `must have ${issue.exact ? 'exactly' : comparison} ${amount}, but it has ${value.length}`;
 }

@@ -7,36 +7,42 @@ import type { ContentFile } from './parse-json.ts';
 import { parseContentFile, type FileParseResult, type ParseContext } from './parse-file.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
-interface KeptReading {
+interface CachedParse {
   readonly reading: FileParseResult<unknown>;
   readonly runSimulation: RunSimulation;
+  /** The reader's snapshot of the quotable data at the time that the file was parsed. */
   readonly quotable: string;
 }
 
 /**
- * The development server hands in the same object for every file that has not changed. Its entries then stay the same
- * objects too, so whatever the rules remember about them still holds.
+ * The dev server passes in the same object for a file that hasn't changed. Caching on that object keeps the file's
+ * entries identical too, so the lint rules' memoised results stay valid.
  */
-const keptReadings = new WeakMap<ContentFile, KeptReading>();
+const parseCache = new WeakMap<ContentFile, CachedParse>();
 
-/** Reads the files of a course kind by kind, and gathers their faults. */
+/** Parses a course's files one kind at a time, and collects their issues. */
 export class CourseReader {
   readonly issues: ContentIssue[] = [];
   readonly gaps: FileParseGap[] = [];
   readonly ignored: ContentIssue[] = [];
   readonly writtenFiles = new Map<string, unknown>();
+  /** The path of the course's folder, with a trailing slash. */
   readonly folder: string;
   readonly records: readonly Located<RecordedRun>[];
 
   readonly #files: readonly ContentFile[];
   #surroundings: ParseContext;
-  /** All that a file can quote from other files, as a text that can be compared. */
+  /**
+   * A serialised snapshot of everything that a file can quote from other files. If it changes, the cached results are
+   * stale.
+   */
   #quotable = '';
 
   constructor(files: readonly ContentFile[], runSimulation: RunSimulation) {
-    const front = files.find((file) => file.path.endsWith('/track.json'));
-    this.folder = front?.path.replace(/track\.json$/, '') ?? files[0]?.path.replace(/^([^/]+\/[^/]+\/).*$/, '$1') ?? '';
-    this.#files = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
+    const trackFile = files.find((file) => file.path.endsWith('/track.json'));
+    this.folder =
+      trackFile?.path.replace(/track\.json$/, '') ?? files[0]?.path.replace(/^([^/]+\/[^/]+\/).*$/, '$1') ?? '';
+    this.#files = files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
     for (const file of this.#files) {
       if (!file.path.endsWith('.json')) this.ignored.push(createMisnamedFileIssue(file));
       else if (!Object.values(contentFileFormats).some(({ path }) => this.#isAt(path, file))) {
@@ -44,13 +50,13 @@ export class CourseReader {
       }
     }
 
-    // The queues and the records come first, because any other file may quote them.
+    // Read the queues and records first, because any other file can quote them.
     this.#surroundings = { runSimulation, records: [], queues: new Map() };
-    const before = this.issues.length;
-    const results = this.read(contentFileFormats.queues).flatMap(({ value: { id, result } }) =>
+    const issueCountBefore = this.issues.length;
+    const queueResults = this.read(contentFileFormats.queues).flatMap(({ value: { id, result } }) =>
       result ? [[id, result] as const] : [],
     );
-    this.#surround({ queues: this.issues.length === before ? new Map(results) : undefined });
+    this.#surround({ queues: this.issues.length === issueCountBefore ? new Map(queueResults) : undefined });
     this.records = this.read(contentFileFormats.record);
     this.#surround({ records: this.records.map(({ value }) => value) });
   }
@@ -68,7 +74,7 @@ export class CourseReader {
       });
   }
 
-  /** For a file that every course has. */
+  /** Like `read`, but reports an issue if the file is missing. */
   readNeeded<Value, Entry>(name: string, format: FileFormatWithPath<Value, Entry>): Located<Entry>[] {
     if (!this.#files.some((file) => this.#isAt(format.path, file))) {
       this.#lose(this.folder + name, 'the file is missing');
@@ -78,17 +84,17 @@ export class CourseReader {
 
   #readingOf<Value, Entry>(file: ContentFile, format: FileFormatWithPath<Value, Entry>): FileParseResult<Entry> {
     const { runSimulation } = this.#surroundings;
-    const kept = keptReadings.get(file);
-    if (kept?.runSimulation === runSimulation && kept.quotable === this.#quotable) {
-      return kept.reading as FileParseResult<Entry>;
+    const cached = parseCache.get(file);
+    if (cached?.runSimulation === runSimulation && cached.quotable === this.#quotable) {
+      return cached.reading as FileParseResult<Entry>;
     }
-    const reading = parseContentFile(file, format, this.#surroundings);
-    keptReadings.set(file, { reading, runSimulation, quotable: this.#quotable });
-    return reading;
+    const result = parseContentFile(file, format, this.#surroundings);
+    parseCache.set(file, { reading: result, runSimulation, quotable: this.#quotable });
+    return result;
   }
 
-  #surround(more: Partial<ParseContext>): void {
-    this.#surroundings = { ...this.#surroundings, ...more };
+  #surround(overrides: Partial<ParseContext>): void {
+    this.#surroundings = { ...this.#surroundings, ...overrides };
     const { queues, records } = this.#surroundings;
     this.#quotable = JSON.stringify([queues && [...queues], records.map(({ id, facts }) => [id, facts])]);
   }
@@ -97,6 +103,7 @@ export class CourseReader {
     return path.test(file.path.startsWith(this.folder) ? file.path.slice(this.folder.length) : file.path);
   }
 
+  /** Reports an issue with a whole file, and records all of that file as a parse gap. */
   #lose(file: string, reason: string): void {
     this.issues.push({ file, path: '', reason });
     this.gaps.push({ file, path: '', lost: 'parts' });

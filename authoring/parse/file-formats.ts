@@ -1,4 +1,7 @@
-/** Every kind of file in a course: where it belongs inside the folder of its track, and how it is read. */
+/**
+ * Defines every kind of file in a course: its path within the course's folder, its schema, and how to extract its
+ * entries.
+ */
 import * as z from 'zod';
 import type { Card } from '#content/questions/card.ts';
 import { checkFile } from '#content/questions/check-file.ts';
@@ -32,92 +35,101 @@ export interface FileFormatWithPath<Value, Entry> extends ContentFileFormat<Valu
   readonly path: RegExp;
 }
 
-const format = <Value, Entry>(
+const defineFormat = <Value, Entry>(
   path: RegExp,
   schema: ContentFileFormat<Value, Entry>['schema'],
   entriesOf: ContentFileFormat<Value, Entry>['entriesOf'],
 ): FileFormatWithPath<Value, Entry> => ({ path, schema, entriesOf });
 
-const whole = <Value>(file: Located<Value>): FileEntries<Value> => ({ entries: [file] });
+const toSingleEntry = <Value>(file: Located<Value>): FileEntries<Value> => ({ entries: [file] });
 
 export const contentFileFormats = {
-  track: format(/^track\.json$/, z.preprocess(convertLegacyConceptMap, track), whole),
-  module: format(/^modules\/[^/]+\/module\.json$/, z.preprocess(withoutRetiredKeys, moduleFile), (file) => ({
+  track: defineFormat(/^track\.json$/, z.preprocess(convertLegacyConceptMap, track), toSingleEntry),
+  module: defineFormat(/^modules\/[^/]+\/module\.json$/, z.preprocess(removeRetiredKeys, moduleFile), (file) => ({
     entries: [file],
-    issues: folderIssues(file, file.value.id, 'id'),
+    issues: checkModuleFolder(file, file.value.id, 'id'),
   })),
-  section: format(/^modules\/[^/]+\/sections\/[^/]+\.json$/, section, sectionIn),
-  cards: format<CardsFile, Card>(/^modules\/[^/]+\/cards\/[^/]+\.json$/, selectCardsSchema, (file) => ({
-    entries: listIn(file, 'cards').entries.map((each) => ({ ...each, value: convertLegacyCard(each.value) })),
-    issues: folderIssues(file, file.value.module),
+  section: defineFormat(/^modules\/[^/]+\/sections\/[^/]+\.json$/, section, extractSection),
+  cards: defineFormat<CardsFile, Card>(/^modules\/[^/]+\/cards\/[^/]+\.json$/, selectCardsSchema, (file) => ({
+    entries: extractList(file, 'cards').entries.map((card) => ({ ...card, value: convertLegacyCard(card.value) })),
+    issues: checkModuleFolder(file, file.value.module),
   })),
-  check: format(/^modules\/[^/]+\/check\/[^/]+\.json$/, checkFile, itemsIn),
-  concepts: format(/^concepts(\/[^/]+)?\.json$/, conceptsFile, (file) => listIn(file, 'concepts')),
-  questions: format(/^questions\.json$/, questionsFile, (file) => listIn(file, 'questions')),
-  design: format(/^designs\/[^/]+\.json$/, designText, whole),
-  drills: format(/^drills\.json$/, drillsFile, (file) => listIn(file, 'drills')),
-  outage: format<OutageFile, OutageFile>(/^outages\/[^/]+\.json$/, selectOutageSchema, whole),
-  puzzle: format<PuzzleFile, Puzzle>(/^puzzles\/[^/]+\.json$/, selectPuzzleSchema, (file) =>
-    whole({ ...file, value: migratePuzzleWording(convertLegacyPuzzle(file.value)) }),
+  check: defineFormat(/^modules\/[^/]+\/check\/[^/]+\.json$/, checkFile, extractItems),
+  concepts: defineFormat(/^concepts(\/[^/]+)?\.json$/, conceptsFile, (file) => extractList(file, 'concepts')),
+  questions: defineFormat(/^questions\.json$/, questionsFile, (file) => extractList(file, 'questions')),
+  design: defineFormat(/^designs\/[^/]+\.json$/, designText, toSingleEntry),
+  drills: defineFormat(/^drills\.json$/, drillsFile, (file) => extractList(file, 'drills')),
+  outage: defineFormat<OutageFile, OutageFile>(/^outages\/[^/]+\.json$/, selectOutageSchema, toSingleEntry),
+  puzzle: defineFormat<PuzzleFile, Puzzle>(/^puzzles\/[^/]+\.json$/, selectPuzzleSchema, (file) =>
+    toSingleEntry({ ...file, value: migratePuzzleWording(convertLegacyPuzzle(file.value)) }),
   ),
-  queues: format(/^queues\.json$/, queuesFile, (file) => {
-    const { entries } = listIn(file, 'queues');
+  queues: defineFormat(/^queues\.json$/, queuesFile, (file) => {
+    const { entries } = extractList(file, 'queues');
     return { entries, issues: checkQueueResults(entries) };
   }),
-  record: format(/^records\/[^/]+\.json$/, recordFile, whole),
-  referencePage: format(/^reference\/[^/]+\.json$/, referencePage, whole),
-  sources: format(/^sources\/[^/]+\.json$/, sourcesFile, (file) => listIn(file, 'sources')),
-  tombstones: format(/^tombstones\.json$/, tombstonesFile, (file) => listIn(file, 'tombstones')),
-  released: format(/^released\.json$/, ledger, whole),
-  workedExamples: format(/^worked-examples\.json$/, workedExamplesFile, (file) => listIn(file, 'workedExamples')),
-  whatIfs: format(/^what-ifs\.json$/, whatIfsFile, (file) => ({
-    entries: listIn(file, 'whatIfs').entries.map((each) => ({ ...each, value: migrateWhatIf(each.value) })),
+  record: defineFormat(/^records\/[^/]+\.json$/, recordFile, toSingleEntry),
+  referencePage: defineFormat(/^reference\/[^/]+\.json$/, referencePage, toSingleEntry),
+  sources: defineFormat(/^sources\/[^/]+\.json$/, sourcesFile, (file) => extractList(file, 'sources')),
+  tombstones: defineFormat(/^tombstones\.json$/, tombstonesFile, (file) => extractList(file, 'tombstones')),
+  released: defineFormat(/^released\.json$/, ledger, toSingleEntry),
+  workedExamples: defineFormat(/^worked-examples\.json$/, workedExamplesFile, (file) =>
+    extractList(file, 'workedExamples'),
+  ),
+  whatIfs: defineFormat(/^what-ifs\.json$/, whatIfsFile, (file) => ({
+    entries: extractList(file, 'whatIfs').entries.map((whatIf) => ({ ...whatIf, value: migrateWhatIf(whatIf.value) })),
   })),
 };
 
-/** Earlier releases had `isRewritten` in module.json. It no longer means anything, but files that have it stay valid. */
-function withoutRetiredKeys(json: unknown): unknown {
+/** Earlier releases had `isRewritten` in module.json. It's now ignored, but files that have it are still valid. */
+function removeRetiredKeys(json: unknown): unknown {
   if (typeof json !== 'object' || json === null || !('isRewritten' in json)) return json;
   const { isRewritten: _retired, ...rest } = json;
   return rest;
 }
 
-function sectionIn(file: Located<Section>, { queues, runSimulation }: ParseContext): FileEntries<Section> {
-  const misfiled = folderIssues(file, file.value.module);
-  if (!file.value.steps) return { entries: [file], issues: misfiled };
+function extractSection(file: Located<Section>, { queues, runSimulation }: ParseContext): FileEntries<Section> {
+  const folderIssues = checkModuleFolder(file, file.value.module);
+  if (!file.value.steps) return { entries: [file], issues: folderIssues };
   const { steps, errors } = resolveStepAnswers(file.value.steps.map(stripQueueClaims), runSimulation);
   return {
     entries: [{ ...file, value: { ...file.value, steps } }],
     issues: [
       ...(queues ? checkQueueClaims(file, queues) : []),
       ...errors.map(({ path, reason }) => issueAt(file, path, reason)),
-      ...misfiled,
+      ...folderIssues,
     ],
   };
 }
 
-/** A question whose answers or twin cannot be worked out stays as it is written, so that the rest of it is checked. */
-function itemsIn(file: Located<z.infer<typeof checkFile>>, { runSimulation }: ParseContext): FileEntries<Item> {
-  const read = listIn(file, 'items').entries.map((written) => ({
-    written,
-    items: expandTwins(written, runSimulation),
+/**
+ * If a question's answers or twin can't be resolved, the question is kept as written, so that the rest of it still gets
+ * linted.
+ */
+function extractItems(file: Located<z.infer<typeof checkFile>>, { runSimulation }: ParseContext): FileEntries<Item> {
+  const expansions = extractList(file, 'items').entries.map((source) => ({
+    written: source,
+    items: expandTwins(source, runSimulation),
   }));
   return {
-    entries: read.flatMap(({ written, items }) => (items.ok ? items.value : [written as Located<Item>])),
-    issues: [...read.flatMap(({ items }) => (items.ok ? [] : items.error)), ...folderIssues(file, file.value.module)],
+    entries: expansions.flatMap(({ written: source, items }) => (items.ok ? items.value : [source as Located<Item>])),
+    issues: [
+      ...expansions.flatMap(({ items }) => (items.ok ? [] : items.error)),
+      ...checkModuleFolder(file, file.value.module),
+    ],
   };
 }
 
-/** The members of the list that a file has under this key. */
-function listIn<Key extends string, Value>(
+/** Returns one entry for each element of the file's list at `key`. */
+function extractList<Key extends string, Value>(
   file: Located<{ readonly [List in Key]: readonly Value[] }>,
   key: Key,
 ): FileEntries<Value> {
   return { entries: file.value[key].map((value, index) => locateChild(file, `${key}[${index}]`, value)) };
 }
 
-function folderIssues(file: Located<unknown>, module: string, key = 'module'): readonly ContentIssue[] {
+/** Checks that the module ID in the file matches the folder that the file is in. */
+function checkModuleFolder(file: Located<unknown>, moduleId: string, key = 'module'): readonly ContentIssue[] {
   const folder = /^(?:.*\/)?modules\/([^/]+)\/./.exec(file.file)?.[1];
-  const reason = `the file says ${module} but is in the folder of ${folder}`;
-  return withRemedy(`Write "${folder}" here, or move the file.`, issueIf(folder !== module, file, key, reason));
+  const reason = `the file says ${moduleId} but is in the folder of ${folder}`;
+  return withRemedy(`Write "${folder}" here, or move the file.`, issueIf(folder !== moduleId, file, key, reason));
 }

@@ -1,32 +1,38 @@
-/** The known word that was probably meant: one that differs by a slip or two, or that begins or ends with the written one. */
-export function findNearestWord(written: string, known: readonly string[]): string | undefined {
-  const word = written.toLowerCase();
-  const isNear = (other: string): boolean =>
-    slipsBetween(word, other) <= Math.max(1, Math.floor(word.length / 3)) ||
-    (word.length > 3 && (other.startsWith(word) || other.endsWith(word)));
-  return known
-    .filter((each) => isNear(each.toLowerCase()))
-    .toSorted((one, other) => slipsBetween(word, one.toLowerCase()) - slipsBetween(word, other.toLowerCase()))[0];
+/**
+ * Returns the candidate that the author probably meant, ignoring case. It must be within one edit for every three
+ * characters of the input (and at least one is allowed), or start or end with an input of four or more characters.
+ */
+export function findNearestWord(input: string, candidates: readonly string[]): string | undefined {
+  const word = input.toLowerCase();
+  const isNear = (candidate: string): boolean =>
+    computeEditDistance(word, candidate) <= Math.max(1, Math.floor(word.length / 3)) ||
+    (word.length > 3 && (candidate.startsWith(word) || candidate.endsWith(word)));
+  return candidates
+    .filter((candidate) => isNear(candidate.toLowerCase()))
+    .toSorted((a, b) => computeEditDistance(word, a.toLowerCase()) - computeEditDistance(word, b.toLowerCase()))[0];
 }
 
-/** A slip adds, drops or changes a letter, or swaps two neighbours. */
-function slipsBetween(one: string, other: string): number {
-  const table: number[][] = [];
-  const slipsAt = (row: number, column: number): number => table[row]?.[column] ?? Infinity;
-  for (let row = 0; row <= one.length; row++) {
-    const cells = [row];
-    table.push(cells);
-    for (let column = 1; column <= other.length; column++) {
-      const isSwap = one[row - 1] === other[column - 2] && one[row - 2] === other[column - 1];
-      cells.push(
+/**
+ * Computes the restricted Damerau-Levenshtein distance, in which an edit inserts, deletes or replaces a character, or
+ * swaps two adjacent ones.
+ */
+function computeEditDistance(source: string, target: string): number {
+  const distances: number[][] = [];
+  const getDistance = (row: number, column: number): number => distances[row]?.[column] ?? Infinity;
+  for (let row = 0; row <= source.length; row++) {
+    const currentRow = [row];
+    distances.push(currentRow);
+    for (let column = 1; column <= target.length; column++) {
+      const isTransposition = source[row - 1] === target[column - 2] && source[row - 2] === target[column - 1];
+      currentRow.push(
         Math.min(
-          slipsAt(row - 1, column) + 1,
-          slipsAt(row, column - 1) + 1,
-          slipsAt(row - 1, column - 1) + (one[row - 1] === other[column - 1] ? 0 : 1),
-          isSwap ? slipsAt(row - 2, column - 2) + 1 : Infinity,
+          getDistance(row - 1, column) + 1,
+          getDistance(row, column - 1) + 1,
+          getDistance(row - 1, column - 1) + (source[row - 1] === target[column - 1] ? 0 : 1),
+          isTransposition ? getDistance(row - 2, column - 2) + 1 : Infinity,
         ),
       );
     }
   }
-  return slipsAt(one.length, other.length);
+  return getDistance(source.length, target.length);
 }

@@ -1,4 +1,4 @@
-/** Reads one file of the course as far as it can be read. */
+/** Parses one content file, recovering as much as possible if it has errors. */
 import type * as z from 'zod';
 import type { RecordedRun } from '#content/figures/record.ts';
 import { findReliableIssues, tryDespiteParseGaps, type FileParseGap } from '../parse-gaps.ts';
@@ -12,18 +12,18 @@ import { interpolateRecordFacts } from './quoted-facts.ts';
 import { salvageValue } from './salvage.ts';
 import { expandValidRuns, type RunSimulation } from './expand-runs.ts';
 
-/** What a file can draw on from outside itself. */
+/** Everything that parsing a file needs from outside that file. */
 export interface ParseContext {
   readonly runSimulation: RunSimulation;
   readonly records: readonly RecordedRun[];
-  /** Absent while `queues.json` has faults of its own. */
+  /** `undefined` if `queues.json` itself has errors. */
   readonly queues: QueueResults | undefined;
 }
 
 export interface ContentFileFormat<Value, Entry> {
   readonly schema: z.ZodType<Value> | ((json: unknown) => z.ZodType<Value>);
-  /** What the file adds to the course, such as its cards. */
-  readonly entriesOf: (file: Located<Value>, surroundings: ParseContext) => FileEntries<Entry>;
+  /** Extracts the entries that the file adds to the course, such as its cards. */
+  readonly entriesOf: (file: Located<Value>, context: ParseContext) => FileEntries<Entry>;
 }
 
 export interface FileEntries<Entry> {
@@ -32,8 +32,9 @@ export interface FileEntries<Entry> {
 }
 
 export interface FileParseResult<Entry> extends Required<FileEntries<Entry>> {
-  /** The JSON as it is written. */
+  /** The file's raw JSON. */
   readonly json: unknown;
+  /** Issues about duplicate keys, whose earlier values are ignored. */
   readonly ignored: readonly ContentIssue[];
   readonly gaps: readonly FileParseGap[];
 }
@@ -41,50 +42,57 @@ export interface FileParseResult<Entry> extends Required<FileEntries<Entry>> {
 export function parseContentFile<Value, Entry>(
   file: ContentFile,
   { schema, entriesOf }: ContentFileFormat<Value, Entry>,
-  surroundings: ParseContext,
+  context: ParseContext,
 ): FileParseResult<Entry> {
-  const inFile = <Part>(part: Part) => ({ file: file.path, ...part });
-  const unread = { entries: [], gaps: [inFile({ path: '', lost: 'parts' } as const)] };
+  const withFilePath = <Fields>(fields: Fields) => ({ file: file.path, ...fields });
+  const unreadableResult = { entries: [], gaps: [withFilePath({ path: '', lost: 'parts' } as const)] };
   const json = parseJson(file);
-  if (!json.ok) return { ...unread, json: undefined, ignored: [], issues: [json.error] };
+  if (!json.ok) return { ...unreadableResult, json: undefined, ignored: [], issues: [json.error] };
   const ignored = checkDuplicateKeys(file);
-  const { value, errors, gaps } = valueOf(file.text, json.value, schema, surroundings);
-  const read = () => entriesOf({ value, file: file.path, path: '' }, surroundings);
-  const found = errors.length + gaps.length === 0 ? read() : tryDespiteParseGaps(read);
-  if (!found) return { ...unread, json: json.value, ignored, issues: errors.map(inFile) };
-  const issues = findReliableIssues(() => found.issues ?? [], 'entry', gaps.map(inFile));
+  const { value, errors, gaps } = resolveAndValidate(file.text, json.value, schema, context);
+  const extractEntries = () => entriesOf({ value, file: file.path, path: '' }, context);
+  const extracted = errors.length + gaps.length === 0 ? extractEntries() : tryDespiteParseGaps(extractEntries);
+  if (!extracted) return { ...unreadableResult, json: json.value, ignored, issues: errors.map(withFilePath) };
+  const issues = findReliableIssues(() => extracted.issues ?? [], 'entry', gaps.map(withFilePath));
   return {
     json: json.value,
     ignored,
-    entries: found.entries,
-    issues: [...errors.map(inFile), ...issues],
-    gaps: [...gaps, ...issues.map(({ path }) => ({ path, lost: 'choice' }) as const)].map(inFile),
+    entries: extracted.entries,
+    issues: [...errors.map(withFilePath), ...issues],
+    gaps: [...gaps, ...issues.map(({ path }) => ({ path, lost: 'choice' }) as const)].map(withFilePath),
   };
 }
 
-/** Fills in the quotations and the runs, and then applies the schema. */
-function valueOf<Value>(
+/**
+ * Fills in the quoted queue results and record facts, expands the runs, and then validates the result against the
+ * schema.
+ */
+function resolveAndValidate<Value>(
   text: string,
   json: unknown,
   schema: ContentFileFormat<Value, unknown>['schema'],
   { runSimulation, records, queues }: ParseContext,
 ) {
-  const asItIs = (value: unknown) => ({ value, errors: [], unfilled: [] });
-  const quoted = text.includes('{queue:') ? interpolateQueueResults(json, queues ?? new Map()) : asItIs(json);
-  const withFacts = text.includes('{record:') ? interpolateRecordFacts(quoted.value, records) : quoted.value;
-  const whole = /"(simulation|lanes|events)"/.test(text)
+  const toUnchangedResult = (value: unknown) => ({ value, errors: [], unfilled: [] });
+  const withQueueResults = text.includes('{queue:')
+    ? interpolateQueueResults(json, queues ?? new Map())
+    : toUnchangedResult(json);
+  const withFacts = text.includes('{record:')
+    ? interpolateRecordFacts(withQueueResults.value, records)
+    : withQueueResults.value;
+  const withRuns = /"(simulation|lanes|events)"/.test(text)
     ? expandValidRuns(withFacts, runSimulation)
-    : asItIs(withFacts);
-  const unfilled = [...quoted.errors.map(({ path }) => path), ...whole.unfilled];
-  const fitting = typeof schema === 'function' ? schema(whole.value) : schema;
-  const checked = checkSchema(fitting, whole.value);
-  const { value, gaps } = checked.ok ? { value: checked.value, gaps: [] } : salvageValue(fitting, whole.value);
-  const misfits = checked.ok
+    : toUnchangedResult(withFacts);
+  const unresolvedPaths = [...withQueueResults.errors.map(({ path }) => path), ...withRuns.unfilled];
+  const selectedSchema = typeof schema === 'function' ? schema(withRuns.value) : schema;
+  const parsed = checkSchema(selectedSchema, withRuns.value);
+  const { value, gaps } = parsed.ok ? { value: parsed.value, gaps: [] } : salvageValue(selectedSchema, withRuns.value);
+  const schemaErrors = parsed.ok
     ? []
-    : checked.error.filter(({ path }) => !unfilled.some((each) => isWithinPath(path, each)));
+    : parsed.error.filter(({ path }) => !unresolvedPaths.some((unresolvedPath) => isWithinPath(path, unresolvedPath)));
   return {
     value,
-    errors: [...(queues ? quoted.errors : []), ...whole.errors, ...misfits],
-    gaps: [...gaps, ...unfilled.map((path) => ({ path, lost: 'parts' }) as const)],
+    errors: [...(queues ? withQueueResults.errors : []), ...withRuns.errors, ...schemaErrors],
+    gaps: [...gaps, ...unresolvedPaths.map((path) => ({ path, lost: 'parts' }) as const)],
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Turns the text of the files into a well-formed course. It never reads the disk itself, and reports all problems at
- * once.
+ * Parses the text of the content files into a well-formed course. It never reads from disk, and it reports all the
+ * problems at once.
  */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Card } from '#content/questions/card.ts';
@@ -17,7 +17,7 @@ import type { ContentFile } from './parse-json.ts';
 import { CourseReader } from './course-reader.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
-/** As much as could be read of a course that is not well formed. It is good enough to be checked, but not to be shown. */
+/** The parts of a malformed course that could be read. It's good enough to lint, but not to show to learners. */
 export interface PartialCourse {
   readonly course: Course;
   readonly gaps: readonly FileParseGap[];
@@ -28,38 +28,43 @@ export type CourseParseResult = Result<Course, readonly ContentIssue[]> & { read
 export function parseCourse(
   files: readonly ContentFile[],
   runSimulation: RunSimulation,
-  families: readonly Pick<DrillFamilySummary, 'id' | 'title'>[] = [],
+  drillFamilies: readonly Pick<DrillFamilySummary, 'id' | 'title'>[] = [],
 ): CourseParseResult {
   const reader = new CourseReader(files, runSimulation);
-  const titles = new Map(families.map(({ id, title }) => [id, title]));
-  const course = courseIn(reader, titles);
+  const drillTitles = new Map(drillFamilies.map(({ id, title }) => [id, title]));
+  const course = readCourse(reader, drillTitles);
   if (course === undefined) return failed([...reader.issues, ...reader.ignored]);
-  const unknownDrills = course.drills.flatMap((drill) =>
-    issueIf(!titles.has(drill.value.id), drill, 'id', `src/study/drills/catalog.ts has no family ${drill.value.id}`),
+  const unknownDrillIssues = course.drills.flatMap((drill) =>
+    issueIf(
+      !drillTitles.has(drill.value.id),
+      drill,
+      'id',
+      `src/study/drills/catalog.ts has no family ${drill.value.id}`,
+    ),
   );
-  const duplicates = duplicatesIn(course);
-  const wrongIds = findReliableIssues(
-    () => [...unknownDrills, ...duplicates.flatMap(duplicateIssues)],
+  const duplicates = findDuplicateIds(course);
+  const idIssues = findReliableIssues(
+    () => [...unknownDrillIssues, ...duplicates.flatMap(reportDuplicate)],
     'value',
     reader.gaps,
   );
-  const issues = [...reader.issues, ...wrongIds];
+  const issues = [...reader.issues, ...idIssues];
   if (issues.length === 0) return ok(course);
-  // Files are read in alphabetical order, so the first use of an id may be the one that has to change.
-  const doubtfulIds = [...wrongIds, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
-  const gaps = [...reader.gaps, ...doubtfulIds.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' }))];
+  // Files are read in alphabetical order, so the first use of a duplicate ID might be the one that has to change.
+  const ambiguousIds = [...idIssues, ...duplicates.map(({ first }) => issueAt(first, 'id', ''))];
+  const gaps = [...reader.gaps, ...ambiguousIds.map(({ file, path }): FileParseGap => ({ file, path, lost: 'text' }))];
   return { ...failed(issues), draft: { course, gaps } };
 }
 
-/** There is no course without its `track.json`. */
-function courseIn(reader: CourseReader, drillTitles: ReadonlyMap<string, string>): Course | undefined {
+/** Returns `undefined` if `track.json` is missing or unreadable. */
+function readCourse(reader: CourseReader, drillTitles: ReadonlyMap<string, string>): Course | undefined {
   const modules = reader.read(contentFileFormats.module);
-  const parts = {
+  const moduleContent = {
     sections: reader.read(contentFileFormats.section),
     cards: reader.read(contentFileFormats.cards),
     items: reader.read(contentFileFormats.check),
   };
-  const rest = {
+  const otherContent = {
     concepts: reader.read(contentFileFormats.concepts),
     questions: reader.read(contentFileFormats.questions),
     workedExamples: reader.read(contentFileFormats.workedExamples),
@@ -67,13 +72,13 @@ function courseIn(reader: CourseReader, drillTitles: ReadonlyMap<string, string>
     drills: reader
       .read(contentFileFormats.drills)
       .map((drill) => ({ ...drill, value: { ...drill.value, title: drillTitles.get(drill.value.id) ?? '' } })),
-    puzzles: reader.read(contentFileFormats.puzzle).toSorted((one, other) => one.value.number - other.value.number),
-    records: reader.records.toSorted(({ value: one }, { value: other }) =>
-      `${one.system} ${one.title}`.localeCompare(`${other.system} ${other.title}`, 'en'),
+    puzzles: reader.read(contentFileFormats.puzzle).toSorted((a, b) => a.value.number - b.value.number),
+    records: reader.records.toSorted(({ value: a }, { value: b }) =>
+      `${a.system} ${a.title}`.localeCompare(`${b.system} ${b.title}`, 'en'),
     ),
     referencePages: reader
       .read(contentFileFormats.referencePage)
-      .toSorted((one, other) => one.value.name.localeCompare(other.value.name, 'en')),
+      .toSorted((a, b) => a.value.name.localeCompare(b.value.name, 'en')),
     designs: reader.read(contentFileFormats.design),
     outages: reader.read(contentFileFormats.outage),
     sources: reader.read(contentFileFormats.sources),
@@ -86,89 +91,102 @@ function courseIn(reader: CourseReader, drillTitles: ReadonlyMap<string, string>
     writtenFiles: reader.writtenFiles,
     ignored: reader.ignored,
   };
-  const [written] = reader.readNeeded('track.json', contentFileFormats.track);
-  if (written === undefined) return undefined;
-  const track = withPath(written, modules);
-  const path = track.value.path.modules;
-  const inOrder = modules.toSorted((one, other) => rank(path, one.value.id) - rank(path, other.value.id));
-  return { track, modules: inOrder.map((module) => gathered(module, parts)), ...rest };
+  const [sourceTrack] = reader.readNeeded('track.json', contentFileFormats.track);
+  if (sourceTrack === undefined) return undefined;
+  const track = withDefaultModuleOrder(sourceTrack, modules);
+  const moduleOrder = track.value.path.modules;
+  const sortedModules = modules.toSorted(
+    (a, b) => getSortIndex(moduleOrder, a.value.id) - getSortIndex(moduleOrder, b.value.id),
+  );
+  return { track, modules: sortedModules.map((module) => buildCourseModule(module, moduleContent)), ...otherContent };
 }
 
-/** Unless the track gives the modules an order, they follow their numbers. */
-function withPath(track: Located<Track>, modules: readonly Located<Module>[]): Located<Track> {
+/** If the track doesn't list its modules, orders them by number. */
+function withDefaultModuleOrder(track: Located<Track>, modules: readonly Located<Module>[]): Located<Track> {
   const { path } = track.value;
   if (path.modules.length > 0) return track;
   const ids = modules.map(({ value }) => value.id).sort(new Intl.Collator('en', { numeric: true }).compare);
   return { ...track, value: { ...track.value, path: { ...path, modules: ids } } };
 }
 
-interface ModuleParts {
+interface ModuleContent {
   readonly sections: readonly Located<Section>[];
   readonly cards: readonly Located<Card>[];
   readonly items: readonly Located<Item>[];
 }
 
-/** A module with those of the parts that lie in its folder. */
-function gathered(module: Located<Module>, { sections, cards, items }: ModuleParts): CourseModule {
+/** Combines a module with the sections, cards and items in its folder. */
+function buildCourseModule(module: Located<Module>, { sections, cards, items }: ModuleContent): CourseModule {
   const folder = module.file.replace(/module\.json$/, '');
-  const isHere = (each: Located<unknown>) => each.file.startsWith(folder);
-  const { sections: core, deeper = [] } = module.value;
-  const listed = [...core, ...deeper];
-  const here = sections
-    .filter(isHere)
-    .toSorted((one, other) => rank(listed, one.value.id) - rank(listed, other.value.id));
-  const isDeeper = (id: string | undefined) => id !== undefined && deeper.includes(id);
-  const asksDeeper = ({ value }: Located<Item>) => isDeeper(value.teaches.split('#')[0]);
-  const asksExtra = ({ value }: Located<Item>) =>
-    here.some((section) => refersToExtraStep(section.value, value.teaches));
-  const ofCore = items.filter((item) => isHere(item) && !asksDeeper(item));
+  const isInModuleFolder = (entry: Located<unknown>) => entry.file.startsWith(folder);
+  const { sections: coreIds, deeper: deeperIds = [] } = module.value;
+  const listedIds = [...coreIds, ...deeperIds];
+  const moduleSections = sections
+    .filter(isInModuleFolder)
+    .toSorted((a, b) => getSortIndex(listedIds, a.value.id) - getSortIndex(listedIds, b.value.id));
+  const isDeeper = (id: string | undefined) => id !== undefined && deeperIds.includes(id);
+  const isDeeperItem = ({ value }: Located<Item>) => isDeeper(value.teaches.split('#')[0]);
+  const isExtraItem = ({ value }: Located<Item>) =>
+    moduleSections.some((section) => refersToExtraStep(section.value, value.teaches));
+  const coreItems = items.filter((item) => isInModuleFolder(item) && !isDeeperItem(item));
   return {
     module,
-    sections: here.filter(({ value }) => !isDeeper(value.id)),
-    deeper: here.filter(({ value }) => isDeeper(value.id)),
-    cards: cards.filter(isHere),
-    items: ofCore.filter((item) => !asksExtra(item)),
-    extraItems: ofCore.filter(asksExtra),
-    deeperItems: items.filter((item) => isHere(item) && asksDeeper(item)),
+    sections: moduleSections.filter(({ value }) => !isDeeper(value.id)),
+    deeper: moduleSections.filter(({ value }) => isDeeper(value.id)),
+    cards: cards.filter(isInModuleFolder),
+    items: coreItems.filter((item) => !isExtraItem(item)),
+    extraItems: coreItems.filter(isExtraItem),
+    deeperItems: items.filter((item) => isInModuleFolder(item) && isDeeperItem(item)),
   };
 }
 
-type Named = Located<{ readonly id: string }>;
-type Duplicate = Readonly<Record<'first' | 'second', Named>>;
+type EntryWithId = Located<{ readonly id: string }>;
+type Duplicate = Readonly<Record<'first' | 'second', EntryWithId>>;
 
 /**
- * Within a track, no two things may have the same id, even if they are of different kinds. Only the ids of recorded
- * runs and of sources are separate.
+ * Sections, cards, items, concepts, questions, puzzles, worked examples and what-ifs share one namespace of IDs.
+ * Drills, outages, recorded runs, sources, tombstones and modules each have their own.
  */
-function duplicatesIn(course: Course): readonly Duplicate[] {
-  const named = [
-    ...course.modules.flatMap((each) => [...listModuleSections(each), ...each.cards, ...listModuleItems(each)]),
+function findDuplicateIds(course: Course): readonly Duplicate[] {
+  const sharedNamespaceEntries = [
+    ...course.modules.flatMap((courseModule) => [
+      ...listModuleSections(courseModule),
+      ...courseModule.cards,
+      ...listModuleItems(courseModule),
+    ]),
     ...course.concepts,
     ...course.questions,
     ...course.puzzles,
     ...course.workedExamples,
     ...course.whatIfs,
   ];
-  const modules = course.modules.map((each) => each.module);
-  return [named, course.drills, course.outages, course.records, course.sources, course.tombstones, modules].flatMap(
-    repeated,
-  );
+  const modules = course.modules.map((courseModule) => courseModule.module);
+  return [
+    sharedNamespaceEntries,
+    course.drills,
+    course.outages,
+    course.records,
+    course.sources,
+    course.tombstones,
+    modules,
+  ].flatMap(findDuplicates);
 }
 
-function repeated(things: readonly Named[]): readonly Duplicate[] {
-  const seen = new Map<string, Named>();
-  return things.flatMap((thing) => {
-    const first = seen.get(thing.value.id);
-    if (first === undefined) seen.set(thing.value.id, thing);
-    return first === undefined ? [] : [{ first, second: thing }];
+function findDuplicates(entries: readonly EntryWithId[]): readonly Duplicate[] {
+  const firstById = new Map<string, EntryWithId>();
+  return entries.flatMap((entry) => {
+    const first = firstById.get(entry.value.id);
+    if (first === undefined) firstById.set(entry.value.id, entry);
+    return first === undefined ? [] : [{ first, second: entry }];
   });
 }
 
-function duplicateIssues({ first, second }: Duplicate): readonly ContentIssue[] {
-  const where = [first.file, first.path].filter(Boolean).join(': ');
+function reportDuplicate({ first, second }: Duplicate): readonly ContentIssue[] {
+  const firstLocation = [first.file, first.path].filter(Boolean).join(': ');
   return withRemedy('Give a different id to whichever you added last, because a released id can’t change.', [
-    issueAt(second, 'id', `the id ${second.value.id} is also used by ${where}`),
+    issueAt(second, 'id', `the id ${second.value.id} is also used by ${firstLocation}`),
   ]);
 }
 
-const rank = (ids: readonly string[], id: string): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);
+/** An ID that isn't in the list sorts last. */
+const getSortIndex = (ids: readonly string[], id: string): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);

@@ -1,4 +1,7 @@
-/** The build computes nothing about queues. It takes what `npm run prove` has stored, and refuses it if it is stale. */
+/**
+ * The build never runs the queue model. It uses the results that `npm run prove` stored, and rejects any that are
+ * stale.
+ */
 import type { Section } from '#content/lessons/section.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
@@ -7,43 +10,45 @@ import { resolveQueueParameters, type QueueDefinition } from '../queue/queues-fi
 import type { QueueResults } from '../queue/quotations.ts';
 import { isQueueResultFresh } from '../queue/results.ts';
 
-const PROVE = 'run npm run prove -- --queues';
+const RUN_PROVE_HINT = 'run npm run prove -- --queues';
 
 export function checkQueueResults(queues: readonly Located<QueueDefinition>[]): readonly ContentIssue[] {
-  const all = queues.map(({ value }) => value);
+  const definitions = queues.map(({ value }) => value);
   return queues.flatMap((queue) => {
     const { result } = queue.value;
-    const parameters = resolveQueueParameters(all, queue.value);
+    const parameters = resolveQueueParameters(definitions, queue.value);
     if (typeof parameters === 'string') return [issueAt(queue, '', parameters)];
     return issueIf(
       !result || !isQueueResultFresh(parameters, result),
       queue,
       'result',
-      `it is missing or stale; ${PROVE}`,
+      `it is missing or stale; ${RUN_PROVE_HINT}`,
     );
   });
 }
 
-/** Finds the stored answers that the model does not give. */
+/** Reports stored `isRight` values that disagree with the queue model's results. */
 export function checkQueueClaims(section: Located<Section>, results: QueueResults): readonly ContentIssue[] {
   return (section.value.steps ?? []).flatMap((step, index) => {
     const ask = (step.ask ?? {}) as AskWithQueueClaims;
-    const list = findClaimListKey(ask);
+    const listKey = findClaimListKey(ask);
     const path = `steps[${index}].ask`;
-    if (!list) return issueIf(ask.wanted !== undefined, section, path, '“wanted” needs positions with “claims”');
-    const answers = ask[list] ?? [];
-    const decided = resolveQueueClaims(answers, ask.wanted, results);
-    if (!decided.ok) return [issueAt(section, path, decided.error)];
-    const isStale = decided.value.some(({ isRight = false }, at) => isRight !== (answers[at]?.isRight ?? false));
-    return issueIf(isStale, section, path, `the model gives another answer than “isRight”; ${PROVE}`);
+    if (!listKey) return issueIf(ask.wanted !== undefined, section, path, '“wanted” needs positions with “claims”');
+    const answers = ask[listKey] ?? [];
+    const resolved = resolveQueueClaims(answers, ask.wanted, results);
+    if (!resolved.ok) return [issueAt(section, path, resolved.error)];
+    const isStale = resolved.value.some(
+      ({ isRight = false }, answerIndex) => isRight !== (answers[answerIndex]?.isRight ?? false),
+    );
+    return issueIf(isStale, section, path, `the model gives another answer than “isRight”; ${RUN_PROVE_HINT}`);
   });
 }
 
-/** No page needs the claims. */
+/** Removes `claims` and `wanted` from a step, because the app doesn't need them. */
 export function stripQueueClaims(step: Step): Step {
   const { wanted: _wanted, ...ask } = (step.ask ?? {}) as AskWithQueueClaims;
-  const list = findClaimListKey(ask);
-  if (!list) return step;
-  const answers = ask[list]?.map(({ claims: _claims, ...answer }) => answer);
-  return { ...step, ask: { ...ask, [list]: answers } as Step['ask'] };
+  const listKey = findClaimListKey(ask);
+  if (!listKey) return step;
+  const answers = ask[listKey]?.map(({ claims: _claims, ...answer }) => answer);
+  return { ...step, ask: { ...ask, [listKey]: answers } as Step['ask'] };
 }

@@ -6,8 +6,8 @@ import { looksLikeContent } from './ignored-content.ts';
 import type { ContentFile } from './parse-json.ts';
 
 /**
- * Every JSON file of the course, with its path from the repository's root, and every other file that seems to be meant as
- * content, so that the check can name it. The generated schemas are not included.
+ * Reads every JSON file in the course, except for the generated schemas. Other files that look like content are
+ * included too, so that the content check can report them. Paths are relative to the repository's root.
  */
 export function readContent(root: string): readonly ContentFile[] {
   const folder = findCourseFolder(root);
@@ -19,12 +19,17 @@ export function readContent(root: string): readonly ContentFile[] {
     });
 }
 
-/** The paths inside a course's folder, sorted and with slashes. Hidden files, such as those of git or macOS, are left out. */
-export function listCourseFiles(folder: string, inside = ''): readonly string[] {
-  return readdirSync(join(folder, inside))
+/**
+ * Lists the files in a course's folder recursively, as sorted relative paths with forward slashes. It skips
+ * `node_modules` and hidden files, such as those from git and macOS.
+ */
+export function listCourseFiles(folder: string, subfolder = ''): readonly string[] {
+  return readdirSync(join(folder, subfolder))
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')
     .flatMap((name) =>
-      statSync(join(folder, inside, name)).isDirectory() ? listCourseFiles(folder, `${inside}${name}/`) : inside + name,
+      statSync(join(folder, subfolder, name)).isDirectory()
+        ? listCourseFiles(folder, `${subfolder}${name}/`)
+        : subfolder + name,
     )
     .toSorted();
 }

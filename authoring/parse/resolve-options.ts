@@ -1,38 +1,41 @@
-/** Where a protocol decides the answer of a step or a question, this runs it and marks the options that turn out to be right. */
+/** When a protocol decides the answer to a step or question, this runs the simulation and marks the correct options. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { Simulation } from '#content/simulations/simulation.ts';
 import { migratePartialQuote } from '#authoring/legacy-wordings/quotes.ts';
 import { migrateSimulationWording } from '#authoring/legacy-wordings/simulations.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
-interface Claimed {
+interface OptionWithClaims {
   readonly isRight?: boolean | undefined;
+  /** The option is correct if all of these phrases appear in the run's sentences, and none of the `unsaid` ones do. */
   readonly said?: readonly string[] | undefined;
   readonly unsaid?: readonly string[] | undefined;
 }
 
-/** The options with `isRight` in place of `said` and `unsaid`. Without a simulation, they stay as they are. */
-export function resolveCorrectOptions<Option extends Claimed>(
+/**
+ * Replaces each option's `said` and `unsaid` with `isRight`. Without a simulation, the options are returned unchanged.
+ */
+export function resolveCorrectOptions<Option extends OptionWithClaims>(
   options: readonly Option[],
   simulation: Simulation | undefined,
   runSimulation: RunSimulation,
 ): Result<Omit<Option, 'said' | 'unsaid'>[], string> {
-  const isClaimed = ({ said, unsaid }: Claimed): boolean => said !== undefined || unsaid !== undefined;
-  if (!simulation) return options.some(isClaimed) ? failed('said and unsaid need a simulation') : ok([...options]);
-  if (options.some((option) => !isClaimed(option) || option.isRight !== undefined)) {
+  const hasClaims = ({ said, unsaid }: OptionWithClaims): boolean => said !== undefined || unsaid !== undefined;
+  if (!simulation) return options.some(hasClaims) ? failed('said and unsaid need a simulation') : ok([...options]);
+  if (options.some((option) => !hasClaims(option) || option.isRight !== undefined)) {
     return failed('the simulator decides this answer, so give each option said or unsaid in place of isRight');
   }
   const run = runSimulation(migrateSimulationWording({ ...simulation, says: undefined }));
   if (!run.ok) return failed(`${run.error.path}: ${run.error.reason}`);
   const sentences = run.value.events.map(({ text }) => text);
-  const occurs = (quote: string): boolean =>
-    migratePartialQuote(simulation, 'said', quote, sentences).some((words) =>
-      sentences.some((each) => each.includes(words)),
+  const occursInRun = (quote: string): boolean =>
+    migratePartialQuote(simulation, 'said', quote, sentences).some((fragment) =>
+      sentences.some((sentence) => sentence.includes(fragment)),
     );
-  const judged = options.map(({ said = [], unsaid = [], ...option }) => ({
+  const markedOptions = options.map(({ said = [], unsaid = [], ...option }) => ({
     ...option,
-    isRight: said.every(occurs) && !unsaid.some(occurs),
+    isRight: said.every(occursInRun) && !unsaid.some(occursInRun),
   }));
-  if (judged.some(({ isRight }) => isRight)) return ok(judged);
+  if (markedOptions.some(({ isRight }) => isRight)) return ok(markedOptions);
   return failed(`the run makes no option right; its steps: ${sentences.join(' | ')}`);
 }

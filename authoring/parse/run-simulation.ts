@@ -3,7 +3,7 @@ import type { RunSimulation } from './expand-runs.ts';
 import { simulate } from '#view/figures/runs/simulate.ts';
 import { loadedProtocols } from '../loaded-protocols.ts';
 
-/** Runs a simulation of the content. */
+/** Runs a simulation that the content describes, using the real protocols. */
 export const runSimulation: RunSimulation = (simulation) => {
   const entry = loadedProtocols.get(simulation.protocol);
   if (entry !== undefined) return simulate(entry, simulation);

@@ -1,4 +1,7 @@
-/** Makes the best of a value that does not fit its schema, so that the check can go on and find the other faults. */
+/**
+ * Recovers as much as possible from a value that doesn't match its schema, so that the content check can carry on and
+ * find other issues.
+ */
 import * as z from 'zod';
 import { formatJsonPath } from '../json-path.ts';
 import { findNearestWord } from './nearest-word.ts';
@@ -13,94 +16,104 @@ import {
 } from './inspect-schema.ts';
 import { listAllowedValues } from './describe-schema.ts';
 
-/** A place at which we do not know what the author meant. */
+/** A location where an invalid value couldn't be recovered, so we don't know what the author meant. */
 export interface ParseGap {
   readonly path: string;
-  /** A `choice` is one of a few words, or yes or no. `parts` are lists, objects and numbers. */
+  /**
+   * The kind of value that was lost. A `choice` is an enum value or a boolean, and `parts` covers lists, objects and
+   * numbers.
+   */
   readonly lost: 'text' | 'choice' | 'parts';
 }
 
-/** Stands where a text is needed and none could be read. */
+/** The placeholder for a string that couldn't be read. */
 export const MISSING_TEXT_PLACEHOLDER = '\uFFFD';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * The value has the types of the schema, and every entry of a list keeps its index. A misspelt key or word is corrected,
- * and whatever else is wrong leaves a gap, which is empty if the schema allows that and holds a placeholder otherwise.
+ * Returns a value with the types that the schema expects, in which every list element keeps its index. Misspelt keys
+ * and enum values are corrected. Any other error leaves a gap, which holds a placeholder unless the schema allows it to
+ * be empty.
  */
 export function salvageValue<Value>(
   schema: z.ZodType<Value>,
   json: unknown,
 ): { value: Value; gaps: readonly ParseGap[] } {
   const gaps: ParseGap[] = [];
-  const leaveGap = (keys: KeyPath, lost: ParseGap['lost']): void =>
+  const recordGap = (keys: KeyPath, lost: ParseGap['lost']): void =>
     void gaps.push({ path: formatJsonPath(keys), lost });
 
-  function salvaged(wrapped: AnySchema, value: unknown, keys: KeyPath): unknown {
-    const checked = z.safeParse(wrapped, value);
-    if (checked.success) return checked.data;
-    const corrected = correctedWord(wrapped, value) ?? withCorrectedKind(resolveIntendedSchema(wrapped, value), value);
-    if (corrected !== undefined) return salvaged(wrapped, corrected, keys);
-    const meant = resolveIntendedSchema(wrapped, value);
-    if (meant instanceof z.ZodObject && isObject(value)) return salvagedObject(meant, value, keys);
-    if (meant instanceof z.ZodArray && Array.isArray(value)) {
-      const isShort = checked.error.issues.some(({ code, path }) => code === 'too_small' && path.length === 0);
-      if (isShort) leaveGap(keys, 'choice');
-      return value.map((each, index) => salvaged(meant.element, each, [...keys, index]));
+  function salvage(wrappedSchema: AnySchema, value: unknown, keys: KeyPath): unknown {
+    const parsed = z.safeParse(wrappedSchema, value);
+    if (parsed.success) return parsed.data;
+    const correctedValue =
+      correctEnumValue(wrappedSchema, value) ??
+      correctDiscriminator(resolveIntendedSchema(wrappedSchema, value), value);
+    if (correctedValue !== undefined) return salvage(wrappedSchema, correctedValue, keys);
+    const intendedSchema = resolveIntendedSchema(wrappedSchema, value);
+    if (intendedSchema instanceof z.ZodObject && isObject(value)) return salvageObject(intendedSchema, value, keys);
+    if (intendedSchema instanceof z.ZodArray && Array.isArray(value)) {
+      const isTooShort = parsed.error.issues.some(({ code, path }) => code === 'too_small' && path.length === 0);
+      if (isTooShort) recordGap(keys, 'choice');
+      return value.map((element, index) => salvage(intendedSchema.element, element, [...keys, index]));
     }
-    const lost = lossOf(meant);
-    leaveGap(keys, lost);
-    return lost !== 'text' && isOptionalSchema(wrapped) ? z.parse(wrapped, undefined) : placeholder(meant);
+    const lost = classifyLoss(intendedSchema);
+    recordGap(keys, lost);
+    return lost !== 'text' && isOptionalSchema(wrappedSchema)
+      ? z.parse(wrappedSchema, undefined)
+      : createPlaceholder(intendedSchema);
   }
 
-  function salvagedObject({ shape }: z.ZodObject, written: Fields, keys: KeyPath): Fields {
-    const fields: Record<string, unknown> = { ...written };
-    for (const [key, value] of Object.entries(written).filter(([each]) => !Object.hasOwn(shape, each))) {
-      const absent = Object.keys(shape).filter((each) => fields[each] === undefined);
-      const meant = findNearestWord(key, absent);
-      if (meant === undefined) leaveGap([...keys, key], typeof value === 'object' ? 'parts' : 'choice');
-      else fields[meant] = value;
+  function salvageObject({ shape }: z.ZodObject, source: Fields, keys: KeyPath): Fields {
+    const fields: Record<string, unknown> = { ...source };
+    for (const [key, value] of Object.entries(source).filter(([sourceKey]) => !Object.hasOwn(shape, sourceKey))) {
+      const missingKeys = Object.keys(shape).filter((schemaKey) => fields[schemaKey] === undefined);
+      const intendedKey = findNearestWord(key, missingKeys);
+      if (intendedKey === undefined) recordGap([...keys, key], typeof value === 'object' ? 'parts' : 'choice');
+      else fields[intendedKey] = value;
     }
-    return mapShape(shape, (inner, key) => salvaged(inner, fields[key], [...keys, key]));
+    return mapShape(shape, (fieldSchema, key) => salvage(fieldSchema, fields[key], [...keys, key]));
   }
 
-  return { value: salvaged(schema, json, []) as Value, gaps };
+  return { value: salvage(schema, json, []) as Value, gaps };
 }
 
-function correctedWord(schema: AnySchema, value: unknown): string | undefined {
-  const words = listAllowedValues(schema).filter((each) => typeof each === 'string');
-  return typeof value === 'string' && !words.includes(value) ? findNearestWord(value, words) : undefined;
+function correctEnumValue(schema: AnySchema, value: unknown): string | undefined {
+  const allowedValues = listAllowedValues(schema).filter((allowedValue) => typeof allowedValue === 'string');
+  return typeof value === 'string' && !allowedValues.includes(value)
+    ? findNearestWord(value, allowedValues)
+    : undefined;
 }
 
-function withCorrectedKind(schema: AnySchema, value: unknown): Fields | undefined {
+function correctDiscriminator(schema: AnySchema, value: unknown): Fields | undefined {
   if (!(schema instanceof z.ZodDiscriminatedUnion) || !isObject(value)) return undefined;
   const key = schema.def.discriminator;
-  const kind = correctedWord(getSchemaAtPath(schema, value, [key]), value[key]);
+  const kind = correctEnumValue(getSchemaAtPath(schema, value, [key]), value[key]);
   return kind === undefined ? undefined : { ...value, [key]: kind };
 }
 
-function lossOf(schema: AnySchema): ParseGap['lost'] {
+function classifyLoss(schema: AnySchema): ParseGap['lost'] {
   if (schema instanceof z.ZodBoolean || listAllowedValues(schema).length > 0) return 'choice';
   return schema._zod.def.type === 'string' ? 'text' : 'parts';
 }
 
-function placeholder(wrapped: AnySchema): unknown {
-  if (isOptionalSchema(wrapped)) return z.parse(wrapped, undefined);
-  const schema = unwrapSchema(wrapped);
-  if (schema instanceof z.ZodObject) return mapShape(schema.shape, placeholder);
-  if (schema instanceof z.ZodUnion) return schema.options.slice(0, 1).map(placeholder)[0];
-  if (schema instanceof z.ZodTuple) return schema.def.items.map(placeholder);
-  const blanks: Fields = { array: [], record: {}, number: 1, boolean: false };
-  return listAllowedValues(schema)[0] ?? blanks[schema._zod.def.type] ?? MISSING_TEXT_PLACEHOLDER;
+function createPlaceholder(wrappedSchema: AnySchema): unknown {
+  if (isOptionalSchema(wrappedSchema)) return z.parse(wrappedSchema, undefined);
+  const schema = unwrapSchema(wrappedSchema);
+  if (schema instanceof z.ZodObject) return mapShape(schema.shape, createPlaceholder);
+  if (schema instanceof z.ZodUnion) return schema.options.slice(0, 1).map(createPlaceholder)[0];
+  if (schema instanceof z.ZodTuple) return schema.def.items.map(createPlaceholder);
+  const placeholderByType: Fields = { array: [], record: {}, number: 1, boolean: false };
+  return listAllowedValues(schema)[0] ?? placeholderByType[schema._zod.def.type] ?? MISSING_TEXT_PLACEHOLDER;
 }
 
 const mapShape = (
   shape: Readonly<Record<string, AnySchema>>,
-  valueOf: (schema: AnySchema, key: string) => unknown,
+  getValue: (schema: AnySchema, key: string) => unknown,
 ): Fields =>
   Object.fromEntries(
     Object.entries(shape)
-      .map(([key, schema]) => [key, valueOf(schema, key)])
+      .map(([key, schema]) => [key, getValue(schema, key)])
       .filter(([, value]) => value !== undefined),
   );

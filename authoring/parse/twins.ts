@@ -1,4 +1,7 @@
-/** Turns a question as it is written into the items that learners are asked: itself, and its twin if it has one. */
+/**
+ * Expands a question in the source format into the items that learners are asked: the original, and its twin if it has
+ * one.
+ */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { SourceItem, SourceNumericItem, SourceSingleItem } from '#content/questions/check-file.ts';
 import type { Item, ItemOf, Twin } from '#content/questions/item.ts';
@@ -12,150 +15,178 @@ import { comparePictures } from '../pictures/difference.ts';
 import { resolveCorrectOptions } from './resolve-options.ts';
 import type { RunSimulation } from './expand-runs.ts';
 
-type Twinned = ItemOf<'single' | 'numeric'>;
-type ChangedFact = Pick<
+type TwinnableItem = ItemOf<'single' | 'numeric'>;
+type TwinChanges = Pick<
   NonNullable<SourceNumericItem['twin']>,
   'id' | 'rev' | 'revReason' | 'fact' | 'instead' | 'picture' | 'idea' | 'teaches' | 'card' | 'solution'
 >;
-type Solved<Written> = Omit<Written, 'solution'> & Pick<Item, 'solution'>;
-type WrittenPicture = NonNullable<ChangedFact['picture']>;
-type Items = Result<readonly Located<Item>[], ContentIssue>;
+type WithResolvedSolution<Source> = Omit<Source, 'solution'> & Pick<Item, 'solution'>;
+type SourcePicture = NonNullable<TwinChanges['picture']>;
+type ItemsResult = Result<readonly Located<Item>[], ContentIssue>;
 
-export function expandTwins(written: Located<SourceItem>, runSimulation: RunSimulation): Items {
-  const { value } = written;
-  if (value.kind !== 'single' && value.kind !== 'numeric') return ok([{ ...written, value }]);
-  const solved = solutionOf(value.picture, value.solution);
-  if (!solved.ok) return failed(issueAt(written, 'solution.picture', solved.error));
-  const solution = solved.value;
-  if (value.kind === 'single') return singlesFrom({ ...written, value: { ...value, solution } }, runSimulation);
-  return numericsFrom({ ...written, value: { ...value, solution } });
+export function expandTwins(source: Located<SourceItem>, runSimulation: RunSimulation): ItemsResult {
+  const { value } = source;
+  if (value.kind !== 'single' && value.kind !== 'numeric') return ok([{ ...source, value }]);
+  const resolvedSolution = resolveSolution(value.picture, value.solution);
+  if (!resolvedSolution.ok) return failed(issueAt(source, 'solution.picture', resolvedSolution.error));
+  const solution = resolvedSolution.value;
+  if (value.kind === 'single') return expandSingleChoice({ ...source, value: { ...value, solution } }, runSimulation);
+  return expandNumeric({ ...source, value: { ...value, solution } });
 }
 
-function singlesFrom(written: Located<Solved<SourceSingleItem>>, runSimulation: RunSimulation): Items {
-  const { twin, decidedBy, ...rest } = written.value;
+function expandSingleChoice(
+  source: Located<WithResolvedSolution<SourceSingleItem>>,
+  runSimulation: RunSimulation,
+): ItemsResult {
+  const { twin, decidedBy, ...rest } = source.value;
   const options = resolveCorrectOptions(rest.options, decidedBy, runSimulation);
-  if (!options.ok) return failed(issueAt(written, 'options', options.error));
-  const first = { ...rest, options: options.value };
-  if (!twin) return ok([{ ...written, value: first }]);
+  if (!options.ok) return failed(issueAt(source, 'options', options.error));
+  const original = { ...rest, options: options.value };
+  if (!twin) return ok([{ ...source, value: original }]);
 
-  const ids = first.options.map(({ id }) => id);
-  if (Object.keys(twin.whys).toSorted().join() !== ids.toSorted().join()) {
-    return failed(issueAt(written, 'twin.whys', `it needs a reason for each of ${ids.join(', ')}, and no other`));
+  const optionIds = original.options.map(({ id }) => id);
+  if (Object.keys(twin.whys).toSorted().join() !== optionIds.toSorted().join()) {
+    return failed(issueAt(source, 'twin.whys', `it needs a reason for each of ${optionIds.join(', ')}, and no other`));
   }
   if ((twin.right === undefined) === (twin.decidedBy === undefined)) {
-    return failed(issueAt(written, 'twin', 'a twin has either right or decidedBy'));
+    return failed(issueAt(source, 'twin', 'a twin has either right or decidedBy'));
   }
-  const explained = rest.options.map(({ id, text, said, unsaid }) => ({
+  const unresolvedTwinOptions = rest.options.map(({ id, text, said, unsaid }) => ({
     id,
     text,
     why: twin.whys[id] ?? '',
     ...(twin.decidedBy ? { said, unsaid } : { isRight: id === twin.right }),
   }));
-  const twinOptions = resolveCorrectOptions(explained, twin.decidedBy, runSimulation);
-  if (!twinOptions.ok) return failed(issueAt(written, 'twin.decidedBy', twinOptions.error));
-  return paired(written, first, { ...first, options: twinOptions.value }, twin);
+  const twinOptions = resolveCorrectOptions(unresolvedTwinOptions, twin.decidedBy, runSimulation);
+  if (!twinOptions.ok) return failed(issueAt(source, 'twin.decidedBy', twinOptions.error));
+  return buildTwinPair(source, original, { ...original, options: twinOptions.value }, twin);
 }
 
-function numericsFrom(written: Located<Solved<SourceNumericItem>>): Items {
-  const { twin, ...first } = written.value;
-  if (!twin) return ok([{ ...written, value: first }]);
+function expandNumeric(source: Located<WithResolvedSolution<SourceNumericItem>>): ItemsResult {
+  const { twin, ...original } = source.value;
+  if (!twin) return ok([{ ...source, value: original }]);
   const { answer, why, traps } = twin;
-  if (Math.abs(answer - first.answer) <= 2 * first.tolerance) {
-    return failed(issueAt(written, 'twin.answer', 'no number may be right for both twins'));
+  if (Math.abs(answer - original.answer) <= 2 * original.tolerance) {
+    return failed(issueAt(source, 'twin.answer', 'no number may be right for both twins'));
   }
-  return paired(written, first, { ...first, answer, why, traps }, twin);
+  return buildTwinPair(source, original, { ...original, answer, why, traps }, twin);
 }
 
-/** `answered` is the first item with the answers of its twin. */
-function paired(written: Located<unknown>, first: Twinned, answered: Twinned, change: ChangedFact): Items {
-  const { id, rev, revReason, fact, instead } = change;
-  const { idea = first.idea, teaches = first.teaches, card = first.card } = change;
-  const words = wordsOfTwin(written, first, change);
-  if (!words.ok) return words;
-  const drawn = pictureOfTwin(first.picture, change.picture);
-  if (!drawn.ok) return failed(issueAt(written, 'twin.picture', drawn.error));
-  const solved = solutionOf(drawn.value, change.solution);
-  if (!solved.ok) return failed(issueAt(written, 'twin.solution.picture', solved.error));
-  const second = {
-    ...answered,
-    ...words.value,
-    picture: drawn.value,
+/**
+ * Builds both items, each with a `twin` field that describes the other. `withTwinAnswers` is a copy of the original
+ * item with the twin's answers.
+ */
+function buildTwinPair(
+  source: Located<unknown>,
+  original: TwinnableItem,
+  withTwinAnswers: TwinnableItem,
+  changes: TwinChanges,
+): ItemsResult {
+  const { id, rev, revReason, fact, instead } = changes;
+  const { idea = original.idea, teaches = original.teaches, card = original.card } = changes;
+  const twinText = buildTwinText(source, original, changes);
+  if (!twinText.ok) return twinText;
+  const twinPicture = buildTwinPicture(original.picture, changes.picture);
+  if (!twinPicture.ok) return failed(issueAt(source, 'twin.picture', twinPicture.error));
+  const resolvedSolution = resolveSolution(twinPicture.value, changes.solution);
+  if (!resolvedSolution.ok) return failed(issueAt(source, 'twin.solution.picture', resolvedSolution.error));
+  const twinItem = {
+    ...withTwinAnswers,
+    ...twinText.value,
+    picture: twinPicture.value,
     id,
     rev,
     revReason,
     idea,
     teaches,
     card,
-    solution: solved.value,
+    solution: resolvedSolution.value,
   };
-  if (answerOf(first) === answerOf(second)) {
-    return failed(issueAt(written, 'twin', `both twins have the answer “${answerOf(first)}”`));
+  if (formatAnswer(original) === formatAnswer(twinItem)) {
+    return failed(issueAt(source, 'twin', `both twins have the answer “${formatAnswer(original)}”`));
   }
-  const asTwin = (item: Twinned, asked: Twinned): Twin => ({
-    id: item.id,
-    ...(change.picture && asked.picture && item.picture && comparePictures(asked.picture, item.picture)),
-    answer: answerOf(item),
+  const describeTwin = (counterpart: TwinnableItem, currentItem: TwinnableItem): Twin => ({
+    id: counterpart.id,
+    ...(changes.picture &&
+      currentItem.picture &&
+      counterpart.picture &&
+      comparePictures(currentItem.picture, counterpart.picture)),
+    answer: formatAnswer(counterpart),
   });
   return ok([
-    { ...written, value: { ...first, twin: { ...asTwin(second, first), fact, instead } } },
-    locateChild(written, 'twin', { ...second, twin: { ...asTwin(first, second), fact: instead, instead: fact } }),
+    { ...source, value: { ...original, twin: { ...describeTwin(twinItem, original), fact, instead } } },
+    locateChild(source, 'twin', {
+      ...twinItem,
+      twin: { ...describeTwin(original, twinItem), fact: instead, instead: fact },
+    }),
   ]);
 }
 
-function wordsOfTwin(
-  written: Located<unknown>,
-  { text, prompt }: Twinned,
-  { fact, instead, picture }: ChangedFact,
+/** Replaces `fact` with `instead`. The fact has to occur exactly once across the text and the prompt. */
+function buildTwinText(
+  source: Located<unknown>,
+  { text, prompt }: TwinnableItem,
+  { fact, instead, picture }: TwinChanges,
 ): Result<Pick<Item, 'text' | 'prompt'>, ContentIssue> {
   if (picture && fact === undefined && instead === undefined) return ok({ text, prompt });
   if (fact === undefined || instead === undefined) {
-    return failed(issueAt(written, 'twin', 'a twin has fact and instead, or a picture, or all three'));
+    return failed(issueAt(source, 'twin', 'a twin has fact and instead, or a picture, or all three'));
   }
-  const inText = text?.split(fact);
-  const inPrompt = prompt.split(fact);
-  const times = (inText?.length ?? 1) + inPrompt.length - 2;
-  const where = text === undefined ? 'the prompt' : 'the text or the prompt';
-  if (times !== 1) return failed(issueAt(written, 'twin.fact', `it must stand in ${where} once, not ${times} times`));
+  const textSegments = text?.split(fact);
+  const promptSegments = prompt.split(fact);
+  const occurrenceCount = (textSegments?.length ?? 1) + promptSegments.length - 2;
+  const searchedFields = text === undefined ? 'the prompt' : 'the text or the prompt';
+  if (occurrenceCount !== 1)
+    return failed(
+      issueAt(source, 'twin.fact', `it must stand in ${searchedFields} once, not ${occurrenceCount} times`),
+    );
   if (markupToPlainText(fact) === markupToPlainText(instead))
-    return failed(issueAt(written, 'twin.instead', 'it changes nothing'));
-  return ok({ text: inText?.join(instead), prompt: inPrompt.join(instead) });
+    return failed(issueAt(source, 'twin.instead', 'it changes nothing'));
+  return ok({ text: textSegments?.join(instead), prompt: promptSegments.join(instead) });
 }
 
-function pictureOfTwin(
-  first: Picture | undefined,
-  change: ChangedFact['picture'],
+function buildTwinPicture(
+  original: Picture | undefined,
+  change: TwinChanges['picture'],
 ): Result<Picture | undefined, string> {
-  if (!change) return ok(first);
-  if (!first) return failed('the question has no picture that its twin could change');
-  return isWhole(change) ? ifDifferent(first, change) : withChange(first, change);
+  if (!change) return ok(original);
+  if (!original) return failed('the question has no picture that its twin could change');
+  return isCompletePicture(change) ? requireVisibleChange(original, change) : applyCheckedChange(original, change);
 }
 
-function solutionOf(asked: Picture | undefined, solution: ChangedFact['solution']): Result<Item['solution'], string> {
+function resolveSolution(
+  questionPicture: Picture | undefined,
+  solution: TwinChanges['solution'],
+): Result<Item['solution'], string> {
   if (!solution) return ok(undefined);
   const { picture } = solution;
-  if (!picture || isWhole(picture)) return ok({ ...solution, picture });
-  if (!asked) return failed('the question has no picture that its solution could change');
-  // The solution takes the place of the question's picture, so a listener still needs the facts from it.
-  const marked = withChange(asked, { ...picture, meaning: `${asked.meaning} ${picture.meaning}` });
-  return marked.ok ? ok({ ...solution, picture: marked.value }) : marked;
+  if (!picture || isCompletePicture(picture)) return ok({ ...solution, picture });
+  if (!questionPicture) return failed('the question has no picture that its solution could change');
+  // The solution replaces the question's picture, so screen reader users still need the facts in that picture's
+  // `meaning`.
+  const changedPicture = applyCheckedChange(questionPicture, {
+    ...picture,
+    meaning: `${questionPicture.meaning} ${picture.meaning}`,
+  });
+  return changedPicture.ok ? ok({ ...solution, picture: changedPicture.value }) : changedPicture;
 }
 
-const isWhole = (picture: WrittenPicture): picture is Picture =>
+const isCompletePicture = (picture: SourcePicture): picture is Picture =>
   picture.kind !== undefined && picture.kind !== 'change';
 
-function withChange(first: Picture, change: PictureChange): Result<Picture, string> {
-  const errors = findPictureChangeErrors(first, change);
+function applyCheckedChange(original: Picture, change: PictureChange): Result<Picture, string> {
+  const errors = findPictureChangeErrors(original, change);
   return errors.length > 0
     ? failed(errors.join('; '))
-    : ifDifferent(first, applyPictureChange(first, change) as Picture);
+    : requireVisibleChange(original, applyPictureChange(original, change) as Picture);
 }
 
-function ifDifferent(first: Picture, second: Picture): Result<Picture, string> {
-  const isSame = JSON.stringify(first) === JSON.stringify({ ...second, meaning: first.meaning });
-  return isSame ? failed('it changes nothing that can be seen') : ok(second);
+function requireVisibleChange(original: Picture, changed: Picture): Result<Picture, string> {
+  const isSame = JSON.stringify(original) === JSON.stringify({ ...changed, meaning: original.meaning });
+  return isSame ? failed('it changes nothing that can be seen') : ok(changed);
 }
 
-function answerOf(item: Twinned): string {
+function formatAnswer(item: TwinnableItem): string {
   if (item.kind === 'numeric') return appendUnit(item.answer.toLocaleString('en'), item.unit);
   return item.options.find(({ isRight }) => isRight)?.text ?? '';
 }

@@ -1,4 +1,7 @@
-/** Finds the names in a change that the picture does not have, and the values that its kind does not allow. */
+/**
+ * Validates a change to a picture. It reports names that the picture doesn't have, and values that its kind doesn't
+ * allow.
+ */
 import {
   applyPictureChange,
   isStructuredPicture,
@@ -17,66 +20,73 @@ import { checkSchema } from '../parse/check-schema.ts';
 import { findNearestWord } from '../parse/nearest-word.ts';
 import { joinWithAnd, quoteValue } from '#authoring/parse/describe-schema.ts';
 
+/**
+ * The lists of parts in a picture that's positioned in pixels, as opposed to a structured picture, which has a `kind`.
+ */
 const PIXEL_LISTS = ['nodes', 'wires', 'notes', 'bars', 'charts', 'logs', 'crosses'] as const;
 
 export function findPictureChangeErrors(before: StepPicture, change: PictureChange): readonly string[] {
-  if (!isStructuredPicture(before)) return pixelChangeErrors(before, change);
-  const misplaced = PIXEL_LISTS.filter((list) => change[list]);
-  if (misplaced.length > 0) {
+  if (!isStructuredPicture(before)) return findPixelChangeErrors(before, change);
+  const unsupportedKeys = PIXEL_LISTS.filter((list) => change[list]);
+  if (unsupportedKeys.length > 0) {
     return [
-      `a change of a ${before.kind} uses “set”, “add”, “without” and “caption”, but not ${quoteValue(misplaced[0])}`,
+      `a change of a ${before.kind} uses “set”, “add”, “without” and “caption”, but not ${quoteValue(unsupportedKeys[0])}`,
     ];
   }
-  const added = applyPictureChange(before, { ...change, set: {} }) as Picture;
-  const unknown = [
+  const withAddedParts = applyPictureChange(before, { ...change, set: {} }) as Picture;
+  const referenceErrors = [
     ...(change.without ?? []).flatMap((name) => checkPartReference(before, name)),
-    ...Object.keys(change.set ?? {}).flatMap((name) => checkPartReference(added, name.split('.')[0] ?? '')),
+    ...Object.keys(change.set ?? {}).flatMap((name) => checkPartReference(withAddedParts, name.split('.')[0] ?? '')),
   ];
-  const misfits = misfitsIn(applyPictureChange(before, change));
-  // What was wrong before the change has been reported where it was written.
-  const earlier = misfits.length > 0 ? misfitsIn(before) : [];
-  const fresh = misfits.filter((reason) => !earlier.includes(reason));
-  return [...unknown, ...fresh.map((reason) => `after this change, ${reason}`)];
+  const schemaErrors = findSchemaErrors(applyPictureChange(before, change));
+  // Errors that existed before the change have already been reported for the original picture.
+  const existingErrors = schemaErrors.length > 0 ? findSchemaErrors(before) : [];
+  const newErrors = schemaErrors.filter((reason) => !existingErrors.includes(reason));
+  return [...referenceErrors, ...newErrors.map((reason) => `after this change, ${reason}`)];
 }
 
-function misfitsIn(picture: StepPicture): readonly string[] {
-  const checked = checkSchema(pictureSchema, picture);
-  return checked.ok ? [] : checked.error.map(({ reason }) => reason);
+function findSchemaErrors(picture: StepPicture): readonly string[] {
+  const parsed = checkSchema(pictureSchema, picture);
+  return parsed.ok ? [] : parsed.error.map(({ reason }) => reason);
 }
 
 export const listPicturePartIds = (picture: Picture): readonly string[] =>
   [...getPartLists(picture)].flatMap(([list, parts]) => parts.flatMap((part) => getPicturePartId(list, part) ?? []));
 
-/** Says so if the picture has no part, cell or value with this name. */
+/**
+ * Returns an error if the picture has nothing with this name, which is either a part's ID or `<row>.<column>` for a
+ * cell.
+ */
 export function checkPartReference(picture: Picture, name: string): readonly string[] {
-  const [id = '', key] = name.split('.');
+  const [id = '', columnKey] = name.split('.');
   const ids = listPicturePartIds(picture);
   if (!ids.includes(id)) return [describeUnknownName(id, ids, 'part')];
-  if (key === undefined) return [];
-  const columns = ('columns' in picture && picture.columns?.map((column) => column.id)) || [];
-  return findCellIndex(key, columns) < 0 ? [describeUnknownName(key, columns, 'column')] : [];
+  if (columnKey === undefined) return [];
+  const columnIds = ('columns' in picture && picture.columns?.map((column) => column.id)) || [];
+  return findCellIndex(columnKey, columnIds) < 0 ? [describeUnknownName(columnKey, columnIds, 'column')] : [];
 }
 
-export function describeUnknownName(name: string, known: readonly string[], noun: string): string {
-  const nearest = findNearestWord(name, known);
-  const missing = `the picture has no ${noun} ${quoteValue(name)}`;
-  if (nearest !== undefined) return `${missing}. Did you mean ${quoteValue(nearest)}?`;
-  return known.length === 0 ? missing : `${missing}, only ${joinWithAnd(known.map(quoteValue))}`;
+export function describeUnknownName(name: string, validNames: readonly string[], noun: string): string {
+  const nearest = findNearestWord(name, validNames);
+  const message = `the picture has no ${noun} ${quoteValue(name)}`;
+  if (nearest !== undefined) return `${message}. Did you mean ${quoteValue(nearest)}?`;
+  return validNames.length === 0 ? message : `${message}, only ${joinWithAnd(validNames.map(quoteValue))}`;
 }
 
-function pixelChangeErrors(before: Scene, change: PictureChange): readonly string[] {
-  const changed = applyPictureChange(before, change) as Scene;
-  const idsOf = (scene: Scene) => PIXEL_LISTS.flatMap((list) => (scene[list] ?? []).flatMap(({ id }) => id ?? []));
-  const ids = idsOf(changed);
-  const nodes = (changed.nodes ?? []).map(({ id }) => id);
-  const ends = (changed.wires ?? []).flatMap(({ from, to }) => [from, to].filter((end) => typeof end === 'string'));
-  const misplaced = (['set', 'add', 'caption'] as const).filter((key) => change[key] !== undefined);
+function findPixelChangeErrors(before: Scene, change: PictureChange): readonly string[] {
+  const after = applyPictureChange(before, change) as Scene;
+  const listPartIds = (scene: Scene) =>
+    PIXEL_LISTS.flatMap((list) => (scene[list] ?? []).flatMap(({ id }) => id ?? []));
+  const ids = listPartIds(after);
+  const nodeIds = (after.nodes ?? []).map(({ id }) => id);
+  const wireEndIds = (after.wires ?? []).flatMap(({ from, to }) => [from, to].filter((end) => typeof end === 'string'));
+  const unsupportedKeys = (['set', 'add', 'caption'] as const).filter((key) => change[key] !== undefined);
   return [
-    ...misplaced.map(
+    ...unsupportedKeys.map(
       (key) => `${quoteValue(key)} needs a picture with a “kind”, or one that is “basedOn” such a picture`,
     ),
-    ...(change.without ?? []).filter((id) => !idsOf(before).includes(id)).map((id) => `there is no part ${id}`),
+    ...(change.without ?? []).filter((id) => !listPartIds(before).includes(id)).map((id) => `there is no part ${id}`),
     ...ids.filter((id, index) => ids.indexOf(id) < index).map((id) => `two parts have the id ${id}`),
-    ...ends.filter((id) => !nodes.includes(id)).map((id) => `a wire ends at ${id}, which is no node`),
+    ...wireEndIds.filter((id) => !nodeIds.includes(id)).map((id) => `a wire ends at ${id}, which is no node`),
   ];
 }

@@ -1,4 +1,4 @@
-/** Finds what a twin changes in the picture of its question, so that the app can outline those parts and name them. */
+/** Finds what a twin changes in its question's picture, so that the app can outline and describe those parts. */
 import { isDeepStrictEqual } from 'node:util';
 import { hashText } from '#base/random.ts';
 import type { PictureDifference } from '#content/questions/item.ts';
@@ -8,87 +8,94 @@ import { isTableOrLogs } from '#view/figures/pictures/lay-out-picture.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { describeChangedCell, describeChangedPart } from './describe-part.ts';
 
-interface Change {
-  /** The names under which a target finds the parts. */
+interface PartChange {
+  /** The IDs of the parts to outline, in the form that a tap target uses to refer to them. */
   readonly parts: readonly string[];
+  /** Descriptions of the part on each side. One of them is `undefined` if the part was added or removed. */
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
 
-/** Returns `second` too, because a part needs an id before it can be outlined. */
+/** Also returns a copy of `second` in which every part has an ID, because a part needs one to be outlined. */
 export function comparePictures(first: Picture, second: Picture): { picture: Picture; difference: PictureDifference } {
-  const before = withIds(first);
-  const after = withIds(second);
-  const changes = first.kind === second.kind ? changesBetween(before, after) : [];
-  const words = (side: 'before' | 'after'): string => changes.flatMap((change) => change[side] ?? []).join(';\n');
-  const fact = words('before');
-  const instead = words('after');
-  // If parts were only added or removed, or something else has changed, the author's descriptions say it better.
-  const isNamed = fact !== '' && instead !== '' && fact !== instead;
+  const before = withPartIds(first);
+  const after = withPartIds(second);
+  const changes = first.kind === second.kind ? findChanges(before, after) : [];
+  const describeSide = (side: 'before' | 'after'): string =>
+    changes.flatMap((change) => change[side] ?? []).join(';\n');
+  const fact = describeSide('before');
+  const instead = describeSide('after');
+  // If parts were only added or removed, or something other than a part changed, the author's `meaning` describes it
+  // better.
+  const canDescribeChanges = fact !== '' && instead !== '' && fact !== instead;
   return {
     picture: after,
     difference: {
       parts: [...new Set(changes.flatMap(({ parts }) => parts))],
-      ...(isNamed ? { fact, instead } : { fact: first.meaning, instead: second.meaning }),
+      ...(canDescribeChanges ? { fact, instead } : { fact: first.meaning, instead: second.meaning }),
     },
   };
 }
 
-/** A part without an id is named after what it shows, so that an insertion does not make all later parts look new. */
-function withIds(picture: Picture): Picture {
+/**
+ * Gives each part without an ID one that's based on its content rather than its index, so that an insertion doesn't
+ * make all the later parts look new.
+ */
+function withPartIds(picture: Picture): Picture {
   const lists = [...getPartLists(picture)].map(([list, parts]) => {
-    const named = parts.map((part, index) => {
+    const partsWithIds = parts.map((part, index) => {
       if (getPicturePartId(list, part) !== undefined) return part;
-      const repeats = parts.slice(0, index).filter((earlier) => isDeepStrictEqual(earlier, part)).length;
-      return { ...part, id: `${list}-${hashText(canonicalJson(part))}-${repeats}` };
+      const duplicateCount = parts.slice(0, index).filter((earlier) => isDeepStrictEqual(earlier, part)).length;
+      return { ...part, id: `${list}-${hashText(canonicalJson(part))}-${duplicateCount}` };
     });
-    return [list, named] as const;
+    return [list, partsWithIds] as const;
   });
   return { ...picture, ...Object.fromEntries(lists) };
 }
 
-function changesBetween(before: Picture, after: Picture): readonly Change[] {
+function findChanges(before: Picture, after: Picture): readonly PartChange[] {
   const lists = new Set([...getPartLists(before).keys(), ...getPartLists(after).keys()]);
-  // The headings of a log only number its cells.
+  // A log's column headings only number its cells, so changes to them are ignored.
   if (after.kind === 'logs') lists.delete('columns');
   return [...lists].flatMap((list) => {
-    const olds = partsById(before, list);
-    const news = partsById(after, list);
-    return [...new Set([...olds.keys(), ...news.keys()])].flatMap((id): readonly Change[] => {
-      const old = olds.get(id);
-      const now = news.get(id);
-      if (isDeepStrictEqual(old, now)) return [];
-      const words = {
-        before: old && describeChangedPart(before, list, old, now),
-        after: now && describeChangedPart(after, list, now, old),
+    const oldParts = indexPartsById(before, list);
+    const newParts = indexPartsById(after, list);
+    return [...new Set([...oldParts.keys(), ...newParts.keys()])].flatMap((id): readonly PartChange[] => {
+      const oldPart = oldParts.get(id);
+      const newPart = newParts.get(id);
+      if (isDeepStrictEqual(oldPart, newPart)) return [];
+      const descriptions = {
+        before: oldPart && describeChangedPart(before, list, oldPart, newPart),
+        after: newPart && describeChangedPart(after, list, newPart, oldPart),
       };
-      if (!old || !now) return [{ parts: now ? [id] : [], ...words }];
-      if (list === 'zones' && differsOnlyIn('nodes', old, now)) return [{ parts: newMembers(old, now), ...words }];
-      if (!isTableOrLogs(after) || !differsOnlyIn('cells', old, now)) return [{ parts: [id], ...words }];
-      const cells = changedCells(old, now);
-      const nameOf = (index: number): string => `${id}.${after.columns?.[index]?.id ?? index + 1}`;
-      if (after.kind === 'logs') return [{ parts: cells.map(nameOf), ...words }];
-      return cells.map((index) => ({
-        parts: [nameOf(index)],
-        before: describeChangedCell(before, old, index),
-        after: describeChangedCell(after, now, index),
+      if (!oldPart || !newPart) return [{ parts: newPart ? [id] : [], ...descriptions }];
+      if (list === 'zones' && differsOnlyIn('nodes', oldPart, newPart))
+        return [{ parts: findAddedNodes(oldPart, newPart), ...descriptions }];
+      if (!isTableOrLogs(after) || !differsOnlyIn('cells', oldPart, newPart)) return [{ parts: [id], ...descriptions }];
+      const changedIndexes = findChangedCells(oldPart, newPart);
+      const getCellId = (index: number): string => `${id}.${after.columns?.[index]?.id ?? index + 1}`;
+      if (after.kind === 'logs') return [{ parts: changedIndexes.map(getCellId), ...descriptions }];
+      return changedIndexes.map((index) => ({
+        parts: [getCellId(index)],
+        before: describeChangedCell(before, oldPart, index),
+        after: describeChangedCell(after, newPart, index),
       }));
     });
   });
 }
 
-const partsById = (picture: Picture, list: string): ReadonlyMap<string, PicturePart> =>
+const indexPartsById = (picture: Picture, list: string): ReadonlyMap<string, PicturePart> =>
   new Map((getPartLists(picture).get(list) ?? []).map((part) => [getPicturePartId(list, part) ?? '', part]));
 
-const differsOnlyIn = (key: string, old: PicturePart, now: PicturePart): boolean =>
-  isDeepStrictEqual({ ...old, [key]: null }, { ...now, [key]: null });
+const differsOnlyIn = (key: string, oldPart: PicturePart, newPart: PicturePart): boolean =>
+  isDeepStrictEqual({ ...oldPart, [key]: null }, { ...newPart, [key]: null });
 
-const newMembers = (old: PicturePart, now: PicturePart): readonly string[] =>
-  (now['nodes'] as string[]).filter((id) => !(old['nodes'] as string[]).includes(id));
+const findAddedNodes = (oldPart: PicturePart, newPart: PicturePart): readonly string[] =>
+  (newPart['nodes'] as string[]).filter((id) => !(oldPart['nodes'] as string[]).includes(id));
 
-function changedCells(old: PicturePart, now: PicturePart): readonly number[] {
-  const olds = old['cells'] as unknown[];
-  const news = now['cells'] as unknown[];
-  const indexes = Array.from({ length: Math.max(olds.length, news.length) }, (_, index) => index);
-  return indexes.filter((index) => !isDeepStrictEqual(olds[index], news[index]));
+function findChangedCells(oldPart: PicturePart, newPart: PicturePart): readonly number[] {
+  const oldCells = oldPart['cells'] as unknown[];
+  const newCells = newPart['cells'] as unknown[];
+  const indexes = Array.from({ length: Math.max(oldCells.length, newCells.length) }, (_, index) => index);
+  return indexes.filter((index) => !isDeepStrictEqual(oldCells[index], newCells[index]));
 }

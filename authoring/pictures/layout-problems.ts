@@ -1,4 +1,4 @@
-/** Lays a picture out as a phone would, and says what the screen would show to be broken. */
+/** Lays out a picture at phone widths, and reports anything that would look broken on screen. */
 import type { Point } from '#content/figures/drawing.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { PointTarget } from '#content/lessons/step.ts';
@@ -16,7 +16,7 @@ import { MIN_TAP_TARGET_PX, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictu
 import { layOutTable } from '#view/figures/pictures/table-layout.ts';
 import { quoteValue } from '#authoring/parse/describe-schema.ts';
 
-const ADVICE: Readonly<Record<string, string>> = {
+const ADVICE_BY_KIND: Readonly<Record<string, string>> = {
   sequence: 'Shorten the words, or use fewer lanes.',
   timeline: 'Shorten the words, or move one of the parts to a row of its own.',
   bars: 'Shorten the words.',
@@ -24,66 +24,66 @@ const ADVICE: Readonly<Record<string, string>> = {
   network: 'Shorten the words, or give the nodes other “places”.',
 };
 
-/** `states` are all that the picture can turn into. */
+/** `states` lists every version of the picture that the step can show. */
 export function findLayoutProblems(
   picture: StepPicture,
   states: readonly StepPicture[],
   targets: readonly PointTarget[],
 ): readonly string[] {
-  if (isTableOrLogs(picture)) return tableFlaws(picture, states as readonly TableOrLogsPicture[], targets);
+  if (isTableOrLogs(picture)) return findTableFlaws(picture, states as readonly TableOrLogsPicture[], targets);
   const flaws = [DEFAULT_PICTURE_WIDTH_PX, NARROW_PICTURE_WIDTH_PX].flatMap((widthPx) =>
-    canvasFlaws(picture, states, targets, widthPx),
+    findCanvasFlaws(picture, states, targets, widthPx),
   );
   return [...new Set(flaws)];
 }
 
-function tableFlaws(
+function findTableFlaws(
   picture: TableOrLogsPicture,
   states: readonly TableOrLogsPicture[],
   targets: readonly PointTarget[],
 ): readonly string[] {
   const { minWidthPx } = layOutTable(picture, states, 0, targets);
   if (minWidthPx <= NARROW_PICTURE_WIDTH_PX) return [];
-  const cause =
+  const targetsNote =
     minWidthPx > layOutTable(picture, states, 0, []).minWidthPx ? ` with targets of ${MIN_TAP_TARGET_PX} px` : '';
   return [
-    `the table needs ${Math.ceil(minWidthPx)} px${cause}, and a small phone has ${NARROW_PICTURE_WIDTH_PX}. Shorten its longest words, or use fewer columns.`,
+    `the table needs ${Math.ceil(minWidthPx)} px${targetsNote}, and a small phone has ${NARROW_PICTURE_WIDTH_PX}. Shorten its longest words, or use fewer columns.`,
   ];
 }
 
-function canvasFlaws(
+function findCanvasFlaws(
   picture: DrawablePicture,
   states: readonly StepPicture[],
   targets: readonly PointTarget[],
   widthPx: number,
 ): readonly string[] {
-  const canvas = layOutPicture(picture, states, targets, widthPx);
-  const advice = ADVICE[picture.kind ?? ''] ?? 'Move it, or give the picture a “kind”, which places its parts.';
+  const layout = layOutPicture(picture, states, targets, widthPx);
+  const advice = ADVICE_BY_KIND[picture.kind ?? ''] ?? 'Move it, or give the picture a “kind”, which places its parts.';
   return [
-    ...findSceneCollisions(canvas).map(({ shape, other }) =>
+    ...findSceneCollisions(layout).map(({ shape, other }) =>
       other ? `${shape.name} and ${other.name} collide. ${advice}` : `${shape.name} leaves the picture. ${advice}`,
     ),
-    ...(picture.kind === 'network' ? networkFlaws(canvas, picture.zones ?? []) : []),
-    ...findCrowdedTargets(canvas, targets).map(
+    ...(picture.kind === 'network' ? findNetworkFlaws(layout, picture.zones ?? []) : []),
+    ...findCrowdedTargets(layout, targets).map(
       ({ shape, other }) =>
         `the targets ${shape.name} and ${other?.name} are too close for each to have ${MIN_TAP_TARGET_PX} px. Choose parts that stand further apart, or ask with “choose”.`,
     ),
   ];
 }
 
-function networkFlaws(
-  canvas: PictureLayout,
+function findNetworkFlaws(
+  layout: PictureLayout,
   zones: readonly { id: string; nodes: readonly string[] }[],
 ): readonly string[] {
-  const { nodes = [], wires = [] } = canvas.scene;
-  const areaOf = (id: string) => canvas.areaOf({ id, name: id });
+  const { nodes = [], wires = [] } = layout.scene;
+  const getArea = (id: string) => layout.areaOf({ id, name: id });
   return nodes.flatMap(({ id, at }) => [
     ...wires
-      .filter(({ from, to }) => typeof from !== 'string' && typeof to !== 'string' && passes(from, to, at))
+      .filter(({ from, to }) => typeof from !== 'string' && typeof to !== 'string' && passesNear(from, to, at))
       .map(() => `a wire runs through the node ${quoteValue(id)}. Give the nodes other “places”.`),
     ...zones
       .filter((zone) => {
-        const area = areaOf(zone.id);
+        const area = getArea(zone.id);
         return area && !zone.nodes.includes(id) && areasOverlap(area, { at, size: [20, 20] });
       })
       .map(
@@ -93,10 +93,11 @@ function networkFlaws(
   ]);
 }
 
-/** Whether a line comes close to a point somewhere between its ends. */
-function passes([fromX, fromY]: Point, [toX, toY]: Point, [x, y]: Point): boolean {
-  const across = toX - fromX;
-  const down = toY - fromY;
-  const share = ((x - fromX) * across + (y - fromY) * down) / (across ** 2 + down ** 2);
-  return share > 0 && share < 1 && Math.hypot(fromX + share * across - x, fromY + share * down - y) < 15;
+/** Whether a line segment passes within 15 px of a point, somewhere between its ends. */
+function passesNear([fromX, fromY]: Point, [toX, toY]: Point, [x, y]: Point): boolean {
+  const dx = toX - fromX;
+  const dy = toY - fromY;
+  // How far along the segment the closest point is, from 0 at its start to 1 at its end.
+  const fraction = ((x - fromX) * dx + (y - fromY) * dy) / (dx ** 2 + dy ** 2);
+  return fraction > 0 && fraction < 1 && Math.hypot(fromX + fraction * dx - x, fromY + fraction * dy - y) < 15;
 }

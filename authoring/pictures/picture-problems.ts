@@ -1,4 +1,6 @@
-/** All that is wrong with the picture of a step, in each of its states. The content check and the preview both ask here. */
+/**
+ * Finds every problem with a step's picture, in each of its states. Both the content check and the preview use this.
+ */
 import { getActionRules } from '#content/actions/actions.ts';
 import { applyPictureChange, isStructuredPicture } from '#content/figures/picture-changes.ts';
 import type { PictureChange, StepPicture } from '#content/figures/picture.ts';
@@ -12,127 +14,137 @@ import { findSemanticErrors, checkShortRows } from './semantic-errors.ts';
 import { findLayoutProblems } from './layout-problems.ts';
 import { salvagePicture, removeContradictoryParts } from './salvage-picture.ts';
 
-/** A fault that a picture takes over from the one that it is based on is listed only for that one. */
+/** A problem that a picture inherits from the one that it's `basedOn` is only listed for that base picture. */
 export interface PictureProblems {
-  /** What makes no sense, such as a change of a part that is not there. */
+  /** Logical errors, such as a change to a part that doesn't exist. */
   readonly errors: readonly string[];
-  /** The rows of a table that lack cells. */
+  /** Messages about table rows that have too few cells. */
   readonly shortRows: readonly string[];
-  /** What would look broken on the screen, among the parts that make sense. */
+  /** Layout problems among the valid parts, which would look broken on screen. */
   readonly flaws: readonly string[];
+  /** Whether the picture is positioned in pixels, rather than laid out automatically from its `kind`. */
   readonly isInPixels: boolean;
-  /** Whether it has no errors, neither of its own nor from the picture that it is based on. */
+  /** Whether the picture has no errors, including inherited ones. */
   readonly canBeDrawn: boolean;
 }
 
-const SOUND: PictureProblems = { errors: [], shortRows: [], flaws: [], isInPixels: false, canBeDrawn: true };
+const NO_PROBLEMS: PictureProblems = { errors: [], shortRows: [], flaws: [], isInPixels: false, canBeDrawn: true };
 
 export function findPictureProblems(steps: readonly Step[], step: Step): PictureProblems {
-  const { errors, shortRows, flaws, isInPixels, canBeDrawn } = allFaults(steps, step);
-  const base = baseOf(steps, step);
-  const isFaultless = errors.length + shortRows.length + flaws.length === 0;
-  const inherited = base && !isFaultless ? allFaults(steps, base) : SOUND;
-  const own = (reasons: readonly string[], known: readonly string[]): readonly string[] =>
-    [...new Set(reasons)].filter((reason) => !known.includes(reason));
+  const { errors, shortRows, flaws, isInPixels, canBeDrawn } = findOwnAndInheritedProblems(steps, step);
+  const baseStep = findBaseStep(steps, step);
+  const hasNoProblems = errors.length + shortRows.length + flaws.length === 0;
+  const inherited = baseStep && !hasNoProblems ? findOwnAndInheritedProblems(steps, baseStep) : NO_PROBLEMS;
+  const excludeInherited = (reasons: readonly string[], inheritedReasons: readonly string[]): readonly string[] =>
+    [...new Set(reasons)].filter((reason) => !inheritedReasons.includes(reason));
   return {
-    errors: own(errors, inherited.errors),
-    shortRows: own(shortRows, inherited.shortRows),
-    flaws: own(flaws, inherited.flaws),
+    errors: excludeInherited(errors, inherited.errors),
+    shortRows: excludeInherited(shortRows, inherited.shortRows),
+    flaws: excludeInherited(flaws, inherited.flaws),
     isInPixels,
     canBeDrawn,
   };
 }
 
-function allFaults(steps: readonly Step[], step: Step): PictureProblems {
-  const opening = buildOpeningPicture(steps, step);
-  if (!opening) return SOUND;
-  const isInPixels = !isStructuredPicture(opening);
-  // Without the picture that it is based on, all the parts that a picture changes would seem to be missing.
-  if (hasLostBase(steps, step)) return { ...SOUND, errors: baseErrors(steps, step), isInPixels, canBeDrawn: false };
-  const first = salvagePicture(opening);
-  if (!first) return { ...SOUND, errors: baseErrors(steps, step), canBeDrawn: false };
-  const later = listPictureStates(first, step).filter((state) => state !== first);
-  const states = [first, ...later.flatMap((state) => salvagePicture(state) ?? [])];
-  const withKind = states.filter(isStructuredPicture);
-  const drawable = states.flatMap((state) => removeContradictoryParts(state, withKind) ?? []);
-  const targets = targetsOf(step).map((target) => ({
+function findOwnAndInheritedProblems(steps: readonly Step[], step: Step): PictureProblems {
+  const openingPicture = buildOpeningPicture(steps, step);
+  if (!openingPicture) return NO_PROBLEMS;
+  const isInPixels = !isStructuredPicture(openingPicture);
+  // Stop here if the base picture is missing, or else every part that this picture changes would be reported as missing
+  // too.
+  if (hasMissingBase(steps, step))
+    return { ...NO_PROBLEMS, errors: findBaseErrors(steps, step), isInPixels, canBeDrawn: false };
+  const initialState = salvagePicture(openingPicture);
+  if (!initialState) return { ...NO_PROBLEMS, errors: findBaseErrors(steps, step), canBeDrawn: false };
+  const laterStates = listPictureStates(initialState, step).filter((state) => state !== initialState);
+  const states = [initialState, ...laterStates.flatMap((state) => salvagePicture(state) ?? [])];
+  const structuredStates = states.filter(isStructuredPicture);
+  const drawableStates = states.flatMap((state) => removeContradictoryParts(state, structuredStates) ?? []);
+  const checkedTargets = getStepTargets(step).map((target) => ({
     target,
-    errors: targetErrors(first, target, drawable[0] === first),
+    errors: findTargetErrors(initialState, target, drawableStates[0] === initialState),
   }));
   const errors = [
-    ...baseErrors(steps, step),
-    ...errorsOfChanges(first, step),
-    ...withKind.flatMap((state) => findSemanticErrors(state, withKind)),
-    ...targets.flatMap((each) => each.errors),
+    ...findBaseErrors(steps, step),
+    ...findStepChangeErrors(initialState, step),
+    ...structuredStates.flatMap((state) => findSemanticErrors(state, structuredStates)),
+    ...checkedTargets.flatMap((checkedTarget) => checkedTarget.errors),
   ];
-  const soundTargets = targets.flatMap((each) => (each.errors.length === 0 ? [each.target] : []));
+  const validTargets = checkedTargets.flatMap((checkedTarget) =>
+    checkedTarget.errors.length === 0 ? [checkedTarget.target] : [],
+  );
   return {
     errors,
     shortRows: states.flatMap(checkShortRows),
-    // The parts of a picture in pixels cannot be told apart in this way, so it is laid out only if all make sense.
+    // We can't separate the valid and invalid parts of a pixel picture, so its layout is only checked if it has no
+    // errors.
     flaws:
       isInPixels && errors.length > 0
         ? []
-        : drawable.flatMap((state) => findLayoutProblems(state, drawable, soundTargets)),
+        : drawableStates.flatMap((state) => findLayoutProblems(state, drawableStates, validTargets)),
     isInPixels,
     canBeDrawn: errors.length === 0,
   };
 }
 
-const targetsOf = ({ ask }: Step): readonly PointTarget[] => (ask && getActionRules(ask).targets?.(ask)) ?? [];
+const getStepTargets = ({ ask }: Step): readonly PointTarget[] => (ask && getActionRules(ask).targets?.(ask)) ?? [];
 
-const baseIdOf = ({ picture }: Step): string | undefined =>
+const getBaseStepId = ({ picture }: Step): string | undefined =>
   picture && !isStructuredPicture(picture) ? picture.basedOn : undefined;
 
-const baseOf = (steps: readonly Step[], step: Step): Step | undefined =>
-  steps.slice(0, steps.indexOf(step)).find(({ id, picture }) => picture && id === baseIdOf(step));
+const findBaseStep = (steps: readonly Step[], step: Step): Step | undefined =>
+  steps.slice(0, steps.indexOf(step)).find(({ id, picture }) => picture && id === getBaseStepId(step));
 
-function hasLostBase(steps: readonly Step[], step: Step): boolean {
-  const base = baseOf(steps, step);
-  return base ? hasLostBase(steps, base) : baseIdOf(step) !== undefined;
+function hasMissingBase(steps: readonly Step[], step: Step): boolean {
+  const baseStep = findBaseStep(steps, step);
+  return baseStep ? hasMissingBase(steps, baseStep) : getBaseStepId(step) !== undefined;
 }
 
-function baseErrors(steps: readonly Step[], step: Step): readonly string[] {
+/** Checks that the base picture exists, and that this picture's changes to it are valid. */
+function findBaseErrors(steps: readonly Step[], step: Step): readonly string[] {
   const { picture } = step;
   if (!picture || isStructuredPicture(picture)) return [];
-  const base = baseOf(steps, step);
-  if (!base) {
+  const baseStep = findBaseStep(steps, step);
+  if (!baseStep) {
     return picture.basedOn
       ? [`no earlier step ${picture.basedOn} has a picture`]
       : findPictureChangeErrors({ meaning: '' }, picture);
   }
-  const before = hasLostBase(steps, base) ? undefined : buildOpeningPicture(steps, base);
-  const readable = before && salvagePicture(before);
-  return readable ? findPictureChangeErrors(readable, picture) : [];
+  const basePicture = hasMissingBase(steps, baseStep) ? undefined : buildOpeningPicture(steps, baseStep);
+  const salvagedBase = basePicture && salvagePicture(basePicture);
+  return salvagedBase ? findPictureChangeErrors(salvagedBase, picture) : [];
 }
 
-function errorsOfChanges(opening: StepPicture, { ask, after }: Step): readonly string[] {
-  const named = (before: StepPicture, change: PictureChange): readonly string[] =>
+/** Checks the changes that the step's action makes to the picture, and the step's `after`. */
+function findStepChangeErrors(openingPicture: StepPicture, { ask, after }: Step): readonly string[] {
+  const checkChange = (before: StepPicture, change: PictureChange): readonly string[] =>
     findPictureChangeErrors(before, change).map((error) =>
       isStructuredPicture(before) ? `in the change ${quoteValue(change.meaning)}: ${error}` : error,
     );
   const rules = ask && getActionRules(ask);
-  const told = after && salvagePicture(applyPictureChange(opening, ask && rules?.describe(ask).change));
+  // `after` is applied on top of any change that the correct answer makes.
+  const answeredPicture =
+    after && salvagePicture(applyPictureChange(openingPicture, ask && rules?.describe(ask).change));
   return [
-    ...((ask && rules?.changes?.(ask)) ?? []).flatMap((change) => named(opening, change)),
-    ...(told ? named(told, after) : []),
+    ...((ask && rules?.changes?.(ask)) ?? []).flatMap((change) => checkChange(openingPicture, change)),
+    ...(answeredPicture ? checkChange(answeredPicture, after) : []),
   ];
 }
 
-function targetErrors(opening: StepPicture, target: PointTarget, canBeLaidOut: boolean): readonly string[] {
+function findTargetErrors(openingPicture: StepPicture, target: PointTarget, canBeLaidOut: boolean): readonly string[] {
   const { id, at, size, label } = target;
   const isDrawn = () =>
     !canBeLaidOut ||
-    isTableOrLogs(opening) ||
-    layOutPicture(opening, [opening], [], DEFAULT_PICTURE_WIDTH_PX).areaOf(target) !== undefined;
-  if (!isStructuredPicture(opening)) return isDrawn() ? [] : [`the target ${id} is no node and has no place`];
+    isTableOrLogs(openingPicture) ||
+    layOutPicture(openingPicture, [openingPicture], [], DEFAULT_PICTURE_WIDTH_PX).areaOf(target) !== undefined;
+  if (!isStructuredPicture(openingPicture)) return isDrawn() ? [] : [`the target ${id} is no node and has no place`];
   if (at ?? size ?? label) {
     return [
       `the target ${quoteValue(id)} is a part of the picture, so it has no “at”, “size” or “label”. For answers that are only words, use “choose”.`,
     ];
   }
-  const unknown = checkPartReference(opening, getTargetPartId(target));
-  if (unknown.length > 0) return unknown.map((error) => `for the target ${quoteValue(id)}, ${error}`);
+  const referenceErrors = checkPartReference(openingPicture, getTargetPartId(target));
+  if (referenceErrors.length > 0) return referenceErrors.map((error) => `for the target ${quoteValue(id)}, ${error}`);
   return isDrawn()
     ? []
     : [`the target ${quoteValue(id)} names ${quoteValue(getTargetPartId(target))}, which cannot be tapped`];

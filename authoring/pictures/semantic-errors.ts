@@ -1,145 +1,164 @@
-/** Finds the parts of a picture that contradict each other, such as a wire to a node that is not there. */
+/** Finds the parts of a picture that contradict each other, such as a wire to a node that doesn't exist. */
 import { formatCount } from '#base/plural.ts';
 import type { Picture, PictureOf, StepPicture } from '#content/figures/picture.ts';
 import { parseRowIds } from '#view/figures/pictures/network-positions.ts';
 import { quoteValue } from '#authoring/parse/describe-schema.ts';
 import { listPicturePartIds, describeUnknownName } from './change-errors.ts';
 
-type Named = readonly { readonly id?: string | undefined }[];
+type PartsWithIds = readonly { readonly id?: string | undefined }[];
 
-const unless = (isSound: boolean, reason: string): readonly string[] => (isSound ? [] : [reason]);
+const errorUnless = (isValid: boolean, reason: string): readonly string[] => (isValid ? [] : [reason]);
 
-function lacking(names: readonly (string | undefined)[], parts: Named, noun: string): readonly string[] {
-  const known = parts.flatMap(({ id }) => id ?? []);
+function checkIdsExist(names: readonly (string | undefined)[], parts: PartsWithIds, noun: string): readonly string[] {
+  const validIds = parts.flatMap(({ id }) => id ?? []);
   return names.flatMap((name) =>
-    name === undefined || known.includes(name) ? [] : describeUnknownName(name, known, noun),
+    name === undefined || validIds.includes(name) ? [] : describeUnknownName(name, validIds, noun),
   );
 }
 
-/** `states` are all that the picture can turn into. */
+/** `states` lists every version of the picture that the step can show. */
 export function findSemanticErrors(picture: Picture, states: readonly Picture[]): readonly string[] {
   const ids = listPicturePartIds(picture);
-  const repeated = ids.filter((id, index) => ids.indexOf(id) < index);
-  return [...repeated.map((id) => `two parts have the id ${quoteValue(id)}`), ...errorsOfKind(picture, states)];
+  const duplicateIds = ids.filter((id, index) => ids.indexOf(id) < index);
+  return [
+    ...duplicateIds.map((id) => `two parts have the id ${quoteValue(id)}`),
+    ...findKindSpecificErrors(picture, states),
+  ];
 }
 
-function errorsOfKind(picture: Picture, states: readonly Picture[]): readonly string[] {
+function findKindSpecificErrors(picture: Picture, states: readonly Picture[]): readonly string[] {
   switch (picture.kind) {
     case 'table':
     case 'logs':
-      return tableErrors(picture);
+      return findTableErrors(picture);
     case 'sequence':
-      return sequenceErrors(picture);
+      return findSequenceErrors(picture);
     case 'timeline':
-      return timelineErrors(picture);
+      return findTimelineErrors(picture);
     case 'network':
-      return networkErrors(picture, states as readonly PictureOf<'network'>[]);
+      return findNetworkErrors(picture, states as readonly PictureOf<'network'>[]);
     case 'bars':
-      return scaleErrors(
+      return findScaleErrors(
         picture.bars.map(({ value }) => value),
         picture,
       );
     case 'chart':
       return [
-        ...scaleErrors(
+        ...findScaleErrors(
           picture.series.flatMap(({ values }) => values),
           picture,
         ),
-        ...unless(picture.series.filter(({ isLine }) => !isLine).length <= 1, 'give all but one series “isLine”'),
+        ...errorUnless(picture.series.filter(({ isLine }) => !isLine).length <= 1, 'give all but one series “isLine”'),
       ];
   }
 }
 
-function tableErrors({ columns, rows }: PictureOf<'table' | 'logs'>): readonly string[] {
-  const most = columns?.length ?? Infinity;
+function findTableErrors({ columns, rows }: PictureOf<'table' | 'logs'>): readonly string[] {
+  const maxCells = columns?.length ?? Infinity;
   return rows.flatMap(({ id, cells }) =>
-    unless(cells.length <= most, `the row ${quoteValue(id)} ${describeCellCountMismatch(cells.length, most)}`),
+    errorUnless(
+      cells.length <= maxCells,
+      `the row ${quoteValue(id)} ${describeCellCountMismatch(cells.length, maxCells)}`,
+    ),
   );
 }
 
-/** The rows of a table that lack cells. A log may be shorter than its headings, because that is how it lags behind. */
+/**
+ * Reports table rows that have too few cells. A log can be shorter than its headings, because that shows it lagging
+ * behind.
+ */
 export function checkShortRows(picture: StepPicture): readonly string[] {
   if (picture.kind !== 'table') return [];
-  const { length } = picture.columns;
+  const { length: columnCount } = picture.columns;
   return picture.rows.flatMap(({ id, cells }) =>
-    unless(cells.length >= length, `the row ${quoteValue(id)} ${describeCellCountMismatch(cells.length, length)}`),
+    errorUnless(
+      cells.length >= columnCount,
+      `the row ${quoteValue(id)} ${describeCellCountMismatch(cells.length, columnCount)}`,
+    ),
   );
 }
 
-/** It continues “the row”. */
-export function describeCellCountMismatch(cells: number, columns: number): string {
-  const has = `has ${formatCount(cells, 'cell', 'cells')}, but there ${columns === 1 ? 'is' : 'are'}`;
-  const wanted = formatCount(columns, 'column', 'columns');
-  return cells > columns
-    ? `${has} only ${wanted}`
-    : `${has} ${wanted}. Write “–” into a cell that has nothing to show.`;
+/** Returns a phrase that completes “the row …”. */
+export function describeCellCountMismatch(cellCount: number, columnCount: number): string {
+  const prefix = `has ${formatCount(cellCount, 'cell', 'cells')}, but there ${columnCount === 1 ? 'is' : 'are'}`;
+  const columnCountText = formatCount(columnCount, 'column', 'columns');
+  return cellCount > columnCount
+    ? `${prefix} only ${columnCountText}`
+    : `${prefix} ${columnCountText}. Write “–” into a cell that has nothing to show.`;
 }
 
-function sequenceErrors({ lanes, events }: PictureOf<'sequence'>): readonly string[] {
+function findSequenceErrors({ lanes, events }: PictureOf<'sequence'>): readonly string[] {
   return events.flatMap(({ from, to, at, label, state, arrivesAfter, until, hasCrown }, index) => {
     const isMessage = from !== undefined || to !== undefined;
-    const event = `the event ${quoteValue(label)}`;
+    const eventName = `the event ${quoteValue(label)}`;
     return [
-      ...lacking([from, to, at], lanes, 'lane'),
-      ...lacking([arrivesAfter, until], events.slice(index + 1), 'later event'),
-      ...unless(
+      ...checkIdsExist([from, to, at], lanes, 'lane'),
+      ...checkIdsExist([arrivesAfter, until], events.slice(index + 1), 'later event'),
+      ...errorUnless(
         !isMessage || (from !== undefined && to !== undefined && from !== to && at === undefined),
-        `${event} needs either two different lanes in “from” and “to”, or one in “at”`,
+        `${eventName} needs either two different lanes in “from” and “to”, or one in “at”`,
       ),
-      ...unless(state !== 'down' || at !== undefined, `${event} needs “at” to say which lane is down`),
-      ...unless(!(until ?? hasCrown) || at !== undefined, `${event} needs “at” to last or to have a crown`),
-      ...unless(
+      ...errorUnless(state !== 'down' || at !== undefined, `${eventName} needs “at” to say which lane is down`),
+      ...errorUnless(!(until ?? hasCrown) || at !== undefined, `${eventName} needs “at” to last or to have a crown`),
+      ...errorUnless(
         isMessage || (arrivesAfter === undefined && (state === undefined || state === 'down')),
-        `${event} is no message, so it cannot be lost or late, and no link that can be cut`,
+        `${eventName} is no message, so it cannot be lost or late, and no link that can be cut`,
       ),
     ];
   });
 }
 
-function timelineErrors({ rows, spans = [], marks = [] }: PictureOf<'timeline'>): readonly string[] {
+function findTimelineErrors({ rows, spans = [], marks = [] }: PictureOf<'timeline'>): readonly string[] {
   return [
-    ...lacking(
+    ...checkIdsExist(
       [...spans, ...marks].map(({ row }) => row),
       rows,
       'row',
     ),
-    ...spans.flatMap(({ from, to }) => unless(from <= to, `the span from ${from} to ${to} ends before it begins`)),
+    ...spans.flatMap(({ from, to }) => errorUnless(from <= to, `the span from ${from} to ${to} ends before it begins`)),
   ];
 }
 
-function networkErrors(picture: PictureOf<'network'>, states: readonly PictureOf<'network'>[]): readonly string[] {
+function findNetworkErrors(picture: PictureOf<'network'>, states: readonly PictureOf<'network'>[]): readonly string[] {
   const { places, nodes, wires = [], zones = [] } = picture;
-  const placed = Array.isArray(places) ? places.flatMap(parseRowIds).filter((id) => id !== '.') : undefined;
-  const everyNode = states.flatMap((state) => state.nodes);
-  const pairs = wires.map(({ from, to }) => [from, to].toSorted().map(quoteValue).join(' and '));
+  const placedIds = Array.isArray(places) ? places.flatMap(parseRowIds).filter((id) => id !== '.') : undefined;
+  const nodesInAnyState = states.flatMap((state) => state.nodes);
+  const wireEndPairs = wires.map(({ from, to }) => [from, to].toSorted().map(quoteValue).join(' and '));
   return [
-    ...lacking(
+    ...checkIdsExist(
       wires.flatMap(({ from, to }) => [from, to]),
       nodes,
       'node',
     ),
-    ...lacking(
+    ...checkIdsExist(
       zones.flatMap((zone) => zone.nodes),
-      everyNode,
+      nodesInAnyState,
       'node',
     ),
     ...nodes.flatMap(({ id }) =>
-      unless(
-        !placed || placed.filter((each) => each === id).length === 1,
+      errorUnless(
+        !placedIds || placedIds.filter((placedId) => placedId === id).length === 1,
         `the node ${quoteValue(id)} has to stand in “places” exactly once. The step’s picture also places the nodes that its changes add.`,
       ),
     ),
-    ...wires.flatMap(({ from, to }) => unless(from !== to, `a wire leads from ${quoteValue(from)} to itself`)),
-    ...pairs.flatMap((pair) =>
-      unless(pairs.filter((each) => each === pair).length <= 2, `more than two wires join ${pair}, so use a sequence`),
+    ...wires.flatMap(({ from, to }) => errorUnless(from !== to, `a wire leads from ${quoteValue(from)} to itself`)),
+    ...wireEndPairs.flatMap((pair) =>
+      errorUnless(
+        wireEndPairs.filter((otherPair) => otherPair === pair).length <= 2,
+        `more than two wires join ${pair}, so use a sequence`,
+      ),
     ),
   ];
 }
 
-function scaleErrors(values: readonly number[], { most, limits = [] }: PictureOf<'bars' | 'chart'>): readonly string[] {
-  const largest = Math.max(...values, ...limits.map(({ value }) => value));
-  return unless(
-    most === undefined || largest <= most,
-    `the value ${largest} is beyond “most”, so raise that or leave it out`,
+/** `most` is the top of the picture's scale. */
+function findScaleErrors(
+  values: readonly number[],
+  { most, limits = [] }: PictureOf<'bars' | 'chart'>,
+): readonly string[] {
+  const maxValue = Math.max(...values, ...limits.map(({ value }) => value));
+  return errorUnless(
+    most === undefined || maxValue <= most,
+    `the value ${maxValue} is beyond “most”, so raise that or leave it out`,
   );
 }

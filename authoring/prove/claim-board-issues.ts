@@ -9,20 +9,24 @@ import { resolveNearMissPath } from '#simulation/puzzles/round-paths.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { markAsFlaw, type ContentIssue, type Located, issueIf } from '../issue.ts';
 
-/** The try of a claim must fail, and the facts that the claim names must be on the board where the try ends. */
+/**
+ * Checks the board that's shown when a player claims that a round is impossible. The round's example attempt
+ * (`nearMiss`) must fail, and the facts that the claim refers to must be on the board at the end of that attempt.
+ */
 export function checkClaimBoard(
   round: Located<Round>,
   claim: Claim,
   game: Game,
-  hides: readonly string[] | undefined,
+  hiddenFacts: readonly string[] | undefined,
 ): readonly ContentIssue[] {
-  // This is the board of `claimBoard`, without the random games that tell the stage how much room it needs.
+  // This builds the same board as `buildClaimBoard`, but skips the random games that measure how much space the stage
+  // needs.
   const { replay } = replayAll(game.system, resolveNearMissPath(game, round.value));
-  const { state: last } = buildFinalBoard(game, replay, claim.evidence);
-  const state = { ...last, messages: last.messages.filter(({ isIdle }) => !isIdle) };
-  const scenery = buildScenery([{ board: game.board(replay.states[0]) }], claim.hides ?? hides);
+  const { state: finalState } = buildFinalBoard(game, replay, claim.evidence);
+  const state = { ...finalState, messages: finalState.messages.filter(({ isIdle }) => !isIdle) };
+  const scenery = buildScenery([{ board: game.board(replay.states[0]) }], claim.hides ?? hiddenFacts);
   const targets = claim.facts ? listBoardTargets(state, scenery.hides) : [];
-  const right = targets.filter((words) => judgeClaimAnswer(claim, words).why === undefined);
+  const correctTargets = targets.filter((target) => judgeClaimAnswer(claim, target).why === undefined);
   return [
     ...issueIf(
       replay.states.some(compileCondition(round.value.goal, game)),
@@ -31,25 +35,25 @@ export function checkClaimBoard(
       'this try reaches the goal',
     ),
     ...issueIf(
-      !replay.states.every((each) => game.isWithin(each)),
+      !replay.states.every((visitedState) => game.isWithin(visitedState)),
       round,
       'nearMiss',
       'this try breaks a limit of the round',
     ),
-    ...(claim.evidence ?? []).flatMap((piece) =>
+    ...(claim.evidence ?? []).flatMap((fragment) =>
       markAsFlaw(
         issueIf(
-          !state.messages.some((message) => formatMessageEvidence(message).includes(piece)),
+          !state.messages.some((message) => formatMessageEvidence(message).includes(fragment)),
           round,
           'claim.evidence',
-          `no message of the try says “${piece}”`,
+          `no message of the try says “${fragment}”`,
         ),
       ),
     ),
-    ...(claim.facts ?? []).flatMap((entry, index) =>
+    ...(claim.facts ?? []).flatMap((fact, index) =>
       markAsFlaw(
         issueIf(
-          !targets.some((words) => findClaimFact(claim, words) === entry),
+          !targets.some((target) => findClaimFact(claim, target) === fact),
           round,
           `claim.facts[${index}].says`,
           `it is not the first entry that fits any target; the targets: ${targets.join('; ')}`,
@@ -58,11 +62,12 @@ export function checkClaimBoard(
     ),
     ...markAsFlaw(
       issueIf(
-        // Every fair answer has to count, but a blind tap should still be a gamble.
-        right.length * 3 > targets.length * 2,
+        // Every reasonable answer has to count as correct, but a random tap should still have a fair chance of being
+        // wrong.
+        correctTargets.length * 3 > targets.length * 2,
         round,
         'claim.facts',
-        `${right.length} of the ${targets.length} targets on the board are right; at most two thirds`,
+        `${correctTargets.length} of the ${targets.length} targets on the board are right; at most two thirds`,
       ),
     ),
   ];

@@ -1,4 +1,4 @@
-/** Searches every set-up that the drills about designs can show, and tells each run in a few sentences. */
+/** Searches every configuration that the design drills can show, and describes each harmful run in a few sentences. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -16,12 +16,18 @@ import { cassandraSubject, lockSubject, postgresSubject, retrySubject } from '#s
 
 export const drillRunsPath = 'src/study/drills/designs/stored-runs.json';
 
-/** Steps that the question implies or the outcome repeats. An explanation on a phone has no room for them. */
-const routineStep =
+/**
+ * Matches steps that the question implies or the outcome repeats. They're left out so that the explanation fits on a
+ * phone.
+ */
+const ROUTINE_STEP_PATTERN =
   /^(Customer pays|Customer’s request|Shop responds|The key expires|Client 1 takes|Client 1 wakes|Client . writes|The client (commits|sends|tries))|reaches Customer$/;
 
-/** The words of the models, and what the course's core says in their place when it tells a run in one go. */
-const courseWords: readonly (readonly [RegExp, string])[] = [
+/**
+ * Rewrites the models' wording to match the course's core lessons, and joins up sentences so that a run reads as a
+ * paragraph.
+ */
+const WORDING_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/^Shop/, 'The shop'],
   [/Customer/, 'the app'],
   [/The customer has paid twice\. The/, 'The customer pays twice, because the'],
@@ -42,13 +48,13 @@ const courseWords: readonly (readonly [RegExp, string])[] = [
 ];
 
 export const searchDrillRuns = (): Readonly<Record<string, StoredRuns>> => ({
-  retry: runsOf(retryModel, retrySubject),
-  lock: runsOf(lockModel, lockSubject),
-  postgresql: runsOf(postgresqlModel, postgresSubject),
-  cassandra: runsOf(cassandraModel, cassandraSubject),
+  retry: searchSubjectRuns(retryModel, retrySubject),
+  lock: searchSubjectRuns(lockModel, lockSubject),
+  postgresql: searchSubjectRuns(postgresqlModel, postgresSubject),
+  cassandra: searchSubjectRuns(cassandraModel, cassandraSubject),
 });
 
-/** The build calls this, so that a site never goes out with drills that disagree with its models. */
+/** The build calls this, so that a site is never published with drills that disagree with its design models. */
 export function assertDrillRunsAreFresh(root: string): void {
   const stored: unknown = JSON.parse(readFileSync(join(root, drillRunsPath), 'utf8'));
   if (!isDeepStrictEqual(stored, searchDrillRuns())) {
@@ -56,44 +62,52 @@ export function assertDrillRunsAreFresh(root: string): void {
   }
 }
 
-function runsOf(model: DesignModel, subject: DrillSubject): StoredRuns {
-  const finders = listSubjectConfigs(subject).map((setUp) => {
-    const wanted = { ...subject.fixed, ...setUp };
-    const settings = completeSettings(model, wanted);
-    const isOffered = Object.entries(wanted).every(([id, value]) => (settings[id] ?? value) === value);
-    assert(isOffered, `${model.id} offers ${JSON.stringify(wanted)}`);
+function searchSubjectRuns(model: DesignModel, subject: DrillSubject): StoredRuns {
+  const finders = listSubjectConfigs(subject).map((config) => {
+    const requestedSettings = { ...subject.fixed, ...config };
+    const settings = completeSettings(model, requestedSettings);
+    const isSupported = Object.entries(requestedSettings).every(([id, value]) => (settings[id] ?? value) === value);
+    assert(isSupported, `${model.id} offers ${JSON.stringify(requestedSettings)}`);
     return createHarmFinder(model, { model: model.id, settings, ruledOut: [] });
   });
   const texts: string[] = [];
-  const indexOf = (run: string | null): number => {
+  // Each distinct description is stored once and referred to by its index. -1 means that there's no harmful run.
+  const internRun = (run: string | null): number => {
     if (run === null) return -1;
     if (!texts.includes(run)) texts.push(run);
     return texts.indexOf(run);
   };
-  const found = Object.entries(subject.threats).map(
-    ([id, threat]) => [id, finders.map((finder) => indexOf(toldRun(model, finder, threat)))] as const,
+  const runIndexesByThreat = Object.entries(subject.threats).map(
+    ([id, threat]) => [id, finders.map((finder) => internRun(findAndDescribeRun(model, finder, threat)))] as const,
   );
-  return { texts, found: Object.fromEntries(found) };
+  return { texts, found: Object.fromEntries(runIndexesByThreat) };
 }
 
-/** The run with the fewest faults. */
-function toldRun(model: DesignModel, finder: HarmFinder, { question, faults }: SubjectThreat): string | null {
-  const kind = model.faults.find((one) => one === faults?.[0]);
-  assert(faults === undefined || kind !== undefined, `${model.id} has the fault ${faults?.[0]}`);
-  for (let count = 0; count <= (faults?.[1] ?? 0); count++) {
-    const moves = finder.find(question, 'servers', count, kind);
-    if (moves !== null) return told(finder.searches[question] as AnyHarmSearch, moves);
+/** Describes the harmful run with the fewest faults, or returns `null` if there is none. */
+function findAndDescribeRun(
+  model: DesignModel,
+  finder: HarmFinder,
+  { question, faults }: SubjectThreat,
+): string | null {
+  const faultKind = model.faults.find((fault) => fault === faults?.[0]);
+  assert(faults === undefined || faultKind !== undefined, `${model.id} has the fault ${faults?.[0]}`);
+  for (let faultCount = 0; faultCount <= (faults?.[1] ?? 0); faultCount++) {
+    const moves = finder.find(question, 'servers', faultCount, faultKind);
+    if (moves !== null) return describeRun(finder.searches[question] as AnyHarmSearch, moves);
   }
   return null;
 }
 
-function told({ system, outcome }: AnyHarmSearch, moves: readonly unknown[]): string {
+function describeRun({ system, outcome }: AnyHarmSearch, moves: readonly unknown[]): string {
   let state: unknown = system.init();
-  const steps = moves.flatMap((move) => {
+  const sentences = moves.flatMap((move) => {
     const before = state;
     state = system.apply(before, move);
     const sentence = system.sentence(move, before);
-    return system.faultOf(move, before) === null && routineStep.test(sentence) ? [] : [`${sentence}.`];
+    return system.faultOf(move, before) === null && ROUTINE_STEP_PATTERN.test(sentence) ? [] : [`${sentence}.`];
   });
-  return courseWords.reduce((text, [word, said]) => text.replace(word, said), [...steps, outcome(state)].join(' '));
+  return WORDING_REPLACEMENTS.reduce(
+    (text, [pattern, replacement]) => text.replace(pattern, replacement),
+    [...sentences, outcome(state)].join(' '),
+  );
 }

@@ -1,6 +1,7 @@
 /**
- * A search that finds no harm proves nothing if its bounds are so tight that nothing can happen. So every proof comes
- * with two runs within the same bounds: in one the protocol does its job, and in the other a weakened version breaks.
+ * A search that finds no violation proves nothing if its bounds are so tight that nothing can happen. So every proof
+ * comes with two runs within the same bounds: one in which the protocol does its job, and one in which a weakened
+ * version of it breaks an invariant.
  */
 import { isSameMove, listMovesWithinBounds, fuzzForGoal } from '#simulation/lab/fuzz-run.ts';
 import type { CatalogEntry, ProtocolExample, ObservedValue } from '#simulation/protocols/kit/catalog-entry.ts';
@@ -17,22 +18,23 @@ type AnyExample = ProtocolExample<AnyProtocol>;
 type AnyWorld = World<AnyProtocol>;
 type Goal = (world: AnyWorld) => boolean;
 
-/** An example whose invariants are said to hold, and the entry and variation that it was made from. */
+/** An example whose invariants are claimed to hold, with the catalog entry and variation that it was built from. */
 export interface SafetyClaim {
   readonly entry: CatalogEntry;
   readonly variation: ExampleVariation;
   readonly example: AnyExample;
 }
 
-/** Runs are written as the indexes of their moves, with spaces between them. What was not found is `null`. */
+/** Each run is serialised as a space-separated list of move indexes. A field is `null` if no such run was found. */
 export interface ProofEvidence {
   readonly goodRun: string | null;
+  /** A run that breaks an invariant when the protocol's `rule` is turned off. */
   readonly weakened: { readonly rule: string; readonly run: string } | null;
 }
 
-/** Random walks find most runs much sooner than a search does, so they come first. */
-const WALKS = 150;
-const MOST_WORLDS = 60_000;
+/** Random walks find most runs much faster than an exhaustive search, so they're tried first. */
+const MAX_RANDOM_WALKS = 150;
+const MAX_SEARCH_WORLDS = 60_000;
 
 export const createViolationTest =
   ({ invariants }: AnyExample): Goal =>
@@ -40,10 +42,10 @@ export const createViolationTest =
     brokenInvariant(invariants, world) !== null;
 
 /**
- * What counts as a good outcome where `hasSettled` will not do, because it expects the requests of the usual example or
- * more time than a search allows. Each names an observation and the value that it must have.
+ * Defines a good outcome for the protocols where `hasSettled` doesn't work, because it expects the default example's
+ * requests or needs more time than a search allows. Each entry is an observation and the value that it must have.
  */
-const goodOutcomes: Readonly<Record<string, readonly [observation: string, value: ObservedValue]>> = {
+const GOOD_OUTCOME_OVERRIDES: Readonly<Record<string, readonly [observation: string, value: ObservedValue]>> = {
   'busy-server': ['customersServed', 1],
   'etcd-watch': ['upToDate', true],
   'last-writer-wins': ['replicasAgree', true],
@@ -53,10 +55,13 @@ const goodOutcomes: Readonly<Record<string, readonly [observation: string, value
   'version-vectors': ['replicasAgree', true],
 };
 
-/** Every request has been made, all nodes are up, and the protocol has done its job, which has changed something. */
-function isGood({ entry, example: { config, hasSettled } }: SafetyClaim): Goal {
-  const start = JSON.stringify(initialWorld(config).nodes.map(stateOf));
-  const outcome = goodOutcomes[entry.id];
+/**
+ * In a good outcome, every request has been made, all nodes are up, the protocol has done its job, and some node's
+ * state has changed.
+ */
+function createGoodOutcomeTest({ entry, example: { config, hasSettled } }: SafetyClaim): Goal {
+  const initialStateJson = JSON.stringify(initialWorld(config).nodes.map(getNodeState));
+  const outcome = GOOD_OUTCOME_OVERRIDES[entry.id];
   const isDone: Goal = outcome
     ? (world) => entry.observations?.[outcome[0]]?.(world) === outcome[1]
     : (world) => world.waiting.every((operation) => operation === null) && hasSettled(world);
@@ -64,10 +69,10 @@ function isGood({ entry, example: { config, hasSettled } }: SafetyClaim): Goal {
     config.requests.every((requests, node) => world.requestsMade[node] === requests.length) &&
     world.nodes.every(({ status }) => status === 'up') &&
     isDone(world) &&
-    JSON.stringify(world.nodes.map(stateOf)) !== start;
+    JSON.stringify(world.nodes.map(getNodeState)) !== initialStateJson;
 }
 
-const stateOf = ({ durable, volatile }: AnyWorld['nodes'][number]): unknown => [durable, volatile];
+const getNodeState = ({ durable, volatile }: AnyWorld['nodes'][number]): unknown => [durable, volatile];
 
 export const searchExample = (example: AnyExample, isGoal: Goal, limit: number): SearchResult<Move<AnyProtocol>> =>
   search(systemOf(example.config, example.within), isGoal, {
@@ -75,68 +80,74 @@ export const searchExample = (example: AnyExample, isGoal: Goal, limit: number):
     ...(example.withoutIdlePackets && { representative: example.withoutIdlePackets }),
   });
 
-/** The claim's own nodes, requests, faults and bounds, with a protocol that lacks a rule. `null` if that needs other nodes. */
-function weakenedExample({ entry, variation, example }: SafetyClaim, rule: string): AnyExample | null {
-  const weak = buildExample(entry, { ...variation, broken: rule });
-  if (!weak.ok || weak.value.config.size !== example.config.size) return null;
-  const { withoutIdlePackets = (world: AnyWorld) => world, invariants, config } = weak.value;
+/**
+ * Turns off one of the protocol's rules, but keeps the claim's nodes, requests, faults and bounds. Returns `null` if
+ * that version can't be built with the same number of nodes.
+ */
+function buildWeakenedExample({ entry, variation, example }: SafetyClaim, rule: string): AnyExample | null {
+  const variant = buildExample(entry, { ...variation, broken: rule });
+  if (!variant.ok || variant.value.config.size !== example.config.size) return null;
+  const { withoutIdlePackets = (world: AnyWorld) => world, invariants, config } = variant.value;
   return { ...example, withoutIdlePackets, invariants, config: { ...example.config, protocol: config.protocol } };
 }
 
 export function findProofEvidence(claim: SafetyClaim): ProofEvidence {
   const { entry, example } = claim;
-  const weak = Object.keys(entry.brokenRules).flatMap((rule) => {
-    const each = weakenedExample(claim, rule);
-    return each ? [{ rule, example: each }] : [];
+  const weakenedVariants = Object.keys(entry.brokenRules).flatMap((rule) => {
+    const weakened = buildWeakenedExample(claim, rule);
+    return weakened ? [{ rule, example: weakened }] : [];
   });
-  const goodRun = walked(example, isGood(claim)) ?? searched(example, isGood(claim));
-  for (const find of [walked, searched]) {
-    for (const { rule, example: each } of weak) {
-      const run = find(each, createViolationTest(each));
+  const goodRun =
+    findByRandomWalk(example, createGoodOutcomeTest(claim)) ?? findBySearch(example, createGoodOutcomeTest(claim));
+  for (const findRun of [findByRandomWalk, findBySearch]) {
+    for (const { rule, example: weakened } of weakenedVariants) {
+      const run = findRun(weakened, createViolationTest(weakened));
       if (run !== null) return { goodRun, weakened: { rule, run } };
     }
   }
   return { goodRun, weakened: null };
 }
 
-/** Replays the evidence, and says what it fails to show. */
+/** Replays the evidence, and returns an error for each run that doesn't show what it should. */
 export function checkProofEvidence(claim: SafetyClaim, { goodRun, weakened }: ProofEvidence): readonly string[] {
   const { example } = claim;
-  const weak = weakened && weakenedExample(claim, weakened.rule);
+  const weakenedExample = weakened && buildWeakenedExample(claim, weakened.rule);
   return [
-    ...(goodRun !== null && reaches(example, goodRun, isGood(claim))
+    ...(goodRun !== null && runReachesGoal(example, goodRun, createGoodOutcomeTest(claim))
       ? []
       : ['no run within the bounds lets the protocol do its job']),
-    ...(weakened && weak && reaches(weak, weakened.run, createViolationTest(weak))
+    ...(weakened &&
+    weakenedExample &&
+    runReachesGoal(weakenedExample, weakened.run, createViolationTest(weakenedExample))
       ? []
       : ['no weakened protocol breaks within the bounds']),
   ];
 }
 
-function walked(example: AnyExample, isGoal: Goal): string | null {
-  for (let seed = 1; seed <= WALKS; seed++) {
+function findByRandomWalk(example: AnyExample, isGoal: Goal): string | null {
+  for (let seed = 1; seed <= MAX_RANDOM_WALKS; seed++) {
     const run = fuzzForGoal(example, isGoal, seed);
     if (run) return serialiseRun(example, run);
   }
   return null;
 }
 
-function searched(example: AnyExample, isGoal: Goal): string | null {
-  const result = searchExample(example, isGoal, MOST_WORLDS);
+function findBySearch(example: AnyExample, isGoal: Goal): string | null {
+  const result = searchExample(example, isGoal, MAX_SEARCH_WORLDS);
   return result.kind === 'found' ? serialiseRun(example, result.path) : null;
 }
 
 export function serialiseRun(example: AnyExample, path: readonly Move<AnyProtocol>[]): string {
   let world = initialWorld(example.config);
   const indexes = path.map((move) => {
-    const index = listMovesWithinBounds(example, world).findIndex((possible) => isSameMove(possible, move));
+    const index = listMovesWithinBounds(example, world).findIndex((candidate) => isSameMove(candidate, move));
     world = applyMove(example.config, world, move);
     return index;
   });
   return indexes.join(' ');
 }
 
-/** The moves of a run and the world at its end. `null` if one of the moves is not possible within the bounds. */
+/** Returns the run's moves and its final world, or `null` if one of the moves isn't possible within the bounds. */
 export function replaySerialisedRun(
   example: AnyExample,
   run: string,
@@ -152,7 +163,7 @@ export function replaySerialisedRun(
   return { path, world };
 }
 
-function reaches(example: AnyExample, run: string, isGoal: Goal): boolean {
-  const end = replaySerialisedRun(example, run);
-  return end !== null && isGoal(end.world);
+function runReachesGoal(example: AnyExample, run: string, isGoal: Goal): boolean {
+  const replay = replaySerialisedRun(example, run);
+  return replay !== null && isGoal(replay.world);
 }

@@ -1,4 +1,7 @@
-/** Turns the figures of the course into the cheapest questions that still answer what their panels ask. */
+/**
+ * Turns each simulated figure in the course into the cheapest search that still answers the question in its proof
+ * panel.
+ */
 import { assert } from '#base/assert.ts';
 import { createRandom } from '#base/random.ts';
 import { simulation, type Simulation } from '#content/simulations/simulation.ts';
@@ -16,107 +19,119 @@ import { readContent } from '../parse/read-content.ts';
 import { createViolationTest, type SafetyClaim } from './evidence.ts';
 
 export interface FigureClaim extends SafetyClaim {
+  /** The key under which the search's result is stored. */
   readonly key: string;
   readonly section: string;
   readonly simulation: Simulation;
-  /** How this question differs from the one that a device would ask, in sentences for the reader. */
+  /** Sentences that tell the learner how this search differs from the one that their device would run. */
   readonly notes: readonly string[];
-  /** Whether it covers less than the device's question would. */
+  /** Whether this search covers fewer runs than the one on a device would. */
   readonly isNarrower: boolean;
 }
 
 /**
- * The invariants of these protocols look neither at the network nor at pauses. So a lost message or a cut link is the
- * same to them as a message that is never delivered, and a pause is the same as a node that does not get its turn.
+ * These protocols' invariants don't look at the network or at pauses. So a lost message or a cut link is equivalent to
+ * a message that's never delivered, and a pause is equivalent to a node that never gets a turn.
  */
-const ONLY_SEES_DELAYS = new Set(['kubernetes-lease', 'lease-lock', 'paxos', 'primary-backup', 'raft']);
+const DELAY_ONLY_PROTOCOLS = new Set(['kubernetes-lease', 'lease-lock', 'paxos', 'primary-backup', 'raft']);
 
-/** With more than the usual number of nodes, these protocols have too many worlds even for a computer. */
-const ONLY_USUAL_SIZE = new Set(['busy-server']);
+/** With more than the default number of nodes, these protocols have too many worlds to search, even on a computer. */
+const DEFAULT_SIZE_ONLY_PROTOCOLS = new Set(['busy-server']);
 
 /**
- * With fewer updates than these, the protocol would keep its invariants even without its rules. The search then uses the
- * requests of the protocol's own example.
+ * With fewer updates than this, the protocol would keep its invariants even with its rules turned off. In that case,
+ * the search uses the requests from the protocol's default example instead.
  */
-const LEAST_UPDATES: Readonly<Record<string, number>> = { 'or-set': 4, 'version-vectors': 2 };
+const MIN_UPDATES_BY_PROTOCOL: Readonly<Record<string, number>> = { 'or-set': 4, 'version-vectors': 2 };
 
 export function loadFigureClaims(root: string): readonly FigureClaim[] {
   return readContent(root)
     .filter(({ path }) => path.includes('/sections/') && path.endsWith('.json'))
     .flatMap(({ path, text }) =>
-      simulationsIn(JSON.parse(text)).map((each) => claimOf(/([^/]+)\.json$/.exec(path)?.[1] ?? path, each)),
+      findSimulations(JSON.parse(text)).map((figure) =>
+        buildFigureClaim(/([^/]+)\.json$/.exec(path)?.[1] ?? path, figure),
+      ),
     );
 }
 
-/** Every simulation in a file, wherever it stands. */
-function simulationsIn(json: unknown): readonly Simulation[] {
+/** Finds every `simulation` in a file's JSON, at any depth. */
+function findSimulations(json: unknown): readonly Simulation[] {
   if (typeof json !== 'object' || json === null) return [];
   return Object.entries(json).flatMap(([key, value]) =>
-    key === 'simulation' ? [migrateSimulationWording(simulation.parse(value))] : simulationsIn(value),
+    key === 'simulation' ? [migrateSimulationWording(simulation.parse(value))] : findSimulations(value),
   );
 }
 
-function claimOf(section: string, figure: Simulation): FigureClaim {
+function buildFigureClaim(section: string, figure: Simulation): FigureClaim {
   const { protocol, broken, options, names } = figure;
   const entry = loadedProtocols.get(protocol);
   assert(entry !== undefined, `there is a protocol ${protocol}`);
-  const size = ONLY_USUAL_SIZE.has(protocol) ? entry.sizes?.[0] : figure.size;
+  const size = DEFAULT_SIZE_ONLY_PROTOCOLS.has(protocol) ? entry.sizes?.[0] : figure.size;
   const updates = figure.requests?.flat().filter((request) => (request as { kind?: unknown }).kind !== 'read');
-  const hasTooFew = updates !== undefined && updates.length < (LEAST_UPDATES[protocol] ?? 0);
-  const requests = hasTooFew ? undefined : (figure.requests as ExampleVariation['requests']);
+  const hasTooFewUpdates = updates !== undefined && updates.length < (MIN_UPDATES_BY_PROTOCOL[protocol] ?? 0);
+  const requests = hasTooFewUpdates ? undefined : (figure.requests as ExampleVariation['requests']);
   const variation: ExampleVariation = { broken, size, options, names, requests };
-  const varied = buildExample(entry, variation);
-  assert(varied.ok, `the figure in ${section} names a cluster`);
-  const full = allowScriptedFaults(varied.value, listFigureMoves(figure)) ?? varied.value;
-  const { budget } = full.config;
-  const dropsFaults = ONLY_SEES_DELAYS.has(protocol) && budget.drops + budget.cuts + budget.pauses > 0;
-  const example = dropsFaults
-    ? { ...full, config: { ...full.config, budget: { ...budget, drops: 0, cuts: 0, pauses: 0 } } }
-    : full;
-  const isSmaller = figure.size !== undefined && size !== figure.size;
-  // A message that is never delivered still counts towards a limit on messages, but one that is lost does not.
-  const isCapped = dropsFaults && full.within !== undefined;
+  const baseExample = buildExample(entry, variation);
+  assert(baseExample.ok, `the figure in ${section} names a cluster`);
+  const fullExample = allowScriptedFaults(baseExample.value, listFigureMoves(figure)) ?? baseExample.value;
+  const { budget } = fullExample.config;
+  const replacesFaultsWithDelays = DELAY_ONLY_PROTOCOLS.has(protocol) && budget.drops + budget.cuts + budget.pauses > 0;
+  const example = replacesFaultsWithDelays
+    ? { ...fullExample, config: { ...fullExample.config, budget: { ...budget, drops: 0, cuts: 0, pauses: 0 } } }
+    : fullExample;
+  const hasFewerNodes = figure.size !== undefined && size !== figure.size;
+  // An undelivered message still counts towards a limit on messages, but a lost one doesn't.
+  const isLimitedByMessageCap = replacesFaultsWithDelays && fullExample.within !== undefined;
   const notes = [
-    ...(dropsFaults ? [isCapped ? CAPPED_NOTE : DELAYS_NOTE] : []),
-    ...(hasTooFew ? [MORE_REQUESTS_NOTE] : []),
-    ...(isSmaller
+    ...(replacesFaultsWithDelays ? [isLimitedByMessageCap ? MESSAGE_CAP_NOTE : DELAYS_NOTE] : []),
+    ...(hasTooFewUpdates ? [MORE_REQUESTS_NOTE] : []),
+    ...(hasFewerNodes
       ? [`The search had ${size} nodes, because the ${figure.size} of this run have too many orders.`]
       : []),
   ];
   const key = computeStoredAnswerKey(figure);
-  return { key, section, simulation: figure, entry, variation, example, notes, isNarrower: isCapped || isSmaller };
+  return {
+    key,
+    section,
+    simulation: figure,
+    entry,
+    variation,
+    example,
+    notes,
+    isNarrower: isLimitedByMessageCap || hasFewerNodes,
+  };
 }
 
 const MORE_REQUESTS_NOTE =
   'The clients made more updates than in this run, because with so few of them, even a broken protocol would pass.';
 const DELAYS_NOTE =
   'That also covers lost messages, cut links and pauses, because the search can hold back any message or node for ever.';
-const CAPPED_NOTE =
+const MESSAGE_CAP_NOTE =
   'In place of lost messages, cut links and pauses, the search held messages back. Those count towards its limit on messages, so it does not cover runs that lose many of them.';
 
-const SAMPLE_WALKS = 8;
-const SAMPLE_MOVES = 40;
+const SAMPLE_WALK_COUNT = 8;
+const MOVES_PER_SAMPLE_WALK = 40;
 
 /**
- * A digest of the question and of the worlds along a few seeded walks. It takes milliseconds, and changes with nearly
- * every change of the protocol or its bounds. The long tests repeat the whole search for the rest.
+ * Hashes the claim together with the outcomes of a few seeded random walks. This only takes milliseconds, and detects
+ * nearly every change to the protocol or its bounds. The long tests repeat the full search to catch the rest.
  */
 export function computeClaimFingerprint({ example, variation }: SafetyClaim): string {
   const { config, invariants } = example;
   const { toJson } = systemOf(config);
   const random = createRandom(1);
   const cluster = [variation.broken ?? '', variation.options ?? {}, config.requests];
-  const seen: unknown[] = [cluster, describeSearchBounds(example), invariants.map(({ name }) => name)];
-  for (let walk = 0; walk < SAMPLE_WALKS; walk++) {
+  const hashInputs: unknown[] = [cluster, describeSearchBounds(example), invariants.map(({ name }) => name)];
+  for (let walk = 0; walk < SAMPLE_WALK_COUNT; walk++) {
     let world = initialWorld(config);
-    for (let made = 0; made < SAMPLE_MOVES; made++) {
-      const possible = listMovesWithinBounds(example, world);
-      const move = possible[Math.floor(random() * possible.length)];
+    for (let moveCount = 0; moveCount < MOVES_PER_SAMPLE_WALK; moveCount++) {
+      const possibleMoves = listMovesWithinBounds(example, world);
+      const move = possibleMoves[Math.floor(random() * possibleMoves.length)];
       if (move === undefined) break;
       world = applyMove(config, world, move);
-      seen.push(possible.length);
+      hashInputs.push(possibleMoves.length);
     }
-    seen.push(toJson?.(world), createViolationTest(example)(world));
+    hashInputs.push(toJson?.(world), createViolationTest(example)(world));
   }
-  return formatDigest(hash64(canonicalJson(seen)));
+  return formatDigest(hash64(canonicalJson(hashInputs)));
 }

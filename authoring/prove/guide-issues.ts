@@ -1,4 +1,4 @@
-/** The checks of a guide that need no search. */
+/** The checks on a round's guide that don't need a search. */
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { matchesHighlightPhrase } from '#view/figures/timeline/ending.ts';
 import { hasTimeline, buildStory } from '#view/figures/timeline/story.ts';
@@ -9,17 +9,20 @@ import { canonicalJson, formatDigest, hash64 } from '#simulation/simulator/diges
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { issueAt, issueIf, type ContentIssue, type Located } from '../issue.ts';
 
-/** Rewording these keys doesn't change what the solver finds. */
-const WORDING = new Set(['label', 'says', 'whyNot', 'why', 'counter']);
+/** These keys only hold wording, so editing them doesn't change what the solver finds. */
+const WORDING_KEYS = new Set(['label', 'says', 'whyNot', 'why', 'counter']);
 
 export function computeGuideDigest({ system, goal, start, nearMiss, guide }: Round): string {
   const rules: unknown = JSON.parse(
-    JSON.stringify(guide, (key, value: unknown) => (WORDING.has(key) ? undefined : value)),
+    JSON.stringify(guide, (key, value: unknown) => (WORDING_KEYS.has(key) ? undefined : value)),
   );
   return formatDigest(hash64(canonicalJson({ system, goal, start, nearMiss, rules })));
 }
 
-/** Mistakes that would stop the solver from checking the guide. The round's guide includes that of its puzzle. */
+/**
+ * Reports errors that would stop the solver from checking the guide. The round's guide must already include the
+ * puzzle's (see `mergeSharedGuide`).
+ */
 export function checkGuideNames(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { guide } = located.value;
   if (!guide) return [];
@@ -34,7 +37,7 @@ export function checkGuideNames(located: Located<Round>, game: Game): readonly C
   ];
   const labels = actions.map(({ label }) => label);
   return [
-    ...conditions.flatMap((each) => (each ? findConditionErrors(each, game, game.system.init()) : [])),
+    ...conditions.flatMap((condition) => (condition ? findConditionErrors(condition, game, game.system.init()) : [])),
     ...findUnknownObservations(counter, game),
     ...(new Set(labels).size < labels.length ? ['two actions have the same label'] : []),
   ].map((reason) => issueAt(located, 'guide', reason));
@@ -46,24 +49,24 @@ export function checkGuideProofIsFresh(located: Located<Round>): readonly Conten
   return issueIf(isStale, located, 'guideProof', 'the solver hasn’t checked this guide yet; run npm run prove');
 }
 
-/** Each highlight must name an event of the stored solutions, or of the example attempt if there are none. */
+/** Each highlight must match an event in every stored solution or, for an impossible round, in the example attempt. */
 export function checkHighlights(located: Located<Round>, game: Game, puzzle: Puzzle): readonly ContentIssue[] {
   const round = located.value;
   const { truth, guideProof } = round;
-  const telling = { ...puzzle.timeline, ...round.timeline, hides: puzzle.hides };
-  if (!telling.highlights || !truth || !hasTimeline(game)) return [];
+  const storyOptions = { ...puzzle.timeline, ...round.timeline, hides: puzzle.hides };
+  if (!storyOptions.highlights || !truth || !hasTimeline(game)) return [];
   const runs =
     truth.kind === 'possible'
       ? [truth.path, guideProof?.path ?? truth.path].map((path) => replayAll(game.system, path).replay)
       : [replayAll(game.system, resolveNearMissPath(game, round)).replay];
-  const stories = runs.map((run) => buildStory(game, run, telling));
-  return telling.highlights.flatMap((phrase) => {
-    const story = stories.find(
+  const stories = runs.map((run) => buildStory(game, run, storyOptions));
+  return storyOptions.highlights.flatMap((phrase) => {
+    const unmatchedStory = stories.find(
       ({ events, names }) => !events.some((event) => matchesHighlightPhrase(event, names, phrase)),
     );
-    const labels = story?.events.flatMap((event) =>
-      matchesHighlightPhrase(event, story.names, '{any}') && 'node' in event
-        ? `${story.names[event.node]}: ${event.label}`
+    const labels = unmatchedStory?.events.flatMap((event) =>
+      matchesHighlightPhrase(event, unmatchedStory.names, '{any}') && 'node' in event
+        ? `${unmatchedStory.names[event.node]}: ${event.label}`
         : [],
     );
     return labels

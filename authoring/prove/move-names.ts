@@ -5,41 +5,42 @@ import { search } from '#simulation/simulator/search.ts';
 import { type ContentIssue, issueAt, type Located } from '../issue.ts';
 import { createGameSync } from '../loaded-protocols.ts';
 
-/** Most moves happen within this many states, so a longer search is seldom needed. */
-const FEW_STATES = 2_000;
+/** Most moves come up within this many states, so a longer search is rarely needed. */
+const QUICK_SEARCH_STATES = 2_000;
 
 /**
- * Finds names of moves that match nothing in any round of the puzzle. Such a name is misspelt, and it would make the
- * search answer that a goal cannot be reached, although it only lacks the move.
+ * Reports move names that don't match a move in any round of the puzzle. Such a name is a typo, and would make the
+ * search report that a goal is unreachable just because the move was left out.
  */
 export function checkMoveNames(puzzle: Located<Puzzle>): readonly ContentIssue[] {
   const { rounds } = puzzle.value;
-  const isKnown = (name: string): boolean =>
-    rounds.some((round) => happens(round, name, FEW_STATES)) ||
-    rounds.some((round) => happens(round, name, MAX_PROOF_STATES));
+  const isKnownMove = (name: string): boolean =>
+    rounds.some((round) => canMoveOccur(round, name, QUICK_SEARCH_STATES)) ||
+    rounds.some((round) => canMoveOccur(round, name, MAX_PROOF_STATES));
   return rounds.flatMap((round, index) =>
     [...new Set([...(round.system.moves ?? []), ...round.traps.flatMap(({ moves = [] }) => moves)])]
-      .filter((name) => !isKnown(name))
+      .filter((name) => !isKnownMove(name))
       .map((name) =>
         issueAt(
           puzzle,
           `rounds[${index}]`,
-          `no move is called “${name}”; there are ${[...namesIn({ ...round.system, moves: undefined }, FEW_STATES)].toSorted().join(', ')}`,
+          `no move is called “${name}”; there are ${[...collectMoveNames({ ...round.system, moves: undefined }, QUICK_SEARCH_STATES)].toSorted().join(', ')}`,
         ),
       ),
   );
 }
 
 /** Whether a move with this name is possible in one of the first `limit` states of the round. */
-const happens = ({ system }: Round, name: string, limit: number): boolean => namesIn(system, limit, name).has(name);
+const canMoveOccur = ({ system }: Round, name: string, limit: number): boolean =>
+  collectMoveNames(system, limit, name).has(name);
 
-/** The names of all moves in the first `limit` states. The search ends early once it has met `wanted`. */
-function namesIn(system: PuzzleSystem, limit: number, wanted?: string): ReadonlySet<string> {
+/** Collects the names of all moves in the first `limit` states. The search stops early once it finds `targetName`. */
+function collectMoveNames(system: PuzzleSystem, limit: number, targetName?: string): ReadonlySet<string> {
   const names = new Set<string>();
   const game = createGameSync(system);
   if (!game.ok) return names;
-  const { system: played, listMoveNames } = game.value;
-  search(played, () => wanted !== undefined && names.has(wanted), {
+  const { system: gameSystem, listMoveNames } = game.value;
+  search(gameSystem, () => targetName !== undefined && names.has(targetName), {
     limit,
     allow: (move) => {
       for (const name of listMoveNames(move)) names.add(name);

@@ -1,4 +1,4 @@
-/** Finds every position that can follow a round's opening, and how far each is from the goal. */
+/** Finds every position that's reachable from a round's opening, and each position's distance from the goal. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
@@ -6,10 +6,14 @@ import { createGameSync } from '../loaded-protocols.ts';
 
 export interface PositionNode {
   readonly state: unknown;
-  /** How many moves after the opening it's first reached, and by which. */
+  /** The fewest moves from the opening to this position. */
   readonly depth: number;
+  /** The previous position and move on that shortest path. It's `undefined` for the opening. */
   readonly origin: { readonly from: PositionNode; readonly move: unknown } | undefined;
-  /** For each of the system's moves, the position after it. A move that breaks a limit has none. */
+  /**
+   * The position after each of the system's moves, by move index. It's `undefined` if the move breaks one of the
+   * round's limits.
+   */
   readonly next: (PositionNode | undefined)[];
   /** The fewest moves to the goal, which is `Infinity` if the position is lost. */
   distance: number;
@@ -21,15 +25,18 @@ export interface PositionGraph {
   readonly find: (state: unknown) => PositionNode | undefined;
 }
 
-/** Removes the messages that no longer matter, unless the guide keeps some, or the round counts them and its proof does too. */
+/**
+ * Returns a function that removes idle messages, which can no longer change anything, from a state. They aren't removed
+ * if the guide keeps some, or if the round counts messages and its proof doesn't remove them either.
+ */
 export function createStateNormaliser({
   game,
   round: { system, goal, guide },
 }: RoundInPlay): (state: unknown) => unknown {
   const countsMessages = JSON.stringify([system.within, goal, guide]).includes('"packets"');
-  const reduced = countsMessages ? undefined : createGameSync({ ...system, withoutIdle: true });
-  const reduce = game.representative ?? (reduced?.ok ? reduced.value.representative : undefined);
-  return reduce && !guide?.keeps ? reduce : (state) => state;
+  const gameWithoutIdle = countsMessages ? undefined : createGameSync({ ...system, withoutIdle: true });
+  const normalise = game.representative ?? (gameWithoutIdle?.ok ? gameWithoutIdle.value.representative : undefined);
+  return normalise && !guide?.keeps ? normalise : (state) => state;
 }
 
 /** Returns `undefined` if there are more than `limit` positions. */
@@ -37,35 +44,43 @@ export function buildPositionGraph(play: RoundInPlay, limit: number): PositionGr
   const { game, round, start } = play;
   const { system } = game;
   const isGoal = compileCondition(round.goal, game);
-  const reduce = createStateNormaliser(play);
-  const state = reduce(lastState(replayAll(system, start).replay));
-  const opening: PositionNode = { state, depth: 0, origin: undefined, next: [], distance: Infinity };
-  const byKey = new Map([[system.key(state), opening]]);
-  for (const from of byKey.values()) {
-    if (byKey.size > limit) return undefined;
+  const normalise = createStateNormaliser(play);
+  const openingState = normalise(lastState(replayAll(system, start).replay));
+  const opening: PositionNode = { state: openingState, depth: 0, origin: undefined, next: [], distance: Infinity };
+  const positionsByKey = new Map([[system.key(openingState), opening]]);
+  // Breadth-first search: iterating over a Map also visits the entries that are added during the loop.
+  for (const from of positionsByKey.values()) {
+    if (positionsByKey.size > limit) return undefined;
     if (isGoal(from.state)) from.distance = 0;
     else {
       for (const move of system.moves(from.state)) {
-        const after = reduce(system.apply(from.state, move));
-        const key = game.isWithin(after) || isGoal(after) ? system.key(after) : undefined;
-        if (key !== undefined && !byKey.has(key)) {
-          byKey.set(key, { state: after, depth: from.depth + 1, origin: { from, move }, next: [], distance: Infinity });
+        const nextState = normalise(system.apply(from.state, move));
+        const key = game.isWithin(nextState) || isGoal(nextState) ? system.key(nextState) : undefined;
+        if (key !== undefined && !positionsByKey.has(key)) {
+          positionsByKey.set(key, {
+            state: nextState,
+            depth: from.depth + 1,
+            origin: { from, move },
+            next: [],
+            distance: Infinity,
+          });
         }
-        from.next.push(key === undefined ? undefined : byKey.get(key));
+        from.next.push(key === undefined ? undefined : positionsByKey.get(key));
       }
     }
   }
-  const positions = [...byKey.values()];
+  const positions = [...positionsByKey.values()];
   measureDistances(positions);
-  return { opening, positions, find: (wanted) => byKey.get(system.key(reduce(wanted))) };
+  return { opening, positions, find: (targetState) => positionsByKey.get(system.key(normalise(targetState))) };
 }
 
+/** Sets each position's `distance`, with a breadth-first search backwards from the goal positions. */
 function measureDistances(positions: readonly PositionNode[]): void {
-  const sources = new Map<PositionNode | undefined, PositionNode[]>(positions.map((position) => [position, []]));
-  for (const from of positions) for (const to of from.next) sources.get(to)?.push(from);
+  const predecessors = new Map<PositionNode | undefined, PositionNode[]>(positions.map((position) => [position, []]));
+  for (const from of positions) for (const to of from.next) predecessors.get(to)?.push(from);
   const queue = positions.filter(({ distance }) => distance === 0);
   for (const to of queue) {
-    for (const from of sources.get(to) ?? []) {
+    for (const from of predecessors.get(to) ?? []) {
       if (from.distance !== Infinity) continue;
       from.distance = to.distance + 1;
       queue.push(from);

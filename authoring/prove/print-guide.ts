@@ -1,4 +1,4 @@
-/** Describes the check of a guide for its author. */
+/** Formats the result of checking a guide, for the guide's author. */
 import { groupBy } from '#base/group-by.ts';
 import { describeLastMove } from '#view/figures/play/describe-last-move.ts';
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
@@ -11,37 +11,40 @@ import type { PositionNode } from './position-graph.ts';
 import { isFalseAlarm, countExplainedLosses, type GuideCheckResult, type JudgedMove } from './prove-guide.ts';
 import { findPossiblyWinnableNodes, type TapNode } from './tap-graph.ts';
 
-/** How many examples of each kind are printed. */
-const EXAMPLES = 4;
+/** The limit on examples per section of the report. Sections that list moves show three times as many. */
+const MAX_EXAMPLES = 4;
 
-export function formatGuideSummary({ judged, graph, taps }: GuideCheckResult): string {
-  const ends = `${taps.losses.length} explained and ${taps.nodes.filter(isSilentEnd).length} silent dead ends by taps`;
-  if (!graph) return `guide: ${ends}`;
-  const along = countExplainedLosses(judged.filter(({ isAlongSolution }) => isAlongSolution)).join(' of ');
-  return `guide: explains ${along} losing moves along shortest solutions, ${countExplainedLosses(judged).join(' of ')} anywhere; ${ends}`;
+export function formatGuideSummary({ judged: judgedMoves, graph, taps }: GuideCheckResult): string {
+  const deadEndSummary = `${taps.losses.length} explained and ${taps.nodes.filter(isSilentDeadEnd).length} silent dead ends by taps`;
+  if (!graph) return `guide: ${deadEndSummary}`;
+  const explainedAlongSolutions = countExplainedLosses(
+    judgedMoves.filter(({ isAlongSolution }) => isAlongSolution),
+  ).join(' of ');
+  return `guide: explains ${explainedAlongSolutions} losing moves along shortest solutions, ${countExplainedLosses(judgedMoves).join(' of ')} anywhere; ${deadEndSummary}`;
 }
 
-/** A machine that is up says so in its facts, which would only make every line longer. */
-const factLine = (play: RoundInPlay, state: unknown): string =>
+/** Leaves out the fact that a machine is up, which would only make every line longer. */
+const formatFacts = (play: RoundInPlay, state: unknown): string =>
   listPositionFacts(play, state)
     .filter((fact) => !fact.endsWith(': up'))
     .join('; ');
 
-const isSilentEnd = ({ next, isGoal }: TapNode): boolean => next?.length === 0 && !isGoal;
+/** A silent dead end is a position with no taps left and no explanation. */
+const isSilentDeadEnd = ({ next, isGoal }: TapNode): boolean => next?.length === 0 && !isGoal;
 
-export function formatGuideReport(play: RoundInPlay, check: GuideCheckResult): readonly string[] {
+export function formatGuideReport(play: RoundInPlay, result: GuideCheckResult): readonly string[] {
   const { game } = play;
-  const { judged, graph, taps } = check;
+  const { judged: judgedMoves, graph, taps } = result;
   const isWinnable = ({ state }: TapNode): boolean => (graph?.find(state)?.distance ?? Infinity) !== Infinity;
-  const hopeful = findPossiblyWinnableNodes(taps);
-  const missed = judged
+  const winnableByTaps = findPossiblyWinnableNodes(taps);
+  const unexplainedMoves = judgedMoves
     .filter(({ mistake }) => !mistake)
-    .toSorted((one, other) => Number(other.isAlongSolution) - Number(one.isAlongSolution));
-  const silent = taps.nodes
+    .toSorted((a, b) => Number(b.isAlongSolution) - Number(a.isAlongSolution));
+  const unexplainedTapLosses = taps.nodes
     .filter(isWinnable)
     .flatMap(({ next = [] }) => next.filter((to) => !isWinnable(to) && !to.taps.at(-1)?.mistake));
-  const runs = (nodes: readonly TapNode[]): readonly string[] =>
-    [...new Set(nodes)].slice(0, EXAMPLES).flatMap((node) => runLines(play, node));
+  const formatExampleRuns = (nodes: readonly TapNode[]): readonly string[] =>
+    [...new Set(nodes)].slice(0, MAX_EXAMPLES).flatMap((node) => formatRun(play, node));
   const sections: Readonly<Record<string, readonly string[]>> = {
     'facts at the opening': [listPositionFacts(play, taps.nodes[0]?.state).join('; ')],
     'facts after nearMiss': [
@@ -49,18 +52,18 @@ export function formatGuideReport(play: RoundInPlay, check: GuideCheckResult): r
         '; ',
       ),
     ],
-    'fewest taps': runs(taps.nodes.filter(({ isGoal }) => isGoal).slice(0, 1)),
-    'FALSE ALARMS': moveLines(play, judged.filter(isFalseAlarm), ({ mistake }) => mistake?.why ?? ''),
-    'losing moves without an explanation': moveLines(play, missed, ({ from, move }) =>
+    'fewest taps': formatExampleRuns(taps.nodes.filter(({ isGoal }) => isGoal).slice(0, 1)),
+    'FALSE ALARMS': formatMoveExamples(play, judgedMoves.filter(isFalseAlarm), ({ mistake }) => mistake?.why ?? ''),
+    'losing moves without an explanation': formatMoveExamples(play, unexplainedMoves, ({ from, move }) =>
       game.describeMove(from.state, move),
     ),
-    'losing taps without an explanation': runs(silent),
-    'winnable, but only with moves under More': runs(
-      taps.nodes.filter((node) => isWinnable(node) && !hopeful.has(node)),
+    'losing taps without an explanation': formatExampleRuns(unexplainedTapLosses),
+    'winnable, but only with moves under More': formatExampleRuns(
+      taps.nodes.filter((node) => isWinnable(node) && !winnableByTaps.has(node)),
     ),
-    'silent dead ends': runs(taps.nodes.filter(isSilentEnd).slice(0, 3)),
-    'explained mistakes': [...groupBy(taps.losses, (node) => variantOf(play, node)).values()].flatMap((nodes) =>
-      nodes.slice(0, 1).flatMap((node) => runLines(play, node)),
+    'silent dead ends': formatExampleRuns(taps.nodes.filter(isSilentDeadEnd).slice(0, 3)),
+    'explained mistakes': [...groupBy(taps.losses, (node) => getMistakeVariantKey(play, node)).values()].flatMap(
+      (nodes) => nodes.slice(0, 1).flatMap((node) => formatRun(play, node)),
     ),
   };
   return Object.entries(sections).flatMap(([title, lines]) =>
@@ -68,50 +71,50 @@ export function formatGuideReport(play: RoundInPlay, check: GuideCheckResult): r
   );
 }
 
-/** An author has to see each way in which a mistake plays out, because its sentence must be true in all of them. */
-function variantOf({ round }: RoundInPlay, { taps }: TapNode): string {
+/** Authors need to see each way that a mistake can play out, because its explanation has to be true for all of them. */
+function getMistakeVariantKey({ round }: RoundInPlay, { taps }: TapNode): string {
   const mistake = taps.at(-1)?.mistake;
   return `${mistake && round.guide?.mistakes?.indexOf(mistake.written)} ${mistake?.playsOut.length}`;
 }
 
-function runLines(play: RoundInPlay, { path, taps, state, isGoal }: TapNode): readonly string[] {
+function formatRun(play: RoundInPlay, { path, taps, state, isGoal }: TapNode): readonly string[] {
   const { game } = play;
   const sentences = describeMovePath(game, path);
-  const nameOf = ({ bundle, from }: Tap): string =>
+  const getTapName = ({ bundle, from }: Tap): string =>
     bundle && 'label' in bundle ? `[${bundle.label}]` : (sentences[from] ?? '');
-  const captionOf = ({ says, from, moves }: Tap): string =>
+  const getTapCaption = ({ says, from, moves }: Tap): string =>
     says ?? describeLastMove(game, replayAll(game.system, path.slice(0, from + moves.length)).replay);
-  if (isGoal) return taps.map((tap) => `${nameOf(tap)} → ${captionOf(tap)}`);
+  if (isGoal) return taps.map((tap) => `${getTapName(tap)} → ${getTapCaption(tap)}`);
   const mistake = taps.at(-1)?.mistake;
   return [
-    `• ${taps.map(nameOf).join(' / ')}`,
+    `• ${taps.map(getTapName).join(' / ')}`,
     ...(mistake?.playsOut.length ? [`  plays out: ${sentences.slice(-mistake.playsOut.length).join(' / ')}`] : []),
     ...(mistake ? [`  why: ${mistake.why}`] : []),
-    `  facts: ${factLine(play, state)}`,
+    `  facts: ${formatFacts(play, state)}`,
   ];
 }
 
-function moveLines(
+function formatMoveExamples(
   play: RoundInPlay,
   moves: readonly JudgedMove[],
-  titleOf: (move: JudgedMove) => string,
+  getTitle: (move: JudgedMove) => string,
 ): readonly string[] {
   const { game } = play;
-  const wayTo = ({ origin }: PositionNode): readonly string[] =>
-    origin ? [...wayTo(origin.from), game.describeMove(origin.from.state, origin.move)] : [];
-  return [...groupBy(moves, titleOf)].slice(0, 3 * EXAMPLES).flatMap(([title, all]) => {
-    const { from, move, to } = all[0] as JudgedMove;
+  const describePathTo = ({ origin }: PositionNode): readonly string[] =>
+    origin ? [...describePathTo(origin.from), game.describeMove(origin.from.state, origin.move)] : [];
+  return [...groupBy(moves, getTitle)].slice(0, 3 * MAX_EXAMPLES).flatMap(([title, group]) => {
+    const { from, move, to } = group[0] as JudgedMove;
     return [
-      `• ${title} (${all.length} times, ${all.filter(({ isAlongSolution }) => isAlongSolution).length} along shortest solutions)`,
-      `  moves: ${[...wayTo(from), game.describeMove(from.state, move)].join(' / ')}`,
-      `  facts: ${factLine(play, to.state)}`,
-      ...(to.distance === Infinity ? [] : [`  still won by: ${wayToGoal(game, to).join(' / ')}`]),
+      `• ${title} (${group.length} times, ${group.filter(({ isAlongSolution }) => isAlongSolution).length} along shortest solutions)`,
+      `  moves: ${[...describePathTo(from), game.describeMove(from.state, move)].join(' / ')}`,
+      `  facts: ${formatFacts(play, to.state)}`,
+      ...(to.distance === Infinity ? [] : [`  still won by: ${describePathToGoal(game, to).join(' / ')}`]),
     ];
   });
 }
 
-function wayToGoal(game: RoundInPlay['game'], { state, next, distance }: PositionNode): readonly string[] {
+function describePathToGoal(game: RoundInPlay['game'], { state, next, distance }: PositionNode): readonly string[] {
   const index = next.findIndex((to) => to?.distance === distance - 1);
   const to = next[index];
-  return to ? [game.describeMove(state, game.system.moves(state)[index]), ...wayToGoal(game, to)] : [];
+  return to ? [game.describeMove(state, game.system.moves(state)[index]), ...describePathToGoal(game, to)] : [];
 }

@@ -8,27 +8,30 @@ import { judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
 import { describeMovePath } from '#simulation/puzzles/prove.ts';
 import { lastState } from '#simulation/simulator/replay.ts';
 
-/** Describes a round's good try and the board on which it ends, from what is written and without a search. */
+/**
+ * Describes a round's example attempt (`nearMiss`) and the board that it ends on. It only replays moves, and doesn't
+ * search.
+ */
 export function formatNearMissReport(
   game: Game,
   round: Round,
-  hides: readonly string[] | undefined,
+  hiddenFacts: readonly string[] | undefined,
 ): readonly string[] {
   const { start = [], nearMiss = [], claim, truth } = round;
-  const { replay, state, scenery } = buildClaimBoard(game, round, hides);
-  const end = lastState(replay);
-  const written = [...start, ...nearMiss];
-  const made = replay.moves.length;
-  const answerTo = (words: string): string =>
-    claim?.facts ? ` → ${judgeClaimAnswer(claim, words).why ?? 'RIGHT'}` : '';
+  const { replay, state, scenery } = buildClaimBoard(game, round, hiddenFacts);
+  const finalState = lastState(replay);
+  const scriptedMoves = [...start, ...nearMiss];
+  const playedCount = replay.moves.length;
+  const formatVerdict = (target: string): string =>
+    claim?.facts ? ` → ${judgeClaimAnswer(claim, target).why ?? 'RIGHT'}` : '';
   const sections: Readonly<Record<string, readonly string[]>> = {
     'stored solution': truth?.kind === 'possible' ? describeMovePath(game, truth.path) : [],
-    start: start.slice(0, made),
-    try: written.slice(start.length, made),
-    'CANNOT BE PLAYED': written.slice(made, made + 1),
-    'last caption': made === 0 ? [] : [describeLastMove(game, replay)],
-    targets: listBoardTargets(state, scenery.hides).map((words) => words + answerTo(words)),
-    'moves from here': game.system.moves(end).map((step) => game.describeMove(end, step)),
+    start: start.slice(0, playedCount),
+    try: scriptedMoves.slice(start.length, playedCount),
+    'CANNOT BE PLAYED': scriptedMoves.slice(playedCount, playedCount + 1),
+    'last caption': playedCount === 0 ? [] : [describeLastMove(game, replay)],
+    targets: listBoardTargets(state, scenery.hides).map((target) => target + formatVerdict(target)),
+    'moves from here': game.system.moves(finalState).map((move) => game.describeMove(finalState, move)),
     'evidence to quote': [...new Set(listQuotableEvidence(game, replay))],
   };
   return Object.entries(sections).flatMap(([title, lines]) =>

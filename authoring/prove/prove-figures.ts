@@ -1,6 +1,6 @@
 /**
- * Answers the questions of the figures ahead of time. What the searches found is kept in `figure-results.json`, so that
- * tests only have to replay it. The app gets the answers that a phone could not find itself.
+ * Runs the searches for the figures ahead of time. The results are stored in `figure-results.json`, so tests only have
+ * to replay them. The answers that a phone couldn't compute itself are shipped with the app, in `stored-answers.json`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,30 +18,34 @@ import {
 } from './evidence.ts';
 import { loadFigureClaims, computeClaimFingerprint, type FigureClaim } from './figure-claims.ts';
 
-const RESULTS = 'authoring/prove/figure-results.json';
-const ANSWERS = 'src/view/figures/proof/stored-answers.json';
-const MOST_WORLDS = 400_000;
+const RESULTS_PATH = 'authoring/prove/figure-results.json';
+const ANSWERS_PATH = 'src/view/figures/proof/stored-answers.json';
+const MAX_SEARCH_WORLDS = 400_000;
 
+/**
+ * `found` means that a run breaks an invariant, `holds` means that none does, and `unknown` means that the search gave
+ * up.
+ */
 export type FigureResult = { readonly fingerprint: string; readonly states: number } & (
   | { readonly kind: 'found'; readonly run: string }
   | ({ readonly kind: 'holds'; readonly depth: number } & ProofEvidence)
   | { readonly kind: 'unknown' }
 );
-type Results = Readonly<Record<string, FigureResult>>;
+type FigureResults = Readonly<Record<string, FigureResult>>;
 
-export const readFigureResults = (root: string): Results =>
-  JSON.parse(readFileSync(join(root, RESULTS), 'utf8')) as Results;
+export const readFigureResults = (root: string): FigureResults =>
+  JSON.parse(readFileSync(join(root, RESULTS_PATH), 'utf8')) as FigureResults;
 
-function resultOf(claim: FigureClaim): FigureResult {
+function searchFigure(claim: FigureClaim): FigureResult {
   const { example } = claim;
-  const result = searchExample(example, createViolationTest(example), MOST_WORLDS);
-  const found = { fingerprint: computeClaimFingerprint(claim), states: result.states };
-  if (result.kind === 'unknown') return { kind: 'unknown', ...found };
-  if (result.kind === 'found') return { kind: 'found', ...found, run: serialiseRun(example, result.path) };
-  return { kind: 'holds', ...found, depth: result.depth, ...findProofEvidence(claim) };
+  const result = searchExample(example, createViolationTest(example), MAX_SEARCH_WORLDS);
+  const commonFields = { fingerprint: computeClaimFingerprint(claim), states: result.states };
+  if (result.kind === 'unknown') return { kind: 'unknown', ...commonFields };
+  if (result.kind === 'found') return { kind: 'found', ...commonFields, run: serialiseRun(example, result.path) };
+  return { kind: 'holds', ...commonFields, depth: result.depth, ...findProofEvidence(claim) };
 }
 
-/** What is wrong with the stored result of a figure. This replays runs, and does not search. */
+/** Returns any errors in a figure's stored result. It only replays runs, and doesn't search. */
 export function checkFigureResult(claim: FigureClaim, result: FigureResult | undefined): readonly string[] {
   if (result?.fingerprint !== computeClaimFingerprint(claim))
     return ['the figure or its protocol has changed since the search'];
@@ -51,14 +55,17 @@ export function checkFigureResult(claim: FigureClaim, result: FigureResult | und
       ? checkProofEvidence(claim, result)
       : ['the search denies what the figure shows'];
   }
-  const end = replaySerialisedRun(claim.example, result.run);
-  return end && createViolationTest(claim.example)(end.world) ? [] : ['the stored run breaks nothing'];
+  const replay = replaySerialisedRun(claim.example, result.run);
+  return replay && createViolationTest(claim.example)(replay.world) ? [] : ['the stored run breaks nothing'];
 }
 
-/** The answers to those questions that differ from what a phone would ask, or that are too large for it. */
+/**
+ * Builds the answers to ship with the app, for the searches that differ from the one a phone would run or are too large
+ * for a phone.
+ */
 export function buildStoredAnswers(
   claims: readonly FigureClaim[],
-  results: Results,
+  results: FigureResults,
 ): Readonly<Record<string, StoredAnswer>> {
   return Object.fromEntries(
     claims.flatMap((claim): [string, StoredAnswer][] => {
@@ -67,41 +74,44 @@ export function buildStoredAnswers(
       if (claim.notes.length === 0 && result.states < MAX_DEVICE_SEARCH_WORLDS) return [];
       const { example, entry, variation, notes, isNarrower } = claim;
       const { states } = result;
-      const searched =
+      const searchResult =
         result.kind === 'found'
           ? ({ kind: 'found', states, path: replaySerialisedRun(example, result.run)?.path ?? [] } as const)
           : ({ kind: 'impossible', states, depth: result.depth, edges: 0 } as const);
-      const answer = toSearchAnswer(example, searched);
+      const answer = toSearchAnswer(example, searchResult);
       if (answer.kind === 'holds') return [[claim.key, { ...answer, notes, isNarrower }]];
-      const missing = entry.brokenRules[variation.broken ?? ''];
-      const { path: _, ...found } = answer;
-      return [[claim.key, { ...found, ...(missing !== undefined && { missing }) }]];
+      const missingRule = entry.brokenRules[variation.broken ?? ''];
+      const { path: _, ...answerWithoutPath } = answer;
+      return [[claim.key, { ...answerWithoutPath, ...(missingRule !== undefined && { missing: missingRule }) }]];
     }),
   );
 }
 
-/** Searches the figures whose results are missing or stale. Returns whether all are settled. */
+/** Searches the figures whose results are missing or stale. Returns whether every figure now has a valid result. */
 export function proveFigures(root: string): boolean {
   const claims = loadFigureClaims(root);
-  const before = readFigureResults(root);
+  const previousResults = readFigureResults(root);
   const results: Record<string, FigureResult> = {};
-  const write = (file: string, json: unknown) => writeFileSync(join(root, file), `${JSON.stringify(json, null, 2)}\n`);
-  let isSettled = true;
+  const writeJson = (file: string, json: unknown) =>
+    writeFileSync(join(root, file), `${JSON.stringify(json, null, 2)}\n`);
+  let areAllValid = true;
   for (const claim of claims) {
-    // Several figures may ask the same question.
-    const known = [...Object.values(results), ...Object.values(before)];
+    // Several figures can have the same claim, and so share a result.
+    const existingResults = [...Object.values(results), ...Object.values(previousResults)];
     const fingerprint = computeClaimFingerprint(claim);
-    const kept = known.find((each) => each.fingerprint === fingerprint && checkFigureResult(claim, each).length === 0);
-    const result = (results[claim.key] = kept ?? resultOf(claim));
-    if (kept) continue;
+    const reusableResult = existingResults.find(
+      (candidate) => candidate.fingerprint === fingerprint && checkFigureResult(claim, candidate).length === 0,
+    );
+    const result = (results[claim.key] = reusableResult ?? searchFigure(claim));
+    if (reusableResult) continue;
     const errors = checkFigureResult(claim, result);
     console.log(`${claim.section} (${claim.key}): ${result.kind}, ${result.states.toLocaleString('en')} states`);
     for (const error of errors) console.error(`  ${error}`);
-    isSettled &&= errors.length === 0;
-    // The searches take minutes, so a run that is interrupted keeps what it has found.
-    write(RESULTS, { ...before, ...results });
+    areAllValid &&= errors.length === 0;
+    // The searches take minutes, so save after each one in case the command is interrupted.
+    writeJson(RESULTS_PATH, { ...previousResults, ...results });
   }
-  write(RESULTS, results);
-  write(ANSWERS, buildStoredAnswers(claims, results));
-  return isSettled;
+  writeJson(RESULTS_PATH, results);
+  writeJson(ANSWERS_PATH, buildStoredAnswers(claims, results));
+  return areAllValid;
 }

@@ -9,34 +9,38 @@ import { checkGuideNames } from './guide-issues.ts';
 import { formatGuideReport, formatGuideSummary } from './print-guide.ts';
 import { proveGuide, type GuideCheckResult } from './prove-guide.ts';
 
-interface Options {
+interface ProveGuidesOptions {
   readonly limit: number;
   /** Whether to print examples of everything that the check finds. */
   readonly isVerbose: boolean;
-  /** The id of the only round to check. */
+  /** If set, only the round with this ID is checked. */
   readonly only?: string | undefined;
 }
 
 export interface PuzzleGuideProofs {
-  /** One for each round. It's absent if the round has no guide, wasn't checked or failed. */
+  /** One per round. An entry is `undefined` if the round has no guide, wasn't checked, or failed the check. */
   readonly proofs: readonly (GuideProof | undefined)[];
   readonly isValid: boolean;
 }
 
-export function provePuzzleGuides(puzzle: Puzzle, options: Options): PuzzleGuideProofs {
+export function provePuzzleGuides(puzzle: Puzzle, options: ProveGuidesOptions): PuzzleGuideProofs {
   const rounds = puzzle.rounds.map((round) => mergeSharedGuide(round, puzzle));
-  const isWanted = ({ id, guide }: Round): boolean => guide !== undefined && id === (options.only ?? id);
-  const checks = rounds.map((round) => (isWanted(round) ? checkAndPrint(puzzle, round, options) : undefined));
-  const isSound = rounds.every((round, index) => !isWanted(round) || checks[index]?.proof);
-  if (isSound && options.only === undefined) {
-    for (const entry of unusedIn(rounds, checks)) {
+  const shouldCheck = ({ id, guide }: Round): boolean => guide !== undefined && id === (options.only ?? id);
+  const results = rounds.map((round) => (shouldCheck(round) ? checkAndPrint(puzzle, round, options) : undefined));
+  const isValid = rounds.every((round, index) => !shouldCheck(round) || results[index]?.proof);
+  if (isValid && options.only === undefined) {
+    for (const entry of findUnusedGuideEntries(rounds, results)) {
       console.error(`\n${puzzle.id}, never used in any round: ${JSON.stringify(entry)}`);
     }
   }
-  return { proofs: checks.map((check) => check?.proof), isValid: isSound };
+  return { proofs: results.map((result) => result?.proof), isValid };
 }
 
-function checkAndPrint({ id }: Puzzle, round: Round, { limit, isVerbose }: Options): GuideCheckResult | undefined {
+function checkAndPrint(
+  { id }: Puzzle,
+  round: Round,
+  { limit, isVerbose }: ProveGuidesOptions,
+): GuideCheckResult | undefined {
   const game = createGameSync(round.system);
   const { truth } = round;
   if (!game.ok || !truth) return undefined;
@@ -45,30 +49,36 @@ function checkAndPrint({ id }: Puzzle, round: Round, { limit, isVerbose }: Optio
   for (const issue of issues) console.error(`  ${formatIssue(issue)}`);
   if (issues.length > 0) return undefined;
   const play = { round: { ...round, truth }, game: game.value, start: resolveOpeningPath(game.value, round) };
-  const check = proveGuide(play, limit);
-  if (isVerbose) console.log(formatGuideReport(play, check).join('\n'));
-  console.log(`  ${formatGuideSummary(check)}`);
-  for (const reason of check.errors) console.error(`  ERROR: ${reason}`);
-  return check;
+  const result = proveGuide(play, limit);
+  if (isVerbose) console.log(formatGuideReport(play, result).join('\n'));
+  console.log(`  ${formatGuideSummary(result)}`);
+  for (const reason of result.errors) console.error(`  ERROR: ${reason}`);
+  return result;
 }
 
-/** An entry that never applied is most likely misspelt. It may also need single moves in an impossible round, so it's no error. */
-function unusedIn(rounds: readonly Round[], checks: readonly (GuideCheckResult | undefined)[]): readonly object[] {
-  const used = new Set<unknown>(
-    checks.flatMap((check) =>
-      check
+/**
+ * An entry that never matched probably has a typo. But in an impossible round it might only be reachable with single
+ * moves, which aren't searched, so it isn't treated as an error.
+ */
+function findUnusedGuideEntries(
+  rounds: readonly Round[],
+  results: readonly (GuideCheckResult | undefined)[],
+): readonly object[] {
+  const usedEntries = new Set<unknown>(
+    results.flatMap((result) =>
+      result
         ? [
-            ...check.taps.bundles,
-            ...check.judged.map(({ mistake }) => mistake),
-            ...check.taps.losses.map(({ taps }) => taps.at(-1)?.mistake?.written),
+            ...result.taps.bundles,
+            ...result.judged.map(({ mistake }) => mistake),
+            ...result.taps.losses.map(({ taps }) => taps.at(-1)?.mistake?.written),
           ]
         : [],
     ),
   );
-  const written = rounds.flatMap(({ guide: { actions = [], chains = [], mistakes = [] } = {} }) => [
+  const guideEntries = rounds.flatMap(({ guide: { actions = [], chains = [], mistakes = [] } = {} }) => [
     ...actions,
     ...chains,
     ...mistakes,
   ]);
-  return [...new Set(written)].filter((entry) => !used.has(entry));
+  return [...new Set(guideEntries)].filter((entry) => !usedEntries.has(entry));
 }

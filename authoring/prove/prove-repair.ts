@@ -1,4 +1,4 @@
-/** Attacks the repairs of a puzzle, and checks what was written about them. */
+/** Searches for runs that break each of a puzzle's repairs, and checks the stored proofs. */
 import type { Condition } from '#content/puzzles/puzzle-system.ts';
 import type { Repair, RepairChoice } from '#content/puzzles/puzzle.ts';
 import { applyRepairChoice, listRepairChoices } from '#content/puzzles/repair.ts';
@@ -11,27 +11,27 @@ import { proveRound, type ProvingOptions } from './prove-round.ts';
 
 export type RepairTruths = Pick<RepairChoice, 'truth' | 'goodTruth'>;
 
-/** Searches for the harm, and if there is none, for the good outcome. A truth is absent if its search gave up. */
+/** Searches for the harm and, if that's impossible, for the good outcome. A result is absent if its search gave up. */
 export function proveRepairChoice(game: Game, { harm, good }: Repair, options: ProvingOptions): RepairTruths {
-  const truthOf = (goal: Condition) => proveRound(game, { goal, traps: [] }, options).truth;
-  const truth = truthOf(harm.when);
-  const goodTruth = truth?.kind === 'impossible' ? truthOf(good.when) : undefined;
+  const proveGoal = (goal: Condition) => proveRound(game, { goal, traps: [] }, options).truth;
+  const truth = proveGoal(harm.when);
+  const goodTruth = truth?.kind === 'impossible' ? proveGoal(good.when) : undefined;
   return { ...(truth && { truth }), ...(goodTruth && { goodTruth }) };
 }
 
-/** Finds unknown names, and stored runs that no longer end where they should. It does not search. */
+/** Reports unknown names, and stored runs that no longer reach their outcome. It doesn't search. */
 export const checkRepairProofs = (located: Located<Repair>): readonly ContentIssue[] =>
   listRepairChoices(located.value).flatMap((choice, index) =>
-    choiceIssues(
+    checkChoiceProofs(
       locateChild(located, located.value.kit ? `kit.proofs.${choice.id}` : `choices[${index}]`, choice),
       located.value,
     ),
   );
 
-function choiceIssues(located: Located<RepairChoice>, repair: Repair): readonly ContentIssue[] {
-  const loaded = createGameSync(applyRepairChoice(repair, located.value));
-  if (!loaded.ok) return [issueAt(located, `system.${loaded.error.path}`, loaded.error.reason)];
-  const game = loaded.value;
+function checkChoiceProofs(located: Located<RepairChoice>, repair: Repair): readonly ContentIssue[] {
+  const gameResult = createGameSync(applyRepairChoice(repair, located.value));
+  if (!gameResult.ok) return [issueAt(located, `system.${gameResult.error.path}`, gameResult.error.reason)];
+  const game = gameResult.value;
   const searches = [
     ['truth', repair.harm.when],
     ['goodTruth', repair.good.when],
@@ -41,10 +41,10 @@ function choiceIssues(located: Located<RepairChoice>, repair: Repair): readonly 
     if (errors.length > 0) return errors.map((reason) => issueAt(located, 'system', reason));
     const truth = located.value[key];
     const isStale = truth?.kind === 'possible' && !pathReachesGoal(game, goal, truth.path);
-    const tooLong = `a search of more than ${MAX_PROOF_STATES} states is too long for a phone; allow fewer moves`;
+    const tooLargeReason = `a search of more than ${MAX_PROOF_STATES} states is too long for a phone; allow fewer moves`;
     return [
       ...issueIf(isStale, located, key, 'its path does not lead to the outcome; run npm run prove'),
-      ...markAsFlaw(issueIf((truth?.states ?? 0) > MAX_PROOF_STATES, located, key, tooLong)),
+      ...markAsFlaw(issueIf((truth?.states ?? 0) > MAX_PROOF_STATES, located, key, tooLargeReason)),
     ];
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Proves what a puzzle claims, with the same search that the app runs on the learner's device. Because a search is slow,
- * its result is stored in the puzzle's file, and the build only replays the stored solution.
+ * Proves whether a puzzle's round can be solved, using the same search that the app runs on the learner's device.
+ * Searching is slow, so the result is stored in the puzzle's file and the build only replays the stored solution.
  */
 import type { Round, PuzzleTrap, Truth } from '#content/puzzles/puzzle.ts';
 import type { SearchProgress } from '#simulation/simulator/search.ts';
@@ -25,17 +25,19 @@ export interface ProvingOptions {
   readonly onProgress?: (progress: SearchProgress) => void;
 }
 
-/** Searches for a round's goal and tries each of its traps. The `truth` in the result belongs in the puzzle's file. */
+/**
+ * Searches for a round's goal and tries each of its traps. The caller stores the result's `truth` in the puzzle's file.
+ */
 export function proveRound(game: Game, round: Pick<Round, 'goal' | 'traps'>, options: ProvingOptions): RoundProof {
   const { limit, onProgress = () => undefined } = options;
-  const search = { limit, slice: 20_000 };
-  const proof = searchToEnd(proveInSlices(game, round.goal, search), onProgress);
+  const searchOptions = { limit, slice: 20_000 };
+  const proof = searchToEnd(proveInSlices(game, round.goal, searchOptions), onProgress);
   const traps = round.traps.map((trap) => ({
     trap,
-    proof: searchToEnd(proveTrapInSlices(game, round.goal, trap, search), onProgress),
+    proof: searchToEnd(proveTrapInSlices(game, round.goal, trap, searchOptions), onProgress),
   }));
-  const isSound = proof.kind !== 'unknown' && traps.every((each) => each.proof.kind === 'impossible');
-  return isSound ? { proof, traps, truth: truthOf(game, proof, traps) } : { proof, traps };
+  const isProven = proof.kind !== 'unknown' && traps.every((trapProof) => trapProof.proof.kind === 'impossible');
+  return isProven ? { proof, traps, truth: buildTruth(game, proof, traps) } : { proof, traps };
 }
 
 function searchToEnd(
@@ -49,14 +51,20 @@ function searchToEnd(
   }
 }
 
-function truthOf(game: Game, proof: Exclude<ProofResult, { kind: 'unknown' }>, tried: readonly TrapProof[]): Truth {
-  const searched = {
+function buildTruth(
+  game: Game,
+  proof: Exclude<ProofResult, { kind: 'unknown' }>,
+  trapProofs: readonly TrapProof[],
+): Truth {
+  const searchStats = {
     states: proof.states,
-    ...(tried.length > 0 && { traps: Object.fromEntries(tried.map((each) => [each.trap.id, each.proof.states])) }),
+    ...(trapProofs.length > 0 && {
+      traps: Object.fromEntries(trapProofs.map((trapProof) => [trapProof.trap.id, trapProof.proof.states])),
+    }),
   };
   if (proof.kind === 'possible') {
-    return { kind: 'possible', par: proof.path.length, path: [...proof.path], ...searched };
+    return { kind: 'possible', par: proof.path.length, path: [...proof.path], ...searchStats };
   }
   const { depth, digest = '' } = proof;
-  return { kind: 'impossible', depth, digest, bounds: [...game.bounds], ...searched };
+  return { kind: 'impossible', depth, digest, bounds: [...game.bounds], ...searchStats };
 }

@@ -19,8 +19,8 @@ import { checkRepairProofs } from './prove-repair.ts';
 import { hasMarkedTag } from '#view/figures/board/node-tags.ts';
 
 /**
- * Finds the mistakes in puzzles that show only when their games are loaded: unknown names of protocols and
- * observations, and stored solutions that no longer reach the goal. It is quick, because it does not search.
+ * Reports the puzzle errors that only show up once a game is loaded: unknown protocols and observations, and stored
+ * solutions that no longer reach the goal. It's fast, because it doesn't search.
  */
 export const checkAllPuzzleGames = ({ puzzles }: Course): readonly ContentIssue[] => puzzles.flatMap(checkPuzzleGames);
 
@@ -28,12 +28,12 @@ export const checkPuzzleGames = memoiseByObject((puzzle: Located<Puzzle>): reado
   ...puzzle.value.rounds.flatMap((round, index) =>
     checkRoundGame(locateChild(puzzle, `rounds[${index}]`, round), puzzle.value.hides),
   ),
-  ...laneIssues(puzzle),
-  ...guideIssues(puzzle),
+  ...checkTimelineLanes(puzzle),
+  ...checkGuides(puzzle),
   ...(puzzle.value.repair ? checkRepairProofs(locateChild(puzzle, 'repair', puzzle.value.repair)) : []),
 ]);
 
-const guideIssues = (puzzle: Located<Puzzle>): readonly ContentIssue[] =>
+const checkGuides = (puzzle: Located<Puzzle>): readonly ContentIssue[] =>
   puzzle.value.rounds.flatMap((round, index) => {
     const located = locateChild(puzzle, `rounds[${index}]`, mergeSharedGuide(round, puzzle.value));
     const game = createGameSync(round.system);
@@ -45,73 +45,81 @@ const guideIssues = (puzzle: Located<Puzzle>): readonly ContentIssue[] =>
     ];
   });
 
-function laneIssues(puzzle: Located<Puzzle>): readonly ContentIssue[] {
+function checkTimelineLanes(puzzle: Located<Puzzle>): readonly ContentIssue[] {
   const { rounds, repair, timeline } = puzzle.value;
   const games = [...rounds, ...(repair ? [repair] : [])].map(({ system }) => createGameSync(system));
-  const names = new Set(games.flatMap((game) => (game.ok ? game.value.names : [])));
-  const unknownIn = (key: string, lanes: readonly string[] = []): readonly ContentIssue[] =>
+  const machineNames = new Set(games.flatMap((game) => (game.ok ? game.value.names : [])));
+  const checkLanes = (key: string, lanes: readonly string[] = []): readonly ContentIssue[] =>
     lanes.flatMap((lane) =>
-      issueIf(!names.has(lane), puzzle, key, `there is no machine “${lane}”; there are ${[...names].join(', ')}`),
+      issueIf(
+        !machineNames.has(lane),
+        puzzle,
+        key,
+        `there is no machine “${lane}”; there are ${[...machineNames].join(', ')}`,
+      ),
     );
   return [
-    ...unknownIn('timeline.lanes', timeline?.lanes),
-    ...unknownIn('repair.timeline.lanes', repair?.timeline?.lanes),
+    ...checkLanes('timeline.lanes', timeline?.lanes),
+    ...checkLanes('repair.timeline.lanes', repair?.timeline?.lanes),
   ];
 }
 
-/** `hides` are those of the puzzle. */
-export function checkRoundGame(located: Located<Round>, hides?: readonly string[]): readonly ContentIssue[] {
+/** `hiddenFacts` is the puzzle's `hides`. */
+export function checkRoundGame(located: Located<Round>, hiddenFacts?: readonly string[]): readonly ContentIssue[] {
   const game = createGameSync(located.value.system);
   if (!game.ok) return [issueAt(located, `system.${game.error.path}`, game.error.reason)];
   const { claim } = located.value;
-  const misspelt = [...nameIssues(located, game.value), ...startIssues(located, game.value)];
+  const nameIssues = [...checkObservationNames(located, game.value), ...checkScriptedMoves(located, game.value)];
   return [
-    ...misspelt,
-    ...(claim && misspelt.length === 0 ? checkClaimBoard(located, claim, game.value, hides) : []),
-    ...pathIssues(located, game.value),
-    ...markAsFlaw(endIssues(located, game.value)),
-    ...(isLegacyRound(located.value) ? [] : sizeIssues(located)),
+    ...nameIssues,
+    ...(claim && nameIssues.length === 0 ? checkClaimBoard(located, claim, game.value, hiddenFacts) : []),
+    ...checkStoredSolution(located, game.value),
+    ...markAsFlaw(checkFinalBoard(located, game.value)),
+    ...(isLegacyRound(located.value) ? [] : checkProofSize(located)),
   ];
 }
 
-function nameIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
+function checkObservationNames(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { goal, parts, traps, refusals = [] } = located.value;
-  const start = game.system.init();
+  const initialState = game.system.init();
   return [
-    ...findConditionErrors(goal, game, start).map((reason) => issueAt(located, 'goal', reason)),
+    ...findConditionErrors(goal, game, initialState).map((reason) => issueAt(located, 'goal', reason)),
     ...parts.flatMap(({ text, when }, index) => [
       ...findUnknownObservations(text, game).map((reason) => issueAt(located, `parts[${index}].text`, reason)),
-      ...findConditionErrors(when, game, start).map((reason) => issueAt(located, `parts[${index}].when`, reason)),
+      ...findConditionErrors(when, game, initialState).map((reason) =>
+        issueAt(located, `parts[${index}].when`, reason),
+      ),
     ]),
     ...refusals.flatMap(({ when }, index) =>
-      (when ? findConditionErrors(when, game, start) : []).map((reason) =>
+      (when ? findConditionErrors(when, game, initialState) : []).map((reason) =>
         issueAt(located, `refusals[${index}].when`, reason),
       ),
     ),
     ...traps.flatMap(({ without }, index) =>
       without === undefined
         ? []
-        : findConditionErrors(without, game, start).map((reason) =>
+        : findConditionErrors(without, game, initialState).map((reason) =>
             issueAt(located, `traps[${index}].without`, reason),
           ),
     ),
   ];
 }
 
-function startIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
+/** Checks that every move in `start` and `nearMiss` can be played, and reports the first one that can't. */
+function checkScriptedMoves(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { start = [], nearMiss = [] } = located.value;
   const path = resolveNearMissPath(game, located.value);
   if (path.length === start.length + nearMiss.length) return [];
   const state = lastState(replayAll(game.system, path).replay);
-  const possible = game.system.moves(state).map((step) => game.describeMove(state, step));
+  const possibleMoves = game.system.moves(state).map((move) => game.describeMove(state, move));
   const key = path.length < start.length ? `start[${path.length}]` : `nearMiss[${path.length - start.length}]`;
-  return [issueAt(located, key, `no move says this here; the moves: ${possible.join('; ')}`)];
+  return [issueAt(located, key, `no move says this here; the moves: ${possibleMoves.join('; ')}`)];
 }
 
-const says = (node: BoardNode, piece: string): boolean =>
-  hasMarkedTag(node, [piece]) || listMarkablePhrases(node).some((phrase) => matchesAnyMark(phrase, [piece]));
+const nodeShowsText = (node: BoardNode, fragment: string): boolean =>
+  hasMarkedTag(node, [fragment]) || listMarkablePhrases(node).some((phrase) => matchesAnyMark(phrase, [fragment]));
 
-function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
+function checkFinalBoard(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { nearMiss, claim, marks = [], evidence = [], causes = [], truth } = located.value;
   if (truth === undefined) return [];
   if (truth.kind === 'possible' && nearMiss && !claim) {
@@ -123,21 +131,21 @@ function endIssues(located: Located<Round>, game: Game): readonly ContentIssue[]
   );
   const { state, senders, refused } = buildFinalBoard(game, replay, evidence);
   const { nodes, messages } = state;
-  const said = [...messages.map(formatMessageEvidence), ...refused.map(({ handle }) => handle.verb)];
+  const messageTexts = [...messages.map(formatMessageEvidence), ...refused.map(({ handle }) => handle.verb)];
   return [
     ...marks
-      .filter((mark) => !nodes.some((node) => says(node, mark)))
+      .filter((mark) => !nodes.some((node) => nodeShowsText(node, mark)))
       .map((mark) => issueAt(located, 'marks', `no machine says “${mark}” on the final board`)),
     ...causes
-      .filter((cause) => !nodes.some((node, self) => senders.includes(self) && says(node, cause)))
+      .filter((cause) => !nodes.some((node, nodeIndex) => senders.includes(nodeIndex) && nodeShowsText(node, cause)))
       .map((cause) => issueAt(located, 'causes', `no sender of the evidence says “${cause}” on the final board`)),
     ...evidence
-      .filter((piece) => !said.some((words) => words.includes(piece)))
-      .map((piece) => issueAt(located, 'evidence', `no message says “${piece}” on the way to the final board`)),
+      .filter((fragment) => !messageTexts.some((text) => text.includes(fragment)))
+      .map((fragment) => issueAt(located, 'evidence', `no message says “${fragment}” on the way to the final board`)),
   ];
 }
 
-function pathIssues(located: Located<Round>, game: Game): readonly ContentIssue[] {
+function checkStoredSolution(located: Located<Round>, game: Game): readonly ContentIssue[] {
   const { goal, parts, why = [], truth } = located.value;
   if (truth?.kind !== 'possible') return [];
   if (findConditionErrors(goal, game, game.system.init()).length > 0) return [];
@@ -145,8 +153,9 @@ function pathIssues(located: Located<Round>, game: Game): readonly ContentIssue[
     return [issueAt(located, 'truth', 'its path does not lead to the goal; run npm run prove')];
   }
   const { states } = replayAll(game.system, truth.path).replay;
-  const open = (index: number) => parts.filter(({ when }) => !compileCondition(when, game)(states.at(index)));
-  if (open(-1).length > 0 || (parts.length > 0 && open(0).length === 0)) {
+  const listUnmetParts = (stateIndex: number) =>
+    parts.filter(({ when }) => !compileCondition(when, game)(states.at(stateIndex)));
+  if (listUnmetParts(-1).length > 0 || (parts.length > 0 && listUnmetParts(0).length === 0)) {
     return [issueAt(located, 'parts', 'all of them must hold when the goal is reached, and not all at the start')];
   }
   const sentences = describeMovePath(game, truth.path);
@@ -156,9 +165,9 @@ function pathIssues(located: Located<Round>, game: Game): readonly ContentIssue[
   );
 }
 
-function sizeIssues(located: Located<Round>): readonly ContentIssue[] {
+function checkProofSize(located: Located<Round>): readonly ContentIssue[] {
   const { truth } = located.value;
-  const states = Math.max(truth?.states ?? 0, ...Object.values(truth?.traps ?? {}));
+  const stateCount = Math.max(truth?.states ?? 0, ...Object.values(truth?.traps ?? {}));
   const reason = `a search of more than ${MAX_PROOF_STATES} states is too long for a phone; allow fewer moves`;
-  return markAsFlaw(issueIf(states > MAX_PROOF_STATES, located, 'truth', reason));
+  return markAsFlaw(issueIf(stateCount > MAX_PROOF_STATES, located, 'truth', reason));
 }

@@ -5,19 +5,20 @@ import { type ContentIssue, issueIf } from '../issue.ts';
 import { createGameSync } from '../loaded-protocols.ts';
 
 /**
- * Finds the rounds in which a player can do again what has solved the last possible round: the shortest solution only has
- * moves of the earlier one, or it has the same moves at other machines. A round that is optional may do so.
+ * Warns about rounds that a player can win by repeating the solution to the previous solvable round. That happens if
+ * the shortest solution only uses moves from the previous one, or uses the same moves on different machines. Optional
+ * rounds are exempt.
  */
 export const findRepeatedRoundWarnings = ({ puzzles }: Course): readonly ContentIssue[] =>
   puzzles.flatMap((puzzle) => {
     const { rounds } = puzzle.value;
-    const solvable = rounds.filter(({ isExtra, truth }) => !isExtra && truth?.kind === 'possible');
-    return solvable.flatMap((round, index) => {
-      const before = solvable[index - 1];
-      if (!before || round.isOptional) return [];
-      const reason = `its solution repeats that of ${before.id}; change its start, give it a stand-in, or make it optional`;
+    const solvableRounds = rounds.filter(({ isExtra, truth }) => !isExtra && truth?.kind === 'possible');
+    return solvableRounds.flatMap((round, index) => {
+      const previousRound = solvableRounds[index - 1];
+      if (!previousRound || round.isOptional) return [];
+      const reason = `its solution repeats that of ${previousRound.id}; change its start, give it a stand-in, or make it optional`;
       return issueIf(
-        isRepeat(solutionOf(round), solutionOf(before)),
+        isRepeat(describeSolution(round), describeSolution(previousRound)),
         puzzle,
         `rounds[${rounds.indexOf(round)}]`,
         reason,
@@ -25,29 +26,35 @@ export const findRepeatedRoundWarnings = ({ puzzles }: Course): readonly Content
     });
   });
 
-interface SaidMove {
+interface DescribedMove {
   readonly sentence: string;
-  /** The sentence without the names of machines. */
+  /** The sentence with the machines' names removed. */
   readonly kind: string;
-  /** Whether the round opens with it. */
+  /** Whether it's one of the round's opening moves (`start`), which the player doesn't have to make. */
   readonly isGiven: boolean;
 }
 
-function isRepeat(solution: readonly SaidMove[], before: readonly SaidMove[]): boolean {
-  const own = solution.filter(({ isGiven }) => !isGiven);
-  const earlier = before.filter(({ isGiven }) => !isGiven);
-  const isAmong = (some: readonly SaidMove[], others: readonly SaidMove[], key: 'sentence' | 'kind'): boolean =>
-    some.length > 0 && some.every((move) => others.some((other) => other[key] === move[key]));
-  return isAmong(own, earlier, 'sentence') || (isAmong(own, earlier, 'kind') && isAmong(earlier, solution, 'kind'));
+function isRepeat(solution: readonly DescribedMove[], previousSolution: readonly DescribedMove[]): boolean {
+  const playerMoves = solution.filter(({ isGiven }) => !isGiven);
+  const previousPlayerMoves = previousSolution.filter(({ isGiven }) => !isGiven);
+  const isSubset = (
+    moves: readonly DescribedMove[],
+    superset: readonly DescribedMove[],
+    key: 'sentence' | 'kind',
+  ): boolean => moves.length > 0 && moves.every((move) => superset.some((candidate) => candidate[key] === move[key]));
+  return (
+    isSubset(playerMoves, previousPlayerMoves, 'sentence') ||
+    (isSubset(playerMoves, previousPlayerMoves, 'kind') && isSubset(previousPlayerMoves, solution, 'kind'))
+  );
 }
 
-function solutionOf({ system, start = [], truth }: Round): readonly SaidMove[] {
+function describeSolution({ system, start = [], truth }: Round): readonly DescribedMove[] {
   const game = createGameSync(system);
   if (!game.ok || truth?.kind !== 'possible') return [];
-  const given = [...start];
+  const remainingOpeningMoves = [...start];
   return describeMovePath(game.value, truth.path).map((sentence) => {
-    const isGiven = given.includes(sentence);
-    if (isGiven) given.splice(given.indexOf(sentence), 1);
-    return { sentence, kind: game.value.names.reduce((words, name) => words.replaceAll(name, ''), sentence), isGiven };
+    const isGiven = remainingOpeningMoves.includes(sentence);
+    if (isGiven) remainingOpeningMoves.splice(remainingOpeningMoves.indexOf(sentence), 1);
+    return { sentence, kind: game.value.names.reduce((text, name) => text.replaceAll(name, ''), sentence), isGiven };
   });
 }

@@ -1,4 +1,4 @@
-/** Tries every way to spend the few moves of a step. */
+/** Solves a lesson step's `move` action, by trying every sequence of the few moves that it allows. */
 import { failed, ok, type Result } from '#base/result.ts';
 import type { StepActionOf } from '#content/lessons/step.ts';
 import { listArrivedMessages } from '#view/figures/play/final-board.ts';
@@ -17,102 +17,129 @@ import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { createGameSync } from '../loaded-protocols.ts';
 import { memoiseByObject } from '../memoise.ts';
 
-type Solution = NonNullable<StepActionOf<'move'>['solution']>;
+type MoveList = NonNullable<StepActionOf<'move'>['solution']>;
 
-interface Way {
+interface PlayedPath {
   readonly state: unknown;
-  readonly moves: Solution;
+  readonly moves: MoveList;
 }
 
-interface Miss {
-  readonly moves: Solution;
+interface LosingPath {
+  readonly moves: MoveList;
+  /** The feedback that the step gives for this mistake, if any. */
   readonly reply?: string | undefined;
 }
 
-/** More ways than this are a puzzle, and no longer a step. */
-const MOST_WAYS = 3000;
+/** Anything with more paths than this should be a puzzle rather than a step. */
+const MAX_PATHS = 3000;
 
-/** A shortest way to the goal, or why the step would not work. */
-export const solveMoveStep = memoiseByObject((ask: StepActionOf<'move'>): Result<Solution, string> => {
-  const loaded = createGameSync(ask.system);
-  if (!loaded.ok) return failed(`system.${loaded.error.path}: ${loaded.error.reason}`);
-  const game = loaded.value;
-  const start = resolveOpeningPath(game, ask);
-  const state = lastState(replayAll(game.system, start).replay);
-  const stuck = ask.start?.[start.length];
-  if (stuck !== undefined) return failed(`“${stuck}” cannot be done here; what can: ${possibleIn(game, state)}`);
-  const [unknown] = findConditionErrors(ask.goal, game, state);
-  if (unknown !== undefined) return failed(unknown);
+/** Returns a shortest solution, or an error that explains why the step wouldn't work. */
+export const solveMoveStep = memoiseByObject((ask: StepActionOf<'move'>): Result<MoveList, string> => {
+  const gameResult = createGameSync(ask.system);
+  if (!gameResult.ok) return failed(`system.${gameResult.error.path}: ${gameResult.error.reason}`);
+  const game = gameResult.value;
+  const openingPath = resolveOpeningPath(game, ask);
+  const state = lastState(replayAll(game.system, openingPath).replay);
+  const unplayableMove = ask.start?.[openingPath.length];
+  if (unplayableMove !== undefined)
+    return failed(`“${unplayableMove}” cannot be done here; what can: ${describePossibleMoves(game, state)}`);
+  const [conditionError] = findConditionErrors(ask.goal, game, state);
+  if (conditionError !== undefined) return failed(conditionError);
   const isGoal = compileCondition(ask.goal, game);
   if (isGoal(state)) return failed('the goal is reached before the reader has moved');
-  const ends = endsOf(game, isGoal, { state, moves: [] }, ask.moves);
-  if (ends.length > MOST_WAYS) return failed(`there are more than ${MOST_WAYS} ways, so give the reader fewer moves`);
-  const solved = ends.filter((way) => isGoal(way.state));
-  // Of two equally short ways, the one that involves fewer nodes is easier to follow.
-  const [shortest] = solved.toSorted(
-    (one, other) =>
-      one.moves.length - other.moves.length || receiversIn(game, start, one) - receiversIn(game, start, other),
+  const allPaths = enumeratePaths(game, isGoal, { state, moves: [] }, ask.moves);
+  if (allPaths.length > MAX_PATHS)
+    return failed(`there are more than ${MAX_PATHS} ways, so give the reader fewer moves`);
+  const winningPaths = allPaths.filter((played) => isGoal(played.state));
+  // If two solutions are equally short, prefer the one that involves fewer nodes, because it's easier to follow.
+  const [shortest] = winningPaths.toSorted(
+    (a, b) =>
+      a.moves.length - b.moves.length || countReceivers(game, openingPath, a) - countReceivers(game, openingPath, b),
   );
-  if (!shortest) return failed(`no way reaches the goal in time; the first moves: ${possibleIn(game, state)}`);
-  const missed = ends.find((way) => !isGoal(way.state));
-  if (!missed) return failed('every way reaches the goal, so the reader decides nothing');
-  const path = [...start, ...shortest.moves.map(({ index }) => index)];
-  const seen = [...replayAll(game.system, path).replay.states, missed.state];
-  const wrongFacts = showsError(ask, game, seen);
-  return wrongFacts === null ? ok(shortest.moves) : failed(wrongFacts);
+  if (!shortest)
+    return failed(`no way reaches the goal in time; the first moves: ${describePossibleMoves(game, state)}`);
+  const losingPath = allPaths.find((played) => !isGoal(played.state));
+  if (!losingPath) return failed('every way reaches the goal, so the reader decides nothing');
+  const path = [...openingPath, ...shortest.moves.map(({ index }) => index)];
+  const visitedStates = [...replayAll(game.system, path).replay.states, losingPath.state];
+  const factsError = findShownFactsError(ask, game, visitedStates);
+  return factsError === null ? ok(shortest.moves) : failed(factsError);
 });
 
-/** A shortest way on the board that puts the goal out of reach. It has no moves if the step would not work. */
-export const findLosingMoves = memoiseByObject((ask: StepActionOf<'move'>): Miss => {
+/**
+ * Finds a shortest sequence of the board's moves that puts the goal out of reach. `moves` is empty if the step wouldn't
+ * work.
+ */
+export const findLosingMoves = memoiseByObject((ask: StepActionOf<'move'>): LosingPath => {
   const game = createGameSync(ask.system);
   const solution = solveMoveStep(ask);
   if (!game.ok || !solution.ok) return { moves: [] };
   const play = createStepPlay(game.value, { ...ask, solution: solution.value });
-  const open: Solution[] = [[]];
-  for (const way of open) {
-    const made = way.map(({ index }) => index);
-    for (const { index, sentence } of buildStepBoard(play, made).moves) {
-      const standing = computeStepGoalStatus(play, [...made, index]);
-      if (standing === 'open') open.push([...way, { index, sentence }]);
-      else if (standing !== 'won') {
-        return { moves: [...way, { index, sentence }], reply: findMistakeFeedback(play, [...made, index]) };
+  const queue: MoveList[] = [[]];
+  for (const prefix of queue) {
+    const playedIndexes = prefix.map(({ index }) => index);
+    for (const { index, sentence } of buildStepBoard(play, playedIndexes).moves) {
+      const status = computeStepGoalStatus(play, [...playedIndexes, index]);
+      if (status === 'open') queue.push([...prefix, { index, sentence }]);
+      else if (status !== 'won') {
+        return { moves: [...prefix, { index, sentence }], reply: findMistakeFeedback(play, [...playedIndexes, index]) };
       }
     }
   }
   return { moves: [] };
 });
 
-function receiversIn(game: Game, start: readonly number[], way: Way): number {
-  const { replay } = replayAll(game.system, [...start, ...way.moves.map(({ index }) => index)]);
-  const own = { ...replay, states: replay.states.slice(start.length), moves: replay.moves.slice(start.length) };
-  return new Set(listArrivedMessages(game, own).map(({ to }) => to)).size;
+function countReceivers(game: Game, openingPath: readonly number[], played: PlayedPath): number {
+  const { replay } = replayAll(game.system, [...openingPath, ...played.moves.map(({ index }) => index)]);
+  const replayAfterOpening = {
+    ...replay,
+    states: replay.states.slice(openingPath.length),
+    moves: replay.moves.slice(openingPath.length),
+  };
+  return new Set(listArrivedMessages(game, replayAfterOpening).map(({ to }) => to)).size;
 }
 
-function showsError({ shows, hides }: StepActionOf<'move'>, game: Game, states: readonly unknown[]): string | null {
+function findShownFactsError(
+  { shows, hides }: StepActionOf<'move'>,
+  game: Game,
+  states: readonly unknown[],
+): string | null {
   if (shows === undefined) return null;
   if (hides !== undefined) return 'a step names either the facts that it shows or those that it hides';
-  const names = new Set(states.flatMap((state) => game.board(state).nodes.flatMap(listFactNames)));
-  const unknown = shows.find((name) => !names.has(name));
-  return unknown === undefined ? null : `shows: there is no fact “${unknown}”; there are ${[...names].join(', ')}`;
+  const factNames = new Set(states.flatMap((state) => game.board(state).nodes.flatMap(listFactNames)));
+  const unknownFact = shows.find((name) => !factNames.has(name));
+  return unknownFact === undefined
+    ? null
+    : `shows: there is no fact “${unknownFact}”; there are ${[...factNames].join(', ')}`;
 }
 
-function endsOf(game: Game, isGoal: (state: unknown) => boolean, first: Way, moves: number): readonly Way[] {
-  const onwards = (way: Way): readonly Way[] => {
-    const steps = game.system.moves(way.state);
-    const possible = isGoal(way.state) ? [] : listBoardMoves(game, way.state, isGoal);
-    if (possible.length === 0) return [way];
-    return possible.map(({ index, sentence }) => ({
-      state: game.system.apply(way.state, steps[index]),
-      moves: [...way.moves, { index, sentence }],
+/**
+ * Lists every path that reaches the goal, gets stuck or uses up `maxMoves`. It stops early once there are more than
+ * `MAX_PATHS`.
+ */
+function enumeratePaths(
+  game: Game,
+  isGoal: (state: unknown) => boolean,
+  initialPath: PlayedPath,
+  maxMoves: number,
+): readonly PlayedPath[] {
+  const extendPath = (played: PlayedPath): readonly PlayedPath[] => {
+    const systemMoves = game.system.moves(played.state);
+    const boardMoves = isGoal(played.state) ? [] : listBoardMoves(game, played.state, isGoal);
+    if (boardMoves.length === 0) return [played];
+    return boardMoves.map(({ index, sentence }) => ({
+      state: game.system.apply(played.state, systemMoves[index]),
+      moves: [...played.moves, { index, sentence }],
     }));
   };
-  let ways: readonly Way[] = [first];
-  for (let made = 0; made < moves && ways.length <= MOST_WAYS; made++) ways = ways.flatMap(onwards);
-  return ways;
+  let paths: readonly PlayedPath[] = [initialPath];
+  for (let moveCount = 0; moveCount < maxMoves && paths.length <= MAX_PATHS; moveCount++)
+    paths = paths.flatMap(extendPath);
+  return paths;
 }
 
-const possibleIn = (game: Game, state: unknown): string =>
+const describePossibleMoves = (game: Game, state: unknown): string =>
   game.system
     .moves(state)
-    .map((step) => game.describeMove(state, step))
+    .map((move) => game.describeMove(state, move))
     .join('; ');

@@ -1,4 +1,4 @@
-/** Plays a round with only the buttons that its board shows, and stops at every explained mistake. */
+/** Explores a round using only the buttons on its board, and stops at every mistake that the guide explains. */
 import type { RoundInPlay } from '#simulation/puzzles/round-in-play.ts';
 import { compileCondition } from '#simulation/puzzles/game-condition.ts';
 import { listTapChoices, buildGuidedOffer } from '#simulation/puzzles/guide/guided-offer.ts';
@@ -10,63 +10,75 @@ import { createStateNormaliser } from './position-graph.ts';
 export interface TapNode {
   readonly state: unknown;
   readonly path: MovePath;
-  /** The fewest taps that lead here. */
+  /** The shortest sequence of taps that leads here. */
   readonly taps: readonly Tap[];
   readonly isGoal: boolean;
-  /** Absent if the search stopped before it got here. A tap that makes a mistake leads to a node of its own. */
+  /**
+   * Absent if the search stopped before expanding this node. A tap that makes a mistake always leads to a separate
+   * node.
+   */
   next?: readonly TapNode[];
 }
 
 export interface TapGraph {
-  /** In the order of their number of taps. */
+  /** Sorted by their number of taps. */
   readonly nodes: readonly TapNode[];
-  /** The runs that end in an explained mistake, including the moves that play it out. */
+  /** The nodes that end in an explained mistake. Their paths include the moves that play the mistake out. */
   readonly losses: readonly TapNode[];
+  /** The guide's actions and chains that at least one tap used. */
   readonly bundles: ReadonlySet<Tap['bundle']>;
 }
 
-/** The search stops after so many positions, as soon as it has found what it `seeks`. */
-const ENOUGH = 3000;
-const MOST = 50_000;
+/**
+ * The search expands up to this many positions if it has found a node that matches `isTarget`, and up to
+ * `MAX_POSITIONS` if it hasn't.
+ */
+const MAX_POSITIONS_ONCE_FOUND = 3000;
+const MAX_POSITIONS = 50_000;
 
-export function buildTapGraph(play: RoundInPlay, seeks: (node: TapNode) => boolean): TapGraph {
+export function buildTapGraph(play: RoundInPlay, isTarget: (node: TapNode) => boolean): TapGraph {
   const { game, round, start } = play;
   const { system } = game;
   const isGoal = compileCondition(round.goal, game);
-  const reduce = createStateNormaliser(play);
+  const normalise = createStateNormaliser(play);
   const opening: TapNode = { state: lastState(replayAll(system, start).replay), path: start, taps: [], isGoal: false };
-  const byKey = new Map([[system.key(reduce(opening.state)), opening]]);
+  const nodesByKey = new Map([[system.key(normalise(opening.state)), opening]]);
   const losses = [] as TapNode[];
   const bundles = new Set<Tap['bundle']>();
-  let expanded = 0;
-  let isFound = false;
-  const nodeAfter = (from: TapNode, tap: Tap): TapNode => {
+  let expandedCount = 0;
+  let hasFoundTarget = false;
+  const applyTap = (from: TapNode, tap: Tap): TapNode => {
     const moves = [...tap.moves, ...(tap.mistake?.playsOut ?? [])];
     const state = moves.reduce((before, index) => system.apply(before, system.moves(before)[index]), from.state);
     const node = { state, path: [...from.path, ...moves], taps: [...from.taps, tap], isGoal: isGoal(state) };
-    const key = system.key(reduce(state));
+    const key = system.key(normalise(state));
     bundles.add(tap.bundle);
-    isFound ||= seeks(node);
+    hasFoundTarget ||= isTarget(node);
     if (tap.mistake) losses.push(node);
-    else if (!byKey.has(key)) byKey.set(key, node);
-    return tap.mistake ? node : (byKey.get(key) ?? node);
+    else if (!nodesByKey.has(key)) nodesByKey.set(key, node);
+    return tap.mistake ? node : (nodesByKey.get(key) ?? node);
   };
-  for (const from of byKey.values()) {
-    if (++expanded > (isFound ? ENOUGH : MOST)) break;
+  // Breadth-first search: iterating over a Map also visits the entries that are added during the loop.
+  for (const from of nodesByKey.values()) {
+    if (++expandedCount > (hasFoundTarget ? MAX_POSITIONS_ONCE_FOUND : MAX_POSITIONS)) break;
     const choices = from.isGoal ? [] : listTapChoices(buildGuidedOffer(play, round.guide, from.state));
     from.next = choices.map((choice) =>
-      nodeAfter(from, resolveTap(play, { states: [from.state], indexes: from.path }, choice)),
+      applyTap(from, resolveTap(play, { states: [from.state], indexes: from.path }, choice)),
     );
   }
-  return { nodes: [...byKey.values()], losses, bundles };
+  return { nodes: [...nodesByKey.values()], losses, bundles };
 }
 
-/** The nodes from which taps reach the goal, or might because the search stopped early. */
+/**
+ * Returns the nodes from which taps can reach the goal, including those where we can't tell because the search stopped
+ * early.
+ */
 export function findPossiblyWinnableNodes({ nodes }: TapGraph): ReadonlySet<TapNode> {
-  const hopeful = new Set(nodes.filter(({ isGoal, next }) => isGoal || !next));
-  for (let size = 0; size !== hopeful.size;) {
-    size = hopeful.size;
-    for (const node of nodes.toReversed()) if (node.next?.some((each) => hopeful.has(each))) hopeful.add(node);
+  const winnableNodes = new Set(nodes.filter(({ isGoal, next }) => isGoal || !next));
+  for (let previousSize = 0; previousSize !== winnableNodes.size;) {
+    previousSize = winnableNodes.size;
+    for (const node of nodes.toReversed())
+      if (node.next?.some((child) => winnableNodes.has(child))) winnableNodes.add(node);
   }
-  return hopeful;
+  return winnableNodes;
 }

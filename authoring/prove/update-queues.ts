@@ -1,4 +1,6 @@
-/** Computes the queues whose results are missing or stale, and writes the answers that they decide into the steps. */
+/**
+ * Recomputes the queues whose results are missing or stale, and writes the answers that depend on them into the steps.
+ */
 import { resolve } from 'node:path';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { formatIssue, type ContentIssue } from '../issue.ts';
@@ -10,52 +12,52 @@ import type { QueueResults } from '../queue/quotations.ts';
 import { isQueueResultFresh, computeQueueResult } from '../queue/results.ts';
 import { writeContentFile } from '../write-content.ts';
 
-/** Returns whether everything is settled. */
+/** Returns whether the update succeeded without any issues. */
 export function updateQueueResults(root: string, files: readonly ContentFile[]): boolean {
   const file = files.find(({ path }) => path.endsWith('/queues.json'));
   if (!file) return true;
   const issues: ContentIssue[] = [];
-  const results = settleResults(root, file, issues);
+  const results = updateStoredResults(root, file, issues);
   const sections = files.filter(({ path, text }) => path.includes('/sections/') && text.includes('"claims"'));
-  if (issues.length === 0) for (const section of sections) settleAnswers(root, section, results, issues);
+  if (issues.length === 0) for (const section of sections) updateSectionAnswers(root, section, results, issues);
   for (const issue of issues) console.error(formatIssue(issue));
   return issues.length === 0;
 }
 
-function settleResults(root: string, file: ContentFile, issues: ContentIssue[]): QueueResults {
+function updateStoredResults(root: string, file: ContentFile, issues: ContentIssue[]): QueueResults {
   const json = parseJson(file);
-  const checked = json.ok ? checkSchema(queuesFile, json.value) : undefined;
+  const parsed = json.ok ? checkSchema(queuesFile, json.value) : undefined;
   if (!json.ok) issues.push(json.error);
-  else if (checked && !checked.ok) issues.push(...checked.error.map((error) => ({ file: file.path, ...error })));
-  if (!json.ok || !checked?.ok) return new Map();
-  const written = json.value as typeof checked.value;
-  const queues = written.queues.map((queue, index, all) => {
-    const parameters = resolveQueueParameters(all, queue);
+  else if (parsed && !parsed.ok) issues.push(...parsed.error.map((error) => ({ file: file.path, ...error })));
+  if (!json.ok || !parsed?.ok) return new Map();
+  const source = json.value as typeof parsed.value;
+  const queues = source.queues.map((queue, index, definitions) => {
+    const parameters = resolveQueueParameters(definitions, queue);
     if (typeof parameters === 'string') issues.push({ file: file.path, path: `queues[${index}]`, reason: parameters });
     if (typeof parameters === 'string' || (queue.result && isQueueResultFresh(parameters, queue.result))) return queue;
     console.log(`queue ${queue.id}`);
     return { ...queue, result: computeQueueResult(parameters) };
   });
-  writeIfChanged(root, file, written, { ...written, queues });
+  writeIfChanged(root, file, source, { ...source, queues });
   return new Map(queues.flatMap(({ id, result }) => (result ? [[id, result]] : [])));
 }
 
-function settleAnswers(root: string, file: ContentFile, results: QueueResults, issues: ContentIssue[]): void {
+function updateSectionAnswers(root: string, file: ContentFile, results: QueueResults, issues: ContentIssue[]): void {
   const json = parseJson(file);
   if (!json.ok) {
     issues.push(json.error);
     return;
   }
-  const written = json.value as { readonly steps?: readonly { readonly ask?: AskWithQueueClaims }[] };
-  const steps = written.steps?.map((step, index) => {
-    const list = step.ask && findClaimListKey(step.ask);
-    if (!list) return step;
-    const decided = resolveQueueClaims(step.ask?.[list] ?? [], step.ask?.wanted, results);
-    if (decided.ok) return { ...step, ask: { ...step.ask, [list]: decided.value } };
-    issues.push({ file: file.path, path: `steps[${index}].ask`, reason: decided.error });
+  const source = json.value as { readonly steps?: readonly { readonly ask?: AskWithQueueClaims }[] };
+  const steps = source.steps?.map((step, index) => {
+    const listKey = step.ask && findClaimListKey(step.ask);
+    if (!listKey) return step;
+    const resolved = resolveQueueClaims(step.ask?.[listKey] ?? [], step.ask?.wanted, results);
+    if (resolved.ok) return { ...step, ask: { ...step.ask, [listKey]: resolved.value } };
+    issues.push({ file: file.path, path: `steps[${index}].ask`, reason: resolved.error });
     return step;
   });
-  writeIfChanged(root, file, written, { ...written, steps });
+  writeIfChanged(root, file, source, { ...source, steps });
 }
 
 function writeIfChanged(root: string, { path }: ContentFile, before: unknown, after: unknown): void {

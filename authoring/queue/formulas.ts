@@ -1,50 +1,54 @@
-/** What queueing theory says about a queue in the long run. Near full load, a run of minutes would be far from that. */
+/**
+ * Formulas from queueing theory for a queue's long-run behaviour. Near full load, a simulation of a few minutes would
+ * be far from these values.
+ */
 import type { QueueParameters } from './queues-file.ts';
 
 export type QueueMetrics = Readonly<Record<string, number>>;
 
-/** How many workers the new requests keep busy on average. */
-const offeredLoad = ({ perSecond, workMs }: QueueParameters): number => (perSecond * workMs) / 1000;
+/** Returns the average number of workers that the new requests keep busy. */
+const computeOfferedLoad = ({ perSecond, workMs }: QueueParameters): number => (perSecond * workMs) / 1000;
 
-/** What follows from the parameters of any queue. */
+/** Returns the metrics that follow directly from any queue's parameters. */
 export const computeBasicMetrics = (queue: QueueParameters): QueueMetrics => ({
   capacity: (queue.workers * 1000) / queue.workMs,
-  needed: offeredLoad(queue),
-  utilisation: (100 * offeredLoad(queue)) / queue.workers,
+  needed: computeOfferedLoad(queue),
+  utilisation: (100 * computeOfferedLoad(queue)) / queue.workers,
 });
 
-/** Absent if no formula fits the queue, which then has to be simulated. */
+/** Returns `undefined` if no formula applies, in which case the queue has to be simulated. */
 export function computeExactMetrics(queue: QueueParameters): QueueMetrics | undefined {
   const { perSecond, workers, workMs, isWorkFixed, limit, order = 'oldest' } = queue;
-  const hasEvents = [queue.timeoutMs, queue.retries, queue.skipsAfterMs, queue.stallMs].some(Boolean);
-  if (hasEvents || queue.laterPerSecond !== undefined || queue.isEmptied || order !== 'oldest') return undefined;
-  const load = offeredLoad(queue);
-  if (limit === 0) return { rejected: perSecond * erlangB(workers, load) };
+  const hasTimedEvents = [queue.timeoutMs, queue.retries, queue.skipsAfterMs, queue.stallMs].some(Boolean);
+  if (hasTimedEvents || queue.laterPerSecond !== undefined || queue.isEmptied || order !== 'oldest') return undefined;
+  const load = computeOfferedLoad(queue);
+  if (limit === 0) return { rejected: perSecond * computeErlangB(workers, load) };
   if (limit !== undefined || (isWorkFixed && workers > 1)) return undefined;
-  // The queue grows without end, so it has no latency in the long run.
+  // The queue grows without bound, so it has no long-run latency.
   if (load >= workers) return { delayed: 100 };
-  const delayed = erlangC(workers, load);
-  const waitMs = (delayed * workMs) / (workers - load);
-  // With fixed work, one worker's queue is half as long (the Pollaczek-Khinchine formula).
+  const waitProbability = computeErlangC(workers, load);
+  const waitMs = (waitProbability * workMs) / (workers - load);
+  // With one worker, a fixed work time halves the mean wait (the Pollaczek-Khinchine formula).
   const latency = workMs + (isWorkFixed ? waitMs / 2 : waitMs);
   return {
-    delayed: 100 * delayed,
+    delayed: 100 * waitProbability,
     latency,
     inside: (perSecond * latency) / 1000,
-    // With one worker and exponential work, the latency is exponential too.
+    // With one worker and exponentially distributed work times, the latency is exponentially distributed too.
     ...(workers === 1 && !isWorkFixed && { p99: latency * Math.log(100) }),
   };
 }
 
-/** The share of requests that find every worker busy, if nobody may wait. */
-function erlangB(workers: number, load: number): number {
-  let share = 1;
-  for (let count = 1; count <= workers; count++) share = (load * share) / (count + load * share);
-  return share;
+/** Returns the proportion of requests that find every worker busy, when requests are rejected instead of queued. */
+function computeErlangB(workers: number, load: number): number {
+  let probability = 1;
+  for (let workerCount = 1; workerCount <= workers; workerCount++)
+    probability = (load * probability) / (workerCount + load * probability);
+  return probability;
 }
 
-/** The share of requests that find every worker busy, if they all wait. */
-function erlangC(workers: number, load: number): number {
-  const rejected = erlangB(workers, load);
-  return (workers * rejected) / (workers - load * (1 - rejected));
+/** Returns the proportion of requests that find every worker busy, when every request can wait in the queue. */
+function computeErlangC(workers: number, load: number): number {
+  const rejectionProbability = computeErlangB(workers, load);
+  return (workers * rejectionProbability) / (workers - load * (1 - rejectionProbability));
 }

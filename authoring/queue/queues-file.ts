@@ -1,8 +1,11 @@
-/** `queues.json` names the queues whose figures the course quotes, and keeps what `npm run prove` has computed for each. */
+/**
+ * The schema of `queues.json`. That file defines the queues that the course quotes, and stores the result that `npm run
+ * prove` computed for each one.
+ */
 import * as z from 'zod';
 import { schemaKey, slug } from '#content/ids.ts';
 
-const parameters = z.strictObject({
+const parametersSchema = z.strictObject({
   perSecond: z.number().positive().describe('How many new requests arrive in a second, on average and at random.'),
   workers: z.int().min(1).max(1000).describe('How many requests are worked on at once.'),
   workMs: z.number().positive().describe('How long the work on a request takes, on average.'),
@@ -19,7 +22,7 @@ const parameters = z.strictObject({
   isEmptied: z.boolean().optional().describe('Drops all waiting requests at second 60.'),
 });
 
-const result = z.strictObject({
+const resultSchema = z.strictObject({
   fingerprint: z.string().describe('Ties these figures to the parameters and to the version of the model.'),
   figures: z
     .record(z.string(), z.tuple([z.number(), z.number(), z.number()]))
@@ -27,35 +30,37 @@ const result = z.strictObject({
   curves: z.record(z.string(), z.array(z.number())).describe('The rows of values for charts.'),
 });
 
-const queue = parameters.partial().extend({
+const queueSchema = parametersSchema.partial().extend({
   id: slug.describe('The name by which a text quotes this queue.'),
   like: slug.optional().describe('The id of an earlier queue, which has the parameters that are left out here.'),
-  result: result.optional().describe('What the model gives. Only npm run prove writes it.'),
+  result: resultSchema.optional().describe('What the model gives. Only npm run prove writes it.'),
 });
 
 export const queuesFile = z.strictObject({
   ...schemaKey,
-  queues: z.array(queue).describe('Each queue is one set of parameters for the model.'),
+  queues: z.array(queueSchema).describe('Each queue is one set of parameters for the model.'),
 });
 
-export type QueueParameters = z.infer<typeof parameters>;
-export type QueueResult = z.infer<typeof result>;
-export type QueueDefinition = z.infer<typeof queue>;
+export type QueueParameters = z.infer<typeof parametersSchema>;
+export type QueueResult = z.infer<typeof resultSchema>;
+export type QueueDefinition = z.infer<typeof queueSchema>;
 
-/** The parameters of a queue with those that it takes from earlier ones, or else what is wrong with it. */
+/**
+ * Returns a queue's parameters, including any that it inherits through `like`, or an error message if they're invalid.
+ */
 export function resolveQueueParameters(
-  all: readonly QueueDefinition[],
-  written: QueueDefinition,
+  definitions: readonly QueueDefinition[],
+  definition: QueueDefinition,
 ): QueueParameters | string {
-  const { id, like, result: _result, ...own } = written;
-  const earlier = all.slice(0, all.indexOf(written));
-  if (earlier.some((each) => each.id === id)) return `the id ${id} is already taken`;
-  const base = earlier.find((each) => each.id === like);
-  if (like !== undefined && !base) return `there is no queue ${like} before this one`;
-  const taken = base ? resolveQueueParameters(all, base) : {};
-  if (typeof taken === 'string') return `the queue ${like} has to be mended first`;
-  const whole = parameters.safeParse({ ...taken, ...own });
-  return whole.success
-    ? whole.data
+  const { id, like, result: _result, ...ownParameters } = definition;
+  const earlierQueues = definitions.slice(0, definitions.indexOf(definition));
+  if (earlierQueues.some((queue) => queue.id === id)) return `the id ${id} is already taken`;
+  const baseQueue = earlierQueues.find((queue) => queue.id === like);
+  if (like !== undefined && !baseQueue) return `there is no queue ${like} before this one`;
+  const inheritedParameters = baseQueue ? resolveQueueParameters(definitions, baseQueue) : {};
+  if (typeof inheritedParameters === 'string') return `the queue ${like} has to be mended first`;
+  const parsed = parametersSchema.safeParse({ ...inheritedParameters, ...ownParameters });
+  return parsed.success
+    ? parsed.data
     : 'a queue needs perSecond, workers and workMs, unless it is like one that has them';
 }

@@ -1,88 +1,108 @@
-/** The figures and curves of a queue: from a formula where there is one, and otherwise from runs with many seeds. */
+/**
+ * Computes a queue's metrics and curves, from a formula if one applies, and otherwise by simulating it with many seeds.
+ */
 import { hashText } from '#base/random.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { computeExactMetrics, computeBasicMetrics, type QueueMetrics } from './formulas.ts';
 import type { QueueParameters, QueueResult } from './queues-file.ts';
 import { simulateQueue, STALL_START_MS, type PerSecondCounts, type QueueRun } from './simulation.ts';
 
-/** Raise this whenever the model gives other results, so that the stored ones are refused. */
+/**
+ * Increase this whenever a change to the model affects its results, so that the stored results are rejected as stale.
+ */
 const MODEL_VERSION = 1;
-const SEEDS = 20;
-const SECONDS = 300;
-const SECONDS_PER_VALUE = 10;
-const PERCENT_PER_VALUE = 5;
+const SEED_COUNT = 20;
+const RUN_SECONDS = 300;
+const SECONDS_PER_CURVE_POINT = 10;
+const LOAD_PERCENT_PER_CURVE_POINT = 5;
 
-type Computed = Omit<QueueResult, 'fingerprint'>;
+type QueueMeasurements = Omit<QueueResult, 'fingerprint'>;
 
 export function computeQueueResult(queue: QueueParameters): QueueResult {
-  const exact = computeExactMetrics(queue);
-  const computed = exact ? fromFormulas(queue, exact) : fromRuns(queue);
-  return { fingerprint: fingerprintOf(queue, computed), ...computed };
+  const exactMetrics = computeExactMetrics(queue);
+  const measurements = exactMetrics ? measureByFormula(queue, exactMetrics) : measureBySimulation(queue);
+  return { fingerprint: computeFingerprint(queue, measurements), ...measurements };
 }
 
-/** False if the parameters or the model have changed since, or if somebody has edited a figure. */
-export const isQueueResultFresh = (queue: QueueParameters, { fingerprint, ...computed }: QueueResult): boolean =>
-  fingerprint === fingerprintOf(queue, computed);
+/**
+ * Returns false if the parameters or the model's version have changed, or if the stored numbers were edited by hand.
+ */
+export const isQueueResultFresh = (queue: QueueParameters, { fingerprint, ...measurements }: QueueResult): boolean =>
+  fingerprint === computeFingerprint(queue, measurements);
 
-const fingerprintOf = (queue: QueueParameters, computed: Computed): string =>
-  hashText(canonicalJson([MODEL_VERSION, queue, computed])).toString(16);
+const computeFingerprint = (queue: QueueParameters, measurements: QueueMeasurements): string =>
+  hashText(canonicalJson([MODEL_VERSION, queue, measurements])).toString(16);
 
-function fromFormulas(queue: QueueParameters, exact: QueueMetrics): Computed {
-  const figures = rangesOf([{ ...computeBasicMetrics(queue), ...exact }]);
-  return { figures, curves: 'latency' in exact ? { 'latency-by-load': latencyByLoad(queue) } : {} };
+function measureByFormula(queue: QueueParameters, exactMetrics: QueueMetrics): QueueMeasurements {
+  const figures = computeRanges([{ ...computeBasicMetrics(queue), ...exactMetrics }]);
+  return { figures, curves: 'latency' in exactMetrics ? { 'latency-by-load': computeLatencyByLoad(queue) } : {} };
 }
 
-/** From no load to full load. Beyond the queue's own load the values are 0, so that a dial uncovers the curve. */
-function latencyByLoad(queue: QueueParameters): number[] {
+/**
+ * The curve runs from no load to full load. Values beyond the queue's own load are 0, so turning a dial reveals the
+ * curve bit by bit.
+ */
+function computeLatencyByLoad(queue: QueueParameters): number[] {
   const capacity = (queue.workers * 1000) / queue.workMs;
-  return Array.from({ length: 100 / PERCENT_PER_VALUE + 1 }, (_, index) => {
-    const perSecond = (capacity * index * PERCENT_PER_VALUE) / 100;
-    return perSecond > queue.perSecond ? 0 : rounded(computeExactMetrics({ ...queue, perSecond })?.['latency'] ?? 0);
+  return Array.from({ length: 100 / LOAD_PERCENT_PER_CURVE_POINT + 1 }, (_, index) => {
+    const perSecond = (capacity * index * LOAD_PERCENT_PER_CURVE_POINT) / 100;
+    return perSecond > queue.perSecond
+      ? 0
+      : roundToTenth(computeExactMetrics({ ...queue, perSecond })?.['latency'] ?? 0);
   });
 }
 
-function fromRuns(queue: QueueParameters): Computed {
-  const runs = Array.from({ length: SEEDS }, (_, index) => simulateQueue(queue, index + 1, SECONDS));
-  const curveOf = (name: keyof PerSecondCounts): number[] =>
-    Array.from({ length: SECONDS / SECONDS_PER_VALUE }, (_, index) => {
-      const from = index * SECONDS_PER_VALUE;
-      return Math.round(mean(runs.flatMap((run) => run[name].slice(from, from + SECONDS_PER_VALUE))));
+function measureBySimulation(queue: QueueParameters): QueueMeasurements {
+  const runs = Array.from({ length: SEED_COUNT }, (_, index) => simulateQueue(queue, index + 1, RUN_SECONDS));
+  const computeCurve = (name: keyof PerSecondCounts): number[] =>
+    Array.from({ length: RUN_SECONDS / SECONDS_PER_CURVE_POINT }, (_, index) => {
+      const startSecond = index * SECONDS_PER_CURVE_POINT;
+      return Math.round(
+        mean(runs.flatMap((run) => run[name].slice(startSecond, startSecond + SECONDS_PER_CURVE_POINT))),
+      );
     });
   return {
-    figures: rangesOf(runs.map((run) => ({ ...computeBasicMetrics(queue), ...computeRunMetrics(queue, run, 0.1) }))),
+    figures: computeRanges(
+      runs.map((run) => ({ ...computeBasicMetrics(queue), ...computeRunMetrics(queue, run, 0.1) })),
+    ),
     curves: {
-      'sent-by-time': curveOf('sent'),
-      'goodput-by-time': curveOf('goodput'),
-      'inside-by-time': curveOf('inside'),
+      'sent-by-time': computeCurve('sent'),
+      'goodput-by-time': computeCurve('goodput'),
+      'inside-by-time': computeCurve('inside'),
     },
   };
 }
 
-/** The counts are means over the end of the run, which has `lastShare` of its seconds. Latencies are of the whole run. */
-export function computeRunMetrics(queue: QueueParameters, run: QueueRun, lastShare: number): QueueMetrics {
-  const atEnd = (counts: readonly number[]): number => mean(counts.slice(-Math.round(counts.length * lastShare)));
+/** Counts are averaged over the last `tailFraction` of the run, whereas latencies cover the whole run. */
+export function computeRunMetrics(queue: QueueParameters, run: QueueRun, tailFraction: number): QueueMetrics {
+  const computeTailMean = (counts: readonly number[]): number =>
+    mean(counts.slice(-Math.round(counts.length * tailFraction)));
   const latencies = Float64Array.from(run.latenciesMs).toSorted();
-  const afterStall = run.goodput.slice(Math.ceil((STALL_START_MS + (queue.stallMs ?? 0)) / 1000));
+  const goodputAfterStall = run.goodput.slice(Math.ceil((STALL_START_MS + (queue.stallMs ?? 0)) / 1000));
   return {
-    sent: atEnd(run.sent),
-    rejected: atEnd(run.rejected),
-    finished: atEnd(run.finished),
-    goodput: atEnd(run.goodput),
-    inside: atEnd(run.inside),
-    delayed: (100 * atEnd(run.delayed)) / (atEnd(run.sent) || 1),
+    sent: computeTailMean(run.sent),
+    rejected: computeTailMean(run.rejected),
+    finished: computeTailMean(run.finished),
+    goodput: computeTailMean(run.goodput),
+    inside: computeTailMean(run.inside),
+    delayed: (100 * computeTailMean(run.delayed)) / (computeTailMean(run.sent) || 1),
     latency: mean(run.latenciesMs),
     p99: latencies[Math.floor(latencies.length * 0.99)] ?? 0,
-    outage: afterStall.filter((answers) => answers < (queue.laterPerSecond ?? queue.perSecond) / 2).length,
+    // The number of seconds after the stall in which goodput is below half the arrival rate.
+    outage: goodputAfterStall.filter((responseCount) => responseCount < (queue.laterPerSecond ?? queue.perSecond) / 2)
+      .length,
   };
 }
 
-function rangesOf(all: readonly QueueMetrics[]): QueueResult['figures'] {
-  const ranges = Object.keys(all[0] ?? {}).map((name): [string, [number, number, number]] => {
-    const values = all.map((figures) => figures[name] ?? 0);
-    return [name, [rounded(Math.min(...values)), rounded(mean(values)), rounded(Math.max(...values))]];
+/** Returns each metric's [min, mean, max] across the runs. */
+function computeRanges(metricsByRun: readonly QueueMetrics[]): QueueResult['figures'] {
+  const ranges = Object.keys(metricsByRun[0] ?? {}).map((name): [string, [number, number, number]] => {
+    const values = metricsByRun.map((metrics) => metrics[name] ?? 0);
+    return [name, [roundToTenth(Math.min(...values)), roundToTenth(mean(values)), roundToTenth(Math.max(...values))]];
   });
   return Object.fromEntries(ranges);
 }
 
-const mean = (values: readonly number[]): number => values.reduce((sum, each) => sum + each, 0) / (values.length || 1);
-const rounded = (value: number): number => Math.round(value * 10) / 10;
+const mean = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
+const roundToTenth = (value: number): number => Math.round(value * 10) / 10;

@@ -1,50 +1,51 @@
 /**
- * One seeded run of a queue with its clients. Requests arrive at random, however slow the answers are. Rejecting and
- * skipping cost nothing, and a worker is no slower when the queue is long.
+ * A seeded discrete-event simulation of a queue and its clients. Requests arrive at random, however slow the responses
+ * are. Rejecting or skipping a request costs nothing, and workers don't slow down when the queue is long.
  */
 import { createRandom, type Random } from '#base/random.ts';
 import { Heap } from '#simulation/simulator/heap.ts';
 import type { QueueParameters } from './queues-file.ts';
 
 export const STALL_START_MS = 20_000;
-/** When somebody steps in, to change the traffic or to empty the queue. */
-const STEPS_IN_AT_MS = 60_000;
-/** A budget saves up no more retries than this in calm times. */
-const MOST_SAVED_RETRIES = 10;
+/** The time at which an operator intervenes, by changing the traffic or emptying the queue. */
+const INTERVENTION_AT_MS = 60_000;
+/** The most retries that a retry budget can accumulate while the system is healthy. */
+const MAX_SAVED_RETRIES = 10;
 
 /** Counts for each second of the run. */
 export interface PerSecondCounts {
-  /** Attempts, whether first ones or retries. */
+  /** All attempts, including retries. */
   readonly sent: number[];
   readonly rejected: number[];
   /** Attempts that had to wait for a worker. */
   readonly delayed: number[];
   /** Attempts whose work was completed. */
   readonly finished: number[];
-  /** Those of them whose client was still waiting. */
+  /** Finished attempts whose client was still waiting. */
   readonly goodput: number[];
-  /** Attempts that wait or are worked on when the second begins. */
+  /** Attempts that are queued or being processed at the start of the second. */
   readonly inside: number[];
 }
 
 export interface QueueRun extends PerSecondCounts {
-  /** From the arrival of each finished attempt to the end of its work. */
+  /** For each finished attempt, the time from its arrival to the end of its work. */
   readonly latenciesMs: readonly number[];
 }
 
 interface Attempt {
   readonly sentAtMs: number;
   readonly retriesLeft: number;
-  /** Whether its client still waits for it. */
+  /** Whether the client is still waiting for a response. */
   isAwaited: boolean;
 }
 
 export const simulateQueue = (queue: QueueParameters, seed: number, seconds: number): QueueRun =>
-  new Simulation(queue, createRandom(seed), seconds).run();
+  new QueueSimulation(queue, createRandom(seed), seconds).run();
 
-/** Attempts in the order of their arrival. */
-class Line {
+/** Holds attempts in order of arrival. They can be taken from either end. */
+class AttemptQueue {
   readonly #attempts: Attempt[] = [];
+  /** The index of the oldest remaining attempt. Advancing it is cheaper than shifting the array. */
   #start = 0;
 
   get length(): number {
@@ -72,18 +73,21 @@ class Line {
   }
 }
 
-class Simulation {
+class QueueSimulation {
   readonly #queue: QueueParameters;
   readonly #random: Random;
   readonly #seconds: number;
   readonly #counts: PerSecondCounts;
   readonly #latenciesMs: number[] = [];
-  readonly #events = new Heap<{ atMs: number; happen: () => void }>((one, other) => one.atMs < other.atMs);
-  readonly #waiting = new Line();
-  /** All clients wait equally long, so their timeouts come in the order of their attempts. */
-  readonly #timed = new Line();
+  readonly #events = new Heap<{ atMs: number; happen: () => void }>((a, b) => a.atMs < b.atMs);
+  readonly #waiting = new AttemptQueue();
+  /**
+   * Attempts whose timeout hasn't fired yet. All clients use the same timeout, so they time out in the order they were
+   * sent.
+   */
+  readonly #timed = new AttemptQueue();
   #busyCount = 0;
-  #savedRetries = MOST_SAVED_RETRIES;
+  #savedRetries = MAX_SAVED_RETRIES;
   #isStalled = false;
   #nowMs = 0;
 
@@ -91,21 +95,21 @@ class Simulation {
     this.#queue = queue;
     this.#random = random;
     this.#seconds = seconds;
-    const zeros = (): number[] => Array.from({ length: seconds }, () => 0);
+    const createCounters = (): number[] => Array.from({ length: seconds }, () => 0);
     this.#counts = {
-      sent: zeros(),
-      rejected: zeros(),
-      delayed: zeros(),
-      finished: zeros(),
-      goodput: zeros(),
-      inside: zeros(),
+      sent: createCounters(),
+      rejected: createCounters(),
+      delayed: createCounters(),
+      finished: createCounters(),
+      goodput: createCounters(),
+      inside: createCounters(),
     };
   }
 
   run(): QueueRun {
     this.#awaitRequest();
     this.#planStall();
-    if (this.#queue.isEmptied) this.#after(STEPS_IN_AT_MS, () => this.#waiting.empty());
+    if (this.#queue.isEmptied) this.#after(INTERVENTION_AT_MS, () => this.#waiting.empty());
     for (let second = 0; second < this.#seconds; second++) {
       this.#counts.inside[second] = this.#waiting.length + this.#busyCount;
       this.#runUntil((second + 1) * 1000);
@@ -120,8 +124,8 @@ class Simulation {
       const eventAtMs = this.#events.first?.atMs ?? Infinity;
       if (Math.min(timeoutAtMs, eventAtMs) >= endMs) return;
       this.#nowMs = Math.min(timeoutAtMs, eventAtMs);
-      const late = timeoutAtMs < eventAtMs ? this.#timed.takeOldest() : undefined;
-      if (late) this.#giveUp(late);
+      const timedOutAttempt = timeoutAtMs < eventAtMs ? this.#timed.takeOldest() : undefined;
+      if (timedOutAttempt) this.#giveUp(timedOutAttempt);
       else this.#events.pop()?.happen();
     }
   }
@@ -136,11 +140,12 @@ class Simulation {
     });
   }
 
+  /** Schedules the next new request. Each arrival schedules the one after it, and adds to the retry budget. */
   #awaitRequest(): void {
     const { perSecond, laterPerSecond = perSecond, retries = 0, budget = 0 } = this.#queue;
-    const rate = this.#nowMs < STEPS_IN_AT_MS ? perSecond : laterPerSecond;
+    const rate = this.#nowMs < INTERVENTION_AT_MS ? perSecond : laterPerSecond;
     this.#after(this.#exponential(1000 / rate), () => {
-      this.#savedRetries = Math.min(MOST_SAVED_RETRIES, this.#savedRetries + budget);
+      this.#savedRetries = Math.min(MAX_SAVED_RETRIES, this.#savedRetries + budget);
       this.#send(retries);
       this.#awaitRequest();
     });
@@ -161,6 +166,10 @@ class Simulation {
     this.#fillWorkers();
   }
 
+  /**
+   * Handles a timeout or rejection. The client retries after some jitter, if it has retries left and the budget allows
+   * it.
+   */
   #giveUp(attempt: Attempt): void {
     if (!attempt.isAwaited) return;
     attempt.isAwaited = false;
@@ -197,12 +206,14 @@ class Simulation {
     return !this.#isStalled && this.#busyCount < this.#queue.workers;
   }
 
+  /** Schedules an event to run after a delay. */
   #after(delayMs: number, happen: () => void): void {
     this.#events.push({ atMs: this.#nowMs + delayMs, happen });
   }
 
-  #exponential(mean: number): number {
-    return -mean * Math.log(1 - this.#random());
+  /** Draws a random duration from an exponential distribution. */
+  #exponential(meanMs: number): number {
+    return -meanMs * Math.log(1 - this.#random());
   }
 
   #count(counts: number[]): void {

@@ -4,22 +4,24 @@ import type { Located } from '../issue.ts';
 import { getValueAtPath } from '../json-path.ts';
 import type { VersionedContent } from './releases.ts';
 
-export const getNextMinorRevision = (thing: VersionedContent): string =>
-  `${getMajorRevision(thing)}.${Number(getRevision(thing).split('.')[1]) + 1}`;
+export const getNextMinorRevision = (content: VersionedContent): string =>
+  `${getMajorRevision(content)}.${Number(getRevision(content).split('.')[1]) + 1}`;
 
-/** The text of a file with the next minor revision for one thing in it. The order of the keys stays as it is. */
+/**
+ * Returns the file's text with one entry's `rev` raised to the next minor revision. The order of the keys is preserved.
+ */
 export function bumpMinorRevision(text: string, { value, path }: Located<VersionedContent>): string {
   const rev = getNextMinorRevision(value);
-  const wanted: unknown = JSON.parse(text);
-  Object.assign(getValueAtPath(wanted, path) as object, { rev });
+  const expectedJson: unknown = JSON.parse(text);
+  Object.assign(getValueAtPath(expectedJson, path) as object, { rev });
 
-  // Other things in the file may have the same revision, and a block or an option may have the same id. So we try the
-  // edit at every place that looks right, and take the one that gives the wanted value.
+  // Other entries in the file might have the same revision, and a block or option might have the same ID. So try the
+  // edit at every match, and keep the one that produces the expected JSON.
   const pattern = value.rev === undefined ? `(\\s*)"id"\\s*:\\s*"${value.id}"` : `"rev"\\s*:\\s*"${value.rev}"`;
-  for (const { 0: found, 1: space, index } of text.matchAll(new RegExp(pattern, 'g'))) {
-    const edit = space === undefined ? `"rev": "${rev}"` : `${found},${space}"rev": "${rev}"`;
-    const edited = text.slice(0, index) + edit + text.slice(index + found.length);
-    if (canonicalJson(JSON.parse(edited)) === canonicalJson(wanted)) return edited;
+  for (const { 0: matchedText, 1: indentation, index } of text.matchAll(new RegExp(pattern, 'g'))) {
+    const replacement = indentation === undefined ? `"rev": "${rev}"` : `${matchedText},${indentation}"rev": "${rev}"`;
+    const editedText = text.slice(0, index) + replacement + text.slice(index + matchedText.length);
+    if (canonicalJson(JSON.parse(editedText)) === canonicalJson(expectedJson)) return editedText;
   }
-  return `${JSON.stringify(wanted, null, 2)}\n`;
+  return `${JSON.stringify(expectedJson, null, 2)}\n`;
 }

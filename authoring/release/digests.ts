@@ -1,6 +1,6 @@
 /**
- * A digest in the ledger covers what the author wrote in the file. It leaves out whatever the build or a command makes
- * of that, so a change of the simulator never looks like an edit.
+ * A digest in the ledger only covers what the author wrote in the file. It excludes anything that the build or a
+ * command generates, so a change to the simulator never looks like an edit.
  */
 import { hashText } from '#base/random.ts';
 import type { ReleasedKind } from '#content/ledger.ts';
@@ -8,35 +8,40 @@ import { canonicalJson } from '#simulation/simulator/digest.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Tells these digests from those of the old kind. */
-const PREFIX = 'written-';
+/** Distinguishes these digests from legacy ones. */
+const DIGEST_PREFIX = 'written-';
+
+/** `source` is the entry's raw JSON. Its revision and the order of its keys don't affect the digest. */
+export const computeReleaseDigest = (kind: ReleasedKind, source: object): string =>
+  DIGEST_PREFIX + hashJson(withoutRevision(source), kind === 'puzzle' ? omitProofs : omitCodeRunDetails);
 
 /**
- * `written` is the thing as it stands in its file. Neither its revision nor the order of its keys makes a difference.
+ * Earlier releases hashed an entry after parsing, so their digests also cover its simulated runs and the answers
+ * derived from them.
  */
-export const computeReleaseDigest = (kind: ReleasedKind, written: object): string =>
-  PREFIX + hashOf(withoutRevision(written), kind === 'puzzle' ? withoutProofs : withoutNotedRuns);
-
-/** Earlier releases digested a thing as it was parsed, with its simulated runs and the answers that they decide. */
-export const isLegacyDigest = (digest: string): boolean => !digest.startsWith(PREFIX);
+export const isLegacyDigest = (digest: string): boolean => !digest.startsWith(DIGEST_PREFIX);
 
 export const computeLegacyDigest = (parsed: object): string =>
-  hashOf(withoutRevision(parsed), (key, value) => (key === 'truth' ? undefined : value));
+  hashJson(withoutRevision(parsed), (key, value) => (key === 'truth' ? undefined : value));
 
-function withoutRevision(thing: object): Json {
-  const { $schema: _schema, rev: _rev, revReason: _reason, ...rest } = thing as Json;
+function withoutRevision(content: object): Json {
+  const { $schema: _schema, rev: _rev, revReason: _reason, ...rest } = content as Json;
   return rest;
 }
 
-/** `npm run prove` writes these keys. */
-const withoutProofs = (key: string, value: unknown): unknown =>
+/** A `JSON.stringify` replacer that drops the keys that `npm run prove` writes. */
+const omitProofs = (key: string, value: unknown): unknown =>
   ['truth', 'goodTruth', 'proofs'].includes(key) ? undefined : value;
 
-/** `npm run field` notes in a block of code which lines it has run, and with which version. */
-const withoutNotedRuns = (key: string, value: unknown): unknown =>
+/**
+ * A `JSON.stringify` replacer that drops the details that `npm run field` records in a code block: which lines it ran,
+ * and with which version.
+ */
+const omitCodeRunDetails = (key: string, value: unknown): unknown =>
   key === 'checked' && (value as Json | null)?.['how'] === 'run' ? { how: 'run' } : value;
 
-function hashOf(thing: Json, replace: (key: string, value: unknown) => unknown): string {
-  const text = canonicalJson(JSON.parse(JSON.stringify(thing, replace)));
-  return [text, `${text}${text.length}`].map((each) => hashText(each).toString(16).padStart(8, '0')).join('');
+function hashJson(content: Json, replacer: (key: string, value: unknown) => unknown): string {
+  const text = canonicalJson(JSON.parse(JSON.stringify(content, replacer)));
+  // Two 32-bit hashes of slightly different inputs make a 16-digit digest.
+  return [text, `${text}${text.length}`].map((input) => hashText(input).toString(16).padStart(8, '0')).join('');
 }

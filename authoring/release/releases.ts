@@ -1,6 +1,6 @@
 /**
- * Learners' progress is stored under the ids of sections, cards and the like. The ledger records which ids were released,
- * so that a later edit cannot silently give one of them another meaning.
+ * Learners' progress is stored under the IDs of sections, cards and other content. The ledger (`released.json`) records
+ * which IDs have been released, so that a later edit can't silently change what one of them means.
  */
 import { allCards, allItems, allSections, type Course } from '../course.ts';
 import { type ContentIssue, type Located, issueAt, issueIf } from '../issue.ts';
@@ -15,131 +15,145 @@ export interface VersionedContent {
   readonly revReason?: string | undefined;
 }
 
-interface Released extends Located<VersionedContent> {
+interface ReleasableEntry extends Located<VersionedContent> {
   readonly kind: ReleasedKind;
-  /** What the author wrote, before the build added anything to it. */
+  /** The raw JSON that the author wrote, before the build added anything. */
   readonly written: object;
   readonly digest: string;
 }
 
-interface WrittenQuestion extends VersionedContent {
+interface ItemJson extends VersionedContent {
   readonly twin?: object;
 }
 
 /**
- * The ledger for the current course. Ids that were released earlier stay in it, so that nobody can use them for
+ * Builds the ledger for the current course. Previously released IDs stay in it, so that they can't be reused for
  * something else.
  */
 export function buildNextLedger(course: Course): Ledger {
-  const now = releasable(course).map(
+  const currentEntries = listReleasableEntries(course).map(
     ({ kind, value, digest }) => [value.id, { kind, rev: getRevision(value), digest }] as const,
   );
-  const all = [...Object.entries(course.ledger.value).filter(([id]) => !now.some(([other]) => other === id)), ...now];
-  return Object.fromEntries(all.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+  const allEntries = [
+    ...Object.entries(course.ledger.value).filter(([id]) => !currentEntries.some(([currentId]) => currentId === id)),
+    ...currentEntries,
+  ];
+  return Object.fromEntries(allEntries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Learners' progress is stored under these ids. So an edit must raise the revision, and an id with a tombstone must not be used again. */
+/** Checks that every edit to released content raises its revision, and that no ID with a tombstone is reused. */
 export function checkRevisions(course: Course): readonly ContentIssue[] {
-  const tombstones = tombstonesOf(course);
-  return releasable(course).flatMap((thing) => thingIssues(thing, course.ledger.value, tombstones));
+  const tombstoneIds = getTombstoneIds(course);
+  return listReleasableEntries(course).flatMap((entry) => checkEntryRevision(entry, course.ledger.value, tombstoneIds));
 }
 
-/** A released id that is removed needs a tombstone. */
+/** Checks that every released ID that has been removed has a tombstone. */
 export function checkRemovedIds(course: Course): readonly ContentIssue[] {
-  const known = new Set([...tombstonesOf(course), ...releasable(course).map((each) => each.value.id)]);
+  const existingIds = new Set([
+    ...getTombstoneIds(course),
+    ...listReleasableEntries(course).map((entry) => entry.value.id),
+  ]);
   return Object.entries(course.ledger.value)
-    .filter(([id]) => !known.has(id))
+    .filter(([id]) => !existingIds.has(id))
     .map(([id, { kind }]) =>
       issueAt(course.ledger, '', `the ${kind} ${id} was released and is gone; it needs a tombstone`),
     );
 }
 
-const tombstonesOf = (course: Course): ReadonlySet<string> => new Set(course.tombstones.map((each) => each.value.id));
+const getTombstoneIds = (course: Course): ReadonlySet<string> =>
+  new Set(course.tombstones.map((tombstone) => tombstone.value.id));
 
-function thingIssues(thing: Released, ledger: Ledger, tombstones: ReadonlySet<string>): readonly ContentIssue[] {
-  const { value, kind } = thing;
+function checkEntryRevision(
+  entry: ReleasableEntry,
+  ledger: Ledger,
+  tombstoneIds: ReadonlySet<string>,
+): readonly ContentIssue[] {
+  const { value, kind } = entry;
   const revision = getRevision(value);
   const reasons: string[] = [];
-  if (tombstones.has(value.id)) reasons.push(`the id ${value.id} has a tombstone and must not be used again`);
+  if (tombstoneIds.has(value.id)) reasons.push(`the id ${value.id} has a tombstone and must not be used again`);
   if (getMajorRevision(value) > 1 && value.revReason === undefined) {
     reasons.push(`revision ${revision} starts the ${kind} again, so revReason must say why`);
   }
-  const before = ledger[value.id];
-  if (before !== undefined) {
-    const order = compareRevisions(revision, before.rev);
-    if (before.kind !== kind) reasons.push(`the id ${value.id} was released as a ${before.kind}`);
-    if (order < 0) reasons.push(`revision ${revision} is below ${before.rev}, which was released`);
-    if (isEditedUnmarked(thing, ledger)) {
-      reasons.push(`it was edited since revision ${before.rev} was released; ${adviceOnEdit(thing)}`);
+  const ledgerEntry = ledger[value.id];
+  if (ledgerEntry !== undefined) {
+    const revisionOrder = compareRevisions(revision, ledgerEntry.rev);
+    if (ledgerEntry.kind !== kind) reasons.push(`the id ${value.id} was released as a ${ledgerEntry.kind}`);
+    if (revisionOrder < 0) reasons.push(`revision ${revision} is below ${ledgerEntry.rev}, which was released`);
+    if (isEditedWithoutNewRevision(entry, ledger)) {
+      reasons.push(`it was edited since revision ${ledgerEntry.rev} was released; ${getEditAdvice(entry)}`);
     }
   }
-  return reasons.map((reason) => issueAt(thing, 'rev', reason));
+  return reasons.map((reason) => issueAt(entry, 'rev', reason));
 }
 
-/** The digest cannot tell a new wording from a new answer, so the author has to. */
-function adviceOnEdit({ kind, value }: Released): string {
-  const minor = 'raise rev, or let npm run content:release do it';
+/** A digest can't tell a rewording from a different answer, so the author has to decide which it is. */
+function getEditAdvice({ kind, value }: ReleasableEntry): string {
+  const minorEditAdvice = 'raise rev, or let npm run content:release do it';
   if (kind === 'item') {
-    return `if its facts or its answer have changed, give it a new id and the old id a tombstone, and otherwise ${minor}`;
+    return `if its facts or its answer have changed, give it a new id and the old id a tombstone, and otherwise ${minorEditAdvice}`;
   }
   if (kind === 'card') {
-    return `if its fact has changed, set rev to ${getMajorRevision(value) + 1}.0 with a revReason, so that it is learnt again, and otherwise ${minor}`;
+    return `if its fact has changed, set rev to ${getMajorRevision(value) + 1}.0 with a revReason, so that it is learnt again, and otherwise ${minorEditAdvice}`;
   }
-  return minor;
+  return minorEditAdvice;
 }
 
-/** What was edited since the last release and still has the released revision. */
+/** Returns the entries that have been edited since the last release without a change to their revision. */
 export const findUnversionedEdits = (course: Course): readonly Located<VersionedContent>[] =>
-  releasable(course).filter((thing) => isEditedUnmarked(thing, course.ledger.value));
+  listReleasableEntries(course).filter((entry) => isEditedWithoutNewRevision(entry, course.ledger.value));
 
-function isEditedUnmarked(thing: Released, ledger: Ledger): boolean {
-  const released = releasedDigest(thing, ledger);
-  return released !== undefined && !isLegacyDigest(released) && released !== thing.digest;
+function isEditedWithoutNewRevision(entry: ReleasableEntry, ledger: Ledger): boolean {
+  const releasedDigest = findReleasedDigest(entry, ledger);
+  return releasedDigest !== undefined && !isLegacyDigest(releasedDigest) && releasedDigest !== entry.digest;
 }
 
-/** A digest of the old kind also changes with the simulator, so a mismatch does not prove that anybody edited the thing. */
+/** A legacy digest also changes when the simulator does, so a mismatch doesn't prove that the entry was edited. */
 export const findLegacyDigestWarnings = (course: Course): readonly ContentIssue[] =>
-  releasable(course).flatMap((thing) => {
-    const released = releasedDigest(thing, course.ledger.value);
-    if (released === undefined || !isLegacyDigest(released)) return [];
-    // The release that wrote the digest did not convert what is an earlier format today.
-    const isSame = [thing.value, thing.written].some((form) => computeLegacyDigest(form) === released);
+  listReleasableEntries(course).flatMap((entry) => {
+    const releasedDigest = findReleasedDigest(entry, course.ledger.value);
+    if (releasedDigest === undefined || !isLegacyDigest(releasedDigest)) return [];
+    // Try the raw JSON too, because the release that wrote the digest didn't convert what are now legacy formats.
+    const isUnchanged = [entry.value, entry.written].some((version) => computeLegacyDigest(version) === releasedDigest);
     const reason =
       'it differs from its digest of an earlier release, perhaps only because Quorum has changed; raise rev if you have edited it, and npm run content:release renews the digest';
-    return issueIf(!isSame, thing, 'rev', reason);
+    return issueIf(!isUnchanged, entry, 'rev', reason);
   });
 
-/** The digest in the ledger, if the thing still has the revision that was released. */
-function releasedDigest({ value, kind }: Released, ledger: Ledger): string | undefined {
-  const before = ledger[value.id];
-  return before?.kind === kind && compareRevisions(getRevision(value), before.rev) === 0 ? before.digest : undefined;
+/** Returns the digest in the ledger, as long as the entry still has its released kind and revision. */
+function findReleasedDigest({ value, kind }: ReleasableEntry, ledger: Ledger): string | undefined {
+  const ledgerEntry = ledger[value.id];
+  return ledgerEntry?.kind === kind && compareRevisions(getRevision(value), ledgerEntry.rev) === 0
+    ? ledgerEntry.digest
+    : undefined;
 }
 
-/** A thing stays the same object for as long as its file is unchanged, so its digest is computed only once. */
-const digests = new WeakMap<Located<VersionedContent>, string>();
+/** An entry is the same object for as long as its file is unchanged, so its digest only has to be computed once. */
+const digestCache = new WeakMap<Located<VersionedContent>, string>();
 
-function releasable(course: Course): readonly Released[] {
-  const writtenAt = ({ file, path }: Located<VersionedContent>) =>
+function listReleasableEntries(course: Course): readonly ReleasableEntry[] {
+  const getSource = ({ file, path }: Located<VersionedContent>) =>
     getValueAtPath(course.writtenFiles.get(file), path) as object;
-  const as = (kind: ReleasedKind, things: readonly Located<VersionedContent>[], writtenOf = writtenAt) =>
-    things.map((thing): Released => {
-      const written = writtenOf(thing);
-      const digest = digests.get(thing) ?? computeReleaseDigest(kind, written);
-      digests.set(thing, digest);
-      return { ...thing, kind, written, digest };
+  const toEntries = (kind: ReleasedKind, entries: readonly Located<VersionedContent>[], readSource = getSource) =>
+    entries.map((entry): ReleasableEntry => {
+      const written = readSource(entry);
+      const digest = digestCache.get(entry) ?? computeReleaseDigest(kind, written);
+      digestCache.set(entry, digest);
+      return { ...entry, kind, written, digest };
     });
-  // A twin has a revision of its own, and takes whatever it does not say itself from the question in which it stands.
-  const writtenItem = (item: Located<VersionedContent>): object => {
+  // A twin has its own revision, but it inherits the fields that it doesn't set from the original question. So the
+  // twin's digest covers both, while the original's digest excludes the twin.
+  const getItemSource = (item: Located<VersionedContent>): object => {
     const path = item.path.replace(/\.twin$/, '');
-    const { twin, rev: _rev, revReason: _reason, ...question } = writtenAt({ ...item, path }) as WrittenQuestion;
+    const { twin, rev: _rev, revReason: _reason, ...question } = getSource({ ...item, path }) as ItemJson;
     return path === item.path ? question : { ...twin, question };
   };
   return [
-    ...as('section', allSections(course)),
-    ...as('card', allCards(course)),
-    ...as('item', allItems(course), writtenItem),
-    ...as('concept', course.concepts),
-    ...as('question', course.questions),
-    ...as('puzzle', course.puzzles),
+    ...toEntries('section', allSections(course)),
+    ...toEntries('card', allCards(course)),
+    ...toEntries('item', allItems(course), getItemSource),
+    ...toEntries('concept', course.concepts),
+    ...toEntries('question', course.questions),
+    ...toEntries('puzzle', course.puzzles),
   ];
 }
