@@ -15,20 +15,21 @@ import manifest from './package.json' with { type: 'json' };
 
 const root = import.meta.dirname;
 
-/** Where the app is served from: `/`, or a folder of a host, as in `BASE_PATH=/quorum/`. */
+/** The path that the app is served from: `/`, or a subfolder such as `BASE_PATH=/quorum/`. */
 const base = process.env['BASE_PATH'] || '/';
 if (!/^\/([\w.~-]+\/)*$/.test(base)) throw new Error(`BASE_PATH must begin and end with a slash, unlike ${base}`);
 
 export default defineConfig(({ command }) => {
-  const id = command === 'build' ? computeBuildId(root) : 'development';
+  const buildId = command === 'build' ? computeBuildId(root) : 'development';
   const licences = licencePlugins(root);
   return {
     root,
     base,
-    // SQLite finds its WebAssembly beside its own file, so the development server must not move that.
+    // SQLite looks for its WebAssembly next to its own file, so the dev server mustn't pre-bundle it.
     optimizeDeps: { exclude: ['@sqlite.org/sqlite-wasm'] },
     plugins: [
-      // The preset loads Babel for hot reloading and the developer tools. A build needs only the JSX of tsconfig.json.
+      // The preset loads Babel for hot reloading and the developer tools. A build only needs the JSX settings in
+      // tsconfig.json.
       command === 'serve' && import('@preact/preset-vite').then(({ preact }) => preact({ reactAliasesEnabled: false })),
       contentPlugin(),
       previewPlugin(),
@@ -36,26 +37,28 @@ export default defineConfig(({ command }) => {
       browserCheckPlugin(root),
       browserFallbacksPlugin(root, [licences.collect]),
       rendererStylesPlugin(),
-      sitePlugin(id),
+      sitePlugin(buildId),
       licences.collect,
       licences.write,
     ],
     define: {
-      'import.meta.env.BUILD_ID': JSON.stringify(id),
+      'import.meta.env.BUILD_ID': JSON.stringify(buildId),
       'import.meta.env.VERSION': JSON.stringify(manifest.version),
     },
     css: { modules: { generateScopedName: createClassNameGenerator(root, command !== 'build') } },
     build: {
       target: buildTargets,
-      // One stylesheet, which every page carries itself.
+      // Build a single stylesheet. Each page inlines the rules it needs first, and loads the full file later (see
+      // `critical-css.ts`).
       cssCodeSplit: false,
-      // A page names its own preloads; what a route needs later comes from the device in no time.
+      // Only HTML pages get preloads. Anything that a route needs later loads almost instantly from the device's cache.
       modulePreload: {
         polyfill: false,
         resolveDependencies: (_file, dependencies, { hostType }) => (hostType === 'html' ? dependencies : []),
       },
       rolldownOptions: {
-        // The catalog imports each protocol on demand, although they share a chunk and some import each other.
+        // The catalog imports each protocol dynamically, although they share a chunk and some import each other, so
+        // don't warn about that.
         checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
         output: {
           postBanner: getCompileHint,

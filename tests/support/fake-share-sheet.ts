@@ -7,32 +7,37 @@ interface PendingShare {
   readonly reject: (error: DOMException) => void;
 }
 
-/** `accept` and `reject` wait for the app's next share, settle it, and return its file. */
+/** `accept` and `reject` wait for the app's next call to `navigator.share`, settle it, and return the shared file. */
 export interface FakeShareSheet {
   readonly pending: readonly PendingShare[];
   readonly accept: () => Promise<File>;
   readonly reject: (errorName: string) => Promise<File>;
 }
 
+/** The `navigator` properties of an iPhone that has the app on its Home Screen. */
 export const INSTALLED_IPHONE = { standalone: true, userAgent: 'iPhone', maxTouchPoints: 5 };
 
-/** Gives `navigator` these properties and a `share` that the test settles, until the test ends. */
+/**
+ * Stubs `navigator` with these properties and a `share` method whose promises the test settles. The stub is removed
+ * when the test ends.
+ */
 export function fakeShareSheet(properties: object = {}): FakeShareSheet {
   const pending: PendingShare[] = [];
   const share = ({ files: [file] }: { readonly files: readonly [File] }): Promise<void> =>
     new Promise((resolve, reject) => void pending.push({ file, resolve, reject }));
-  const added = Object.getOwnPropertyDescriptors({ canShare: () => true, share, ...properties });
-  vi.stubGlobal('navigator', Object.create(navigator, added));
+  const descriptors = Object.getOwnPropertyDescriptors({ canShare: () => true, share, ...properties });
+  vi.stubGlobal('navigator', Object.create(navigator, descriptors));
   onTestFinished(() => void vi.unstubAllGlobals());
-  const settle = async (finish: (next: PendingShare) => void): Promise<File> => {
+  const settle = async (settleShare: (pendingShare: PendingShare) => void): Promise<File> => {
     await waitFor(() => expect(pending).not.toHaveLength(0));
-    const next = pending.shift()!;
+    const nextShare = pending.shift()!;
     await act(async () => {
-      finish(next);
-      // The app's promise callbacks all run before the next task, so a test can then check that nothing was claimed.
+      settleShare(nextShare);
+      // Wait one task, so that all the app's promise callbacks have run. A test can then check that the app didn't
+      // report success.
       await new Promise((resolve) => setImmediate(resolve));
     });
-    return next.file;
+    return nextShare.file;
   };
   return {
     pending,

@@ -2,36 +2,38 @@ import type { Snapshot } from '#device/services/snapshots/snapshot.ts';
 import type { SnapshotService } from '#device/services/snapshots/snapshot-service.ts';
 
 export interface FakeSnapshots extends SnapshotService {
-  /** Puts a copy on the device. */
+  /** Adds a snapshot to the device. `text` is the backup text that `read` returns for it. */
   readonly add: (snapshot: Omit<Snapshot, 'digest'>, text: string) => void;
-  /** Makes the device too full for another copy. */
+  /** Simulates a full device, so that `take` fails from now on. */
   readonly fill: () => void;
-  /** The reasons for which the app asked for copies, in order. */
+  /** The reason given in each call to `take`, in order. */
   readonly taken: readonly string[];
 }
 
-/** Holds only the copies that a test adds. */
+/**
+ * Creates a snapshot service that only contains the snapshots a test adds. `take` records the call but stores nothing.
+ */
 export function fakeSnapshots(): FakeSnapshots {
-  let kept: readonly (readonly [Snapshot, string])[] = [];
+  let entries: readonly (readonly [Snapshot, string])[] = [];
   let isFull = false;
   const taken: string[] = [];
   return {
     add: (snapshot, text) => {
-      kept = [...kept, [{ ...snapshot, digest: text }, text]];
+      entries = [...entries, [{ ...snapshot, digest: text }, text]];
     },
     fill: () => {
       isFull = true;
     },
     taken,
-    list: async () => kept.map(([snapshot]) => snapshot),
+    list: async () => entries.map(([snapshot]) => snapshot),
     take: async (reason) => {
       taken.push(reason);
       return !isFull;
     },
     takeWeekly: async () => {},
-    read: async ({ digest }) => kept.find(([snapshot]) => snapshot.digest === digest)?.[1] ?? null,
+    read: async ({ digest }) => entries.find(([snapshot]) => snapshot.digest === digest)?.[1] ?? null,
     removeAll: async () => {
-      kept = [];
+      entries = [];
     },
   };
 }

@@ -1,4 +1,4 @@
-/** An empty localStorage, as on a first visit. */
+/** Creates an empty in-memory `localStorage`, as on a first visit. */
 export function fakeStorage(): Storage {
   const values = new Map<string, string>();
   return {

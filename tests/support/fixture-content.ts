@@ -3,11 +3,12 @@ import { compileFixture } from '#tests/authoring/compiled-fixture.ts';
 import { validFixture, type CourseFixture } from '#tests/authoring/fixture.ts';
 
 /**
- * A small course for tests, in the form in which the app loads it. It has one module, 9.1, with every kind of question.
+ * Creates a content service for a small test course. It has one module, 9.1, with every kind of question. `modify` can
+ * change the course before it's compiled.
  */
-export function fixtureContent(change: (fixture: CourseFixture) => void = () => {}): ContentService {
+export function fixtureContent(modify: (fixture: CourseFixture) => void = () => {}): ContentService {
   const fixture = validFixture();
-  change(fixture);
+  modify(fixture);
   const files = compileFixture(fixture);
   return createContentService(new Set(files.keys()), async (name) => structuredClone(files.get(name)));
 }

@@ -23,8 +23,8 @@ const reasons = [
 ];
 
 /**
- * A puzzle that can be played. The customer must first be charged without hearing of it, and then be charged twice,
- * which is possible without idempotency keys and impossible with them.
+ * A playable puzzle. The player first has to get the customer charged without the customer finding out, and then get
+ * them charged twice. That's possible without idempotency keys (round 2) and impossible with them (round 3).
  */
 export const fixturePuzzle: ProvenPuzzle = {
   id: 'silent-shop',
@@ -108,7 +108,9 @@ const claim: Claim = {
   otherFacts: 'That fact decides nothing.',
 };
 
-/** The same puzzle with claims in place of reasons. In its impossible round, the keys of the shop are the answer. */
+/**
+ * The same puzzle with claims instead of reasons. In the impossible round, the correct fact is the shop's saved keys.
+ */
 export const puzzleWithClaims: ProvenPuzzle = {
   ...fixturePuzzle,
   rounds: fixturePuzzle.rounds.map(({ reasons: _reasons, rule: _rule, ...round }) => ({
@@ -122,7 +124,7 @@ export const puzzleWithClaims: ProvenPuzzle = {
   })),
 };
 
-/** The small course, with this puzzle in it. */
+/** Returns the small test course with this puzzle added. */
 export function contentWithPuzzle(puzzle: ProvenPuzzle = fixturePuzzle): ContentService {
   const pages: PuzzlePages = { puzzles: [puzzle], meanings: {}, sources: [] };
   return {
@@ -132,15 +134,18 @@ export function contentWithPuzzle(puzzle: ProvenPuzzle = fixturePuzzle): Content
   };
 }
 
-const request = (attempt: string) => `Customer’s request to pay 20 (try ${attempt}) reaches Shop`;
+const describeRequestDelivery = (attempt: string) => `Customer’s request to pay 20 (try ${attempt}) reaches Shop`;
 
-/** In the round without keys, answering before the timeout loses. With keys, the second request changes nothing. */
+/**
+ * Guides for rounds 2 and 3. Without keys, the mistake is to deliver the response before the timeout. With keys, the
+ * second request changes nothing.
+ */
 export const fixtureGuides = {
   twice: {
     actions: [
       {
         label: 'Pay',
-        moves: ['Customer pays 20', request('1')],
+        moves: ['Customer pays 20', describeRequestDelivery('1')],
         says: 'The shop has charged.',
         whyNot: 'Already paid.',
       },
@@ -155,31 +160,36 @@ export const fixtureGuides = {
     ],
   },
   withKey: {
-    chains: [{ moves: ['Customer pays 20', request('1')] }],
+    chains: [{ moves: ['Customer pays 20', describeRequestDelivery('1')] }],
     mistakes: [
       {
         after: ['Customer’s request times out'],
         shows: ['Shop: saved keys {key}'],
-        playsOut: [request('2')],
+        playsOut: [describeRequestDelivery('2')],
         why: 'The shop already knew {key}.',
       },
     ],
   },
 } satisfies Record<string, Guide>;
 
-const [, twice, withKey] = puzzleWithClaims.rounds as [ProvenRound, ProvenRound, ProvenRound];
-const rules = [...claim.rules.slice(1), { text: 'The shop knows the key' }];
+const [, chargeTwiceRound, withKeyRound] = puzzleWithClaims.rounds as [ProvenRound, ProvenRound, ProvenRound];
+const withKeyRules = [...claim.rules.slice(1), { text: 'The shop knows the key' }];
 
-/** Its second and third round, with guides. */
+/** The second and third rounds of the fixture puzzle, with guides. */
 export const guidedPuzzle: ProvenPuzzle = {
   ...fixturePuzzle,
   rounds: [
-    { ...twice, guide: fixtureGuides.twice, claim: { caption: claim.caption, rules: claim.rules } },
+    { ...chargeTwiceRound, guide: fixtureGuides.twice, claim: { caption: claim.caption, rules: claim.rules } },
     {
-      ...withKey,
+      ...withKeyRound,
       guide: fixtureGuides.withKey,
-      claim: { caption: claim.caption, rules },
-      nearMiss: ['Customer pays 20', request('1'), 'Customer’s request times out', request('2')],
+      claim: { caption: claim.caption, rules: withKeyRules },
+      nearMiss: [
+        'Customer pays 20',
+        describeRequestDelivery('1'),
+        'Customer’s request times out',
+        describeRequestDelivery('2'),
+      ],
     },
   ],
 };

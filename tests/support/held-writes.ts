@@ -1,13 +1,16 @@
 import type { ProgressStore } from '#device/services/study/progress-service.ts';
 import type { FakeServices } from './fake-services.tsx';
 
-/** The same services, but after `hold`, writes to the log wait until `letThrough` is called. */
+/**
+ * Wraps the services so that a test can pause writes to the log. After `hold`, writes wait until `letThrough` is
+ * called.
+ */
 export function holdWrites(services: FakeServices) {
   let release = () => {};
   let gate: Promise<void> | null = null;
-  const append: ProgressStore['append'] = async (...written) => {
+  const append: ProgressStore['append'] = async (...args) => {
     await gate;
-    return services.progress.append(...written);
+    return services.progress.append(...args);
   };
   return {
     services: { ...services, progress: { ...services.progress, append } },

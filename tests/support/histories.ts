@@ -1,6 +1,7 @@
 /**
- * Makes random but realistic histories of three devices. On each of them, a learner answers, undoes answers and changes
- * settings. Clocks can be wrong, devices can move to another time zone, and now and then two devices merge their logs.
+ * Generates random but realistic histories for three devices. On each device, a learner answers cards, undoes answers
+ * and changes settings. Clocks can be wrong, devices can change time zone, and now and then two devices merge their
+ * logs.
  */
 import * as fc from 'fast-check';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
@@ -22,74 +23,87 @@ import { toStudyDay } from '#study/scheduling/study-day.ts';
 const HOUR_MS = 3_600_000;
 const START_MS = Date.UTC(2026, 2, 1, 9);
 
+/** Duplicates make an action more likely. */
 const actions = ['grade', 'grade', 'grade', 'check', 'undo', 'undo', 'manage', 'read', 'other', 'sync'] as const;
 
-const step = fc.record({
+const actionArbitrary = fc.record({
   device: fc.nat(2),
   action: fc.constantFrom(...actions),
-  /** Chooses one of the possibilities that the action offers. */
+  /** A random number that selects one of the action's variants. */
   pick: fc.nat(1000),
   card: fc.constantFrom('lease', 'fencing', 'quorum'),
   grade: fc.constantFrom(...grades),
+  /** The card's major revision. */
   major: fc.constantFrom(1, 1, 1, 2),
   hoursLater: fc.constantFrom(0, 0.01, 5, 22, 60),
-  /** How wrong the clock of the device is during this step. */
+  /** The error in the device's clock during this step, in hours. */
   clockHours: fc.constantFrom(0, 0, 0, -50, -1, 20, 24, 400),
+  /** The time zone's offset from UTC, in minutes. */
   offset: fc.constantFrom(-480, 0, 120, 345, 840),
 });
-type LearnerAction = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
+type LearnerAction = typeof actionArbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
 export interface DeviceHistory {
   /** The log of each device. */
   readonly logs: readonly (readonly LogEvent[])[];
-  /** The events of all devices, in the order in which they were written. */
+  /** The events from all devices, in the order they were written. */
   readonly all: readonly LogEvent[];
-  /** For each event of `all`, the log of its device just before the event was written. */
+  /** Maps each event in `all` to its device's log just before the event was written. */
   readonly known: ReadonlyMap<LogEvent, readonly LogEvent[]>;
 }
 
-export const historyArbitrary: fc.Arbitrary<DeviceHistory> = fc.array(step, { maxLength: 40 }).map(live);
+export const historyArbitrary: fc.Arbitrary<DeviceHistory> = fc
+  .array(actionArbitrary, { maxLength: 40 })
+  .map(simulateHistory);
 
-/** All events of a history, in a random order of arrival. */
+/** All the events of a history, shuffled as if they had arrived in a random order. */
 export const shuffledEventsArbitrary: fc.Arbitrary<readonly LogEvent[]> = historyArbitrary.chain(({ all }) =>
   fc.shuffledSubarray([...all], { minLength: all.length, maxLength: all.length }),
 );
 
-/** What a device with this log writes next: the event, and before it a correction of the clock if one is needed. */
+/**
+ * Returns the events that a device with this log would write for `body`: any clock correction that's needed, and then
+ * the event itself. `offset` is the UTC offset in minutes.
+ */
 export function buildNextEvents(
   log: readonly LogEvent[],
   device: string,
   body: EventBody,
-  at: number,
+  timeMs: number,
   offset = 0,
 ): readonly ProgressEvent[] {
   const newToken = () => `${device}again`;
-  const end = computeLogEndAfterMerge({ device, nextSeq: 1, nextTick: 0 }, log, findClockCorrections(log), newToken);
-  const corrections = isAheadOfClock(end, at, 1) ? buildClockCorrectionEvents(log.filter(({ tick }) => tick > at)) : [];
-  // A large correction consists of several events, and their common nonce shows that they belong together.
-  const nonce = corrections.length > 0 ? `n${end.nextSeq}` : 'n';
-  return stampEvents(end, corrections, [body], { at, offset }, nonce).events;
+  const logEnd = computeLogEndAfterMerge({ device, nextSeq: 1, nextTick: 0 }, log, findClockCorrections(log), newToken);
+  const corrections = isAheadOfClock(logEnd, timeMs, 1)
+    ? buildClockCorrectionEvents(log.filter(({ tick }) => tick > timeMs))
+    : [];
+  // A large correction is split into several events, and their shared nonce shows that they belong together.
+  const nonce = corrections.length > 0 ? `n${logEnd.nextSeq}` : 'n';
+  return stampEvents(logEnd, corrections, [body], { at: timeMs, offset }, nonce).events;
 }
 
-/** The next event of a device with this log. Throws if the clock has to be corrected first. */
+/** Returns the next event of a device with this log. Throws if the clock would have to be corrected first. */
 export function buildNextEvent(
   log: readonly LogEvent[],
   device: string,
   body: EventBody,
-  at: number,
+  timeMs: number,
   offset = 0,
 ): ProgressEvent {
-  const [event, ...others] = buildNextEvents(log, device, body, at, offset);
-  if (event === undefined || others.length > 0) throw new Error('the clock has to be corrected first');
+  const [event, ...extraEvents] = buildNextEvents(log, device, body, timeMs, offset);
+  if (event === undefined || extraEvents.length > 0) throw new Error('the clock has to be corrected first');
   return event;
 }
 
-/** A grade as the review screen would write it. `busyDay` varies how many cards are due on each of the coming days. */
+/**
+ * Builds a `cardGraded` event body as the review screen would. `busyDay` is a seed that varies how many cards are due
+ * on each of the coming days.
+ */
 export function buildGradeEvent(
   log: readonly LogEvent[],
   card: string,
   grade: Grade,
-  at: number,
+  timeMs: number,
   { offset = 0, major = 1, busyDay = 0 } = {},
 ): Extract<EventBody, { kind: 'cardGraded' }> {
   const row = replayCardRow(log, card);
@@ -99,70 +113,74 @@ export function buildGradeEvent(
     major,
     during: 'review',
     elapsedMs: 4000,
-    ...outcomeOf(row, card, grade, at, { offset, major, busyDay }),
+    ...computeGradeOutcome(row, card, grade, timeMs, { offset, major, busyDay }),
   };
 }
 
-/** The row of a card, computed from the events of a log that concern it. */
+/** Computes a card's row by replaying its events in the log. */
 export function replayCardRow(log: readonly LogEvent[], card: string): CardRow | undefined {
-  const own = log.filter((event) => getEventSubjects(event).includes(`card:${card}`));
-  return replaySubject('card', card, own, findClockCorrections(log), fsrs);
+  const cardEvents = log.filter((event) => getEventSubjects(event).includes(`card:${card}`));
+  return replaySubject('card', card, cardEvents, findClockCorrections(log), fsrs);
 }
 
-function outcomeOf(
+function computeGradeOutcome(
   row: CardRow | undefined,
   card: string,
   grade: Grade,
-  at: number,
+  timeMs: number,
   { offset, major, busyDay }: { offset: number; major: number; busyDay: number },
 ) {
   const isNew = row === undefined || row.major < major;
-  const before: CardMemory = isNew ? { card, memory: null, lastDay: null, latestDay: null, reps: 0 } : row;
-  const day = toStudyDay({ at, offset });
-  const load = new Map(Array.from({ length: 40 }, (_, ahead) => [day + ahead, (ahead * busyDay) % 7]));
+  const memoryBefore: CardMemory = isNew ? { card, memory: null, lastDay: null, latestDay: null, reps: 0 } : row;
+  const day = toStudyDay({ at: timeMs, offset });
+  const dueCounts = new Map(Array.from({ length: 40 }, (_, daysAhead) => [day + daysAhead, (daysAhead * busyDay) % 7]));
   return {
     grade,
-    dueDay: computeDueDay(fsrs, before, day, grade, 0.9, load),
-    memoryBefore: computeMemoryDigest(before),
+    dueDay: computeDueDay(fsrs, memoryBefore, day, grade, 0.9, dueCounts),
+    memoryBefore: computeMemoryDigest(memoryBefore),
     retention: 0.9,
   };
 }
 
-function live(steps: readonly LearnerAction[]): DeviceHistory {
+function simulateHistory(steps: readonly LearnerAction[]): DeviceHistory {
   const logs: LogEvent[][] = [[], [], []];
-  const all: LogEvent[] = [];
-  const known = new Map<LogEvent, readonly LogEvent[]>();
-  let hours = 0;
-  for (const taken of steps) {
-    hours += taken.hoursLater;
-    const log = logs[taken.device] as LogEvent[];
-    if (taken.action === 'sync') {
-      const other = logs[(taken.device + 1 + (taken.pick % 2)) % 3] as LogEvent[];
-      const union = [...new Map([...log, ...other].map((event) => [event.id, event])).values()];
+  const allEvents: LogEvent[] = [];
+  const logsBeforeEvent = new Map<LogEvent, readonly LogEvent[]>();
+  let elapsedHours = 0;
+  for (const step of steps) {
+    elapsedHours += step.hoursLater;
+    const log = logs[step.device] as LogEvent[];
+    if (step.action === 'sync') {
+      const peerLog = logs[(step.device + 1 + (step.pick % 2)) % 3] as LogEvent[];
+      const union = [...new Map([...log, ...peerLog].map((event) => [event.id, event])).values()];
       log.splice(0, log.length, ...union);
-      other.splice(0, other.length, ...union);
+      peerLog.splice(0, peerLog.length, ...union);
       continue;
     }
-    const at = START_MS + Math.round((hours + taken.clockHours) * HOUR_MS);
-    const events = buildNextEvents(log, `device${taken.device}`, bodyOf(taken, log, at), at, taken.offset);
-    for (const event of events) known.set(event, [...log]);
+    const timeMs = START_MS + Math.round((elapsedHours + step.clockHours) * HOUR_MS);
+    const events = buildNextEvents(log, `device${step.device}`, buildEventBody(step, log, timeMs), timeMs, step.offset);
+    for (const event of events) logsBeforeEvent.set(event, [...log]);
     log.push(...events);
-    all.push(...events);
+    allEvents.push(...events);
   }
-  return { logs: logs.map((log) => sortEvents(log)), all, known };
+  return { logs: logs.map((log) => sortEvents(log)), all: allEvents, known: logsBeforeEvent };
 }
 
-function bodyOf(
+function buildEventBody(
   { action, pick, card, grade, major, offset }: LearnerAction,
   log: readonly LogEvent[],
-  at: number,
+  timeMs: number,
 ): EventBody {
   const pickFrom = <Value>(values: readonly Value[]): Value => values[pick % values.length] as Value;
   const isRight = pick % 3 === 0;
   switch (action) {
     case 'check': {
       const row = replayCardRow(log, card);
-      const outcome = outcomeOf(row, card, isRight ? 'good' : 'again', at, { offset, major, busyDay: pick });
+      const outcome = computeGradeOutcome(row, card, isRight ? 'good' : 'again', timeMs, {
+        offset,
+        major,
+        busyDay: pick,
+      });
       const confidence = pickFrom(['guess', 'think', 'sure'] as const);
       const answer = {
         item: `item-${pick % 3}`,
@@ -188,7 +206,7 @@ function bodyOf(
       );
       const target = targets.length === 0 || pick % 9 === 0 ? undefined : pickFrom(targets);
       if (target === undefined || !('card' in target)) {
-        return { kind: 'gradeUndone', target: 'device9-7-n', card, day: toStudyDay({ at, offset }) };
+        return { kind: 'gradeUndone', target: 'device9-7-n', card, day: toStudyDay({ at: timeMs, offset }) };
       }
       return { kind: 'gradeUndone', target: target.id, card: target.card, day: toStudyDay(target) };
     }
@@ -196,7 +214,7 @@ function bodyOf(
       return pickFrom<EventBody>([
         { kind: 'cardSuspended', card },
         { kind: 'cardResumed', card },
-        { kind: 'cardBuried', card, until: toStudyDay({ at, offset }) + 1 },
+        { kind: 'cardBuried', card, until: toStudyDay({ at: timeMs, offset }) + 1 },
         { kind: 'cardReset', card },
         { kind: 'cardReworded', card, prompt: `What is ${pick}?`, answer: 'This.' },
       ]);
@@ -220,6 +238,6 @@ function bodyOf(
         { kind: 'settingChanged', name: 'retention', value: 0.8 + (pick % 20) / 100 },
       ]);
     default:
-      return buildGradeEvent(log, card, grade, at, { offset, major, busyDay: pick });
+      return buildGradeEvent(log, card, grade, timeMs, { offset, major, busyDay: pick });
   }
 }

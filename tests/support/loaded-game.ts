@@ -3,7 +3,7 @@ import type { Game } from '#simulation/puzzles/game.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
 
 export async function loadGameOrThrow(system: PuzzleSystem): Promise<Game> {
-  const loaded = await loadGame(system);
-  if (!loaded.ok) throw new Error(loaded.error.reason);
-  return loaded.value;
+  const result = await loadGame(system);
+  if (!result.ok) throw new Error(result.error.reason);
+  return result.value;
 }

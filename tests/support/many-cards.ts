@@ -1,10 +1,10 @@
 import type { CourseFixture } from '#tests/authoring/fixture.ts';
 
-/** The ids of cards that `withManyCards` adds. */
+/** Returns the IDs of the cards that `withManyCards` adds. */
 export const generateCardIds = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `watch-${index + 1}`);
 
-/** Replaces the cards of the fixture with `count` new cards, all from one section. */
+/** Returns a function that replaces the fixture's cards with `count` new cards, all from one section. */
 export const withManyCards = (count: number) => (fixture: CourseFixture) => {
   fixture.cards = generateCardIds(count).map((id) => ({
     id,

@@ -1,23 +1,23 @@
 /**
- * Builds the same app with the next projection version, as after a release that computes other rows from the log. Its
- * database counts as newer, so tests can try an upgrade.
+ * A Vite config that builds the app with the next projection version, like a release that derives different rows from
+ * the log. This build's database counts as newer, so tests can use it to try an upgrade.
  */
 import { mergeConfig, type ConfigEnv, type Plugin } from 'vite';
 import appConfig from '../../vite.config.ts';
 
-const newerProjection: Plugin = {
+const newerProjectionPlugin: Plugin = {
   name: 'newer-projection',
   enforce: 'pre',
   transform(code, id) {
     if (!id.endsWith('/src/study/progress/projections/projection-version.ts')) return undefined;
-    const raised = code.replace(
+    const bumpedCode = code.replace(
       /projectionVersion = (\d+)/,
-      (_found, version) => `projectionVersion = ${Number(version) + 1}`,
+      (_match, version) => `projectionVersion = ${Number(version) + 1}`,
     );
-    if (raised === code) throw new Error('projection-version.ts names no version');
-    return raised;
+    if (bumpedCode === code) throw new Error('projection-version.ts names no version');
+    return bumpedCode;
   },
 };
 
 // oxlint-disable-next-line no-default-export -- Vite asks for one
-export default (environment: ConfigEnv) => mergeConfig(appConfig(environment), { plugins: [newerProjection] });
+export default (environment: ConfigEnv) => mergeConfig(appConfig(environment), { plugins: [newerProjectionPlugin] });

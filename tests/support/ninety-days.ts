@@ -1,4 +1,4 @@
-/** Lets a simulated learner study for 90 days, with the queue, the session, the due days and the log of the app. */
+/** Simulates 90 days of study, using the app's real review queue, session, scheduler and log. */
 import { buildReview } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { SettingName, Settings } from '#study/progress/log/settings.ts';
@@ -12,8 +12,9 @@ import type { SimulatedLearner } from './simulated-learner.ts';
 import { unwrapValue } from './stores.ts';
 
 export const SIMULATED_DAY_COUNT = 90;
-/** About as many as the course has. */
+/** Roughly the number of cards in the course. */
 export const SIMULATED_CARD_COUNT = 320;
+/** A study day, counted in days since the Unix epoch. */
 export const FIRST_SIMULATED_DAY = 20_800;
 
 export interface SimulatedAnswer {
@@ -25,17 +26,17 @@ export interface SimulatedAnswer {
   readonly dueDay: number | null;
 }
 
-/** Every answer of the 90 days, and the day on which each card is due after them. */
+/** Every answer given in the 90 days, and each card's due day at the end. */
 export interface SimulatedStudy {
   readonly answers: readonly SimulatedAnswer[];
   readonly dueDays: readonly number[];
 }
 
 export async function studyWithQuorum(learner: SimulatedLearner, settings: Partial<Settings>): Promise<SimulatedStudy> {
-  let tokens = 0;
+  let tokenCount = 0;
   let day = FIRST_SIMULATED_DAY;
   const clock = { now: () => ({ at: (day + 0.5) * 86_400_000, offset: 0 }) };
-  const progress = createMemoryStore(() => `token${++tokens}`);
+  const progress = createMemoryStore(() => `token${++tokenCount}`);
   const services = { clock, progress, content: fixtureContent(withManyCards(SIMULATED_CARD_COUNT)) };
   const append = (body: EventBody) => unwrapValue(progress.append([body], clock.now()));
   await append({ kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
@@ -47,8 +48,8 @@ export async function studyWithQuorum(learner: SimulatedLearner, settings: Parti
   for (; day < FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT; day++) {
     const queue = buildReview(await unwrapValue(readCollection(services)));
     let session = startSession(queue.entries, queue.leftMs);
-    for (let open = getCurrentCard(session); open; open = getCurrentCard(session)) {
-      const { card } = open;
+    for (let entry = getCurrentCard(session); entry; entry = getCurrentCard(session)) {
+      const { card } = entry;
       const preview = await unwrapValue(previewGrades(services, card, 1, queue.forgetting));
       const { grade, elapsedMs } = learner.answer(card, day);
       await append(createCardGradedEvent(preview, grade, 'review', elapsedMs));
@@ -60,30 +61,36 @@ export async function studyWithQuorum(learner: SimulatedLearner, settings: Parti
 }
 
 export function computeStudyMetrics({ answers, dueDays }: SimulatedStudy, learner: SimulatedLearner) {
-  const end = FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT;
-  const due = answers.filter(({ day, dueDay }) => dueDay !== null && dueDay <= day);
-  const fresh = answers.filter(({ dueDay }) => dueDay === null);
-  const dayMs = new Map<number, number>();
-  const asked = new Set<string>();
+  const endDay = FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT;
+  const dueAnswers = answers.filter(({ day, dueDay }) => dueDay !== null && dueDay <= day);
+  const newCardAnswers = answers.filter(({ dueDay }) => dueDay === null);
+  const msByDay = new Map<number, number>();
+  const seenDayCardPairs = new Set<string>();
   let latestFirstAnswerMs = 0;
   for (const { card, day, elapsedMs } of answers) {
-    const spentMs = (dayMs.get(day) ?? 0) + elapsedMs;
-    dayMs.set(day, spentMs);
-    if (!asked.has(`${day} ${card}`)) latestFirstAnswerMs = Math.max(latestFirstAnswerMs, spentMs);
-    asked.add(`${day} ${card}`);
+    const spentMs = (msByDay.get(day) ?? 0) + elapsedMs;
+    msByDay.set(day, spentMs);
+    if (!seenDayCardPairs.has(`${day} ${card}`)) latestFirstAnswerMs = Math.max(latestFirstAnswerMs, spentMs);
+    seenDayCardPairs.add(`${day} ${card}`);
   }
   return {
-    /** The share of due cards that were recalled. New cards and repeats within a day do not count. */
-    retention: due.filter(({ isRecalled }) => isRecalled).length / due.length,
+    /** The fraction of due cards that were recalled. New cards and same-day repeats don't count. */
+    retention: dueAnswers.filter(({ isRecalled }) => isRecalled).length / dueAnswers.length,
     reviewsPerDay: answers.length / SIMULATED_DAY_COUNT,
-    longestDayMinutes: Math.max(...dayMs.values()) / 60_000,
-    /** The same without the retries that end a day, which get their last try even at the time limit. */
+    longestDayMinutes: Math.max(...msByDay.values()) / 60_000,
+    /**
+     * The same, but without the retries at the end of a day, because missed cards get a last try even after the time
+     * limit.
+     */
     longestDayMinutesBeforeLastTries: latestFirstAnswerMs / 60_000,
-    /** The longest that a due card had to wait, including those that are still waiting at the end. */
-    longestWaitDays: Math.max(...due.map(({ day, dueDay }) => day - (dueDay ?? day)), end - Math.min(...dueDays)),
-    introduced: fresh.length,
-    lastIntroducedDay: fresh.at(-1)?.day,
-    /** How many cards the learner would recall on the day after. */
-    remembered: fresh.reduce((sum, { card }) => sum + learner.recall(card, end), 0),
+    /** The longest that any card was overdue, including cards that are still overdue at the end. */
+    longestWaitDays: Math.max(
+      ...dueAnswers.map(({ day, dueDay }) => day - (dueDay ?? day)),
+      endDay - Math.min(...dueDays),
+    ),
+    introduced: newCardAnswers.length,
+    lastIntroducedDay: newCardAnswers.at(-1)?.day,
+    /** The expected number of cards that the learner would recall on the day after the simulation ends. */
+    remembered: newCardAnswers.reduce((sum, { card }) => sum + learner.recall(card, endDay), 0),
   };
 }

@@ -7,9 +7,9 @@ import type { RunConfig } from '#simulation/simulator/world.ts';
 import { resolveMoveSentences } from './protocol-runs.ts';
 
 /**
- * Plays moves from the first world on, and checks what a node holds after each of them. A row has the move as a
- * sentence, and what the named node then holds, such as "A: in charge; voted for A (on disk)". A row without the second
- * part only moves on.
+ * Applies moves starting from the initial world, and checks a node's summary after each one. Each row has the move's
+ * sentence and the expected summary of the named node, such as "A: in charge; voted for A (on disk)". A row without a
+ * summary just applies its move.
  */
 export function expectSummaries<P extends AnyProtocol>(
   config: RunConfig<P>,
@@ -20,27 +20,27 @@ export function expectSummaries<P extends AnyProtocol>(
     rows.map(([move]) => move),
   );
   let world = initialWorld(config);
-  const found = rows.map(([said, expected], index) => {
+  const actualRows = rows.map(([sentence, expected], index) => {
     world = applyMove(config, world, moves[index] as (typeof moves)[number]);
-    if (expected === undefined) return [said];
-    const self = world.nodes.findIndex((_, node) => expected.startsWith(`${nodeName(config, node)}: `));
-    const { durable, volatile, clock = 0 } = world.nodes[self] ?? {};
-    const summary = config.protocol.labels.summary(durable, volatile ?? null, self, clock);
-    return [said, `${nodeName(config, self)}: ${formatNodeSummary(summary)}`];
+    if (expected === undefined) return [sentence];
+    const nodeId = world.nodes.findIndex((_, node) => expected.startsWith(`${nodeName(config, node)}: `));
+    const { durable, volatile, clock = 0 } = world.nodes[nodeId] ?? {};
+    const summary = config.protocol.labels.summary(durable, volatile ?? null, nodeId, clock);
+    return [sentence, `${nodeName(config, nodeId)}: ${formatNodeSummary(summary)}`];
   });
-  expect(found).toEqual(rows);
+  expect(actualRows).toEqual(rows);
 }
 
-/** Such as "in charge; voted for A (on disk)". */
+/** Formats a summary as, for example, "in charge; voted for A (on disk)". */
 export function formatNodeSummary({ isInCharge, facts = [], row }: NodeSummary): string {
-  const parts = [...(isInCharge ? ['in charge'] : []), ...facts.map(factText), ...(row ? [rowText(row)] : [])];
+  const parts = [...(isInCharge ? ['in charge'] : []), ...facts.map(formatFact), ...(row ? [formatCellRow(row)] : [])];
   return parts.join('; ') || 'nothing';
 }
 
-const factText = ({ name, value, isOnDisk }: NodeFact): string => `${name} ${value}${isOnDisk ? ' (on disk)' : ''}`;
+const formatFact = ({ name, value, isOnDisk }: NodeFact): string => `${name} ${value}${isOnDisk ? ' (on disk)' : ''}`;
 
-/** Each cell is written like "x:1 committed", where 1 is its tag. */
-function rowText({ name, cells, isOnDisk }: CellRow): string {
-  const texts = cells.map(({ text, tag, mark }) => `${text}${tag ? `:${tag}` : ''}${mark ? ` ${mark}` : ''}`);
-  return `${name} [${texts.join(', ')}]${isOnDisk ? ' (on disk)' : ''}`;
+/** Formats each cell like "x:1 committed", where 1 is its tag. */
+function formatCellRow({ name, cells, isOnDisk }: CellRow): string {
+  const cellTexts = cells.map(({ text, tag, mark }) => `${text}${tag ? `:${tag}` : ''}${mark ? ` ${mark}` : ''}`);
+  return `${name} [${cellTexts.join(', ')}]${isOnDisk ? ' (on disk)' : ''}`;
 }

@@ -4,10 +4,10 @@ import { createBackupService } from '#device/services/backup/log-backup.ts';
 import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { unwrapValue } from './stores.ts';
 
-/** A backup from another device of the learner, whose log has these events. */
+/** Returns the text of a backup from another of the learner's devices, whose log contains these events. */
 export async function createOtherDeviceBackup(clock: Clock, bodies: readonly EventBody[]): Promise<string> {
-  let token = 0;
-  const progress = createMemoryStore(() => `other${++token}`);
+  let tokenCount = 0;
+  const progress = createMemoryStore(() => `other${++tokenCount}`);
   await unwrapValue(progress.append(bodies, clock.now()));
   return (await unwrapValue(createBackupService({ progress, clock }).exportBackup())).text;
 }

@@ -19,7 +19,7 @@ import { unwrapValue } from './stores.ts';
 
 type ImportServices = Pick<Services, 'progress' | 'clock' | 'newSeed'>;
 
-/** A card of a file, whose question is its identity unless it has a guid. */
+/** Builds a card as if it had been read from a file. Its identity is based on its prompt, unless you pass a GUID. */
 export const incomingCard = (text: Partial<CardText>, identity = `\n${text.prompt}`): IncomingCard => ({
   identity,
   hasId: !identity.includes('\n'),
@@ -31,17 +31,24 @@ export const numberedCards = (count: number): readonly IncomingCard[] =>
     incomingCard({ prompt: `Mine ${index + 1}?`, answer: `Own ${index + 1}.` }),
   );
 
-/** With `wins` set to the file, the learner takes its version wherever the import offers a choice. */
+/**
+ * Plans and applies an import of these cards. If `winner` is 'file', the learner picks the file's version wherever the
+ * import offers a choice. `continues` is the ID of the import that this file is a newer version of, or '' for a
+ * different deck.
+ */
 export async function importCards(
   services: ImportServices,
   cards: readonly IncomingCard[],
-  wins: 'mine' | 'file' = 'mine',
+  winner: 'mine' | 'file' = 'mine',
   name = 'team.csv',
   continues?: string,
 ) {
-  const stamp = { name, continues, now: services.clock.now(), version: createVersionId(services) };
-  const offered = await unwrapValue(planImport(services.progress, cards, stamp, async () => {}));
-  const plan = applyAlternativeOutcomes(offered, new Set(wins === 'file' ? offered.texts.map(({ key }) => key) : []));
+  const context = { name, continues, now: services.clock.now(), version: createVersionId(services) };
+  const proposedPlan = await unwrapValue(planImport(services.progress, cards, context, async () => {}));
+  const plan = applyAlternativeOutcomes(
+    proposedPlan,
+    new Set(winner === 'file' ? proposedPlan.texts.map(({ key }) => key) : []),
+  );
   await unwrapValue(applyImport(services, plan));
   return {
     ...plan,
@@ -50,22 +57,26 @@ export async function importCards(
   };
 }
 
-const presentRows = async ({ progress }: ImportServices) =>
+const readOwnCardRows = async ({ progress }: ImportServices) =>
   (await unwrapValue(progress.rows('ownCard'))).filter(hasWritingContent);
 
-/** The learner's texts in alphabetical order, each as "question → answer #tag". */
+/** Returns the learner's own cards in alphabetical order, each as "question → answer #tag". */
 export async function readCardLines(services: ImportServices): Promise<readonly string[]> {
-  const lines = (await presentRows(services)).map((row) => {
+  const lines = (await readOwnCardRows(services)).map((row) => {
     const { prompt, answer = '', tags = '' } = getFieldTexts(row);
     return `${prompt} → ${answer}${tags.replaceAll(/ ?(\S+)/g, ' #$1')}`;
   });
   return lines.toSorted();
 }
 
-async function changeCard(services: ImportServices, prompt: string, change: (row: WritingRow) => WritingEdit | null) {
-  const row = (await presentRows(services)).find((each) => getFieldText(each, 'prompt') === prompt);
+async function changeCard(
+  services: ImportServices,
+  prompt: string,
+  buildEdit: (row: WritingRow) => WritingEdit | null,
+) {
+  const row = (await readOwnCardRows(services)).find((candidate) => getFieldText(candidate, 'prompt') === prompt);
   assert(row !== undefined, `no card asks ${prompt}`);
-  const events = buildTextsWrittenEvents('ownCard', [change(row)], createVersionId(services));
+  const events = buildTextsWrittenEvents('ownCard', [buildEdit(row)], createVersionId(services));
   if (events.length > 0) await unwrapValue(services.progress.append(events, services.clock.now()));
 }
 

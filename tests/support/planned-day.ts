@@ -1,4 +1,7 @@
-/** A learner on the real course, with shortcuts for reading their day. Call `resetLearner` before each test. */
+/**
+ * A simulated learner on the real course, with helpers for reading their plan for the day. Call `resetLearner` before
+ * each test.
+ */
 import { expect } from 'vitest';
 import { buildReview } from '#study/planner/review.ts';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
@@ -8,8 +11,8 @@ import { createDailyLearner, type DailyLearner } from '#tests/support/daily-lear
 
 export const content = createPinnedContent();
 export const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);
-export const listSectionLocations = (part: 'sections' | 'deeper') =>
-  modules.flatMap((module) => module[part].map(({ id }) => ({ module: module.id, section: id })));
+export const listSectionLocations = (listKey: 'sections' | 'deeper') =>
+  modules.flatMap((module) => module[listKey].map(({ id }) => ({ module: module.id, section: id })));
 export const coreSections = listSectionLocations('sections');
 export const closingSection = { module: '5.3', section: 'six-questions-for-a-checkout' };
 export const sectionPath = ({ module, section }: typeof closingSection) => `/learn/${module}/${section}/`;
@@ -31,20 +34,23 @@ export const readReviewCards = async () =>
   buildReview((await learner.day()).collection!).entries.map(({ card }) => card);
 export const changeSetting = (name: SettingName, value: string | number) =>
   learner.log({ kind: 'settingChanged', name, value });
-export const startSection = (place: typeof closingSection) =>
-  learner.log({ kind: 'sectionReached', ...place, screen: 2 });
+export const startSection = (location: typeof closingSection) =>
+  learner.log({ kind: 'sectionReached', ...location, screen: 2 });
 export const postponeCard = (card: string) => learner.log({ kind: 'cardBuried', card, until: learner.today() + 1 });
 
-export async function studyFor(days: number, gapDays = 1): Promise<void> {
+export async function studyFor(days: number, intervalDays = 1): Promise<void> {
   for (let day = 0; day < days; day++) {
     await learner.finishDay();
-    learner.wait(gapDays);
+    learner.wait(intervalDays);
   }
 }
 
-/** Grades the open review card by card, starting with `first`, and expects Today to count each one off. */
-export async function expectCountdown(first: readonly string[] = []): Promise<void> {
-  const cards = [...new Set([...first, ...(await readReviewCards())])];
+/**
+ * Grades the open review one card at a time, starting with `firstCards`, and expects Today's card count to drop by one
+ * each time.
+ */
+export async function expectCountdown(firstCards: readonly string[] = []): Promise<void> {
+  const cards = [...new Set([...firstCards, ...(await readReviewCards())])];
   for (const [index, card] of cards.entries()) {
     expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', cards: cards.length - index });
     await learner.grade(card, 'review');

@@ -15,16 +15,21 @@ import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { formatTranscript } from '#tests/support/transcript.ts';
 import type { RunConfig, World } from '#simulation/simulator/world.ts';
 
-/** The first invariant of an example that a world breaks, with the reason, or `null`. */
+/**
+ * Describes the first of the example's invariants that the world violates, with the reason. Returns `null` if all hold.
+ */
 export function findInvariantViolation<P extends AnyProtocol>(
   { invariants }: Pick<ProtocolExample<P>, 'invariants'>,
   world: World<P>,
 ): string | null {
-  const broken = brokenInvariant(invariants, world);
-  return broken && `${broken.invariant}: ${broken.why}`;
+  const violation = brokenInvariant(invariants, world);
+  return violation && `${violation.invariant}: ${violation.why}`;
 }
 
-/** The shortest way to break an invariant, or the proof that there is none. */
+/**
+ * Searches for the shortest sequence of moves that violates an invariant, or proves that there isn't one.
+ * `representative` maps equivalent worlds to a single one, which shrinks the search.
+ */
 export function searchForViolation<P extends AnyProtocol>(
   example: Pick<ProtocolExample<P>, 'config' | 'within' | 'invariants'>,
   representative?: (world: World<P>) => World<P>,
@@ -35,49 +40,48 @@ export function searchForViolation<P extends AnyProtocol>(
   });
 }
 
-/** Runs the timed driver up to `until` and returns the last world. Throws if a move breaks an invariant. */
+/** Runs the timed driver up to `endTime` and returns the last world. Throws if a move violates an invariant. */
 export function runTimed<P extends AnyProtocol>(
   { config, timed, invariants }: Pick<ProtocolExample<P>, 'config' | 'timed' | 'invariants'>,
   seed: number,
-  until: number,
+  endTime: number,
 ): World<P> | undefined {
-  let last: World<P> | undefined;
+  let lastWorld: World<P> | undefined;
   for (const { at, world } of schedule(config, seed, timed)) {
-    if (at > until) break;
-    last = world;
-    const fault = findInvariantViolation({ invariants }, world);
-    if (fault !== null) throw new Error(`seed ${seed}, at ${at}: ${fault}`);
+    if (at > endTime) break;
+    lastWorld = world;
+    const violation = findInvariantViolation({ invariants }, world);
+    if (violation !== null) throw new Error(`seed ${seed}, at ${at}: ${violation}`);
   }
-  return last;
+  return lastWorld;
 }
 
-/** With how many seeds we test that a protocol reaches its goal in the end. */
+/** The number of seeds used to test that a protocol eventually reaches its goal. */
 export const SETTLING_SEED_COUNT = chooseSweepSize(60, 300);
 
-/** The seeds whose runs have not settled by `until`. */
-export function findUnsettledSeeds<P extends AnyProtocol>(example: ProtocolExample<P>, until: number): number[] {
+/** Returns the seeds whose runs haven't settled by `endTime`. */
+export function findUnsettledSeeds<P extends AnyProtocol>(example: ProtocolExample<P>, endTime: number): number[] {
   return Array.from({ length: SETTLING_SEED_COUNT }, (_, seed) => seed).filter((seed) => {
-    const world = runTimed(example, seed, until);
+    const world = runTimed(example, seed, endTime);
     return world === undefined || !example.hasSettled(world);
   });
 }
 
-/** The first `length` moves of a timed run, for a transcript. */
+/** Returns the first `count` moves of a timed run, for a transcript. */
 export function takeTimedMoves<P extends AnyProtocol>(
   config: RunConfig<P>,
   seed: number,
-  timed: ScheduleOptions<P>,
-  length: number,
+  options: ScheduleOptions<P>,
+  count: number,
 ) {
-  const happenings: TimedMove<P>[] = [];
-  for (const happening of schedule(config, seed, timed)) {
-    if (happenings.length === length) break;
-    happenings.push(happening);
+  const timedMoves: TimedMove<P>[] = [];
+  for (const timedMove of schedule(config, seed, options)) {
+    if (timedMoves.length === count) break;
+    timedMoves.push(timedMove);
   }
-  return happenings;
+  return timedMoves;
 }
 
-/** The transcript of a run, under a title. */
 export function formatTitledTranscript<P extends AnyProtocol>(
   title: string,
   config: RunConfig<P>,
@@ -86,25 +90,25 @@ export function formatTitledTranscript<P extends AnyProtocol>(
   return `== ${title}\n${formatTranscript(config, moves)}`;
 }
 
-/** Finds the moves for a list of sentences. Throws if a move is not possible when its turn comes. */
+/** Returns the moves that these sentences describe. Throws if a move isn't possible at its point in the run. */
 export function resolveMoveSentences<P extends AnyProtocol>(
   config: RunConfig<P>,
   sentences: readonly string[],
 ): readonly Move<P>[] {
   let world = initialWorld(config);
-  return sentences.map((wanted) => {
-    const said = listPossibleMoves(config, world).map((move) => ({
+  return sentences.map((sentence) => {
+    const candidates = listPossibleMoves(config, world).map((move) => ({
       move,
       words: formatScriptLine(config, world, move),
     }));
-    const found = said.find(({ words }) => words === wanted);
-    if (!found) throw new Error(`not possible: ${wanted}, but\n${said.map(({ words }) => words).join('\n')}`);
-    world = applyMove(config, world, found.move);
-    return found.move;
+    const match = candidates.find(({ words }) => words === sentence);
+    if (!match) throw new Error(`not possible: ${sentence}, but\n${candidates.map(({ words }) => words).join('\n')}`);
+    world = applyMove(config, world, match.move);
+    return match.move;
   });
 }
 
-/** The shortest way to break an invariant of the example. Throws if there is none. */
+/** Returns the shortest sequence of moves that violates one of the example's invariants. Throws if there isn't one. */
 export function requireCounterexample<P extends AnyProtocol>(
   example: ProtocolExample<P>,
   representative?: (world: World<P>) => World<P>,
@@ -114,27 +118,27 @@ export function requireCounterexample<P extends AnyProtocol>(
   return result.path;
 }
 
-/** The transcript of a run that breaks the protocol when one of its rules is missing. */
+/** Formats the transcript of a run in which the protocol fails because one of its rules is switched off. */
 export function formatBrokenRuleTranscript<P extends AnyProtocol>(
   { brokenRules, example }: CatalogEntry<P>,
-  broken: string,
-  way: readonly Move<P>[] = requireCounterexample(example(broken)),
+  brokenRule: string,
+  moves: readonly Move<P>[] = requireCounterexample(example(brokenRule)),
 ): string {
   return formatTitledTranscript(
-    `Without a rule (${broken}): ${brokenRules[broken] ?? ''}`,
-    example(broken).config,
-    way.map((move) => ({ move })),
+    `Without a rule (${brokenRule}): ${brokenRules[brokenRule] ?? ''}`,
+    example(brokenRule).config,
+    moves.map((move) => ({ move })),
   );
 }
 
 /** Compares transcripts with `tests/golden/<id>.txt`. With `UPDATE_GOLDEN=1`, it writes that file instead. */
 export function expectGolden<P extends AnyProtocol>(
   { id, name, source }: CatalogEntry<P>,
-  stories: readonly string[],
+  transcripts: readonly string[],
 ): void {
-  const text = `${name}\nSource: ${source}\n\n${stories.join('\n')}`;
+  const text = `${name}\nSource: ${source}\n\n${transcripts.join('\n')}`;
   const file = new URL(`../golden/${id}.txt`, import.meta.url);
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(file, text);
-  const cure = `If tests/golden/${id}.txt should change, run these tests with UPDATE_GOLDEN=1 and read what it tells now`;
-  expect(existsSync(file) ? readFileSync(file, 'utf8') : '', cure).toBe(text);
+  const failureHint = `If tests/golden/${id}.txt should change, run these tests with UPDATE_GOLDEN=1 and read what it tells now`;
+  expect(existsSync(file) ? readFileSync(file, 'utf8') : '', failureHint).toBe(text);
 }

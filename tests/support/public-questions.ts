@@ -1,4 +1,4 @@
-/** Questions that engineers have asked in public, each with the pages that answer it. */
+/** Search test data: questions that engineers have asked in public, each with the pages that answer it. */
 import { readFileSync } from 'node:fs';
 import type { CourseSearchIndex } from '#study/text-search/course-index.ts';
 import type { SearchDocument } from '#study/text-search/search-documents.ts';
@@ -6,7 +6,7 @@ import { searchCourse } from '#study/text-search/rank.ts';
 
 interface PublicQuestion {
   readonly text: string;
-  /** Such as `section:slow-or-dead`. */
+  /** Labels of the pages that answer the question, such as `section:slow-or-dead`. */
   readonly answers: readonly string[];
 }
 
@@ -15,11 +15,14 @@ export function readPublicQuestions(set: 'tuning' | 'held-out'): readonly Public
   return JSON.parse(readFileSync(file, 'utf8')).questions;
 }
 
-/** The id is the last word of the address, be that a path, the query of a card or the fragment of a what-if. */
-const labelOf = ({ kind, path }: SearchDocument): string => `${kind}:${/([\w-]+)\/?$/.exec(path)?.[1]}`;
+/**
+ * Returns `<kind>:<id>`. The ID is the last word of the URL, whether that's in the path, a card's query string or a
+ * what-if's fragment.
+ */
+const getDocumentLabel = ({ kind, path }: SearchDocument): string => `${kind}:${/([\w-]+)\/?$/.exec(path)?.[1]}`;
 
-const firstThreeFor = (index: CourseSearchIndex, { text }: PublicQuestion): readonly string[] =>
-  searchCourse(index, text).found.slice(0, 3).map(labelOf);
+const findTopThreeLabels = (index: CourseSearchIndex, { text }: PublicQuestion): readonly string[] =>
+  searchCourse(index, text).found.slice(0, 3).map(getDocumentLabel);
 
 export const isAnsweredInTopThree = (index: CourseSearchIndex, question: PublicQuestion): boolean =>
-  firstThreeFor(index, question).some((label) => question.answers.includes(label));
+  findTopThreeLabels(index, question).some((label) => question.answers.includes(label));

@@ -1,4 +1,4 @@
-/** The event for a round that was solved without help. */
+/** Builds the event for a puzzle round that was solved without help. */
 export const buildPuzzleSolved = (puzzle: string, round: string) =>
   ({
     kind: 'puzzleSolved',

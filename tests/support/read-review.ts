@@ -1,4 +1,4 @@
-/** The day's whole review, as the review screen would load it. */
+/** Helpers that load the day's full review, as the review screen would. */
 import type { Collection } from '#study/planner/collection.ts';
 import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
 import { readFilteredReview } from '#device/services/cards/read-filtered-review.ts';

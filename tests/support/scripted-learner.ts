@@ -1,6 +1,6 @@
 /**
- * Simulates a learner who studied before the test began. It uses the app's own services with a store in memory, so the
- * log is the same as the app would have written. The same calls always give the same log.
+ * Simulates a learner who studied before the test began. It uses the app's real services with an in-memory store, so
+ * the log is the same as the app would have written. The same calls always produce the same log.
  */
 import { getGradeForCheckAnswer, computeCheckResult } from '#study/assessment/check-result.ts';
 import { markResponse } from '#study/assessment/mark.ts';
@@ -31,35 +31,35 @@ const DAY_MS = 86_400_000;
 
 export interface CheckPlan {
   readonly items: readonly Item[];
-  /** How many of the items are answered. If all are, the check is finished. */
+  /** The number of items to answer. If that's all of them, the check is also finished. */
   readonly answered: number;
-  /** The indexes of the items that are answered wrongly. */
+  /** The indexes of the items to answer incorrectly. */
   readonly missed?: readonly number[];
 }
 
 export type ScriptedLearner = ReturnType<typeof createScriptedLearner>;
 
-/** `now` is the moment at which the test begins. The log is still empty. */
+/** Creates a learner with an empty log. `now` is the time at which the test begins. */
 export function createScriptedLearner(content: ContentService, now: Instant) {
   const random = createRandom(hashText('learner'));
   const progress = createMemoryStore(() => `learner${Math.floor(random() * 1e9).toString(36)}`);
   let time = now;
   const services = { content, progress, clock: { now: () => time } };
 
-  const pass = (seconds: number) => {
+  const advanceClock = (seconds: number) => {
     time = { ...time, at: time.at + seconds * 1000 };
   };
   const append = async (...bodies: readonly EventBody[]) => {
-    valueOf(await progress.append(bodies, time));
-    pass(5);
+    unwrap(await progress.append(bodies, time));
+    advanceClock(5);
   };
-  const usualGrade = (): Grade => {
-    const drawn = random();
-    return drawn < 0.1 ? 'again' : drawn < 0.25 ? 'hard' : drawn < 0.9 ? 'good' : 'easy';
+  const pickRandomGrade = (): Grade => {
+    const roll = random();
+    return roll < 0.1 ? 'again' : roll < 0.25 ? 'hard' : roll < 0.9 ? 'good' : 'easy';
   };
-  const grade = async (card: string, major: number, during: 'review' | 'recall', given: Grade) => {
-    const preview = valueOf(await previewGrades(services, card, major));
-    await append(createCardGradedEvent(preview, given, during, 6000));
+  const grade = async (card: string, major: number, during: 'review' | 'recall', chosenGrade: Grade) => {
+    const preview = unwrap(await previewGrades(services, card, major));
+    await append(createCardGradedEvent(preview, chosenGrade, during, 6000));
   };
 
   return {
@@ -67,52 +67,58 @@ export function createScriptedLearner(content: ContentService, now: Instant) {
     grade,
     services,
 
-    /** Sets the clock to the same time of day, some days before the test. */
+    /** Sets the clock to `daysAgo` days before the test, at the same time of day. */
     goTo: (daysAgo: number) => {
       time = { ...now, at: now.at - daysAgo * DAY_MS };
     },
 
-    /** Answers all cards of the day's queue, and the missed questions in their places. */
-    review: async (given?: Grade) => {
-      const collection = valueOf(await readCollection(services));
+    /**
+     * Answers every card in the day's queue, along with any missed questions that are due for it. Grades are random
+     * unless `fixedGrade` is given.
+     */
+    review: async (fixedGrade?: Grade) => {
+      const collection = unwrap(await readCollection(services));
       const { entries, due } = getReviewQueue(collection);
       for (const { card } of entries) {
-        const found = collection.cards.get(card);
-        if (!found) continue;
-        const chosen = given ?? usualGrade();
+        const cardContent = collection.cards.get(card);
+        if (!cardContent) continue;
+        const chosenGrade = fixedGrade ?? pickRandomGrade();
         for (const { item, module } of due.missed.filter((miss) => miss.card === card)) {
-          await append({ kind: 'questionAnswered', item, module, card, isRight: chosen !== 'again' });
+          await append({ kind: 'questionAnswered', item, module, card, isRight: chosenGrade !== 'again' });
         }
-        await grade(card, getMajorRevision(found), 'review', chosen);
+        await grade(card, getMajorRevision(cardContent), 'review', chosenGrade);
       }
     },
 
-    /** Reads a section from its first question to its recall prompts, or up to the place that is saved as `until`. */
-    read: async (module: ModuleContent, id: string, until?: number) => {
+    /**
+     * Reads a section from its first question through to its recall cards. With `stopAtScreen`, it saves that position,
+     * answers the first question and stops.
+     */
+    read: async (module: ModuleContent, id: string, stopAtScreen?: number) => {
       const section = module.sections.find((candidate) => candidate.id === id);
       assert(section !== undefined, `there is no section ${id}`);
-      const place = { section: id, module: section.module };
-      const { prompt, options } = firstQuestionOf(section);
+      const location = { section: id, module: section.module };
+      const { prompt, options } = getFirstQuestion(section);
       const guess = options[Math.floor(random() * options.length)];
-      await append({ kind: 'sectionReached', ...place, screen: until ?? 0 });
+      await append({ kind: 'sectionReached', ...location, screen: stopAtScreen ?? 0 });
       await append({
         kind: 'promptAnswered',
         prompt,
         choice: guess?.id ?? '',
         isRight: guess?.isRight === true,
       });
-      if (until !== undefined) return;
-      const recalled = module.recallCards.filter((card) => section.recall.includes(card.id));
-      for (const card of recalled) await grade(card.id, getMajorRevision(card), 'recall', 'good');
+      if (stopAtScreen !== undefined) return;
+      const recallCards = module.recallCards.filter((card) => section.recall.includes(card.id));
+      for (const card of recallCards) await grade(card.id, getMajorRevision(card), 'recall', 'good');
       const { sections, deeper } = module.summary;
-      await append({ kind: 'sectionRead', ...place }, ...buildSplitSectionEvents([...sections, ...deeper], [id]));
+      await append({ kind: 'sectionRead', ...location }, ...buildSplitSectionEvents([...sections, ...deeper], [id]));
     },
 
-    /** Takes all or part of a module's check. Returns the id of the attempt. */
+    /** Takes all or part of a module's check. Returns the attempt's ID. */
     takeCheck: async (bank: CheckBank, { items, answered, missed = [] }: CheckPlan) => {
       const module = bank.module.id;
       const attempt = `${module}-${time.at.toString(36)}-1`;
-      const confidence = (index: number): Confidence =>
+      const getConfidence = (index: number): Confidence =>
         (['sure', 'think', 'sure', 'guess', 'think'] as const)[index % 5] ?? 'think';
       await append({ kind: 'checkStarted', attempt, module, items: items.map(({ id }) => id) });
       const answers: { readonly objective: string; readonly isRight: boolean }[] = [];
@@ -120,36 +126,36 @@ export function createScriptedLearner(content: ContentService, now: Instant) {
         const response = buildItemResponse(item, !missed.includes(index));
         const { isRight, score } = markResponse(item, response);
         const major = bank.cardMajors[item.card] ?? 1;
-        const preview = valueOf(await previewGrades(services, item.card, major));
+        const preview = unwrap(await previewGrades(services, item.card, major));
         const row = preview.row;
-        const given = getGradeForCheckAnswer({
+        const cardGrade = getGradeForCheckAnswer({
           isRight,
-          confidence: confidence(index),
+          confidence: getConfidence(index),
           isIntroduced: row !== undefined && row.memory !== null,
           isDue: row?.dueDay != null && row.dueDay <= toStudyDay(time),
         });
-        const graded = given && createCardGradedEvent(preview, given, 'review', 0);
-        const outcome = graded && {
-          grade: graded.grade,
-          dueDay: graded.dueDay,
-          memoryBefore: graded.memoryBefore,
-          retention: graded.retention,
+        const gradeEvent = cardGrade && createCardGradedEvent(preview, cardGrade, 'review', 0);
+        const outcome = gradeEvent && {
+          grade: gradeEvent.grade,
+          dueDay: gradeEvent.dueDay,
+          memoryBefore: gradeEvent.memoryBefore,
+          retention: gradeEvent.retention,
           isCardOnly: true,
         };
-        const about = { item: item.id, objective: item.objective, card: item.card, major };
+        const itemFields = { item: item.id, objective: item.objective, card: item.card, major };
         await append({
           kind: 'checkAnswered',
           attempt,
           module,
-          ...about,
+          ...itemFields,
           response,
           isRight,
           score,
-          confidence: confidence(index),
+          confidence: getConfidence(index),
           outcome,
         });
         answers.push({ objective: item.objective, isRight });
-        pass(20);
+        advanceClock(20);
       }
       if (answered < items.length) return attempt;
       const { right, of, passed } = computeCheckResult(answers);
@@ -157,23 +163,23 @@ export function createScriptedLearner(content: ContentService, now: Instant) {
       return attempt;
     },
 
-    /** The whole log, as a backup that the app can restore. */
+    /** Returns the full log as backup text that the app can restore. */
     backup: async () => {
-      const log = valueOf(await progress.events());
-      const { device } = valueOf(await progress.summary());
+      const log = unwrap(await progress.events());
+      const { device } = unwrap(await progress.summary());
       return serialiseBackup(log, device, now.at);
     },
   };
 }
 
-/** The first step that has something to choose. */
-function firstQuestionOf(section: Lesson): { prompt: string; options: readonly StepOption[] } {
+/** Returns the prompt key and options of the first step that has options to choose from. */
+function getFirstQuestion(section: Lesson): { prompt: string; options: readonly StepOption[] } {
   const step = section.steps.find(({ ask }) => ask && listAskOptions(ask).length > 0);
   assert(step?.ask !== undefined, `${section.id} asks nothing`);
   return { prompt: getStepPromptKey(section, step), options: listAskOptions(step.ask) };
 }
 
-function valueOf<Value>(result: Result<Value, { readonly kind: string }>): Value {
+function unwrap<Value>(result: Result<Value, { readonly kind: string }>): Value {
   assert(result.ok, 'a store in memory has no faults');
   return result.value;
 }

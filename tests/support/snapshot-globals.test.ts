@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { snapshotGlobals } from './snapshot-globals.ts';
 
-const look = () => [
+const readGlobals = () => [
   Reflect.get(globalThis, 'planted'),
   Reflect.get(Element.prototype, 'scrollIntoView'),
   Reflect.get(globalThis, 'scrollTo'),
@@ -12,8 +12,8 @@ const look = () => [
   scrollY,
 ];
 
-test('what a test file has changed by hand is put back', () => {
-  const before = look();
+test('globals that a test file has changed directly are restored', () => {
+  const originalValues = readGlobals();
   const restore = snapshotGlobals();
   Reflect.set(globalThis, 'planted', 1);
   Element.prototype.scrollIntoView = () => {};
@@ -22,8 +22,8 @@ test('what a test file has changed by hand is put back', () => {
   delete process.env['PATH'];
   Object.defineProperty(navigator, 'onLine', { value: false, configurable: true });
   Object.defineProperty(globalThis, 'scrollY', { value: 340, configurable: true });
-  expect(look().filter((value, index) => value === before[index])).toEqual([]);
+  expect(readGlobals().filter((value, index) => value === originalValues[index])).toEqual([]);
   expect(restore()).toBe(true);
-  expect(look()).toEqual(before);
+  expect(readGlobals()).toEqual(originalValues);
   expect(restore()).toBe(false);
 });

@@ -10,37 +10,40 @@ export function resetIndexedDb(): void {
   globalThis.indexedDB = new IDBFactory();
 }
 
-/** Makes tokens by counting, so that a test does the same in every run. */
+/** Returns a function that generates sequential tokens, so that tests are deterministic. */
 export function createTokenCounter(): () => string {
-  let last = 0;
-  return () => `token${++last}`;
+  let count = 0;
+  return () => `token${++count}`;
 }
 
-const sharedTokens = createTokenCounter();
+const nextSharedToken = createTokenCounter();
 
-/** Timers without a delay run at once, and all others when the test calls `passTime`. `leave` closes the page. */
+/**
+ * Timers with no delay run in a microtask, and all other timers run when the test calls `passTime`. `leave` simulates
+ * closing the page.
+ */
 export function fakeDatabaseDependencies(): DatabaseDependencies & {
   readonly passTime: () => void;
   readonly leave: () => void;
 } {
-  const waiting = new Set<() => void>();
-  const leaving = new Set<() => void>();
+  const pendingTimers = new Set<() => void>();
+  const leaveListeners = new Set<() => void>();
   return {
-    newToken: sharedTokens,
-    setTimer: (run, ms) => {
-      if (ms === 0) queueMicrotask(run);
-      else waiting.add(run);
-      return () => waiting.delete(run);
+    newToken: nextSharedToken,
+    setTimer: (callback, ms) => {
+      if (ms === 0) queueMicrotask(callback);
+      else pendingTimers.add(callback);
+      return () => pendingTimers.delete(callback);
     },
     passTime: () => {
-      for (const run of [...waiting]) run();
+      for (const callback of [...pendingTimers]) callback();
     },
-    onPageLeave: (run) => {
-      leaving.add(run);
-      return () => leaving.delete(run);
+    onPageLeave: (callback) => {
+      leaveListeners.add(callback);
+      return () => leaveListeners.delete(callback);
     },
     leave: () => {
-      for (const run of [...leaving]) run();
+      for (const callback of [...leaveListeners]) callback();
     },
   };
 }
@@ -49,31 +52,34 @@ export function openTestStore(options: Partial<IndexedDbOptions> = {}) {
   return createIndexedDbStore({ ...fakeDatabaseDependencies(), name: 'progress', ...options });
 }
 
-/** Channels between tabs. A message arrives at once in every tab except for the sender's. */
+/**
+ * Returns a factory of connected fake channels, one per tab. A message is delivered synchronously to every tab except
+ * the sender.
+ */
 export function fakeTabChannels(): () => ChangeChannel {
-  const tabs = new Map<ChangeChannel, (event: { readonly data: unknown }) => void>();
+  const listeners = new Map<ChangeChannel, (event: { readonly data: unknown }) => void>();
   return () => {
     const channel: ChangeChannel = {
       postMessage: (data) => {
-        for (const [other, listener] of tabs) if (other !== channel) listener({ data });
+        for (const [receiver, listener] of listeners) if (receiver !== channel) listener({ data });
       },
-      addEventListener: (_type, listener) => void tabs.set(channel, listener),
-      close: () => void tabs.delete(channel),
+      addEventListener: (_type, listener) => void listeners.set(channel, listener),
+      close: () => void listeners.delete(channel),
     };
     return channel;
   };
 }
 
-export async function unwrapValue<Value>(outcome: Promise<Result<Value, unknown>>): Promise<Value> {
-  const result = await outcome;
+export async function unwrapValue<Value>(pendingResult: Promise<Result<Value, unknown>>): Promise<Value> {
+  const result = await pendingResult;
   if (!result.ok) throw new Error(`failed: ${JSON.stringify(result.error)}`);
   return result.value;
 }
 
 export async function unwrapError<ExpectedError>(
-  outcome: Promise<Result<unknown, ExpectedError>>,
+  pendingResult: Promise<Result<unknown, ExpectedError>>,
 ): Promise<ExpectedError> {
-  const result = await outcome;
+  const result = await pendingResult;
   if (result.ok) throw new Error(`did not fail: ${JSON.stringify(result.value)}`);
   return result.error;
 }

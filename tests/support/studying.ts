@@ -1,4 +1,4 @@
-/** Writes to the log what a learner has done, without a screen. */
+/** Helpers that write a learner's actions straight to the log, without going through a screen. */
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
@@ -8,9 +8,9 @@ import { unwrapValue } from './stores.ts';
 export const appendTestEvents = (services: FakeServices, ...bodies: readonly EventBody[]): Promise<unknown> =>
   unwrapValue(services.progress.append(bodies, services.clock.now()));
 
-/** Grades the first revision of a card, as a review does. */
-export const appendGrade = async (services: FakeServices, card: string, given: Grade = 'good'): Promise<unknown> =>
+/** Grades major revision 1 of a card, as a review would. */
+export const appendGrade = async (services: FakeServices, card: string, grade: Grade = 'good'): Promise<unknown> =>
   appendTestEvents(
     services,
-    createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), given, 'review', 3000),
+    createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), grade, 'review', 3000),
   );

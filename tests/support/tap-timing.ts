@@ -1,28 +1,29 @@
 /**
- * A script taps faster than anybody can read, so the app would take many of its taps for the second half of a double
- * tap. Instead of making the tests wait, each touch claims to come a second later than it does.
+ * A script taps faster than a person can read, so the app would mistake many of its taps for the second half of a
+ * double tap. Rather than make the tests wait, we shift each touch's timestamp by one second more than the previous
+ * touch's.
  */
 import type { Page } from '@playwright/test';
 
-const prepared = new WeakSet<Page>();
+const preparedPages = new WeakSet<Page>();
 
 export async function spaceOutTaps(page: Page): Promise<void> {
-  if (prepared.has(page)) return;
-  prepared.add(page);
-  await page.addInitScript(spreadTouches);
-  await page.evaluate(spreadTouches);
+  if (preparedPages.has(page)) return;
+  preparedPages.add(page);
+  await page.addInitScript(shiftTouchTimestamps);
+  await page.evaluate(shiftTouchTimestamps);
 }
 
-/** For tests of double taps. Call it before the page is opened. */
+/** Stops `spaceOutTaps` from affecting this page, for tests of double taps. Call it before opening the page. */
 export function keepRealTapTimes(page: Page): void {
-  prepared.add(page);
+  preparedPages.add(page);
 }
 
-function spreadTouches(): void {
-  let touches = 0;
-  const delay = (event: PointerEvent): void => {
+function shiftTouchTimestamps(): void {
+  let touchCount = 0;
+  const shiftTimestamp = (event: PointerEvent): void => {
     if (event.pointerType !== 'touch') return;
-    Object.defineProperty(event, 'timeStamp', { value: event.timeStamp + 1000 * ++touches, configurable: true });
+    Object.defineProperty(event, 'timeStamp', { value: event.timeStamp + 1000 * ++touchCount, configurable: true });
   };
-  addEventListener('pointerdown', delay, true);
+  addEventListener('pointerdown', shiftTimestamp, true);
 }

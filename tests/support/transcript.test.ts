@@ -10,8 +10,8 @@ import { toyConfig } from '../simulation/simulator/toy-protocol.ts';
 it('a transcript describes each move in a sentence, followed by its effects', () => {
   const config = toyConfig(1);
   const link = { latency: [1, 1], loss: 0, duplication: 0 } as const;
-  const happenings = schedule(config, 1, { link, thinkTime: [2, 2] });
-  expect(formatTranscript(config, happenings)).toBe(`At the start
+  const timedMoves = schedule(config, 1, { link, thinkTime: [2, 2] });
+  expect(formatTranscript(config, timedMoves)).toBe(`At the start
 2.0  Client 1 asks: add 1
     Client 1 is now: waits, try 1
     Client 1 sends Add(1) to Counter

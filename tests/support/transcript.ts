@@ -1,6 +1,6 @@
 /**
- * Tells a run as a story, with a line for each move and its consequences indented below. Setting a timer is not
- * mentioned.
+ * Formats a run as a transcript, with one line for each move and its effects indented below it. Setting a timer isn't
+ * included.
  */
 import { initialWorld, computeTransition, type WorldTransition } from '#simulation/simulator/apply.ts';
 import type { Move } from '#simulation/simulator/move.ts';
@@ -10,54 +10,56 @@ import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import type { NodeState, RunConfig, World } from '#simulation/simulator/world.ts';
 
 /**
- * Takes the moves from the initial world on, each of which must be possible at its turn. The text ends with a newline.
+ * Applies the moves starting from the initial world. Each move must be possible at its point in the run. The text ends
+ * with a newline.
  */
 export function formatTranscript<P extends AnyProtocol>(
   config: RunConfig<P>,
   moves: Iterable<{ readonly at?: number; readonly move: Move<P> }>,
 ): string {
   let world = initialWorld(config);
-  const lines = ['At the start', ...startLines(config, world).map(indented)];
+  const lines = ['At the start', ...describeInitialWorld(config, world).map(indent)];
   for (const { at, move } of moves) {
-    const made = computeTransition(config, world, move);
+    const transition = computeTransition(config, world, move);
     lines.push(`${at === undefined ? '' : `${at.toFixed(1)}  `}${formatScriptLine(config, world, move)}`);
-    lines.push(...changeLines(config, made).map(indented));
-    world = made.after;
+    lines.push(...describeTransition(config, transition).map(indent));
+    world = transition.after;
   }
   return `${lines.join('\n')}\n`;
 }
 
-const indented = (line: string): string => `    ${line}`;
+const indent = (line: string): string => `    ${line}`;
 
-function startLines<P extends AnyProtocol>(config: RunConfig<P>, { nodes, network }: World<P>): string[] {
-  const roles = nodes.flatMap((node, self) => {
-    const role = roleOf(config, node, self);
-    return role === null ? [] : [`${nodeName(config, self)}: ${role}`];
+function describeInitialWorld<P extends AnyProtocol>(config: RunConfig<P>, { nodes, network }: World<P>): string[] {
+  const roles = nodes.flatMap((node, nodeId) => {
+    const role = getRole(config, node, nodeId);
+    return role === null ? [] : [`${nodeName(config, nodeId)}: ${role}`];
   });
   return [
     ...roles,
-    ...network.map(({ from, to, message }) => sends(config, from, to, config.protocol.labels.message(message))),
+    ...network.map(({ from, to, message }) => describeSend(config, from, to, config.protocol.labels.message(message))),
   ];
 }
 
-function changeLines<P extends AnyProtocol>(
+function describeTransition<P extends AnyProtocol>(
   config: RunConfig<P>,
   { before, after, node, effects }: WorldTransition<P>,
 ): string[] {
   const { labels } = config.protocol;
   const lines: string[] = [];
-  after.nodes.forEach((is, self) => {
-    const was = before.nodes[self];
-    if (was === undefined || was === is) return;
-    const change = was.volatile === null || is.volatile === null ? null : labels.change?.(was, is);
-    if (change) lines.push(`${nodeName(config, self)}: ${change}`);
-    const had = roleOf(config, was, self);
-    const role = roleOf(config, is, self);
-    if (role === had || is.status === 'down') return;
-    lines.push(`${nodeName(config, self)} is ${role === null ? `no longer: ${had}` : `now: ${role}`}`);
+  after.nodes.forEach((stateAfter, nodeId) => {
+    const stateBefore = before.nodes[nodeId];
+    if (stateBefore === undefined || stateBefore === stateAfter) return;
+    const change =
+      stateBefore.volatile === null || stateAfter.volatile === null ? null : labels.change?.(stateBefore, stateAfter);
+    if (change) lines.push(`${nodeName(config, nodeId)}: ${change}`);
+    const previousRole = getRole(config, stateBefore, nodeId);
+    const role = getRole(config, stateAfter, nodeId);
+    if (role === previousRole || stateAfter.status === 'down') return;
+    lines.push(`${nodeName(config, nodeId)} is ${role === null ? `no longer: ${previousRole}` : `now: ${role}`}`);
   });
   for (const effect of effects) {
-    if (effect.kind === 'send') lines.push(sends(config, node ?? 0, effect.to, labels.message(effect.message)));
+    if (effect.kind === 'send') lines.push(describeSend(config, node ?? 0, effect.to, labels.message(effect.message)));
   }
   for (const event of after.history.slice(before.history.length)) {
     if (event.kind === 'returned') {
@@ -67,13 +69,13 @@ function changeLines<P extends AnyProtocol>(
   return lines;
 }
 
-const sends = <P extends AnyProtocol>(config: RunConfig<P>, from: NodeId, to: NodeId, message: string): string =>
+const describeSend = <P extends AnyProtocol>(config: RunConfig<P>, from: NodeId, to: NodeId, message: string): string =>
   `${nodeName(config, from)} sends ${message} to ${from === to ? 'itself' : nodeName(config, to)}`;
 
-function roleOf<P extends AnyProtocol>(
+function getRole<P extends AnyProtocol>(
   { protocol }: RunConfig<P>,
   { durable, volatile }: NodeState<P>,
-  self: NodeId,
+  nodeId: NodeId,
 ): string | null {
-  return volatile === null ? null : protocol.labels.role(durable, volatile, self);
+  return volatile === null ? null : protocol.labels.role(durable, volatile, nodeId);
 }

@@ -3,11 +3,11 @@ import { operationCounterEntry } from '#simulation/protocols/operation-counter/e
 import { SETTLING_SEED_COUNT } from './protocol-runs.ts';
 import { describeUnsettledRun } from './unsettled-run.ts';
 
-it('the end of a run that never settles is told as a story, with what each node holds', () => {
+it('a run that never settles is described by a transcript of its last moves and a summary of each node', () => {
   const example = operationCounterEntry.example('lossesAreNotMended');
   const link = { latency: [1, 1], loss: 1, duplication: 0 } as const;
-  const deaf = { ...example, invariants: [], timed: { link, thinkTime: [2, 2] as const } };
-  expect(describeUnsettledRun(deaf, 100)).toBe(`\
+  const lossyExample = { ...example, invariants: [], timed: { link, thinkTime: [2, 2] as const } };
+  expect(describeUnsettledRun(lossyExample, 100)).toBe(`\
 ${SETTLING_SEED_COUNT} of ${SETTLING_SEED_COUNT} runs have not settled by 100. The first one has seed 0, and ends like this:
 At the start
 2.0  A asks: increment

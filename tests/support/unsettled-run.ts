@@ -6,35 +6,35 @@ import { formatNodeSummary } from './node-summaries.ts';
 import { SETTLING_SEED_COUNT, findUnsettledSeeds } from './protocol-runs.ts';
 import { formatTranscript } from './transcript.ts';
 
-/** How many of its last moves the story tells. */
-const MOVES = 12;
+/** The number of moves to show from the end of the run. */
+const MAX_DISPLAYED_MOVES = 12;
 
 /**
- * Tells how the first run that has not settled by `until` ended, and what each node holds, so that an author sees what
- * is stuck. Empty if all runs have settled.
+ * Describes the last moves of the first run that hasn't settled by `endTime`, and each node's final state, so that an
+ * author can see what's stuck. Returns an empty string if all runs have settled.
  */
-export function describeUnsettledRun<P extends AnyProtocol>(example: ProtocolExample<P>, until: number): string {
-  const seeds = findUnsettledSeeds(example, until);
+export function describeUnsettledRun<P extends AnyProtocol>(example: ProtocolExample<P>, endTime: number): string {
+  const seeds = findUnsettledSeeds(example, endTime);
   const [seed] = seeds;
   if (seed === undefined) return '';
   const { config, timed } = example;
-  const run: TimedMove<P>[] = [];
-  for (const happening of schedule(config, seed, timed)) {
-    if (happening.at > until) break;
-    run.push(happening);
+  const timedMoves: TimedMove<P>[] = [];
+  for (const timedMove of schedule(config, seed, timed)) {
+    if (timedMove.at > endTime) break;
+    timedMoves.push(timedMove);
   }
-  // Each move begins a line, and its consequences are indented.
-  const story = formatTranscript(config, run)
+  // Split the transcript into one entry per move. Each move starts a new line, and its effects are indented.
+  const transcriptEntries = formatTranscript(config, timedMoves)
     .trimEnd()
     .split(/\n(?! )/);
-  const held = (run.at(-1)?.world.nodes ?? []).map(({ status, durable, volatile, clock }, self) => {
-    const summary = config.protocol.labels.summary(durable, volatile, self, clock);
-    return `    ${nodeName(config, self)} is ${status}: ${formatNodeSummary(summary)}`;
+  const nodeLines = (timedMoves.at(-1)?.world.nodes ?? []).map(({ status, durable, volatile, clock }, nodeId) => {
+    const summary = config.protocol.labels.summary(durable, volatile, nodeId, clock);
+    return `    ${nodeName(config, nodeId)} is ${status}: ${formatNodeSummary(summary)}`;
   });
   return [
-    `${seeds.length} of ${SETTLING_SEED_COUNT} runs have not settled by ${until}. The first one has seed ${seed}, and ends like this:`,
-    ...story.slice(-MOVES),
+    `${seeds.length} of ${SETTLING_SEED_COUNT} runs have not settled by ${endTime}. The first one has seed ${seed}, and ends like this:`,
+    ...transcriptEntries.slice(-MAX_DISPLAYED_MOVES),
     'In the end',
-    ...held,
+    ...nodeLines,
   ].join('\n');
 }

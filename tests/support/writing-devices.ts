@@ -8,28 +8,29 @@ import { buildNextEvents } from './histories.ts';
 
 export const START_MS = Date.UTC(2026, 2, 1);
 
-/** Three devices that work on one writing, and now and then restore each other's backups. */
+/** Creates three devices that edit the same writing, and now and then restore each other's backups. */
 export function createWritingDevices(kind: WritingKind) {
   const logs: (readonly LogEvent[])[] = [[], [], []];
   const logOf = (device: number) => logs[device] ?? [];
-  let count = 0;
-  const append = (device: number, body: EventBody, clockHours = 0) => {
-    const at = START_MS + ++count * 1000 + clockHours * 3_600_000;
-    logs[device] = [...logOf(device), ...buildNextEvents(logOf(device), `d${device}`, body, at)];
+  let eventCount = 0;
+  const append = (device: number, body: EventBody, clockErrorHours = 0) => {
+    const timeMs = START_MS + ++eventCount * 1000 + clockErrorHours * 3_600_000;
+    logs[device] = [...logOf(device), ...buildNextEvents(logOf(device), `d${device}`, body, timeMs)];
   };
   const merge = (to: number, from: number) => {
     logs[to] = [...new Set([...logOf(to), ...logOf(from)])];
   };
+  /** Returns the writing's row, as computed from this device's log. */
   const rowOn = (device: number) => replayLog(logOf(device), fsrs).get(`${kind}:key`) as WritingRow | undefined;
   return {
     logOf,
     append,
     merge,
     rowOn,
-    write: (device: number, edit: WritingEdit | null, clockHours = 0) => {
-      for (const body of buildTextsWrittenEvents(kind, [edit], `v${count}`)) append(device, body, clockHours);
+    write: (device: number, edit: WritingEdit | null, clockErrorHours = 0) => {
+      for (const body of buildTextsWrittenEvents(kind, [edit], `v${eventCount}`)) append(device, body, clockErrorHours);
     },
-    /** Everybody gets everything, and ends with the same row. */
+    /** Gives every device all the events, expects them all to end up with the same row, and returns that row. */
     exchange: () => {
       for (const [to, from] of [
         [0, 1],

@@ -24,10 +24,10 @@ test.each([
   'reader-commit',
   'design-steps',
   'design-unseen-losses',
-])('the released name %s still chooses a screen', (name) => {
+])('the released scene name %s still selects a scene', (name) => {
   expect(selectScenes([name])).toMatchObject({ ok: true, value: [{ name }] });
 });
 
-test('a word that names no screen is refused beside one that does', () => {
+test('an argument that matches no scene is rejected, even alongside one that does match', () => {
   expect(selectScenes(['today', 'tomorrow', '--publsh'])).toEqual({ ok: false, error: ['tomorrow', '--publsh'] });
 });

@@ -4,35 +4,42 @@ import { browserArguments } from '#tests/support/browser.ts';
 import { ensureHeadlessChromium } from '#tests/support/chromium.mjs';
 import type { BenchResult, BenchEffort } from './measure.ts';
 
-/** What each benchmark gets to work with. */
+/** The context that's passed to each benchmark. */
 export interface BenchContext {
+  /** The repository's root folder. */
   readonly root: string;
   /** A temporary folder, which is deleted at the end. */
   readonly folder: string;
   readonly effort: BenchEffort;
-  /** The commits to take turns with. If this is absent, each part uses the commit that its goals name. */
+  /** The commits to compare against. If absent, each benchmark uses the commit that its goals refer to. */
   readonly against?: readonly string[] | undefined;
 }
 
-/** A part of the bench. If it has several slow results, it should yield them one by one, so that each shows at once. */
+/**
+ * A benchmark that has several slow results should yield them one by one, so that each is printed as soon as it's
+ * ready.
+ */
 export type Benchmark = (
   bench: BenchContext,
 ) => Promise<Iterable<BenchResult>> | Iterable<BenchResult> | AsyncIterable<BenchResult>;
 
 /**
- * The bench prefers Chromium's headless shell. The whole browser builds an address bar for each window, which an
- * installed app does not have, and which keeps one core busy for most of a second while the page is timed.
+ * The benchmarks prefer Chromium's headless shell. The full browser builds an address bar for each window, which an
+ * installed app doesn't have, and that keeps one core busy for most of a second while the page is being timed.
  */
 export const getBenchLaunchOptions = async (): Promise<LaunchOptions> => ({
   executablePath: await ensureHeadlessChromium(),
   args: [...browserArguments],
 });
 
-/** Serves a folder for as long as `use` takes. */
-export async function withServedFolder<Value>(folder: string, use: (url: string) => Promise<Value>): Promise<Value> {
+/** Serves a folder until `callback` settles. */
+export async function withServedFolder<Value>(
+  folder: string,
+  callback: (url: string) => Promise<Value>,
+): Promise<Value> {
   const { url, close } = await serve({ root: folder });
   try {
-    return await use(url);
+    return await callback(url);
   } finally {
     await close();
   }
@@ -52,7 +59,7 @@ export async function* measureInChromium(
   }
 }
 
-/** Calls `run` several times, one after the other, so that the runs do not slow each other down. */
+/** Calls `run` several times in sequence, so that the runs don't slow each other down. */
 export async function repeatSequentially<Value>(
   count: number,
   run: (index: number) => Promise<Value>,

@@ -1,8 +1,12 @@
 /**
- * `npm run bench` measures speed and size, and prints each figure beside its budget. It fails if a part is broken, but
- * never because of a time, which depends on the machine. `--quick` makes fewer runs, `--short` also uses small inputs
- * and only shows that every part works, and other arguments choose parts by name. `--against <commit>`, which
- * may be repeated, names the commits to take turns with, and `--alone` measures only this version.
+ * `npm run bench` measures speed and size, and prints each figure next to its budget. It fails if a benchmark is
+ * broken, but never because of a timing, since timings depend on the machine.
+ *
+ * - `--quick` does fewer runs.
+ * - `--short` also uses small inputs, and only shows that every benchmark works.
+ * - `--against <commit>` names a commit to compare against, and can be repeated.
+ * - `--alone` only measures this version.
+ * - Any other arguments select benchmarks by name.
  */
 import { mkdirSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
@@ -15,33 +19,33 @@ import { formatBenchResult, type BenchEffort } from './measure.ts';
 import { allBenchmarks } from './benchmarks.ts';
 import { runBenchmarks } from './run-benchmarks.ts';
 
-/** With 13 turns, a build has differed from itself by 7%, so a tenth needs about twice as many to show. */
-const full: BenchEffort = { loads: 25, grades: 30, runs: 3, scale: 1 };
-const flags: Readonly<Record<string, BenchEffort>> = {
+/** With 13 turns, a build has differed from itself by 7%, so detecting a 10% difference takes about twice as many. */
+const fullEffort: BenchEffort = { loads: 25, grades: 30, runs: 3, scale: 1 };
+const effortByFlag: Readonly<Record<string, BenchEffort>> = {
   '--quick': { loads: 1, grades: 10, runs: 1, scale: 1 },
   '--short': { loads: 1, grades: 3, runs: 1, scale: 0.02 },
 };
 
 export async function main(root: string): Promise<number> {
-  const given = process.argv.slice(3).flatMap((word) => word.split(/(?<=^--against)=/));
-  const commits = given.flatMap((word, index) => (word === '--against' ? [given[index + 1] ?? ''] : []));
-  const words = given.filter((_, index) => given[index - 1] !== '--against');
-  const missing = commits.find((commit) => resolveCommit(commit) === undefined);
-  if (missing !== undefined) {
-    console.error(`--against needs a commit, and the history of this repository has no "${missing}".`);
+  const allArgs = process.argv.slice(3).flatMap((arg) => arg.split(/(?<=^--against)=/));
+  const commits = allArgs.flatMap((arg, index) => (arg === '--against' ? [allArgs[index + 1] ?? ''] : []));
+  const args = allArgs.filter((_, index) => allArgs[index - 1] !== '--against');
+  const missingCommit = commits.find((commit) => resolveCommit(commit) === undefined);
+  if (missingCommit !== undefined) {
+    console.error(`--against needs a commit, and the history of this repository has no "${missingCommit}".`);
     return 1;
   }
-  const known = [...Object.keys(allBenchmarks), ...Object.keys(flags), '--against', '--alone'];
-  const unknown = words.filter((word) => !known.includes(word));
-  if (unknown.length > 0) {
-    console.error(`The bench does not know ${unknown.join(', ')}. It knows ${known.join(', ')}.`);
+  const validArgs = [...Object.keys(allBenchmarks), ...Object.keys(effortByFlag), '--against', '--alone'];
+  const unknownArgs = args.filter((arg) => !validArgs.includes(arg));
+  if (unknownArgs.length > 0) {
+    console.error(`The bench does not know ${unknownArgs.join(', ')}. It knows ${validArgs.join(', ')}.`);
     return 1;
   }
-  const named = Object.entries(allBenchmarks).filter(([name]) => words.includes(name));
-  const chosen = named.length > 0 ? named : Object.entries(allBenchmarks);
-  const patience = words.map((word) => flags[word]).findLast(Boolean) ?? full;
+  const namedBenchmarks = Object.entries(allBenchmarks).filter(([name]) => args.includes(name));
+  const selectedBenchmarks = namedBenchmarks.length > 0 ? namedBenchmarks : Object.entries(allBenchmarks);
+  const effort = args.map((arg) => effortByFlag[arg]).findLast(Boolean) ?? fullEffort;
 
-  const against = commits.length > 0 || words.includes('--alone') || patience.scale < 1 ? commits : undefined;
+  const against = commits.length > 0 || args.includes('--alone') || effort.scale < 1 ? commits : undefined;
 
   ensureDist();
   const folder = join(root, 'node_modules/.cache/quorum-bench');
@@ -49,22 +53,21 @@ export async function main(root: string): Promise<number> {
   mkdirSync(folder, { recursive: true });
   const processor = `${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}`;
   const browser = basename((await getBenchLaunchOptions()).executablePath ?? '');
-  console.log(`${processor}, Node ${process.version}, ${browser}, load ${minuteLoad()}`);
-  if (patience.scale < 1) console.log('This short run only shows that the parts work. Its figures mean little.');
+  console.log(`${processor}, Node ${process.version}, ${browser}, load ${formatLoadAverage()}`);
+  if (effort.scale < 1) console.log('This short run only shows that the parts work. Its figures mean little.');
   else console.log('A time is a median. A ratio is the median of the turns, with the range of their middle half.');
   console.log(`\n${formatBenchResult({ what: 'what', measured: 'measured', budget: 'budget' })}`);
 
-  const failed = await runBenchmarks(chosen, { root, folder, effort: patience, against }, console.log);
+  const failedNames = await runBenchmarks(selectedBenchmarks, { root, folder, effort, against }, console.log);
   await removeProfiles(folder);
-  console.log(`\n${chosen.length - failed.length} of ${chosen.length} parts ran, load ${minuteLoad()}`);
-  if (failed.length === 0) return 0;
-  console.log(`Failed: ${failed.join(', ')}`);
-  // A failed part may have left a server or a browser open, which would keep the process alive.
+  console.log(
+    `\n${selectedBenchmarks.length - failedNames.length} of ${selectedBenchmarks.length} parts ran, load ${formatLoadAverage()}`,
+  );
+  if (failedNames.length === 0) return 0;
+  console.log(`Failed: ${failedNames.join(', ')}`);
+  // A failed benchmark may have left a server or a browser open, which would keep the process alive.
   return process.exit(1);
 }
 
-/**
- * The average number of tasks that wanted a processor in the last minute. If other programs were busy, the times say
- * little.
- */
-const minuteLoad = (): string => (loadavg()[0] ?? 0).toFixed(1);
+/** Formats the one-minute load average. If other programs were keeping the CPU busy, the timings mean little. */
+const formatLoadAverage = (): string => (loadavg()[0] ?? 0).toFixed(1);

@@ -19,7 +19,7 @@ import { benchSync } from './sync.bench.ts';
 import { benchBoard } from './table.bench.ts';
 import { benchTaps } from './taps.bench.ts';
 
-/** The parts of the bench by name, in the order in which they run. */
+/** All the benchmarks by name, in the order they run. */
 export const allBenchmarks: Readonly<Record<string, Benchmark>> = {
   bytes: benchBytes,
   pages: benchPages,

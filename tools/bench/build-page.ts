@@ -3,8 +3,8 @@ import preact from '@preact/preset-vite';
 import { build } from 'vite';
 
 /**
- * Builds one of the pages of the benchmarks, which are folders beside this file, in the same way as the app. Returns
- * the folder with the build.
+ * Builds one of the benchmark pages in the same way as the app, and returns the output folder. The pages are in folders
+ * next to this file: `floor` is a minimal Preact page to compare against, and `page` runs sync.
  */
 export async function buildBenchPage(root: string, folder: string, page: 'floor' | 'page'): Promise<string> {
   const outDir = join(folder, page);

@@ -1,4 +1,4 @@
-/** Times the answers in a check. Questions differ in their cost, so every version is asked the same ones. */
+/** Times the answers in a check. Some questions are slower than others, so every version gets the same ones. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, expect } from '@playwright/test';
@@ -11,54 +11,56 @@ import { phonePageOptions, throttleCpu } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 import type { BenchSite } from './versions.ts';
 
-const MODULE = '5.2';
+const MODULE_ID = '5.2';
 
-/** The site's own bank, with only the first question of each objective that all the sites have. */
+/** Returns the site's check bank, reduced to one question per objective: the first one that all the sites have. */
 export function buildSharedBank(site: BenchSite, sites: readonly BenchSite[]): CheckBank {
-  const banks = sites.map(bankOf);
-  const shared = (banks[0]?.items ?? []).filter(({ id }) =>
+  const banks = sites.map(readBank);
+  const sharedItems = (banks[0]?.items ?? []).filter(({ id }) =>
     banks.every(({ items }) => items.some((item) => item.id === id)),
   );
-  const chosen = shared.filter((item) => item === shared.find(({ objective }) => objective === item.objective));
-  if (chosen.length === 0) throw new Error(`These versions share no question in the check of ${MODULE}.`);
-  const bank = bankOf(site);
-  const items = chosen.flatMap(({ id }) => bank.items.filter((item) => item.id === id));
+  const selectedItems = sharedItems.filter(
+    (item) => item === sharedItems.find(({ objective }) => objective === item.objective),
+  );
+  if (selectedItems.length === 0) throw new Error(`These versions share no question in the check of ${MODULE_ID}.`);
+  const bank = readBank(site);
+  const items = selectedItems.flatMap(({ id }) => bank.items.filter((item) => item.id === id));
   return { ...bank, items, drills: [], extraSteps: {} };
 }
 
-function bankOf({ name, root }: BenchSite): CheckBank {
-  const file = readdirSync(join(root, 'content')).find((each) => each.startsWith(`check-${MODULE}-`));
-  if (file === undefined) throw new Error(`There is no check of ${MODULE} in ${name}.`);
+function readBank({ name, root }: BenchSite): CheckBank {
+  const file = readdirSync(join(root, 'content')).find((fileName) => fileName.startsWith(`check-${MODULE_ID}-`));
+  if (file === undefined) throw new Error(`There is no check of ${MODULE_ID} in ${name}.`);
   return JSON.parse(readFileSync(join(root, 'content', file), 'utf8')) as CheckBank;
 }
 
-/** Times each tap that sends an answer, until its verdict is painted. */
+/** Returns the time in ms from each tap that submits an answer until its verdict is painted. */
 export async function timeAnswers(browser: Browser, url: string, bank: CheckBank): Promise<readonly number[]> {
-  // A service worker would serve the whole bank.
+  // A service worker would serve the full bank instead of our reduced one.
   const page = await browser.newPage({ ...phonePageOptions, serviceWorkers: 'block' });
   await Promise.all([addStopwatch(page), fixCheckSeed(page.context())]);
   await page.route('**/content/check-*.json', (route) => route.fulfill({ json: bank }));
-  await openApp(page, `${url}check/${MODULE}/`);
+  await openApp(page, `${url}check/${MODULE_ID}/`);
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect.poll(() => readStoredRows(page, 'check')).toHaveLength(1);
-  const drawn = (await readStoredRows(page, 'check')).flatMap(({ items }) => items);
+  const drawnItemIds = (await readStoredRows(page, 'check')).flatMap(({ items }) => items);
   await throttleCpu(page);
   const times: number[] = [];
-  for (const item of drawn.flatMap((id) => bank.items.filter((each) => each.id === id))) {
+  for (const item of drawnItemIds.flatMap((id) => bank.items.filter((candidate) => candidate.id === id))) {
     if (times.length > 0) await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Think so' }).waitFor();
     await enterResponse(page, item, true);
-    times.push(await page.evaluate(sendInPage));
+    times.push(await page.evaluate(timeSubmitInPage));
     await page.getByRole('img', { name: `${times.length} answered` }).waitFor();
   }
   await page.close();
   return times;
 }
 
-async function sendInPage(): Promise<number> {
-  const send = await stopwatch.until(() => stopwatch.usable('Think so'));
+async function timeSubmitInPage(): Promise<number> {
+  const submitButton = await stopwatch.until(() => stopwatch.usable('Think so'));
   return stopwatch.timed(
-    () => send.click(),
+    () => submitButton.click(),
     // Older releases say "Right.".
     () => /(Correct|Right)\./.test(document.querySelector('main')?.textContent ?? ''),
   );

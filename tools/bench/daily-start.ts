@@ -1,42 +1,42 @@
 import type { Page } from '@playwright/test';
 
-/** In milliseconds since the navigation began. */
+/** All times are in ms since the navigation started. */
 export interface DailyStartTimes {
   readonly firstPaint: number;
   /** When Today offers the review. */
   readonly today: number;
-  /** When the first card is painted and its button works, if the learner taps at once. */
+  /** When the first card is painted and its button works, if the learner taps immediately. */
   readonly card: number;
-  /** When the card can be graded, if the learner shows its answer at once. */
+  /** When the card can be graded, if the learner reveals its answer immediately. */
   readonly grades: number;
 }
 
-/** Goes from Today to the first card. The page needs a stopwatch. */
-export async function timeDailyStart(page: Page, base: string): Promise<DailyStartTimes> {
+/** Times the path from Today to the first card. Call `addStopwatch` on the page first. */
+export async function timeDailyStart(page: Page, baseUrl: string): Promise<DailyStartTimes> {
   const script = await page.addInitScript(watchDailyStart);
-  await page.goto(base, { waitUntil: 'commit' });
-  const start = await page.evaluate(() => Reflect.get(globalThis, 'dailyStart') as Promise<DailyStartTimes>);
+  await page.goto(baseUrl, { waitUntil: 'commit' });
+  const times = await page.evaluate(() => Reflect.get(globalThis, 'dailyStart') as Promise<DailyStartTimes>);
   await script.dispose();
-  return start;
+  return times;
 }
 
-/** Runs in the page, before the scripts of the app. */
+/** Runs in the page, before the app's scripts. */
 function watchDailyStart(): void {
   const watch = async (): Promise<DailyStartTimes> => {
-    // The order of the scripts that are added to a page is not defined.
+    // Init scripts run in no defined order, so wait for the stopwatch.
     while (typeof stopwatch === 'undefined') await new Promise((resolve) => setTimeout(resolve));
     const { until, painted, usable } = stopwatch;
-    const offer = () => document.querySelector<HTMLElement>('main a[href*="review/"]');
-    await until(offer);
+    const findReviewLink = () => document.querySelector<HTMLElement>('main a[href*="review/"]');
+    await until(findReviewLink);
     const today = await painted();
-    // The app may have replaced the link of the first paint by now.
-    offer()?.click();
-    const show = await until(() => usable('Show answer'));
+    // Look the link up again, because the app may have replaced the one from the first paint by now.
+    findReviewLink()?.click();
+    const showAnswerButton = await until(() => usable('Show answer'));
     const card = await painted();
-    show.click();
+    showAnswerButton.click();
     await until(() => usable('Good'));
     const grades = await painted();
-    // The bare page can get here before the browser has reported its first paint.
+    // The bare baseline page can get here before the browser has reported its first paint.
     const firstPaint = await new Promise<number>((resolve) => {
       const observer = new PerformanceObserver((list) => {
         for (const paint of list.getEntriesByName('first-contentful-paint')) resolve(paint.startTime);

@@ -12,89 +12,110 @@ import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './
 import { measureCpuMs } from './cpu-time.ts';
 import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 
-const RANDOM_SET_UPS_PER_RUN = 4;
+const RANDOM_CONFIGS_PER_RUN = 4;
 
-/** Runs the built app's own worker on the defaults, on random set-ups and on the largest set-up of every model. */
+/** Runs the built app's design worker on each model's default configuration, some random ones, and the largest one. */
 export function benchDesign({ effort: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
-  const file = measureSiteBytes(distFolder).files.find((each) => /^assets\/design-search-.*\.js$/.test(each));
+  const workerFile = measureSiteBytes(distFolder).files.find((path) => /^assets\/design-search-.*\.js$/.test(path));
   return measureInChromium(distFolder, async function* (browser, url) {
     const page = await browser.newPage({ serviceWorkers: 'block' });
     await page.goto(`${url}version.json`);
-    const all: number[] = [];
+    const allTimes: number[] = [];
     for (const model of allDesignModels) {
-      const random = randomSettings(model, scale === 1 ? runs * RANDOM_SET_UPS_PER_RUN : 0);
-      const defaults = setUpOf(model, completeSettings(model));
-      const largest = setUpOf(model, scale === 1 ? largestSettings(model, random) : defaults.settings);
+      const randomSettings = generateRandomSettings(model, scale === 1 ? runs * RANDOM_CONFIGS_PER_RUN : 0);
+      const defaultConfig = buildConfig(model, completeSettings(model));
+      const largestConfig = buildConfig(
+        model,
+        scale === 1 ? findLargestSettings(model, randomSettings) : defaultConfig.settings,
+      );
       const times: number[] = [];
-      for (const setUp of [defaults, ...random.map((settings) => setUpOf(model, settings)), largest]) {
-        times.push(await verdictMs(page, `${url}${file}`, setUp));
+      for (const config of [
+        defaultConfig,
+        ...randomSettings.map((settings) => buildConfig(model, settings)),
+        largestConfig,
+      ]) {
+        times.push(await measureVerdictMs(page, `${url}${workerFile}`, config));
       }
-      all.push(...times);
-      const states = formatRoundedNumber(computeDesignAnswers(model, largest).states);
+      allTimes.push(...times);
+      const states = formatRoundedNumber(computeDesignAnswers(model, largestConfig).states);
       yield {
         what: `design, ${model.id}: median · worst (up to ${states} states)`,
-        measured: spread(times),
+        measured: formatMedianAndMax(times),
         budget: '',
       };
     }
-    const what = `design: the verdict at a quarter of the speed, ${all.length} set-ups, median · worst`;
-    yield { what, measured: spread(all), budget: '≤ 1 s · 5 s' };
+    const what = `design: the verdict at a quarter of the speed, ${allTimes.length} set-ups, median · worst`;
+    yield { what, measured: formatMedianAndMax(allTimes), budget: '≤ 1 s · 5 s' };
   });
 }
 
-const setUpOf = ({ id }: DesignModel, settings: SettingValues): DesignConfig => ({ model: id, settings, ruledOut: [] });
+const buildConfig = ({ id }: DesignModel, settings: SettingValues): DesignConfig => ({
+  model: id,
+  settings,
+  ruledOut: [],
+});
 
-const spread = (times: readonly number[]): string =>
+const formatMedianAndMax = (times: readonly number[]): string =>
   `${formatBenchMs(median(times))} · ${formatBenchMs(Math.max(...times))}`;
 
-function randomSettings(model: DesignModel, count: number): readonly SettingValues[] {
+function generateRandomSettings(model: DesignModel, count: number): readonly SettingValues[] {
   const random = createRandom(1);
-  const drawn: SettingValues[] = [];
-  while (drawn.length < count) {
+  const samples: SettingValues[] = [];
+  while (samples.length < count) {
     const settings: Record<string, string> = {};
     for (const { id, choices } of model.settings) {
-      const offered = choices(settings);
-      const choice = offered[Math.floor(random() * offered.length)];
+      const availableChoices = choices(settings);
+      const choice = availableChoices[Math.floor(random() * availableChoices.length)];
       if (choice) settings[id] = choice.value;
     }
-    if (!model.refusal?.(settings)) drawn.push(settings);
+    if (!model.refusal?.(settings)) samples.push(settings);
   }
-  return drawn;
+  return samples;
 }
 
-/** Climbs from the largest known set-up, one setting at a time, to more states. It may miss the very largest. */
-function largestSettings(model: DesignModel, known: readonly SettingValues[]): SettingValues {
-  const sizes = new Map<string, number>();
-  const sizeOf = (settings: SettingValues): number => {
+/**
+ * Hill-climbs towards the settings with the most states, changing one setting at a time. It starts from the largest of
+ * the defaults and `candidates`, and may miss the true maximum.
+ */
+function findLargestSettings(model: DesignModel, candidates: readonly SettingValues[]): SettingValues {
+  const stateCounts = new Map<string, number>();
+  const countStates = (settings: SettingValues): number => {
     const key = JSON.stringify(settings);
-    if (!sizes.has(key)) {
-      sizes.set(key, model.refusal?.(settings) ? 0 : computeDesignAnswers(model, setUpOf(model, settings)).states);
+    if (!stateCounts.has(key)) {
+      stateCounts.set(
+        key,
+        model.refusal?.(settings) ? 0 : computeDesignAnswers(model, buildConfig(model, settings)).states,
+      );
     }
-    return sizes.get(key) ?? 0;
+    return stateCounts.get(key) ?? 0;
   };
-  const largestOf = (all: readonly SettingValues[]): SettingValues =>
-    all.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
-  let largest = largestOf([completeSettings(model), ...known]);
+  const pickLargest = (options: readonly SettingValues[]): SettingValues =>
+    options.reduce((a, b) => (countStates(b) > countStates(a) ? b : a));
+  let largest = pickLargest([completeSettings(model), ...candidates]);
   for (const { id, choices } of [...model.settings, ...model.settings]) {
-    const from = largest;
-    largest = largestOf([from, ...choices(from).map(({ value }) => completeSettings(model, { ...from, [id]: value }))]);
+    const currentSettings = largest;
+    largest = pickLargest([
+      currentSettings,
+      ...choices(currentSettings).map(({ value }) => completeSettings(model, { ...currentSettings, [id]: value })),
+    ]);
   }
   return largest;
 }
 
 /**
  * The verdict is the worker's first reply, and the alternatives follow while the learner reads it. The time includes
- * starting the worker and loading its code, as it does whenever a learner changes a setting.
+ * starting the worker and loading its code, because that happens whenever a learner changes a setting.
  */
-async function verdictMs(page: Page, url: string, setUp: DesignConfig): Promise<number> {
-  const ask = ([address, asked]: readonly [string, DesignRequest]) =>
+async function measureVerdictMs(page: Page, url: string, config: DesignConfig): Promise<number> {
+  const ask = ([workerUrl, request]: readonly [string, DesignRequest]) =>
     new Promise<void>((resolve, reject) => {
-      const worker = new Worker(address, { type: 'module' });
+      const worker = new Worker(workerUrl, { type: 'module' });
       worker.addEventListener('error', ({ message }) => reject(new Error(message)));
       worker.addEventListener('message', () => resolve(worker.terminate()));
-      worker.postMessage(asked);
+      worker.postMessage(request);
     });
   return (
-    CPU_SLOWDOWN_FACTOR * (await measureCpuMs(page, () => page.evaluate(ask, [url, { setUp, changes: [] }] as const)))
+    CPU_SLOWDOWN_FACTOR *
+    (await measureCpuMs(page, () => page.evaluate(ask, [url, { setUp: config, changes: [] }] as const)))
   );
 }

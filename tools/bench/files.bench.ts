@@ -1,4 +1,4 @@
-/** Measures how a learner's files come into the app: a sheet, an Anki package and a backup. */
+/** Measures how long the app takes to load a learner's files: a spreadsheet, an Anki package and a backup. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
@@ -13,16 +13,16 @@ import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 import { OWN_CARD_COUNT, createYearLearnerBackup } from './year-learner.ts';
 
 export function benchImport(bench: BenchContext): AsyncIterable<BenchResult> {
-  const cards = OWN_CARD_COUNT * bench.effort.scale;
-  return importRows(
+  const cardCount = OWN_CARD_COUNT * bench.effort.scale;
+  return measureImport(
     bench,
-    `a sheet of ${formatRoundedNumber(cards)} cards`,
+    `a sheet of ${formatRoundedNumber(cardCount)} cards`,
     'team.csv',
-    Buffer.from(buildLargeSheet(cards)),
+    Buffer.from(buildLargeSheet(cardCount)),
   );
 }
 
-/** The cards are due over a year, and a tenth of them are overdue. */
+/** The cards' due dates are spread over a year, and a tenth of the cards are overdue. */
 export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
   const today = Math.floor(Date.now() / DAY_MS) - ANKI_CREATION_DAY;
   const notes = Array.from({ length: OWN_CARD_COUNT * bench.effort.scale }, (_, index) => ({
@@ -33,25 +33,25 @@ export function benchPackages(bench: BenchContext): AsyncIterable<BenchResult> {
     cards: [{ deck: `Topic ${index % 50}`, type: 2, due: today - 36 + (index % 365), ivl: 365, factor: 2500 }],
   }));
   const what = `a package of ${formatRoundedNumber(notes.length)} cards with schedules`;
-  return importRows(bench, what, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
+  return measureImport(bench, what, 'team.colpkg', buildAnkiPackage(notes, 3, {}));
 }
 
-async function* importRows(
+async function* measureImport(
   bench: BenchContext,
   what: string,
-  name: string,
+  fileName: string,
   buffer: Buffer,
 ): AsyncIterable<BenchResult> {
-  const previews: number[] = [];
+  const previewTimes: number[] = [];
   yield* await measureBulkWrite(bench, distFolder, `${what}: saving`, async (page, url) => {
     await openApp(page, `${url}cards/import/`);
     await page.getByRole('button', { name: 'Choose a file', disabled: false }).waitFor();
-    previews.push(await processorMsUntil(page, 'Found', () => choose(page, name, buffer)));
-    return processorMsUntil(page, 'Added', () => page.getByRole('button', { name: /^Import \d+ cards/ }).click());
+    previewTimes.push(await measureCpuMsUntilText(page, 'Found', () => chooseFile(page, fileName, buffer)));
+    return measureCpuMsUntilText(page, 'Added', () => page.getByRole('button', { name: /^Import \d+ cards/ }).click());
   });
   yield {
     what: '  its preview, which writes nothing',
-    measured: formatBenchMs(CPU_SLOWDOWN_FACTOR * median(previews)),
+    measured: formatBenchMs(CPU_SLOWDOWN_FACTOR * median(previewTimes)),
     budget: '',
   };
 }
@@ -60,21 +60,21 @@ export async function benchRestore(bench: BenchContext): Promise<readonly BenchR
   const backup = Buffer.from(await createYearLearnerBackup(bench));
   return measureBulkWrite(bench, distFolder, 'restoring the backup of a year', async (page, url) => {
     await openApp(page, `${url}you/settings/`);
-    await choose(page, 'quorum.jsonl', backup);
+    await chooseFile(page, 'quorum.jsonl', backup);
     const button = page.getByRole('dialog').getByRole('button', { name: 'Restore progress' });
     await button.waitFor();
-    return processorMsUntil(page, 'Progress restored', () => button.click());
+    return measureCpuMsUntilText(page, 'Progress restored', () => button.click());
   });
 }
 
-const choose = (page: Page, name: string, buffer: Buffer): Promise<void> =>
+const chooseFile = (page: Page, name: string, buffer: Buffer): Promise<void> =>
   page.locator('[type=file]').setInputFiles({ name, mimeType: '', buffer });
 
-/** The page is watched from inside, because Playwright's own waiting would add much processor time. */
-const processorMsUntil = (page: Page, words: string, act: () => Promise<void>): Promise<number> =>
+/** Polls from inside the page, because waiting with a Playwright locator would add a lot of CPU time. */
+const measureCpuMsUntilText = (page: Page, expectedText: string, act: () => Promise<void>): Promise<number> =>
   measureCpuMs(page, async () => {
     await act();
-    await page.waitForFunction((wanted) => document.querySelector('main')?.textContent.includes(wanted), words, {
+    await page.waitForFunction((text) => document.querySelector('main')?.textContent.includes(text), expectedText, {
       polling: 20,
     });
   });

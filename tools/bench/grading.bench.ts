@@ -7,26 +7,28 @@ import { throttleCpu } from './throttle.ts';
 import { buildTapComparisonRows, measureInTurns, buildTapRow } from './turns.ts';
 import { prepareBenchSites } from './versions.ts';
 
-/** Every turn restores a backup first, which takes longer than its grades. */
-const MOST_TURNS = 5;
+/** Each turn restores a backup first, which takes longer than the grading itself. */
+const MAX_TURNS = 5;
 
-/** In milliseconds since the learner tapped a grade. */
-interface Graded {
-  /** When the next card is on the screen. */
+/** Both times are in ms since the learner tapped a grade. */
+interface GradeTimes {
+  /** When the next card is on screen. */
   readonly painted: number;
-  /** When the counter moves, because the answer is saved from then on. */
+  /** When the counter changes, which shows that the answer has been saved. */
   readonly committed: number;
 }
 
-/** Measures the time from a tap on Good to the next card, many times, with a slowed-down processor. */
+/** Repeatedly measures the time from a tap on Good to the next card, with the CPU throttled. */
 export async function* benchGrading(bench: BenchContext): AsyncIterable<BenchResult> {
   const backup = await createReturningLearnerBackup(bench.root);
-  const turns = Math.min(bench.effort.loads, MOST_TURNS);
-  const count = Math.ceil(bench.effort.grades / turns);
+  const turns = Math.min(bench.effort.loads, MAX_TURNS);
+  const gradesPerTurn = Math.ceil(bench.effort.grades / turns);
   const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
     const series = await measureInTurns(prepareBenchSites(bench), turns, ({ root }) =>
-      withServedFolder(root, async (url) => timeGrades(await openDeviceWithBackup(browser, url, backup), url, count)),
+      withServedFolder(root, async (url) =>
+        timeGrades(await openDeviceWithBackup(browser, url, backup), url, gradesPerTurn),
+      ),
     );
     yield* buildTapComparisonRows('a grade until the next card is painted', series, (taps) =>
       taps.map((tap) => tap.painted),
@@ -37,7 +39,7 @@ export async function* benchGrading(bench: BenchContext): AsyncIterable<BenchRes
   }
 }
 
-async function timeGrades(page: Page, url: string, count: number): Promise<readonly Graded[]> {
+async function timeGrades(page: Page, url: string, count: number): Promise<readonly GradeTimes[]> {
   await page.goto(`${url}review/`);
   await page.getByRole('button', { name: 'Show answer' }).waitFor();
   await throttleCpu(page);
@@ -47,22 +49,22 @@ async function timeGrades(page: Page, url: string, count: number): Promise<reado
 }
 
 /** Runs in the page. */
-async function gradeInPage({ count, readingMs }: Record<'count' | 'readingMs', number>): Promise<Graded[]> {
+async function gradeInPage({ count, readingMs }: Record<'count' | 'readingMs', number>): Promise<GradeTimes[]> {
   const { usable, until, painted } = stopwatch;
-  const counter = () => document.querySelector('main header')?.textContent;
-  const taps: Graded[] = [];
+  const readCounter = () => document.querySelector('main header')?.textContent;
+  const taps: GradeTimes[] = [];
   while (taps.length < count) {
     (await until(() => usable('Show answer'))).click();
-    const good = await until(() => usable('Good'));
-    // The app ignores a grade that comes so soon that it could be a double tap.
+    const goodButton = await until(() => usable('Good'));
+    // The app ignores a grade that comes soon enough to be part of a double tap.
     await new Promise((resolve) => setTimeout(resolve, readingMs));
-    const before = counter();
+    const previousCounter = readCounter();
     const start = performance.now();
-    const committed = until(() => counter() !== before && { at: performance.now() });
-    good.click();
+    const commitPromise = until(() => readCounter() !== previousCounter && { at: performance.now() });
+    goodButton.click();
     await until(() => usable('Show answer') ?? usable('Show the card instead'));
-    const at = await painted();
-    taps.push({ painted: at - start, committed: (await committed).at - start });
+    const paintTime = await painted();
+    taps.push({ painted: paintTime - start, committed: (await commitPromise).at - start });
     usable('Show the card instead')?.click();
   }
   return taps;

@@ -17,23 +17,30 @@ import {
 import type { BenchContext } from './bench-run.ts';
 import type { BenchResult } from './measure.ts';
 
-/** Lets each simulated learner study for 90 days with the default settings, once with Quorum and once with SM-2. */
+/** Simulates each learner studying for 90 days with the default settings, once with Quorum and once with SM-2. */
 export async function* benchLearners({ effort: { scale } }: BenchContext): AsyncIterable<BenchResult> {
   for (const name of simulatedLearnerNames.slice(0, Math.ceil(scale * simulatedLearnerNames.length))) {
-    const one = createSimulatedLearner(name, 1);
-    const same = createSimulatedLearner(name, 1);
-    const measured = wordsOf(await studyWithQuorum(one, {}), one);
+    const quorumLearner = createSimulatedLearner(name, 1);
+    const sm2Learner = createSimulatedLearner(name, 1);
+    const measured = formatStudyMetrics(await studyWithQuorum(quorumLearner, {}), quorumLearner);
     yield { what: `${name} learner, Quorum`, measured, budget: '87 to 93 %, ≤ 15 min' };
-    yield { what: `${name} learner, SM-2`, measured: wordsOf(studyWithSm2(same), same), budget: '' };
+    yield {
+      what: `${name} learner, SM-2`,
+      measured: formatStudyMetrics(studyWithSm2(sm2Learner), sm2Learner),
+      budget: '',
+    };
   }
 }
 
-function wordsOf(study: SimulatedStudy, learner: SimulatedLearner): string {
+function formatStudyMetrics(study: SimulatedStudy, learner: SimulatedLearner): string {
   const { retention, reviewsPerDay, longestDayMinutes, remembered } = computeStudyMetrics(study, learner);
   return `${(retention * 100).toFixed(1)} %, ${reviewsPerDay.toFixed(1)} reviews a day, ≤ ${longestDayMinutes.toFixed(1)} min, knows ${Math.round(remembered)} of ${SIMULATED_CARD_COUNT}`;
 }
 
-/** What SM-2's formula adds to a card's ease for the qualities 3, 4 and 5. A miss leaves the ease as it is. */
+/**
+ * How SM-2's formula changes a card's ease for qualities 3 (hard), 4 (good) and 5 (easy). A miss leaves the ease
+ * unchanged.
+ */
 const easeChanges = { again: 0, hard: -0.14, good: 0, easy: 0.1 };
 
 /**

@@ -1,26 +1,28 @@
 /** One line of the results. */
 export interface BenchResult {
   readonly what: string;
+  /** The label of the measurement. */
   readonly measured: string;
-  /** The budget, or an empty text if the figure is only for comparison. */
+  /** The budget, or an empty string if the figure is only for comparison. */
   readonly budget: string;
 }
 
-/** How many runs to make: a few for a first look, and many for figures that will be published. */
+/** How much to measure: a few runs for a first look, and many for figures that will be published. */
 export interface BenchEffort {
-  /** For each page. */
+  /** The number of times each page is loaded, which is also the number of turns in most comparisons. */
   readonly loads: number;
+  /** The number of card grades to time. */
   readonly grades: number;
-  /** How often a computation is repeated. */
+  /** The number of times a computation is repeated. */
   readonly runs: number;
-  /** The share of their full size that large inputs have. It is below 1 only in the short run. */
+  /** The size of large inputs, as a fraction of their full size. It's only below 1 with `--short`. */
   readonly scale: number;
 }
 
-/** The value below which this share of the values lies. A share of 0.5 gives the median. */
-export function quantile(values: readonly number[], share: number): number {
-  const sorted = [...values].sort((one, other) => one - other);
-  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? Number.NaN;
+/** Returns the quantile at this fraction, from 0 to 1. A fraction of 0.5 gives the median. */
+export function quantile(values: readonly number[], fraction: number): number {
+  const sortedValues = [...values].sort((a, b) => a - b);
+  return sortedValues[Math.min(sortedValues.length - 1, Math.floor(fraction * sortedValues.length))] ?? Number.NaN;
 }
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5);
@@ -31,6 +33,8 @@ export const formatKilobytes = (bytes: number): string => `${(bytes / 1024).toFi
 
 export const formatRoundedNumber = (count: number): string => Math.round(count).toLocaleString('en');
 
-/** Formats a result. The columns have fixed widths, because a line is printed before the next ones are known. */
+/**
+ * Formats a result as one line. The columns have fixed widths, because each line is printed before the next is known.
+ */
 export const formatBenchResult = ({ what, measured, budget }: BenchResult): string =>
   `  ${what.padEnd(76)} ${measured.padEnd(18)} ${budget}`.trimEnd();

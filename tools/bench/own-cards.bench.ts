@@ -1,4 +1,4 @@
-/** Measures a keystroke in the list of cards. */
+/** Measures how quickly the card list responds to a keystroke in its search field. */
 import { distFolder } from '#tests/support/built-site.ts';
 import { type BenchContext, measureInChromium } from './bench-run.ts';
 import type { BenchResult } from './measure.ts';
@@ -13,10 +13,10 @@ export const benchOwnCards = (bench: BenchContext): AsyncIterable<BenchResult> =
     await page.goto(`${url}cards/?all`);
     await page.getByRole('button', { name: 'Select', exact: true }).waitFor();
     await throttleCpu(page);
-    const text = bench.effort.scale < 1 ? 'qu' : 'question 12 topic3';
+    const query = bench.effort.scale < 1 ? 'qu' : 'question 12 topic3';
     yield buildTapRow(
       'a key in Cards after a year',
-      await page.evaluate((typed) => stopwatch.timedKeys(typed), text),
+      await page.evaluate((text) => stopwatch.timedKeys(text), query),
       50,
     );
   });

@@ -1,4 +1,4 @@
-/** Measures a first visit on a slow network with a slowed-down processor. Both are really slowed, and not simulated. */
+/** Measures a first visit with a slow network and a slow CPU. Both are actually throttled, rather than estimated. */
 import { type Browser, chromium } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
@@ -10,15 +10,17 @@ import { addStopwatch } from './stopwatch.ts';
 import { buildComparisonRows, measureInTurns } from './turns.ts';
 import { prepareBenchSites } from './versions.ts';
 
-interface Visit {
+interface VisitMetrics {
+  /** The time of the largest contentful paint. */
   readonly paintMs: number;
-  /** When the page works. On Today, that is when the first question has taken an answer. */
+  /** When the page becomes interactive. On Today, that's when the first question has accepted an answer. */
   readonly worksMs: number;
+  /** The cumulative layout shift. */
   readonly shift: number;
 }
 
-const BARE = 'a bare Preact page';
-const FIRST_SECTION = 'learn/5.1/two-machines-is-enough/';
+const BASELINE_NAME = 'a bare Preact page';
+const FIRST_SECTION_PATH = 'learn/5.1/two-machines-is-enough/';
 const otherPages = {
   review: 'review/',
   section: 'learn/5.1/slow-or-dead/',
@@ -29,78 +31,84 @@ export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResul
   const { loads, scale } = bench.effort;
   const folders = [
     ...prepareBenchSites(bench),
-    { name: BARE, root: await buildBenchPage(bench.root, bench.folder, 'floor') },
+    { name: BASELINE_NAME, root: await buildBenchPage(bench.root, bench.folder, 'floor') },
   ];
   const sites = await Promise.all(folders.map(async ({ name, root }) => ({ name, ...(await serve({ root })) })));
   const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
-    // The first turn does not count, because the browser is still starting and the servers compress their files.
-    if (loads > 1) await measureInTurns(sites, 1, ({ url }) => visit(browser, url));
-    const all = await measureInTurns(sites, loads, ({ url }) => visit(browser, url));
+    // A warm-up turn that isn't counted, because the browser is still starting and the servers are compressing their
+    // files.
+    if (loads > 1) await measureInTurns(sites, 1, ({ url }) => measureVisit(browser, url));
+    const allSeries = await measureInTurns(sites, loads, ({ url }) => measureVisit(browser, url));
     const what = 'first visit, slow 4G, 4× CPU';
-    const apps = all.filter(({ name }) => name !== BARE);
-    yield* buildComparisonRows(`${what}: largest paint`, all, ({ paintMs }) => paintMs, { [BARE]: 1 });
-    yield* buildComparisonRows(`${what}: the first question can be answered`, apps, ({ worksMs }) => worksMs, {
+    const appSeries = allSeries.filter(({ name }) => name !== BASELINE_NAME);
+    yield* buildComparisonRows(`${what}: largest paint`, allSeries, ({ paintMs }) => paintMs, { [BASELINE_NAME]: 1 });
+    yield* buildComparisonRows(`${what}: the first question can be answered`, appSeries, ({ worksMs }) => worksMs, {
       [LAST_RELEASE]: 1,
     });
-    yield shiftRow(what, all[0]?.results ?? []);
-    const appSites = sites.filter(({ name }) => name !== BARE);
-    const sections = await measureInTurns(appSites, loads, ({ url }) => visit(browser, url + FIRST_SECTION));
-    yield* buildComparisonRows(`${what}: the first section works`, sections, ({ worksMs }) => worksMs, {
+    yield buildLayoutShiftRow(what, allSeries[0]?.results ?? []);
+    const appSites = sites.filter(({ name }) => name !== BASELINE_NAME);
+    const sectionSeries = await measureInTurns(appSites, loads, ({ url }) =>
+      measureVisit(browser, url + FIRST_SECTION_PATH),
+    );
+    yield* buildComparisonRows(`${what}: the first section works`, sectionSeries, ({ worksMs }) => worksMs, {
       [LAST_RELEASE]: 1,
     });
     for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {
-      const own = await measureInTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) => visit(browser, url + path));
-      yield* buildComparisonRows(`first visit to a ${name}: largest paint`, own, ({ paintMs }) => paintMs);
-      yield shiftRow(`first visit to a ${name}`, own[0]?.results ?? []);
+      const pageSeries = await measureInTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) =>
+        measureVisit(browser, url + path),
+      );
+      yield* buildComparisonRows(`first visit to a ${name}: largest paint`, pageSeries, ({ paintMs }) => paintMs);
+      yield buildLayoutShiftRow(`first visit to a ${name}`, pageSeries[0]?.results ?? []);
     }
   } finally {
     await Promise.all([browser.close(), ...sites.map(({ close }) => close())]);
   }
 }
 
-const shiftRow = (what: string, visits: readonly Visit[]): BenchResult => ({
+const buildLayoutShiftRow = (what: string, visits: readonly VisitMetrics[]): BenchResult => ({
   what: `${what}: layout shift, at most`,
   measured: Math.max(...visits.map(({ shift }) => shift)).toFixed(3),
   budget: '≤ 0.01',
 });
 
-async function visit(browser: Browser, url: string): Promise<Visit> {
+async function measureVisit(browser: Browser, url: string): Promise<VisitMetrics> {
   const page = await browser.newPage(phonePageOptions);
   try {
     await Promise.all([throttleCpu(page), throttleNetwork(page), addStopwatch(page)]);
     await page.addInitScript(watchVisit);
     await page.goto(url, { waitUntil: 'commit' });
-    return await page.evaluate(() => Reflect.get(globalThis, 'visit') as Promise<Visit>);
+    return await page.evaluate(() => Reflect.get(globalThis, 'visit') as Promise<VisitMetrics>);
   } finally {
     await page.context().close();
   }
 }
 
-/** Runs in the page, before its own scripts. */
+/** Runs in the page, before the page's own scripts. */
 function watchVisit(): void {
   const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-  const entriesOf = (type: string) => {
+  const readPerformanceEntries = (type: string) => {
     const observer = new PerformanceObserver(() => {});
     observer.observe({ type, buffered: true });
     return observer.takeRecords() as (PerformanceEntry & { readonly value?: number })[];
   };
-  const watch = async (): Promise<Visit> => {
+  const watch = async (): Promise<VisitMetrics> => {
     // Preact stores its tree in the property `__k` of the element that it renders into.
     while (!Object.hasOwn(document.querySelector('#app') ?? {}, '__k')) await pause(10);
-    // Earlier releases ask with radio buttons, whose button has to come on. In this version, a tap answers from now on.
+    // Earlier releases ask with radio buttons, so we pick one and wait for the submit button to be enabled. In this
+    // version, a tap answers the question as soon as the app has rendered.
     if (location.pathname === '/' && document.querySelector('input[type=radio]')) {
       document.querySelector<HTMLElement>('input[type=radio]')?.click();
       await stopwatch.until(() => stopwatch.usable('See what happened'));
     }
     const worksMs = await stopwatch.painted();
-    // What the app loads next may still paint something larger, or move the page.
+    // Wait a little longer, because whatever the app loads next may paint something larger or shift the layout.
     do await pause(800);
-    while (entriesOf('largest-contentful-paint').length === 0);
+    while (readPerformanceEntries('largest-contentful-paint').length === 0);
     return {
       worksMs,
-      paintMs: entriesOf('largest-contentful-paint').at(-1)?.startTime ?? Number.NaN,
-      shift: entriesOf('layout-shift').reduce((sum, { value = 0 }) => sum + value, 0),
+      paintMs: readPerformanceEntries('largest-contentful-paint').at(-1)?.startTime ?? Number.NaN,
+      shift: readPerformanceEntries('layout-shift').reduce((sum, { value = 0 }) => sum + value, 0),
     };
   };
   Object.assign(globalThis, { visit: watch() });

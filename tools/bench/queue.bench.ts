@@ -9,41 +9,42 @@ interface QueueRequest extends ReviewCandidates {
   readonly slots: number;
 }
 
-const CARDS = 100_000;
-const CONCEPTS = 200;
+const CARD_COUNT = 100_000;
+const CONCEPT_COUNT = 200;
 const TODAY = 20_500;
 
 /**
- * Measures how long it takes to order 100,000 due cards: on a usual day, after a pause, and if all of them are asked.
+ * Measures how long it takes to order 100,000 due cards: on a normal day, after a break, and when all of them fit in
+ * the review.
  */
 export function* benchQueue({ effort: { runs, scale } }: BenchContext): Iterable<BenchResult> {
-  const cards = CARDS * scale;
-  const usual = requestOf(cards);
-  const row = (when: string, request: QueueRequest): BenchResult => ({
-    what: `due queue, ${formatRoundedNumber(cards)} cards${when}, in Node`,
-    measured: formatBenchMs(medianMs(request, 3 * runs)),
+  const cardCount = CARD_COUNT * scale;
+  const normalRequest = buildQueueRequest(cardCount);
+  const buildRow = (labelSuffix: string, request: QueueRequest): BenchResult => ({
+    what: `due queue, ${formatRoundedNumber(cardCount)} cards${labelSuffix}, in Node`,
+    measured: formatBenchMs(measureMedianMs(request, 3 * runs)),
     budget: '',
   });
-  yield row('', usual);
-  yield row(', after a pause', { ...usual, isGentle: true });
-  yield row(', all of them asked', { ...usual, slots: cards });
+  yield buildRow('', normalRequest);
+  yield buildRow(', after a pause', { ...normalRequest, isGentle: true });
+  yield buildRow(', all of them asked', { ...normalRequest, slots: cardCount });
 }
 
-/** A request for a day on which this many cards are due. */
-function requestOf(count: number): QueueRequest {
+/** Builds a request for a day on which `count` cards are due. */
+function buildQueueRequest(count: number): QueueRequest {
   const random = createRandom(1);
-  const below = (limit: number): number => Math.floor(random() * limit);
-  const concepts = Array.from({ length: CONCEPTS }, (_, index) => `concept-${index}`);
+  const randomIntBelow = (limit: number): number => Math.floor(random() * limit);
+  const concepts = Array.from({ length: CONCEPT_COUNT }, (_, index) => `concept-${index}`);
   const cards = Array.from({ length: count }, (_, index) => ({
     id: `card-${index}`,
-    concept: concepts[below(CONCEPTS)] ?? '',
+    concept: concepts[randomIntBelow(CONCEPT_COUNT)] ?? '',
   }));
   return {
     due: cards.map(({ id }) => ({
       card: id,
-      dueDay: TODAY - below(60),
-      lastDay: TODAY - 60 - below(60),
-      memory: { stability: 1 + below(60), difficulty: 1 + below(10) },
+      dueDay: TODAY - randomIntBelow(60),
+      lastDay: TODAY - 60 - randomIntBelow(60),
+      memory: { stability: 1 + randomIntBelow(60), difficulty: 1 + randomIntBelow(10) },
       isSureAndWrong: random() < 0.01,
       isSuspended: false,
       buriedUntil: null,
@@ -57,7 +58,7 @@ function requestOf(count: number): QueueRequest {
   };
 }
 
-function medianMs(request: QueueRequest, runs: number): number {
+function measureMedianMs(request: QueueRequest, runs: number): number {
   const times = Array.from({ length: runs }, () => {
     const start = performance.now();
     interleaveGroups(fillSlots(request, request.slots, TODAY), request.concepts);

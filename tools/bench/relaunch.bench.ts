@@ -1,4 +1,7 @@
-/** Measures the wait that a learner has every day: the installed app, offline, in a browser that has just started. */
+/**
+ * Measures the wait that a learner has every day: launching the installed app, offline, in a browser that has just
+ * started.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
@@ -16,27 +19,29 @@ import { createYearLearnerBackup } from './year-learner.ts';
 
 interface Device {
   readonly name: string;
+  /** The folder of the device's browser profile. */
   readonly profile: string;
-  /** Where the app was installed from. Nothing answers there any more. */
+  /** The URL that the app was installed from. Its server has since been stopped. */
   readonly url: string;
 }
 
-const BARE = 'a bare page';
+const BASELINE_NAME = 'a bare page';
+/** The highest acceptable ratio to the last release's time. */
 const goals = { [LAST_RELEASE]: 1 };
 
 export async function* benchRelaunch(bench: BenchContext): AsyncIterable<BenchResult> {
   const { loads } = bench.effort;
-  const sites = [...prepareBenchSites(bench), { name: BARE, root: join(bench.root, 'tools/bench/bare') }];
+  const sites = [...prepareBenchSites(bench), { name: BASELINE_NAME, root: join(bench.root, 'tools/bench/bare') }];
   const devices = await installAll(join(bench.folder, 'usual'), sites, await createReturningLearnerBackup(bench.root));
-  // The first start does not count, because the browser compiles the scripts then and keeps the result.
-  if (loads > 1) await measureInTurns(devices, 1, relaunch);
-  const starts = await measureInTurns(devices, loads, relaunch);
-  const rows = (what: string, key: keyof DailyStartTimes, ownGoals = {}) =>
-    buildComparisonRows(`offline relaunch, 4× CPU: ${what}`, starts, (start) => start[key], ownGoals);
-  yield* rows('first paint', 'firstPaint');
-  yield* rows('Today offers the review', 'today', goals);
-  yield* rows('tapping at once, the first card works', 'card', goals);
-  yield* rows('showing its answer at once, it can be graded', 'grades');
+  // A warm-up start that isn't counted, because the browser compiles and caches the scripts the first time.
+  if (loads > 1) await measureInTurns(devices, 1, timeRelaunch);
+  const series = await measureInTurns(devices, loads, timeRelaunch);
+  const buildRows = (what: string, key: keyof DailyStartTimes, rowGoals = {}) =>
+    buildComparisonRows(`offline relaunch, 4× CPU: ${what}`, series, (times) => times[key], rowGoals);
+  yield* buildRows('first paint', 'firstPaint');
+  yield* buildRows('Today offers the review', 'today', goals);
+  yield* buildRows('tapping at once, the first card works', 'card', goals);
+  yield* buildRows('showing its answer at once, it can be graded', 'grades');
 }
 
 export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchResult> {
@@ -46,35 +51,41 @@ export async function* benchLongLog(bench: BenchContext): AsyncIterable<BenchRes
     prepareBenchSites(bench),
     await createYearLearnerBackup(bench),
   );
-  for (const [what, start] of Object.entries({ 'offline relaunch': relaunch, 'start after an update': startUpdated })) {
-    // The first start does not count here either, and it leaves the rows out of date for the first update.
-    if (turns > 1 || start === startUpdated) await measureInTurns(devices, 1, start);
-    const starts = await measureInTurns(devices, turns, start);
+  for (const [what, timeStart] of Object.entries({
+    'offline relaunch': timeRelaunch,
+    'start after an update': timeStartAfterUpdate,
+  })) {
+    // The warm-up start isn't counted here either. The update case always needs one, to mark the rows as outdated for
+    // its first turn.
+    if (turns > 1 || timeStart === timeStartAfterUpdate) await measureInTurns(devices, 1, timeStart);
+    const series = await measureInTurns(devices, turns, timeStart);
     yield* buildComparisonRows(
       `after a year, ${what}, 4× CPU: Today offers the review`,
-      starts,
+      series,
       ({ today }) => today,
       goals,
     );
-    yield* buildComparisonRows('  tapping at once, the first card works', starts, ({ card }) => card, goals);
+    yield* buildComparisonRows('  tapping at once, the first card works', series, ({ card }) => card, goals);
   }
 }
 
-/** Installs every site in a profile of its own, and gives the app this backup. */
+/** Installs each site in its own browser profile, and restores this backup in the app. */
 async function installAll(folder: string, sites: readonly BenchSite[], backup: string): Promise<readonly Device[]> {
   const devices: Device[] = [];
   for (const { name, root } of sites) {
     const profile = `${folder}-${devices.length}`;
-    const url = await withServedFolder(root, async (base) => {
-      await inBrowser(profile, (page) => (name === BARE ? installBare(page, base) : install(page, root, base, backup)));
-      return base;
+    const url = await withServedFolder(root, async (baseUrl) => {
+      await withProfilePage(profile, (page) =>
+        name === BASELINE_NAME ? installBaseline(page, baseUrl) : installApp(page, root, baseUrl, backup),
+      );
+      return baseUrl;
     });
     devices.push({ name, profile, url });
   }
   return devices;
 }
 
-async function inBrowser<Value>(profile: string, use: (page: Page) => Promise<Value>): Promise<Value> {
+async function withProfilePage<Value>(profile: string, callback: (page: Page) => Promise<Value>): Promise<Value> {
   const context = await chromium.launchPersistentContext(profile, {
     ...(await getBenchLaunchOptions()),
     ...phonePageOptions,
@@ -83,62 +94,68 @@ async function inBrowser<Value>(profile: string, use: (page: Page) => Promise<Va
     const page = context.pages()[0] ?? (await context.newPage());
     page.setDefaultTimeout(240_000);
     await addStopwatch(page);
-    return await use(page);
+    return await callback(page);
   } finally {
     await context.close();
   }
 }
 
-/** Leaves the device as after a day of study: the app and the log are stored, and the app has done its chores. */
-async function install(page: Page, site: string, base: string, backup: string): Promise<void> {
-  const isFirstRelease = !existsSync(join(site, 'you/settings'));
-  await (isFirstRelease ? restoreInFirstRelease : restoreBackup)(page, base, backup);
+/**
+ * Sets the device up as it would be after a day of study: the app and the log are stored, and the app has finished its
+ * background work.
+ */
+async function installApp(page: Page, siteFolder: string, baseUrl: string, backup: string): Promise<void> {
+  const isFirstRelease = !existsSync(join(siteFolder, 'you/settings'));
+  await (isFirstRelease ? restoreInFirstRelease : restoreBackup)(page, baseUrl, backup);
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
-    // Otherwise, Today would take this learner for one who carries files between devices.
+    // Otherwise, Today in some older releases would assume that this learner moves backup files between devices.
     localStorage.removeItem('quorum.carries-files');
   });
-  if (readFileSync(join(site, 'boot.js'), 'utf8').includes('quorum.days')) await waitForRememberedDays(page);
-  await timeDailyStart(page, base);
+  if (readFileSync(join(siteFolder, 'boot.js'), 'utf8').includes('quorum.days')) await waitForRememberedDays(page);
+  await timeDailyStart(page, baseUrl);
   if (!isFirstRelease) await waitForSnapshot(page);
 }
 
-async function installBare(page: Page, base: string): Promise<void> {
-  await timeDailyStart(page, base);
+async function installBaseline(page: Page, baseUrl: string): Promise<void> {
+  await timeDailyStart(page, baseUrl);
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
 }
 
-/** The first release had its settings on the page You, and restored a backup without asking. */
-async function restoreInFirstRelease(page: Page, base: string, backup: string): Promise<void> {
-  const entries = page.locator('dl > div', { hasText: 'Entries in your log' });
-  await openApp(page, `${base}you/`);
-  await entries.waitFor();
+/** The first release had its settings on the You page, and restored a backup without asking. */
+async function restoreInFirstRelease(page: Page, baseUrl: string, backup: string): Promise<void> {
+  const entryCountRow = page.locator('dl > div', { hasText: 'Entries in your log' });
+  await openApp(page, `${baseUrl}you/`);
+  await entryCountRow.waitFor();
   const file = { name: 'quorum.jsonl', mimeType: 'application/jsonl', buffer: Buffer.from(backup) };
   await page.locator('input[type=file]').setInputFiles(file);
-  await entries.filter({ hasText: /log\s*[1-9]/ }).waitFor();
+  await entryCountRow.filter({ hasText: /log\s*[1-9]/ }).waitFor();
 }
 
-async function timeOffline(page: Page, url: string): Promise<DailyStartTimes> {
+async function timeOfflineStart(page: Page, url: string): Promise<DailyStartTimes> {
   await page.context().setOffline(true);
   await throttleCpu(page);
   return timeDailyStart(page, url);
 }
 
-const relaunch = ({ profile, url }: Device): Promise<DailyStartTimes> =>
-  inBrowser(profile, (page) => timeOffline(page, url));
+const timeRelaunch = ({ profile, url }: Device): Promise<DailyStartTimes> =>
+  withProfilePage(profile, (page) => timeOfflineStart(page, url));
 
-/** Starts without the remembered days, as a new version does, and then marks the rows as those of an older version. */
-const startUpdated = ({ profile, url }: Device): Promise<DailyStartTimes> =>
-  inBrowser(profile, async (page) => {
+/**
+ * Times a start without the remembered days, as after an update. It then marks the rows as computed by an older
+ * version, so that the next start has to rebuild them.
+ */
+const timeStartAfterUpdate = ({ profile, url }: Device): Promise<DailyStartTimes> =>
+  withProfilePage(profile, async (page) => {
     await page.addInitScript(() => localStorage.removeItem('quorum.days'));
-    const start = await timeOffline(page, url);
+    const times = await timeOfflineStart(page, url);
     await page.evaluate(async () => {
-      const opening = indexedDB.open('quorum');
-      await new Promise((resolve) => opening.addEventListener('success', resolve));
-      const meta = opening.result.transaction('meta', 'readwrite').objectStore('meta');
-      const head = meta.get('head');
-      head.addEventListener('success', () => meta.put({ ...head.result, projection: 0 }, 'head'));
-      await new Promise((resolve) => meta.transaction.addEventListener('complete', resolve));
+      const openRequest = indexedDB.open('quorum');
+      await new Promise((resolve) => openRequest.addEventListener('success', resolve));
+      const metaStore = openRequest.result.transaction('meta', 'readwrite').objectStore('meta');
+      const headRequest = metaStore.get('head');
+      headRequest.addEventListener('success', () => metaStore.put({ ...headRequest.result, projection: 0 }, 'head'));
+      await new Promise((resolve) => metaStore.transaction.addEventListener('complete', resolve));
     });
-    return start;
+    return times;
   });

@@ -14,30 +14,33 @@ const DAY_MS = 86_400_000;
 const START_MS = Date.UTC(2026, 0, 1, 12);
 const RETENTION = 0.9;
 
-/** A log of reviews, as the app would have written it. Each due day is computed from the memory at that time. */
-function reviewHistory(reviews: number, cards: number): readonly LogEvent[] {
+/**
+ * Builds a log of reviews as the app would have written it. Each due day is computed from the card's memory at that
+ * time.
+ */
+function buildReviewLog(reviewCount: number, cardCount: number): readonly LogEvent[] {
   const random = createRandom(hashText('replay'));
   const rows = new Map<string, CardRow>();
-  return Array.from({ length: reviews }, (_, index) => {
-    const card = `card-${index % cards}`;
-    const at = START_MS + Math.floor(index / cards) * 9 * DAY_MS + (index % cards) * 5000;
-    const before = rows.get(card) ?? { card, memory: null, lastDay: null, latestDay: null, reps: 0 };
+  return Array.from({ length: reviewCount }, (_, index) => {
+    const card = `card-${index % cardCount}`;
+    const timeMs = START_MS + Math.floor(index / cardCount) * 9 * DAY_MS + (index % cardCount) * 5000;
+    const previousRow = rows.get(card) ?? { card, memory: null, lastDay: null, latestDay: null, reps: 0 };
     const grade: Grade = random() < 0.12 ? 'again' : random() < 0.2 ? 'hard' : 'good';
     const event = {
       id: `bench-${index + 1}-n`,
       device: 'bench',
       seq: index + 1,
-      at,
+      at: timeMs,
       offset: 60,
-      tick: at,
+      tick: timeMs,
       kind: 'cardGraded',
       card,
       major: 1,
       during: 'review',
       elapsedMs: 5000,
       grade,
-      dueDay: computeDueDay(fsrs, before, toStudyDay({ at, offset: 60 }), grade, RETENTION),
-      memoryBefore: computeMemoryDigest(before),
+      dueDay: computeDueDay(fsrs, previousRow, toStudyDay({ at: timeMs, offset: 60 }), grade, RETENTION),
+      memoryBefore: computeMemoryDigest(previousRow),
       retention: RETENTION,
     } as const;
     rows.set(card, applyEventToRow('card', card, rows.get(card), event, fsrs));
@@ -45,23 +48,23 @@ function reviewHistory(reviews: number, cards: number): readonly LogEvent[] {
   });
 }
 
-/** A log with twenty reviews of each card, sorted by id, as the database returns it. */
-const storedHistory = (reviews: number): readonly LogEvent[] =>
-  reviewHistory(reviews, reviews / 20).toSorted((one, other) => (one.id < other.id ? -1 : 1));
+/** Builds a log with twenty reviews of each card, sorted by ID as the database would return it. */
+const buildStoredLog = (reviewCount: number): readonly LogEvent[] =>
+  buildReviewLog(reviewCount, reviewCount / 20).toSorted((a, b) => (a.id < b.id ? -1 : 1));
 
-/** Measures how long it takes to compute all rows from this many reviews, as the best of three runs. */
-function replayMs(reviews: number): number {
-  const events = storedHistory(reviews);
+/** Measures how long it takes to compute all rows from this many reviews. Returns the best of three runs. */
+function measureReplayMs(reviewCount: number): number {
+  const events = buildStoredLog(reviewCount);
   const times = Array.from({ length: 3 }, () => {
-    const from = performance.now();
+    const start = performance.now();
     replayLog(events, fsrs);
-    return performance.now() - from;
+    return performance.now() - start;
   });
   return Math.min(...times);
 }
 
 export function benchReplay({ effort: { scale } }: BenchContext): readonly BenchResult[] {
-  const reviews = 100_000 * scale;
-  const what = `replay of ${formatRoundedNumber(reviews)} reviews, in Node`;
-  return [{ what, measured: formatBenchMs(replayMs(reviews)), budget: '' }];
+  const reviewCount = 100_000 * scale;
+  const what = `replay of ${formatRoundedNumber(reviewCount)} reviews, in Node`;
+  return [{ what, measured: formatBenchMs(measureReplayMs(reviewCount)), budget: '' }];
 }

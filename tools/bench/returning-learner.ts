@@ -6,7 +6,9 @@ import { restoreBackup } from '#tests/support/browser.ts';
 import { phonePageOptions } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
 
-/** The backup of a learner who has read the first module, has reviewed on four days, and has many cards due today. */
+/**
+ * Returns the backup of a learner who has read the first module, reviewed on four days, and has many cards due today.
+ */
 export async function createReturningLearnerBackup(root: string): Promise<string> {
   const { content } = loadContentFromDisk(root).visit();
   const learner = createScriptedLearner(content, systemClock.now());
@@ -25,7 +27,7 @@ export async function createReturningLearnerBackup(root: string): Promise<string
   return learner.backup();
 }
 
-/** A page with a stopwatch, on a device of its own that has the app and this backup. */
+/** Opens a page with a stopwatch in a new browser context, installs the app and restores this backup. */
 export async function openDeviceWithBackup(browser: Browser, url: string, backup: string): Promise<Page> {
   const page = await browser.newPage({ ...phonePageOptions, baseURL: url });
   page.setDefaultTimeout(240_000);
@@ -33,6 +35,7 @@ export async function openDeviceWithBackup(browser: Browser, url: string, backup
   await restoreBackup(page, url, backup);
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
+    // Otherwise, Today in some older releases would assume that this learner moves backup files between devices.
     localStorage.removeItem('quorum.carries-files');
   });
   return page;

@@ -2,7 +2,7 @@ import { buildPinnedCourseIndex } from '#tests/support/course-index.ts';
 import { isAnsweredInTopThree, readPublicQuestions } from '#tests/support/public-questions.ts';
 import type { BenchResult } from './measure.ts';
 
-/** How often a page that answers a public question is among the first three results. */
+/** Measures how often the top three search results include a page that answers a public question. */
 export function benchSearch(): readonly BenchResult[] {
   const index = buildPinnedCourseIndex();
   return (['tuning', 'held-out'] as const).map((set) => {

@@ -1,4 +1,7 @@
-/** Measures how reading, showing and exporting grow with a text, for the shapes that have once been too slow. */
+/**
+ * Measures how parsing, rendering and exporting scale with the length of the text, for input patterns that have been
+ * too slow in the past.
+ */
 import { parseHtmlSide } from '#study/card-files/sides.ts';
 import { cardSideToPlainText } from '#content/own-cards/card-plain-text.ts';
 import { MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
@@ -13,15 +16,23 @@ import { formatRoundedNumber, type BenchResult, formatBenchMs } from './measure.
 
 const FILE_CHARACTERS = 1_000_000;
 
-const nothing = async (): Promise<undefined> => undefined;
-const filled = (piece: string, length: number): string => piece.repeat(length / piece.length);
-const gaps = (count: number, length: number): string =>
-  Array.from({ length: length / 40 }, (_, index) => `{{c${(index % count) + 1}::x}} \`a\` `.padEnd(40, 'b')).join('');
-const html = (piece: string) => (length: number) => parseHtmlSide(`<b>a</b>${filled(piece, length)}`, nothing);
-const markdown = (piece: string) => (length: number) => readMarkdownText(`## Why?\n${filled(piece, length)}`);
-const textOf = (prompt: string, markup: CardText['markup']): CardText => ({ ...emptyCardText, markup, prompt });
+const noop = async (): Promise<undefined> => undefined;
+const repeatToLength = (pattern: string, length: number): string => pattern.repeat(length / pattern.length);
+/**
+ * Builds a text of about `length` characters in which each 40-character chunk has a cloze deletion and inline code. It
+ * uses `clozeCount` different cloze numbers.
+ */
+const buildClozeText = (clozeCount: number, length: number): string =>
+  Array.from({ length: length / 40 }, (_, index) => `{{c${(index % clozeCount) + 1}::x}} \`a\` `.padEnd(40, 'b')).join(
+    '',
+  );
+const createHtmlWorkload = (pattern: string) => (length: number) =>
+  parseHtmlSide(`<b>a</b>${repeatToLength(pattern, length)}`, noop);
+const createMarkdownWorkload = (pattern: string) => (length: number) =>
+  readMarkdownText(`## Why?\n${repeatToLength(pattern, length)}`);
+const buildCardText = (prompt: string, markup: CardText['markup']): CardText => ({ ...emptyCardText, markup, prompt });
 
-function show(text: CardText): unknown {
+function renderPrompt(text: CardText): unknown {
   const { prompt } = buildCardSides({ id: ownCardId('key', 1), text }, true);
   return [
     cardSideToPlainText(text.prompt, text.markup),
@@ -29,55 +40,71 @@ function show(text: CardText): unknown {
   ];
 }
 
-const exported = (text: CardText): string =>
+const exportCardText = (text: CardText): string =>
   exportCards(
-    listCardVariants(text).map((part) => ({ id: ownCardId('key', part), text, concept: '', module: '' })),
+    listCardVariants(text).map((variant) => ({ id: ownCardId('key', variant), text, concept: '', module: '' })),
     new Map(),
   ).buildText(new Map());
 
 const shapes: readonly (readonly [what: string, characters: number, work: (length: number) => unknown])[] = [
-  ['reading HTML with List<T>', FILE_CHARACTERS, html('List<T> ')],
-  ['reading entities', FILE_CHARACTERS, html('&amp;')],
-  ['reading an HTML table', FILE_CHARACTERS, html('<table><tr><td>a<td>b</table>')],
-  ['reading tags that are not closed', FILE_CHARACTERS, html('<div><b>a')],
-  ['reading formulas that are not closed', FILE_CHARACTERS, html('\\\\( \\[')],
+  ['reading HTML with List<T>', FILE_CHARACTERS, createHtmlWorkload('List<T> ')],
+  ['reading entities', FILE_CHARACTERS, createHtmlWorkload('&amp;')],
+  ['reading an HTML table', FILE_CHARACTERS, createHtmlWorkload('<table><tr><td>a<td>b</table>')],
+  ['reading tags that are not closed', FILE_CHARACTERS, createHtmlWorkload('<div><b>a')],
+  ['reading formulas that are not closed', FILE_CHARACTERS, createHtmlWorkload('\\\\( \\[')],
   [
     'reading continued answer lines',
     FILE_CHARACTERS,
-    (length) => readGuessedTableCards(`a\tb\n${filled('one more line\n', length)}`),
+    (length) => readGuessedTableCards(`a\tb\n${repeatToLength('one more line\n', length)}`),
   ],
   [
     'reading a header with spaces',
     FILE_CHARACTERS,
-    (length) => readGuessedTableCards(`#${filled(' ', length)}x\n#html:true\na\tb`),
+    (length) => readGuessedTableCards(`#${repeatToLength(' ', length)}x\n#html:true\na\tb`),
   ],
-  ['reading Markdown with open brackets', FILE_CHARACTERS, markdown('![[a]( $a `')],
-  ['reading Markdown with open comments and fences', FILE_CHARACTERS, markdown('a <!-- b\n- ```\n')],
-  ['reading attributes that are not closed', FILE_CHARACTERS, html('<a b="')],
-  ['showing gaps and code', MAX_CARD_CHARACTERS, (length) => show(textOf(gaps(20, length), ''))],
-  ['showing gaps and code in Markdown', MAX_CARD_CHARACTERS, (length) => show(textOf(gaps(20, length), 'markdown'))],
-  ['showing a run of colons', MAX_CARD_CHARACTERS, (length) => show(textOf(`${filled(':', length)}x`, 'markdown'))],
-  ['exporting a text with 999 gaps', MAX_CARD_CHARACTERS, (length) => exported(textOf(gaps(999, length), ''))],
+  ['reading Markdown with open brackets', FILE_CHARACTERS, createMarkdownWorkload('![[a]( $a `')],
+  ['reading Markdown with open comments and fences', FILE_CHARACTERS, createMarkdownWorkload('a <!-- b\n- ```\n')],
+  ['reading attributes that are not closed', FILE_CHARACTERS, createHtmlWorkload('<a b="')],
+  [
+    'showing gaps and code',
+    MAX_CARD_CHARACTERS,
+    (length) => renderPrompt(buildCardText(buildClozeText(20, length), '')),
+  ],
+  [
+    'showing gaps and code in Markdown',
+    MAX_CARD_CHARACTERS,
+    (length) => renderPrompt(buildCardText(buildClozeText(20, length), 'markdown')),
+  ],
+  [
+    'showing a run of colons',
+    MAX_CARD_CHARACTERS,
+    (length) => renderPrompt(buildCardText(`${repeatToLength(':', length)}x`, 'markdown')),
+  ],
+  [
+    'exporting a text with 999 gaps',
+    MAX_CARD_CHARACTERS,
+    (length) => exportCardText(buildCardText(buildClozeText(999, length), '')),
+  ],
 ];
 
 export async function* benchShapes({ effort: { scale } }: BenchContext): AsyncIterable<BenchResult> {
   for (const [what, characters, work] of shapes) {
-    const large = Math.round(characters * scale);
-    // The first run also compiles the code.
-    await work(large / 10);
-    const shortMs = await processorMs(() => work(large / 10));
-    const longMs = await processorMs(() => work(large));
+    const fullLength = Math.round(characters * scale);
+    // A warm-up run, so that JIT compilation isn't measured.
+    await work(fullLength / 10);
+    const shortMs = await measureProcessCpuMs(() => work(fullLength / 10));
+    const longMs = await measureProcessCpuMs(() => work(fullLength));
     yield {
-      what: `${what}, ${formatRoundedNumber(large / 10)} and ${formatRoundedNumber(large)} characters`,
+      what: `${what}, ${formatRoundedNumber(fullLength / 10)} and ${formatRoundedNumber(fullLength)} characters`,
       measured: `${formatBenchMs(shortMs)}, ${formatBenchMs(longMs)}`,
       budget: 'about 10 times',
     };
   }
 }
 
-async function processorMs(work: () => unknown): Promise<number> {
-  const before = process.cpuUsage();
+async function measureProcessCpuMs(work: () => unknown): Promise<number> {
+  const startUsage = process.cpuUsage();
   await work();
-  const { user, system } = process.cpuUsage(before);
+  const { user, system } = process.cpuUsage(startUsage);
   return (user + system) / 1000;
 }

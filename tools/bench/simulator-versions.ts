@@ -1,4 +1,4 @@
-/** Lets the search and the linearizability checker take turns with those of other commits, on the same inputs. */
+/** Compares the search and the linearizability checker with those of other commits, taking turns on the same inputs. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -21,8 +21,8 @@ import { type BenchVersion, prepareBenchVersions } from './versions.ts';
 
 type Simulator = typeof Raft & typeof Checker & typeof Specs & typeof Search & typeof Systems;
 
-/** Where each export is now, and where it was in the first release. */
-const filesOfExports = {
+/** The files to look in for each export: where it is now, and where it was in the first release. */
+const filesByExport = {
   raftConfig: ['protocols/raft/entry.ts', 'protocols/raft/raft-entry.ts'],
   linearizable: ['simulator/checkers/linearizable.ts', 'simulator/check/linearizable.ts'],
   register: ['simulator/checkers/specs.ts', 'simulator/check/specs.ts'],
@@ -35,18 +35,18 @@ export async function* compareSimulators(bench: BenchContext): AsyncIterable<Ben
   const versions = await Promise.all(
     prepareBenchVersions(bench, '6194620').map(async (version, index) => ({
       name: version.name,
-      code: await bundled(version, join(bench.folder, `simulator-${index}`)),
+      code: await bundleSimulator(version, join(bench.folder, `simulator-${index}`)),
     })),
   );
-  const compare = async (what: string, run: (code: Simulator) => unknown) => {
-    const time = ({ code }: (typeof versions)[number]) => {
+  const compare = async (what: string, run: (simulator: Simulator) => unknown) => {
+    const timeVersion = ({ code }: (typeof versions)[number]) => {
       const start = performance.now();
       run(code);
       return performance.now() - start;
     };
-    // The first turn does not count, because the code is being compiled then.
-    await measureInTurns(versions, 1, time);
-    return buildComparisonRows(what, await measureInTurns(versions, loads, time), (ms) => ms, { '6194620': 1 });
+    // A warm-up turn that isn't counted, because the code is still being JIT-compiled.
+    await measureInTurns(versions, 1, timeVersion);
+    return buildComparisonRows(what, await measureInTurns(versions, loads, timeVersion), (ms) => ms, { '6194620': 1 });
   };
 
   const limit = 50_000 * scale;
@@ -54,39 +54,46 @@ export async function* compareSimulators(bench: BenchContext): AsyncIterable<Ben
     const system = systemOf(raftConfig({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
     return search(system, () => false, { limit });
   });
+  // Each row has the number of histories, the operations in each, the fraction of wrong responses, and the fraction of
+  // operations that fail or have an unknown outcome.
   for (const [count, operations, lies, unknown] of [
     [100, 85, 0.02, 0.05],
     [10, 2_000, 0, 0],
     [10, 500, 0.01, 0.01],
   ] as const) {
-    const logs = logsOf(Math.ceil(count * scale), { operations, processes: 5, lies, unknown });
-    const what = `linearizability, ${logs.length} logs of ${formatRoundedNumber(operations)} operations${lies > 0 ? ' with lies' : ''}`;
-    yield* await compare(what, ({ linearizable, register }) => logs.map((log) => linearizable(register, log)));
+    const histories = generateHistories(Math.ceil(count * scale), { operations, processes: 5, lies, unknown });
+    const what = `linearizability, ${histories.length} logs of ${formatRoundedNumber(operations)} operations${lies > 0 ? ' with lies' : ''}`;
+    yield* await compare(what, ({ linearizable, register }) =>
+      histories.map((history) => linearizable(register, history)),
+    );
   }
 }
 
-/** The first release called `succeeded` by another name, so the operations have both. */
-const logsOf = (count: number, shape: HistoryOptions) =>
+/** In the first release, the `succeeded` field was called `isDone`, so each operation gets both. */
+const generateHistories = (count: number, options: HistoryOptions) =>
   Array.from({ length: count }, (_, seed) =>
-    randomHistory(registerSource(5), shape, createRandom(seed)).map(({ op, ...event }) => ({
+    randomHistory(registerSource(5), options, createRandom(seed)).map(({ op, ...event }) => ({
       ...event,
       op: 'succeeded' in op ? { ...op, isDone: op.succeeded } : op,
     })),
   );
 
-/** Bundles the code as the app does, because calls between modules are slower in the runner that loads the bench. */
-async function bundled({ root }: BenchVersion, outDir: string): Promise<Simulator> {
-  const input = `${outDir}.mjs`;
-  const exports = Object.entries(filesOfExports).map(([name, files]) => {
+/**
+ * Bundles the code as the app's build does, because calls between modules are slower in the module runner that loads
+ * the benchmarks.
+ */
+async function bundleSimulator({ root }: BenchVersion, outDir: string): Promise<Simulator> {
+  const entryFile = `${outDir}.mjs`;
+  const exportLines = Object.entries(filesByExport).map(([name, files]) => {
     const file = ['src/simulation', 'src']
-      .flatMap((folder) => files.map((each) => join(root, folder, each)))
-      .find((each) => existsSync(each));
+      .flatMap((folder) => files.map((relativePath) => join(root, folder, relativePath)))
+      .find((candidate) => existsSync(candidate));
     if (file === undefined) throw new Error(`The bench does not know where ${root} has ${name}.`);
-    // The releases up to 3c1a735d have another name for `raftConfig`.
-    const exported = name === 'raftConfig' && !readFileSync(file, 'utf8').includes(name) ? 'raftSetup' : name;
-    return `export { ${exported} as ${name} } from ${JSON.stringify(normalizePath(file))};`;
+    // Releases up to 3c1a735d export `raftConfig` as `raftSetup`.
+    const exportedName = name === 'raftConfig' && !readFileSync(file, 'utf8').includes(name) ? 'raftSetup' : name;
+    return `export { ${exportedName} as ${name} } from ${JSON.stringify(normalizePath(file))};`;
   });
-  writeFileSync(input, exports.join('\n'));
+  writeFileSync(entryFile, exportLines.join('\n'));
   await build({
     root,
     configFile: false,
@@ -96,8 +103,8 @@ async function bundled({ root }: BenchVersion, outDir: string): Promise<Simulato
       outDir,
       ssr: true,
       target: 'es2022',
-      rolldownOptions: { input, output: { format: 'cjs', entryFileNames: 'index.cjs' } },
+      rolldownOptions: { input: entryFile, output: { format: 'cjs', entryFileNames: 'index.cjs' } },
     },
   });
-  return createRequire(input)(join(outDir, 'index.cjs')) as Simulator;
+  return createRequire(entryFile)(join(outDir, 'index.cjs')) as Simulator;
 }

@@ -11,68 +11,74 @@ import { formatRoundedNumber, type BenchResult, median, type BenchEffort } from 
 import { compareSimulators } from './simulator-versions.ts';
 import { toyConfig } from '#tests/simulation/simulator/toy-protocol.ts';
 
-const rate = (what: string, value: number, unit: string, budget = ''): BenchResult => ({
+const buildRateRow = (what: string, value: number, unit: string, budget = ''): BenchResult => ({
   what,
   measured: `${formatRoundedNumber(value)} ${unit}/s`,
   budget,
 });
 
-/** Measures how many events and states the simulator handles each second. Each figure is the median of several runs. */
+/** Measures how many events and states the simulator handles per second. Each figure is the median of several runs. */
 export async function* benchSimulator(bench: BenchContext): AsyncIterable<BenchResult> {
   const { effort } = bench;
   const link = { latency: [1, 5], loss: 0.01, duplication: 0.01 } as const;
-  const counter = toyConfig(4, {
+  const counterConfig = toyConfig(4, {
     requests: [[], ...Array.from({ length: 4 }, () => Array.from({ length: 100 }, () => 1))],
     comparesHistory: true,
   });
-  const raft = raftEntry.example();
-  const messages = systemOf(raftConfig({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
-  const faulty = systemOf(toyConfig(3, { budget: { ...noFaults, crashes: 1, drops: 1, fires: 3 } }));
-  const states = 100_000 * effort.scale;
-  const counterEvents = eventsASecond(counter, { link, thinkTime: [1, 5] }, effort);
-  yield rate('timed run of a counter with four clients, with history', counterEvents, 'events');
-  yield rate('timed run of Raft', eventsASecond(raft.config, raft.timed, effort), 'events', '≥ 500,000 events/s');
-  const searched = <State, Step>(what: string, system: System<State, Step>, limit: number, budget?: string) =>
-    rate(
+  const raftExample = raftEntry.example();
+  const raftSystem = systemOf(raftConfig({ servers: 3 }, { fires: 2 }, ['x']), ({ network }) => network.length <= 5);
+  const faultyCounterSystem = systemOf(toyConfig(3, { budget: { ...noFaults, crashes: 1, drops: 1, fires: 3 } }));
+  const stateLimit = 100_000 * effort.scale;
+  const counterEventsPerSecond = measureEventsPerSecond(counterConfig, { link, thinkTime: [1, 5] }, effort);
+  yield buildRateRow('timed run of a counter with four clients, with history', counterEventsPerSecond, 'events');
+  yield buildRateRow(
+    'timed run of Raft',
+    measureEventsPerSecond(raftExample.config, raftExample.timed, effort),
+    'events',
+    '≥ 500,000 events/s',
+  );
+  const measureSearch = <State, Step>(what: string, system: System<State, Step>, limit: number, budget?: string) =>
+    buildRateRow(
       `search, ${what}, up to ${formatRoundedNumber(limit)} states`,
-      edgesASecond(system, limit, effort),
+      measureEdgesPerSecond(system, limit, effort),
       'edges',
       budget,
     );
-  yield searched('Raft at message level', messages, states, '≥ 150,000 edges/s');
-  yield searched('counter with faults', faulty, states);
-  yield searched('two-phase commit with 7 managers', createTwoPhaseSpec(7), 3 * states);
-  yield twoPhaseOfEight(effort);
+  yield measureSearch('Raft at message level', raftSystem, stateLimit, '≥ 150,000 edges/s');
+  yield measureSearch('counter with faults', faultyCounterSystem, stateLimit);
+  yield measureSearch('two-phase commit with 7 managers', createTwoPhaseSpec(7), 3 * stateLimit);
+  yield measureTwoPhaseWithEightManagers(effort);
   yield* compareSimulators(bench);
 }
 
-const middle = ({ runs }: BenchEffort, measure: () => number): number => median(Array.from({ length: runs }, measure));
+const measureMedian = ({ runs }: BenchEffort, measure: () => number): number =>
+  median(Array.from({ length: runs }, measure));
 
-function msOf(run: () => void): number {
+function measureMs(run: () => void): number {
   const start = performance.now();
   run();
   return performance.now() - start;
 }
 
-/** If a run ends before it has had enough events, another run with the next seed follows. */
-function eventsASecond<P extends AnyProtocol>(
+/** If a run ends before it has produced enough events, it's followed by another run with the next seed. */
+function measureEventsPerSecond<P extends AnyProtocol>(
   config: RunConfig<P>,
   options: ScheduleOptions<P>,
-  patience: BenchEffort,
+  effort: BenchEffort,
 ): number {
-  const events = 200_000 * patience.scale;
+  const eventCount = 200_000 * effort.scale;
   const run = (): void => {
-    let left = events;
-    for (let seed = 1; left > 0; seed++) {
-      for (const _ of schedule(config, seed, options)) if (--left <= 0) break;
+    let remainingEvents = eventCount;
+    for (let seed = 1; remainingEvents > 0; seed++) {
+      for (const _ of schedule(config, seed, options)) if (--remainingEvents <= 0) break;
     }
   };
-  return Math.round(events / (middle(patience, () => msOf(run)) / 1_000));
+  return Math.round(eventCount / (measureMedian(effort, () => measureMs(run)) / 1_000));
 }
 
-function edgesASecond<State, Step>(system: System<State, Step>, limit: number, patience: BenchEffort): number {
+function measureEdgesPerSecond<State, Step>(system: System<State, Step>, limit: number, effort: BenchEffort): number {
   return Math.round(
-    middle(patience, () => {
+    measureMedian(effort, () => {
       const start = performance.now();
       const result = search(system, () => false, { limit });
       return result.kind === 'found' ? Number.NaN : result.edges / ((performance.now() - start) / 1_000);
@@ -80,10 +86,10 @@ function edgesASecond<State, Step>(system: System<State, Step>, limit: number, p
   );
 }
 
-function twoPhaseOfEight({ scale }: BenchEffort): BenchResult {
+function measureTwoPhaseWithEightManagers({ scale }: BenchEffort): BenchResult {
   const start = performance.now();
   const { states } = search(createTwoPhaseSpec(8), () => false, { limit: 2_000_000 * scale });
   const seconds = (performance.now() - start) / 1_000;
   const what = `search, two-phase commit with 8 managers: ${formatRoundedNumber(states)} states of 1,745,408`;
-  return rate(what, states / seconds, 'states');
+  return buildRateRow(what, states / seconds, 'states');
 }

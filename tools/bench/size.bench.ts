@@ -1,4 +1,4 @@
-/** Measures the pages of a learner of one year who syncs, in turns with those of a beginner. */
+/** Compares page loads for a learner who syncs and has studied for a year with those for a beginner. */
 import type { Page } from '@playwright/test';
 import { submitSyncAccess, syncStatusRegion } from '#tests/e2e/support/syncing.ts';
 import { waitForRememberedDays, waitForSnapshot, openApp } from '#tests/support/browser.ts';
@@ -12,31 +12,34 @@ import { throttleCpu } from './throttle.ts';
 import { buildComparisonRows, measureInTurns } from './turns.ts';
 import { createYearLearnerBackup } from './year-learner.ts';
 
-const BEGINNER = 'a small log';
-const pages = { today: 'Today', card: 'the first card', cards: 'Cards', concept: 'a concept’s page' };
-type Times = Record<keyof typeof pages | 'heapBytes', number>;
+const BEGINNER_NAME = 'a small log';
+const pageLabels = { today: 'Today', card: 'the first card', cards: 'Cards', concept: 'a concept’s page' };
+type PageMetrics = Record<keyof typeof pageLabels | 'heapBytes', number>;
 
 export async function* benchSize(bench: BenchContext): AsyncIterable<BenchResult> {
   const github = await startFakeGitHub();
   try {
     yield* measureInChromium(distFolder, async function* (browser, url) {
-      const year = {
+      const yearDevice = {
         name: 'a year',
         page: await openDeviceWithBackup(browser, url, await createYearLearnerBackup(bench)),
       };
-      const beginner = {
-        name: BEGINNER,
+      const beginnerDevice = {
+        name: BEGINNER_NAME,
         page: await openDeviceWithBackup(browser, url, await createReturningLearnerBackup(bench.root)),
       };
-      await submitSyncAccess(year.page, (await github.newStorage()).access);
-      await syncStatusRegion(year.page).filter({ hasText: 'Synced' }).waitFor();
-      for (const { page } of [year, beginner]) await weeklyCopyMade(page, url);
-      const all = await measureInTurns([year, beginner], bench.effort.loads, ({ page }) => timePages(page, url));
-      for (const [key, name] of Object.entries(pages) as [keyof Times, string][]) {
-        const goals = key === 'card' ? { [BEGINNER]: 1.2 } : {};
-        yield* buildComparisonRows(`after a year, with sync, 4× CPU: ${name}`, all, (times) => times[key], goals);
+      await submitSyncAccess(yearDevice.page, (await github.newStorage()).access);
+      await syncStatusRegion(yearDevice.page).filter({ hasText: 'Synced' }).waitFor();
+      for (const { page } of [yearDevice, beginnerDevice]) await finishBackgroundWork(page, url);
+      const series = await measureInTurns([yearDevice, beginnerDevice], bench.effort.loads, ({ page }) =>
+        timePages(page, url),
+      );
+      for (const [key, name] of Object.entries(pageLabels) as [keyof PageMetrics, string][]) {
+        const goals = key === 'card' ? { [BEGINNER_NAME]: 1.2 } : {};
+        yield* buildComparisonRows(`after a year, with sync, 4× CPU: ${name}`, series, (times) => times[key], goals);
       }
-      const megabytes = Math.max(...all.flatMap(({ results }) => results.map(({ heapBytes }) => heapBytes))) / 2 ** 20;
+      const megabytes =
+        Math.max(...series.flatMap(({ results }) => results.map(({ heapBytes }) => heapBytes))) / 2 ** 20;
       yield { what: 'the heap with Cards open', measured: `${Math.round(megabytes)} MB`, budget: '≤ 150 MB' };
     });
   } finally {
@@ -44,8 +47,11 @@ export async function* benchSize(bench: BenchContext): AsyncIterable<BenchResult
   }
 }
 
-/** Lets the app do what it does only once, so that this does not disturb the turns of the other devices. */
-async function weeklyCopyMade(page: Page, url: string): Promise<void> {
+/**
+ * Lets the app finish its one-off work, such as the weekly snapshot, so that it doesn't disturb the other device's
+ * turns.
+ */
+async function finishBackgroundWork(page: Page, url: string): Promise<void> {
   await openApp(page, url);
   await waitForRememberedDays(page);
   await timeDailyStart(page, url);
@@ -53,11 +59,11 @@ async function weeklyCopyMade(page: Page, url: string): Promise<void> {
   await page.goto('about:blank');
 }
 
-async function timePages(page: Page, url: string): Promise<Times> {
+async function timePages(page: Page, url: string): Promise<PageMetrics> {
   const timeUntil = async (path: string, selector: string) => {
     await page.goto(url + path, { waitUntil: 'commit' });
     return page.evaluate(
-      (wanted) => stopwatch.until(() => document.querySelector(wanted)).then(stopwatch.painted),
+      (targetSelector) => stopwatch.until(() => document.querySelector(targetSelector)).then(stopwatch.painted),
       selector,
     );
   };
@@ -66,7 +72,7 @@ async function timePages(page: Page, url: string): Promise<Times> {
   const concept = await timeUntil('concepts/uncertainty/', '#your-memory > *');
   const cards = await timeUntil('cards/?all', 'ul[aria-label=Cards]');
   await restoreSpeed();
-  // A long list shows its first rows before the rest is read, and the heap is measured with all of it.
+  // A long list shows its first rows before the rest have loaded, so wait for all of them before measuring the heap.
   await page.getByRole('button', { name: 'Select', exact: true }).waitFor();
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('HeapProfiler.collectGarbage');

@@ -1,49 +1,52 @@
-/** Times what happens in a page from inside it, so that the connection to the browser does not add to the times. */
+/** Takes timings from inside the page, so that they don't include the latency of the connection to the browser. */
 import type { BrowserContext, Page } from '@playwright/test';
 
 export interface Stopwatch {
-  /** The button whose text starts like this, unless it is off. */
+  /** Finds an enabled button whose text starts with `name`. */
   readonly usable: (name: string) => HTMLElement | undefined;
-  /** Resolves with the first truthy value of `read`, which is asked after every change of the page. */
+  /** Resolves with the first truthy result of `read`, which is called immediately and after every DOM change. */
   readonly until: <Value>(read: () => Value | undefined | null | false) => Promise<Value>;
-  /** Resolves with the time since the navigation began, once the next frame is painted. */
+  /** Waits until the next frame is painted, and resolves with the time in ms since the navigation started. */
   readonly painted: () => Promise<number>;
-  /** How long it takes from `act` until a frame shows its effect. */
+  /** Measures the time in ms from calling `act` until a frame shows its effect, which `hasWorked` detects. */
   readonly timed: (act: () => void, hasWorked: () => unknown) => Promise<number>;
-  /** Types a text into the search field and deletes it again, and times each key until its frame is painted. */
+  /**
+   * Types the text into the search field and deletes it again. Returns the time from each keystroke to the next paint.
+   */
   readonly timedKeys: (text: string) => Promise<readonly number[]>;
 }
 
 declare global {
-  /** Exists only in pages that were opened after `addStopwatch`. */
+  /** Only exists in pages that were opened after `addStopwatch` was called. */
   const stopwatch: Stopwatch;
 }
 
-export async function addStopwatch(pages: Page | BrowserContext): Promise<void> {
-  await pages.addInitScript(makeStopwatch);
+export async function addStopwatch(target: Page | BrowserContext): Promise<void> {
+  await target.addInitScript(installStopwatch);
 }
 
-/** Runs in the page, so it cannot use anything from outside itself. */
-function makeStopwatch(): void {
+/** Runs in the page, so it can't refer to anything outside itself. */
+function installStopwatch(): void {
   const usable: Stopwatch['usable'] = (name) =>
     [...document.querySelectorAll('button')].find(
       (button) => button.textContent?.trim().startsWith(name) && button.getAttribute('aria-disabled') !== 'true',
     );
   const until: Stopwatch['until'] = (read) =>
     new Promise((resolve) => {
-      const look = () => {
+      const check = () => {
         const value = read();
         if (!value) return;
         observer.disconnect();
         resolve(value);
       };
-      const observer = new MutationObserver(look);
+      const observer = new MutationObserver(check);
       observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
-      look();
+      check();
     });
   const painted: Stopwatch['painted'] = () =>
     new Promise((resolve) => {
       requestAnimationFrame(() => {
+        // A message posted from an animation frame callback is delivered just after that frame is painted.
         const { port1, port2 } = new MessageChannel();
         port1.addEventListener('message', () => resolve(performance.now()));
         port1.start();
@@ -51,7 +54,7 @@ function makeStopwatch(): void {
       });
     });
   const timed: Stopwatch['timed'] = async (act, hasWorked) => {
-    // What the last tap has left to do does not belong to this one.
+    // Let any work left over from the previous tap finish, so that it isn't counted here.
     await new Promise((resolve) => setTimeout(resolve, 150));
     const start = performance.now();
     act();
@@ -60,9 +63,9 @@ function makeStopwatch(): void {
   };
   const timedKeys: Stopwatch['timedKeys'] = async (text) => {
     const field = await until(() => document.querySelector<HTMLInputElement>('input[type=search]'));
-    const typed = Array.from(text, (_, index) => text.slice(0, index + 1));
+    const prefixes = Array.from(text, (_, index) => text.slice(0, index + 1));
     const times: number[] = [];
-    for (const value of [...typed, ...typed.toReversed().slice(1), '']) {
+    for (const value of [...prefixes, ...prefixes.toReversed().slice(1), '']) {
       const press = () => Object.assign(field, { value }).dispatchEvent(new Event('input', { bubbles: true }));
       times.push(await timed(press, () => true));
     }

@@ -19,29 +19,31 @@ import { parseBackupEvents, createYearLearnerBackup } from './year-learner.ts';
 const DAY_MS = 86_400_000;
 const REVIEWS_PER_DAY = 100;
 
-/** Measures sync in Chromium against the fake GitHub, whose base64 makes it the dearest kind of storage. */
+/**
+ * Measures sync in Chromium against the fake GitHub, whose base64 encoding makes it the most expensive kind of remote.
+ */
 export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult> {
-  const site = await buildBenchPage(bench.root, bench.folder, 'page');
+  const siteFolder = await buildBenchPage(bench.root, bench.folder, 'page');
   const history = parseBackupEvents(await createYearLearnerBackup(bench));
   const github = await startFakeGitHub();
   try {
-    const pairing = await storageWith(github, history);
+    const pairing = await createRepositoryWithHistory(github, history);
     yield* await measureBulkWrite(
       bench,
-      site,
+      siteFolder,
       `a new device joins ${formatRoundedNumber(history.length)} events`,
       async (page, url) => {
         await page.goto(url);
         return measureCpuMs(page, async () => {
-          const received = await callIn(page)('runSync', 'quorum', pairing);
+          const received = await createPageCaller(page)('runSync', 'quorum', pairing);
           assert(received === history.length, 'a new device receives the whole log');
         });
       },
     );
-    yield* measureInChromium(site, async function* (browser, url) {
+    yield* measureInChromium(siteFolder, async function* (browser, url) {
       const page = await browser.newPage();
       await page.goto(url);
-      const grades = history.filter(({ kind }) => kind === 'cardGraded').map(bodyOf);
+      const grades = history.filter(({ kind }) => kind === 'cardGraded').map(toEventBody);
       yield* measureDays(page, github, pairing, grades, bench.effort.scale === 1 ? 6 : 1);
     });
   } finally {
@@ -49,15 +51,16 @@ export async function* benchSync(bench: BenchContext): AsyncIterable<BenchResult
   }
 }
 
-const callIn =
+/** Returns a helper for calling the functions that `page/page.ts` exposes in the page. */
+const createPageCaller =
   (page: Page) =>
-  <Name extends keyof PageBenches>(name: Name, ...given: Parameters<PageBenches[Name]>) =>
-    page.evaluate(([called, values]) => Reflect.get(globalThis, 'benches')[called](...values), [
+  <Name extends keyof PageBenches>(name: Name, ...args: Parameters<PageBenches[Name]>) =>
+    page.evaluate(([functionName, functionArgs]) => Reflect.get(globalThis, 'benches')[functionName](...functionArgs), [
       name,
-      given as unknown[],
+      args as unknown[],
     ] as const) as ReturnType<PageBenches[Name]>;
 
-/** Within six days, a device's open file fills up once, so the dearest day is among them. */
+/** A device's current sync file fills up once in any six days, so measuring six days covers the most expensive day. */
 async function* measureDays(
   page: Page,
   github: FakeGitHub,
@@ -65,72 +68,79 @@ async function* measureDays(
   grades: readonly EventBody[],
   days: number,
 ): AsyncIterable<BenchResult> {
-  const call = callIn(page);
-  const trafficOf = async (device: string) => {
+  const callInPage = createPageCaller(page);
+  const measureSyncTraffic = async (device: string) => {
     github.requests.length = 0;
-    await call('runSync', device, pairing);
+    await callInPage('runSync', device, pairing);
     return { requests: [...github.requests], bytes: github.requests.reduce((sum, { bytes }) => sum + bytes, 0) };
   };
 
-  await trafficOf('phone');
-  const { requests } = await trafficOf('phone');
+  await measureSyncTraffic('phone');
+  const { requests } = await measureSyncTraffic('phone');
   yield {
     what: 'requests when nothing is new, with CORS checks',
     measured: formatRoundedNumber(requests.length),
     budget: '≤ 2',
   };
 
-  const end = Date.now();
-  const gradesOf = (day: number) => grades.slice(day * REVIEWS_PER_DAY, (day + 1) * REVIEWS_PER_DAY);
+  const historyEndMs = Date.now();
+  const getGradesForDay = (day: number) => grades.slice(day * REVIEWS_PER_DAY, (day + 1) * REVIEWS_PER_DAY);
   const grade = grades[0] as EventBody;
-  const duringFirst = await call('gradeDuringSync', 'laptop', pairing, grade, end);
-  const sent: number[] = [];
-  const received: number[] = [];
+  const timesDuringFirstSync = await callInPage('gradeDuringSync', 'laptop', pairing, grade, historyEndMs);
+  const sentBytes: number[] = [];
+  const receivedBytes: number[] = [];
   for (let day = 1; day <= days; day++) {
-    await call('study', 'phone', gradesOf(day), end + day * DAY_MS);
-    sent.push((await trafficOf('phone')).bytes);
-    received.push((await trafficOf('laptop')).bytes);
+    await callInPage('study', 'phone', getGradesForDay(day), historyEndMs + day * DAY_MS);
+    sentBytes.push((await measureSyncTraffic('phone')).bytes);
+    receivedBytes.push((await measureSyncTraffic('laptop')).bytes);
   }
   yield {
     what: `bodies sent and read for a day of ${REVIEWS_PER_DAY} reviews, at most`,
-    measured: formatKilobytes(Math.max(...sent)),
+    measured: formatKilobytes(Math.max(...sentBytes)),
     budget: '≤ 100 KB',
   };
-  yield { what: '  on the other device', measured: formatKilobytes(Math.max(...received)), budget: '≤ 100 KB' };
+  yield { what: '  on the other device', measured: formatKilobytes(Math.max(...receivedBytes)), budget: '≤ 100 KB' };
 
-  await call('study', 'phone', gradesOf(0), end + (days + 1) * DAY_MS);
-  await trafficOf('phone');
-  const duringDay = await call('gradeDuringSync', 'laptop', pairing, grade, end + (days + 2) * DAY_MS);
-  const spread = (times: readonly number[]) => `${formatBenchMs(median(times))} · ${formatBenchMs(Math.max(...times))}`;
+  await callInPage('study', 'phone', getGradesForDay(0), historyEndMs + (days + 1) * DAY_MS);
+  await measureSyncTraffic('phone');
+  const timesDuringDailySync = await callInPage(
+    'gradeDuringSync',
+    'laptop',
+    pairing,
+    grade,
+    historyEndMs + (days + 2) * DAY_MS,
+  );
+  const formatMedianAndMax = (times: readonly number[]) =>
+    `${formatBenchMs(median(times))} · ${formatBenchMs(Math.max(...times))}`;
   yield {
     what: 'a grade while a day comes in, median · slowest',
-    measured: spread(duringDay),
+    measured: formatMedianAndMax(timesDuringDailySync),
     budget: '≤ 150 ms',
   };
   yield {
     what: '  while the whole log comes to a device that has cards',
-    measured: spread(duringFirst),
+    measured: formatMedianAndMax(timesDuringFirstSync),
     budget: '≤ 150 ms',
   };
 }
 
-function bodyOf(event: LogEvent): EventBody {
-  const head = ['id', 'device', 'seq', 'at', 'offset', 'tick'];
-  return Object.fromEntries(Object.entries(event).filter(([name]) => !head.includes(name))) as EventBody;
+function toEventBody(event: LogEvent): EventBody {
+  const headFields = ['id', 'device', 'seq', 'at', 'offset', 'tick'];
+  return Object.fromEntries(Object.entries(event).filter(([name]) => !headFields.includes(name))) as EventBody;
 }
 
-/** A repository as daily use leaves it, with many small files. */
-async function storageWith(github: FakeGitHub, history: readonly LogEvent[]): Promise<Pairing> {
+/** Creates a repository that holds these events in many small files, as daily use would leave it. */
+async function createRepositoryWithHistory(github: FakeGitHub, history: readonly LogEvent[]): Promise<Pairing> {
   const pairing = { access: (await github.newStorage()).access, key: generateSyncKey() };
   const key = await importSyncKey(pairing.key);
   const device = newToken();
   const files = [...github.repositories.values()].at(-1);
-  const texts = [''];
+  const fileTexts = [''];
   for (const event of history) {
-    if ((texts.at(-1)?.length ?? 0) >= MAX_APPENDABLE_FILE_CHARACTERS) texts.push('');
-    texts[texts.length - 1] += `${JSON.stringify(event)}\n`;
+    if ((fileTexts.at(-1)?.length ?? 0) >= MAX_APPENDABLE_FILE_CHARACTERS) fileTexts.push('');
+    fileTexts[fileTexts.length - 1] += `${JSON.stringify(event)}\n`;
   }
-  for (const [index, text] of texts.entries()) {
+  for (const [index, text] of fileTexts.entries()) {
     const name = formatSyncFileName({ keyId: key.id, device, number: index + 1 });
     files?.set(`quorum/${name}`, Buffer.from(await seal(key, name, text)));
   }

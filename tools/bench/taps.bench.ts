@@ -1,4 +1,4 @@
-/** Measures the taps and keys of a lesson, a check and the search, with a slowed-down processor. */
+/** Measures the response to taps and keystrokes in a lesson, a check and the search, with the CPU throttled. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
@@ -13,9 +13,9 @@ import { addStopwatch } from './stopwatch.ts';
 import { buildTapComparisonRows, measureInTurns, buildTapRow } from './turns.ts';
 import { prepareBenchSites, THIS_VERSION_NAME } from './versions.ts';
 
-/** Steps differ in their cost, so we take sections that begin with the same steps as in the last release. */
+/** Some steps are slower than others, so we use sections that start with the same steps as in the last release. */
 const sections = ['5.2/what-counts-as-committed', '5.1/why-the-last-tenth-is-slowest'];
-const STEPS_OF_SECTION = 4;
+const STEPS_PER_SECTION = 4;
 
 export async function* benchTaps(bench: BenchContext): AsyncIterable<BenchResult> {
   const { scale } = bench.effort;
@@ -34,40 +34,41 @@ export async function* benchTaps(bench: BenchContext): AsyncIterable<BenchResult
       scale < 1 ? 'le' : 'leader election timeout',
     );
     yield buildTapRow('a key in the search', times, 50);
-    yield buildTapRow('from the last key to the search results', await page.evaluate(timeResults));
+    yield buildTapRow('from the last key to the search results', await page.evaluate(timeSearchResults));
   });
 }
 
 /** Runs in the page. Each query is the title of its first result. */
-async function timeResults(): Promise<readonly number[]> {
+async function timeSearchResults(): Promise<readonly number[]> {
   const field = await stopwatch.until(() => document.querySelector<HTMLInputElement>('input[type=search]'));
   const times: number[] = [];
   for (const value of ['raft', 'leader election', 'latency', 'consensus', 'partial failure']) {
-    const type = (): boolean => Object.assign(field, { value }).dispatchEvent(new Event('input', { bubbles: true }));
+    const typeQuery = (): boolean =>
+      Object.assign(field, { value }).dispatchEvent(new Event('input', { bubbles: true }));
     times.push(
-      await stopwatch.timed(type, () => document.querySelector('main ol a')?.textContent.toLowerCase() === value),
+      await stopwatch.timed(typeQuery, () => document.querySelector('main ol a')?.textContent.toLowerCase() === value),
     );
   }
   return times;
 }
 
 async function* compareVersions(bench: BenchContext, browser: Browser): AsyncIterable<BenchResult> {
-  // An early release lacks these sections or has them as texts, so it gets no ratio.
-  const sites = prepareBenchSites(bench).filter(({ root }) => sections.every((section) => isInSteps(root, section)));
+  // Early releases lack these sections or have them as prose, so they're left out of the comparison.
+  const sites = prepareBenchSites(bench).filter(({ root }) => sections.every((section) => isStepLesson(root, section)));
   if (sites[0]?.name !== THIS_VERSION_NAME) throw new Error(`The bench needs ${sections.join(' and ')} in steps.`);
   const { loads } = bench.effort;
-  const steps = await measureInTurns(sites, loads, ({ root }) =>
+  const stepSeries = await measureInTurns(sites, loads, ({ root }) =>
     withServedFolder(root, (url) => timeSteps(browser, url)),
   );
-  yield* buildTapComparisonRows('a step of a lesson', steps, (times) => times);
-  const answers = await measureInTurns(sites, loads, (site) =>
+  yield* buildTapComparisonRows('a step of a lesson', stepSeries, (times) => times);
+  const answerSeries = await measureInTurns(sites, loads, (site) =>
     withServedFolder(site.root, (url) => timeAnswers(browser, url, buildSharedBank(site, sites))),
   );
-  yield* buildTapComparisonRows('an answer in a check', answers, (times) => times);
+  yield* buildTapComparisonRows('an answer in a check', answerSeries, (times) => times);
 }
 
-function isInSteps(site: string, section: string): boolean {
-  const file = join(site, 'learn', section, 'index.html');
+function isStepLesson(siteFolder: string, section: string): boolean {
+  const file = join(siteFolder, 'learn', section, 'index.html');
   return existsSync(file) && readFileSync(file, 'utf8').includes('data-step=');
 }
 
@@ -79,19 +80,22 @@ async function timeSteps(browser: Browser, url: string): Promise<readonly number
   const times: number[] = [];
   for (const section of sections) {
     await openApp(page, `${url}learn/${section}/`);
-    times.push(...(await page.evaluate(goOnInPage, STEPS_OF_SECTION)));
+    times.push(...(await page.evaluate(timeStepsInPage, STEPS_PER_SECTION)));
   }
   await page.close();
   return times;
 }
 
-/** Goes on by the key for Next, which saves the place like the button, but needs no answers to the questions. */
-async function goOnInPage(count: number): Promise<readonly number[]> {
-  // The learner reads the first step before they go on.
+/**
+ * Advances with the keyboard shortcut for Next. Like the button, it saves the learner's position, but it doesn't need
+ * the questions to be answered.
+ */
+async function timeStepsInPage(count: number): Promise<readonly number[]> {
+  // Give the learner time to read the first step.
   await new Promise((resolve) => setTimeout(resolve, 1000));
   const press = () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
   const times: number[] = [];
-  // At an open question, the first press only shows the answer.
+  // On an unanswered question, the first press only reveals the answer.
   for (let presses = 0; presses < 2 * count && times.length < count; presses++) {
     const step = document.querySelector('[data-step]');
     const time = await stopwatch.timed(press, () => true);

@@ -6,8 +6,8 @@ export const CPU_SLOWDOWN_FACTOR = 4;
 export const phonePageOptions = { viewport: { width: 360, height: 740 } } as const;
 
 /**
- * Slows the page's main thread down, until the page is closed or the returned function is called. This keeps a core
- * busy even while the page does nothing, so only one page at a time may be slowed down.
+ * Throttles the page's main thread until the page is closed or the returned function is called. Throttling keeps a core
+ * busy even while the page is idle, so only throttle one page at a time.
  */
 export async function throttleCpu(page: Page): Promise<() => Promise<unknown>> {
   const devTools = await page.context().newCDPSession(page);
@@ -15,7 +15,7 @@ export async function throttleCpu(page: Page): Promise<() => Promise<unknown>> {
   return () => devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
 }
 
-/** Gives the page a slow 4G network: 150 ms for every request, and 1.6 Mbit/s for all downloads together. */
+/** Gives the page a slow 4G network: 150 ms of latency per request, and 1.6 Mbit/s shared by all downloads. */
 export async function throttleNetwork(page: Page): Promise<void> {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Network.enable');

@@ -1,11 +1,11 @@
-/** The versions that the bench takes turns with. */
+/** Prepares the versions of the app that the benchmarks compare. */
 import { join } from 'node:path';
 import { resolveCommit, LAST_RELEASE, ensureCommitSite, ensureCommitSources } from '#tests/support/other-commits.ts';
 import type { BenchContext } from './bench-run.ts';
 
 export interface BenchVersion {
   readonly name: string;
-  /** The folder with its sources. */
+  /** The folder with the version's source files. */
   readonly root: string;
 }
 
@@ -13,30 +13,30 @@ export interface BenchVersion {
 export const THIS_VERSION_NAME = 'this version';
 
 /**
- * This version, and then the commits that were asked for. If none were, a part uses the commit that its goals name,
- * provided that the history has it.
+ * Returns this version, followed by the commits given with `--against`. If `against` is undefined, it uses
+ * `defaultCommit` instead, provided that commit is in the git history.
  */
-export function prepareBenchVersions({ root, against }: BenchContext, usual: string): readonly BenchVersion[] {
-  const isUsualMissing = against === undefined && resolveCommit(usual) === undefined;
-  if (isUsualMissing) console.log(`  The history does not have ${usual}, so there are no ratios.`);
-  const commits = against ?? (isUsualMissing ? [] : [usual]);
+export function prepareBenchVersions({ root, against }: BenchContext, defaultCommit: string): readonly BenchVersion[] {
+  const isDefaultMissing = against === undefined && resolveCommit(defaultCommit) === undefined;
+  if (isDefaultMissing) console.log(`  The history does not have ${defaultCommit}, so there are no ratios.`);
+  const commits = against ?? (isDefaultMissing ? [] : [defaultCommit]);
   return [{ name: THIS_VERSION_NAME, root }, ...commits.map((name) => ({ name, root: ensureCommitSources(name) }))];
 }
 
 export interface BenchSite {
   readonly name: string;
-  /** The folder with the build. */
+  /** The folder with the built site. */
   readonly root: string;
 }
 
 /**
- * The builds that are compared. This version takes part twice, because the ratio to its copy shows how much of
- * any other ratio is chance. A single turn could not show that.
+ * Returns the builds to compare. This version is included twice, because its ratio to its own copy shows how much of
+ * any other ratio is noise. The copy is left out if there's only one turn, which couldn't show that.
  */
-export function prepareBenchSites(bench: BenchContext, usual: string = LAST_RELEASE): readonly BenchSite[] {
+export function prepareBenchSites(bench: BenchContext, defaultCommit: string = LAST_RELEASE): readonly BenchSite[] {
   const root = join(bench.root, 'dist');
   const copies = bench.effort.loads > 1 ? [{ name: 'its unchanged copy', root }] : [];
-  const [, ...commits] = prepareBenchVersions(bench, usual);
+  const [, ...commits] = prepareBenchVersions(bench, defaultCommit);
   return [
     { name: THIS_VERSION_NAME, root },
     ...copies,

@@ -1,4 +1,7 @@
-/** The learner by whom the bench judges size, with about 8,000 events and 1,000 own cards after a year of study. */
+/**
+ * The learner that the benchmarks use to test at scale, with about 8,000 events and 1,000 own cards after a year of
+ * study.
+ */
 import { createRandom } from '#base/random.ts';
 import { loadContentFromDisk } from '#build/content-from-disk.ts';
 import type { DeckCard } from '#content/compiled.ts';
@@ -14,8 +17,11 @@ import type { BenchContext } from './bench-run.ts';
 import { createReturningLearnerBackup } from './returning-learner.ts';
 
 export const OWN_CARD_COUNT = 1000;
-/** This share of the own cards has been graded once, because Today reads the schedule of every started card. */
-const STARTED_SHARE = 0.05;
+/**
+ * The fraction of own cards that have been graded once. It matters because Today reads the schedule of every started
+ * card.
+ */
+const STARTED_FRACTION = 0.05;
 const REVIEWS_PER_DAY = 22;
 
 /** Resolves with the learner's backup. */
@@ -27,39 +33,42 @@ export async function createYearLearnerBackup({ root, effort: { scale } }: Bench
   );
 }
 
-/** Adds reviews that go round the deck. The cards of the last day were forgotten, so they are due. */
-function withReviews(backup: string, days: number, cards: readonly DeckCard[]): string {
-  const random = createRandom(days);
-  const gradesOf = (day: number) =>
+/** Adds reviews that cycle through the deck. The last day's cards were forgotten, so they're due. */
+function withReviews(backup: string, dayCount: number, cards: readonly DeckCard[]): string {
+  const random = createRandom(dayCount);
+  const buildGradesForDay = (day: number) =>
     Array.from({ length: REVIEWS_PER_DAY }, (_, index) => {
       const card = cards[(day * REVIEWS_PER_DAY + index) % cards.length] as DeckCard;
-      return graded(card.id, getMajorRevision(card), day === days - 1 || random() < 0.1 ? 'again' : 'good');
+      return buildGradeBody(card.id, getMajorRevision(card), day === dayCount - 1 || random() < 0.1 ? 'again' : 'good');
     });
-  return withDays(
+  return withDeviceEvents(
     backup,
     'tablet',
-    Array.from({ length: days }, (_, day) => gradesOf(day)),
+    Array.from({ length: dayCount }, (_, day) => buildGradesForDay(day)),
   );
 }
 
-/** Adds an import of `count` cards, each of about 200 characters, to a backup. */
+/** Adds an import of `count` cards to a backup. Each card has about 200 characters. */
 function withOwnCards(backup: string, count: number): string {
   const random = createRandom(count);
-  const words = (length: number) => Array.from({ length }, () => Math.floor(36 ** 5 * random()).toString(36)).join(' ');
+  const generateWords = (length: number) =>
+    Array.from({ length }, () => Math.floor(36 ** 5 * random()).toString(36)).join(' ');
   const edits = Array.from({ length: count }, (_, index) => ({
     key: index.toString(36).padStart(11, 'k'),
     texts: {
-      prompt: `Question ${index}: ${words(12)}?`,
-      answer: words(20),
+      prompt: `Question ${index}: ${generateWords(12)}?`,
+      answer: generateWords(20),
       tags: `topic${index % 50}`,
       import: 'deck.csv',
     },
   }));
-  const grades = edits.slice(0, count * STARTED_SHARE).map(({ key }) => graded(ownCardId(key, 'front'), 1, 'easy'));
-  return withDays(backup, 'laptop', [[...buildTextsWrittenEvents('ownCard', edits, 'import'), ...grades]]);
+  const grades = edits
+    .slice(0, count * STARTED_FRACTION)
+    .map(({ key }) => buildGradeBody(ownCardId(key, 'front'), 1, 'easy'));
+  return withDeviceEvents(backup, 'laptop', [[...buildTextsWrittenEvents('ownCard', edits, 'import'), ...grades]]);
 }
 
-const graded = (card: string, major: number, grade: Grade): EventBody => ({
+const buildGradeBody = (card: string, major: number, grade: Grade): EventBody => ({
   kind: 'cardGraded',
   card,
   major,
@@ -71,21 +80,24 @@ const graded = (card: string, major: number, grade: Grade): EventBody => ({
   retention: 0.9,
 });
 
-/** Adds what another device has done on some days, of which the last was the day before yesterday. */
-function withDays(backup: string, device: string, days: readonly (readonly EventBody[])[]): string {
-  let end = { device, nextSeq: 1, nextTick: 0 };
-  const added = days.flatMap((bodies, day) => {
-    const written = stampEvents(
-      end,
+/**
+ * Adds another device's events to a backup, with one list of event bodies per day. The last day is the day before
+ * yesterday.
+ */
+function withDeviceEvents(backup: string, device: string, bodiesByDay: readonly (readonly EventBody[])[]): string {
+  let logEnd = { device, nextSeq: 1, nextTick: 0 };
+  const newEvents = bodiesByDay.flatMap((bodies, day) => {
+    const result = stampEvents(
+      logEnd,
       [],
       bodies,
-      { at: Date.now() - (days.length + 1 - day) * DAY_MS, offset: 0 },
+      { at: Date.now() - (bodiesByDay.length + 1 - day) * DAY_MS, offset: 0 },
       'bench',
     );
-    end = written.end;
-    return written.events;
+    logEnd = result.end;
+    return result.events;
   });
-  return serialiseBackup([...parseBackupEvents(backup), ...added], device, Date.now());
+  return serialiseBackup([...parseBackupEvents(backup), ...newEvents], device, Date.now());
 }
 
 export function parseBackupEvents(backup: string): readonly LogEvent[] {

@@ -2,23 +2,25 @@ import { folderRules, getFolderPath, pureFolders } from './import-rules.ts';
 
 export const ARCHITECTURE_DOC_PATH = 'docs/architecture.md';
 
-/** The text of the architecture with the current rules in its table. Its layout is up to the formatter. */
-export const updateFolderTable = (architecture: string): string =>
-  architecture.replace(
+/**
+ * Returns the architecture doc's text with the current rules in its folder table. The formatter aligns the table later.
+ */
+export const updateFolderTable = (docText: string): string =>
+  docText.replace(
     /(<!-- import rules -->\n).*(\n<!-- end of import rules -->)/s,
-    (_old, start: string, end: string) => start + folderTable() + end,
+    (_match, startMarker: string, endMarker: string) => startMarker + buildFolderTable() + endMarker,
   );
 
-function folderTable(): string {
+function buildFolderTable(): string {
   const rows = Object.entries(folderRules).map(
     ([folder, { owns, imports, importsTypes }]) =>
-      `| \`${getFolderPath(folder)}\` | ${owns} | ${inWords(imports)}${importsTypes ? `; types of ${inWords(importsTypes)}` : ''} |`,
+      `| \`${getFolderPath(folder)}\` | ${owns} | ${formatFolderList(imports)}${importsTypes ? `; types of ${formatFolderList(importsTypes)}` : ''} |`,
   );
   return ['', '| Folder | Owns | May import |', '| --- | --- | --- |', ...rows, ''].join('\n');
 }
 
-/** Lists folders, with the pure ones as a group if all of them are there. */
-function inWords(names: readonly string[]): string {
+/** Lists folders by name. If the list includes all the pure folders, they're shortened to "the pure folders". */
+function formatFolderList(names: readonly string[]): string {
   if (names.length === 0) return 'no other folder';
   if (!pureFolders.every((folder) => names.includes(folder))) return names.join(', ');
   return [...names.filter((folder) => !pureFolders.includes(folder)), 'the pure folders'].join(', ');

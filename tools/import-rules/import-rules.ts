@@ -1,14 +1,14 @@
 /**
- * Which folder may import which, and which packages. This is the only place where these rules are written.
+ * Defines which folders and packages each folder may import. This is the single source of truth for these rules.
  * `tests/architecture/imports.test.ts` checks them, and `npm run rules` copies them into docs/architecture.md.
  */
 
-interface Folder {
-  /** What the folder is responsible for, as docs/architecture.md says it. */
+interface FolderRule {
+  /** The folder's responsibility, as shown in docs/architecture.md. */
   readonly owns: string;
   /** The other folders whose code it may import. */
   readonly imports: readonly string[];
-  /** The folders of which it may import types, but no code. */
+  /** The folders that it may import types from, but not code. */
   readonly importsTypes?: readonly string[];
 }
 
@@ -25,20 +25,26 @@ export const layers = {
   view: ['ui', 'figures', 'features', 'screens', 'app'],
 } as const;
 
-/** They compile without DOM types and may use neither a clock nor chance, so the same input gives the same result. */
+/**
+ * These layers compile without DOM types and may not use a clock or randomness, so the same input always gives the same
+ * result.
+ */
 export const pureLayers = ['base', 'content', 'simulation', 'study'] as const;
 
 export const pureFolders: readonly string[] = pureLayers.flatMap((layer) => layers[layer]);
 
-/** Where a folder lies, for example `src/view/ui`. */
+/** Returns a folder's path, such as `src/view/ui` for `ui`. */
 export function getFolderPath(folder: string): string {
-  const [layer] = Object.entries<readonly string[]>(layers).find(([, inside]) => inside.includes(folder)) ?? [];
+  const [layer] = Object.entries<readonly string[]>(layers).find(([, folders]) => folders.includes(folder)) ?? [];
   if (layer === undefined) return folder;
   return layer === folder ? `src/${folder}` : `src/${layer}/${folder}`;
 }
 
-/** The folders of `src`, and `authoring`. No other folder may import `authoring`, `build`, `tests` or `tools`. */
-export const folderRules: Readonly<Record<string, Folder>> = {
+/**
+ * The rules for the folders of `src`, and for `authoring`. No other folder may import `authoring`, `build`, `tests` or
+ * `tools`.
+ */
+export const folderRules: Readonly<Record<string, FolderRule>> = {
   base: {
     owns: 'result types, assertions and seeded random numbers',
     imports: [],
@@ -150,24 +156,30 @@ export const folderRules: Readonly<Record<string, Folder>> = {
   },
 };
 
-interface OptionalPart {
-  /** How the paths of its files begin. */
+interface OptionalFeature {
+  /** The path prefixes of the feature's files. */
   readonly paths: readonly string[];
-  /** The one file of it that the rest of `src` may import. */
+  /** The only one of its files that the rest of `src` may import. */
   readonly entry: string;
 }
 
-/** The routes may also load the screens of a part. */
+/** The routes file may also import an optional feature's screens. */
 export const ROUTES_PATH = 'src/view/app/routes.ts';
 
-/** These lie among the files of a part, but belong to the core: the fields of a stored review, and an encoding. */
+/**
+ * These files are in an optional feature's folder but belong to the core: the fields of a stored design review, and
+ * base64 encoding.
+ */
 export const coreFiles: readonly string[] = [
   'src/device/services/design-review/review-fields.ts',
   'src/device/sync/base64.ts',
 ];
 
-/** What a newcomer may skip. Another part is outside like the rest of `src`, but `authoring` may import any file. */
-export const optionalFeatureRules: Readonly<Record<string, OptionalPart>> = {
+/**
+ * The optional features, which a newcomer can skip. The rest of `src`, including the other optional features, must go
+ * through a feature's `entry`, but `authoring` may import any file.
+ */
+export const optionalFeatureRules: Readonly<Record<string, OptionalFeature>> = {
   'the design tool': {
     paths: [
       'src/simulation/design/',
@@ -211,15 +223,15 @@ export const optionalFeatureRules: Readonly<Record<string, OptionalPart>> = {
   },
 };
 
-const drawing = ['ui', 'services', 'figures', 'features', 'screens', 'app'];
+const preactFolders = ['ui', 'services', 'figures', 'features', 'screens', 'app'];
 
 /**
  * The folders that may import each package. The build bundles these packages, so `package.json` lists them under
  * `devDependencies`, unless the `quorum` command imports them too.
  */
 export const packageRules: Readonly<Record<string, readonly string[]>> = {
-  preact: drawing,
-  '@preact/signals': drawing,
+  preact: preactFolders,
+  '@preact/signals': preactFolders,
   'preact-render-to-string': ['app'],
   'core-js': ['fallbacks'],
   fflate: ['fallbacks'],

@@ -1,10 +1,10 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Writes a page that shows all pictures in a folder. */
+/** Writes an `index.html` that shows all the screenshots in a folder. */
 export function writeAlbumPage(folder: string): void {
-  const pictures = readdirSync(folder).filter((name) => name.endsWith('.png'));
-  const figures = pictures.map(
+  const imageNames = readdirSync(folder).filter((name) => name.endsWith('.png'));
+  const figures = imageNames.map(
     (name) =>
       `<figure><figcaption>${name}</figcaption><a href="${name}"><img src="${name}" loading="lazy" alt=""></a></figure>`,
   );

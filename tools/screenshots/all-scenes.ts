@@ -24,8 +24,8 @@ export const allScenes: readonly ScreenshotScene[] = [
   ...syncScenes,
 ];
 
-/** Names that a release had, each with the scene that comes nearest today. */
-const formerNames: ReadonlyMap<string, string> = new Map([
+/** Maps each scene name from an earlier release to the closest current scene. */
+const legacyNames: ReadonlyMap<string, string> = new Map([
   ['step-predict', 'reader-figure'],
   ['design-advice', 'design-alternative'],
   ['design-unseen-losses', 'design-answers'],
@@ -50,14 +50,17 @@ const formerNames: ReadonlyMap<string, string> = new Map([
   ['design-steps', 'design-alternative'],
 ]);
 
-/** The scenes whose names begin with one of the words, or all without a word. Fails with the words that name none. */
-export function selectScenes(words: readonly string[]): Result<readonly ScreenshotScene[], readonly string[]> {
-  const unknown = words.filter((word) => namedBy(word).length === 0);
-  if (unknown.length > 0) return failed(unknown);
-  return ok(words.length === 0 ? allScenes : [...new Set(words.flatMap(namedBy))]);
+/**
+ * Returns the scenes whose names start with one of the prefixes, or all scenes if there are no prefixes. A legacy name
+ * selects its successor. Fails with the prefixes that match nothing.
+ */
+export function selectScenes(prefixes: readonly string[]): Result<readonly ScreenshotScene[], readonly string[]> {
+  const unmatchedPrefixes = prefixes.filter((prefix) => findScenesByPrefix(prefix).length === 0);
+  if (unmatchedPrefixes.length > 0) return failed(unmatchedPrefixes);
+  return ok(prefixes.length === 0 ? allScenes : [...new Set(prefixes.flatMap(findScenesByPrefix))]);
 }
 
-function namedBy(word: string): readonly ScreenshotScene[] {
-  const successor = allScenes.find(({ name }) => name === formerNames.get(word));
-  return successor ? [{ ...successor, name: word }] : allScenes.filter(({ name }) => name.startsWith(word));
+function findScenesByPrefix(prefix: string): readonly ScreenshotScene[] {
+  const successor = allScenes.find(({ name }) => name === legacyNames.get(prefix));
+  return successor ? [{ ...successor, name: prefix }] : allScenes.filter(({ name }) => name.startsWith(prefix));
 }

@@ -6,46 +6,47 @@ import { waitForAppStart, waitForSnapshot } from '#tests/support/browser.ts';
 import { refuseSharing } from '#tests/e2e/support/sharing.ts';
 import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 
-async function openCopies(page: Page): Promise<void> {
+async function openSnapshotList(page: Page): Promise<void> {
   await waitForSnapshot(page);
   await page.reload();
   await waitForAppStart(page);
   await page.getByText('Earlier copies on this device').click();
 }
 
-/** Deletes the database, like a browser that clears the data of a site, but keeps the copies of the log. */
-async function emptyStorage(page: Page): Promise<void> {
+/** Deletes the database, as a browser does when it clears a site's data, but keeps the snapshots of the log. */
+async function deleteDatabase(page: Page): Promise<void> {
   await waitForSnapshot(page);
   await page.evaluate(() => void indexedDB.deleteDatabase('quorum'));
 }
 
-/**
- * Chooses a backup that consists only of its header, because the app reads nothing else before it asks its question.
- */
-async function chooseFile(page: Page): Promise<void> {
+/** Chooses a backup that only has a header, because that's all the app reads before it asks for confirmation. */
+async function chooseHeaderOnlyBackup(page: Page): Promise<void> {
   const header = { format: 'quorum-backup', version: 1, exportedAt: '2026-03-17T20:04:00.000Z', events: 312 };
   const file = { name: 'quorum.txt', mimeType: 'text/plain', buffer: Buffer.from(JSON.stringify(header)) };
   await page.locator('input[type=file]').setInputFiles(file);
 }
 
-async function chooseOtherCourse(page: Page): Promise<void> {
+async function chooseOtherCourseBackup(page: Page): Promise<void> {
   const head = { id: 'moon-1-n', device: 'moon', seq: 1, at: 1e12, offset: 0, tick: 1e12 };
-  const read = { ...head, kind: 'sectionRead', section: 'changing-shape', module: '1.1' };
-  const buffer = Buffer.from(serialiseBackup([read], 'moon', Date.UTC(2026, 2, 17, 20), 'moon: The Moon'));
+  const sectionReadEvent = { ...head, kind: 'sectionRead', section: 'changing-shape', module: '1.1' };
+  const buffer = Buffer.from(serialiseBackup([sectionReadEvent], 'moon', Date.UTC(2026, 2, 17, 20), 'moon: The Moon'));
   await page.locator('input[type=file]').setInputFiles({ name: 'moon.jsonl', mimeType: 'text/plain', buffer });
 }
 
-/** Leaves the device with nothing but the progress of another course, and then does what is `next`. */
-const afterOtherCourse =
-  (next: (page: Page) => Promise<void>) =>
+/**
+ * Returns an action that restores another course's backup, so that it's the only progress on the device, and then runs
+ * `nextAction`.
+ */
+const afterRestoringOtherCourse =
+  (nextAction: (page: Page) => Promise<void>) =>
   async (page: Page): Promise<void> => {
-    await chooseOtherCourse(page);
+    await chooseOtherCourseBackup(page);
     await clickButton(page, 'Restore anyway');
     await page.locator('main').getByText('Progress restored').waitFor();
-    await next(page);
+    await nextAction(page);
   };
 
-/** Two devices have answered the same question of a design review. */
+/** Writes conflicting answers from two devices to the same design review question. */
 async function writeTwoVersions(learner: ScriptedLearner): Promise<void> {
   const answers = { phone: 'We retry three times.', laptop: 'We retry with the same idempotency key.' };
   for (const [device, answer] of Object.entries(answers)) {
@@ -72,20 +73,25 @@ export const backupScenes: readonly ScreenshotScene[] = [
     name: 'settings-bring-in',
     path: 'you/settings/#backup',
     study: noExtraStudy,
-    act: chooseFile,
+    act: chooseHeaderOnlyBackup,
     readyText: 'Restore this backup?',
   },
-  { name: 'other-course-backup', path: 'you/settings/#backup', act: chooseOtherCourse, readyText: 'Restore anyway' },
+  {
+    name: 'other-course-backup',
+    path: 'you/settings/#backup',
+    act: chooseOtherCourseBackup,
+    readyText: 'Restore anyway',
+  },
   {
     name: 'other-course-today',
     path: 'you/settings/#backup',
-    act: afterOtherCourse((page) => page.getByRole('link', { name: 'Today', exact: true }).click()),
+    act: afterRestoringOtherCourse((page) => page.getByRole('link', { name: 'Today', exact: true }).click()),
     readyText: 'Another course has used this URL',
   },
   {
     name: 'other-course-deleting',
     path: 'you/settings/#backup',
-    act: afterOtherCourse((page) => clickButton(page, 'Delete everything…')),
+    act: afterRestoringOtherCourse((page) => clickButton(page, 'Delete everything…')),
     readyText: 'Another course has used this URL',
   },
   { name: 'you-versions', path: 'you/', study: writeTwoVersions, readyText: 'Which version do you want to keep?' },
@@ -93,15 +99,15 @@ export const backupScenes: readonly ScreenshotScene[] = [
     name: 'settings-copies',
     path: 'you/settings/#backup',
     study: noExtraStudy,
-    act: openCopies,
+    act: openSnapshotList,
     readyText: 'Weekly copy',
   },
-  { name: 'today-emptied', path: '', study: noExtraStudy, act: emptyStorage, readyText: 'Quorum still has a copy' },
+  { name: 'today-emptied', path: '', study: noExtraStudy, act: deleteDatabase, readyText: 'Quorum still has a copy' },
   {
     name: 'review-emptied',
     path: 'review/',
     study: noExtraStudy,
-    act: emptyStorage,
+    act: deleteDatabase,
     readyText: 'Quorum still has a copy',
   },
 ];

@@ -3,104 +3,105 @@ import { boardAction, tapMessage } from '#tests/e2e/support/board.ts';
 import { startRound } from '#tests/e2e/support/puzzle-player.ts';
 import { clickButton, type ScreenshotScene } from './scene.ts';
 
-const puzzle = 'puzzles/charged-or-not/';
-const claimed = 'puzzles/one-vote-each/';
-const repaired = 'puzzles/charged-twice/';
+const puzzlePath = 'puzzles/charged-or-not/';
+const claimPuzzlePath = 'puzzles/one-vote-each/';
+const repairPuzzlePath = 'puzzles/charged-twice/';
 
-/** Lets the customer ask, so that a message waits for the shop. */
+/** Has the customer send a payment request, so that a message to the shop is in flight. */
 async function ask(page: Page): Promise<void> {
   await startRound(page);
   await boardAction(page, 'pays 20').click();
 }
 
-const movesOn = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
+const getPossibleMoves = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
 
-async function solve(page: Page): Promise<void> {
+async function solveRound(page: Page): Promise<void> {
   await startRound(page);
   for (const name of [/pays 20/, /reaches Shop/, /times out/]) {
-    await movesOn(page).getByRole('button', { name }).press('Enter');
+    await getPossibleMoves(page).getByRole('button', { name }).press('Enter');
   }
 }
 
-const pressing =
+const clickButtons =
   (...names: readonly string[]) =>
   async (page: Page): Promise<void> => {
     for (const name of names) await clickButton(page, name);
   };
 
-const onBoard =
+const startRoundAndClick =
   (...names: readonly string[]) =>
   async (page: Page): Promise<void> => {
     await startRound(page);
-    await pressing(...names)(page);
+    await clickButtons(...names)(page);
   };
 
-const openRepair = pressing('Story', 'Fix');
+const openRepair = clickButtons('Story', 'Fix');
 
-const attack =
-  (...switches: readonly RegExp[]): NonNullable<ScreenshotScene['act']> =>
+/** Returns an action that opens the repair panel, turns on these switches and tests the fix. */
+const testFixWith =
+  (...switchNames: readonly RegExp[]): NonNullable<ScreenshotScene['act']> =>
   async (page) => {
     await openRepair(page);
-    for (const name of switches) await page.getByRole('switch', { name }).check();
+    for (const name of switchNames) await page.getByRole('switch', { name }).check();
     await clickButton(page, 'Test my fix');
   };
 
-/** A puzzle, with everything that can be opened on it. */
+/** Scenes of a puzzle, and of everything that can be opened from it. */
 export const boardScenes: readonly ScreenshotScene[] = [
-  // One sentence on the board is all the practice that there is, but the name of this scene is released.
-  { name: 'puzzle-practice', path: puzzle, act: startRound, readyText: 'Tap an action to start.' },
+  // The only practice is one sentence on the board, but this scene's name has been released, so it stays.
+  { name: 'puzzle-practice', path: puzzlePath, act: startRound, readyText: 'Tap an action to start.' },
   { name: 'puzzle-on-stage', path: 'puzzles/committed-and-gone/', act: startRound, readyText: 'Impossible' },
   {
     name: 'puzzle-guess',
-    path: puzzle,
+    path: puzzlePath,
     act: async (page) => {
       await page.getByRole('button', { name: /^Guess first/ }).click();
     },
     readyText: 'You’ll find out at the end of the round.',
   },
-  { name: 'puzzle-start', path: puzzle, readyText: 'Guess first' },
+  { name: 'puzzle-start', path: puzzlePath, readyText: 'Guess first' },
   { name: 'puzzle-situation-first', path: 'puzzles/where-to-lead/', readyText: 'Guess first' },
-  { name: 'puzzle', path: puzzle, act: ask, readyText: 'The customer pays 20.' },
+  { name: 'puzzle', path: puzzlePath, act: ask, readyText: 'The customer pays 20.' },
   {
     name: 'puzzle-mistake',
-    path: puzzle,
+    path: puzzlePath,
     act: async (page) => {
       await ask(page);
       await tapMessage(page, 'Drop');
     },
     readyText: 'Try another way',
   },
-  { name: 'puzzle-solved', path: puzzle, act: solve, readyText: /^You took 3 moves/ },
+  { name: 'puzzle-solved', path: puzzlePath, act: solveRound, readyText: /^You took 3 moves/ },
   {
     name: 'puzzle-proof',
-    path: puzzle,
+    path: puzzlePath,
     act: async (page) => {
-      await solve(page);
+      await solveRound(page);
       await page.getByText('Replay and proof').click();
     },
     readyText: 'Prove it on this device',
   },
-  { name: 'puzzle-story', path: puzzle, act: pressing('Story'), readyText: /^Round limits/ },
-  { name: 'puzzle-hints', path: puzzle, act: onBoard('Hint'), readyText: 'Can I still get there?' },
+  { name: 'puzzle-story', path: puzzlePath, act: clickButtons('Story'), readyText: /^Round limits/ },
+  { name: 'puzzle-hints', path: puzzlePath, act: startRoundAndClick('Hint'), readyText: 'Can I still get there?' },
   {
     name: 'puzzle-impossible',
-    path: claimed,
-    act: onBoard('Impossible'),
+    path: claimPuzzlePath,
+    act: startRoundAndClick('Impossible'),
     readyText: 'This example attempt gets stuck here.',
   },
   {
     name: 'puzzle-wrong-tap',
-    path: claimed,
-    act: onBoard('Impossible', 'Timing out starts a server’s next term'),
+    path: claimPuzzlePath,
+    act: startRoundAndClick('Impossible', 'Timing out starts a server’s next term'),
     readyText: 'Back to the board',
   },
   {
     name: 'puzzle-near-miss',
-    path: claimed,
-    act: onBoard('Impossible', 'A voter sticks with its first choice'),
+    path: claimPuzzlePath,
+    act: startRoundAndClick('Impossible', 'A voter sticks with its first choice'),
     readyText: /diagram shows the example attempt/,
   },
-  { name: 'puzzle-repair', path: repaired, act: openRepair, readyText: '0 of 5 spent' },
+  { name: 'puzzle-repair', path: repairPuzzlePath, act: openRepair, readyText: '0 of 5 spent' },
   {
     name: 'puzzle-repair-chosen',
     path: 'puzzles/where-to-lead/',
@@ -109,14 +110,19 @@ export const boardScenes: readonly ScreenshotScene[] = [
   },
   {
     name: 'puzzle-repair-broken',
-    path: repaired,
-    act: attack(/30 days/),
+    path: repairPuzzlePath,
+    act: testFixWith(/30 days/),
     readyText: 'Move 4 of 4:',
   },
-  { name: 'puzzle-repair-holds', path: repaired, act: attack(/order number/, /^Reject/), readyText: 'What it costs' },
+  {
+    name: 'puzzle-repair-holds',
+    path: repairPuzzlePath,
+    act: testFixWith(/order number/, /^Reject/),
+    readyText: 'What it costs',
+  },
   {
     name: 'puzzle-moves',
-    path: puzzle,
+    path: puzzlePath,
     act: async (page) => {
       await ask(page);
       await page.getByRole('button', { name: 'More', exact: true }).click();

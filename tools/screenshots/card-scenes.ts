@@ -5,7 +5,7 @@ import { buildWritingEdit, buildTextsWrittenEvents } from '#study/progress/writi
 import type { ScriptedLearner } from '#tests/support/scripted-learner.ts';
 import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 
-const ownTexts = [
+const ownCardTexts = [
   { prompt: 'How long is the lease of our billing job?', answer: '30 seconds, set by `LEASE_TTL`.', tags: 'billing' },
   { prompt: 'Find the leader with\n```sh\netcdctl {{c1::endpoint status}} --cluster -w table\n```', tags: 'on-call' },
 ];
@@ -16,8 +16,10 @@ const FORMATTED_ANSWER = [
   '| Case | Trips | Share |\n|---|---|---|\n| hit | 1 | most |\n| miss | 3 | $1 - h$ |',
 ].join('\n\n');
 
-async function wroteCards(learner: ScriptedLearner): Promise<void> {
-  const edits = ownTexts.map((texts, index) => buildWritingEdit(`card${index}`, undefined, { answer: '', ...texts }));
+async function writeOwnCards(learner: ScriptedLearner): Promise<void> {
+  const edits = ownCardTexts.map((texts, index) =>
+    buildWritingEdit(`card${index}`, undefined, { answer: '', ...texts }),
+  );
   await learner.append(...buildTextsWrittenEvents('ownCard', edits, 'first'));
 }
 
@@ -40,32 +42,36 @@ async function pasteSheet(page: Page): Promise<void> {
   await clickButton(page, 'Preview rows');
 }
 
-/** Has imported an earlier version of the sheet, and then edited one of its cards and deleted the other. */
-async function changedImportedCards(learner: ScriptedLearner): Promise<void> {
-  const lease = 'How long is the lease of our billing job?';
-  const gateway = 'Our gateway waits {{c1::2 seconds}} and retries {{c2::once}}.';
-  const [leaseKey = '', gatewayKey = ''] = [lease, gateway].map((prompt) => computeChecksum(`0 \n${prompt}`));
-  const imported = [
-    { key: leaseKey, texts: { prompt: lease, answer: '20 seconds.', tags: 'billing', import: 'team.csv' } },
-    { key: gatewayKey, texts: { prompt: gateway, tags: 'gateway', import: 'team.csv' } },
+/** Imports an earlier version of the sheet, then edits one of its cards and deletes the other. */
+async function importAndChangeCards(learner: ScriptedLearner): Promise<void> {
+  const leasePrompt = 'How long is the lease of our billing job?';
+  const gatewayPrompt = 'Our gateway waits {{c1::2 seconds}} and retries {{c2::once}}.';
+  // These are the keys that the importer computes for these prompts (see `computeNumberedKey`).
+  const [leaseKey = '', gatewayKey = ''] = [leasePrompt, gatewayPrompt].map((prompt) =>
+    computeChecksum(`0 \n${prompt}`),
+  );
+  const importEdits = [
+    { key: leaseKey, texts: { prompt: leasePrompt, answer: '20 seconds.', tags: 'billing', import: 'team.csv' } },
+    { key: gatewayKey, texts: { prompt: gatewayPrompt, tags: 'gateway', import: 'team.csv' } },
   ];
   const replaces = [{ field: 'answer', version: 'first' }];
-  const edited = { key: leaseKey, texts: { answer: '20 seconds, and it is renewed every 5.' }, replaces };
+  const answerEdit = { key: leaseKey, texts: { answer: '20 seconds, and it is renewed every 5.' }, replaces };
   await learner.append(
-    ...buildTextsWrittenEvents('ownCard', imported, 'first'),
-    ...buildTextsWrittenEvents('ownCard', [edited], 'second'),
+    ...buildTextsWrittenEvents('ownCard', importEdits, 'first'),
+    ...buildTextsWrittenEvents('ownCard', [answerEdit], 'second'),
     ...buildTextsWrittenEvents('ownCard', [{ key: gatewayKey, deletes: ['first'] }], 'third'),
   );
 }
 
-async function chooseLocks(page: Page, lock: string): Promise<void> {
-  const buffer = Buffer.from(`## Why does a ${lock} need a token?\nAn old holder may still write.`);
+async function chooseLocksFile(page: Page, lockSpelling: string): Promise<void> {
+  const buffer = Buffer.from(`## Why does a ${lockSpelling} need a token?\nAn old holder may still write.`);
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(page, 'Choose a file')]);
   await chooser.setFiles({ name: 'locks.md', mimeType: 'text/markdown', buffer });
 }
 
-async function importLocks(page: Page): Promise<void> {
-  await chooseLocks(page, 'lok');
+/** Imports a card with a typo, which the `cards-import-pairs` scene then corrects with a newer file. */
+async function importLocksFile(page: Page): Promise<void> {
+  await chooseLocksFile(page, 'lok');
   await clickButton(page, 'Import 1 card');
   await page.getByRole('link', { name: 'See your cards' }).click();
 }
@@ -122,7 +128,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
   {
     name: 'cards-import-again',
     path: 'cards/import/',
-    study: changedImportedCards,
+    study: importAndChangeCards,
     act: async (page) => {
       await pasteSheet(page);
       await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
@@ -133,7 +139,7 @@ export const cardScenes: readonly ScreenshotScene[] = [
     name: 'cards-imported-deck',
     path: 'cards/import/',
     study: noExtraStudy,
-    act: importLocks,
+    act: importLocksFile,
     readyText: 'Update from a file',
   },
   {
@@ -141,14 +147,14 @@ export const cardScenes: readonly ScreenshotScene[] = [
     path: 'cards/import/',
     study: noExtraStudy,
     act: async (page) => {
-      await importLocks(page);
+      await importLocksFile(page);
       await page.getByRole('link', { name: 'Update from a file' }).click();
       await page.getByText('Choose the newer version').waitFor();
-      await chooseLocks(page, 'lock');
+      await chooseLocksFile(page, 'lock');
     },
     readyText: 'This is the same card',
   },
-  { name: 'cards-decks', path: 'cards/', study: wroteCards, readyText: 'Cards you wrote' },
+  { name: 'cards-decks', path: 'cards/', study: writeOwnCards, readyText: 'Cards you wrote' },
   {
     name: 'cards-deck',
     path: 'cards/?deck=concept:partial-failure',
@@ -160,22 +166,22 @@ export const cardScenes: readonly ScreenshotScene[] = [
     path: 'cards/import/',
     study: noExtraStudy,
     act: async (page) => {
-      await importLocks(page);
+      await importLocksFile(page);
       await page.getByText('Update from a file').waitFor();
       await clickButton(page, 'Deck options');
     },
     readyText: 'Remove deck',
   },
-  { name: 'cards', path: 'cards/?all', study: wroteCards, readyText: 'Show 100 more' },
+  { name: 'cards', path: 'cards/?all', study: writeOwnCards, readyText: 'Show 100 more' },
   {
     name: 'cards-filters',
     path: 'cards/?from=core',
-    study: wroteCards,
+    study: writeOwnCards,
     act: (page) =>
       page
         .locator('main details')
         .first()
-        .evaluate((fold) => fold.setAttribute('open', '')),
+        .evaluate((details) => details.setAttribute('open', '')),
     readyText: 'Your own cards',
   },
   {
@@ -189,14 +195,14 @@ export const cardScenes: readonly ScreenshotScene[] = [
   {
     name: 'cards-actions',
     path: 'cards/?all',
-    study: wroteCards,
+    study: writeOwnCards,
     act: async (page) => {
       await selectAll(page);
       await clickButton(page, 'Actions');
     },
     readyText: /^Suspend \(/,
   },
-  { name: 'cards-own', path: 'cards/?card=own.card1.1', study: wroteCards, readyText: 'Tags: on-call' },
+  { name: 'cards-own', path: 'cards/?card=own.card1.1', study: writeOwnCards, readyText: 'Tags: on-call' },
   {
     name: 'cards-details',
     path: 'cards/?show=started',

@@ -1,32 +1,32 @@
 import type { Page } from '@playwright/test';
 import { clickButton, type ScreenshotScene } from './scene.ts';
 
-const retry = 'design/retry/';
-const run = 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1';
+const retryPath = 'design/retry/';
+const runPath = 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1';
 
 const showAnswers = (page: Page): Promise<void> => clickButton(page, 'Show the answers');
 
 /** Steps through a finding until its last step offers the alternatives. */
 export async function stepThroughFinding(page: Page): Promise<void> {
-  const main = page.getByRole('button', { name: /^(Next|Compare)$/ });
-  while ((await main.textContent()) === 'Next') await main.click();
+  const mainButton = page.getByRole('button', { name: /^(Next|Compare)$/ });
+  while ((await mainButton.textContent()) === 'Next') await mainButton.click();
 }
 
-const atEnd =
+const clickAtEndOfFinding =
   (name: string): NonNullable<ScreenshotScene['act']> =>
   async (page) => {
     await stepThroughFinding(page);
     await clickButton(page, name);
   };
 
-/** The models, a set-up with its answers, and a finding on the timeline. */
+/** Scenes of the design models, a configuration with its answers, and a finding on the timeline. */
 export const designScenes: readonly ScreenshotScene[] = [
-  { name: 'design-guess', path: retry, readyText: /^Guess first if you like/ },
+  { name: 'design-guess', path: retryPath, readyText: /^Guess first if you like/ },
   { name: 'design-answers', path: 'design/postgresql/', act: showAnswers, readyText: /isks outside the model$/ },
   { name: 'design-alternative', path: 'design/redis/#v=1', readyText: 'Before you change this' },
   {
     name: 'design-changed',
-    path: retry,
+    path: retryPath,
     act: async (page) => {
       await showAnswers(page);
       await clickButton(page, 'Test this configuration');
@@ -42,9 +42,9 @@ export const designScenes: readonly ScreenshotScene[] = [
     },
     readyText: 'These settings can’t be tested.',
   },
-  { name: 'design-damaged-link', path: `${retry}#work=own&retr`, readyText: 'This link can’t be opened.' },
-  { name: 'design-share', path: retry, act: (page) => clickButton(page, 'Share'), readyText: 'Copy link' },
-  { name: 'design-run', path: run, act: stepThroughFinding, readyText: 'Compare' },
+  { name: 'design-damaged-link', path: `${retryPath}#work=own&retr`, readyText: 'This link can’t be opened.' },
+  { name: 'design-share', path: retryPath, act: (page) => clickButton(page, 'Share'), readyText: 'Copy link' },
+  { name: 'design-run', path: runPath, act: stepThroughFinding, readyText: 'Compare' },
   {
     name: 'design-zones',
     path: 'design/etcd/run/?question=lostWrite&with=zone#members=7&zones=3%2B2%2B2&v=1',
@@ -57,5 +57,10 @@ export const designScenes: readonly ScreenshotScene[] = [
     act: stepThroughFinding,
     readyText: 'Compare',
   },
-  { name: 'design-compare', path: run, act: atEnd('Compare'), readyText: /^An idempotency key, saved/ },
+  {
+    name: 'design-compare',
+    path: runPath,
+    act: clickAtEndOfFinding('Compare'),
+    readyText: /^An idempotency key, saved/,
+  },
 ];

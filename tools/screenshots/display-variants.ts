@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** The sizes and themes in which every scene is photographed. */
+/** A screen size and theme. Every scene is captured in each variant. */
 export interface DisplayVariant {
   readonly name: `${'wide' | 'phone'}-${'light' | 'dark'}`;
   readonly width: number;
@@ -13,7 +13,7 @@ export interface DisplayVariant {
 const phone = { width: 360, height: 740, isTouch: true };
 const wide = { width: 1280, height: 800, isTouch: false };
 
-/** Touch screens come last, because Chromium cannot switch back from touch to a mouse. */
+/** Touch screens come last, because Chromium can't switch back from touch to a mouse. */
 export const displayVariants: readonly DisplayVariant[] = [
   { name: 'wide-light', ...wide, colorScheme: 'light' },
   { name: 'wide-dark', ...wide, colorScheme: 'dark' },
@@ -21,7 +21,7 @@ export const displayVariants: readonly DisplayVariant[] = [
   { name: 'phone-dark', ...phone, colorScheme: 'dark' },
 ];
 
-/** Gives an open page the size, the theme and the input of this form. */
+/** Applies the variant's size, theme and input method to an open page. */
 export async function applyDisplayVariant(
   page: Page,
   { width, height, colorScheme, isTouch }: DisplayVariant,

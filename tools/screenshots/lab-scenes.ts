@@ -3,32 +3,32 @@ import { tapNode } from '#tests/e2e/support/lab.ts';
 import { clickButton, type ScreenshotScene } from './scene.ts';
 
 /** A busy cluster, paused in the middle of its work. */
-const lab = 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=905';
+const labPath = 'lab/#protocol=raft&size=5&seed=1&rounds=50&time=905';
 
-const pressing =
+const clickButtons =
   (...names: readonly string[]) =>
   async (page: Page): Promise<void> => {
     for (const name of names) await clickButton(page, name);
   };
 
-/** The lab with each of its pictures, and everything that can be opened on it. */
+/** Scenes of the lab with each of its diagrams, and of everything that can be opened from it. */
 export const labScenes: readonly ScreenshotScene[] = [
   { name: 'lab-intro', path: 'lab/', readyText: 'Start your own run' },
-  { name: 'lab-protocols', path: lab, act: pressing('Protocol: Raft'), readyText: 'Choose a protocol' },
-  { name: 'lab', path: lab, readyText: /· move \d/ },
+  { name: 'lab-protocols', path: labPath, act: clickButtons('Protocol: Raft'), readyText: 'Choose a protocol' },
+  { name: 'lab', path: labPath, readyText: /· move \d/ },
   {
     name: 'lab-server',
-    path: lab,
+    path: labPath,
     act: (page) => tapNode(page, 'D', 'Split the network'),
     readyText: 'Who stays with D?',
   },
-  { name: 'lab-question', path: lab, act: pressing('What if?', 'Cut off two of five'), readyText: 'Yes' },
-  { name: 'lab-history', path: lab, act: pressing('History'), readyText: 'Copy a link to this moment' },
-  { name: 'lab-set-up', path: lab, act: pressing('Configure'), readyText: 'New seed' },
+  { name: 'lab-question', path: labPath, act: clickButtons('What if?', 'Cut off two of five'), readyText: 'Yes' },
+  { name: 'lab-history', path: labPath, act: clickButtons('History'), readyText: 'Copy a link to this moment' },
+  { name: 'lab-set-up', path: labPath, act: clickButtons('Configure'), readyText: 'New seed' },
   {
     name: 'lab-again',
-    path: `${lab}&faults=600~cut~1~2`,
-    act: pressing('Compare', 'Turn on Pre-Vote'),
+    path: `${labPath}&faults=600~cut~1~2`,
+    act: clickButtons('Compare', 'Turn on Pre-Vote'),
     readyText: 'Another change',
   },
   { name: 'lab-leases', path: 'lab/#protocol=lease-lock&seed=1&faults=1~pause~3&time=6', readyText: 'time left' },

@@ -1,17 +1,18 @@
-/** The screens of a learner who skips ahead, goes through a check or takes notes. */
+/** Scenes of a learner who skips ahead, goes through a check or takes notes. */
 import type { Page } from '@playwright/test';
 import { drawCheckItems } from '#study/assessment/check-draw.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 import { passAllChecks } from './tab-scenes.ts';
 
-const lesson = 'learn/5.2/agreeing-on-one-value/';
+const lessonPath = 'learn/5.2/agreeing-on-one-value/';
 
-const failed =
-  (page: string): NonNullable<ScreenshotScene['study']> =>
+/** Returns a `study` function that takes the check with three wrong answers, and opens this subpage of the attempt. */
+const failCheck =
+  (subpage: string): NonNullable<ScreenshotScene['study']> =>
   async (learner, { bank }) => {
     const items = drawCheckItems(bank, 3);
-    return `#${await learner.takeCheck(bank, { items, answered: items.length, missed: [0, 2, 5] })}/${page}`;
+    return `#${await learner.takeCheck(bank, { items, answered: items.length, missed: [0, 2, 5] })}/${subpage}`;
   };
 
 async function takeNote(page: Page): Promise<void> {
@@ -23,8 +24,8 @@ async function takeNote(page: Page): Promise<void> {
 }
 
 export const learnerScenes: readonly ScreenshotScene[] = [
-  { name: 'attempt-answer', path: 'check/5.1/', study: failed('answers'), readyText: 'See the lesson' },
-  { name: 'attempt-retry', path: 'check/5.1/', study: failed('retry'), readyText: 'Retry 1 of 3' },
+  { name: 'attempt-answer', path: 'check/5.1/', study: failCheck('answers'), readyText: 'See the lesson' },
+  { name: 'attempt-retry', path: 'check/5.1/', study: failCheck('retry'), readyText: 'Retry 1 of 3' },
   { name: 'today-passed', path: '', study: passAllChecks, readyText: 'See where you stand' },
   { name: 'course-end', path: 'you/finished/', study: passAllChecks, readyText: 'Next steps' },
   {
@@ -33,8 +34,10 @@ export const learnerScenes: readonly ScreenshotScene[] = [
     study: async (learner, course) => {
       learner.goTo(2);
       await passAllChecks(learner, course);
-      const later = (await course.content.deck()).cards.filter(({ module, isDeeper }) => module !== '5.1' && !isDeeper);
-      for (const card of later.filter((_, index) => index % 14 === 0)) {
+      const laterCards = (await course.content.deck()).cards.filter(
+        ({ module, isDeeper }) => module !== '5.1' && !isDeeper,
+      );
+      for (const card of laterCards.filter((_, index) => index % 14 === 0)) {
         await learner.grade(card.id, getMajorRevision(card), 'review', 'hard');
       }
       learner.goTo(0);
@@ -45,15 +48,15 @@ export const learnerScenes: readonly ScreenshotScene[] = [
   { name: 'course-record', path: 'you/record/', study: noExtraStudy, readyText: 'This record is self-assessed' },
   {
     name: 'reader-known',
-    path: lesson,
+    path: lessonPath,
     act: (page) => clickButton(page, 'Skip section'),
     readyText: 'You marked this section as known',
   },
-  { name: 'reader-note', path: lesson, act: takeNote, readyText: 'Your note' },
+  { name: 'reader-note', path: lessonPath, act: takeNote, readyText: 'Your note' },
   { name: 'notes-empty', path: 'you/notes/', study: noExtraStudy, readyText: 'No notes yet' },
   {
     name: 'notes',
-    path: lesson,
+    path: lessonPath,
     act: async (page) => {
       await takeNote(page);
       await page.goto(new URL('../../../you/notes/', page.url()).href);

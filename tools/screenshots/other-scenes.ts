@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { noExtraStudy, clickButton, type SceneHost, type ScreenshotScene } from './scene.ts';
 
-async function meetNewVersion(page: Page, { publishNewVersion }: SceneHost): Promise<void> {
+async function triggerUpdate(page: Page, { publishNewVersion }: SceneHost): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready);
   publishNewVersion();
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
@@ -59,7 +59,7 @@ export const otherScenes: readonly ScreenshotScene[] = [
     path: 'you/settings/',
     study: noExtraStudy,
     act: async (page) => {
-      // These come late and move the button.
+      // These elements appear late and move the button, so wait for them.
       await page.getByLabel('New cards per day').waitFor();
       await page.getByText(/ready for offline use/).waitFor();
       await clickButton(page, 'Delete everything…');
@@ -72,7 +72,7 @@ export const otherScenes: readonly ScreenshotScene[] = [
     name: 'new-version',
     path: '',
     study: noExtraStudy,
-    act: meetNewVersion,
+    act: triggerUpdate,
     hasServiceWorker: true,
     readyText: 'Update now',
   },

@@ -1,7 +1,8 @@
 /**
- * `npm run screens` takes a picture of every screen in every important state, in four forms, and saves it in
- * `screens/`. The clock and the learner are always the same, so two runs differ only if the app has changed. Arguments
- * choose scenes by the beginning of their names. `--publish` renews the pictures for the manifest and the README.
+ * `npm run screens` takes a screenshot of every screen in every important state, in four display variants, and saves it
+ * in `screens/`. The clock and the learner are always the same, so two runs only differ if the app has changed.
+ * Arguments select scenes by a prefix of their names. `--publish` updates the screenshots for the manifest and the
+ * README.
  */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,16 +19,16 @@ import { withOpenScene, type ScreenshotStudio } from './studio.ts';
 import { readSceneCourse } from './studied-weeks.ts';
 
 export async function main(root: string): Promise<number> {
-  const words = process.argv.slice(3);
-  const chosen = selectScenes(words.filter((word) => word !== '--publish'));
-  if (!chosen.ok) {
+  const args = process.argv.slice(3);
+  const selection = selectScenes(args.filter((arg) => arg !== '--publish'));
+  if (!selection.ok) {
     console.error(
-      `No screen is called ${chosen.error.join(' or ')}. There are: ${allScenes.map(({ name }) => name).join(', ')}`,
+      `No screen is called ${selection.error.join(' or ')}. There are: ${allScenes.map(({ name }) => name).join(', ')}`,
     );
     return 1;
   }
   ensureDist();
-  // Serves a copy, because one of the scenes replaces the site by a newer version.
+  // Serve a copy, because one of the scenes replaces the site with a newer version.
   const site = join(root, 'node_modules/.cache/quorum-pictures');
   rmSync(site, { recursive: true, force: true });
   cpSync(distFolder, site, { recursive: true });
@@ -35,7 +36,7 @@ export async function main(root: string): Promise<number> {
   const browser = await chromium.launch(await getLaunchOptions());
   try {
     const studio: ScreenshotStudio = { root, site, url, browser, course: await readSceneCourse(root) };
-    if (!words.includes('--publish')) return await takeAll(studio, chosen.value);
+    if (!args.includes('--publish')) return await captureScenes(studio, selection.value);
     await publishScreenshots(studio, allScenes);
     return 0;
   } finally {
@@ -45,49 +46,50 @@ export async function main(root: string): Promise<number> {
   }
 }
 
-/** Photographs the scenes. If one of them fails, it is reported, and the others continue. Returns the exit code. */
-async function takeAll(studio: ScreenshotStudio, chosen: readonly ScreenshotScene[]): Promise<number> {
+/** Captures the scenes and returns the exit code. If a scene fails, the error is reported and the others still run. */
+async function captureScenes(studio: ScreenshotStudio, scenes: readonly ScreenshotScene[]): Promise<number> {
   const folder = join(studio.root, 'screens');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
-  const missing: string[] = [];
-  for (const scene of chosen) {
+  const failedNames: string[] = [];
+  for (const scene of scenes) {
     try {
-      await withOpenScene(studio, scene, (page) => takeForms(page, scene.name, folder));
+      await withOpenScene(studio, scene, (page) => captureVariants(page, scene.name, folder));
     } catch (error) {
-      missing.push(scene.name);
+      failedNames.push(scene.name);
       console.error(`${scene.name}:`, error);
     }
   }
   writeAlbumPage(folder);
-  console.log(`${chosen.length - missing.length} screens, in screens/index.html`);
-  if (missing.length > 0) console.error(`Without ${missing.join(', ')}.`);
-  return missing.length > 0 ? 1 : 0;
+  console.log(`${scenes.length - failedNames.length} screens, in screens/index.html`);
+  if (failedNames.length > 0) console.error(`Without ${failedNames.join(', ')}.`);
+  return failedNames.length > 0 ? 1 : 0;
 }
 
-/** Photographs the visible part, and also the whole page if it is longer. */
-async function takeForms(page: Page, name: string, folder: string): Promise<void> {
-  for (const form of displayVariants) {
-    const { width, height } = form;
-    await applyDisplayVariant(page, form);
-    const whole = await page.evaluate(wholeSize);
-    if (whole.width > width) console.warn(`${name} is ${whole.width} px wide on a screen of ${width} px`);
-    const take = (file: string) => page.screenshot({ path: join(folder, file), animations: 'disabled', caret: 'hide' });
-    await take(`${name}-${form.name}.png`);
-    if (whole.height <= height) continue;
-    // The screen becomes as high as the page, so that the fixed bars are at the end and hide nothing.
-    await page.setViewportSize({ width, height: whole.height });
-    await page.evaluate(wholeSize);
-    await take(`${name}-${form.name}-whole.png`);
+/** Captures the viewport in each display variant, and also the full page if it's taller. */
+async function captureVariants(page: Page, name: string, folder: string): Promise<void> {
+  for (const variant of displayVariants) {
+    const { width, height } = variant;
+    await applyDisplayVariant(page, variant);
+    const pageSize = await page.evaluate(measurePageSize);
+    if (pageSize.width > width) console.warn(`${name} is ${pageSize.width} px wide on a screen of ${width} px`);
+    const capture = (file: string) =>
+      page.screenshot({ path: join(folder, file), animations: 'disabled', caret: 'hide' });
+    await capture(`${name}-${variant.name}.png`);
+    if (pageSize.height <= height) continue;
+    // Make the viewport as tall as the page, so that the fixed bars are at the bottom and don't hide anything.
+    await page.setViewportSize({ width, height: pageSize.height });
+    await page.evaluate(measurePageSize);
+    await capture(`${name}-${variant.name}-whole.png`);
   }
 }
 
-/** Runs in the page, and waits until the page has adapted to its new size. */
-async function wholeSize(): Promise<{ readonly width: number; readonly height: number }> {
-  const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
+/** Runs in the page. Waits for the page to adapt to the new viewport, and returns its full size. */
+async function measurePageSize(): Promise<{ readonly width: number; readonly height: number }> {
+  const waitForFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
   // In the first frame the page reacts to its new size, and in the second one the result is painted.
-  await frame();
-  await frame();
+  await waitForFrame();
+  await waitForFrame();
   const { scrollWidth, scrollHeight } = document.documentElement;
   return { width: scrollWidth, height: scrollHeight };
 }

@@ -7,44 +7,46 @@ import { allItemKinds } from '#tests/study/assessment/sample-items.ts';
 import { cardScenes } from './card-scenes.ts';
 import { noExtraStudy, checkRadio, clickButton, type SceneCourse, type ScreenshotScene } from './scene.ts';
 
-const check = 'check/5.1/';
+const checkPath = 'check/5.1/';
 
-/** Some kinds are only asked in deeper sections, so the check borrows a question from there. */
-async function itemOf(kind: Item['kind'], { bank, content }: SceneCourse): Promise<Item> {
-  const deeper = (await content.deeper('5.3'))?.bank?.items ?? [];
-  const item = [...bank.items, ...deeper].find((each) => each.kind === kind);
+/**
+ * Finds an item of this kind. Some kinds only appear in deeper sections, so the check may borrow a question from there.
+ */
+async function findItemOfKind(kind: Item['kind'], { bank, content }: SceneCourse): Promise<Item> {
+  const deeperItems = (await content.deeper('5.3'))?.bank?.items ?? [];
+  const item = [...bank.items, ...deeperItems].find((candidate) => candidate.kind === kind);
   if (!item) throw new Error(`The course has no ${kind} question.`);
   return item;
 }
 
 async function serveBankWith(kind: Item['kind'], page: Page, course: SceneCourse): Promise<void> {
-  const items = [...new Set([...course.bank.items, await itemOf(kind, course)])];
+  const items = [...new Set([...course.bank.items, await findItemOfKind(kind, course)])];
   await page.route('**/content/check-5.1*.json', (route) => route.fulfill({ json: { ...course.bank, items } }));
 }
 
-/** Ten items, beginning with one of this kind. */
-async function beginningWith(kind: Item['kind'], course: SceneCourse): Promise<readonly Item[]> {
-  const drawn = drawCheckItems(course.bank, 2);
-  return [...new Set([await itemOf(kind, course), ...drawn])].slice(0, drawn.length);
+/** Returns ten items, starting with one of this kind. */
+async function drawItemsStartingWith(kind: Item['kind'], course: SceneCourse): Promise<readonly Item[]> {
+  const drawnItems = drawCheckItems(course.bank, 2);
+  return [...new Set([await findItemOfKind(kind, course), ...drawnItems])].slice(0, drawnItems.length);
 }
 
 const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
   {
     name: `check-${kind}`,
-    path: check,
+    path: checkPath,
     study: async (learner, course) => {
-      await learner.takeCheck(course.bank, { items: await beginningWith(kind, course), answered: 0 });
+      await learner.takeCheck(course.bank, { items: await drawItemsStartingWith(kind, course), answered: 0 });
     },
     prepare: (page, course) => serveBankWith(kind, page, course),
-    // An attempt without an answer is not mentioned, but the button goes on with it.
+    // The screen doesn't mention an attempt that has no answers, but this button resumes it.
     act: (page) => clickButton(page, 'New attempt'),
     readyText: /how sure (you are|are you)/i,
   },
   {
     name: `check-${kind}-missed`,
-    path: check,
+    path: checkPath,
     study: async (learner, course) => {
-      const items = await beginningWith(kind, course);
+      const items = await drawItemsStartingWith(kind, course);
       await learner.takeCheck(course.bank, { items, answered: 1, missed: [0] });
       return `#${items[0]?.id}`;
     },
@@ -53,42 +55,43 @@ const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
   },
 ]);
 
-const finished =
+/** Returns a `study` function that finishes the check, answering the items at these indexes incorrectly. */
+const finishCheck =
   (missed: readonly number[]): NonNullable<ScreenshotScene['study']> =>
   async (learner, { bank }) => {
     const items = drawCheckItems(bank, 3);
     return `#${await learner.takeCheck(bank, { items, answered: items.length, missed })}`;
   };
 
-/** Grades cards until this text appears, and declines the drills on the way. */
-export async function gradeCardsUntil(page: Page, words: string | RegExp): Promise<void> {
-  const done = page.getByText(words);
-  const decline = page.getByRole('button', { name: 'Show the card instead' });
-  const skipQuiz = page.getByRole('button', { name: 'Skip', exact: true });
-  const show = page.getByRole('button', { name: 'Show answer' });
+/** Grades cards until this text appears, skipping any drills and quiz questions on the way. */
+export async function gradeCardsUntil(page: Page, text: string | RegExp): Promise<void> {
+  const target = page.getByText(text);
+  const skipDrillButton = page.getByRole('button', { name: 'Show the card instead' });
+  const skipQuizButton = page.getByRole('button', { name: 'Skip', exact: true });
+  const showAnswerButton = page.getByRole('button', { name: 'Show answer' });
   for (;;) {
-    await done.or(show).or(decline).or(skipQuiz).first().waitFor();
-    if (await done.isVisible()) return;
-    if (await skipQuiz.isVisible()) {
-      await skipQuiz.click();
+    await target.or(showAnswerButton).or(skipDrillButton).or(skipQuizButton).first().waitFor();
+    if (await target.isVisible()) return;
+    if (await skipQuizButton.isVisible()) {
+      await skipQuizButton.click();
       continue;
     }
-    if (await decline.isVisible()) await decline.click();
-    await show.click();
+    if (await skipDrillButton.isVisible()) await skipDrillButton.click();
+    await showAnswerButton.click();
     await page.waitForTimeout(MIN_READING_MS);
     await page.locator('button:not([aria-disabled])', { hasText: 'Easy' }).click();
   }
 }
 
 const CARDS_DONE = /^(Today’s cards are done|Done for today)$/;
-const answerAll = (page: Page) => gradeCardsUntil(page, CARDS_DONE);
+const gradeAllCards = (page: Page) => gradeCardsUntil(page, CARDS_DONE);
 
 async function answerDrill(page: Page): Promise<void> {
   await checkRadio(page, 0);
   await clickButton(page, 'Submit');
 }
 
-/** Two days ago, the learner knew a card of each family on the first try. */
+/** Two days ago, the learner got one card from each drill family correct on the first try. */
 export const studyDrilledCards: NonNullable<ScreenshotScene['study']> = async (learner, { bank }) => {
   learner.goTo(2);
   for (const card of bank.drills.map(({ cards }) => cards[0])) {
@@ -98,31 +101,35 @@ export const studyDrilledCards: NonNullable<ScreenshotScene['study']> = async (l
 };
 
 /** Yesterday, the learner missed a question in a check. */
-const missedYesterday: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
+const missQuestionYesterday: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
   learner.goTo(1);
-  await learner.takeCheck(course.bank, { items: await beginningWith('single', course), answered: 1, missed: [0] });
+  await learner.takeCheck(course.bank, {
+    items: await drawItemsStartingWith('single', course),
+    answered: 1,
+    missed: [0],
+  });
 };
 
-/** The learner has passed the check, and the only due card is one that has a question and that they've known twice. */
-const isReadyForQuiz: NonNullable<ScreenshotScene['study']> = async (learner, { bank, content }) => {
+/** The learner has passed the check. The only due card is one that has a question, and that they've recalled twice. */
+const studyUntilQuizIsOffered: NonNullable<ScreenshotScene['study']> = async (learner, { bank, content }) => {
   const { cards } = await content.deck();
-  const known = cards.find(({ id, paragraph }) =>
+  const quizCard = cards.find(({ id, paragraph }) =>
     bank.items.some((item) => item.card === id && item.teaches === paragraph),
   );
-  if (!known) throw new Error('No card has a question on its own step.');
+  if (!quizCard) throw new Error('No card has a question on its own step.');
   await learner.append(
     { kind: 'checkFinished', attempt: 'passed', module: bank.module.id, right: 9, of: 10, passed: true },
-    ...cards.filter((card) => card !== known).map(({ id }) => ({ kind: 'cardSuspended', card: id }) as const),
-    { kind: 'cardReset', card: known.id },
+    ...cards.filter((card) => card !== quizCard).map(({ id }) => ({ kind: 'cardSuspended', card: id }) as const),
+    { kind: 'cardReset', card: quizCard.id },
   );
   for (const daysAgo of [60, 59]) {
     learner.goTo(daysAgo);
-    await learner.grade(known.id, getMajorRevision(known), 'review', 'good');
+    await learner.grade(quizCard.id, getMajorRevision(quizCard), 'review', 'good');
   }
 };
 
-/** The learner has begun every card of the core, and has time for 200 of them today. */
-const hasManyCards: NonNullable<ScreenshotScene['study']> = async (learner, { content }) => {
+/** The learner has started up to 200 core cards, and has time to review them all today. */
+const startManyCards: NonNullable<ScreenshotScene['study']> = async (learner, { content }) => {
   const { cards } = await content.deck();
   learner.goTo(2);
   for (const card of cards.filter(({ isDeeper }) => !isDeeper).slice(0, 200)) {
@@ -133,22 +140,22 @@ const hasManyCards: NonNullable<ScreenshotScene['study']> = async (learner, { co
   await learner.append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 120 });
 };
 
-const reviewedManyCards: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
-  await hasManyCards(learner, course);
-  // A card that was missed would come back when the review opens.
+const reviewManyCards: NonNullable<ScreenshotScene['study']> = async (learner, course) => {
+  await startManyCards(learner, course);
+  // Grade every card Good, because a missed card would come back when the review opens.
   await learner.review('good');
 };
 
-const drills = 'practise/drills/compare-vectors/';
-const standsIn = 'in place of a card you know';
+const drillPath = 'practise/drills/compare-vectors/';
+const drillNoticeText = 'in place of a card you know';
 
 export const practiceScenes: readonly ScreenshotScene[] = [
   ...cardScenes,
-  { name: 'drill-start', path: drills, readyText: 'Start' },
-  { name: 'drill-open', path: drills, act: (page) => clickButton(page, 'Start'), readyText: 'Level 1 of 3' },
+  { name: 'drill-start', path: drillPath, readyText: 'Start' },
+  { name: 'drill-open', path: drillPath, act: (page) => clickButton(page, 'Start'), readyText: 'Level 1 of 3' },
   {
     name: 'drill-pause',
-    path: drills,
+    path: drillPath,
     act: async (page) => {
       await clickButton(page, 'Start');
       for (let answered = 0; answered < 5; answered++) {
@@ -162,14 +169,14 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     name: 'review-drill',
     path: 'review/',
     study: studyDrilledCards,
-    act: (page) => gradeCardsUntil(page, standsIn),
-    readyText: standsIn,
+    act: (page) => gradeCardsUntil(page, drillNoticeText),
+    readyText: drillNoticeText,
   },
-  { name: 'review-missed', path: 'review/', study: missedYesterday, readyText: 'A question you missed' },
+  { name: 'review-missed', path: 'review/', study: missQuestionYesterday, readyText: 'A question you missed' },
   {
     name: 'review-quiz',
     path: 'review/',
-    study: isReadyForQuiz,
+    study: studyUntilQuizIsOffered,
     act: (page) => gradeCardsUntil(page, 'an optional question'),
     readyText: 'an optional question',
   },
@@ -213,7 +220,7 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     },
     readyText: 'In your words',
   },
-  { name: 'review-done', path: 'review/', study: noExtraStudy, act: answerAll, readyText: CARDS_DONE },
+  { name: 'review-done', path: 'review/', study: noExtraStudy, act: gradeAllCards, readyText: CARDS_DONE },
   {
     name: 'review-done-one',
     path: 'review/#1',
@@ -221,24 +228,24 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     act: (page) => gradeCardsUntil(page, 'You knew it'),
     readyText: 'You knew it',
   },
-  { name: 'review-many', path: 'review/', study: hasManyCards, readyText: 'Show answer' },
-  { name: 'today-many', path: '', study: hasManyCards, readyText: /days of study$/ },
-  { name: 'review-done-many', path: 'review/', study: reviewedManyCards, readyText: CARDS_DONE },
+  { name: 'review-many', path: 'review/', study: startManyCards, readyText: 'Show answer' },
+  { name: 'today-many', path: '', study: startManyCards, readyText: /days of study$/ },
+  { name: 'review-done-many', path: 'review/', study: reviewManyCards, readyText: CARDS_DONE },
   { name: 'review-nothing-due', path: 'review/', readyText: 'Nothing is due' },
-  { name: 'check-start-first', path: check, readyText: 'Start' },
-  { name: 'check-start', path: check, study: noExtraStudy, readyText: 'Your attempts' },
+  { name: 'check-start-first', path: checkPath, readyText: 'Start' },
+  { name: 'check-start', path: checkPath, study: noExtraStudy, readyText: 'Your attempts' },
   ...itemScenes,
   {
     name: 'check-right',
-    path: check,
+    path: checkPath,
     study: async (learner, course) => {
-      const items = await beginningWith('single', course);
+      const items = await drawItemsStartingWith('single', course);
       await learner.takeCheck(course.bank, { items, answered: 1 });
       return `#${items[0]?.id}`;
     },
     readyText: 'See the lesson',
   },
-  { name: 'check-perfect', path: check, study: finished([]), readyText: 'A perfect score' },
-  { name: 'check-passed', path: check, study: finished([2]), readyText: '9 of 10' },
-  { name: 'check-not-passed', path: check, study: finished([0, 2, 5, 7]), readyText: '6 of 10' },
+  { name: 'check-perfect', path: checkPath, study: finishCheck([]), readyText: 'A perfect score' },
+  { name: 'check-passed', path: checkPath, study: finishCheck([2]), readyText: '9 of 10' },
+  { name: 'check-not-passed', path: checkPath, study: finishCheck([0, 2, 5, 7]), readyText: '6 of 10' },
 ];

@@ -10,7 +10,7 @@ import type { ScreenshotScene } from './scene.ts';
 import { withOpenScene, type ScreenshotStudio } from './studio.ts';
 
 /** The middle of a Raft election, which shows more of the timeline than the first puzzle does. */
-const election: ScreenshotScene = {
+const electionScene: ScreenshotScene = {
   name: 'puzzle-election',
   path: 'puzzles/one-vote-each/',
   act: async (page) => {
@@ -21,35 +21,35 @@ const election: ScreenshotScene = {
   readyText: /becomes leader in term 1/,
 };
 
-/** The pictures that the manifest and the README show. */
-const published = [
+/** The screenshots that the manifest and the README show. `form` is the name of a display variant. */
+const publishedScreenshots = [
   { file: 'phone.png', scene: 'today', form: 'phone-light', pixelRatio: 2 },
   { file: 'lesson.png', scene: 'step-table-missed', form: 'phone-light', pixelRatio: 2 },
-  { file: 'puzzle.png', scene: election.name, form: 'phone-light', pixelRatio: 2 },
+  { file: 'puzzle.png', scene: electionScene.name, form: 'phone-light', pixelRatio: 2 },
   { file: 'concept.png', scene: 'concept', form: 'phone-light', pixelRatio: 2 },
   { file: 'card.png', scene: 'review-figure', form: 'phone-light', pixelRatio: 2 },
   { file: 'laptop.png', scene: 'step-answered', form: 'wide-light', pixelRatio: 1 },
   { file: 'wide.png', scene: 'today', form: 'wide-light', pixelRatio: 1 },
 ] as const;
 
-/** Renews these pictures, with small files because they are stored in the repository. */
+/** Updates the published screenshots. They're reduced to a palette to keep them small, because they're checked in. */
 export async function publishScreenshots(studio: ScreenshotStudio, scenes: readonly ScreenshotScene[]): Promise<void> {
   const folder = join(findCourseFolder(studio.root), 'screenshots');
   mkdirSync(folder, { recursive: true });
-  for (const { file, scene: name, form: formName, pixelRatio } of published) {
-    const scene = [...scenes, election].find((each) => each.name === name);
-    const form = displayVariants.find((each) => each.name === formName);
-    if (!scene || !form) throw new Error(`There is no scene ${name} in the form ${formName}.`);
-    const take = async (page: Page) => {
-      await applyDisplayVariant(page, form);
+  for (const { file, scene: name, form: variantName, pixelRatio } of publishedScreenshots) {
+    const scene = [...scenes, electionScene].find((candidate) => candidate.name === name);
+    const variant = displayVariants.find((candidate) => candidate.name === variantName);
+    if (!scene || !variant) throw new Error(`There is no scene ${name} in the form ${variantName}.`);
+    const capture = async (page: Page) => {
+      await applyDisplayVariant(page, variant);
       await page.waitForLoadState('networkidle');
       // Today only loads the course path once the window is wide.
-      if (name === 'today' && !form.isTouch) await page.getByRole('navigation', { name: 'Your path' }).waitFor();
+      if (name === 'today' && !variant.isTouch) await page.getByRole('navigation', { name: 'Your path' }).waitFor();
       const png = await page.screenshot({ animations: 'disabled', caret: 'hide' });
-      const small = toPalettePng(png);
-      writeFileSync(join(folder, file), small);
-      console.log(`${join(folder, file)}: ${(small.length / 1024).toFixed(0)} KB`);
+      const palettePng = toPalettePng(png);
+      writeFileSync(join(folder, file), palettePng);
+      console.log(`${join(folder, file)}: ${(palettePng.length / 1024).toFixed(0)} KB`);
     };
-    await withOpenScene(studio, scene, take, pixelRatio);
+    await withOpenScene(studio, scene, capture, pixelRatio);
   }
 }

@@ -9,23 +9,26 @@ import { findAwaitedElement, enterAnswer } from '#tests/e2e/support/steps.ts';
 import { buildStepAnswer } from '#tests/support/step-answers.ts';
 import { noExtraStudy, stepRunToEnd, clickButton, type ScreenshotScene } from './scene.ts';
 
-const section = 'when-the-network-splits';
-const path = `learn/5.1/${section}/`;
-/** The learner has read the section up to a saved place. The recall prompts are at 5. */
-const at =
-  (step: number): NonNullable<ScreenshotScene['study']> =>
+const sectionId = 'when-the-network-splits';
+const sectionPath = `learn/5.1/${sectionId}/`;
+/** Returns a `study` function that reads the section up to this saved screen number. The recall prompts are at 5. */
+const readUpTo =
+  (screen: number): NonNullable<ScreenshotScene['study']> =>
   async (learner, { module }) =>
-    learner.read(module, section, step);
+    learner.read(module, sectionId, screen);
 
-const text = 'learn/5.1/the-silence-has-three-meanings/';
-const figure = `${text}#lost-request-or-lost-answer`;
-const firstSection = 'learn/5.1/two-machines-is-enough/';
-const slowOrDead = 'learn/5.1/slow-or-dead/';
-const committed = 'learn/5.2/what-counts-as-committed/';
-const election = 'learn/5.2/raft-elects-a-leader/';
+const articlePath = 'learn/5.1/the-silence-has-three-meanings/';
+const figurePath = `${articlePath}#lost-request-or-lost-answer`;
+const firstSectionPath = 'learn/5.1/two-machines-is-enough/';
+const slowOrDeadPath = 'learn/5.1/slow-or-dead/';
+const committedPath = 'learn/5.2/what-counts-as-committed/';
+const electionPath = 'learn/5.2/raft-elects-a-leader/';
 
-/** Goes to the first step of the open section that has this action, and answers it if `isRight` is given. */
-const inStep =
+/**
+ * Returns an action that goes to the open section's first step with this kind of action, and answers it if `isRight` is
+ * given.
+ */
+const openStepOfKind =
   (kind: StepAction['kind'], isRight?: boolean) =>
   async (page: Page): Promise<void> => {
     const lesson = readCoreSection(new URL(page.url()).pathname.split('/').at(-2) ?? '');
@@ -38,19 +41,20 @@ const inStep =
     if (isRight !== undefined) await enterAnswer(page, step.ask, buildStepAnswer(step.ask, isRight));
   };
 
-const predict = (page: Page): Promise<void> => page.getByRole('button', { name: 'Show answer' }).last().click();
+const revealPrediction = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'Show answer' }).last().click();
 
-async function recallAll(page: Page): Promise<void> {
-  const end = page.locator('[data-summary] summary', { hasText: 'Go deeper' });
-  const show = page.getByRole('button', { name: 'Show answer' });
+async function answerRecallPrompts(page: Page): Promise<void> {
+  const endOfLesson = page.locator('[data-summary] summary', { hasText: 'Go deeper' });
+  const showAnswerButton = page.getByRole('button', { name: 'Show answer' });
   for (;;) {
-    await end.or(show).first().waitFor();
-    if (await end.isVisible()) return;
-    await show.click();
+    await endOfLesson.or(showAnswerButton).first().waitFor();
+    if (await endOfLesson.isVisible()) return;
+    await showAnswerButton.click();
     await page.waitForTimeout(MIN_READING_MS);
     const prompt = await page.getByText(/^From memory/).textContent();
     await clickButton(page, 'Got it');
-    await end
+    await endOfLesson
       .or(page.getByText(/^From memory/).filter({ hasNotText: prompt ?? '' }))
       .first()
       .waitFor();
@@ -115,46 +119,46 @@ export const readingScenes: readonly ScreenshotScene[] = [
     },
     readyText: 'Just five cards',
   },
-  { name: 'step', path: slowOrDead, readyText: 'Show answer' },
-  { name: 'step-missed', path: slowOrDead, act: inStep('choose', false), readyText: 'Not quite.' },
-  { name: 'step-point', path: firstSection, act: inStep('point'), readyText: 'in the diagram.' },
-  { name: 'step-answered', path: firstSection, act: inStep('point', true), readyText: 'Correct.' },
-  { name: 'step-dial', path: slowOrDead, act: inStep('dial'), readyText: /^Submit$/ },
-  { name: 'step-dial-missed', path: committed, act: inStep('dial', false), readyText: 'Not quite.' },
-  { name: 'step-table', path: committed, act: inStep('point'), readyText: 'in the diagram.' },
-  { name: 'step-table-missed', path: committed, act: inStep('point', false), readyText: 'Not quite.' },
-  { name: 'step-own-words', path: slowOrDead, act: inStep('own-words'), readyText: 'In your own words' },
-  { name: 'step-move', path: election, act: inStep('move'), readyText: /Up to \d+ moves?/ },
-  { name: 'step-move-missed', path: election, act: inStep('move', false), readyText: /^Not quite/ },
-  { name: 'step-linked', path: `${slowOrDead}#two-in-one-role`, readyText: 'split brain' },
-  { name: 'step-summary', path: `${committed}summary/`, readyText: 'Open the lesson' },
+  { name: 'step', path: slowOrDeadPath, readyText: 'Show answer' },
+  { name: 'step-missed', path: slowOrDeadPath, act: openStepOfKind('choose', false), readyText: 'Not quite.' },
+  { name: 'step-point', path: firstSectionPath, act: openStepOfKind('point'), readyText: 'in the diagram.' },
+  { name: 'step-answered', path: firstSectionPath, act: openStepOfKind('point', true), readyText: 'Correct.' },
+  { name: 'step-dial', path: slowOrDeadPath, act: openStepOfKind('dial'), readyText: /^Submit$/ },
+  { name: 'step-dial-missed', path: committedPath, act: openStepOfKind('dial', false), readyText: 'Not quite.' },
+  { name: 'step-table', path: committedPath, act: openStepOfKind('point'), readyText: 'in the diagram.' },
+  { name: 'step-table-missed', path: committedPath, act: openStepOfKind('point', false), readyText: 'Not quite.' },
+  { name: 'step-own-words', path: slowOrDeadPath, act: openStepOfKind('own-words'), readyText: 'In your own words' },
+  { name: 'step-move', path: electionPath, act: openStepOfKind('move'), readyText: /Up to \d+ moves?/ },
+  { name: 'step-move-missed', path: electionPath, act: openStepOfKind('move', false), readyText: /^Not quite/ },
+  { name: 'step-linked', path: `${slowOrDeadPath}#two-in-one-role`, readyText: 'split brain' },
+  { name: 'step-summary', path: `${committedPath}summary/`, readyText: 'Open the lesson' },
   { name: 'step-extra', path: 'learn/5.2/paxos-in-two-phases/#extra-steps', readyText: 'Show answer' },
-  { name: 'one-page', path: `${slowOrDead}#one-page`, readyText: 'At work' },
-  { name: 'reader-guess', path: text, readyText: 'Show answer' },
+  { name: 'one-page', path: `${slowOrDeadPath}#one-page`, readyText: 'At work' },
+  { name: 'reader-guess', path: articlePath, readyText: 'Show answer' },
   {
     name: 'reader-guessed',
-    path: text,
+    path: articlePath,
     act: (page) => clickButton(page, 'Not yet, because the card may still be charged'),
     readyText: /^Why not the other/,
   },
   { name: 'reader-frames', path: 'learn/5.3/splitting-the-data/#range-or-hash', readyText: 'hash' },
-  { name: 'reader-screen', path: `${text}#same-id-again`, readyText: 'What to store after a timeout' },
-  { name: 'reader-figure', path: figure, readyText: 'your prediction' },
-  { name: 'reader-figure-played', path: figure, act: predict, readyText: /^Run B/ },
+  { name: 'reader-screen', path: `${articlePath}#same-id-again`, readyText: 'What to store after a timeout' },
+  { name: 'reader-figure', path: figurePath, readyText: 'your prediction' },
+  { name: 'reader-figure-played', path: figurePath, act: revealPrediction, readyText: /^Run B/ },
   {
     name: 'reader-figure-as-text',
-    path: figure,
+    path: figurePath,
     act: async (page) => {
-      await predict(page);
+      await revealPrediction(page);
       await page.getByRole('button', { name: 'As text' }).last().click();
     },
     readyText: /^Run B/,
   },
   {
     name: 'reader-figure-proof',
-    path: figure,
+    path: figurePath,
     act: async (page) => {
-      await predict(page);
+      await revealPrediction(page);
       await page.getByRole('button', { name: 'Replay' }).last().click();
       await clickButton(page, 'Can the customer be charged twice?');
     },
@@ -182,16 +186,16 @@ export const readingScenes: readonly ScreenshotScene[] = [
     path: 'learn/5.1/two-versions-at-once/#gitlab-required-column',
     readyText: 'Finish each step first',
   },
-  { name: 'reader-table', path: `${text}#errors-and-outcomes`, readyText: 'What an error tells you' },
-  { name: 'reader-recall', path, study: at(5), readyText: 'From memory' },
+  { name: 'reader-table', path: `${articlePath}#errors-and-outcomes`, readyText: 'What an error tells you' },
+  { name: 'reader-recall', path: sectionPath, study: readUpTo(5), readyText: 'From memory' },
   {
     name: 'reader-recall-shown',
-    path,
-    study: at(5),
+    path: sectionPath,
+    study: readUpTo(5),
     act: (page) => clickButton(page, 'Show answer'),
     readyText: 'Got it',
   },
-  { name: 'reader-end', path, study: at(5), act: recallAll, readyText: 'Go deeper' },
+  { name: 'reader-end', path: sectionPath, study: readUpTo(5), act: answerRecallPrompts, readyText: 'Go deeper' },
   {
     name: 'ending-with-card',
     path: 'learn/5.1/doing-it-twice-safely/',
@@ -200,20 +204,20 @@ export const readingScenes: readonly ScreenshotScene[] = [
   },
   {
     name: 'ending-with-puzzle',
-    path: slowOrDead,
+    path: slowOrDeadPath,
     act: (page) => clickButton(page, 'Skip section'),
     readyText: /^Puzzle: /,
   },
   {
     name: 'reader-end-of-module',
-    path,
+    path: sectionPath,
     study: async (learner, course) => {
       for (const id of course.module.module.sections.slice(4)) {
-        if (id !== section) await learner.read(course.module, id);
+        if (id !== sectionId) await learner.read(course.module, id);
       }
-      await at(5)(learner, course);
+      await readUpTo(5)(learner, course);
     },
-    act: recallAll,
+    act: answerRecallPrompts,
     readyText: /^(Take|Try) check 5.1/,
   },
 ];

@@ -9,24 +9,24 @@ export interface SceneCourse {
   readonly bank: CheckBank;
 }
 
-/** A screen in a certain state. */
+/** A screen in a particular state. */
 export interface ScreenshotScene {
-  /** The name of its file. */
+  /** The scene's name, which is also used for its screenshot files. */
   readonly name: string;
   /** Relative to the base path. */
   readonly path: string;
   /**
-   * What the learner has done after the usual weeks. It may return the hash to open. Without this, the scene is a first
-   * visit.
+   * Simulates what the learner did after the standard three weeks of study (see `studied-weeks.ts`). It may return the
+   * URL hash to open. Without this, the scene is a first visit.
    */
   readonly study?: (learner: ScriptedLearner, course: SceneCourse) => Promise<string | void>;
-  /** What to do before the screen is opened. */
+  /** Runs before the screen is opened. */
   readonly prepare?: (page: Page, course: SceneCourse) => Promise<void>;
-  /** What to do on the screen after it is open. */
+  /** Runs once the screen is open, to get it into the right state. */
   readonly act?: (page: Page, host: SceneHost) => Promise<void>;
   /** Whether the scene needs a service worker. */
   readonly hasServiceWorker?: true;
-  /** A text that is visible once the screen is ready. */
+  /** Text that's visible once the screen is ready. */
   readonly readyText: string | RegExp;
 }
 
@@ -35,19 +35,19 @@ export interface SceneHost {
   readonly publishNewVersion: () => void;
 }
 
-/** The learner has studied for the usual weeks and has done nothing else. */
+/** A `study` function for a learner who has done the standard three weeks of study and nothing else. */
 export const noExtraStudy = async (): Promise<void> => {};
 
 export const clickButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click();
 
-export async function checkRadio(page: Page, option: number): Promise<void> {
-  await page.getByRole('radio').nth(option).check();
+export async function checkRadio(page: Page, index: number): Promise<void> {
+  await page.getByRole('radio').nth(index).check();
 }
 
 /** Steps through a run to its end. */
 export async function stepRunToEnd(page: Page): Promise<void> {
-  const step = page.getByRole('button', { name: 'Next step', exact: true });
-  await step.waitFor();
-  while ((await step.getAttribute('aria-disabled')) !== 'true') await step.click();
+  const nextStepButton = page.getByRole('button', { name: 'Next step', exact: true });
+  await nextStepButton.waitFor();
+  while ((await nextStepButton.getAttribute('aria-disabled')) !== 'true') await nextStepButton.click();
 }

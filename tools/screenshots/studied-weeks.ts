@@ -14,7 +14,10 @@ export async function readSceneCourse(root: string): Promise<SceneCourse> {
   return { content, module, bank };
 }
 
-/** Returns the learner's log as a backup, and the hash to open. */
+/**
+ * Simulates the standard three weeks of study and then the scene's own. Returns the learner's log as a backup, and the
+ * URL hash to open.
+ */
 export async function simulateSceneStudy(
   course: SceneCourse,
   study: NonNullable<ScreenshotScene['study']>,
@@ -27,11 +30,11 @@ export async function simulateSceneStudy(
 }
 
 /**
- * The learner has read four sections and begun a fifth, has taken a check without passing it, has reviewed on most days, and has
- * answered the six questions once.
+ * The learner has read four sections and started a fifth, failed a check, reviewed on most days, and filled in one
+ * design review.
  */
 async function studyThreeWeeks(learner: ScriptedLearner, { module, bank }: SceneCourse): Promise<void> {
-  const readOn: Readonly<Record<number, string>> = {
+  const sectionsByDaysAgo: Readonly<Record<number, string>> = {
     20: 'two-machines-is-enough',
     18: 'how-far-is-a-network-call',
     15: 'slow-or-dead',
@@ -40,7 +43,7 @@ async function studyThreeWeeks(learner: ScriptedLearner, { module, bank }: Scene
   for (const daysAgo of [20, 19, 18, 16, 15, 13, 12, 11, 9, 8, 7, 5, 4, 2]) {
     learner.goTo(daysAgo);
     await learner.review();
-    const section = readOn[daysAgo];
+    const section = sectionsByDaysAgo[daysAgo];
     if (section !== undefined) await learner.read(module, section);
     if (daysAgo === 7) {
       await learner.takeCheck(bank, {
@@ -49,12 +52,12 @@ async function studyThreeWeeks(learner: ScriptedLearner, { module, bank }: Scene
         missed: [1, 4, 8],
       });
     }
-    if (daysAgo === 4) await learner.append(designReview);
+    if (daysAgo === 4) await learner.append(designReviewEvent);
     if (daysAgo === 2) await learner.read(module, 'no-clock-to-agree-on', 2);
   }
 }
 
-const designReview = {
+const designReviewEvent = {
   kind: 'designReviewSaved',
   review: 'shop',
   system: 'Checkout of the web shop',

@@ -5,7 +5,7 @@ import { openApp, restoreBackup } from '#tests/support/browser.ts';
 import type { SceneCourse, ScreenshotScene } from './scene.ts';
 import { sceneTime, simulateSceneStudy, sceneTimezone } from './studied-weeks.ts';
 
-/** Everything that is needed to take pictures. */
+/** Everything that's needed to take screenshots. */
 export interface ScreenshotStudio {
   readonly root: string;
   /** The folder that is served at `url`. */
@@ -15,51 +15,51 @@ export interface ScreenshotStudio {
   readonly course: SceneCourse;
 }
 
-/** Prepares a scene in a new browser, and keeps it open for as long as `use` takes. */
+/** Sets up a scene in a new browser context, and keeps it open until `callback` settles. */
 export async function withOpenScene(
   studio: ScreenshotStudio,
   scene: ScreenshotScene,
-  use: (page: Page) => Promise<void>,
+  callback: (page: Page) => Promise<void>,
   pixelRatio = 1,
 ): Promise<void> {
-  const studied = scene.study && (await simulateSceneStudy(studio.course, scene.study));
-  const known = devices.get(deviceName(studio, studied));
+  const studyResult = scene.study && (await simulateSceneStudy(studio.course, scene.study));
+  const cachedState = storageStateCache.get(getCacheKey(studio, studyResult));
   const context = await studio.browser.newContext({
     viewport: { width: 360, height: 740 },
     deviceScaleFactor: pixelRatio,
     locale: 'en-GB',
     timezoneId: sceneTimezone,
     reducedMotion: 'reduce',
-    // Storing the whole app on the device would take longer than most scenes.
+    // Precaching the whole app would take longer than most scenes do.
     serviceWorkers: scene.hasServiceWorker ? 'allow' : 'block',
-    ...(known && { storageState: known }),
+    ...(cachedState && { storageState: cachedState }),
   });
   try {
     const page = await context.newPage();
     page.setDefaultTimeout(60_000);
     await page.clock.setFixedTime(sceneTime.at);
-    if (studied && !known) {
-      await restoreBackup(page, studio.url, studied.backup);
-      devices.set(deviceName(studio, studied), await context.storageState({ indexedDB: true }));
+    if (studyResult && !cachedState) {
+      await restoreBackup(page, studio.url, studyResult.backup);
+      storageStateCache.set(getCacheKey(studio, studyResult), await context.storageState({ indexedDB: true }));
     }
     await scene.prepare?.(page, studio.course);
-    await setScene(studio, scene, page, studied?.hash ?? '');
-    await use(page);
+    await openScene(studio, scene, page, studyResult?.hash ?? '');
+    await callback(page);
   } finally {
     await context.close();
   }
 }
 
 /**
- * The storage of a device after the usual weeks. It is kept for other scenes with the same log, because restoring a
- * backup takes as long as everything else.
+ * Caches a device's storage after its backup has been restored. Scenes with the same log reuse it, because restoring a
+ * backup takes as long as everything else combined.
  */
-const devices = new Map<string, Awaited<ReturnType<BrowserContext['storageState']>>>();
+const storageStateCache = new Map<string, Awaited<ReturnType<BrowserContext['storageState']>>>();
 
-const deviceName = ({ url }: ScreenshotStudio, studied: { readonly backup: string } | undefined): string =>
-  `${url} ${studied?.backup ?? ''}`;
+const getCacheKey = ({ url }: ScreenshotStudio, studyResult: { readonly backup: string } | undefined): string =>
+  `${url} ${studyResult?.backup ?? ''}`;
 
-async function setScene(
+async function openScene(
   { site, url }: ScreenshotStudio,
   scene: ScreenshotScene,
   page: Page,

@@ -5,20 +5,22 @@ import { waitForAppStart } from '#tests/support/browser.ts';
 import { noExtraStudy, clickButton, type ScreenshotScene } from './scene.ts';
 import { sceneTime } from './studied-weeks.ts';
 
-const code = encodeSyncCode({
+const syncCode = encodeSyncCode({
   access: { kind: 'gitea', api: 'http://localhost/api/v1', repository: 'you/quorum-progress', token: '0'.repeat(40) },
   key: btoa('k'.repeat(32)),
 });
 
-/** After a token was refused twice, the app sends no request for a day, so these scenes need no storage. */
-const expired: SyncStatus = {
+/**
+ * After a token has been rejected twice, the app sends no requests for a day, so these scenes don't need a real remote.
+ */
+const expiredTokenStatus: SyncStatus = {
   worked: { at: sceneTime.at - 40_000_000, build: '', received: 0, sent: 24, stored: 0, troubles: [] },
   failed: { at: sceneTime.at, problem: { kind: 'bad-token' }, isRepeated: true },
 };
 
-async function switchOn(page: Page): Promise<void> {
-  const kept = { 'quorum.sync-code': code, 'quorum.sync-status': JSON.stringify(expired) };
-  await page.evaluate((texts) => void Object.assign(localStorage, texts), kept);
+async function enableSync(page: Page): Promise<void> {
+  const storedValues = { 'quorum.sync-code': syncCode, 'quorum.sync-status': JSON.stringify(expiredTokenStatus) };
+  await page.evaluate((values) => void Object.assign(localStorage, values), storedValues);
   await page.reload();
   await waitForAppStart(page);
 }
@@ -35,16 +37,16 @@ export const syncScenes: readonly ScreenshotScene[] = [
     },
     readyText: /^Quorum syncs only over HTTPS/,
   },
-  { name: 'sync-expired', path: 'you/sync/', study: noExtraStudy, act: switchOn, readyText: /rejected the token/ },
+  { name: 'sync-expired', path: 'you/sync/', study: noExtraStudy, act: enableSync, readyText: /rejected the token/ },
   {
     name: 'sync-code',
     path: 'you/sync/',
     study: noExtraStudy,
     act: async (page) => {
-      await switchOn(page);
+      await enableSync(page);
       await clickButton(page, 'Show code');
     },
     readyText: /^Scan it in Quorum/,
   },
-  { name: 'sync-today', path: '', study: noExtraStudy, act: switchOn, readyText: /needs a new token$/ },
+  { name: 'sync-today', path: '', study: noExtraStudy, act: enableSync, readyText: /needs a new token$/ },
 ];

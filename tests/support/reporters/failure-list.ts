@@ -1,13 +1,15 @@
-/** Prints the error of a browser test as soon as it fails. Playwright's own list does that only after the last test. */
+/**
+ * Prints a browser test's error as soon as the test fails. Playwright's list reporter waits until all tests have run.
+ */
 import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
 
-const MOST_LINES = 12;
+const MAX_ERROR_LINES = 12;
 
 // oxlint-disable-next-line no-default-export -- Playwright asks for one
 export default class FailureList implements Reporter {
   onTestEnd(test: TestCase, { errors }: TestResult): void {
     if (test.ok()) return;
-    const lines = errors.flatMap(({ message = '', stack = message }) => stack.split('\n')).slice(0, MOST_LINES);
+    const lines = errors.flatMap(({ message = '', stack = message }) => stack.split('\n')).slice(0, MAX_ERROR_LINES);
     process.stdout.write(`\nFAIL ${test.titlePath().filter(Boolean).join(' › ')}\n${lines.join('\n')}\n\n`);
   }
 }

@@ -1,4 +1,4 @@
-/** Tells the runner how each browser test has ended, and how long it has taken with its set-up. */
+/** Reports each browser test's outcome and duration, including set-up, to our test runner (`test-results.mjs`). */
 import type { FullConfig, Reporter, Suite, TestCase, TestResult } from '@playwright/test/reporter';
 import { notePlan, noteResult } from '#build/commands/test-results.mjs';
 

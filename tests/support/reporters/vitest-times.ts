@@ -1,4 +1,4 @@
-/** Tells the runner how each file's tests have ended, and how long the file has taken to load and run. */
+/** Reports each file's test outcomes, and the time it took to load and run, to our test runner (`test-results.mjs`). */
 import type { Reporter, TestModule, TestSpecification, TestState } from 'vitest/node';
 import { notePlan, noteResult } from '#build/commands/test-results.mjs';
 
@@ -10,14 +10,14 @@ export default class VitestTimes implements Reporter {
 
   onTestModuleEnd(module: TestModule): void {
     const { setupDuration, collectDuration, duration } = module.diagnostic();
-    const count = (state: TestState): number => [...module.children.allTests(state)].length;
+    const countTests = (state: TestState): number => [...module.children.allTests(state)].length;
     noteResult({
       file: module.moduleId,
       ms: setupDuration + collectDuration + duration,
-      passed: count('passed'),
-      // A file that can't be loaded has no failed test, but mustn't look as if it had passed.
-      failed: count('failed') || Number(!module.ok()),
-      skipped: count('skipped'),
+      passed: countTests('passed'),
+      // A file that fails to load has no failed tests, so count one failure to stop it from looking like a pass.
+      failed: countTests('failed') || Number(!module.ok()),
+      skipped: countTests('skipped'),
     });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A server on loopback that behaves as GitHub's documentation says, in the few calls that sync makes. It is no proof
- * that GitHub itself does: the tests never contact GitHub.
+ * A loopback server that implements the few GitHub API calls that sync makes, following GitHub's documentation. It
+ * doesn't prove that GitHub itself behaves this way, because the tests never contact GitHub.
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -17,17 +17,19 @@ export interface FakeReply {
 
 export interface FakeGitHub extends StorageServer {
   readonly url: string;
-  /** The files of each repository, by path. */
+  /** Maps each repository's name to its files, keyed by path. */
   readonly repositories: Map<string, Map<string, Buffer>>;
-  /** Every request so far, with the bytes of both bodies. */
+  /** Every request so far. `bytes` is the combined size of the request and response bodies. */
   readonly requests: { readonly method: string; readonly url: string; readonly bytes: number }[];
+  /** Maps each valid token to its permission. */
   readonly tokens: Map<string, 'read' | 'write'>;
+  /** Whether responses include CORS headers. */
   hasCors: boolean;
-  /** If this returns an answer, it is sent in place of the usual one. */
+  /** If this returns a reply, it's sent instead of the normal one. */
   intercept: (request: IncomingMessage) => FakeReply | undefined | Promise<FakeReply | undefined>;
 }
 
-/** Neither `Cache-Control` nor `X-GitHub-Api-Version` is allowed, and `Retry-After` is not exposed. */
+/** Note that `Cache-Control` and `X-GitHub-Api-Version` aren't allowed, and `Retry-After` isn't exposed. */
 const corsHeaders = {
   'access-control-allow-origin': '*',
   'access-control-allow-headers': 'Authorization, Content-Type, If-Match, If-None-Match',
@@ -36,78 +38,82 @@ const corsHeaders = {
   'access-control-max-age': '86400',
 };
 
-const shaOf = (content: Buffer): string =>
+const computeBlobSha = (content: Buffer): string =>
   createHash('sha1').update(`blob ${content.length}\0`).update(content).digest('hex');
-const refusal = (status: number, message: string): FakeReply => ({ status, body: { message } });
+const buildErrorReply = (status: number, message: string): FakeReply => ({ status, body: { message } });
 
-function answer(
+function handleRequest(
   { tokens, repositories }: FakeGitHub,
   { method, url = '', headers }: IncomingMessage,
-  sent: Buffer,
+  requestBody: Buffer,
 ): FakeReply {
-  const right = tokens.get(headers.authorization?.replace('Bearer ', '') ?? '');
-  if (right === undefined) return refusal(401, 'Bad credentials');
-  const [, name = '', call = ''] = /^\/api\/v3\/repos\/([^/]+\/[^/?]+)([^?]*)/.exec(url) ?? [];
-  const files = repositories.get(name);
-  if (files === undefined) return refusal(404, 'Not Found');
-  if (method === 'GET' && call === '') return { status: 200, body: { private: true, default_branch: 'main' } };
-  if (method === 'GET' && /^\/git\/trees\/(HEAD|main)$/.test(call)) {
-    if (files.size === 0) return refusal(409, 'Git Repository is empty.');
+  const permission = tokens.get(headers.authorization?.replace('Bearer ', '') ?? '');
+  if (permission === undefined) return buildErrorReply(401, 'Bad credentials');
+  const [, repositoryName = '', endpoint = ''] = /^\/api\/v3\/repos\/([^/]+\/[^/?]+)([^?]*)/.exec(url) ?? [];
+  const files = repositories.get(repositoryName);
+  if (files === undefined) return buildErrorReply(404, 'Not Found');
+  if (method === 'GET' && endpoint === '') return { status: 200, body: { private: true, default_branch: 'main' } };
+  if (method === 'GET' && /^\/git\/trees\/(HEAD|main)$/.test(endpoint)) {
+    if (files.size === 0) return buildErrorReply(409, 'Git Repository is empty.');
     const tree = Array.from(files, ([path, content]) => {
-      const sha = shaOf(content);
+      const sha = computeBlobSha(content);
       return {
         path,
         mode: '100644',
         type: 'blob',
         sha,
         size: content.length,
-        url: `http://${headers.host}/repos/${name}/git/blobs/${sha}`,
+        url: `http://${headers.host}/repos/${repositoryName}/git/blobs/${sha}`,
       };
     });
     return { status: 200, body: { tree, truncated: false } };
   }
-  const blob = call.startsWith('/git/blobs/') && [...files.values()].find((content) => call.endsWith(shaOf(content)));
+  const blob =
+    endpoint.startsWith('/git/blobs/') &&
+    [...files.values()].find((content) => endpoint.endsWith(computeBlobSha(content)));
   if (method === 'GET' && blob) {
     return { status: 200, body: { encoding: 'base64', content: blob.toString('base64').replace(/.{60}/g, '$&\n') } };
   }
-  if (method !== 'PUT' || !call.startsWith('/contents/')) return refusal(404, 'Not Found');
-  if (right === 'read') return refusal(403, 'Resource not accessible by personal access token');
-  const path = call.slice('/contents/'.length);
-  const { sha, content, message } = JSON.parse(sent.toString());
-  const old = files.get(path);
-  if (!message || (old && !sha)) return refusal(422, 'Invalid request.');
-  if (old && sha !== shaOf(old)) return refusal(409, `${path} does not match ${sha}`);
-  const written = Buffer.from(content, 'base64');
-  files.set(path, written);
-  return { status: old ? 200 : 201, body: { content: { sha: shaOf(written) } } };
+  if (method !== 'PUT' || !endpoint.startsWith('/contents/')) return buildErrorReply(404, 'Not Found');
+  if (permission === 'read') return buildErrorReply(403, 'Resource not accessible by personal access token');
+  const path = endpoint.slice('/contents/'.length);
+  const { sha, content, message } = JSON.parse(requestBody.toString());
+  const oldContent = files.get(path);
+  if (!message || (oldContent && !sha)) return buildErrorReply(422, 'Invalid request.');
+  if (oldContent && sha !== computeBlobSha(oldContent)) return buildErrorReply(409, `${path} does not match ${sha}`);
+  const newContent = Buffer.from(content, 'base64');
+  files.set(path, newContent);
+  return { status: oldContent ? 200 : 201, body: { content: { sha: computeBlobSha(newContent) } } };
 }
 
 export async function startFakeGitHub(): Promise<FakeGitHub> {
   const server = createServer((request, response) => {
     void buffer(request).then(
-      async (sent) => {
+      async (requestBody) => {
         const isPreflight = request.method === 'OPTIONS';
-        const given: FakeReply = isPreflight
+        const reply: FakeReply = isPreflight
           ? { status: 204 }
-          : ((await fake.intercept(request)) ?? answer(fake, request, sent));
-        const text = given.body === undefined ? '' : JSON.stringify(given.body);
+          : ((await fake.intercept(request)) ?? handleRequest(fake, request, requestBody));
+        const responseBody = reply.body === undefined ? '' : JSON.stringify(reply.body);
         fake.requests.push({
           method: request.method ?? '',
           url: request.url ?? '',
-          bytes: sent.length + text.length,
+          bytes: requestBody.length + responseBody.length,
         });
-        const usual = { 'content-type': 'application/json', 'cache-control': 'private, max-age=60' };
-        response.writeHead(given.status, { ...usual, ...(fake.hasCors && corsHeaders), ...given.headers }).end(text);
+        const defaultHeaders = { 'content-type': 'application/json', 'cache-control': 'private, max-age=60' };
+        response
+          .writeHead(reply.status, { ...defaultHeaders, ...(fake.hasCors && corsHeaders), ...reply.headers })
+          .end(responseBody);
       },
       // The browser was closed in the middle of a request.
       () => response.destroy(),
     );
   });
-  // On a busy machine, the server could otherwise close an idle connection just as the client uses it again.
+  // On a busy machine, the server could otherwise close an idle connection just as the client reuses it.
   server.keepAliveTimeout = 0;
   await once(server.listen(0, LOOPBACK), 'listening');
   const url = `http://${LOOPBACK}:${(server.address() as AddressInfo).port}`;
-  // The API is where a company's own GitHub has it, so that a learner can enter this address.
+  // Serve the API at the same path as GitHub Enterprise Server, so that a learner can enter this server's URL.
   const api = `${url}/api/v3`;
   const fake: FakeGitHub = {
     url,

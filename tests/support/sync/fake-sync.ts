@@ -1,4 +1,4 @@
-/** The real service for sync, with its worker's program on this thread and its storage in memory. */
+/** The real sync service, but with the worker's code running on this thread and its storage in memory. */
 import 'fake-indexeddb/auto';
 import { failed, ok } from '#base/result.ts';
 import type { Services } from '#device/services/services.ts';
@@ -19,41 +19,42 @@ import { newToken } from '#device/storage/new-token.ts';
 
 export interface FakeSync extends LazySync {
   readonly service: SyncScheduler;
+  /** The contents of the storage that tabs share, such as the sync code. */
   readonly savedValues: Map<string, string>;
-  /** The timers that are waiting, with their delays. */
+  /** Maps the callback of each pending timer to its delay in ms. */
   readonly timers: Map<() => void, number>;
 }
 
 export function fakeSync(
   services: Pick<SyncServiceDependencies, 'progress' | 'clock' | 'device'> & Pick<Services, 'images'>,
-  remoteAt: (access: RemoteAccess) => Remote,
+  getRemote: (access: RemoteAccess) => Remote,
 ): FakeSync {
   const { progress } = services;
-  const kept = new Map<string, string>();
+  const savedValues = new Map<string, string>();
   const timers = new Map<() => void, number>();
   const knownFiles = openKnownFiles(newToken());
   const knownBundles = openKnownFiles(newToken());
-  let turn: Promise<unknown> = Promise.resolve();
+  let lockQueue: Promise<unknown> = Promise.resolve();
   const service = createSync({
     ...services,
     build: 'this version',
     knownFiles,
     sharedStorage: {
-      read: (name) => kept.get(name) ?? null,
+      read: (name) => savedValues.get(name) ?? null,
       write: (name, text) => {
-        if (text === null) kept.delete(name);
-        else kept.set(name, text);
+        if (text === null) savedValues.delete(name);
+        else savedValues.set(name, text);
         return true;
       },
     },
     finishWriting: async () => {},
-    withSyncLock: (work) => (turn = turn.then(work)) as ReturnType<typeof work>,
-    setTimer: (run, ms) => {
-      timers.set(run, ms);
-      return () => timers.delete(run);
+    withSyncLock: (work) => (lockQueue = lockQueue.then(work)) as ReturnType<typeof work>,
+    setTimer: (callback, ms) => {
+      timers.set(callback, ms);
+      return () => timers.delete(callback);
     },
-    runTask: async ({ pairing: { access, key }, task }, onProgress, stop) => {
-      const parts: Parameters<typeof sync>[0] = {
+    runTask: async ({ pairing: { access, key }, task }, onProgress, abortSignal) => {
+      const dependencies: Parameters<typeof sync>[0] = {
         log: {
           ...progress,
           find: async (isWanted) => {
@@ -64,17 +65,17 @@ export function fakeSync(
         knownFiles,
         images: services.images,
         knownBundles,
-        remote: remoteAt(access),
+        remote: getRemote(access),
         address: getRemoteUrl(access),
         key: await importSyncKey(key),
         network: { wait: async () => {}, random: () => 0 },
         onProgress,
       };
-      const stopped = new Promise<Awaited<ReturnType<SyncTaskRunner>>>((resolve) =>
-        stop.addEventListener('abort', () => resolve(failed({ kind: 'no-worker' }))),
+      const abortResult = new Promise<Awaited<ReturnType<SyncTaskRunner>>>((resolve) =>
+        abortSignal.addEventListener('abort', () => resolve(failed({ kind: 'no-worker' }))),
       );
-      return Promise.race([stopped, task === 'test' ? testConnection(parts) : sync(parts, task)]);
+      return Promise.race([abortResult, task === 'test' ? testConnection(dependencies) : sync(dependencies, task)]);
     },
   });
-  return { service, savedValues: kept, timers, isOn: () => kept.has('syncCode'), open: async () => service };
+  return { service, savedValues, timers, isOn: () => savedValues.has('syncCode'), open: async () => service };
 }

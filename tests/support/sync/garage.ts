@@ -1,4 +1,4 @@
-/** Runs a real Garage with one node on loopback. It has no telemetry unless one is configured. */
+/** Runs a real single-node Garage server on loopback. Garage sends no telemetry unless it's configured to. */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';
@@ -9,10 +9,10 @@ import { createBucketFactory } from './buckets.ts';
 import { installServer } from './install-servers.ts';
 import { findFreePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
 
-/** Garage refuses every other region, and no address tells this one. */
+/** Garage rejects any other region, and this one can't be inferred from the URL. */
 const region = 'garage';
 
-const settings = (folder: string, s3Port: number, rpcPort: number): string => `
+const buildConfig = (folder: string, s3Port: number, rpcPort: number): string => `
 metadata_dir = ${JSON.stringify(join(folder, 'meta'))}
 data_dir = ${JSON.stringify(join(folder, 'data'))}
 db_engine = "sqlite"
@@ -25,35 +25,41 @@ s3_region = "${region}"
 api_bind_addr = "${LOOPBACK}:${s3Port}"
 `;
 
-const newAccessKey = () => ({
+const createAccessKey = () => ({
   accessKeyId: `GK${randomBytes(12).toString('hex')}`,
   secret: randomBytes(32).toString('hex'),
 });
 
-/** Its buckets allow pages from `origin`, and no others. */
+/** Starts the server. Its buckets only allow cross-origin requests from `origin`. */
 export async function startGarage(origin = 'https://quorum.example'): Promise<StorageServer> {
   const program = join(installServer('garage'), 'garage');
   const folder = mkdtempSync(join(tmpdir(), 'quorum-garage-'));
   const [s3Port = 0, rpcPort = 0] = await findFreePorts(2);
   const env = { HOME: folder, GARAGE_CONFIG_FILE: join(folder, 'garage.toml') };
-  writeFileSync(env.GARAGE_CONFIG_FILE, settings(folder, s3Port, rpcPort));
-  const garage = async (...words: readonly string[]) => (await promisify(execFile)(program, words, { env })).stdout;
-  const stop = await runServer([program, 'server'], { folder, env }, async () => (await garage('status')) !== '');
-  const [node = ''] = (await garage('node', 'id', '--quiet')).split('@');
-  await garage('layout', 'assign', '--zone', 'here', '--capacity', '1G', node);
-  await garage('layout', 'apply', '--version', '1');
-  const keys = { owner: newAccessKey(), learner: newAccessKey(), reader: newAccessKey() };
+  writeFileSync(env.GARAGE_CONFIG_FILE, buildConfig(folder, s3Port, rpcPort));
+  const runGarage = async (...args: readonly string[]) => (await promisify(execFile)(program, args, { env })).stdout;
+  const stop = await runServer([program, 'server'], { folder, env }, async () => (await runGarage('status')) !== '');
+  const [nodeId = ''] = (await runGarage('node', 'id', '--quiet')).split('@');
+  await runGarage('layout', 'assign', '--zone', 'here', '--capacity', '1G', nodeId);
+  await runGarage('layout', 'apply', '--version', '1');
+  const keys = { owner: createAccessKey(), learner: createAccessKey(), reader: createAccessKey() };
   for (const [name, key] of Object.entries(keys)) {
-    await garage('key', 'import', '--yes', '-n', name, key.accessKeyId, key.secret);
+    await runGarage('key', 'import', '--yes', '-n', name, key.accessKeyId, key.secret);
   }
-  const create = async (bucket: string): Promise<void> => {
-    await garage('bucket', 'create', bucket);
-    await garage('bucket', 'allow', '--key', 'owner', '--read', '--write', '--owner', bucket);
-    await garage('bucket', 'allow', '--key', 'learner', '--read', '--write', bucket);
-    await garage('bucket', 'allow', '--key', 'reader', '--read', bucket);
+  const createBucket = async (bucket: string): Promise<void> => {
+    await runGarage('bucket', 'create', bucket);
+    await runGarage('bucket', 'allow', '--key', 'owner', '--read', '--write', '--owner', bucket);
+    await runGarage('bucket', 'allow', '--key', 'learner', '--read', '--write', bucket);
+    await runGarage('bucket', 'allow', '--key', 'reader', '--read', bucket);
   };
   return {
     stop,
-    newStorage: createBucketFactory({ url: `http://${LOOPBACK}:${s3Port}`, region, origin, keys, create }),
+    newStorage: createBucketFactory({
+      url: `http://${LOOPBACK}:${s3Port}`,
+      region,
+      origin,
+      keys,
+      create: createBucket,
+    }),
   };
 }

@@ -1,4 +1,4 @@
-/** Runs a real Gitea on loopback, with everything switched off that would contact another host. */
+/** Runs a real Gitea server on loopback, with every feature that would contact another host switched off. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
@@ -10,8 +10,8 @@ import { findFreePorts, LOOPBACK, runServer, type StorageServer, readTextOrThrow
 const USER = 'learner';
 const PASSWORD = 'only-for-this-test';
 
-/** The section `[cors]` is the one that the screen tells the learner to add. */
-const settings = (folder: string, port: number, origin: string): string => `
+/** Builds `app.ini`. Its `[cors]` section is the one that the sync screen tells the learner to add. */
+const buildConfig = (folder: string, port: number, origin: string): string => `
 RUN_USER = ${userInfo().username}
 WORK_PATH = ${folder}
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
@@ -35,55 +35,57 @@ LEVEL = Warn
 ${buildGiteaCorsConfig(origin).join('\n')}
 `;
 
-/** It allows pages from `origin`, and no others. */
+/** Starts the server, which only allows cross-origin requests from `origin`. */
 export async function startGitea(origin = 'https://quorum.example'): Promise<StorageServer> {
-  const bin = installServer('gitea');
+  const binFolder = installServer('gitea');
   const folder = mkdtempSync(join(tmpdir(), 'quorum-gitea-'));
   const [port = 0] = await findFreePorts(1);
-  writeFileSync(join(folder, 'app.ini'), settings(folder, port, origin));
-  const env = { PATH: `${bin}${delimiter}${process.env['PATH']}`, HOME: folder, USER: userInfo().username };
-  const gitea = join(bin, 'gitea');
-  const config = ['--config', join(folder, 'app.ini')];
-  const user = ['--username', USER, '--password', PASSWORD, '--email', 'learner@example.org'];
-  execFileSync(gitea, ['migrate', ...config], { env });
-  execFileSync(gitea, ['admin', 'user', 'create', ...user, '--must-change-password=false', ...config], { env });
+  writeFileSync(join(folder, 'app.ini'), buildConfig(folder, port, origin));
+  const env = { PATH: `${binFolder}${delimiter}${process.env['PATH']}`, HOME: folder, USER: userInfo().username };
+  const program = join(binFolder, 'gitea');
+  const configArgs = ['--config', join(folder, 'app.ini')];
+  const userArgs = ['--username', USER, '--password', PASSWORD, '--email', 'learner@example.org'];
+  execFileSync(program, ['migrate', ...configArgs], { env });
+  execFileSync(program, ['admin', 'user', 'create', ...userArgs, '--must-change-password=false', ...configArgs], {
+    env,
+  });
   const api = `http://${LOOPBACK}:${port}/api/v1`;
   const stop = await runServer(
-    [gitea, 'web', ...config],
+    [program, 'web', ...configArgs],
     { folder, env },
     async () => (await fetch(`${api}/version`)).ok,
   );
 
   const headers = { authorization: `Basic ${btoa(`${USER}:${PASSWORD}`)}`, 'content-type': 'application/json' };
-  const asOwner = (method: string, path: string, body: object = {}): Promise<string> =>
+  const requestAsOwner = (method: string, path: string, body: object = {}): Promise<string> =>
     readTextOrThrow(fetch(api + path, { method, headers, body: JSON.stringify(body) }));
-  const tokenFor = async (scope: string): Promise<string> =>
-    JSON.parse(await asOwner('POST', `/users/${USER}/tokens`, { name: scope, scopes: [scope] })).sha1;
-  const token = await tokenFor('write:repository');
-  const readingToken = await tokenFor('read:repository');
-  let count = 0;
+  const createToken = async (scope: string): Promise<string> =>
+    JSON.parse(await requestAsOwner('POST', `/users/${USER}/tokens`, { name: scope, scopes: [scope] })).sha1;
+  const token = await createToken('write:repository');
+  const readOnlyToken = await createToken('read:repository');
+  let repositoryCount = 0;
 
   return {
     stop,
     newStorage: async () => {
-      const name = `progress-${++count}`;
+      const name = `progress-${++repositoryCount}`;
       const repository = `${USER}/${name}`;
-      const create = () => asOwner('POST', '/user/repos', { name, private: true });
-      await create();
+      const createRepository = () => requestAsOwner('POST', '/user/repos', { name, private: true });
+      await createRepository();
       return {
         access: { kind: 'gitea', api, repository, token },
-        readOnly: { kind: 'gitea', api, repository, token: readingToken },
+        readOnly: { kind: 'gitea', api, repository, token: readOnlyToken },
         put: async (contents) => {
           const files = Object.entries(contents).map(([path, text]) => ({
             operation: 'create',
             path,
             content: btoa(text),
           }));
-          await asOwner('POST', `/repos/${repository}/contents`, { files });
+          await requestAsOwner('POST', `/repos/${repository}/contents`, { files });
         },
         empty: async () => {
-          await asOwner('DELETE', `/repos/${repository}`);
-          await create();
+          await requestAsOwner('DELETE', `/repos/${repository}`);
+          await createRepository();
         },
       };
     },

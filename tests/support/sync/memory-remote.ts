@@ -4,20 +4,23 @@ import type { Remote } from '#device/sync/remote.ts';
 
 export interface MemoryRemote extends Remote {
   readonly files: Map<string, { readonly content: Bytes; readonly version: string }>;
-  /** Changes a file behind the back of every device. */
+  /** Writes a file directly, without any device knowing. Returns its new version. */
   readonly put: (name: string, content: Bytes) => string;
-  /** Every call so far, as in `read 1f0c9a7e-token1-1.bin`. */
+  /** Every call so far, such as `read 1f0c9a7e-token1-1.bin`. */
   readonly calls: string[];
 }
 
-/** A repository refuses to replace a version that it no longer has, whereas in a bucket the last write wins. */
-export function createMemoryRemote(like: 'repository' | 'bucket' = 'repository'): MemoryRemote {
+/**
+ * Creates an in-memory remote. A repository rejects a write that's based on an outdated version, whereas in a bucket
+ * the last write wins.
+ */
+export function createMemoryRemote(kind: 'repository' | 'bucket' = 'repository'): MemoryRemote {
   const files: MemoryRemote['files'] = new Map();
   const calls: string[] = [];
-  let versions = 0;
+  let versionCount = 0;
   const put = (name: string, content: Bytes): string => {
-    files.set(name, { content, version: `v${++versions}` });
-    return `v${versions}`;
+    files.set(name, { content, version: `v${++versionCount}` });
+    return `v${versionCount}`;
   };
   return {
     files,
@@ -32,9 +35,9 @@ export function createMemoryRemote(like: 'repository' | 'bucket' = 'repository')
       const file = files.get(name);
       return file ? ok(file) : failed({ kind: 'busy', status: 404 });
     },
-    write: async (name, content, replaced) => {
+    write: async (name, content, expectedVersion) => {
       calls.push(`write ${name}`);
-      const isOutdated = like === 'repository' && (files.get(name)?.version ?? null) !== replaced;
+      const isOutdated = kind === 'repository' && (files.get(name)?.version ?? null) !== expectedVersion;
       return isOutdated ? failed({ kind: 'busy', status: 409 }) : ok(put(name, content));
     },
   };

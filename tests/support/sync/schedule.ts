@@ -1,6 +1,7 @@
 /**
- * Lets three devices study, write and sync in an order that a seed decides. A sync stops before and after every step,
- * so that anything can happen in between: another device's sync, an error, a lost answer, or the end of its process.
+ * A randomised test in which three devices study, write notes and sync in an order chosen by a seed. Each sync pauses
+ * before and after its steps, so anything can happen in between: another device's sync, an error, a lost response, or
+ * its process being killed.
  */
 import { expect } from 'vitest';
 import { type Random, createRandom } from '#base/random.ts';
@@ -19,11 +20,11 @@ import { resetIndexedDb, unwrapValue } from '../stores.ts';
 import { type MemoryRemote, createMemoryRemote } from './memory-remote.ts';
 import { MORNING_MS, type SyncingDevice, createSyncingDevice } from './syncing-device.ts';
 
-const STEPS = 160;
+const STEP_COUNT = 160;
 const HOUR_MS = 3_600_000;
-const NOTES = ['first', 'second'];
+const NOTE_KEYS = ['first', 'second'];
 
-const faults: readonly RemoteError[] = [
+const remoteErrors: readonly RemoteError[] = [
   { kind: 'unreachable' },
   { kind: 'busy', status: 500 },
   { kind: 'rate-limit', waitMs: 60_000 },
@@ -33,140 +34,158 @@ const faults: readonly RemoteError[] = [
 interface World {
   readonly random: Random;
   readonly remote: MemoryRemote;
-  /** Writes that a device has given up on, and that may still reach the storage. */
+  /** Writes that a device has given up on, but that may still reach the remote. */
   readonly delayed: (() => Promise<unknown>)[];
-  /** For each note, the texts that were typed and that nobody has typed over. */
+  /**
+   * For each note, the texts that were typed and haven't been overwritten by a later edit. All of them must survive.
+   */
   readonly typed: Map<string, Set<string>>;
+  /** The IDs of the events that the devices have appended. */
   readonly recorded: Set<string>;
-  /** How often each kind of misfortune has happened. */
+  /** The number of times each kind of fault has been injected. */
   readonly counts: Record<string, number>;
 }
 
-const pick = <Value>(random: Random, values: readonly Value[]): Value =>
+const pickRandom = <Value>(random: Random, values: readonly Value[]): Value =>
   values[Math.floor(random() * values.length)] as Value;
 
-function happens({ random, counts }: World, what: string, chance: number): boolean {
-  const does = random() < chance;
-  if (does) counts[what] = (counts[what] ?? 0) + 1;
-  return does;
+/** Decides at random whether to inject a fault, and counts it if so. */
+function shouldInjectFault({ random, counts }: World, faultName: string, probability: number): boolean {
+  const isInjected = random() < probability;
+  if (isInjected) counts[faultName] = (counts[faultName] ?? 0) + 1;
+  return isInjected;
 }
 
-/** Starts a sync, and returns a function that lets it take one step and says whether it has more to do. */
+/**
+ * Prepares a sync, and returns a function that runs it up to its next pause. That function resolves with true if the
+ * sync has more to do.
+ */
 function startSync(world: World, { parts }: SyncingDevice): () => Promise<boolean> {
   const { random, remote, delayed } = world;
-  let onStop = (_hasMore: boolean): void => {};
+  let onStepEnd = (_hasMore: boolean): void => {};
   let onError = (_error: unknown): void => {};
-  let goOn = (): void =>
-    void sync(paused, { isThorough: random() < 0.1, nowMs: 0 }).then(
-      () => onStop(false),
+  let resume = (): void =>
+    void sync(pausingDependencies, { isThorough: random() < 0.1, nowMs: 0 }).then(
+      () => onStepEnd(false),
       (error: unknown) => onError(error),
     );
-  const stop = () =>
+  const pause = () =>
     new Promise<void>((resolve) => {
-      goOn = resolve;
-      onStop(true);
+      resume = resolve;
+      onStepEnd(true);
     });
-  const stepped =
-    <Given extends unknown[], Value>(call: (...given: Given) => Promise<Value>) =>
-    async (...given: Given): Promise<Value> => {
-      await stop();
-      const value = await call(...given);
-      await stop();
+  const withPauses =
+    <Args extends unknown[], Value>(operation: (...args: Args) => Promise<Value>) =>
+    async (...args: Args): Promise<Value> => {
+      await pause();
+      const value = await operation(...args);
+      await pause();
       return value;
     };
-  const error = async () => failed(pick(random, faults));
-  const paused: SyncDependencies = {
+  const failWithRandomError = async () => failed(pickRandom(random, remoteErrors));
+  const pausingDependencies: SyncDependencies = {
     ...parts,
-    log: { ...parts.log, merge: stepped(parts.log.merge), find: stepped(parts.log.find) },
+    log: { ...parts.log, merge: withPauses(parts.log.merge), find: withPauses(parts.log.find) },
     remote: {
-      list: stepped(() => (happens(world, 'error', 0.1) ? error() : remote.list())),
-      read: (file) => (happens(world, 'error', 0.1) ? error() : remote.read(file)),
-      write: stepped(async (...given) => {
-        if (happens(world, 'delayed write', 0.15)) delayed.push(() => remote.write(...given));
-        else if (happens(world, 'lost answer', 0.2)) await remote.write(...given);
-        else return remote.write(...given);
-        return error();
+      list: withPauses(() => (shouldInjectFault(world, 'error', 0.1) ? failWithRandomError() : remote.list())),
+      read: (file) => (shouldInjectFault(world, 'error', 0.1) ? failWithRandomError() : remote.read(file)),
+      write: withPauses(async (...args) => {
+        if (shouldInjectFault(world, 'delayed write', 0.15)) delayed.push(() => remote.write(...args));
+        else if (shouldInjectFault(world, 'lost answer', 0.2)) await remote.write(...args);
+        else return remote.write(...args);
+        return failWithRandomError();
       }),
     },
   };
   return () =>
     new Promise((resolve, reject) => {
-      [onStop, onError] = [resolve, reject];
-      goOn();
+      [onStepEnd, onError] = [resolve, reject];
+      resume();
     });
 }
 
-/** A grade or a note. Some notes are so long that a file fills up. */
+/** Grades a card or edits a note. Some notes are long enough to fill a sync file. */
 async function study(world: World, { store, events }: SyncingDevice, step: number): Promise<void> {
   const { random, typed, recorded } = world;
-  const wrongHours = happens(world, 'wrong clock', 0.1) ? pick(random, [-9000, -30, -1, 20, 50, 9000]) : 0;
-  const at = MORNING_MS + (step + wrongHours) * HOUR_MS;
+  const clockErrorHours = shouldInjectFault(world, 'wrong clock', 0.1)
+    ? pickRandom(random, [-9000, -30, -1, 20, 50, 9000])
+    : 0;
+  const timeMs = MORNING_MS + (step + clockErrorHours) * HOUR_MS;
   let bodies: readonly EventBody[];
   if (random() < 0.6) {
     bodies = [
-      buildGradeEvent(await events(), pick(random, ['a', 'b', 'c', 'd']), pick(random, ['again', 'good'] as const), at),
+      buildGradeEvent(
+        await events(),
+        pickRandom(random, ['a', 'b', 'c', 'd']),
+        pickRandom(random, ['again', 'good'] as const),
+        timeMs,
+      ),
     ];
   } else {
-    const key = pick(random, NOTES);
+    const key = pickRandom(random, NOTE_KEYS);
     const text = `Typed in step ${step}${random() < 0.15 ? '.'.repeat(70_000) : ''}`;
-    const shown = await unwrapValue(store.row('note', key));
-    typed.get(key)?.delete(getFieldText(shown, 'text'));
+    const row = await unwrapValue(store.row('note', key));
+    typed.get(key)?.delete(getFieldText(row, 'text'));
     typed.get(key)?.add(text);
-    bodies = buildTextsWrittenEvents('note', [buildWritingEdit(key, shown, { text })], `version${step}`);
+    bodies = buildTextsWrittenEvents('note', [buildWritingEdit(key, row, { text })], `version${step}`);
   }
-  for (const { id } of await unwrapValue(store.append(bodies, { at, offset: 0 }))) recorded.add(id);
+  for (const { id } of await unwrapValue(store.append(bodies, { at: timeMs, offset: 0 }))) recorded.add(id);
 }
 
-async function disturbStorage(world: World): Promise<void> {
+/** May deliver a delayed write, and may then empty the remote, or delete or truncate one of its files. */
+async function injectRemoteFaults(world: World): Promise<void> {
   const { random, remote, delayed } = world;
   if (random() < 0.5) await delayed.splice(Math.floor(random() * delayed.length), 1)[0]?.();
   if (remote.files.size === 0) return;
-  const [name, { content }] = pick(random, [...remote.files]);
-  if (happens(world, 'emptied storage', 0.04)) remote.files.clear();
-  else if (happens(world, 'deleted file', 0.08)) remote.files.delete(name);
-  else if (happens(world, 'damaged file', 0.08)) remote.put(name, content.slice(0, -1));
+  const [name, { content }] = pickRandom(random, [...remote.files]);
+  if (shouldInjectFault(world, 'emptied storage', 0.04)) remote.files.clear();
+  else if (shouldInjectFault(world, 'deleted file', 0.08)) remote.files.delete(name);
+  else if (shouldInjectFault(world, 'damaged file', 0.08)) remote.put(name, content.slice(0, -1));
 }
 
-/** Throws unless all devices end with every event and every text. Adds what has happened to `counts`. */
+/**
+ * Runs one schedule, and throws unless every device ends up with every event and every note text. Adds the injected
+ * faults to `counts`.
+ */
 export async function runRandomSyncSchedule(seed: number, counts: Record<string, number>): Promise<void> {
   resetIndexedDb();
   const random = createRandom(seed);
   const remote = createMemoryRemote(seed % 2 === 0 ? 'repository' : 'bucket');
-  const typed = new Map(NOTES.map((key) => [key, new Set<string>()]));
+  const typed = new Map(NOTE_KEYS.map((key) => [key, new Set<string>()]));
   const world: World = { random, remote, delayed: [], typed, recorded: new Set(), counts };
   const devices = [
     await createSyncingDevice(remote),
     await createSyncingDevice(remote),
     await createSyncingDevice(remote),
   ];
-  const running = new Map<SyncingDevice, () => Promise<boolean>>();
-  for (let step = 0; step < STEPS; step++) {
-    const device = pick(random, devices);
-    const chance = random();
-    if (chance < 0.15) await study(world, device, step);
-    else if (chance < 0.22) await disturbStorage(world);
-    else if (running.has(device) && happens(world, 'kill', 0.05)) running.delete(device);
+  const runningSyncs = new Map<SyncingDevice, () => Promise<boolean>>();
+  for (let step = 0; step < STEP_COUNT; step++) {
+    const device = pickRandom(random, devices);
+    const roll = random();
+    if (roll < 0.15) await study(world, device, step);
+    else if (roll < 0.22) await injectRemoteFaults(world);
+    else if (runningSyncs.has(device) && shouldInjectFault(world, 'kill', 0.05)) runningSyncs.delete(device);
     else {
-      const next = running.get(device) ?? startSync(world, device);
-      if (await next()) running.set(device, next);
-      else running.delete(device);
+      const advanceSync = runningSyncs.get(device) ?? startSync(world, device);
+      if (await advanceSync()) runningSyncs.set(device, advanceSync);
+      else runningSyncs.delete(device);
     }
   }
 
-  // The syncs that are still running are killed, and then each device syncs twice in peace.
+  // Abandon the syncs that are still running, as if they were killed. Then each device syncs twice without faults.
   for (const device of devices) await unwrapValue(device.sync());
   for (const device of devices) expect(await unwrapValue(device.sync())).toMatchObject({ sent: 0, troubles: [] });
-  const newcomer = await createSyncingDevice(remote);
-  await unwrapValue(newcomer.sync());
-  const log = await newcomer.events();
+  const newDevice = await createSyncingDevice(remote);
+  await unwrapValue(newDevice.sync());
+  const log = await newDevice.events();
   expect(new Set(log.filter(({ kind }) => kind !== 'clockCorrected').map(({ id }) => id))).toEqual(world.recorded);
-  const sorted = (rows: readonly unknown[]) => rows.map((row) => JSON.stringify(row)).sort();
-  const replayed = sorted([...replayLog(log, fsrs).values()]);
+  const toSortedJson = (rows: readonly unknown[]) => rows.map((row) => JSON.stringify(row)).sort();
+  const expectedRows = toSortedJson([...replayLog(log, fsrs).values()]);
   for (const { events, store } of devices) {
     expect(await events()).toEqual(log);
     expect(
-      sorted((await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))))).flat()),
-    ).toEqual(replayed);
+      toSortedJson((await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))))).flat()),
+    ).toEqual(expectedRows);
     for (const [key, texts] of typed) {
       const versions = (await unwrapValue(store.row('note', key)))?.versions ?? [];
       expect(versions.map(({ text }) => text)).toEqual(expect.arrayContaining([...texts]));

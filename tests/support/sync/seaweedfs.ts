@@ -1,4 +1,4 @@
-/** Runs a real SeaweedFS with its S3 gateway on loopback, with telemetry off. */
+/** Runs a real SeaweedFS server with its S3 gateway on loopback, with telemetry off. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,28 +7,31 @@ import { installServer } from './install-servers.ts';
 import { findFreePorts, LOOPBACK, runServer, type StorageServer } from './storage-server.ts';
 
 const region = 'us-east-1';
-const rights = {
+const permissions = {
   owner: ['Admin', 'Read', 'Write', 'List'],
   learner: ['Read', 'Write', 'List'],
   reader: ['Read', 'List'],
 };
-const secretOf = (name: string): string => `secret/of+${name}`;
-const keyOf = (name: string) => ({ accessKeyId: name, secret: secretOf(name) });
-const identities = Object.entries(rights).map(([name, actions]) => ({
+const getSecret = (name: string): string => `secret/of+${name}`;
+const getAccessKey = (name: string) => ({ accessKeyId: name, secret: getSecret(name) });
+const identities = Object.entries(permissions).map(([name, actions]) => ({
   name,
   actions,
-  credentials: [{ accessKey: name, secretKey: secretOf(name) }],
+  credentials: [{ accessKey: name, secretKey: getSecret(name) }],
 }));
 
-/** Its buckets allow pages from `origin`, and no others. */
+/** Starts the server. Its buckets only allow cross-origin requests from `origin`. */
 export async function startSeaweedFs(origin = 'https://quorum.example'): Promise<StorageServer> {
-  const weed = join(installServer('seaweedfs'), 'weed');
+  const program = join(installServer('seaweedfs'), 'weed');
   const folder = mkdtempSync(join(tmpdir(), 'quorum-weed-'));
   writeFileSync(join(folder, 's3.json'), JSON.stringify({ identities }));
-  const names = ['s3', 'master', 'volume', 'filer'].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]);
-  const ports = await findFreePorts(names.length);
+  const portOptions = ['s3', 'master', 'volume', 'filer'].flatMap((component) => [
+    `${component}.port`,
+    `${component}.port.grpc`,
+  ]);
+  const ports = await findFreePorts(portOptions.length);
   const options = {
-    ...Object.fromEntries(names.map((name, index) => [name, ports[index]])),
+    ...Object.fromEntries(portOptions.map((name, index) => [name, ports[index]])),
     dir: folder,
     ip: LOOPBACK,
     'ip.bind': LOOPBACK,
@@ -44,19 +47,19 @@ export async function startSeaweedFs(origin = 'https://quorum.example'): Promise
     's3.port.iceberg': 0,
   };
   const url = `http://${LOOPBACK}:${ports[0]}`;
-  const keys = { owner: keyOf('owner'), learner: keyOf('learner'), reader: keyOf('reader') };
-  const asOwner = createSignedS3Client(url, region, keys.owner);
+  const keys = { owner: getAccessKey('owner'), learner: getAccessKey('learner'), reader: getAccessKey('reader') };
+  const requestAsOwner = createSignedS3Client(url, region, keys.owner);
   const stop = await runServer(
-    [weed, 'server', ...Object.entries(options).map(([name, value]) => `-${name}=${value}`)],
+    [program, 'server', ...Object.entries(options).map(([name, value]) => `-${name}=${value}`)],
     { folder, env: { HOME: folder, WEED_MASTER_VOLUME_GROWTH_COPY_1: '1' } },
     async () => {
-      await asOwner('HEAD', 'ready').catch(() => asOwner('PUT', 'ready'));
-      await asOwner('PUT', 'ready/file', 'The volume server takes writes.');
+      await requestAsOwner('HEAD', 'ready').catch(() => requestAsOwner('PUT', 'ready'));
+      await requestAsOwner('PUT', 'ready/file', 'The volume server takes writes.');
       return true;
     },
   );
   return {
     stop,
-    newStorage: createBucketFactory({ url, region, origin, keys, create: (bucket) => asOwner('PUT', bucket) }),
+    newStorage: createBucketFactory({ url, region, origin, keys, create: (bucket) => requestAsOwner('PUT', bucket) }),
   };
 }

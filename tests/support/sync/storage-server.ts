@@ -1,4 +1,4 @@
-/** What the tests ask of every server that can be a learner's storage, and how a real one is run. */
+/** The interface that tests need from any server that can be a learner's remote, and helpers for running a real one. */
 import { spawn, type SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
@@ -9,23 +9,23 @@ import type { RemoteAccess } from '#device/sync/pairing.ts';
 
 export interface TestStorage {
   readonly access: RemoteAccess;
-  /** The same access with a token that may only read. */
+  /** The same as `access`, but with read-only credentials. */
   readonly readOnly: RemoteAccess;
-  /** Puts files there, as somebody else would. Their paths begin at the root of the repository or bucket. */
+  /** Writes files directly, as another program would. Paths are relative to the root of the repository or bucket. */
   readonly put: (files: Readonly<Record<string, string>>) => Promise<void>;
   /** Deletes everything, as the owner might by mistake. */
   readonly empty: () => Promise<void>;
 }
 
 export interface StorageServer {
-  /** A new, empty repository or bucket. */
+  /** Creates an empty repository or bucket. */
   readonly newStorage: () => Promise<TestStorage>;
   readonly stop: () => Promise<void>;
 }
 
 export const LOOPBACK = '127.0.0.1';
 
-/** The network of Node, which refuses to send anything beyond this machine. */
+/** Uses Node's `fetch`, but throws for any host other than loopback. Waits are shortened to keep the tests fast. */
 export const loopbackNetwork: SyncNetwork = {
   fetch: (url, init) => {
     if (new URL(url).hostname !== LOOPBACK) throw new Error(`A test must not contact ${url}`);
@@ -45,29 +45,29 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
   return ports;
 }
 
-const START_LIMIT_MS = 180_000;
+const START_TIMEOUT_MS = 180_000;
 
-/** Starts a program and waits until `isReady`. Resolves with a function that ends it and deletes its `folder`. */
+/** Starts a program and polls until `isReady`. Resolves with a function that kills the program and deletes `folder`. */
 export async function runServer(
-  [program = '', ...words]: readonly string[],
+  [program = '', ...args]: readonly string[],
   { folder, env }: { readonly folder: string; readonly env: SpawnOptions['env'] },
   isReady: () => Promise<boolean>,
 ): Promise<() => Promise<void>> {
-  const child = spawn(program, words, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(program, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (text) => (output = (output + text).slice(-4000)));
   }
   const kill = (): void => void child.kill('SIGKILL');
   process.once('exit', kill);
-  const ended = once(child, 'exit');
+  const exitPromise = once(child, 'exit');
   const stop = async (): Promise<void> => {
     kill();
     process.off('exit', kill);
-    await ended;
+    await exitPromise;
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  for (const deadline = Date.now() + START_LIMIT_MS; !(await isReady().catch(() => false)); await pause(200)) {
+  for (const deadline = Date.now() + START_TIMEOUT_MS; !(await isReady().catch(() => false)); await pause(200)) {
     if (child.exitCode === null && Date.now() < deadline) continue;
     await stop();
     throw new Error(`${program} did not start:\n${output}`);
@@ -75,8 +75,8 @@ export async function runServer(
   return stop;
 }
 
-export async function readTextOrThrow(asked: Promise<Response>): Promise<string> {
-  const response = await asked;
+export async function readTextOrThrow(pendingResponse: Promise<Response>): Promise<string> {
+  const response = await pendingResponse;
   const text = await response.text();
   if (!response.ok) throw new Error(`${response.url} answered ${response.status}: ${text}`);
   return text;

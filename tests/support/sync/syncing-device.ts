@@ -1,4 +1,4 @@
-/** A device with the real log, the real cache of known files and the real sync, in Node. */
+/** A simulated device that runs in Node, with the real log, the real known-files cache and the real sync code. */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
@@ -21,25 +21,26 @@ export const MORNING_MS = Date.UTC(2026, 2, 2, 8);
 
 export interface SyncingDevice {
   readonly store: ProgressStore;
+  /** The dependencies that this device passes to `sync`. */
   readonly parts: SyncDependencies & { readonly knownFiles: ReturnType<typeof openKnownFiles> };
   readonly sync: (isThorough?: boolean, nowMs?: number) => ReturnType<typeof sync>;
-  /** Records that the learner keeps this concept. */
+  /** Appends a `conceptKept` event, which is a simple way to give the device something to sync. */
   readonly keep: (concept: string) => Promise<unknown>;
-  /** Writes a card that shows these images, and stores them. */
+  /** Stores these images, and writes a card that shows them. */
   readonly writeCard: (key: string, images: readonly CardImage[]) => Promise<unknown>;
   readonly imageIds: () => Promise<readonly string[]>;
   readonly events: () => Promise<readonly LogEvent[]>;
 }
 
-let devices = 0;
+let deviceCount = 0;
 
 export async function createSyncingDevice(
   remote: Remote,
-  changes: Partial<Omit<SyncDependencies, 'knownFiles'>> = {},
+  overrides: Partial<Omit<SyncDependencies, 'knownFiles'>> = {},
 ): Promise<SyncingDevice> {
-  const name = `device-${++devices}`;
+  const name = `device-${++deviceCount}`;
   const store = openTestStore({ name });
-  const parts = {
+  const dependencies = {
     log: openSyncedLog({ ...fakeDatabaseDependencies(), name }),
     knownFiles: openKnownFiles(`${name}-sync`),
     images: createMemoryImageStore(),
@@ -49,31 +50,40 @@ export async function createSyncingDevice(
     key: await importSyncKey(buildSyncKey(1)),
     network: { wait: async () => {}, random: () => 0.5 },
     onProgress: () => {},
-    ...changes,
+    ...overrides,
   };
   return {
     store,
-    parts,
-    sync: (isThorough = false, nowMs = MORNING_MS) => sync(parts, { isThorough, nowMs }),
+    parts: dependencies,
+    sync: (isThorough = false, nowMs = MORNING_MS) => sync(dependencies, { isThorough, nowMs }),
     keep: (concept) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], { at: MORNING_MS, offset: 0 })),
     writeCard: async (key, images) => {
-      await unwrapValue(parts.images.add(images));
+      await unwrapValue(dependencies.images.add(images));
       const texts = { markup: 'markdown', prompt: key, answer: images.map(({ id }) => imageMarkdown(id)).join('') };
       return unwrapValue(
         store.append(buildTextsWrittenEvents('ownCard', [{ key, texts }], key), { at: MORNING_MS, offset: 0 }),
       );
     },
-    imageIds: async () => [...(await unwrapValue(parts.images.sizes())).keys()].sort(),
+    imageIds: async () => [...(await unwrapValue(dependencies.images.sizes())).keys()].sort(),
     events: () => unwrapValue(store.events()),
   };
 }
 
-/** The log of a device that graded one of 300 cards every minute, up to the morning of the tests. */
+/** Builds the log of a device that graded one of 300 cards every minute, up to `MORNING_MS`. */
 export function buildPastGrades(count: number, device = 'old'): readonly LogEvent[] {
-  const good = buildGradeEvent([], 'any', 'good', MORNING_MS);
+  const goodGrade = buildGradeEvent([], 'any', 'good', MORNING_MS);
   return Array.from({ length: count }, (_, index) => {
     const seq = index + 1;
-    const at = MORNING_MS - (count - index) * 60_000;
-    return { ...good, card: `card-${seq % 300}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
+    const timeMs = MORNING_MS - (count - index) * 60_000;
+    return {
+      ...goodGrade,
+      card: `card-${seq % 300}`,
+      id: `${device}-${seq}-n`,
+      device,
+      seq,
+      at: timeMs,
+      offset: 0,
+      tick: timeMs,
+    };
   });
 }

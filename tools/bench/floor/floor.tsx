@@ -1,3 +1,4 @@
+/** A minimal Preact page, which `pages.bench.ts` uses as the baseline for a first visit. */
 import { render } from 'preact';
 
 const root = document.getElementById('app');

@@ -1,6 +1,6 @@
 import { gradeDuringSync, runSync, study } from './timed-sync.ts';
 
-/** The functions that the benchmark calls from outside the page. */
+/** The functions that `sync.bench.ts` calls from outside the page. */
 const benches = { runSync, study, gradeDuringSync };
 export type PageBenches = typeof benches;
 

@@ -1,4 +1,4 @@
-/** Runs the app's own worker for sync on databases of the bench, and grades cards meanwhile. */
+/** Runs the app's real sync worker on the benchmark's databases, and grades cards while it's running. */
 import { assert } from '#base/assert.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { browserDependencies } from '#device/storage/browser-dependencies.ts';
@@ -6,9 +6,9 @@ import { createIndexedDbStore } from '#device/storage/indexeddb-store.ts';
 import type { Pairing } from '#device/sync/pairing.ts';
 import type { SyncReply, SyncRequest } from '#device/workers/sync-worker.ts';
 
-const storeOf = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
+const openStore = (name: string) => createIndexedDbStore({ ...browserDependencies, name });
 
-/** Resolves with the number of events that came in. */
+/** Runs one sync, and resolves with the number of events received. */
 export async function runSync(device: string, pairing: Pairing): Promise<number> {
   const worker = new Worker(new URL('../../../src/device/workers/sync-worker.ts', import.meta.url), { type: 'module' });
   const names = {
@@ -18,44 +18,44 @@ export async function runSync(device: string, pairing: Pairing): Promise<number>
     syncDatabase: `${device}-sync`,
     channel: device,
   };
-  const done = await new Promise<Extract<SyncReply, { kind: 'done' }>>((resolve, reject) => {
+  const doneReply = await new Promise<Extract<SyncReply, { kind: 'done' }>>((resolve, reject) => {
     worker.addEventListener('error', reject);
     worker.addEventListener('message', ({ data }: MessageEvent<SyncReply>) => data.kind === 'done' && resolve(data));
     worker.postMessage({ pairing, task: { isThorough: false, nowMs: Date.now() }, names } satisfies SyncRequest);
   });
   worker.terminate();
-  assert(done.result.ok && 'received' in done.result.value, JSON.stringify(done.result));
-  return done.result.value.received;
+  assert(doneReply.result.ok && 'received' in doneReply.result.value, JSON.stringify(doneReply.result));
+  return doneReply.result.value.received;
 }
 
-/** Records each grade by itself, five seconds after the one before. */
+/** Appends each grade in a separate write, with timestamps five seconds apart. */
 export async function study(device: string, grades: readonly EventBody[], startMs: number): Promise<void> {
-  const store = storeOf(device);
+  const store = openStore(device);
   for (const [index, grade] of grades.entries()) {
     assert((await store.append([grade], { at: startMs + index * 5000, offset: 60 })).ok, 'a grade is stored');
   }
   store.close();
 }
 
-/** Records a grade every 50 ms for as long as a sync runs, and returns the milliseconds that each has taken. */
+/** Appends a grade every 50 ms for as long as a sync runs, and returns the time in ms that each write took. */
 export async function gradeDuringSync(
   device: string,
   pairing: Pairing,
   grade: EventBody,
-  at: number,
+  timeMs: number,
 ): Promise<readonly number[]> {
-  const store = storeOf(device);
-  await store.append([grade], { at, offset: 60 });
+  const store = openStore(device);
+  await store.append([grade], { at: timeMs, offset: 60 });
   const times: number[] = [];
   const state = { isSyncing: true };
-  const syncing = runSync(device, pairing).finally(() => (state.isSyncing = false));
+  const syncPromise = runSync(device, pairing).finally(() => (state.isSyncing = false));
   while (state.isSyncing) {
     const start = performance.now();
-    assert((await store.append([grade], { at, offset: 60 })).ok, 'a grade is stored');
+    assert((await store.append([grade], { at: timeMs, offset: 60 })).ok, 'a grade is stored');
     times.push(performance.now() - start);
     await new Promise((resolve) => void setTimeout(resolve, 50));
   }
-  await syncing;
+  await syncPromise;
   store.close();
   return times;
 }
