@@ -9,30 +9,32 @@ test('a new version is offered once it is ready and no screen is holding updates
     async () => true,
   );
   expect(updates.isOffered.value).toBe(false);
-  const first = holdUpdates();
-  const second = holdUpdates();
+  const releaseFirstHold = holdUpdates();
+  const releaseSecondHold = holdUpdates();
   updateReady.value = true;
   expect(updates.isOffered.value).toBe(false);
-  first();
-  first();
+  releaseFirstHold();
+  releaseFirstHold();
   expect(updates.isOffered.value).toBe(false);
-  second();
+  releaseSecondHold();
   expect(updates.isOffered.value).toBe(true);
 });
 
-/** A new version whose worker takes over only when the test calls `switchNow`. */
-function slowUpdate(isSafe = () => true) {
+/**
+ * Creates a navigation with an update ready. The new service worker only takes over when the test calls `switchNow`.
+ */
+function setUpSlowUpdate(isSafe = () => true) {
   const steps: string[] = [];
   let switchNow = () => {};
-  const switched = new Promise<void>((resolve) => (switchNow = resolve));
-  const activate = () => (steps.push('activate'), switched);
+  const activation = new Promise<void>((resolve) => (switchNow = resolve));
+  const activate = () => (steps.push('activate'), activation);
   const update = { updateReady: signal(true), activate, reload: () => void steps.push('reload') };
   return { ...createNavigation(update, async () => isSafe()), steps, switchNow };
 }
 
 test('a new version is not loaded if the reload would lose answers, unless the learner insists', async () => {
   let isSafe = false;
-  const { updates, steps, switchNow } = slowUpdate(() => isSafe);
+  const { updates, steps, switchNow } = setUpSlowUpdate(() => isSafe);
   switchNow();
   expect([await updates.apply(), steps]).toEqual(['wouldLose', []]);
   isSafe = true;
@@ -41,9 +43,9 @@ test('a new version is not loaded if the reload would lose answers, unless the l
   expect([await updates.applyAnyway(), steps]).toEqual(['reloading', ['activate', 'reload']]);
 });
 
-test('an answer that could not be saved while the switch was on its way stops the reload', async () => {
+test('an answer that fails to save while the new version is activating stops the reload', async () => {
   let isSafe = true;
-  const { updates, steps, switchNow } = slowUpdate(() => isSafe);
+  const { updates, steps, switchNow } = setUpSlowUpdate(() => isSafe);
   const outcome = updates.apply();
   await expect.poll(() => steps).toEqual(['activate']);
   isSafe = false;
@@ -55,14 +57,17 @@ test.each([
   ['apply', 'is still open'],
   ['apply', 'has just ended'],
   ['applyAnyway', 'is still open'],
-] as const)('after %s, a late switch does not reload the page if a card or a check %s', async (accept, state) => {
-  const { updates, holdUpdates, steps, switchNow } = slowUpdate();
-  const outcome = updates[accept]();
-  const release = holdUpdates();
-  if (state === 'has just ended') release();
-  switchNow();
-  expect([await outcome, steps]).toEqual(['postponed', ['activate']]);
-  release();
-  expect([updates.isOffered.value, steps]).toEqual([true, ['activate']]);
-  expect(await updates.apply()).toBe('reloading');
-});
+] as const)(
+  'after %s, a late activation doesn’t reload the page if a card or a check %s',
+  async (applyMethod, holdState) => {
+    const { updates, holdUpdates, steps, switchNow } = setUpSlowUpdate();
+    const outcome = updates[applyMethod]();
+    const release = holdUpdates();
+    if (holdState === 'has just ended') release();
+    switchNow();
+    expect([await outcome, steps]).toEqual(['postponed', ['activate']]);
+    release();
+    expect([updates.isOffered.value, steps]).toEqual([true, ['activate']]);
+    expect(await updates.apply()).toBe('reloading');
+  },
+);

@@ -12,45 +12,57 @@ afterEach(() => {
 
 test('settings are applied when the app starts, and again whenever they change', async () => {
   const services = fakeServices();
-  const saved: unknown[] = [];
+  const savedFirstPaints: unknown[] = [];
   await services.progress.append([{ kind: 'settingChanged', name: 'theme', value: 'dark' }], services.clock.now());
-  applySettings({ ...services, device: { ...services.device, saveFirstPaint: (first) => void saved.push(first) } });
-  await vi.waitFor(() => expect(saved).toEqual([{ ...defaultSettings, theme: 'dark' }]));
+  applySettings({
+    ...services,
+    device: { ...services.device, saveFirstPaint: (firstPaint) => void savedFirstPaints.push(firstPaint) },
+  });
+  await vi.waitFor(() => expect(savedFirstPaints).toEqual([{ ...defaultSettings, theme: 'dark' }]));
   await services.progress.append([{ kind: 'settingChanged', name: 'shortcuts', value: false }], services.clock.now());
   await vi.waitFor(() => expect(shortcutsEnabled.value).toBe(false));
   await services.progress.append([{ kind: 'conceptKept', concept: 'crossing' }], services.clock.now());
-  expect(saved).toHaveLength(2);
+  expect(savedFirstPaints).toHaveLength(2);
 });
 
-test('settings that an older version did not know yet get their defaults', async () => {
+test('settings that didn’t exist in an older version get their defaults', async () => {
   const services = fakeServices();
-  const saved: unknown[] = [];
-  const known = { theme: 'light', textSize: 'large' } as Settings;
-  const progress: ProgressStore = { ...services.progress, row: (async () => ok(known)) as ProgressStore['row'] };
+  const savedFirstPaints: unknown[] = [];
+  const legacySettings = { theme: 'light', textSize: 'large' } as Settings;
+  const progress: ProgressStore = {
+    ...services.progress,
+    row: (async () => ok(legacySettings)) as ProgressStore['row'],
+  };
   applySettings({
     ...services,
     progress,
-    device: { ...services.device, saveFirstPaint: (first) => void saved.push(first) },
+    device: { ...services.device, saveFirstPaint: (firstPaint) => void savedFirstPaints.push(firstPaint) },
   });
-  await vi.waitFor(() => expect(saved).toEqual([{ ...defaultSettings, theme: 'light', textSize: 'large' }]));
+  await vi.waitFor(() => expect(savedFirstPaints).toEqual([{ ...defaultSettings, theme: 'light', textSize: 'large' }]));
 });
 
 test('after the learner has deleted everything, the page has the default settings again', async () => {
   const services = fakeServices();
-  const saved: unknown[] = [];
+  const savedFirstPaints: unknown[] = [];
   await services.progress.append([{ kind: 'settingChanged', name: 'shortcuts', value: false }], services.clock.now());
-  applySettings({ ...services, device: { ...services.device, saveFirstPaint: (first) => void saved.push(first) } });
+  applySettings({
+    ...services,
+    device: { ...services.device, saveFirstPaint: (firstPaint) => void savedFirstPaints.push(firstPaint) },
+  });
   await vi.waitFor(() => expect(shortcutsEnabled.value).toBe(false));
   await services.progress.deleteEverything();
   await vi.waitFor(() => expect(shortcutsEnabled.value).toBe(true));
-  expect(saved.at(-1)).toEqual({ ...defaultSettings });
+  expect(savedFirstPaints.at(-1)).toEqual({ ...defaultSettings });
 });
 
 test('if the settings cannot be read, the page stays as it is', async () => {
   const services = fakeServices();
-  const saved: unknown[] = [];
+  const savedFirstPaints: unknown[] = [];
   services.breakStorage({ kind: 'denied' });
-  applySettings({ ...services, device: { ...services.device, saveFirstPaint: (first) => void saved.push(first) } });
+  applySettings({
+    ...services,
+    device: { ...services.device, saveFirstPaint: (firstPaint) => void savedFirstPaints.push(firstPaint) },
+  });
   await new Promise((resolve) => setImmediate(resolve));
-  expect(saved).toEqual([]);
+  expect(savedFirstPaints).toEqual([]);
 });

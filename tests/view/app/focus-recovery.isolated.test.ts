@@ -4,37 +4,37 @@ import { startFocusRecovery } from '#view/app/focus-recovery.ts';
 
 beforeAll(startFocusRecovery);
 
-/** Focuses the button, replaces it, and waits until these words have the focus. */
-async function check(html: string, replacement: string, words: string): Promise<void> {
+/** Focuses the button in `html`, swaps it for `replacement`, and waits for the focus to land on `expectedText`. */
+async function expectFocusAfterReplacing(html: string, replacement: string, expectedText: string): Promise<void> {
   document.body.innerHTML = `<main><h1>Title</h1><div>${html}</div></main>`;
   const button = document.querySelector('button');
   button?.focus();
   await Promise.resolve();
   button?.replaceWith(document.createRange().createContextualFragment(replacement));
-  await vi.waitFor(() => expect(document.activeElement?.textContent).toBe(words), { timeout: 20_000 });
+  await vi.waitFor(() => expect(document.activeElement?.textContent).toBe(expectedText), { timeout: 20_000 });
 }
 
-test('what replaces the focused button takes its focus', () =>
-  check('<p>Before</p><button>Save</button><p>After</p>', '<div><p>Saved.</p></div>', 'Saved.'));
+test('the content that replaces the focused button takes the focus', () =>
+  expectFocusAfterReplacing('<p>Before</p><button>Save</button><p>After</p>', '<div><p>Saved.</p></div>', 'Saved.'));
 
 test('a link that is rendered again keeps the focus, although other content comes before it', async () => {
   const links = '<a class="offer" href="/learn/">Next</a><a class="module" href="/learn/">Module</a>';
   document.body.innerHTML = `<main><h1>Title</h1><div>${links}</div></main>`;
   document.querySelector<HTMLElement>('.module')!.focus();
   await Promise.resolve();
-  const loaded = document.createRange().createContextualFragment(`<div><h2>Loaded</h2>${links}</div>`);
-  document.querySelector('div')!.replaceWith(loaded);
+  const loadedContent = document.createRange().createContextualFragment(`<div><h2>Loaded</h2>${links}</div>`);
+  document.querySelector('div')!.replaceWith(loadedContent);
   await vi.waitFor(() => expect(document.activeElement).not.toBe(document.body), { timeout: 20_000 });
   expect(document.activeElement).toBe(document.querySelector('.module'));
 });
 
-test('if nothing replaces a button, its neighbour does', () =>
-  check('<button>Dismiss</button><p>After</p>', '', 'After'));
+test('if nothing replaces the focused button, its neighbour takes the focus', () =>
+  expectFocusAfterReplacing('<button>Dismiss</button><p>After</p>', '', 'After'));
 
-test('if there is only a text field nearby, the title of the screen does', () =>
-  check('<button>Dismiss</button><input>', '', 'Title'));
+test('if there’s only a text field nearby, the screen’s title takes the focus', () =>
+  expectFocusAfterReplacing('<button>Dismiss</button><input>', '', 'Title'));
 
-test('a screen that is about to place the focus keeps that right, however late its frame comes', async () => {
+test('the focus isn’t moved while a screen is about to set it, however late that screen’s frame is', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   document.body.innerHTML = '<main data-awaits-focus><button>Start</button><a href="/">Back</a></main>';
   document.querySelector('button')!.focus();

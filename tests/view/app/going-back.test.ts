@@ -5,42 +5,42 @@ import { restorePagePosition, capturePagePosition } from '#view/app/scroll-and-f
 
 afterEach(() => document.body.replaceChildren());
 
-test('of several folds with the same title, only the one that was open is opened again', () => {
+test('if several collapsible sections have the same title, only the one that was open is reopened', () => {
   const page = `<main><h1>Review</h1>${'<details><summary>Examples</summary></details>'.repeat(3)}</main>`;
-  const folds = () => [...document.querySelectorAll('details')];
+  const listDetails = () => [...document.querySelectorAll('details')];
   document.body.innerHTML = page;
-  folds()[1]!.open = true;
-  const viewpoint = capturePagePosition(null);
+  listDetails()[1]!.open = true;
+  const pagePosition = capturePagePosition(null);
   document.body.innerHTML = page;
-  onTestFinished(restorePagePosition(viewpoint));
-  expect(folds().map(({ open }) => open)).toEqual([false, true, false]);
+  onTestFinished(restorePagePosition(pagePosition));
+  expect(listDetails().map(({ open }) => open)).toEqual([false, true, false]);
 });
 
-test('if the control can’t take the focus until the page has loaded, the title has it in the meantime', async () => {
+test('if the control can’t take the focus until the page has loaded, the title is focused in the meantime', async () => {
   document.body.innerHTML = '<main><h1>Progress</h1><button>Open</button></main>';
   const placeholder = document.querySelector('button')!;
-  const loaded = placeholder.cloneNode(true);
-  const viewpoint = capturePagePosition(placeholder);
+  const loadedButton = placeholder.cloneNode(true);
+  const pagePosition = capturePagePosition(placeholder);
   placeholder.disabled = true;
-  onTestFinished(restorePagePosition(viewpoint));
+  onTestFinished(restorePagePosition(pagePosition));
   expect(document.activeElement?.tagName).toBe('H1');
-  placeholder.replaceWith(loaded);
-  await expect.poll(() => document.activeElement).toBe(loaded);
+  placeholder.replaceWith(loadedButton);
+  await expect.poll(() => document.activeElement).toBe(loadedButton);
 });
 
 test.each([
   ['?concept=raft', 1],
   ['?all', 0],
-])('Back from ?all to %s of the same screen notifies the screen %i times', (query, times) => {
+])('going back from ?all to %s on the same screen notifies the screen %i times', (query, callCount) => {
   history.replaceState(null, '', `/cards/${query}`);
   const router = createRouter();
   onTestFinished(router.listen());
-  const earlier: unknown = history.state;
+  const previousState: unknown = history.state;
   router.go('/cards/?all');
   const listener = vi.fn();
   onTestFinished(router.onUrlChange(listener));
-  history.replaceState(earlier, '', `/cards/${query}`);
+  history.replaceState(previousState, '', `/cards/${query}`);
   dispatchEvent(new Event('popstate'));
-  expect(listener.mock.calls).toEqual(Array.from({ length: times }, () => [{ query, fragment: '' }]));
-  expect(router.lastMove.value).toMatchObject({ isNewEntry: false, isOtherQuery: times > 0 });
+  expect(listener.mock.calls).toEqual(Array.from({ length: callCount }, () => [{ query, fragment: '' }]));
+  expect(router.lastMove.value).toMatchObject({ isNewEntry: false, isOtherQuery: callCount > 0 });
 });

@@ -3,7 +3,7 @@ import { pageAgeMs } from '#view/app/page-age.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
-test('the time of a tap is the moment when it was made, even if it is handled later', () => {
+test('a tap is timed from when it happened, even if it’s handled later', () => {
   vi.stubGlobal('performance', { now: () => 700 });
   expect(pageAgeMs()).toBe(700);
   vi.stubGlobal('event', { timeStamp: 200 });

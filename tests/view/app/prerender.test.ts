@@ -18,7 +18,8 @@ test('every path has a page with one h1, no style attribute and no personal data
   }
 });
 
-const personal = /<b>\d|November|role="switch"|type="range"|bytes/;
+/** Matches anything on the Progress and Settings pages that depends on the learner, such as a count or a date. */
+const PERSONAL_DATA_PATTERN = /<b>\d|November|role="switch"|type="range"|bytes/;
 
 test.each<[string, string, readonly string[], RegExp | null]>([
   ['/check/9.1/', 'Check 9.1: Crossing', ['Start'], /Your attempts/],
@@ -26,16 +27,19 @@ test.each<[string, string, readonly string[], RegExp | null]>([
   ['/concepts/crossing/', 'Crossing', ['There is water between.'], /\d cards?\b|next review|North hears nothing/],
   ['/questions/review/', 'Design review', [], /<textarea/],
   ['/search/', 'Search', ['type="search"'], null],
-  ['/you/', 'Progress', ['The course has 1 section.', '/learn/9.1/two-harbours/'], personal],
-  ['/you/settings/', 'Settings', ['Progress', 'Sync'], personal],
-])('%s has its title and its text, but nothing that depends on the learner', async (path, name, texts, absent) => {
-  const { html, title } = await render(path, fixtureContent());
-  expect(title).toBe(`${name} · Quorum`);
-  for (const text of texts) expect(html).toContain(text);
-  if (absent) expect(html).not.toMatch(absent);
-});
+  ['/you/', 'Progress', ['The course has 1 section.', '/learn/9.1/two-harbours/'], PERSONAL_DATA_PATTERN],
+  ['/you/settings/', 'Settings', ['Progress', 'Sync'], PERSONAL_DATA_PATTERN],
+])(
+  '%s has its title and its text, but nothing that depends on the learner',
+  async (path, pageName, expectedTexts, forbiddenPattern) => {
+    const { html, title } = await render(path, fixtureContent());
+    expect(title).toBe(`${pageName} · Quorum`);
+    for (const text of expectedTexts) expect(html).toContain(text);
+    if (forbiddenPattern) expect(html).not.toMatch(forbiddenPattern);
+  },
+);
 
-test('the page of questions has all six of them', async () => {
+test('the questions page has all six questions', async () => {
   const { html, title } = await render('/questions/', fixtureContent());
   expect(title).toBe('Questions to ask · Quorum');
   expect(html.match(/<h2 id="what-if-/g)).toHaveLength(6);

@@ -5,7 +5,7 @@ import { readFirstPaint } from '#device/services/device/first-paint.ts';
 import { hasRememberedDays } from '#device/services/device/remembered-days.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
-test('the days are remembered for a learner who has begun, but is not yet marked as returning', async () => {
+test('the days are remembered for a learner who has started but isn’t yet marked as returning', async () => {
   const services = fakeServices();
   const { progress, clock } = services;
   await progress.append([{ kind: 'drillAnswered', family: 'quorums', level: 1, isRight: true }], clock.now());

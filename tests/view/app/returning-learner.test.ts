@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { trackReturningLearner } from '#view/app/returning-learner.ts';
 import { fakeServices } from '#tests/support/fake-services.tsx';
 
-test('anything but a setting makes a learner a returning one, even a single drill', async () => {
+test('any event except a setting change marks the learner as returning, even a single drill', async () => {
   const services = fakeServices();
   const { progress, clock } = services;
   const saveFirstPaint = vi.fn();

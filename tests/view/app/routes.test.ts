@@ -11,7 +11,7 @@ test.each([
   ['/learn/records/', '/learn/records/:record?/', {}],
   ['/learn/records/a%20b/', '/learn/records/:record?/', { record: 'a b' }],
   ['/you/sources', '/you/sources/', {}],
-])('%s belongs to the route %s', (path, route, params) => {
+])('%s matches the route %s', (path, route, params) => {
   expect(matchRoute(path)).toMatchObject({ route: { path: route }, params });
 });
 
@@ -28,7 +28,7 @@ test('every route opens a screen', async () => {
   }
 });
 
-test('a path is recognized with a query, with a hash, with index.html, and without the slash at its end', () => {
+test('a path is recognised with a query, a hash or index.html, and without its trailing slash', () => {
   for (const path of [
     '/learn',
     '/learn/',

@@ -14,7 +14,7 @@ function pressEnterOn(content: ComponentChildren): void {
   fireEvent.keyDown(document.body, { key: 'Enter' });
 }
 
-const primaryButton = (onClick: () => void) => (
+const buildPrimaryButton = (onClick: () => void) => (
   <button type="button" data-primary onClick={onClick}>
     Save
   </button>
@@ -22,16 +22,16 @@ const primaryButton = (onClick: () => void) => (
 
 test('Enter presses the primary button of a study screen', () => {
   const save = vi.fn<() => void>();
-  pressEnterOn(<div data-frame>{primaryButton(save)}</div>);
+  pressEnterOn(<div data-frame>{buildPrimaryButton(save)}</div>);
   expect(save).toHaveBeenCalledOnce();
 });
 
-test('elsewhere, Enter follows the primary link but never presses a button', () => {
+test('outside study screens, Enter follows the primary link but never presses a button', () => {
   const save = vi.fn<() => void>();
   const follow = vi.fn<() => void>();
   pressEnterOn(
     <>
-      {primaryButton(save)}
+      {buildPrimaryButton(save)}
       <a href="#next" data-primary onClick={follow}>
         Next
       </a>

@@ -10,7 +10,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function Answered() {
+function AnsweredQuestion() {
   useRevealFooter(emptyAnswerDraft);
   return <div data-foot />;
 }
@@ -19,14 +19,14 @@ test.each([
   ['are cut off', 700, [[0, 60]]],
   ['are in view', 600, []],
   ['follow options that are out of view', 800, []],
-])('the page scrolls only as far as needed if the buttons %s', (_where, top, scrolls) => {
+])('the page scrolls only as far as needed if the buttons %s', (_position, footerTopPx, expectedScrolls) => {
   const scrollBy = vi.fn<() => void>();
   vi.useFakeTimers();
   vi.stubGlobal('innerHeight', 740);
   vi.stubGlobal('scrollBy', scrollBy);
-  const { container } = render(<Answered />);
-  container.firstElementChild!.getBoundingClientRect = () => new DOMRect(0, top, 360, 100);
+  const { container } = render(<AnsweredQuestion />);
+  container.firstElementChild!.getBoundingClientRect = () => new DOMRect(0, footerTopPx, 360, 100);
   expect(scrollBy).not.toHaveBeenCalled();
   vi.runAllTimers();
-  expect(scrollBy.mock.calls).toEqual(scrolls);
+  expect(scrollBy.mock.calls).toEqual(expectedScrolls);
 });

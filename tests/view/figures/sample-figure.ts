@@ -1,6 +1,6 @@
 import type { Figure } from '#content/figures/figure.ts';
 
-/** A payment is charged, but the answer is lost, so the client sends the charge again. */
+/** A payment is charged, but the response is lost, so the client sends the charge again. */
 export const sampleFigure: Figure = {
   kind: 'figure',
   id: 'charged-twice',

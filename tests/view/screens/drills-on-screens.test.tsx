@@ -38,7 +38,7 @@ beforeEach(async () => {
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 });
 
-const grades = async () =>
+const readGrades = async () =>
   (await unwrapValue(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
 
 async function press(name: string | RegExp) {
@@ -49,24 +49,24 @@ async function press(name: string | RegExp) {
 }
 
 async function answerDrill(level: DrillLevel, isRight: boolean) {
-  const [right = ''] = getCorrectAnswerTexts(buildDrillFromHead(buildDrillMetadata(family, level, SEED)));
-  const [option] = screen.getAllByRole('radio', { name: (name) => name.includes(right) === isRight });
+  const [correctText = ''] = getCorrectAnswerTexts(buildDrillFromHead(buildDrillMetadata(family, level, SEED)));
+  const [option] = screen.getAllByRole('radio', { name: (name) => name.includes(correctText) === isRight });
   if (option) fireEvent.click(option);
   await press('Submit');
 }
 
-const crosses = () => document.querySelectorAll('[data-progress] [data-missed]');
+const listMissMarks = () => document.querySelectorAll('[data-progress] [data-missed]');
 
 async function answerSet(levels: readonly DrillLevel[], isRight: boolean) {
   for (const [index, level] of levels.entries()) {
     expect(screen.getByText(`Level ${level} of 3`)).toBeTruthy();
     await answerDrill(level, isRight);
-    expect(crosses()).toHaveLength(isRight ? 0 : index + 1);
+    expect(listMissMarks()).toHaveLength(isRight ? 0 : index + 1);
     await press('Next');
   }
 }
 
-test('drills of one family follow the answers, pause after five, and grade their card only once', async () => {
+test('a family’s drills adapt their level to the answers, pause after five, and only grade their card once', async () => {
   await renderScreen(drillScreen, { family: family.id }, services);
   await press('Start');
   await answerSet([1, 1, 2, 2, 3], true);
@@ -74,10 +74,10 @@ test('drills of one family follow the answers, pause after five, and grade their
   await press('Five more');
   await answerSet([3, 2, 1, 1, 1], false);
   expect(screen.getByRole('heading', { name: '0 of 5 right' })).toBeTruthy();
-  await expect.poll(grades).toEqual(['again']);
+  await expect.poll(readGrades).toEqual(['again']);
 });
 
-test('a reload keeps the place in a set, and counts no answer twice', async () => {
+test('a reload keeps the learner’s position in a set, and doesn’t count any answer twice', async () => {
   await renderScreen(drillScreen, { family: family.id }, services);
   await press('Start');
   await answerDrill(1, true);
@@ -88,7 +88,7 @@ test('a reload keeps the place in a set, and counts no answer twice', async () =
   expect(screen.getByRole('heading', { name: '5 of 5 right' })).toBeTruthy();
 });
 
-test('a family of drills goes on at the level where the learner left it', async () => {
+test('a drill family resumes at the level where the learner left it', async () => {
   for (const level of [1, 1, 2, 2]) {
     await appendTestEvents(services, { kind: 'drillAnswered', family: family.id, level, isRight: true });
   }
@@ -99,28 +99,28 @@ test('a family of drills goes on at the level where the learner left it', async 
   await waitFor(async () => expect((await unwrapValue(services.progress.rows('day')))[0]?.questions).toBe(5));
 });
 
-test('the next review asks the missed questions themselves, and two about one card grade it once', async () => {
+test('the next review asks the missed questions again, and two questions about one card only grade it once', async () => {
   const items = (await services.content.check('9.1'))?.items ?? [];
   const card = items[0]?.card ?? '';
-  const missed = items.filter((item) => item.card === card).slice(0, 2);
+  const missedItems = items.filter((item) => item.card === card).slice(0, 2);
   await appendTestEvents(
     services,
     createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'again', 'recall', 0),
   );
-  for (const { id } of missed) {
+  for (const { id } of missedItems) {
     await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   }
   services.advanceTime({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
-  for (const prompt of missed.map(getFullQuestionText)) {
+  for (const prompt of missedItems.map(getFullQuestionText)) {
     await screen.findByRole('heading', { name: prompt });
     expect(screen.getByText('A question you missed')).toBeTruthy();
     fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
     await press('Submit');
     await press('Next');
   }
-  expect(missed).toHaveLength(2);
-  await waitFor(async () => expect(await grades()).toEqual(['again', 'good']));
+  expect(missedItems).toHaveLength(2);
+  await waitFor(async () => expect(await readGrades()).toEqual(['again', 'good']));
 });
 
 test.each([
@@ -137,7 +137,7 @@ test.each([
     fireEvent.click(await screen.findByRole('radio', { name: /Engines astern/ }));
     if (isAnswered) {
       await press('Submit');
-      await expect.poll(grades).toEqual(['again', 'again']);
+      await expect.poll(readGrades).toEqual(['again', 'again']);
     }
     await press('Card options');
     await press('Suspend');
@@ -150,10 +150,10 @@ test.each([
   },
 );
 
-test('a missed twin returns as itself, so the same mistake is wrong again, and it shows the deciding fact', async () => {
+test('a missed twin comes back unchanged, so the same mistake is wrong again, and it shows the deciding fact', async () => {
   services = { ...fakeServices(fixtureContent((fixture) => void addTwin(fixture))), newSeed: () => SEED };
-  const [, missed] = ((await services.content.check('9.1'))?.items ?? []).filter((item) => item.twin);
-  const { id, card } = missed!;
+  const [, missedTwin] = ((await services.content.check('9.1'))?.items ?? []).filter((item) => item.twin);
+  const { id, card } = missedTwin!;
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   await appendTestEvents(
     services,
@@ -162,13 +162,13 @@ test('a missed twin returns as itself, so the same mistake is wrong again, and i
   await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
   services.advanceTime({ days: 1 });
   await renderScreen(reviewScreen, {}, services);
-  await screen.findByRole('heading', { name: getFullQuestionText(missed!) });
+  await screen.findByRole('heading', { name: getFullQuestionText(missedTwin!) });
   expect(screen.getByText('A question you missed')).toBeTruthy();
   expect(screen.queryByText('With one fact changed')).toBeNull();
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead/ }));
   await press('Submit');
-  const box = screen.getByText('With one fact changed').parentElement!;
-  expect([...box.querySelectorAll('dt, dd, p')].map(({ textContent }) => textContent)).toEqual([
+  const twinSection = screen.getByText('With one fact changed').parentElement!;
+  expect([...twinSection.querySelectorAll('dt, dd, p')].map(({ textContent }) => textContent)).toEqual([
     'Instead of',
     'There is fog',
     'Suppose',
@@ -176,10 +176,10 @@ test('a missed twin returns as itself, so the same mistake is wrong again, and i
     'The answer would then be: Engines ahead now',
   ]);
   expect(document.activeElement?.textContent).toMatch(/In the fog, ahead has its own reason/);
-  await waitFor(async () => expect(await grades()).toEqual(['again', 'again']));
+  await waitFor(async () => expect(await readGrades()).toEqual(['again', 'again']));
 });
 
-test('the page of a concept links to its drills', async () => {
+test('a concept’s page links to its drills', async () => {
   await renderScreen(conceptScreen, { concept: 'crossing' }, services);
   expect(screen.getByRole('link', { name: family.title }).getAttribute('href')).toBe(
     '/practise/drills/compare-vectors/',
@@ -190,17 +190,19 @@ test('Mixed five offers a drill after a miss, and has drills among its questions
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
   await press('Submit');
-  expect(crosses()).toHaveLength(1);
+  expect(listMissMarks()).toHaveLength(1);
   await press('Try a similar question');
   await answerDrill(1, false);
   await press('Next');
   expect(screen.getByText(/^Question 2 of/)).toBeTruthy();
   await answerDrill(2, true);
   expect(screen.getByText('Correct.')).toBeTruthy();
-  await expect.poll(grades).toEqual(['again']);
+  await expect.poll(readGrades).toEqual(['again']);
 });
 
-/** The learner has known three cards often enough for a drill, and now reviews the first of them. */
+/**
+ * Grades three cards well enough to earn a drill, then starts a review and grades its first card, so the drill is next.
+ */
 async function reviewUntilDrill() {
   await appendGrade(services, 'reply-is-lost', 'good');
   services.advanceTime({ days: 1 });
@@ -213,11 +215,11 @@ async function reviewUntilDrill() {
   await screen.findByText('A quiz question in place of a card you know');
 }
 
-test('in a review, a drill grades its card as soon as it is answered, and undoing that brings the card itself', async () => {
+test('in a review, answering a drill grades its card immediately, and undoing that shows the card itself', async () => {
   await reviewUntilDrill();
   await answerDrill(1, true);
-  await expect.poll(async () => (await grades()).slice(4)).toEqual(['easy', 'good']);
-  // The counter stays with the drill as long as its explanation is open.
+  await expect.poll(async () => (await readGrades()).slice(4)).toEqual(['easy', 'good']);
+  // The counter doesn't advance while the drill's explanation is open.
   expect(screen.getByText('2 of 3')).toBeTruthy();
   const outcome = await screen.findByText(/^That counts as Good, so the card comes back in/);
   expect(document.activeElement?.getAttribute('aria-describedby')).toBe(outcome.id);
@@ -230,7 +232,7 @@ test('in a review, a drill grades its card as soon as it is answered, and undoin
   await expect.poll(async () => (await unwrapValue(services.progress.events())).at(-1)?.kind).toBe('gradeUndone');
 });
 
-test('missed drills all return, and their review gets no further one', async () => {
+test('all missed drills come back, and their review gets no new drill', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
   services.advanceTime({ days: 4 });
   expect(await loadNewQuestion(services, await readReview(services))).toHaveLength(1);
@@ -263,7 +265,7 @@ test('after a missed drill, the card itself comes back in the same review', asyn
   await press(/^Good/);
   await screen.findByText('3 of 3 · retry 1');
   expect(screen.getByRole('group', { name: 'Card' })).toBeTruthy();
-  expect((await grades()).slice(4)).toEqual(['easy', 'again', 'good']);
+  expect((await readGrades()).slice(4)).toEqual(['easy', 'again', 'good']);
 });
 
 test('the learner can ask for the card instead of its drill', async () => {
@@ -273,7 +275,7 @@ test('the learner can ask for the card instead of its drill', async () => {
   expect(await screen.findByText('2 of 3')).toBeTruthy();
 });
 
-test('a missed question of a deeper section offers a drill, after which the section goes on', async () => {
+test('a missed question in a deeper section offers a drill, and then the section continues', async () => {
   const bank = await services.content.check('9.1');
   if (!bank) throw new Error('The fixture has no check.');
   const items = bank.items.filter(({ kind }) => kind === 'single').slice(0, 2);

@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** What extra steps bring, and where they are offered, outside their lesson. */
+/**
+ * Tests how a lesson's extra steps affect the rest of the app: their cards, questions and drills, and the links to
+ * them.
+ */
 import { act, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { DayOverview } from '#study/planner/day-overview.ts';
@@ -34,125 +37,133 @@ beforeEach(() => {
   );
 });
 
-const append = (...bodies: readonly EventBody[]) =>
+const appendEvents = (...bodies: readonly EventBody[]) =>
   act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
-const grade = async (card: string) =>
-  append(createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'good', 'review', 3000));
-const asked = async () => getReviewQueue(await unwrapValue(readCollection(services))).entries.map(({ card }) => card);
-const answer = (name: string): EventBody => ({
+const gradeGood = async (card: string) =>
+  appendEvents(createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1)), 'good', 'review', 3000));
+const readQueuedCards = async () =>
+  getReviewQueue(await unwrapValue(readCollection(services))).entries.map(({ card }) => card);
+const promptAnsweredEvent = (promptId: string): EventBody => ({
   kind: 'promptAnswered',
-  prompt: `two-harbours#${name}`,
+  prompt: `two-harbours#${promptId}`,
   choice: 'a',
   isRight: false,
 });
 
-const place = { section: 'two-harbours', module: '9.1' };
-const read: readonly EventBody[] = [{ kind: 'sectionRead', ...place }];
-const skipped: readonly EventBody[] = [{ kind: 'sectionMarked', ...place, isKnown: true }];
-const passed: readonly EventBody[] = [
+const sectionFields = { section: 'two-harbours', module: '9.1' };
+const sectionReadEvents: readonly EventBody[] = [{ kind: 'sectionRead', ...sectionFields }];
+const sectionSkippedEvents: readonly EventBody[] = [{ kind: 'sectionMarked', ...sectionFields, isKnown: true }];
+const checkPassedEvents: readonly EventBody[] = [
   { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] },
   { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true },
 ];
-const playedOne = answer('step:letter-and-reply');
-const playedOthers = [answer('seen:lose-the-receipt'), answer('why-wait')];
+/** Completes the extra step that teaches the card `reply-is-lost`. The events below complete the other two. */
+const firstExtraStepEvent = promptAnsweredEvent('step:letter-and-reply');
+const otherExtraStepEvents = [promptAnsweredEvent('seen:lose-the-receipt'), promptAnsweredEvent('why-wait')];
 
-async function today(): Promise<DayOverview> {
+async function readDayOverview(): Promise<DayOverview> {
   const { dayAt } = await unwrapValue(readToday(services, (await services.content.track()).modules));
   return dayAt(services.clock.now())!;
 }
 
-test.each(Object.entries({ read, skipped, passed }))(
-  'once a section is %s, the card of an extra step waits for that step, and counts for no deadline',
+test.each(Object.entries({ read: sectionReadEvents, skipped: sectionSkippedEvents, passed: checkPassedEvents }))(
+  'once a section is %s, an extra step’s card isn’t queued or counted towards a deadline until that step is played',
   async (_how, events) => {
-    await append(...events);
-    expect(await asked()).toContain('ferry-needs-two');
-    expect(await asked()).not.toContain('reply-is-lost');
+    await appendEvents(...events);
+    expect(await readQueuedCards()).toContain('ferry-needs-two');
+    expect(await readQueuedCards()).not.toContain('reply-is-lost');
     const { toLearn } = buildOutlookInput(await unwrapValue(readCollection(services)));
-    await append(playedOne);
-    expect(await asked()).toContain('reply-is-lost');
+    await appendEvents(firstExtraStepEvent);
+    expect(await readQueuedCards()).toContain('reply-is-lost');
     expect(buildOutlookInput(await unwrapValue(readCollection(services))).toLearn).toBe(toLearn + 2);
   },
 );
 
-test('a card that was begun stays in the reviews, although its step is extra now and not played', async () => {
-  await grade('reply-is-lost');
+test('a card that’s already started stays in the reviews, even if its step is now an unplayed extra', async () => {
+  await gradeGood('reply-is-lost');
   services.advanceTime({ days: 30 });
-  expect(await asked()).toEqual(['reply-is-lost']);
+  expect(await readQueuedCards()).toEqual(['reply-is-lost']);
 });
 
-test('the list of cards calls the card of an extra step optional', async () => {
-  const found = filterCards(await unwrapValue(readCardList(services)), { ...emptyCardFilter, from: 'optional' });
-  expect(found.map(({ card }) => card.id)).toContain('reply-is-lost');
-  expect(found.map(({ card }) => card.id)).not.toContain('ferry-needs-two');
+test('the card list treats an extra step’s card as optional', async () => {
+  const optionalCards = filterCards(await unwrapValue(readCardList(services)), {
+    ...emptyCardFilter,
+    from: 'optional',
+  });
+  expect(optionalCards.map(({ card }) => card.id)).toContain('reply-is-lost');
+  expect(optionalCards.map(({ card }) => card.id)).not.toContain('ferry-needs-two');
 });
 
-test('the page of a key concept offers only the main cards that it lists, and counts only the questions of the check', async () => {
+test('a key concept’s page only offers the main cards that it lists, and only counts the check’s questions', async () => {
   const model = createConceptModel(services, validFixture().concepts[0]!);
   const stop = model.watch();
   await waitFor(() => expect(model.items.value).toBe(1));
   await waitFor(() => expect(model.state.value?.untaughtCardCount).toBe(model.state.value!.cards.length));
-  await append(...read);
+  await appendEvents(...sectionReadEvents);
   await waitFor(() => expect(model.state.value?.untaughtCardCount).toBe(0));
   stop();
 });
 
-test('the mixed five ask the questions and drills of an extra step once it is played', async () => {
-  const taughtIn = async (): Promise<ReadonlySet<string>> => {
+test('Mixed five only asks an extra step’s questions and drills once the step has been played', async () => {
+  const sampleTaughtSteps = async (): Promise<ReadonlySet<string>> => {
     const model = createMixedModel(services, (await services.content.track()).modules);
     await model.load();
     const rounds = Array.from({ length: 10 }, () => (model.begin(), model.state.value.questions ?? []));
     return new Set(rounds.flat().map(({ item }) => item.teaches));
   };
-  await append(...read);
-  expect(await taughtIn()).toEqual(new Set(['two-harbours#two-are-enough']));
-  await append(playedOne);
-  expect(await taughtIn()).toContain('two-harbours#letter-and-reply');
+  await appendEvents(...sectionReadEvents);
+  expect(await sampleTaughtSteps()).toEqual(new Set(['two-harbours#two-are-enough']));
+  await appendEvents(firstExtraStepEvent);
+  expect(await sampleTaughtSteps()).toContain('two-harbours#letter-and-reply');
 });
 
-test('no review has the drill of an extra step before it is played', async () => {
-  await append(...read);
-  await grade('ferry-needs-two');
-  const drills = async (): Promise<number> => {
+test('a review doesn’t include an extra step’s drill before the step has been played', async () => {
+  await appendEvents(...sectionReadEvents);
+  await gradeGood('ferry-needs-two');
+  const countDrills = async (): Promise<number> => {
     const queue = await readReview(services);
     const entries = ['water-is-between', 'ferry-needs-two'].map((card) => ({ ...queue.entries[0]!, card }));
-    const inReview = await loadNewQuestion(services, { ...queue, entries });
-    return inReview.length;
+    const newQuestions = await loadNewQuestion(services, { ...queue, entries });
+    return newQuestions.length;
   };
-  expect(await drills()).toBe(0);
-  await append(playedOne);
-  expect(await drills()).toBe(1);
+  expect(await countDrills()).toBe(0);
+  await appendEvents(firstExtraStepEvent);
+  expect(await countDrills()).toBe(1);
 });
 
-const linkEndingIn = (note: string) =>
+const findLinkEndingIn = (note: string) =>
   screen.findByRole('link', { name: (name) => name.replaceAll(/\s+/g, ' ').replaceAll(/ ?· /g, ' · ').endsWith(note) });
 
 test.each([
-  ['read', 'summary', read],
-  ['known', 'summary', skipped],
-  ['known', 'extra-steps', passed],
-])('a section that is %s counts its unplayed steps in the list, and leads to #%s', async (mark, fragment, events) => {
-  await renderScreen(moduleScreen, { module: '9.1' }, services);
-  const linkOf = async (note: string) => (await linkEndingIn(note)).getAttribute('href');
-  expect(screen.queryByText(/extra step/)).toBeNull();
-  await append(...events);
-  expect(await linkOf(`${mark} · go deeper: 3 steps`)).toBe(`/learn/9.1/two-harbours/#${fragment}`);
-  await append(...playedOthers);
-  await linkEndingIn(`${mark} · go deeper: 1 step`);
-  await append(playedOne);
-  expect(await linkOf(mark)).toBe('/learn/9.1/two-harbours/');
-});
+  ['read', 'summary', sectionReadEvents],
+  ['known', 'summary', sectionSkippedEvents],
+  ['known', 'extra-steps', checkPassedEvents],
+])(
+  'a section that’s %s shows its number of unplayed steps in the list, and links to #%s',
+  async (status, fragment, events) => {
+    await renderScreen(moduleScreen, { module: '9.1' }, services);
+    const findLinkPath = async (note: string) => (await findLinkEndingIn(note)).getAttribute('href');
+    expect(screen.queryByText(/extra step/)).toBeNull();
+    await appendEvents(...events);
+    expect(await findLinkPath(`${status} · go deeper: 3 steps`)).toBe(`/learn/9.1/two-harbours/#${fragment}`);
+    await appendEvents(...otherExtraStepEvents);
+    await findLinkEndingIn(`${status} · go deeper: 1 step`);
+    await appendEvents(firstExtraStepEvent);
+    expect(await findLinkPath(status)).toBe('/learn/9.1/two-harbours/');
+  },
+);
 
-test('Learn counts them too', async () => {
-  await append(...read);
+test('the Learn screen also counts a section’s unplayed steps', async () => {
+  await appendEvents(...sectionReadEvents);
   await renderScreen(learnScreen, {}, services);
-  expect(await linkEndingIn('read · go deeper: 3 steps')).toBeTruthy();
+  expect(await findLinkEndingIn('read · go deeper: 3 steps')).toBeTruthy();
 });
 
 test('a section is in progress once its first step is answered, but not if an older version has only opened it', async () => {
-  await append({ kind: 'sectionReached', ...place, screen: 0, step: 'how-many', stepIndex: 0 });
+  await appendEvents({ kind: 'sectionReached', ...sectionFields, screen: 0, step: 'how-many', stepIndex: 0 });
   await renderScreen(moduleScreen, { module: '9.1' }, services);
-  await act(async () => void (await today()));
+  await act(async () => void (await readDayOverview()));
   expect(screen.queryByText(/in progress/)).toBeNull();
-  await append(answer('step:how-many'));
+  await appendEvents(promptAnsweredEvent('step:how-many'));
   expect(await screen.findByText('Next · in progress')).toBeTruthy();
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { describeBackupError, describeRestoreReport, formatDateTime } from '#view/features/backup/backup-messages.ts';
 import type { BackupError } from '#device/services/backup/backup-service.ts';
 
-test('the report of a restore distinguishes new entries, known ones and missing ones', () => {
+test('a restore report distinguishes between new, existing and missing entries', () => {
   const report = { added: 0, alreadyInLog: 0, ofUnknownKind: 0, addedIds: [], leftOut: [], missing: 0 };
   expect(describeRestoreReport({ ...report, added: 3, alreadyInLog: 12 })).toBe(
     'Progress restored (3 answers and changes). The rest was already here.',
@@ -22,14 +22,14 @@ test('the report of a restore distinguishes new entries, known ones and missing 
   expect(describeRestoreReport(report)).toMatch(/no usable progress/);
 });
 
-test('a moment is written as a day and a time in the learner’s time zone', () => {
+test('a timestamp is formatted as a day and time in the learner’s time zone', () => {
   const now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
   expect(formatDateTime(Date.UTC(2026, 2, 17, 23, 5), now)).toBe('today at 00:05');
   expect(formatDateTime(Date.UTC(2026, 2, 17, 20, 5), now)).toBe('yesterday at 21:05');
   expect(formatDateTime(Date.UTC(2025, 11, 3, 20), now)).toBe('3 December 2025 at 21:00');
 });
 
-test('whenever a backup is refused, the message gives the reason and says that nothing was changed', () => {
+test('whenever a backup is rejected, the message gives the reason and says that nothing was changed', () => {
   const errors: readonly BackupError[] = [
     { kind: 'not-a-backup', reason: 'its first line is empty' },
     { kind: 'newer-backup', found: 3, known: 1 },

@@ -8,24 +8,28 @@ import { fakeServices, renderWithServices } from '#tests/support/fake-services.t
 import { createOtherDeviceBackup } from '#tests/support/other-device.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-/** Shows the notice on a device whose storage was emptied. */
-function show(services = fakeServices()) {
+/** Renders the notice for a device whose storage was cleared. */
+function renderNotice(services = fakeServices()) {
   const onClose = vi.fn<() => void>();
   const acceptLog = vi.fn<() => void>();
-  const shown = { ...services, backup: createBackupService(services), device: { ...services.device, acceptLog } };
-  renderWithServices(shown, <StorageClearedNotice onClose={onClose} />);
+  const noticeServices = {
+    ...services,
+    backup: createBackupService(services),
+    device: { ...services.device, acceptLog },
+  };
+  renderWithServices(noticeServices, <StorageClearedNotice onClose={onClose} />);
   return { services, onClose, acceptLog };
 }
 
-test('one tap restores the copy with the most entries, and keeps the answers given since then', async () => {
-  const keep = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+test('one tap restores the snapshot with the most events, and keeps the answers given since', async () => {
+  const conceptKeptEvent = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
   const services = fakeServices();
-  const text = await createOtherDeviceBackup(services.clock, ['lease', 'quorum'].map(keep));
+  const backupText = await createOtherDeviceBackup(services.clock, ['lease', 'quorum'].map(conceptKeptEvent));
   const { at } = services.clock.now();
   services.snapshots.add({ at, reason: 'restore', device: 'new', events: 1 }, 'a small copy');
-  services.snapshots.add({ at: at - 1, reason: 'week', device: 'old', events: 2 }, text);
-  await unwrapValue(services.progress.append([keep('clock')], services.clock.now()));
-  const { acceptLog, onClose } = show(services);
+  services.snapshots.add({ at: at - 1, reason: 'week', device: 'old', events: 2 }, backupText);
+  await unwrapValue(services.progress.append([conceptKeptEvent('clock')], services.clock.now()));
+  const { acceptLog, onClose } = renderNotice(services);
   fireEvent.click(await screen.findByRole('button', { name: 'Restore 2 answers and changes' }));
   await screen.findByText('Progress restored (2 answers and changes).');
   expect(await unwrapValue(services.progress.rows('concept'))).toHaveLength(3);
@@ -34,8 +38,8 @@ test('one tap restores the copy with the most entries, and keeps the answers giv
   expect(onClose).toHaveBeenCalled();
 });
 
-test('without a copy, the notice suggests a backup file, and closing it accepts the empty log', async () => {
-  const { acceptLog, onClose } = show();
+test('without a snapshot, the notice suggests a backup file, and closing it accepts the empty log', async () => {
+  const { acceptLog, onClose } = renderNotice();
   await screen.findByText(/storage was cleared, and your progress went with it/);
   screen.getByRole('button', { name: 'Use a backup file' });
   await waitFor(() => expect(screen.queryByRole('button', { name: /^Restore/ })).toBeNull());

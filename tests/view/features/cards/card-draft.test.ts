@@ -11,13 +11,13 @@ import {
 import { formatMistakeReport, formatReportSubject, buildReportUrl } from '#view/features/cards/mistake-report.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
-test('hidden words get the next number, and colons, braces and spaces stay outside the gap', () => {
+test('a new cloze gets the next number, and any “::” or closing brace in the selection stays outside it', () => {
   expect(insertCloze('{{c1::a}} b c', 9, 12)).toBe('{{c1::a}} {{c2::b}} c');
   expect(insertCloze('std::move', 0, 9)).toBe('{{c1::std}}::{{c1::move}}');
   expect(insertCloze('{$&}', 0, 4)).toBe('{{c1::{$&}}}');
 });
 
-test('a few selected words become a gap in their sentence, and a whole sentence becomes an answer', () => {
+test('selecting a few words makes a cloze in their sentence, and selecting a whole sentence makes an answer', () => {
   expect(
     createCardFromSelection('It is late. Version 3.5 needs ', 'two boats', ' to cross. Then it rests.').prompt,
   ).toBe('Version 3.5 needs {{c1::two boats}} to cross.');
@@ -27,7 +27,7 @@ test('a few selected words become a gap in their sentence, and a whole sentence 
   });
 });
 
-test('every question of a check gives a card that can be saved as it is', async () => {
+test('every check question produces a card that can be saved without editing', async () => {
   const content = fixtureContent();
   const [deck, bank] = await Promise.all([content.deck(), content.check('9.1')]);
   expect(bank?.items.length).toBeGreaterThan(0);
@@ -38,13 +38,13 @@ test('every question of a check gives a card that can be saved as it is', async 
   }
 });
 
-test('a report names the card and its revision, and is filled into a mail or a new issue', () => {
-  const place = formatReportSubject('card', { id: 'two-boats', rev: '2.1', prompt: 'How **many**?' });
-  const report = formatMistakeReport({ place, words: 'A & B?', build: 'b1', origin: 'https://example.org' });
+test('a mistake report names the card and its revision, and pre-fills an email or a new issue', () => {
+  const subject = formatReportSubject('card', { id: 'two-boats', rev: '2.1', prompt: 'How **many**?' });
+  const report = formatMistakeReport({ place: subject, words: 'A & B?', build: 'b1', origin: 'https://example.org' });
   expect(report).toContain('Where: card two-boats, revision 2.1: “How many?”');
-  for (const address of ['mailto:team@example.org', 'https://example.org/team/course/issues/new?labels=card']) {
-    const { url, isFilled } = buildReportUrl(address, report);
-    expect(isFilled && url.startsWith(address)).toBe(true);
+  for (const baseUrl of ['mailto:team@example.org', 'https://example.org/team/course/issues/new?labels=card']) {
+    const { url, isFilled } = buildReportUrl(baseUrl, report);
+    expect(isFilled && url.startsWith(baseUrl)).toBe(true);
     expect(new URL(url).searchParams.get('body')).toBe(report.replaceAll('\n', '\r\n'));
   }
   expect(buildReportUrl('https://example.org/form', report)).toEqual({
@@ -53,15 +53,15 @@ test('a report names the card and its revision, and is filled into a mail or a n
   });
 });
 
-test('a picture on a plain card leaves its words as they were typed', () => {
-  const picture = `![A log](image:${'0'.repeat(32)})`;
-  const plain = { ...emptyCardText, prompt: '3*5*7?', answer: `__init__\n${picture}\n# of nodes` };
-  expect(toMarkdownIfHasImages(plain)).toMatchObject({
+test('adding an image to a plain-text card leaves its text as it was typed', () => {
+  const imageMarkdown = `![A log](image:${'0'.repeat(32)})`;
+  const plainCard = { ...emptyCardText, prompt: '3*5*7?', answer: `__init__\n${imageMarkdown}\n# of nodes` };
+  expect(toMarkdownIfHasImages(plainCard)).toMatchObject({
     markup: 'markdown',
     prompt: '3\\*5\\*7?',
-    answer: `\\_\\_init\\_\\_\n${picture}\n\\# of nodes`,
+    answer: `\\_\\_init\\_\\_\n${imageMarkdown}\n\\# of nodes`,
   });
-  expect(toEditableText(toMarkdownIfHasImages(plain))).toEqual(plain);
-  expect(toEditableText({ ...plain, markup: 'markdown' })).toEqual({ ...plain, markup: 'markdown' });
-  expect(toMarkdownIfHasImages({ ...plain, answer: '105' })).toMatchObject({ markup: '', prompt: '3*5*7?' });
+  expect(toEditableText(toMarkdownIfHasImages(plainCard))).toEqual(plainCard);
+  expect(toEditableText({ ...plainCard, markup: 'markdown' })).toEqual({ ...plainCard, markup: 'markdown' });
+  expect(toMarkdownIfHasImages({ ...plainCard, answer: '105' })).toMatchObject({ markup: '', prompt: '3*5*7?' });
 });

@@ -16,21 +16,21 @@ const figure: AnswerFigure = {
 const content = fixtureContent(({ cards }) => Object.assign(cards[0] ?? {}, { figure }));
 const { cards } = await content.deck();
 
-function show(hasFigure: boolean, cardFigures = content.cardFigures) {
+function renderCard(hasFigure: boolean, cardFigures = content.cardFigures) {
   const card = cards.find(({ figureId }) => (figureId !== undefined) === hasFigure) ?? { prompt: '' };
   const loads = { count: 0 };
   const services = fakeServices({ ...content, cardFigures: () => (loads.count++, cardFigures()) });
-  const face = (isShown: boolean) => (
+  const buildFace = (isShown: boolean) => (
     <ServicesContext.Provider value={services}>
       <CardFace card={card} isShown={isShown} />
     </ServicesContext.Provider>
   );
-  const { rerender, container } = render(face(false));
-  return { loads, container, reveal: () => rerender(face(true)) };
+  const { rerender, container } = render(buildFace(false));
+  return { loads, container, reveal: () => rerender(buildFace(true)) };
 }
 
-test('a figure is loaded during the question, and appears only with the answer, with its meaning in words', async () => {
-  const { loads, container, reveal } = show(true);
+test('a figure loads during the question, but only appears with the answer, and has a text description', async () => {
+  const { loads, container, reveal } = renderCard(true);
   await waitFor(() => expect(loads.count).toBe(1));
   await import('#view/figures/pictures/answer-figure.tsx');
   expect(container.querySelector('svg')).toBeNull();
@@ -41,18 +41,18 @@ test('a figure is loaded during the question, and appears only with the answer, 
   );
 });
 
-test('a card without a figure loads nothing, and the deck does not carry the figures', () => {
-  const { loads, reveal } = show(false);
+test('a card without a figure loads nothing, and the deck doesn’t include the figures', () => {
+  const { loads, reveal } = renderCard(false);
   reveal();
   expect(loads.count).toBe(0);
   expect(JSON.stringify(cards)).not.toContain(figure.meaning);
 });
 
 test('the answer is shown even if its figure cannot be loaded', async () => {
-  const { loads, container, reveal } = show(true, () => Promise.reject(new Error('offline')));
+  const { loads, container, reveal } = renderCard(true, () => Promise.reject(new Error('offline')));
   await waitFor(() => expect(loads.count).toBe(1));
-  const question = container.textContent;
+  const questionText = container.textContent;
   reveal();
-  expect(container.textContent).not.toBe(question);
+  expect(container.textContent).not.toBe(questionText);
   expect(screen.queryByRole('img')).toBeNull();
 });

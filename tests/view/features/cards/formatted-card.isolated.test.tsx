@@ -15,20 +15,23 @@ import { testImage } from '#tests/support/images.ts';
 import { importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-// Temml sets nothing in a page without a doctype.
+// Temml refuses to render in quirks mode, so pretend that the page has a doctype.
 vi.hoisted(() => Object.defineProperty(document, 'compatMode', { value: 'CSS1Compat', configurable: true }));
 afterEach(cleanup);
 
-const show = (children: ComponentChildren, services = fakeServices()) =>
+const renderInProvider = (children: ComponentChildren, services = fakeServices()) =>
   render(<ServicesContext.Provider value={services}>{children}</ServicesContext.Provider>);
 
-test('a card shows its list, its formula and its picture, and says which picture is missing', async () => {
-  const [here, missing] = await Promise.all([testImage(1), testImage(2)]);
+test('a card renders its list, formula and image, and says when an image is missing', async () => {
+  const [storedImage, missingImage] = await Promise.all([testImage(1), testImage(2)]);
   const services = fakeServices();
-  await services.images.add([here]);
-  const answer = `- a\n  - $\\frac{1}{2}$\n\n${imageMarkdown(here.id, 'A log')} ${imageMarkdown(missing.id)}`;
+  await services.images.add([storedImage]);
+  const answer = `- a\n  - $\\frac{1}{2}$\n\n${imageMarkdown(storedImage.id, 'A log')} ${imageMarkdown(missingImage.id)}`;
   const text: CardText = { ...emptyCardText, markup: 'markdown', prompt: '**Why** $x={{c1::2}}$', answer };
-  const { container } = show(<CardFace card={{ id: 'own.key.1', text, concept: '', module: '' }} isShown />, services);
+  const { container } = renderInProvider(
+    <CardFace card={{ id: 'own.key.1', text, concept: '', module: '' }} isShown />,
+    services,
+  );
   await screen.findByText('This image isn’t on this device.');
   await waitFor(() => expect(container.querySelector('ul ul math mfrac')).not.toBeNull());
   expect(container.querySelector('strong')?.textContent).toBe('Why');
@@ -37,7 +40,7 @@ test('a card shows its list, its formula and its picture, and says which picture
 });
 
 test.each(['\\href{https://example.org}{a}', '\\includegraphics{a.png}', '\\def\\a#1{\\a{#1#1}}\\a{x}', '\\frac{'])(
-  'the formula %s is not set',
+  'the formula %s isn’t rendered',
   (tex) => {
     expect(renderTex('x^2', false)).not.toBeNull();
     expect(renderTex(tex, false)).toBeNull();
@@ -49,27 +52,29 @@ test.each([
   ['a lock]', 'a lock]!', ''],
   ['a lock', '3*5*7 __init__', ''],
   ['a lock', 'a **lock**', 'markdown'],
-])('the stored plain answer %j, edited to %j, has the markup %j', async (stored, typed, markup) => {
+])('the stored plain answer %j, edited to %j, has the markup %j', async (storedAnswer, typedAnswer, markup) => {
   const services = fakeServices();
-  await importCards(services, [incomingCard({ prompt: 'What?', answer: stored })]);
-  const row = async () => (await unwrapValue(services.progress.rows('ownCard')))[0]!;
-  const writing = await row();
-  show(
+  await importCards(services, [incomingCard({ prompt: 'What?', answer: storedAnswer })]);
+  const readCardRow = async () => (await unwrapValue(services.progress.rows('ownCard')))[0]!;
+  const writing = await readCardRow();
+  renderInProvider(
     <OwnCardEditor start={writingToCardText(writing)} writing={writing} concepts={[]} onClose={() => {}} />,
     services,
   );
   const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Answer' });
-  expect(field.value).toBe(stored);
-  fireEvent.input(field, { target: { value: typed } });
+  expect(field.value).toBe(storedAnswer);
+  fireEvent.input(field, { target: { value: typedAnswer } });
   if (markup === 'markdown') fireEvent.click(screen.getByLabelText('Use Markdown'));
   fireEvent.click(screen.getByRole('button', { name: 'Save' }));
-  await waitFor(async () => expect(writingToCardText(await row())).toMatchObject({ answer: typed, markup }));
+  await waitFor(async () =>
+    expect(writingToCardText(await readCardRow())).toMatchObject({ answer: typedAnswer, markup }),
+  );
 });
 
-test('a card holds 40,000 characters, and a longer one that is stored may stay as long as it is', () => {
-  const sides = (length: number) => ({ prompt: 'Q', answer: 'a'.repeat(length - 1) });
-  expect(checkCardLength(sides(40_000), undefined)).toBeNull();
-  expect(checkCardLength(sides(40_001), undefined)).toContain('40,001');
-  expect(checkCardLength(sides(89_000), sides(89_000))).toBeNull();
-  expect(checkCardLength(sides(89_001), sides(89_000))).toContain('89,001');
+test('a card is limited to 40,000 characters, but a longer card that’s already stored can keep its length', () => {
+  const buildSides = (totalLength: number) => ({ prompt: 'Q', answer: 'a'.repeat(totalLength - 1) });
+  expect(checkCardLength(buildSides(40_000), undefined)).toBeNull();
+  expect(checkCardLength(buildSides(40_001), undefined)).toContain('40,001');
+  expect(checkCardLength(buildSides(89_000), buildSides(89_000))).toBeNull();
+  expect(checkCardLength(buildSides(89_001), buildSides(89_000))).toContain('89,001');
 });

@@ -9,10 +9,10 @@ test.each([
   ['99.9\\% \\text{ up-time} % a comment', '99.9 percent up-time'],
   ['\\color{blue}{\\alpha} \\log n', 'alpha log n'],
   ['a} {b \\frac', 'a b over'],
-])('%s is said as “%s”', (tex, words) => {
-  expect(texToSpeech(tex)).toBe(words);
+])('%s is spoken as “%s”', (tex, expectedSpeech) => {
+  expect(texToSpeech(tex)).toBe(expectedSpeech);
 });
 
-test('a formula of any depth keeps its words', () => {
+test('a very deeply nested formula can still be spoken', () => {
   expect(texToSpeech(`${'{'.repeat(20_000)}x${'}'.repeat(20_000)}`)).toBe('x');
 });

@@ -9,7 +9,7 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-async function show(isMissed: boolean) {
+async function renderMenu(isMissed: boolean) {
   const content = fixtureContent();
   const services = fakeServices({
     ...content,
@@ -21,8 +21,8 @@ async function show(isMissed: boolean) {
   return { services, item };
 }
 
-test('a missed question becomes a card with its concept and its paragraph', async () => {
-  const { services, item } = await show(true);
+test('a missed question becomes a card that links to its concept and its paragraph in the lesson', async () => {
+  const { services, item } = await renderMenu(true);
   await press('Question options');
   await press('Make a card');
   await press('Save');
@@ -31,16 +31,16 @@ test('a missed question becomes a card with its concept and its paragraph', asyn
   expect(texts).toMatchObject([{ concept: item.concept, place: `/learn/9.1/${item.teaches.replace('#', '/#')}` }]);
 });
 
-test('a report goes to the address of the course, with the id and the revision of the question', async () => {
-  const opened = vi.spyOn(window, 'open').mockReturnValue(null);
-  const { item } = await show(false);
+test('a report is sent to the course’s email address, with the question’s ID and revision', async () => {
+  const openSpy = vi.spyOn(window, 'open').mockReturnValue(null);
+  const { item } = await renderMenu(false);
   await press('Question options');
   expect(screen.queryByRole('button', { name: 'Make a card' })).toBeNull();
   await press('Report a mistake');
   fireEvent.input(await screen.findByLabelText('What’s wrong?'), { target: { value: 'Two are right.' } });
   await press('Send');
-  const address = new URL(String(opened.mock.calls[0]?.[0]));
-  expect(address.pathname).toBe('team@example.org');
-  expect(address.searchParams.get('body')).toContain(`question ${item.id}, revision 1.0`);
-  opened.mockRestore();
+  const mailtoUrl = new URL(String(openSpy.mock.calls[0]?.[0]));
+  expect(mailtoUrl.pathname).toBe('team@example.org');
+  expect(mailtoUrl.searchParams.get('body')).toContain(`question ${item.id}, revision 1.0`);
+  openSpy.mockRestore();
 });

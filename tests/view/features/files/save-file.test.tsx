@@ -29,10 +29,11 @@ beforeEach(async () => {
   );
 });
 
-const show = (view: VNode): void => void renderWithServices(services, [view, <LiveRegion key="live" />]);
-const type = async (name: RegExp, value: string): Promise<boolean> =>
+const renderView = (view: VNode): void => void renderWithServices(services, [view, <LiveRegion key="live" />]);
+const typeInto = async (name: RegExp, value: string): Promise<boolean> =>
   fireEvent.input(await screen.findByRole('textbox', { name }), { target: { value } });
-const isOff = (name: string | RegExp): boolean => screen.getByRole('button', { name }).hasAttribute('aria-disabled');
+const isDisabled = (name: string | RegExp): boolean =>
+  screen.getByRole('button', { name }).hasAttribute('aria-disabled');
 const getPageText = (): string => document.body.textContent;
 const findPrompt = async () => within(await screen.findByRole('dialog', { name: 'Not saved yet' }));
 
@@ -44,14 +45,18 @@ async function openSettings(...buttons: readonly string[]): Promise<void> {
 
 const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
 
-interface Export {
+interface ExportCase {
+  /** The expected file name. */
   readonly file: string;
+  /** Renders the UI and gets it ready for the export. */
   readonly open: () => void | Promise<void>;
+  /** The name of the button that starts the export. */
   readonly button: string | RegExp;
+  /** The message that's shown once the file has been saved. */
   readonly success: RegExp;
 }
 
-const exports: Readonly<Record<string, Export>> = {
+const exportCases: Readonly<Record<string, ExportCase>> = {
   'the backup before deleting everything': {
     file: 'quorum-ferries-2026-11-22.jsonl',
     open: () => openSettings('Delete everything…'),
@@ -60,7 +65,7 @@ const exports: Readonly<Record<string, Export>> = {
   },
   'the backup after a crash': {
     file: 'quorum-ferries-2026-11-22.jsonl',
-    open: () => show(<ErrorScreen error={new Error('A bug')} />),
+    open: () => renderView(<ErrorScreen error={new Error('A bug')} />),
     button: 'Save a backup',
     success: /Saved your progress/,
   },
@@ -89,37 +94,37 @@ const exports: Readonly<Record<string, Export>> = {
     file: 'design-review-shop.md',
     open: async () => {
       await renderScreen(designReviewScreen, {}, services);
-      await type(/Which system/, 'Shop');
-      await type(/what-if-fog/, 'We wait.');
+      await typeInto(/Which system/, 'Shop');
+      await typeInto(/what-if-fog/, 'We wait.');
     },
     button: 'Export as Markdown',
     success: /Review exported/,
   },
   'the sync code': {
     file: 'quorum-sync-code.txt',
-    open: () => show(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />),
+    open: () => renderView(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />),
     button: 'Save as a file',
     success: /Saved as/,
   },
   'a mistake report': {
     file: 'quorum-mistake.txt',
     open: async () => {
-      show(<ReportForm place="here" subject="a card" />);
-      await type(/wrong/, 'A typo.');
+      renderView(<ReportForm place="here" subject="a card" />);
+      await typeInto(/wrong/, 'A typo.');
     },
     button: 'Save as a file',
     success: /Saved as/,
   },
 };
 
-test.each(Object.entries(exports))(
+test.each(Object.entries(exportCases))(
   'the installed iPhone app reports %s as saved only once it has been shared',
   async (_, { file, open, button, success }) => {
     const sheet = fakeShareSheet(INSTALLED_IPHONE);
     await open();
     await press(button);
     await sheet.reject('AbortError');
-    await waitFor(() => expect(isOff(button)).toBe(false));
+    await waitFor(() => expect(isDisabled(button)).toBe(false));
     await press(button);
     await waitFor(() => expect(sheet.pending).toHaveLength(1));
     expect(getPageText()).not.toMatch(success);
@@ -129,27 +134,27 @@ test.each(Object.entries(exports))(
   },
 );
 
-test('after an expired tap, a button shares the same file, and deleting waits for the result', async () => {
+test('if the tap’s permission to share expires, a button shares the same file, and deleting waits for the result', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
   await openSettings('Delete everything…', 'Save a backup first');
   const file = await sheet.reject('NotAllowedError');
-  const share = (await findPrompt()).getByRole('button', { name: 'Share file' });
-  fireEvent.click(share);
-  // Nothing may be awaited between the tap and the share, or this tap could expire too.
+  const shareButton = (await findPrompt()).getByRole('button', { name: 'Share file' });
+  fireEvent.click(shareButton);
+  // The share must start synchronously, or this tap's user activation could expire too.
   expect(sheet.pending).toHaveLength(1);
   await sheet.reject('AbortError');
   expect(getPageText()).not.toMatch(/Saved your progress/);
-  expect(isOff('Delete everything')).toBe(true);
-  fireEvent.click(share);
+  expect(isDisabled('Delete everything')).toBe(true);
+  fireEvent.click(shareButton);
   expect(await sheet.accept()).toBe(file);
   await waitFor(() => expect(getPageText()).toMatch(/Saved your progress/));
-  expect([share.isConnected, isOff('Delete everything'), services.savedFiles]).toEqual([false, false, []]);
+  expect([shareButton.isConnected, isDisabled('Delete everything'), services.savedFiles]).toEqual([false, false, []]);
 });
 
 test.each([
   ['Close', 0],
   ['Download', 1],
-])('if sharing keeps failing, %s claims nothing', async (name, downloads) => {
+])('if sharing keeps failing, %s doesn’t claim that the file was saved', async (name, downloadCount) => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
   await openSettings('Save a backup', 'Send to another device');
   await sheet.reject('NotAllowedError');
@@ -158,14 +163,14 @@ test.each([
   const prompt = await findPrompt();
   prompt.getByRole('button', { name: 'Try again' });
   fireEvent.click(prompt.getByRole('button', { name }));
-  await waitFor(() => expect(isOff('Save a backup')).toBe(false));
+  await waitFor(() => expect(isDisabled('Save a backup')).toBe(false));
   expect(getPageText()).not.toMatch(/Saved as|Sent\./);
-  expect(services.savedFiles).toHaveLength(downloads);
+  expect(services.savedFiles).toHaveLength(downloadCount);
 });
 
 test('the second tap of a double tap is not reported as a failure', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
-  show(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
+  renderView(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
   await press('Save as a file');
   await sheet.reject('InvalidStateError');
   await vi.dynamicImportSettled();
@@ -176,14 +181,17 @@ test.each([
   ['Safari on an iPhone', { ...INSTALLED_IPHONE, standalone: false }, 1],
   ['the installed app on a Mac', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 0 }, 1],
   ['the installed app on an iPad', { standalone: true, userAgent: 'Macintosh', maxTouchPoints: 5 }, 0],
-])('only an installed app on iOS goes without a download: %s', async (_, properties, downloads) => {
-  const sheet = fakeShareSheet(properties);
-  show(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
-  await press('Save as a file');
-  expect([services.savedFiles.length, sheet.pending.length]).toEqual([downloads, 1 - downloads]);
-});
+])(
+  'only an installed app on iOS shares the file instead of downloading it: %s',
+  async (_, navigatorProperties, downloadCount) => {
+    const sheet = fakeShareSheet(navigatorProperties);
+    renderView(<SaveSyncCodeButtons pairing={{ key: buildSyncKey(1), access }} />);
+    await press('Save as a file');
+    expect([services.savedFiles.length, sheet.pending.length]).toEqual([downloadCount, 1 - downloadCount]);
+  },
+);
 
-test('the installed iPhone app downloads the reminder, but neither calls it saved nor withdraws the offer', async () => {
+test('the installed iPhone app downloads the reminder, but doesn’t report it as saved or dismiss the offer', async () => {
   const sheet = fakeShareSheet(INSTALLED_IPHONE);
   await openSettings('Create calendar file');
   await waitFor(() => expect(getPageText()).toMatch(/If nothing opens, create a repeating event in Calendar/));

@@ -3,8 +3,11 @@ import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
-/** The puzzles x and y are extras. */
-function format(ids: string, solved: string): string {
+/**
+ * Formats the count for a set of puzzles. Each character of `ids` and `solvedIds` is a puzzle ID, and x and y are
+ * extras.
+ */
+function formatCountFor(ids: string, solvedIds: string): string {
   const rounds = [{ id: 'only', ask: '' }];
   const puzzles = Array.from(ids, (id) => ({
     ...fixturePuzzle,
@@ -12,8 +15,13 @@ function format(ids: string, solved: string): string {
     rounds,
     ...(id >= 'x' && { isExtra: true as const }),
   }));
-  const only = { prediction: null, open: null, solves: [], isSolved: true };
-  const rows = Array.from(solved, (puzzle): PuzzleRow => ({ puzzle, rounds: { only }, cards: [], lastAt: 0 }));
+  const solvedRound = { prediction: null, open: null, solves: [], isSolved: true };
+  const rows = Array.from(solvedIds, (puzzle): PuzzleRow => ({
+    puzzle,
+    rounds: { only: solvedRound },
+    cards: [],
+    lastAt: 0,
+  }));
   return formatPuzzleCount(puzzles, rows).replaceAll(/\s/g, ' ');
 }
 
@@ -23,6 +31,6 @@ test.each([
   ['abxy', 'x', '0 of 2 solved, plus 1 extra'],
   ['abxy', 'abxy', '2 of 2 solved, plus 2 extras'],
   ['xy', 'x', '1 of 2 extras solved'],
-])('the puzzles %s, with “%s” solved, count as “%s”', (ids, solved, words) => {
-  expect(format(ids, solved)).toBe(words);
+])('the puzzles %s, with “%s” solved, count as “%s”', (ids, solvedIds, expectedText) => {
+  expect(formatCountFor(ids, solvedIds)).toBe(expectedText);
 });

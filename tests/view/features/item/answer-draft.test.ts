@@ -20,7 +20,7 @@ test.each(Object.values(sampleItems))('a $kind item that the learner has not tou
   expect(draftToResponse(item, emptyAnswerDraft)).toBeUndefined();
 });
 
-test('a multiple choice is complete when as many options are chosen as are right', () => {
+test('a multiple-choice answer is complete when the number of chosen options equals the number of correct ones', () => {
   expect(draftToResponse(multiple, { ...emptyAnswerDraft, chosen: ['right-1', 'wrong-1'] })).toBeUndefined();
   expect(draftToResponse(multiple, { ...emptyAnswerDraft, chosen: ['right-1', 'wrong-1', 'right-2'] })).toBeDefined();
   expect(
@@ -28,7 +28,7 @@ test('a multiple choice is complete when as many options are chosen as are right
   ).toBeUndefined();
 });
 
-test('a matching or a cloze is complete when every gap is filled', () => {
+test('a matching or cloze answer is only complete when every blank is filled', () => {
   expect(draftToResponse(matching, { ...emptyAnswerDraft, pairs: { crash: 'cut' } })).toBeUndefined();
   expect(draftToResponse(cloze, { ...emptyAnswerDraft, pairs: { first: 'right-1' } })).toBeUndefined();
 });

@@ -18,14 +18,20 @@ const grid: Grid = {
   columns: ['First'],
   rows: ['A', 'B', 'C', 'D'].map((name) => ({ name, cells: [{ text: '7' }] })),
 };
-const solved: Grid = { caption: 'The newest log', rows: [{ name: 'A', cells: [{ text: '7', mark: 'current' }] }] };
-const withGrid = normaliseItemLayout(
-  { ...sampleItems.single, grid, solution: { text: 'Compare the terms.', grid: solved } },
+const solutionGrid: Grid = {
+  caption: 'The newest log',
+  rows: [{ name: 'A', cells: [{ text: '7', mark: 'current' }] }],
+};
+const itemWithGrid = normaliseItemLayout(
+  { ...sampleItems.single, grid, solution: { text: 'Compare the terms.', grid: solutionGrid } },
   QUESTION_BOUNDARY_PATTERN,
 );
 const options = ['D', 'B', 'C'].map((text) => ({ id: text.toLowerCase(), text, why: 'So it is.' }));
 
-/** Draws the item, and returns the list into which the changes of the answer go. */
+/**
+ * Renders the question, and returns an array that collects its `onChange` calls. `isAnswered` gives it a correct
+ * answer.
+ */
 function ask(item: Item, isAnswered = false) {
   const changes: Partial<AnswerDraft>[] = [];
   const response = buildItemResponse(item, true);
@@ -35,26 +41,26 @@ function ask(item: Item, isAnswered = false) {
   return changes;
 }
 
-test('a grid is a table with headings, and the solution stays hidden until the answer', () => {
-  ask(withGrid);
+test('a grid is a table with headings, and the solution stays hidden until the question is answered', () => {
+  ask(itemWithGrid);
   expect(screen.getByRole('table', { name: 'Their logs' }).querySelector('button')).toBeNull();
   expect(screen.getAllByRole('rowheader')).toHaveLength(4);
   expect(screen.queryByText('Compare the terms.')).toBeNull();
 });
 
-test('the solution is read out with the verdict, and its grid replaces that of the question', () => {
-  ask(withGrid, true);
+test('the solution is read out with the verdict, and its grid replaces the question’s grid', () => {
+  ask(itemWithGrid, true);
   expect(document.activeElement?.textContent).toBe('Correct. Compare the terms.');
   expect(screen.getByText('A: 7 marked.')).toBeTruthy();
   expect(screen.queryByText('Their logs')).toBeNull();
 });
 
 test.each(['single', 'multiple'] as const)(
-  'if the options of a %s item name rows, the rows are the options, in their own order',
+  'if a %s item’s options name grid rows, the rows become the options and aren’t shuffled',
   (kind) => {
     const item = normaliseItemLayout({ ...sampleItems[kind], grid, options }, QUESTION_BOUNDARY_PATTERN);
     const changes = ask(item);
-    expect(screen.getAllByRole('button', { pressed: false }).map((input) => input.closest('table'))).not.toContain(
+    expect(screen.getAllByRole('button', { pressed: false }).map((button) => button.closest('table'))).not.toContain(
       null,
     );
     expect(arrangeItemChoices(item, 1).parts.map(({ id }) => id)).toEqual(['b', 'c', 'd']);
@@ -63,7 +69,7 @@ test.each(['single', 'multiple'] as const)(
   },
 );
 
-const described = (element: Element | null) =>
+const getAccessibleDescription = (element: Element | null) =>
   (element?.getAttribute('aria-describedby') ?? '')
     .split(' ')
     .map((id) => document.getElementById(id)?.textContent)
@@ -71,43 +77,51 @@ const described = (element: Element | null) =>
     .trim();
 
 test.each([
-  [withGrid, /^A diagram follows: Their logs\.$/],
+  [itemWithGrid, /^A diagram follows: Their logs\.$/],
   [sampleItems.predict, /^A diagram follows/],
   [{ ...sampleItems.cloze, prompt: 'It {{first}} and {{second}}.' }, /^It .+ and .+\.$/],
   [sampleItems.multiple, /^Choose 3\.$/],
   [sampleItems.single, /^$/],
-])('a listener hears with the question what the Tab key would skip (%#)', (item, words) => {
-  ask(item);
-  expect(described(document.activeElement)).toMatch(words);
-});
+])(
+  'a screen reader reads the question together with the content that the Tab key would skip (%#)',
+  (item, expectedDescription) => {
+    ask(item);
+    expect(getAccessibleDescription(document.activeElement)).toMatch(expectedDescription);
+  },
+);
 
-test('a question is heard with its position, and a past one with its verdict too', () => {
+test('a question is read out with its position, and a past question with its verdict too', () => {
   const item = sampleItems.single;
   const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given: null };
   render(<ItemQuestion open={open} position="Question 3 of 10" onChange={() => {}} />);
-  expect(described(document.activeElement)).toBe('Question 3 of 10');
+  expect(getAccessibleDescription(document.activeElement)).toBe('Question 3 of 10');
   cleanup();
   const response = buildItemResponse(item, false);
   const given = { response, ...markResponse(item, response), confidence: null };
   render(<ItemQuestion open={{ ...open, given }} kicker="Question 3 of 10" isPast onChange={() => {}} />);
-  expect(described(document.activeElement)).toMatch(/^Not quite\. The correct answer is: .+ Question 3 of 10$/);
+  expect(getAccessibleDescription(document.activeElement)).toMatch(
+    /^Not quite\. The correct answer is: .+ Question 3 of 10$/,
+  );
 });
 
 test.each(Object.values(sampleItems))(
-  'the verdict on a wrong answer to a $kind question says the right one',
+  'the verdict on a wrong answer to a $kind question includes the correct answer',
   (item) => {
     const response = buildItemResponse(item, false);
     const given = { response, ...markResponse(item, response), confidence: null };
     const open = { item, shown: arrangeItemChoices(item, 1), draft: emptyAnswerDraft, given };
     render(<ItemQuestion open={open} comesBack="tomorrow" onChange={() => {}} />);
-    const heard = document.activeElement?.textContent;
-    expect(heard).toMatch(/The correct answer is: .+\. It comes back tomorrow\.$/);
-    for (const text of getCorrectAnswerTexts(item)) expect(heard).toContain(text);
+    const focusedText = document.activeElement?.textContent;
+    expect(focusedText).toMatch(/The correct answer is: .+\. It comes back tomorrow\.$/);
+    for (const text of getCorrectAnswerTexts(item)) expect(focusedText).toContain(text);
   },
 );
 
-/** What has the focus after a wrong answer. Each reason is numbered first, so that no two are alike. */
-function missNumbered(sample: Item): string {
+/**
+ * Renders the question with a wrong answer, and returns the focused element's text. The item's explanations are
+ * replaced with "Reason 1.", "Reason 2." and so on, so that tests can tell them apart.
+ */
+function renderWrongAnswer(sample: Item): string {
   let count = 0;
   const item = JSON.parse(
     JSON.stringify(sample, (key, value: unknown) => (key === 'why' ? `Reason ${++count}.` : value)),
@@ -124,10 +138,10 @@ function missNumbered(sample: Item): string {
 }
 
 test.each(Object.values(sampleItems))('the verdict on a wrong answer to a $kind question gives a reason', (item) => {
-  expect(missNumbered(item)).toMatch(/The correct answer is: .+Reason \d+\./);
+  expect(renderWrongAnswer(item)).toMatch(/The correct answer is: .+Reason \d+\./);
 });
 
-const twinned: Item = {
+const itemWithTwin: Item = {
   ...sampleItems.single,
   options: [
     { id: 'near', text: 'A nearby copy', why: '' },
@@ -136,54 +150,65 @@ const twinned: Item = {
   twin: { id: 'other', fact: 'It must be fresh.', instead: 'It may be old.', answer: 'A nearby copy' },
 };
 
-test('a missed twin is heard with both reasons, and its other answer is folded away with the changed fact', () => {
-  expect(missNumbered(twinned).replaceAll(/\s+/g, ' ')).toBe(
+test('a missed twin is read out with both reasons, and the changed fact and its answer are collapsed', () => {
+  expect(renderWrongAnswer(itemWithTwin).replaceAll(/\s+/g, ' ')).toBe(
     'Not quite. Your answer: A nearby copy. Reason 1. The correct answer is: The leader. Reason 2. ',
   );
-  const fold = screen.getByText('With one fact changed').closest('details');
-  expect(fold?.open).toBe(false);
-  expect(fold?.textContent).toMatch(/It must be fresh.+It may be old.*The answer would then be: A nearby copy$/);
+  const details = screen.getByText('With one fact changed').closest('details');
+  expect(details?.open).toBe(false);
+  expect(details?.textContent).toMatch(/It must be fresh.+It may be old.*The answer would then be: A nearby copy$/);
 });
 
-const log: Picture = {
+const logPicture: Picture = {
   kind: 'logs',
   meaning: 'Terms.',
   columns: ['1', '2'].map((label) => ({ id: `entry-${label}`, label })),
   rows: [{ id: 'b', label: 'B', cells: ['4', '7'] }],
 };
 
-test('what a twin changes in the picture is named, and only drawn once its fold opens', async () => {
+test('a twin’s change to the picture is described in text, and only drawn once its section is expanded', async () => {
   const difference = { parts: ['b.entry-2'], fact: 'B: 4, 5', instead: 'B: 4, 7' };
-  missNumbered({ ...twinned, twin: { id: 'other', picture: log, difference, answer: 'A nearby copy' } });
-  expect([...document.querySelectorAll('dd')].map((each) => each.textContent)).toEqual(['B: 4, 5', 'B: 4, 7']);
-  const fold = screen.getByText('With one fact changed').closest('details')!;
-  expect(fold.querySelector('[data-scene]')).toBeNull();
-  fold.open = true;
-  fireEvent(fold, new Event('toggle'));
+  renderWrongAnswer({
+    ...itemWithTwin,
+    twin: { id: 'other', picture: logPicture, difference, answer: 'A nearby copy' },
+  });
+  expect([...document.querySelectorAll('dd')].map((definition) => definition.textContent)).toEqual([
+    'B: 4, 5',
+    'B: 4, 7',
+  ]);
+  const details = screen.getByText('With one fact changed').closest('details')!;
+  expect(details.querySelector('[data-scene]')).toBeNull();
+  details.open = true;
+  fireEvent(details, new Event('toggle'));
   await screen.findByText('7');
   const rings = [...document.querySelectorAll('[data-look="changed"]')];
   expect(rings.map((ring) => ring.closest('td')?.textContent)).toEqual(['7']);
 });
 
-test('a log of terms is heard without its indexes', () => {
-  ask({ ...sampleItems.single, picture: log });
+test('a log of terms is read out without its indexes', () => {
+  ask({ ...sampleItems.single, picture: logPicture });
   expect(screen.getByText('B: 4, 7.')).toBeTruthy();
 });
 
-test('a solution that is only a picture leaves a listener the reason for the right answer', () => {
-  expect(missNumbered({ ...twinned, solution: { picture: log } })).toContain('The leader. Reason 2.');
+test('if the solution is only a picture, a screen reader still gets the reason for the correct answer', () => {
+  expect(renderWrongAnswer({ ...itemWithTwin, solution: { picture: logPicture } })).toContain('The leader. Reason 2.');
 });
 
-test('an answer that was given by pointing is still shown once the question has worded options', () => {
+test('an answer given by tapping a hot spot is still shown after the question changes to text options', () => {
   const response = { kind: 'hot-spot', chosen: 'near' } as const;
   const given = { response, isRight: false, score: 0, confidence: null };
-  const open = { item: twinned, shown: arrangeItemChoices(twinned, 1), draft: responseToDraft(response), given };
+  const open = {
+    item: itemWithTwin,
+    shown: arrangeItemChoices(itemWithTwin, 1),
+    draft: responseToDraft(response),
+    given,
+  };
   render(<ItemQuestion open={open} isPast onChange={() => {}} />);
   expect(screen.getByText('Wrong:').closest('li')?.textContent).toContain('A nearby copy');
 });
 
-test('a right answer says nothing of the twin', () => {
-  ask(twinned, true);
+test('a correct answer doesn’t mention the twin', () => {
+  ask(itemWithTwin, true);
   expect(document.body.textContent).not.toContain('one fact changed');
 });
 
@@ -197,7 +222,7 @@ test.each([
   expect(screen.getAllByRole(role, { name: 'Your answer' })).toHaveLength(1);
 });
 
-test('the focus carries the facts and the question, which stand apart', () => {
+test('the focused element contains both the facts and the question, which are styled separately', () => {
   ask({ ...sampleItems.single, text: 'It is foggy.', prompt: 'Who sails?' });
   expect(document.activeElement?.textContent).toBe('It is foggy. Who sails?');
   expect(screen.getByText('It is foggy.').className).toContain('facts');

@@ -8,8 +8,8 @@ import { getItemRenderer } from '#view/features/item/renderers.ts';
 import { sampleItems } from '#tests/study/assessment/sample-items.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 
-/** The text on the screen, either before the answer or after a wrong one. */
-function textOf(item: Item, isAnswered: boolean): string {
+/** Renders the item either unanswered or with a wrong answer, and returns its text. */
+function renderItemText(item: Item, isAnswered: boolean): string {
   const { Answer } = getItemRenderer(item);
   const { container } = render(
     <Answer
@@ -24,19 +24,21 @@ function textOf(item: Item, isAnswered: boolean): string {
   return container.textContent ?? '';
 }
 
-/** Every explanation that the author wrote, wherever it is in the item. */
-function reasonsIn(value: unknown): readonly string[] {
+/** Collects every `why` explanation in an item, at any depth. */
+function collectReasons(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) => (key === 'why' ? [String(inner)] : reasonsIn(inner)));
+  return Object.entries(value).flatMap(([key, child]) => (key === 'why' ? [String(child)] : collectReasons(child)));
 }
 
 test.each(Object.values(sampleItems))('a $kind item shows its explanations only after the answer', (item) => {
-  const before = textOf(item, false);
-  const after = textOf(item, true);
-  const reasons = reasonsIn(item);
+  const unansweredText = renderItemText(item, false);
+  const answeredText = renderItemText(item, true);
+  const reasons = collectReasons(item);
   expect(reasons.length, `the sample in src/study/assessment/kinds/${item.kind}.ts gives no reason`).toBeGreaterThan(0);
   for (const reason of reasons) {
-    expect(before, `src/view/features/item/kinds/${item.kind}.tsx shows a reason too early`).not.toContain(reason);
-    expect(after, `src/view/features/item/kinds/${item.kind}.tsx does not show every reason`).toContain(reason);
+    expect(unansweredText, `src/view/features/item/kinds/${item.kind}.tsx shows a reason too early`).not.toContain(
+      reason,
+    );
+    expect(answeredText, `src/view/features/item/kinds/${item.kind}.tsx does not show every reason`).toContain(reason);
   }
 });

@@ -15,7 +15,7 @@ function openAtEightInTheEvening() {
 
 afterEach(() => void vi.useRealTimers());
 
-test('an open screen loads again at four in the morning, and not before', () => {
+test('an open screen reloads when the study day ends at 04:00, and not before', () => {
   const { load, stop } = openAtEightInTheEvening();
   vi.advanceTimersByTime(8 * HOUR_MS - 1);
   expect(load).not.toHaveBeenCalled();
@@ -32,7 +32,7 @@ test.each([2, -2])('an open screen notices that the clock has jumped by %i days,
   stop();
 });
 
-test('a screen loads again when the learner returns to it, unless it was closed', () => {
+test('a screen reloads when the learner returns to it, unless it has been closed', () => {
   const { load, stop } = openAtEightInTheEvening();
   document.dispatchEvent(new Event('visibilitychange'));
   stop();

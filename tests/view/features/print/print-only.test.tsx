@@ -8,77 +8,77 @@ import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
-/** Waits until the code for printing is loaded. */
-const settled = () => act(async () => {});
-/** Fires the event and waits for a microtask, because a browser lays out the page right after that. */
-const print = async () => {
+/** Waits for the print view's code to load. */
+const waitForPrintView = () => act(async () => {});
+/** Fires `beforeprint` and waits one microtask, because a browser lays out the page straight after that. */
+const firePrintEvent = async () => {
   window.dispatchEvent(new Event('beforeprint'));
   await Promise.resolve();
 };
-/** Prints until the code for printing is loaded and the result appears. */
+/** Keeps firing `beforeprint` until the print view has loaded and rendered. */
 const printScreen = () =>
   waitFor(async () => {
-    await print();
-    expect(paper()).not.toBeNull();
+    await firePrintEvent();
+    expect(queryPrintView()).not.toBeNull();
   });
-const paper = () => document.querySelector<HTMLElement>('[data-print="only"], [data-print="also"]');
-const onPaper = () => within(paper() as HTMLElement);
+const queryPrintView = () => document.querySelector<HTMLElement>('[data-print="only"], [data-print="also"]');
+const withinPrintView = () => within(queryPrintView() as HTMLElement);
 
-test('the content for the printer exists only while the browser prints', async () => {
+test('the print view only exists while the browser is printing', async () => {
   const load =
     async () =>
     ({ words }: { readonly words: string }) => <p>{words}</p>;
   render(<PrintOnly load={load} props={{ words: 'Print' }} />);
-  await settled();
+  await waitForPrintView();
   expect(screen.queryByText('Print')).toBeNull();
-  await print();
+  await firePrintEvent();
   expect(screen.getByText('Print')).toBeTruthy();
   window.dispatchEvent(new Event('afterprint'));
   await Promise.resolve();
   expect(screen.queryByText('Print')).toBeNull();
 });
 
-test('if the code for printing cannot be loaded, the screen itself is printed', async () => {
+test('if the print view’s code can’t be loaded, the screen itself is printed', async () => {
   render(<PrintOnly load={() => Promise.reject(new Error('offline'))} props={{}} />);
-  await settled();
-  await print();
-  expect(paper()).toBeNull();
+  await waitForPrintView();
+  await firePrintEvent();
+  expect(queryPrintView()).toBeNull();
 });
 
 test('a printed section has all its screens, the steps of each figure, and its sources', async () => {
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices());
   await printScreen();
-  expect(onPaper().getByRole('heading', { level: 1, name: 'Two harbours' })).toBeTruthy();
+  expect(withinPrintView().getByRole('heading', { level: 1, name: 'Two harbours' })).toBeTruthy();
   for (const name of ['At the quay', 'On the water', 'From memory', 'Sources']) {
-    expect(onPaper().getByRole('heading', { level: 2, name })).toBeTruthy();
+    expect(withinPrintView().getByRole('heading', { level: 2, name })).toBeTruthy();
   }
-  expect(onPaper().getByRole('img', { name: /A letter\. .* all 3 steps shown/ })).toBeTruthy();
-  const steps = onPaper().getByRole('list', { name: 'Steps in: A letter' });
+  expect(withinPrintView().getByRole('img', { name: /A letter\. .* all 3 steps shown/ })).toBeTruthy();
+  const steps = withinPrintView().getByRole('list', { name: 'Steps in: A letter' });
   expect(
     within(steps)
       .getAllByRole('listitem')
       .map(({ textContent }) => textContent),
   ).toEqual(['North sends a letter.', 'South reads it.', 'South replies. The reply is lost.']);
-  expect(onPaper().getByText('The Harbour Book!')).toBeTruthy();
-  expect(onPaper().queryAllByRole('button')).toEqual([]);
+  expect(withinPrintView().getByText('The Harbour Book!')).toBeTruthy();
+  expect(withinPrintView().queryAllByRole('button')).toEqual([]);
 });
 
-test('printed paragraphs have no ids, because those on the screen already use them', async () => {
+test('printed paragraphs have no IDs, because the paragraphs on the screen already use them', async () => {
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices());
   await printScreen();
-  expect(paper()?.querySelector('#two-are-enough, #long-way, #depths')).toBeNull();
+  expect(queryPrintView()?.querySelector('#two-are-enough, #long-way, #depths')).toBeNull();
 });
 
 test('a printed module has its own page, and then every section', async () => {
   await renderScreen(moduleScreen, { module: '9.1' }, fakeServices());
   expect(screen.getByRole('button', { name: 'Print this module' })).toBeTruthy();
   await printScreen();
-  expect(paper()?.dataset['print']).toBe('also');
-  expect(onPaper().getByRole('heading', { level: 2, name: 'Two harbours' })).toBeTruthy();
-  expect(onPaper().getByRole('heading', { level: 3, name: 'On the water' })).toBeTruthy();
+  expect(queryPrintView()?.dataset['print']).toBe('also');
+  expect(withinPrintView().getByRole('heading', { level: 2, name: 'Two harbours' })).toBeTruthy();
+  expect(withinPrintView().getByRole('heading', { level: 3, name: 'On the water' })).toBeTruthy();
 });
 
-test('printing You gives the course record, with the day, sections, checks and concepts', async () => {
+test('printing the Progress screen gives the course record, with the date, sections, checks and concepts', async () => {
   const services = fakeServices();
   const attempt = { attempt: 'a1', module: '9.1' };
   await appendTestEvents(
@@ -90,9 +90,9 @@ test('printing You gives the course record, with the day, sections, checks and c
   await renderScreen(progressScreen, {}, services);
   await screen.findByRole('link', { name: /^Course record/ });
   await printScreen();
-  expect(onPaper().getByText('22 November 2026')).toBeTruthy();
-  expect(onPaper().getByRole('list', { name: 'Modules' }).textContent).toContain('Crossing 1 of 1');
-  expect(onPaper().getByText('9 of 10, passed · 22 November 2026')).toBeTruthy();
-  expect(onPaper().getByRole('list', { name: /^Key concepts/ }).textContent).toBe('Crossing Learning');
-  expect(onPaper().getByText(/^This record is self-assessed/)).toBeTruthy();
+  expect(withinPrintView().getByText('22 November 2026')).toBeTruthy();
+  expect(withinPrintView().getByRole('list', { name: 'Modules' }).textContent).toContain('Crossing 1 of 1');
+  expect(withinPrintView().getByText('9 of 10, passed · 22 November 2026')).toBeTruthy();
+  expect(withinPrintView().getByRole('list', { name: /^Key concepts/ }).textContent).toBe('Crossing Learning');
+  expect(withinPrintView().getByText(/^This record is self-assessed/)).toBeTruthy();
 });

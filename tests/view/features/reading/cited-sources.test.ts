@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Source } from '#content/reference/source.ts';
 import { listCitedSources } from '#view/features/reading/cited-sources.ts';
 
-const source = (id: string): Source => ({
+const buildSource = (id: string): Source => ({
   id,
   title: id,
   author: 'A',
@@ -11,14 +11,14 @@ const source = (id: string): Source => ({
   checked: '2026-01-01',
   provenance: 'primary',
 });
-const sources = ['a', 'b', 'c', 'd'].map(source);
-const order = (texts: readonly string[], named?: readonly string[]) =>
-  listCitedSources([texts, named], sources).map(({ id }) => id);
+const sources = ['a', 'b', 'c', 'd'].map(buildSource);
+const listCitedIds = (texts: readonly string[], listedIds?: readonly string[]) =>
+  listCitedSources([texts, listedIds], sources).map(({ id }) => id);
 
-test('sources are numbered in the order of their citations, followed by those that are only listed, and each appears once', () => {
-  expect(order(['One [@c] and [@a].', 'Again [@c].'], ['a', 'd'])).toEqual(['c', 'a', 'd']);
+test('sources appear once each, in citation order, followed by any that are listed but not cited', () => {
+  expect(listCitedIds(['One [@c] and [@a].', 'Again [@c].'], ['a', 'd'])).toEqual(['c', 'a', 'd']);
 });
 
 test('a source that does not exist is left out', () => {
-  expect(order(['Gone [@z].'])).toEqual([]);
+  expect(listCitedIds(['Gone [@z].'])).toEqual([]);
 });

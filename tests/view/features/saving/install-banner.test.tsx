@@ -10,33 +10,36 @@ test.each([
   ['prompt', [true, false, false, false]],
   ['ios', [true, false, true, false]],
   ['safari', [true, false, true, false]],
-] as const)('a dismissed line returns only once, to warn of losing new progress (%s)', (install, expected) => {
-  localStorage.clear();
-  const services = fakeServices();
-  const shown = [false, false, true, true].map((hasProgress) => {
-    renderWithServices(
-      { ...services, device: { ...services.device, install: signal(install) } },
-      <InstallBanner hasProgress={hasProgress} />,
-    );
-    const dismiss = screen.queryByRole('button', { name: 'Dismiss the offer' });
-    if (dismiss) fireEvent.click(dismiss);
-    cleanup();
-    return dismiss !== null;
-  });
-  expect(shown).toEqual(expected);
-});
+] as const)(
+  'a dismissed banner comes back at most once, to warn about losing new progress (%s)',
+  (install, expectedVisibility) => {
+    localStorage.clear();
+    const services = fakeServices();
+    const visibility = [false, false, true, true].map((hasProgress) => {
+      renderWithServices(
+        { ...services, device: { ...services.device, install: signal(install) } },
+        <InstallBanner hasProgress={hasProgress} />,
+      );
+      const dismissButton = screen.queryByRole('button', { name: 'Dismiss the offer' });
+      if (dismissButton) fireEvent.click(dismissButton);
+      cleanup();
+      return dismissButton !== null;
+    });
+    expect(visibility).toEqual(expectedVisibility);
+  },
+);
 
 test.each([
   ['http://localhost:4173', true],
   ['https://quorum.example', false],
 ])('the install steps only point to the README on localhost: %s', (origin, isShown) => {
-  const spy = vi.spyOn(location, 'origin', 'get').mockReturnValue(origin);
+  const originSpy = vi.spyOn(location, 'origin', 'get').mockReturnValue(origin);
   const services = fakeServices();
   renderWithServices(
     { ...services, device: { ...services.device, install: signal('prompt' as const) } },
     <InstallSteps hasProgress={false} />,
   );
-  spy.mockRestore();
+  originSpy.mockRestore();
   screen.getByRole('button', { name: 'Install' });
   expect(screen.queryByText(/follow “Put it on your phone” in the README/) !== null).toBe(isShown);
 });

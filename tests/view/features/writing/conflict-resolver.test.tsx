@@ -11,31 +11,32 @@ test.each([
   ['wording', 'answer', 2500, false],
   ['note', 'text', 19_999, true],
   ['note', 'text', 20_000, false],
-] as const)('two versions of a %s’s %s with %i characters can both be kept: %s', (kind, field, length, canJoin) => {
+] as const)('two versions of a %s’s %s with %i characters can both be kept: %s', (kind, field, length, canKeepBoth) => {
   const row = ['a', 'b'].reduce(
-    (before, letter) => applyWritingEdit(before, { key: 'key', texts: { [field]: letter.repeat(length) } }, letter, 1),
+    (writing, letter) =>
+      applyWritingEdit(writing, { key: 'key', texts: { [field]: letter.repeat(length) } }, letter, 1),
     createEmptyWriting('key'),
   );
   renderWithServices(fakeServices(), <ConflictResolver kind={kind} row={row} labels={{}} />);
-  expect(screen.queryByRole('button', { name: 'Keep both' }) !== null).toBe(canJoin);
+  expect(screen.queryByRole('button', { name: 'Keep both' }) !== null).toBe(canKeepBoth);
 });
 
-test('two versions of a card are shown formatted, with the words marked in which they differ', async () => {
+test('two versions of a card are shown formatted, with the differing words highlighted', async () => {
   const row = ['three', 'two'].reduce(
-    (before, word) =>
-      applyWritingEdit(before, { key: 'key', texts: { markup: 'markdown', answer: `**Wait** for ${word}` } }, word, 1),
+    (writing, word) =>
+      applyWritingEdit(writing, { key: 'key', texts: { markup: 'markdown', answer: `**Wait** for ${word}` } }, word, 1),
     createEmptyWriting('key'),
   );
   const { container } = renderWithServices(fakeServices(), <ConflictResolver kind="ownCard" row={row} labels={{}} />);
-  const marks = () => Array.from(container.querySelectorAll('mark'), ({ textContent }) => textContent);
-  await waitFor(() => expect(new Set(marks())).toEqual(new Set(['three', 'two'])));
+  const listHighlightedWords = () => Array.from(container.querySelectorAll('mark'), ({ textContent }) => textContent);
+  await waitFor(() => expect(new Set(listHighlightedWords())).toEqual(new Set(['three', 'two'])));
   expect(screen.getAllByText('Wait').map(({ tagName }) => tagName)).toEqual(['STRONG', 'STRONG']);
   screen.getByText('Only here: three');
 });
 
-test('versions of a review’s configuration are described, instead of shown as JSON', () => {
+test('versions of a design review’s configuration are described instead of being shown as JSON', () => {
   const row = [JSON.stringify({ title: 'etcd', path: '/design/etcd/#v=1' }), ''].reduce(
-    (before, text, index) => applyWritingEdit(before, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
+    (writing, text, index) => applyWritingEdit(writing, { key: 'key', texts: { 'set-up:a': text } }, `v${index}`, 1),
     createEmptyWriting('key'),
   );
   const { container } = renderWithServices(

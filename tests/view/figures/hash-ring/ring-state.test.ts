@@ -8,23 +8,28 @@ import {
 } from '#view/figures/hash-ring/placement.ts';
 import { describeRingChange, placeKeys, initialRingState, toggleServer } from '#view/figures/hash-ring/ring-state.ts';
 
-const blockWith = (prefix: string) =>
+const buildRingBlock = (prefix: string) =>
   ({ kind: 'hash-ring', id: 'ring', title: 'Ring', keyPrefix: `${prefix}:`, serverPrefix: prefix }) as const;
 const prefixes = Array.from({ length: 100 }, (_, index) => `shop${index}`);
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
-const afterD = (prefix: string, rule: PlacementRule) =>
-  placeKeys(blockWith(prefix), toggleServer({ ...initialRingState, rule }, 'D'));
+/** Places the keys after a fourth server, D, has joined the ring. */
+const placeKeysAfterAddingD = (prefix: string, rule: PlacementRule) =>
+  placeKeys(buildRingBlock(prefix), toggleServer({ ...initialRingState, rule }, 'D'));
 
-test('on a ring, a key belongs to the next point clockwise, and only the keys of the changed server move', () => {
+test('on a ring, a key belongs to the next point clockwise, and only the changed server’s keys move', () => {
   const rules = fc.constantFrom<PlacementRule>('one-point', 'many-points');
-  const taps = fc.array(fc.constantFrom(...allRingServers), { minLength: 1 });
+  const toggleSequences = fc.array(fc.constantFrom(...allRingServers), { minLength: 1 });
   fc.assert(
-    fc.property(fc.constantFrom(...prefixes), rules, taps, (prefix, rule, tapped) => {
-      const state = tapped.reduce(toggleServer, { ...initialRingState, rule });
+    fc.property(fc.constantFrom(...prefixes), rules, toggleSequences, (prefix, rule, toggledServers) => {
+      const state = toggledServers.reduce(toggleServer, { ...initialRingState, rule });
       const points = computeServerPoints(prefix, state.servers, rule);
-      for (const { hash, owner, movedFrom } of placeKeys(blockWith(prefix), state)) {
-        const ahead = (point: { hash: number }) => BigInt.asUintN(53, BigInt(point.hash - hash));
-        expect(owner).toBe(points.reduce((best, point) => (ahead(point) < ahead(best) ? point : best)).server);
+      for (const { hash, owner, movedFrom } of placeKeys(buildRingBlock(prefix), state)) {
+        // Hashes have 53 bits, so the distance wraps around the ring at 2^53.
+        const clockwiseDistance = (point: { hash: number }) => BigInt.asUintN(53, BigInt(point.hash - hash));
+        expect(owner).toBe(
+          points.reduce((nearest, point) => (clockwiseDistance(point) < clockwiseDistance(nearest) ? point : nearest))
+            .server,
+        );
         if (movedFrom || owner === state.changed) expect([owner, movedFrom]).toContain(state.changed);
         if (owner === state.changed) expect(movedFrom).toBeDefined();
       }
@@ -37,26 +42,28 @@ test.each<[PlacementRule, number]>([
   ['remainder', 0.75],
   ['one-point', 0.25],
   ['many-points', 0.25],
-])('with the rule %s, a fourth server moves a share of %f on average', (rule, share) => {
-  const moved = prefixes.map((prefix) => afterD(prefix, rule).filter(({ movedFrom }) => movedFrom).length / KEY_COUNT);
-  expect(mean(moved)).toBeCloseTo(share, 1);
+])('with the %s rule, adding a fourth server moves %f of the keys on average', (rule, expectedShare) => {
+  const movedShares = prefixes.map(
+    (prefix) => placeKeysAfterAddingD(prefix, rule).filter(({ movedFrom }) => movedFrom).length / KEY_COUNT,
+  );
+  expect(mean(movedShares)).toBeCloseTo(expectedShare, 1);
 });
 
-test('many points make the largest share smaller', () => {
-  const largest = (rule: PlacementRule) =>
+test('giving each server many points reduces the busiest server’s share', () => {
+  const computeMeanMaxLoad = (rule: PlacementRule) =>
     mean(
       prefixes
-        .map((prefix) => afterD(prefix, rule))
+        .map((prefix) => placeKeysAfterAddingD(prefix, rule))
         .map((keys) =>
           Math.max(...allRingServers.map((server) => keys.filter(({ owner }) => owner === server).length)),
         ),
     );
-  expect(largest('many-points')).toBeLessThan(0.75 * largest('one-point'));
+  expect(computeMeanMaxLoad('many-points')).toBeLessThan(0.75 * computeMeanMaxLoad('one-point'));
 });
 
-test('the last server stays, and has every key', () => {
+test('the last server can’t be removed, and owns every key', () => {
   const state = (['A', 'B', 'C'] as const).reduce(toggleServer, initialRingState);
-  const keys = placeKeys(blockWith('shop'), state);
+  const keys = placeKeys(buildRingBlock('shop'), state);
   expect(keys.every(({ owner }) => owner === 'C')).toBe(true);
   expect(describeRingChange(state, keys)).toMatch(/^B left, and \d+ of 60 keys moved, from B to C\.$/);
 });

@@ -13,7 +13,7 @@ afterEach(() => {
   announce('');
 });
 
-const model = (
+const buildModel = (
   id: string,
   implies: readonly string[],
   forbiddenBy: readonly string[],
@@ -35,32 +35,32 @@ const model = (
 });
 
 const models = [
-  model('Linear', ['Sequential'], [], 'It is the top.'),
-  model('Sequential', ['Reads', 'Writes'], ['Linear'], 'Real time is not kept.'),
-  model('Reads', [], ['Linear', 'Sequential', 'Writes'], 'A write is missed.'),
-  model('Writes', [], ['Linear', 'Sequential', 'Reads'], 'A read goes back.'),
+  buildModel('Linear', ['Sequential'], [], 'It is the top.'),
+  buildModel('Sequential', ['Reads', 'Writes'], ['Linear'], 'Real time is not kept.'),
+  buildModel('Reads', [], ['Linear', 'Sequential', 'Writes'], 'A write is missed.'),
+  buildModel('Writes', [], ['Linear', 'Sequential', 'Reads'], 'A read goes back.'),
 ];
 const block: ModelsBlock = { kind: 'models', id: 'map', title: 'Four models', models };
 
-const show = () =>
+const renderMap = () =>
   render(
     <>
       <ModelMap block={block} />
       <LiveRegion />
     </>,
   );
-const node = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name} implies`) });
+const getModelButton = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name} implies`) });
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-const names = () => screen.getAllByRole('button', { name: / implies / }).map((each) => each.textContent);
+const listModelLabels = () => screen.getAllByRole('button', { name: / implies / }).map((button) => button.textContent);
 
 test('models are shown in layers with the strongest first, and each says what it implies and what implies it', () => {
-  show();
+  renderMap();
   expect(groupModelsIntoLayers(models).map((layer) => layer.map(({ id }) => id))).toEqual([
     ['Linear'],
     ['Sequential'],
     ['Reads', 'Writes'],
   ]);
-  expect(names()).toEqual([
+  expect(listModelLabels()).toEqual([
     'Linear implies Sequential',
     'Sequential implies Reads and Writes, implied by Linear',
     'Reads implies none of the others, implied by Sequential',
@@ -68,10 +68,10 @@ test('models are shown in layers with the strongest first, and each says what it
   ]);
 });
 
-test('a chosen model shows its promise and everything that it implies, but no verdict yet', () => {
-  show();
-  fireEvent.click(node('Linear'));
-  expect(node('Linear').getAttribute('aria-pressed')).toBe('true');
+test('selecting a model shows its guarantee and everything it implies, but no verdict yet', () => {
+  renderMap();
+  fireEvent.click(getModelButton('Linear'));
+  expect(getModelButton('Linear').getAttribute('aria-pressed')).toBe('true');
   expect(screen.getByRole('heading', { name: 'Linear' })).toBeTruthy();
   expect(
     screen.getByText('Implies Sequential, and through it Reads and Writes. None of the others implies it.'),
@@ -81,20 +81,20 @@ test('a chosen model shows its promise and everything that it implies, but no ve
   expect(screen.queryByText(/It is the top/)).toBeNull();
 });
 
-test('the first answer counts, and then the verdict, the reason and the view of every model are shown', () => {
-  show();
-  fireEvent.click(node('Linear'));
+test('the first answer is final, and reveals the verdict, the reason and whether each model allows the history', () => {
+  renderMap();
+  fireEvent.click(getModelButton('Linear'));
   expect(screen.getByRole('group', { name: 'Linear: is this history allowed?' })).toBeTruthy();
   press('Forbidden');
   expect(document.activeElement?.textContent).toBe('Not quite: Linear allows it.');
   expect(screen.getByText('It is the top.')).toBeTruthy();
-  expect(names().every((name) => name?.endsWith('allows the history'))).toBe(true);
+  expect(listModelLabels().every((name) => name?.endsWith('allows the history'))).toBe(true);
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Allowed' }).disabled).toBe(true);
 });
 
-test('the next history comes from a weaker model, and the chosen model forbids it', () => {
-  show();
-  fireEvent.click(node('Linear'));
+test('the next history comes from a weaker model, and the selected model forbids it', () => {
+  renderMap();
+  fireEvent.click(getModelButton('Linear'));
   press('Allowed');
   press('Another history');
   expect(document.activeElement?.textContent).toBe('History 2 of 2');
@@ -103,7 +103,7 @@ test('the next history comes from a weaker model, and the chosen model forbids i
   expect(screen.getByText(/^Sequential allows it, and next above it Linear forbids it\./).textContent).toContain(
     'Real time is not kept.',
   );
-  expect(names().map((name) => name?.split('; ').at(-1))).toEqual([
+  expect(listModelLabels().map((name) => name?.split('; ').at(-1))).toEqual([
     'forbids the history',
     'allows the history',
     'allows the history',
@@ -112,8 +112,8 @@ test('the next history comes from a weaker model, and the chosen model forbids i
   expect(screen.getByText(/^Allowed by Sequential, Reads and Writes\. Forbidden by Linear\./)).toBeTruthy();
 });
 
-test('the questions about a model use its own history and nearby ones that it forbids, and begin with either kind', () => {
-  expect(models.map((each) => selectModelsToJudge(models, each).map(({ id }) => id))).toEqual([
+test('a model’s questions use its own history and nearby ones that it forbids, and can start with either kind', () => {
+  expect(models.map((model) => selectModelsToJudge(models, model).map(({ id }) => id))).toEqual([
     ['Linear', 'Sequential'],
     ['Reads', 'Writes', 'Sequential'],
     ['Reads', 'Writes'],
@@ -122,18 +122,18 @@ test('the questions about a model use its own history and nearby ones that it fo
 });
 
 test('each model keeps the answer that the learner gave', () => {
-  show();
-  fireEvent.click(node('Reads'));
+  renderMap();
+  fireEvent.click(getModelButton('Reads'));
   press('Allowed');
-  fireEvent.click(node('Writes'));
+  fireEvent.click(getModelButton('Writes'));
   expect(screen.getByRole('button', { name: 'Allowed' })).toBeTruthy();
-  fireEvent.click(node('Reads'));
+  fireEvent.click(getModelButton('Reads'));
   expect(screen.getByText('Correct: Reads allows it.')).toBeTruthy();
 });
 
-test('a history is shown as a picture and as text', () => {
-  show();
-  fireEvent.click(node('Linear'));
+test('a history is shown both as a diagram and as text', () => {
+  renderMap();
+  fireEvent.click(getModelButton('Linear'));
   expect(screen.getByRole('img').getAttribute('aria-label')).toBe(
     'History 1 of 2. Timeline of A and B, time running down, all 2 steps shown.',
   );
@@ -145,21 +145,23 @@ test('a history is shown as a picture and as text', () => {
   ]);
 });
 
-test('the arrow keys follow the lines of the map, and do not turn the page', () => {
-  show();
-  const arrow = (key: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: `Arrow${key}` });
-  node('Linear').focus();
-  for (const [key, name] of [
+test('the arrow keys follow the map’s edges, and don’t turn the page', () => {
+  renderMap();
+  const pressArrow = (direction: string) =>
+    fireEvent.keyDown(document.activeElement ?? document.body, { key: `Arrow${direction}` });
+  getModelButton('Linear').focus();
+  for (const [direction, name] of [
     ['Down', 'Sequential'],
     ['Down', 'Reads'],
     ['Right', 'Writes'],
     ['Right', 'Writes'],
     ['Up', 'Sequential'],
   ] as const) {
-    expect(arrow(key)).toBe(false);
-    expect(document.activeElement).toBe(node(name));
+    // `fireEvent` returns false if the handler called `preventDefault`.
+    expect(pressArrow(direction)).toBe(false);
+    expect(document.activeElement).toBe(getModelButton(name));
   }
 });
 
-test('the map can be rendered on the server, without a style attribute, which the security policy would refuse', () =>
+test('the map renders on the server without a style attribute, which the content security policy would block', () =>
   expect(renderToString(<ModelMap block={block} />)).not.toMatch(/\sstyle=/));

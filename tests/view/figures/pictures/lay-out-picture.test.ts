@@ -1,4 +1,4 @@
-/** Laws of the layouts, tried on every picture of the course. */
+/** Checks layout invariants, mostly against every picture in the course. */
 import { expect, test } from 'vitest';
 import { allSections } from '#authoring/course.ts';
 import { getActionRules } from '#content/actions/actions.ts';
@@ -19,35 +19,38 @@ import { getPinnedCourse } from '#tests/support/pinned-course.ts';
 
 const pictures = allSections(getPinnedCourse()).flatMap(({ value: { id, steps = [] } }) =>
   steps.flatMap((step) => {
-    const opening = buildOpeningPicture(steps, step);
+    const openingPicture = buildOpeningPicture(steps, step);
     const targets = (step.ask && getActionRules(step.ask).targets?.(step.ask)) ?? [];
-    return opening && isStructuredPicture(opening)
-      ? { name: `${id}#${step.id}`, states: listPictureStates(opening, step), targets }
+    return openingPicture && isStructuredPicture(openingPicture)
+      ? { name: `${id}#${step.id}`, states: listPictureStates(openingPicture, step), targets }
       : [];
   }),
 );
-const drawn = pictures.flatMap((each) =>
-  isTableOrLogs(each.states[0]!) ? [] : { ...each, states: each.states as DrawablePicture[] },
+/** The pictures that are drawn as diagrams, as opposed to tables and logs. */
+const drawnPictures = pictures.flatMap((picture) =>
+  isTableOrLogs(picture.states[0]!) ? [] : { ...picture, states: picture.states as DrawablePicture[] },
 );
 
 test('the course has tables and drawn pictures', () => {
-  expect(drawn.length).toBeGreaterThan(0);
-  expect(pictures.length).toBeGreaterThan(drawn.length);
+  expect(drawnPictures.length).toBeGreaterThan(0);
+  expect(pictures.length).toBeGreaterThan(drawnPictures.length);
 });
 
-test('no change alters the height of a drawn picture, or moves one of its servers', () => {
-  for (const { name, states, targets } of drawn) {
-    const [first, ...later] = states.map((state) => layOutPicture(state, states, targets, DEFAULT_PICTURE_WIDTH_PX));
-    for (const { height, scene } of later) {
-      expect(height, name).toBe(first!.height);
+test('a drawn picture keeps its height and its servers’ positions in every state', () => {
+  for (const { name, states, targets } of drawnPictures) {
+    const [firstLayout, ...laterLayouts] = states.map((state) =>
+      layOutPicture(state, states, targets, DEFAULT_PICTURE_WIDTH_PX),
+    );
+    for (const { height, scene } of laterLayouts) {
+      expect(height, name).toBe(firstLayout!.height);
       for (const { id, at } of scene.nodes ?? []) {
-        expect(at, name).toEqual(first!.scene.nodes?.find((node) => node.id === id)?.at ?? at);
+        expect(at, name).toEqual(firstLayout!.scene.nodes?.find((node) => node.id === id)?.at ?? at);
       }
     }
   }
 });
 
-test('no change alters the columns or the number of rows of a table', () => {
+test('a table keeps its column widths and its number of rows in every state', () => {
   for (const { name, states, targets } of pictures) {
     const tables = states.filter(isTableOrLogs);
     const shapes = tables.map((state) => {
@@ -58,8 +61,8 @@ test('no change alters the columns or the number of rows of a table', () => {
   }
 });
 
-test('with larger text, words grow, but only as far as nothing collides', () => {
-  for (const { name, states, targets } of drawn) {
+test('with larger text, labels only grow as far as they can without colliding', () => {
+  for (const { name, states, targets } of drawnPictures) {
     const widthPx = findFittingWidthPx(states, targets, 213);
     expect(widthPx, name).toBeLessThanOrEqual(NARROW_PICTURE_WIDTH_PX);
     for (const state of states)
@@ -67,47 +70,48 @@ test('with larger text, words grow, but only as far as nothing collides', () => 
   }
 });
 
-test('an arrow ends outside the ring of a node that can be tapped, from whichever side it comes', () => {
+test('an arrow ends outside a tappable node’s ring, whichever side it comes from', () => {
   const nodes = ['from', 'right', 'below', 'across'].map((id) => ({ id, label: `node ${id}` }));
-  const ends = nodes.slice(1);
-  const wires = ends.map(({ id }) => ({ from: 'from', to: id, hasArrow: true as const }));
+  const destinations = nodes.slice(1);
+  const wires = destinations.map(({ id }) => ({ from: 'from', to: id, hasArrow: true as const }));
   const picture: Picture = { kind: 'network', meaning: '', places: ['from right', 'below across'], nodes, wires };
-  const targets = ends.map(({ id }) => ({ id, name: id }));
+  const targets = destinations.map(({ id }) => ({ id, name: id }));
   const { scene, areaOf } = layOutPicture(picture, [picture], targets, DEFAULT_PICTURE_WIDTH_PX);
   for (const [index, target] of targets.entries()) {
-    const { at, size } = areaOf(target)!;
+    const { at: centre, size } = areaOf(target)!;
     const [x, y] = scene.wires![index]!.to as readonly [number, number];
-    const fromStraightPart = Math.max(0, Math.abs(x - at[0]) - (size[0] - size[1]) / 2);
-    expect(Math.hypot(fromStraightPart, y - at[1]) - size[1] / 2, target.id).toBeCloseTo(3, 0);
+    // The ring is pill-shaped, so measure from the line between the centres of its two rounded ends.
+    const xBeyondStraightPart = Math.max(0, Math.abs(x - centre[0]) - (size[0] - size[1]) / 2);
+    expect(Math.hypot(xBeyondStraightPart, y - centre[1]) - size[1] / 2, target.id).toBeCloseTo(3, 0);
   }
 });
 
 test('spans and bars are to scale', () => {
-  const lengths = (picture: Picture) =>
+  const measureBars = (picture: Picture) =>
     layOutPicture(picture as DrawablePicture, [picture], [], DEFAULT_PICTURE_WIDTH_PX).scene.bars!.map(
       ({ size }) => size[0],
     );
   const bars = [10, 30].map((value) => ({ id: `of-${value}`, label: 'x', value }));
   const spans = [10, 30].map((to) => ({ row: 'a', from: 0, to }));
-  for (const [short, long] of [
-    lengths({ kind: 'bars', meaning: '', bars }),
-    lengths({ kind: 'timeline', meaning: '', rows: [{ id: 'a', label: 'A' }], spans }),
+  for (const [shortLength, longLength] of [
+    measureBars({ kind: 'bars', meaning: '', bars }),
+    measureBars({ kind: 'timeline', meaning: '', rows: [{ id: 'a', label: 'A' }], spans }),
   ]) {
-    expect(long! / short!).toBeCloseTo(3, 1);
+    expect(longLength! / shortLength!).toBeCloseTo(3, 1);
   }
 });
 
-test('the names of two lines never collide, wherever the lines and a limit end', () => {
+test('the labels of two lines never collide, wherever the lines end relative to a limit', () => {
   const heights = [0, 10, 100, 140, 280, 300, 310, 560, 600];
-  for (const sent of heights) {
-    for (const served of heights.filter((each) => each <= sent)) {
+  for (const sentHeight of heights) {
+    for (const servedHeight of heights.filter((height) => height <= sentHeight)) {
       const chart: Picture = {
         kind: 'chart',
         meaning: '',
         most: 600,
-        series: [sent, served].map((value, at) => ({
-          id: `line-${at}`,
-          label: `line ${at}`,
+        series: [sentHeight, servedHeight].map((value, index) => ({
+          id: `line-${index}`,
+          label: `line ${index}`,
           values: [value, value],
           isLine: true,
         })),
@@ -115,7 +119,7 @@ test('the names of two lines never collide, wherever the lines and a limit end',
       };
       expect(
         findSceneCollisions(layOutPicture(chart, [chart], [], NARROW_PICTURE_WIDTH_PX)),
-        `${sent} and ${served}`,
+        `${sentHeight} and ${servedHeight}`,
       ).toEqual([]);
     }
   }

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import type { Picture } from '#content/figures/picture.ts';
 import { PictureView } from '#view/figures/pictures/picture-view.tsx';
 
-/** The texts that a screen reader finds, each of which takes one press. */
-function piecesIn(node: Node): readonly string[] {
+/** Returns the text nodes that a screen reader can reach. Its user needs one key press to move to each. */
+function listSpokenTexts(node: Node): readonly string[] {
   if (node instanceof Element && node.getAttribute('aria-hidden') === 'true') return [];
   if (node.nodeType === Node.TEXT_NODE) return node.textContent?.trim() ? [node.textContent.trim()] : [];
-  return [...node.childNodes].flatMap(piecesIn);
+  return [...node.childNodes].flatMap(listSpokenTexts);
 }
 
 const logs: Picture = {
@@ -21,9 +21,9 @@ const logs: Picture = {
   ],
 };
 
-test('a listener hears the meaning of logs once, and then each log as one sentence', () => {
+test('a screen reader gets the meaning of a logs picture once, and then each log as one sentence', () => {
   const { container } = render(<PictureView picture={logs} />);
-  expect(piecesIn(container)).toEqual([
+  expect(listSpokenTexts(container)).toEqual([
     'S1 is down.',
     'S1, down: 1 committed, 2, 4 (was leader).',
     'S2, in charge: 3 discarded.',
@@ -32,7 +32,7 @@ test('a listener hears the meaning of logs once, and then each log as one senten
   expect(screen.queryByRole('table')).toBeNull();
 });
 
-test('the sentence of a log names the headings of its cells, and its targets stay buttons', () => {
+test('a log’s sentence includes its cells’ headings, and its targets are still buttons', () => {
   const picture: Picture = {
     ...{ kind: 'logs', meaning: 'A vector.', columns: ['A', 'B', 'C'].map((id) => ({ id, label: id })) },
     rows: [{ id: 'x', label: 'x', cells: ['2', '', '1'] }],
@@ -42,15 +42,15 @@ test('the sentence of a log names the headings of its cells, and its targets sta
     ...{ isPressed: undefined, onTap: () => {} },
   }));
   const { container } = render(<PictureView picture={picture} targets={targets} />);
-  expect(piecesIn(container)).toEqual(['A vector.', 'x: A 2, B empty, C 1.']);
+  expect(listSpokenTexts(container)).toEqual(['A vector.', 'x: A 2, B empty, C 1.']);
   expect(screen.getAllByRole('button')).toHaveLength(3);
 });
 
-test('a table of facts has its meaning only as its name, and each cell is one piece', () => {
+test('a table’s meaning is only used as its accessible name, and each cell is one piece of text', () => {
   const picture: Picture = {
     ...{ kind: 'table', meaning: 'A is down.', columns: [{ id: 'a', label: 'A', state: 'down' }] },
     rows: [{ id: 'vote', label: 'vote', cells: [{ label: 'B', tone: 'bad' }] }],
   };
   render(<PictureView picture={picture} />);
-  expect(piecesIn(screen.getByRole('table', { name: 'A is down.' }))).toEqual(['A, down', 'vote', 'B bad']);
+  expect(listSpokenTexts(screen.getByRole('table', { name: 'A is down.' }))).toEqual(['A, down', 'vote', 'B bad']);
 });

@@ -7,10 +7,10 @@ import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
-async function played(system: PuzzleSystem, start: string[]) {
+async function playMoves(system: PuzzleSystem, sentences: string[]) {
   const game = await loadGameOrThrow(system);
-  const { replay } = replayAll(game.system, resolveOpeningPath(game, { start }));
-  expect(replay.moves).toHaveLength(start.length);
+  const { replay } = replayAll(game.system, resolveOpeningPath(game, { start: sentences }));
+  expect(replay.moves).toHaveLength(sentences.length);
   return { game, replay, board: game.board(lastState(replay)) };
 }
 
@@ -21,9 +21,9 @@ const bothTriesArrive = [
   'Customer’s request to pay 20 (try 2) reaches Shop',
 ];
 
-test('the winning board shows the messages that decided it, although they have arrived, and counts the others', async () => {
+test('the winning board shows the decisive messages even though they’ve arrived, and counts the others', async () => {
   const system = { protocol: 'request-response', broken: 'noIdempotencyKey', options: { answersLater: false } };
-  const { game, replay } = await played(system, bothTriesArrive);
+  const { game, replay } = await playMoves(system, bothTriesArrive);
   const { state, leftOut } = buildFinalBoard(game, replay, ['pay 20', 'pay 20']);
   expect(state.messages).toMatchObject([
     { brief: 'pay 20, try 1', hasArrived: true },
@@ -36,8 +36,8 @@ test('the winning board shows the messages that decided it, although they have a
   ]);
 });
 
-test('a shop that recognises a key which it has not saved yet shows that key in its memory', async () => {
-  const { board } = await played({ protocol: 'request-response', broken: 'keyNotSavedWithWork' }, bothTriesArrive);
+test('a shop that recognises a key it hasn’t saved yet shows that key in its memory', async () => {
+  const { board } = await playMoves({ protocol: 'request-response', broken: 'keyNotSavedWithWork' }, bothTriesArrive);
   expect(board.nodes[0]?.summary.facts).toEqual([
     { name: 'saved keys', value: 'none', isOnDisk: true },
     { name: 'knows key', value: 'k1' },
@@ -45,20 +45,20 @@ test('a shop that recognises a key which it has not saved yet shows that key in 
   ]);
 });
 
-test('messages have kinds, fade once they no longer matter, and a read says whether it began during the write', async () => {
-  const { board } = await played({ protocol: 'quorum-register', options: { r: 1, w: 1, writesBack: false } }, [
+test('messages have kinds and fade once they no longer matter, and a read says whether it started during the write', async () => {
+  const { board } = await playMoves({ protocol: 'quorum-register', options: { r: 1, w: 1, writesBack: false } }, [
     'Client 1 writes x',
     'Client 2 reads the value',
     'Client 2’s query (request 2) reaches A',
     'A’s answer “nothing” (request 2) reaches Client 2',
   ]);
-  const looks = new Set(board.messages.map(({ kind, isIdle = false }) => `${kind} ${isIdle}`));
-  expect(looks).toEqual(new Set(['data false', 'question true']));
+  const messageStyles = new Set(board.messages.map(({ kind, isIdle = false }) => `${kind} ${isIdle}`));
+  expect(messageStyles).toEqual(new Set(['data false', 'question true']));
   expect(board.nodes.at(-1)?.timing).toBe('began during “write x”');
 });
 
 test('a cause is only marked on the machines that sent the evidence', async () => {
-  const { game, replay } = await played({ protocol: 'request-response' }, bothTriesArrive);
+  const { game, replay } = await playMoves({ protocol: 'request-response' }, bothTriesArrive);
   const { state, senders } = buildFinalBoard(game, replay, ['pay 20']);
   const marking = { pieces: ['charges'], causes: { pieces: ['try'], senders }, meaning: 'broken' } as const;
   expect(Object.fromEntries(state.nodes.map(({ name }, self) => [name, getNodeMarks(self, marking)]))).toEqual({
@@ -67,8 +67,8 @@ test('a cause is only marked on the machines that sent the evidence', async () =
   });
 });
 
-test('a good try can end with the move that a rule forbids', async () => {
-  const { game, replay } = await played({ protocol: 'raft-steps' }, [
+test('a near miss can end with a move that a rule forbids', async () => {
+  const { game, replay } = await playMoves({ protocol: 'raft-steps' }, [
     'S1 wins an election with the votes of S1 and S2',
     'S1 appends a new entry to its log',
     'S1 copies an entry to S2',
@@ -76,11 +76,11 @@ test('a good try can end with the move that a rule forbids', async () => {
   expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2’s vote']).refused).toMatchObject([
     { handle: { node: 2 }, rule: expect.stringContaining('refuses its vote') },
   ]);
-  // The words of release 37c2a1b7.
+  // The same move, as it was worded in release 37c2a1b7.
   expect(buildFinalBoard(game, replay, ['S3 tries to win term 2 with S2']).refused).toHaveLength(1);
 });
 
-test('a machine that is drawn as failed is never read out as up', async () => {
-  const { board } = await played({ protocol: 'latency-outage' }, ['The replica in California fails']);
+test('a machine that’s drawn as failed is never read out as being up', async () => {
+  const { board } = await playMoves({ protocol: 'latency-outage' }, ['The replica in California fails']);
   expect(describeNodeView(buildNodeView(board.nodes[0]!))).toMatch(/^California is down/);
 });

@@ -5,25 +5,28 @@ import { gameToRun } from '#view/figures/play/game-to-run.ts';
 import { playSentences } from '#tests/simulation/puzzles/shop-game.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
-/** The picture after the moves that these sentences describe. */
-async function pictureOf(system: PuzzleSystem, moves: readonly string[]): Promise<Run> {
+/** Plays the moves that these sentences describe, and converts the game to a run for the timeline. */
+async function playToRun(system: PuzzleSystem, moves: readonly string[]): Promise<Run> {
   const game = await loadGameOrThrow(system);
   return gameToRun(game, playSentences(game, moves));
 }
 
-const elected = 'S1 wins an election with the votes of S1 and S2';
+const electionMove = 'S1 wins an election with the votes of S1 and S2';
 
 test('a follower’s log grows when the entry arrives, and not when it is sent', async () => {
-  const moves = [elected, 'S1 appends a new entry to its log', 'S1 copies an entry to S2'];
-  const { events } = await pictureOf({ protocol: 'raft-steps' }, moves);
-  const entry = events.find((event) => event.kind === 'message');
-  const grown = events.find((event) => event.kind === 'local' && event.node === 'n1');
-  expect(entry).toMatchObject({ from: 'n0', to: 'n1', label: 'entry' });
-  expect(grown).toMatchObject({ label: 'log 1', at: entry?.kind === 'message' && entry.arrives });
+  const moves = [electionMove, 'S1 appends a new entry to its log', 'S1 copies an entry to S2'];
+  const { events } = await playToRun({ protocol: 'raft-steps' }, moves);
+  const entryMessage = events.find((event) => event.kind === 'message');
+  const logGrowthEvent = events.find((event) => event.kind === 'local' && event.node === 'n1');
+  expect(entryMessage).toMatchObject({ from: 'n0', to: 'n1', label: 'entry' });
+  expect(logGrowthEvent).toMatchObject({
+    label: 'log 1',
+    at: entryMessage?.kind === 'message' && entryMessage.arrives,
+  });
 });
 
 test('a leader without any entries sends only its term', async () => {
-  const { events } = await pictureOf({ protocol: 'raft-steps' }, [elected, 'S1 tells S3 about its term']);
+  const { events } = await playToRun({ protocol: 'raft-steps' }, [electionMove, 'S1 tells S3 about its term']);
   expect(events.slice(1)).toMatchObject([
     { kind: 'message', to: 'n2', label: 'term 1' },
     { kind: 'local', node: 'n2', label: 'in term 1' },

@@ -12,20 +12,20 @@ const spots = [
   { id: 'again', node: 'you', at: 14, text: 'sending again', why: 'That is what a client must do.' },
 ];
 
-function show(chosen: string | null, isAnswered: boolean) {
-  const chose: string[] = [];
-  const shared = { spots, chosen, isAnswered, onChoose: (id: string) => chose.push(id) };
+function renderQuestion(chosen: string | null, isAnswered: boolean) {
+  const chosenIds: string[] = [];
+  const sharedProps = { spots, chosen, isAnswered, onChoose: (id: string) => chosenIds.push(id) };
   const { container } = render(
     <>
-      <HotSpotRun {...shared} run={run} title="The run" />
-      <HotSpotList {...shared} legend="Point at what is wrong." />
+      <HotSpotRun {...sharedProps} run={run} title="The run" />
+      <HotSpotList {...sharedProps} legend="Point at what is wrong." />
     </>,
   );
-  return { chose, container };
+  return { chose: chosenIds, container };
 }
 
 test('every spot in the picture is also in the list, with the same number', () => {
-  const { container } = show(null, false);
+  const { container } = renderQuestion(null, false);
   expect(screen.getAllByRole('radio').map((radio) => radio.closest('label')?.textContent)).toEqual([
     '1 the first charge',
     '2 the second charge',
@@ -38,38 +38,38 @@ test('every spot in the picture is also in the list, with the same number', () =
   ]);
 });
 
-test('the steps have no numbers that could be mistaken for those of the spots', () => {
-  const { container } = show(null, false);
+test('the steps aren’t numbered, so they can’t be confused with the spots', () => {
+  const { container } = renderQuestion(null, false);
   fireEvent.click(screen.getByText('Steps as text'));
   const steps = [...container.querySelectorAll('details ul > li')].map((step) => step.textContent);
   expect(steps).toEqual(run.events.map(({ text }) => markupToPlainText(text)));
 });
 
-test('a picture that is taller than its frame is shown from its beginning', () => {
-  const heights = [
+test('a picture that’s taller than its frame starts scrolled to the top', () => {
+  const heightSpies = [
     vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(100),
     vi.spyOn(HTMLElement.prototype, 'scrollHeight', 'get').mockReturnValue(400),
   ];
-  show(null, false);
+  renderQuestion(null, false);
   expect(screen.getByRole('group', { name: 'Diagram' }).scrollTop).toBe(0);
-  for (const height of heights) height.mockRestore();
+  for (const spy of heightSpies) spy.mockRestore();
 });
 
 test('a spot can be chosen in the list or in the picture', () => {
-  const { chose, container } = show(null, false);
+  const { chose: chosenIds, container } = renderQuestion(null, false);
   fireEvent.click(screen.getByRole('radio', { name: /second charge/ }));
   const spot = container.querySelector('[data-spot="again"] circle');
   expect(spot).not.toBeNull();
   if (spot) fireEvent.click(spot);
-  expect(chose).toEqual(['second', 'again']);
+  expect(chosenIds).toEqual(['second', 'again']);
 });
 
-test('after the answer, every spot explains itself, and the picture no longer reacts to taps', () => {
-  const { chose, container } = show('first', true);
+test('after the answer, every spot shows its explanation, and the picture no longer responds to taps', () => {
+  const { chose: chosenIds, container } = renderQuestion('first', true);
   expect(screen.getByText('Nobody wanted it.')).toBeTruthy();
   expect(container.querySelector('[data-spot="second"]')?.getAttribute('data-look')).toBe('right');
   expect(container.querySelector('[data-spot="first"]')?.getAttribute('data-look')).toBe('wrong');
   const spot = container.querySelector('[data-spot="again"]');
   if (spot) fireEvent.click(spot);
-  expect(chose).toEqual([]);
+  expect(chosenIds).toEqual([]);
 });

@@ -18,21 +18,24 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function replay(run: Figure = sampleFigure, from = run.events.length - 1) {
+function renderDialog(run: Figure = sampleFigure, from = run.events.length - 1) {
   const services = fakeServices();
   const view = renderWithServices(services, <RunDialog run={run} title={run.title} from={from} onClose={() => {}} />);
   return { ...view, services };
 }
 
-const picture = () => screen.getByRole('img').getAttribute('aria-label');
+const getDiagramLabel = () => screen.getByRole('img').getAttribute('aria-label');
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-const playOn = (steps: number) => {
-  for (let step = 0; step < steps; step++) void act(() => void vi.advanceTimersByTime(1100));
+/** Advances the timers by the time it takes to play this many steps. */
+const advancePlayback = (stepCount: number) => {
+  for (let step = 0; step < stepCount; step++) void act(() => void vi.advanceTimersByTime(1100));
 };
 
 test('before the prediction, only the first events are shown, and the run cannot be played', () => {
   render(<RunFigure run={sampleFigure} title={sampleFigure.title} stopsAt={3} />);
-  expect(picture()).toBe('A charge, sent again. Timeline of You and Payments, time running down, 3 of 5 steps shown.');
+  expect(getDiagramLabel()).toBe(
+    'A charge, sent again. Timeline of You and Payments, time running down, 3 of 5 steps shown.',
+  );
   expect(screen.queryByRole('button', { name: 'Replay' })).toBeNull();
   press('As text');
   expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
@@ -43,12 +46,12 @@ test('before the prediction, only the first events are shown, and the run cannot
 });
 
 test('a timer runs only while the run is playing', () => {
-  const { unmount } = replay(sampleFigure, 2);
+  const { unmount } = renderDialog(sampleFigure, 2);
   expect(vi.getTimerCount()).toBe(1);
   press('Pause');
   expect(vi.getTimerCount()).toBe(0);
   press('Play');
-  playOn(2);
+  advancePlayback(2);
   expect(vi.getTimerCount()).toBe(0);
   press('Replay');
   expect(vi.getTimerCount()).toBe(1);
@@ -57,58 +60,58 @@ test('a timer runs only while the run is playing', () => {
 });
 
 test('each step is announced as a sentence, and the focus stays where it is', () => {
-  replay(sampleFigure, 3);
+  renderDialog(sampleFigure, 3);
   press('Pause');
-  const step = screen.getByRole('button', { name: 'Next step' });
-  step.focus();
-  fireEvent.click(step);
-  expect(document.activeElement).toBe(step);
+  const nextButton = screen.getByRole('button', { name: 'Next step' });
+  nextButton.focus();
+  fireEvent.click(nextButton);
+  expect(document.activeElement).toBe(nextButton);
   expect(screen.getByRole('status').textContent?.trim()).toBe('Payments charges a second time.');
-  expect(step.getAttribute('aria-disabled')).toBe('true');
+  expect(nextButton.getAttribute('aria-disabled')).toBe('true');
   press('Previous step');
   expect(screen.getByRole('status').textContent?.trim()).toBe('You send it again.');
 });
 
-test('the slider goes to any step, and says which one it is', () => {
-  replay();
-  const scrubber = screen.getByRole('slider', { name: 'Step' });
-  fireEvent.input(scrubber, { target: { value: '2' } });
-  expect(picture()).toContain('2 of 5 steps');
-  expect(scrubber.getAttribute('aria-valuetext')).toBe('Step 2 of 5');
+test('the slider jumps to any step, and reports the step’s number to screen readers', () => {
+  renderDialog();
+  const slider = screen.getByRole('slider', { name: 'Step' });
+  fireEvent.input(slider, { target: { value: '2' } });
+  expect(getDiagramLabel()).toContain('2 of 5 steps');
+  expect(slider.getAttribute('aria-valuetext')).toBe('Step 2 of 5');
 });
 
 test('a step can be chosen in the text or in the picture, and is then marked as the current one', () => {
-  const { container } = replay();
+  const { container } = renderDialog();
   press('As text');
   const list = screen.getByRole('list', { name: 'Steps as text' });
-  const current = () =>
+  const getCurrentIndex = () =>
     within(list)
       .getAllByRole('listitem')
       .findIndex((item) => item.getAttribute('aria-current') === 'step');
-  expect(current()).toBe(4);
+  expect(getCurrentIndex()).toBe(4);
   fireEvent.click(within(list).getByRole('button', { name: 'Payments charges the card.' }));
-  expect(current()).toBe(1);
+  expect(getCurrentIndex()).toBe(1);
   const event = container.querySelector('[data-event="2"]');
   expect(event).not.toBeNull();
   if (event) fireEvent.click(event);
-  expect(current()).toBe(2);
+  expect(getCurrentIndex()).toBe(2);
 });
 
-test('the replay of a second run begins with the first step in which it differs', () => {
+test('the replay of a second run starts at the first step that differs', () => {
   const events = sampleFigure.events.map((event, index) => (index < 2 ? event : { ...event, text: 'Now with a key.' }));
-  replay({ ...sampleFigure, events }, countRepeatedSteps(sampleFigure, { events }));
-  expect(picture()).toContain('3 of 5 steps shown');
+  renderDialog({ ...sampleFigure, events }, countRepeatedSteps(sampleFigure, { events }));
+  expect(getDiagramLabel()).toContain('3 of 5 steps shown');
 });
 
-test('after a simulated run, the reader can let the device try every order of events', async () => {
+test('after a simulated run, the learner can start a search of every order of events', async () => {
   vi.useRealTimers();
   const simulation = { protocol: 'request-response', moves: ['Customer asks: pay 20'] };
-  const { services } = replay({ ...sampleFigure, simulation });
+  const { services } = renderDialog({ ...sampleFigure, simulation });
   fireEvent.click(await screen.findByRole('button', { name: 'Can the customer be charged twice?' }));
   expect(services.searches.asked.map(({ question }) => question.protocol)).toEqual(['request-response']);
 });
 
-test('a run that was written by hand has no search for other orders', () => {
-  replay();
+test('a hand-written run doesn’t offer to search other orders', () => {
+  renderDialog();
   expect(screen.queryByRole('group', { name: 'Every order' })).toBeNull();
 });

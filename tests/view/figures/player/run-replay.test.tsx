@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const show = () =>
+const renderReplay = () =>
   act(
     () =>
       void render(
@@ -22,27 +22,28 @@ const show = () =>
         />,
       ),
   );
-const playOn = (steps: number) => {
-  for (let step = 0; step < steps; step++) void act(() => void vi.advanceTimersByTime(1100));
+/** Advances the timers by the time it takes to play this many steps. */
+const advancePlayback = (stepCount: number) => {
+  for (let step = 0; step < stepCount; step++) void act(() => void vi.advanceTimersByTime(1100));
 };
 
 test('the page scrolls to the run when it starts, and to the explanation when it ends', () => {
   const scrolledTo: (string | null)[] = [];
-  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(function (this: Element) {
+  const scrollSpy = vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(function (this: Element) {
     scrolledTo.push(this.textContent);
   });
-  void show();
+  void renderReplay();
   expect(scrolledTo).toEqual([expect.stringMatching(/^What happened/)]);
-  playOn(4);
+  advancePlayback(4);
   expect(scrolledTo.slice(1)).toEqual(['That is partial failure.']);
-  scroll.mockRestore();
+  scrollSpy.mockRestore();
 });
 
 test('the explanation appears when the run has ended, and stays there during a replay', () => {
-  void show();
-  playOn(3);
+  void renderReplay();
+  advancePlayback(3);
   expect(screen.queryByText('That is partial failure.')).toBeNull();
-  playOn(1);
+  advancePlayback(1);
   expect(screen.getByText('That is partial failure.')).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Replay' }));
   expect(screen.getByRole('img', { name: /0 of 5 steps shown/ })).toBeTruthy();

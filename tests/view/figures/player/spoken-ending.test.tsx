@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** The page around a run may be drawn again just as the run ends, for example because the answer has been saved. */
+/**
+ * The page around a run can re-render just as the run ends, for example because the answer was saved. These tests check
+ * that the ending is still announced correctly.
+ */
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import type { ComponentChild } from 'preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -16,40 +19,42 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const LAST_STEP = 'Payments charges a second time.';
-const OUTCOME = 'That is partial failure.';
+const LAST_STEP_TEXT = 'Payments charges a second time.';
+const OUTCOME_TEXT = 'That is partial failure.';
 
-const replay = () => <RunReplay run={sampleFigure} title="A run" top={{ current: null }} outcome={<p>{OUTCOME}</p>} />;
+const buildReplay = () => (
+  <RunReplay run={sampleFigure} title="A run" top={{ current: null }} outcome={<p>{OUTCOME_TEXT}</p>} />
+);
 
-const heard = () => screen.getByRole('status').textContent?.trim();
+const getAnnouncement = () => screen.getByRole('status').textContent?.trim();
 const seek = (step: number) => fireEvent.input(screen.getByRole('slider'), { target: { value: step } });
 
-/** Shows a run. The function that it returns ends the run, and draws the page again before any effect has run. */
-function show(run: () => ComponentChild) {
-  const page = () => (
+/** Renders a run. Returns a function that seeks to the run's end and re-renders the page before any effect has run. */
+function renderRun(buildRun: () => ComponentChild) {
+  const buildPage = () => (
     <>
-      {run()}
+      {buildRun()}
       <LiveRegion />
     </>
   );
-  const { rerender } = render(page());
+  const { rerender } = render(buildPage());
   return () =>
     act(() => {
       seek(sampleFigure.events.length);
-      rerender(page());
-      rerender(page());
+      rerender(buildPage());
+      rerender(buildPage());
     });
 }
 
-test('the explanation of a replay is read out after its last step', async () => {
-  await show(replay)();
-  expect(heard()).toBe(`${LAST_STEP} ${OUTCOME}`);
+test('a replay’s explanation is read out after its last step', async () => {
+  await renderRun(buildReplay)();
+  expect(getAnnouncement()).toBe(`${LAST_STEP_TEXT} ${OUTCOME_TEXT}`);
 });
 
-test('the last step is read out by itself when the learner comes to it again', async () => {
-  const end = show(replay);
-  await end();
+test('only the last step is read out when the learner reaches it a second time', async () => {
+  const finishRun = renderRun(buildReplay);
+  await finishRun();
   seek(1);
-  await end();
-  expect(heard()).toBe(LAST_STEP);
+  await finishRun();
+  expect(getAnnouncement()).toBe(LAST_STEP_TEXT);
 });

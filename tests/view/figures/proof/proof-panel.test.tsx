@@ -10,7 +10,7 @@ import { fakeServices, renderWithServices } from '#tests/support/fake-services.t
 
 beforeEach(() => announce(''));
 
-function show() {
+function renderPanel() {
   const services = fakeServices();
   const { unmount } = render(
     <ServicesContext.Provider value={services}>
@@ -21,20 +21,20 @@ function show() {
   const search = () => services.searches.asked.at(-1)!;
   const end = async (outcome: SearchOutcome) => {
     search().end(outcome);
-    await ended();
+    await waitForSearchEnd();
   };
   return { services, unmount, search, end };
 }
 
-const button = (name: string) => screen.getByRole('button', { name });
-const press = (name: string) => act(async () => void fireEvent.click(button(name)));
-const panel = () => within(screen.getByRole('group', { name: 'Every order' }));
-const isBusy = () => screen.getByRole('group', { name: 'Every order' }).getAttribute('aria-busy');
-const ended = () => waitFor(() => expect(isBusy()).toBe('false'));
-const text = () => screen.getByRole('group', { name: 'Every order' }).textContent;
-const spoken = () => screen.getByRole('status').textContent?.trim();
+const getButton = (name: string) => screen.getByRole('button', { name });
+const press = (name: string) => act(async () => void fireEvent.click(getButton(name)));
+const withinPanel = () => within(screen.getByRole('group', { name: 'Every order' }));
+const getAriaBusy = () => screen.getByRole('group', { name: 'Every order' }).getAttribute('aria-busy');
+const waitForSearchEnd = () => waitFor(() => expect(getAriaBusy()).toBe('false'));
+const getPanelText = () => screen.getByRole('group', { name: 'Every order' }).textContent;
+const getAnnouncement = () => screen.getByRole('status').textContent?.trim();
 
-const found: SearchOutcome = {
+const violationOutcome: SearchOutcome = {
   kind: 'found',
   invariant: 'Charged at most once',
   why: 'a payment of 20 was charged more than once',
@@ -42,7 +42,7 @@ const found: SearchOutcome = {
   path: [],
   states: 23,
 };
-const holds: SearchOutcome = {
+const holdsOutcome: SearchOutcome = {
   kind: 'holds',
   hasFewerFaults: false,
   invariants: ['Charged at most once'],
@@ -52,121 +52,121 @@ const holds: SearchOutcome = {
   bounds: ['2 nodes', '1 crash', 'no other fault'],
 };
 
-test('the search starts only when the reader asks for it, with the figure’s own question and a limit that a phone can reach', async () => {
-  const { services, search } = show();
+test('the search only starts on request, with the figure’s own question and a limit that a phone can handle', async () => {
+  const { services, search } = renderPanel();
   expect(services.searches.asked).toEqual([]);
   await press('Can the customer be charged twice?');
   expect(search().question).toEqual({ protocol: 'request-response', requests: [[], [20]], shown: [], limit: 50_000 });
 });
 
 test('a running search shows its progress, but announces only its start', async () => {
-  const { search } = show();
-  expect(isBusy()).toBe('false');
+  const { search } = renderPanel();
+  expect(getAriaBusy()).toBe('false');
   await press('Can the customer be charged twice?');
-  expect(isBusy()).toBe('true');
-  expect(spoken()).toBe('Searching every order.');
+  expect(getAriaBusy()).toBe('true');
+  expect(getAnnouncement()).toBe('Searching every order.');
   await act(async () => search().progress({ states: 12_400, edges: 40_000, depth: 7 }));
-  expect(text()).toContain('Searching: 12,400 worlds so far, 7 moves deep.');
-  expect(spoken()).toBe('Searching every order.');
+  expect(getPanelText()).toContain('Searching: 12,400 worlds so far, 7 moves deep.');
+  expect(getAnnouncement()).toBe('Searching every order.');
 });
 
-test('the answer is a single sentence, and the size and the bounds of the search are folded away', async () => {
-  const { end } = show();
+test('the answer is a single sentence, and the search’s size and bounds are collapsed', async () => {
+  const { end } = renderPanel();
   await press('Can the customer be charged twice?');
-  await end(holds);
+  await end(holdsOutcome);
   const verdict = 'No, not in any of the orders that were tried.';
-  expect(panel().getByText(verdict)).toBeTruthy();
-  expect(spoken()).toBe(verdict);
-  const details = panel().getByText('What was searched').closest('details');
+  expect(withinPanel().getByText(verdict)).toBeTruthy();
+  expect(getAnnouncement()).toBe(verdict);
+  const details = withinPanel().getByText('What was searched').closest('details');
   expect(details?.open).toBe(false);
   expect(details?.textContent).toContain('all 2,113 worlds that can be reached, up to 17 moves deep');
   expect(details?.textContent).toContain('2 nodes, 1 crash, no other fault');
   expect(details?.textContent).toContain('“Charged at most once”');
   expect(details?.textContent).toContain('0123456789abcdef');
-  expect(isBusy()).toBe('false');
+  expect(getAriaBusy()).toBe('false');
 });
 
 test('if an invariant can break, the answer shows the moves that lead there, and names the missing rule', async () => {
-  const { end } = show();
+  const { end } = renderPanel();
   await press('Can the customer be charged twice?');
-  await end({ ...found, missing: 'A retry carries nothing by which the server could know it.' });
-  expect(panel().getByText('Yes, and the shortest sequence takes 2 steps.')).toBeTruthy();
+  await end({ ...violationOutcome, missing: 'A retry carries nothing by which the server could know it.' });
+  expect(withinPanel().getByText('Yes, and the shortest sequence takes 2 steps.')).toBeTruthy();
   const steps = within(screen.getByRole('list', { name: 'Shortest sequence' })).getAllByRole('listitem');
   expect(steps.map(({ textContent }) => textContent)).toEqual(['1Customer pays 20', '2Customer’s request times out']);
-  expect(text()).toContain('One rule is missing: A retry carries nothing by which the server could know it.');
-  expect(text()).toContain('This breaks “Charged at most once”: a payment of 20 was charged more than once.');
+  expect(getPanelText()).toContain('One rule is missing: A retry carries nothing by which the server could know it.');
+  expect(getPanelText()).toContain('This breaks “Charged at most once”: a payment of 20 was charged more than once.');
 });
 
 test('a stopped search has no result, and the focus returns to the button that started it', async () => {
-  const { search } = show();
+  const { search } = renderPanel();
   await press('Can the customer be charged twice?');
   await act(async () => search().progress({ states: 4000, edges: 9000, depth: 5 }));
-  button('Stop').focus();
+  getButton('Stop').focus();
   await press('Stop');
-  await ended();
+  await waitForSearchEnd();
   expect(search().signal.aborted).toBe(true);
-  expect(panel().getByText('Not settled: you stopped the solver.')).toBeTruthy();
+  expect(withinPanel().getByText('Not settled: you stopped the solver.')).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
-  expect(document.activeElement).toBe(button('Can the customer be charged twice?'));
+  expect(document.activeElement).toBe(getButton('Can the customer be charged twice?'));
 });
 
 test('the focus stays on the button during the search, and pressing it again does not start a second one', async () => {
-  const { services, end } = show();
-  button('Can the customer be charged twice?').focus();
+  const { services, end } = renderPanel();
+  getButton('Can the customer be charged twice?').focus();
   await press('Can the customer be charged twice?');
-  expect(button('Can the customer be charged twice?').getAttribute('aria-disabled')).toBe('true');
+  expect(getButton('Can the customer be charged twice?').getAttribute('aria-disabled')).toBe('true');
   await press('Can the customer be charged twice?');
   expect(services.searches.asked).toHaveLength(1);
-  await end(holds);
-  expect(document.activeElement).toBe(button('Can the customer be charged twice?'));
+  await end(holdsOutcome);
+  expect(document.activeElement).toBe(getButton('Can the customer be charged twice?'));
   await press('Can the customer be charged twice?');
   expect(services.searches.asked).toHaveLength(2);
-  expect(text()).not.toContain('No, not in any');
+  expect(getPanelText()).not.toContain('No, not in any');
 });
 
 test.each<[SearchOutcome, string]>([
   [{ kind: 'unknown', states: 50_000, limit: 50_000 }, 'Not settled: there are too many orders to try here.'],
   [{ kind: 'failed', why: 'There is no protocol “x”.' }, 'There is no protocol “x”.'],
-  [{ ...found, moves: [] }, 'Yes, right from the start.'],
-  [{ ...found, moves: ['A crashes'] }, 'Yes, and the shortest sequence takes 1 step.'],
+  [{ ...violationOutcome, moves: [] }, 'Yes, right from the start.'],
+  [{ ...violationOutcome, moves: ['A crashes'] }, 'Yes, and the shortest sequence takes 1 step.'],
   [
-    { ...holds, hasFewerFaults: true },
+    { ...holdsOutcome, hasFewerFaults: true },
     'Not settled: it never happens with fewer faults than in this run, but with all of them there are too many orders to try here.',
   ],
-])('the outcome of a search is explained in words: %o', async (outcome, words) => {
-  const { end } = show();
+])('the outcome of a search is described to the learner: %o', async (outcome, expectedText) => {
+  const { end } = renderPanel();
   await press('Can the customer be charged twice?');
   await end(outcome);
-  expect(panel().getByText(words)).toBeTruthy();
+  expect(withinPanel().getByText(expectedText)).toBeTruthy();
 });
 
-test('a search stops when the reader leaves the page', async () => {
-  const { unmount, search } = show();
+test('a search stops when the learner leaves the page', async () => {
+  const { unmount, search } = renderPanel();
   await press('Can the customer be charged twice?');
   await act(async () => void unmount());
   expect(search().signal.aborted).toBe(true);
 });
 
-test('if the code of the search cannot be loaded, the panel says so, and the reader can try again', async () => {
-  const { search, end } = show();
+test('if the search’s code can’t be loaded, the panel says so, and the learner can try again', async () => {
+  const { search, end } = renderPanel();
   await press('Can the customer be charged twice?');
   search().fail(new Error('no network'));
-  await ended();
-  expect(panel().getByText('The solver failed: Error: no network')).toBeTruthy();
+  await waitForSearchEnd();
+  expect(withinPanel().getByText('The solver failed: Error: no network')).toBeTruthy();
   await press('Can the customer be charged twice?');
-  await end(holds);
-  expect(text()).toContain('No, not in any');
+  await end(holdsOutcome);
+  expect(getPanelText()).toContain('No, not in any');
 });
 
-test('a stored answer needs no search, and says where its limits were tighter than those of the figure', async () => {
+test('a stored answer needs no search, and says where its limits were tighter than the figure’s', async () => {
   const { simulation } = loadFigureClaims(process.cwd()).find(
     ({ section, simulation: { breaks } }) => section === 'elections-nobody-needs' && !breaks,
   )!;
   const services = fakeServices();
   renderWithServices(services, <ProofPanel question={simulation} />);
   await press('Can a committed entry be lost?');
-  await waitFor(() => expect(text()).toContain('although the solver had tighter limits than this run.'));
-  expect(text()).toContain('it does not cover runs that lose many of them');
-  expect(text()).toContain('Timers fire 3 times in the run above, which is more than the solver allowed.');
+  await waitFor(() => expect(getPanelText()).toContain('although the solver had tighter limits than this run.'));
+  expect(getPanelText()).toContain('it does not cover runs that lose many of them');
+  expect(getPanelText()).toContain('Timers fire 3 times in the run above, which is more than the solver allowed.');
   expect(services.searches.asked).toEqual([]);
 });

@@ -6,32 +6,33 @@ import { raftEntry } from '#simulation/protocols/raft/entry.ts';
 import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
 
 const entry = requestResponseEntry as CatalogEntry;
-const chargedOnce = [
+const chargeOnceMoves = [
   'Customer asks: pay 20',
   'Deliver Pay(20, try 1) from Customer to Shop',
   'Shop’s timer to answer fires',
 ];
-const chargedTwice = [
-  ...chargedOnce,
+const chargeTwiceMoves = [
+  ...chargeOnceMoves,
   'Lose Paid from Shop to Customer',
   'Customer’s retry timer fires',
   'Deliver Pay(20, try 2) from Customer to Shop',
 ];
 
-const run = (simulation: Omit<Simulation, 'protocol'>) => simulate(entry, { protocol: entry.id, ...simulation });
+const simulatePayment = (simulation: Omit<Simulation, 'protocol'>) =>
+  simulate(entry, { protocol: entry.id, ...simulation });
 
-function check(simulation: Omit<Simulation, 'protocol'>, texts: readonly string[]) {
-  const drawn = run(simulation);
-  expect(drawn.ok ? drawn.value.events.map(({ text }) => text) : drawn.error).toEqual(texts);
+function expectSteps(simulation: Omit<Simulation, 'protocol'>, expectedTexts: readonly string[]) {
+  const result = simulatePayment(simulation);
+  expect(result.ok ? result.value.events.map(({ text }) => text) : result.error).toEqual(expectedTexts);
 }
 
 function expectError(simulation: Omit<Simulation, 'protocol'>, path: string, reason: string) {
-  const drawn = run(simulation);
-  expect(drawn.ok ? 'no error' : drawn.error).toMatchObject({ path, reason: expect.stringContaining(reason) });
+  const result = simulatePayment(simulation);
+  expect(result.ok ? 'no error' : result.error).toMatchObject({ path, reason: expect.stringContaining(reason) });
 }
 
 test('a script is played move by move', () => {
-  check({ moves: chargedOnce, hides: ['roles', 'operations'] }, [
+  expectSteps({ moves: chargeOnceMoves, hides: ['roles', 'operations'] }, [
     'Customer sends Pay(20, try 1) to Shop.',
     'Shop: charged 20.',
     'Shop sends Paid to Customer. It is still under way.',
@@ -40,7 +41,7 @@ test('a script is played move by move', () => {
 
 test('an author can rewrite the sentence of one step, and everything else stays the same', () => {
   const says = [{ of: 'Shop: charged 20.', text: 'The shop takes the money.' }];
-  check({ moves: chargedOnce, hides: ['roles', 'operations'], says }, [
+  expectSteps({ moves: chargeOnceMoves, hides: ['roles', 'operations'], says }, [
     'Customer sends Pay(20, try 1) to Shop.',
     'The shop takes the money.',
     'Shop sends Paid to Customer. It is still under way.',
@@ -48,93 +49,97 @@ test('an author can rewrite the sentence of one step, and everything else stays 
 });
 
 test('if several steps have the same sentence, an author can rewrite one of them by its number', () => {
-  const again = [...chargedTwice, 'Shop’s timer to answer fires', 'Deliver Paid from Shop to Customer'];
+  const moves = [...chargeTwiceMoves, 'Shop’s timer to answer fires', 'Deliver Paid from Shop to Customer'];
   const says = [{ of: 'Shop: charged 20.', nth: 2, text: 'The shop takes the money again.' }];
-  const drawn = run({
+  const result = simulatePayment({
     broken: 'noIdempotencyKey',
-    moves: again,
+    moves,
     breaks: 'Charged at most once',
     says,
     hides: ['roles'],
   });
-  const charges = drawn.ok
-    ? drawn.value.events.filter(({ text }) => text.includes('shop') || text.includes('charged 20.'))
+  const chargeEvents = result.ok
+    ? result.value.events.filter(({ text }) => text.includes('shop') || text.includes('charged 20.'))
     : [];
-  expect(charges.map(({ text }) => text)).toEqual(['Shop: charged 20.', 'The shop takes the money again.']);
+  expect(chargeEvents.map(({ text }) => text)).toEqual(['Shop: charged 20.', 'The shop takes the money again.']);
 });
 
 test('nodes can be renamed, both in the moves and in the steps', () => {
-  check({ names: ['Payments', 'You'], moves: ['You asks: pay 20'], hides: ['roles', 'operations'] }, [
+  expectSteps({ names: ['Payments', 'You'], moves: ['You asks: pay 20'], hides: ['roles', 'operations'] }, [
     'You sends Pay(20, try 1) to Payments. It is still under way.',
   ]);
 });
 
 test('an author can choose the order of the columns', () => {
-  const drawn = run({ moves: chargedOnce, columns: [1, 0] });
-  expect(drawn.ok && drawn.value.nodes.map(({ name }) => name)).toEqual(['Customer', 'Shop']);
+  const result = simulatePayment({ moves: chargeOnceMoves, columns: [1, 0] });
+  expect(result.ok && result.value.nodes.map(({ name }) => name)).toEqual(['Customer', 'Shop']);
 });
 
 test('a script may contain faults that the example itself does not allow', () => {
-  const drawn = run({ moves: ['Customer asks: pay 20', 'Crash Customer', 'Crash Shop', 'Restart Shop'] });
-  expect(drawn.ok && drawn.value.events.filter(({ kind }) => kind === 'crash')).toHaveLength(2);
+  const result = simulatePayment({ moves: ['Customer asks: pay 20', 'Crash Customer', 'Crash Shop', 'Restart Shop'] });
+  expect(result.ok && result.value.events.filter(({ kind }) => kind === 'crash')).toHaveLength(2);
 });
 
 test('the same seed gives the same run every time', () => {
   const timed = { seed: 7, until: 60 };
-  expect(run({ timed })).toEqual(run({ timed }));
-  expect(run({ timed }).ok).toBe(true);
+  expect(simulatePayment({ timed })).toEqual(simulatePayment({ timed }));
+  expect(simulatePayment({ timed }).ok).toBe(true);
 });
 
-describe('a fault of a seeded run', () => {
+describe('a fault in a seeded run', () => {
   test('happens at the given time', () => {
-    const drawn = run({ timed: { seed: 7, until: 60, faults: [{ at: 1, move: 'Crash Shop' }] } });
-    expect(drawn.ok && drawn.value.events.find(({ kind }) => kind === 'crash')).toMatchObject({
+    const result = simulatePayment({ timed: { seed: 7, until: 60, faults: [{ at: 1, move: 'Crash Shop' }] } });
+    expect(result.ok && result.value.events.find(({ kind }) => kind === 'crash')).toMatchObject({
       text: 'Shop crashes.',
     });
   });
 
-  test('must fit the cluster', () => {
+  test('must name a node in the cluster', () => {
     const faults = [{ at: 1, move: 'Crash Postman' }];
     expectError({ timed: { seed: 7, until: 60, faults } }, 'timed.faults[0]', '“Crash Postman” is no fault');
   });
 });
 
-describe('a simulation with a mistake is refused:', () => {
-  test('an impossible move, with a list of the possible ones', () => {
+describe('a simulation is rejected if it has', () => {
+  test('an impossible move, and the error lists the possible ones', () => {
     expectError({ moves: ['Customer asks: pay 20', 'Crash Bank'] }, 'moves[1]', 'what can: Deliver Pay(20, try 1)');
   });
 
-  test('a rule that the protocol does not have', () => {
-    expectError({ broken: 'noMoney', moves: chargedOnce }, 'broken', 'noIdempotencyKey');
+  test('a rule that the protocol doesn’t have', () => {
+    expectError({ broken: 'noMoney', moves: chargeOnceMoves }, 'broken', 'noIdempotencyKey');
   });
 
-  test('a claim that an invariant breaks although it holds', () => {
-    expectError({ moves: chargedTwice, breaks: 'Charged at most once' }, 'breaks', 'does not break');
+  test('a claim that an invariant breaks, when it holds', () => {
+    expectError({ moves: chargeTwiceMoves, breaks: 'Charged at most once' }, 'breaks', 'does not break');
   });
 
-  test('no mention of an invariant that breaks', () => {
+  test('a broken invariant that it doesn’t declare', () => {
     expectError(
-      { broken: 'noIdempotencyKey', moves: chargedTwice },
+      { broken: 'noIdempotencyKey', moves: chargeTwiceMoves },
       'breaks',
       'a payment of 20 was charged more than once',
     );
   });
 
   test('the same node in two columns', () => {
-    expectError({ moves: chargedOnce, columns: [1, 1] }, 'columns', 'a column is one of 2 nodes');
+    expectError({ moves: chargeOnceMoves, columns: [1, 1] }, 'columns', 'a column is one of 2 nodes');
   });
 
-  test('a new sentence for a step that does not happen', () => {
-    expectError({ moves: chargedOnce, says: [{ of: 'The shop burns.', text: 'Oh.' }] }, 'says[0].of', 'no step says');
+  test('a rewritten sentence for a step that doesn’t happen', () => {
+    expectError(
+      { moves: chargeOnceMoves, says: [{ of: 'The shop burns.', text: 'Oh.' }] },
+      'says[0].of',
+      'no step says',
+    );
   });
 });
 
 test('a node without a column is not drawn, and neither are its messages', () => {
-  check({ moves: chargedOnce, hides: ['roles', 'operations'], columns: [0] }, ['Shop: charged 20.']);
+  expectSteps({ moves: chargeOnceMoves, hides: ['roles', 'operations'], columns: [0] }, ['Shop: charged 20.']);
 });
 
 test('a log is drawn as cells whenever it changes, and shows which entries are committed', () => {
-  const drawn = simulate(raftEntry as CatalogEntry, {
+  const result = simulate(raftEntry as CatalogEntry, {
     protocol: raftEntry.id,
     moves: [
       'A’s election timer fires',
@@ -147,8 +152,8 @@ test('a log is drawn as cells whenever it changes, and shows which entries are c
     ],
     showsRows: true,
   });
-  const logs = drawn.ok ? drawn.value.events.flatMap((event) => ('cells' in event ? [event] : [])) : [];
-  expect(logs.map(({ node, cells }) => ({ node, cells }))).toEqual([
+  const logEvents = result.ok ? result.value.events.flatMap((event) => ('cells' in event ? [event] : [])) : [];
+  expect(logEvents.map(({ node, cells }) => ({ node, cells }))).toEqual([
     { node: 'n0', cells: [{ text: '1·x' }] },
     { node: 'n1', cells: [{ text: '1·x' }] },
     { node: 'n0', cells: [{ text: '1·x', isCommitted: true }] },

@@ -12,51 +12,53 @@ import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { schedule, type TimedMove } from '#simulation/simulator/schedule.ts';
 
 const options = { scale: 10, showsClocks: true, showsTimers: ['retry timer', 'watch timer'] };
-const LONGEST = 120;
+const MAX_MOVES = 120;
 
-function pictureOf<P extends AnyProtocol>({ config, timed }: ProtocolExample<P>, seed: number): Run {
+function simulateRun<P extends AnyProtocol>({ config, timed }: ProtocolExample<P>, seed: number): Run {
   const start = initialWorld(config);
-  const happenings: TimedMove<P>[] = [];
-  for (const happening of schedule(config, seed, timed, start)) {
-    if (happenings.length === LONGEST) break;
-    happenings.push(happening);
+  const timedMoves: TimedMove<P>[] = [];
+  for (const timedMove of schedule(config, seed, timed, start)) {
+    if (timedMoves.length === MAX_MOVES) break;
+    timedMoves.push(timedMove);
   }
-  return traceToRun(config, start, happenings, options);
+  return traceToRun(config, start, timedMoves, options);
 }
 
 const entries: readonly CatalogEntry[] = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 
-test.each(entries)('the picture of any run of $name shows only what can happen', (entry) => {
-  const rules = [undefined, ...Object.keys(entry.brokenRules)];
+test.each(entries)('the diagram of any run of $name only shows things that can happen', (entry) => {
+  const brokenRules = [undefined, ...Object.keys(entry.brokenRules)];
   fc.assert(
-    fc.property(fc.nat({ max: 1_000 }), fc.constantFrom(...rules), (seed, broken) => {
+    fc.property(fc.nat({ max: 1_000 }), fc.constantFrom(...brokenRules), (seed, broken) => {
       const example = entry.example(broken);
-      expect(findRunErrors(pictureOf(example, seed))).toEqual([]);
+      expect(findRunErrors(simulateRun(example, seed))).toEqual([]);
     }),
     { numRuns: 15 },
   );
 });
 
-test('a lost answer is drawn as lost, although the charge itself has happened', () => {
+test('a lost response is drawn as lost, even though the charge itself went through', () => {
   const example = requestResponseEntry.example('noIdempotencyKey');
-  const drawn = Array.from({ length: 40 }, (_, seed) => pictureOf(example, seed));
-  const isLost = drawn.find(({ events }) => events.some((event) => event.kind === 'message' && event.isLost === true));
-  expect(isLost?.nodes.map(({ name }) => name)).toContain('Shop');
-  expect(isLost?.events.some(({ text }) => text.endsWith('and it is lost.'))).toBe(true);
-  expect(isLost?.events.some(({ kind }) => kind === 'local')).toBe(true);
+  const runs = Array.from({ length: 40 }, (_, seed) => simulateRun(example, seed));
+  const runWithLoss = runs.find(({ events }) =>
+    events.some((event) => event.kind === 'message' && event.isLost === true),
+  );
+  expect(runWithLoss?.nodes.map(({ name }) => name)).toContain('Shop');
+  expect(runWithLoss?.events.some(({ text }) => text.endsWith('and it is lost.'))).toBe(true);
+  expect(runWithLoss?.events.some(({ kind }) => kind === 'local')).toBe(true);
 });
 
 test('if a message arrives twice, the first arrival is described as a copy', () => {
   const { config } = requestResponseEntry.example('noIdempotencyKey');
   const start = initialWorld(config);
   let world = start;
-  const happenings = ['request', 'duplicate', 'deliver'].map((kind, index) => {
+  const timedMoves = ['request', 'duplicate', 'deliver'].map((kind, index) => {
     const packet = world.network.find(({ to }) => to === 0);
     const move = kind === 'request' ? { kind, node: 1 } : { kind, packet };
     world = applyMove(config, world, move as Move<typeof config.protocol>);
     return { at: index + 1, move: move as Move<typeof config.protocol>, world };
   });
-  const { events } = traceToRun(config, start, happenings, { ...options, showsClocks: false });
+  const { events } = traceToRun(config, start, timedMoves, { ...options, showsClocks: false });
   const arrivals = events.filter((event) => event.kind === 'message' && event.to === 'n0');
   expect(arrivals.map((event) => 'label' in event && [event.at, event.label])).toEqual([
     [10, 'copy of Pay(20, try 1)'],

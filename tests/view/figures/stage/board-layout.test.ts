@@ -16,17 +16,17 @@ const rows = [
 ];
 
 test.each([296, 336, 600])(
-  'at %i px, an arrow within a row touches no third node, so it never looks like a chain',
+  'at %i px, an arrow within a row never touches a third node, so it can’t be mistaken for a chain',
   (width) => {
     const seats = layOutSeats({ width, height: 240 }, nodes, rows, []);
-    const at = (node: number) => seats[node]!.place.at;
+    const positionOf = (node: number) => seats[node]!.place.at;
     for (const row of rows) {
       for (const from of row) {
         for (const to of row.filter((node) => node !== from)) {
-          const bend = findBendPoint([from, to], seats) ?? at(to);
-          for (const third of row.filter((node) => node !== from && node !== to)) {
+          const bend = findBendPoint([from, to], seats) ?? positionOf(to);
+          for (const thirdNode of row.filter((node) => node !== from && node !== to)) {
             for (const end of [from, to])
-              expect(distanceFromLine(at(third), at(end), bend)).toBeGreaterThan(NODE_OUTER_RADIUS);
+              expect(distanceFromLine(positionOf(thirdNode), positionOf(end), bend)).toBeGreaterThan(NODE_OUTER_RADIUS);
           }
         }
       }

@@ -13,11 +13,11 @@ import { lastState } from '#simulation/simulator/replay.ts';
 import type { BoardNode, BoardState } from '#simulation/simulator/board.ts';
 import { createShopGame } from '#tests/simulation/puzzles/shop-game.ts';
 
-/** Shows a customer and a shop that can be played with. */
-function show(varied: Partial<PuzzleSystem> = {}) {
-  const game = createShopGame(varied);
+/** Renders a playable board with a customer and a shop. */
+function renderShopBoard(overrides: Partial<PuzzleSystem> = {}) {
+  const game = createShopGame(overrides);
   const scenery = buildGameScenery(game, []);
-  const Played = () => {
+  const PlayableBoard = () => {
     const [play, setPlay] = useState(() => startPlay(game.system));
     const state = lastState(play.replay);
     const board = useMemo(() => buildReplayBoard(game, play.replay), [play]);
@@ -30,125 +30,134 @@ function show(varied: Partial<PuzzleSystem> = {}) {
       />
     );
   };
-  render(<Played />);
+  render(<PlayableBoard />);
 }
 
-const still = (state: BoardState) => ({ state, scenery: buildScenery([{ board: state }]) });
-const inboxes = () => [...document.querySelectorAll<HTMLElement>('[data-inbox]')];
-const chip = 'pay 20, try 1, key k1 Customer → Shop';
+/** Returns the props for a board that only displays a state, and has no moves. */
+const buildStaticProps = (state: BoardState) => ({ state, scenery: buildScenery([{ board: state }]) });
+const listInboxes = () => [...document.querySelectorAll<HTMLElement>('[data-inbox]')];
+const PAYMENT_CHIP_TEXT = 'pay 20, try 1, key k1 Customer → Shop';
 
-/** The buttons on the stage and beside it. They are for the finger only, and hidden from the keyboard and from screen readers. */
-const onBoard = () => [...document.querySelectorAll<HTMLElement>('[aria-hidden=true] button')];
-const verbs = () => onBoard().map(({ textContent }) => textContent);
+/**
+ * Lists the buttons on and beside the stage. They're only for tapping, so keyboards and screen readers can't reach
+ * them.
+ */
+const listBoardButtons = () => [...document.querySelectorAll<HTMLElement>('[aria-hidden=true] button')];
+const listButtonLabels = () => listBoardButtons().map(({ textContent }) => textContent);
 function tap(name: string | RegExp): void {
-  const button = onBoard().find(({ textContent }) => (textContent ?? '').match(name)?.[0]);
-  if (!button) throw new Error(`“${name}” is none of: ${verbs().join('; ')}`);
+  const button = listBoardButtons().find(({ textContent }) => (textContent ?? '').match(name)?.[0]);
+  if (!button) throw new Error(`“${name}” is none of: ${listButtonLabels().join('; ')}`);
   fireEvent.click(button);
 }
 
-const list = () => screen.getByRole('group', { name: 'Possible moves' });
-const moves = () => within(list()).queryAllByRole('button');
-const sentences = () => moves().map(({ firstChild }) => firstChild?.textContent);
-const press = (name: RegExp) => fireEvent.click(within(list()).getByRole('button', { name }));
-const paid = 'Customer’s request to pay 20 (try 1)';
+const getMoveList = () => screen.getByRole('group', { name: 'Possible moves' });
+const listMoveButtons = () => within(getMoveList()).queryAllByRole('button');
+const listMoveSentences = () => listMoveButtons().map(({ firstChild }) => firstChild?.textContent);
+const pressMove = (name: RegExp) => fireEvent.click(within(getMoveList()).getByRole('button', { name }));
+const PAYMENT_REQUEST_TEXT = 'Customer’s request to pay 20 (try 1)';
 
-const flight = () => document.querySelector<HTMLElement>('[data-flight]')?.dataset;
+/** Returns the data attributes of the element that animates a message's journey. */
+const getFlightData = () => document.querySelector<HTMLElement>('[data-flight]')?.dataset;
 
-test('one tap lets a machine make its only move, and one tap delivers a message, which is seen to travel', () => {
-  show();
+test('one tap makes a machine’s only move, and one tap delivers a message with an animation', () => {
+  renderShopBoard();
   tap(/pays\s20/);
-  fireEvent.click(inboxes()[0]!);
+  fireEvent.click(listInboxes()[0]!);
   expect(screen.getByText(/^Shop is up: charged 20/)).toBeTruthy();
-  expect(verbs()).not.toContain(chip);
-  expect(flight()).toMatchObject({ flight: 'arrives', label: 'pay 20, try 1, key k1' });
+  expect(listButtonLabels()).not.toContain(PAYMENT_CHIP_TEXT);
+  expect(getFlightData()).toMatchObject({ flight: 'arrives', label: 'pay 20, try 1, key k1' });
 });
 
-test('the menu of a message has its whole sentence, and a message that is lost does not arrive', () => {
-  show();
+test('a message’s menu shows its full description, and a dropped message doesn’t arrive', () => {
+  renderShopBoard();
   tap(/pays\s20/);
-  tap(chip);
-  expect(screen.getByText(`${paid} is on its way to Shop.`)).toBeTruthy();
+  tap(PAYMENT_CHIP_TEXT);
+  expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} is on its way to Shop.`)).toBeTruthy();
   tap(/^Drop$/);
-  expect(verbs()).not.toContain('Drop');
-  expect(flight()).toMatchObject({ flight: 'lost' });
+  expect(listButtonLabels()).not.toContain('Drop');
+  expect(getFlightData()).toMatchObject({ flight: 'lost' });
 });
 
-test('the button for dropping lists the messages, or says that it can’t', () => {
-  show();
+test('the drop button lists the messages, or says that none can be dropped', () => {
+  renderShopBoard();
   tap('Drop a message');
   expect(screen.getByText('You can’t drop a message now.')).toBeTruthy();
   tap(/pays/);
   tap('Drop a message');
   tap(/^Drop$/);
-  expect(flight()).toMatchObject({ flight: 'lost' });
+  expect(getFlightData()).toMatchObject({ flight: 'lost' });
 });
 
-test('only the selected chip has inboxes, the newest one is selected by itself, and a tap selects another', () => {
-  show({ broken: 'noIdempotencyKey' });
+test('only the selected chip has inboxes, the newest chip is selected automatically, and a tap selects another', () => {
+  renderShopBoard({ broken: 'noIdempotencyKey' });
   tap(/pays\s20/);
   tap('request times out');
-  const selected = () => document.querySelector('[data-selected=true] b')?.textContent;
-  expect([selected(), inboxes().length]).toEqual(['pay 20, try 2', 1]);
+  const getSelectedLabel = () => document.querySelector('[data-selected=true] b')?.textContent;
+  expect([getSelectedLabel(), listInboxes().length]).toEqual(['pay 20, try 2', 1]);
   tap('pay 20, try 1');
-  expect([selected(), inboxes().length]).toEqual(['pay 20, try 1', 1]);
-  fireEvent.click(inboxes()[0]!);
-  expect([selected(), inboxes().map(({ dataset }) => dataset['inbox'])]).toEqual(['charged, try 1', ['Customer']]);
+  expect([getSelectedLabel(), listInboxes().length]).toEqual(['pay 20, try 1', 1]);
+  fireEvent.click(listInboxes()[0]!);
+  expect([getSelectedLabel(), listInboxes().map(({ dataset }) => dataset['inbox'])]).toEqual([
+    'charged, try 1',
+    ['Customer'],
+  ]);
 });
 
-test('what no node knows stands below the stage', () => {
-  render(<Board {...still({ ...partitioned, notes: ['x chosen by A and B'] })} />);
+test('notes about facts that no node knows are shown below the stage', () => {
+  render(<Board {...buildStaticProps({ ...partitionedState, notes: ['x chosen by A and B'] })} />);
   expect(screen.getByText('x chosen by A and B')).toBeTruthy();
 });
 
-test('a second tap closes what the first one has opened', () => {
-  show();
-  press(/pays 20/);
-  tap(chip);
-  tap(chip);
-  expect(verbs()).not.toContain('Drop');
+test('a second tap on a chip closes its menu', () => {
+  renderShopBoard();
+  pressMove(/pays 20/);
+  tap(PAYMENT_CHIP_TEXT);
+  tap(PAYMENT_CHIP_TEXT);
+  expect(listButtonLabels()).not.toContain('Drop');
 });
 
 test('a message that cannot arrive says why', () => {
-  show({ budget: { crashes: 1, drops: 0 }, sheltered: [1], moves: ['request', 'deliver', 'crash'] });
-  press(/pays 20/);
-  press(/Shop crashes/);
-  tap(chip);
-  expect(screen.getByText(`${paid} can’t arrive while Shop is down.`)).toBeTruthy();
-  expect(verbs()).not.toContain('Deliver');
-  expect(sentences()).toEqual([]);
+  renderShopBoard({ budget: { crashes: 1, drops: 0 }, sheltered: [1], moves: ['request', 'deliver', 'crash'] });
+  pressMove(/pays 20/);
+  pressMove(/Shop crashes/);
+  tap(PAYMENT_CHIP_TEXT);
+  expect(screen.getByText(`${PAYMENT_REQUEST_TEXT} can’t arrive while Shop is down.`)).toBeTruthy();
+  expect(listButtonLabels()).not.toContain('Deliver');
+  expect(listMoveSentences()).toEqual([]);
 });
 
-const server = (name: string): BoardNode => ({
+const buildServer = (name: string): BoardNode => ({
   name,
   status: 'up',
   role: null,
   troubles: [],
   summary: {},
 });
-const partitioned: BoardState = {
-  nodes: [server('A'), server('B'), server('C')],
+const partitionedState: BoardState = {
+  nodes: [buildServer('A'), buildServer('B'), buildServer('C')],
   messages: [{ key: 'order', from: 0, to: 1, brief: 'order', noun: 'A’s order' }],
   cuts: [[0, 2]],
 };
 
 test('only a message that has arrived has a line and an arrow to its receiver', () => {
-  const strokesOf = (hasArrived: boolean): number => {
+  const countStrokes = (hasArrived: boolean): number => {
     const messages = [{ key: 'order', from: 0, to: 1, brief: 'order', noun: 'A’s order', hasArrived }];
-    return render(<Board {...still({ ...partitioned, messages })} />).container.querySelectorAll('[data-routes] path')
-      .length;
+    return render(<Board {...buildStaticProps({ ...partitionedState, messages })} />).container.querySelectorAll(
+      '[data-routes] path',
+    ).length;
   };
-  expect([false, true].map(strokesOf)).toEqual([1, 3]);
+  expect([false, true].map(countStrokes)).toEqual([1, 3]);
 });
 
-test('the way that a message has come is solid, and the way that it has yet to go is dashed', () => {
-  show();
+test('a message’s route is solid where it has already travelled, and dashed for the rest', () => {
+  renderShopBoard();
   tap(/pays/);
   const lines = [...document.querySelectorAll('[data-routes] path')];
   expect(lines.map((line) => line.parentElement?.getAttribute('data-state'))).toEqual([null, 'dashed']);
 });
 
-test('a plain view is drawn with its cuts and its messages, and offers no move', () => {
-  render(<Board {...still(partitioned)} />);
+test('a read-only board draws its cut links and its messages, and offers no moves', () => {
+  render(<Board {...buildStaticProps(partitionedState)} />);
   expect(document.querySelectorAll('[data-cut]')).toHaveLength(1);
   expect(screen.getByText(/^B is up\. In flight: A’s order\.$/)).toBeTruthy();
   expect(document.querySelector('[data-makes]')).toBeNull();
@@ -158,55 +167,55 @@ test('a forbidden move is shown with its rule, on its machine and in the list, a
   const onMove = vi.fn();
   const rule = 'The entry is from an earlier term.';
   const forbidden = [{ handle: { on: 'node', node: 0, verb: 'Commit' }, rule }] as const;
-  render(<Board {...still(partitioned)} forbidden={forbidden} onMove={onMove} />);
+  render(<Board {...buildStaticProps(partitionedState)} forbidden={forbidden} onMove={onMove} />);
   fireEvent.click(screen.getByTitle('A'));
   expect(document.querySelector('[data-menu] [data-forbidden]')?.textContent).toBe(`Not allowed: Commit. ${rule}`);
-  press(/^Not allowed: Commit\. The entry/);
+  pressMove(/^Not allowed: Commit\. The entry/);
   expect(onMove).not.toHaveBeenCalled();
 });
 
-test('every move on the board is also in the list, which is all that the keyboard and screen readers find', () => {
-  show();
-  press(/pays 20/);
-  expect(sentences()).toEqual([
-    `${paid} reaches Shop`,
-    `${paid} is lost on its way to Shop`,
+test('every move on the board is also in the list, which is all that keyboards and screen readers can reach', () => {
+  renderShopBoard();
+  pressMove(/pays 20/);
+  expect(listMoveSentences()).toEqual([
+    `${PAYMENT_REQUEST_TEXT} reaches Shop`,
+    `${PAYMENT_REQUEST_TEXT} is lost on its way to Shop`,
     'Customer’s request times out',
   ]);
-  expect(screen.getAllByRole('button')).toEqual(moves());
-  expect(onBoard().map(({ tabIndex }) => tabIndex)).toEqual(onBoard().map(() => -1));
-  expect(screen.getByText(new RegExp(`In flight: ${paid.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
+  expect(screen.getAllByRole('button')).toEqual(listMoveButtons());
+  expect(listBoardButtons().map(({ tabIndex }) => tabIndex)).toEqual(listBoardButtons().map(() => -1));
+  expect(screen.getByText(new RegExp(`In flight: ${PAYMENT_REQUEST_TEXT.replaceAll(/[()]/g, '.')}\\.$`))).toBeTruthy();
 });
 
-test('a tap on the board does not take the focus from where it is', () => {
-  show();
-  const [top] = onBoard();
-  if (!top) throw new Error('there are buttons');
-  const pressed = createEvent.mouseDown(top);
-  fireEvent(top, pressed);
-  expect(pressed.defaultPrevented).toBe(true);
+test('a tap on the board doesn’t move the focus', () => {
+  renderShopBoard();
+  const [firstButton] = listBoardButtons();
+  if (!firstButton) throw new Error('there are buttons');
+  const mouseDownEvent = createEvent.mouseDown(firstButton);
+  fireEvent(firstButton, mouseDownEvent);
+  expect(mouseDownEvent.defaultPrevented).toBe(true);
 });
 
-test('the focus stays at its place in the list, moves up if the list gets shorter, and says so if it is empty', () => {
-  show({ moves: ['request', 'deliver', 'drop', 'fire: retry timer'] });
-  press(/pays 20/);
-  moves()[2]?.focus();
-  press(/times out/);
-  expect(document.activeElement).toBe(moves()[2]);
+test('the focus keeps its position in the list, moves up if the list shrinks, and moves to a notice if it’s empty', () => {
+  renderShopBoard({ moves: ['request', 'deliver', 'drop', 'fire: retry timer'] });
+  pressMove(/pays 20/);
+  listMoveButtons()[2]?.focus();
+  pressMove(/times out/);
+  expect(document.activeElement).toBe(listMoveButtons()[2]);
   cleanup();
-  show({ moves: ['request', 'deliver to Shop', 'drop'] });
-  press(/pays 20/);
-  moves()[1]?.focus();
-  press(/is lost/);
-  expect(sentences()).toEqual([]);
+  renderShopBoard({ moves: ['request', 'deliver to Shop', 'drop'] });
+  pressMove(/pays 20/);
+  listMoveButtons()[1]?.focus();
+  pressMove(/is lost/);
+  expect(listMoveSentences()).toEqual([]);
   expect(document.activeElement).toBe(screen.getByText('No move is possible.'));
 });
 
-test('a long log is recited only after all machines have been summarised', () => {
+test('a long log is only read out in full after all the machines have been summarised', () => {
   const cells = ['u', 'v', 'w', 'x', 'y'].map((text) => ({ text }));
   const summary = { row: { name: 'log', cells, isOnDisk: true } };
   const nodes = ['A', 'B'].map((name): BoardNode => ({ name, status: 'up', role: null, troubles: [], summary }));
-  render(<Board {...still({ nodes, messages: [] })} />);
+  render(<Board {...buildStaticProps({ nodes, messages: [] })} />);
   expect(
     screen.getAllByText(/log/, { selector: 'p.hidden-text' }).map(({ textContent }) => textContent?.trim()),
   ).toEqual([
@@ -217,31 +226,31 @@ test('a long log is recited only after all machines have been summarised', () =>
   ]);
 });
 
-test('digits make moves, and the arrow keys, Home and End walk through the list', () => {
-  show();
-  const key = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
-  key('1');
-  expect(sentences()).toHaveLength(3);
-  moves()[0]?.focus();
-  const walked = ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'Home', 'End'].map((name) => {
-    key(name);
-    return moves().indexOf(document.activeElement as HTMLElement);
+test('number keys make moves, and the arrow keys, Home and End navigate the list', () => {
+  renderShopBoard();
+  const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
+  pressKey('1');
+  expect(listMoveSentences()).toHaveLength(3);
+  listMoveButtons()[0]?.focus();
+  const focusedIndexes = ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'Home', 'End'].map((name) => {
+    pressKey(name);
+    return listMoveButtons().indexOf(document.activeElement as HTMLElement);
   });
-  expect(walked).toEqual([1, 2, 2, 1, 0, 2]);
-  key('2');
-  expect(sentences()).toEqual(['Customer’s request times out']);
+  expect(focusedIndexes).toEqual([1, 2, 2, 1, 0, 2]);
+  pressKey('2');
+  expect(listMoveSentences()).toEqual(['Customer’s request times out']);
 });
 
 test('a map tells screen readers how far each site is from the others', () => {
   const { board, system } = latencyMapGame.game();
-  render(<Board {...still(board(system.init()))} />);
+  render(<Board {...buildStaticProps(board(system.init()))} />);
   expect(document.querySelector('[data-name=Virginia]')?.textContent).toContain(
     '74 to California, 74 to Ireland, 223 to Singapore, 165 to Tokyo',
   );
 });
 
-test('a note about logs names an entry by the term on its box, and not by its index', () => {
+test('a note about logs identifies an entry by the term on its box rather than by its index', () => {
   const notes = ['committed entry 2, of term 3, is on 2 of 3 servers'];
-  render(<Board {...still({ nodes: [], messages: [], comparesLogs: true, notes })} />);
+  render(<Board {...buildStaticProps({ nodes: [], messages: [], comparesLogs: true, notes })} />);
   expect(screen.getByText('last committed entry (term 3) is on 2 of 3 servers')).toBeTruthy();
 });

@@ -8,9 +8,9 @@ import { boxesOverlap, TAP_TARGET_SIZE, getNodeHitBox, type StageBox } from '#vi
 import { COLLAPSED_MESSAGES_KEY } from '#view/figures/stage/use-board-controls.ts';
 import type { BoardMessage, BoardNode, BoardState } from '#simulation/simulator/board.ts';
 
-const nodesOf = (count: number): BoardNode[] =>
+const buildNodes = (count: number): BoardNode[] =>
   Array.from('ABCDEFGH'.slice(0, count), (name) => ({ name, status: 'up', role: null, troubles: [], summary: {} }));
-const message = (from: number, to: number, brief: string, noun = brief): BoardMessage => ({
+const buildMessage = (from: number, to: number, brief: string, noun = brief): BoardMessage => ({
   key: `${from} ${to} ${noun}`,
   from,
   to,
@@ -18,30 +18,34 @@ const message = (from: number, to: number, brief: string, noun = brief): BoardMe
   noun,
 });
 
-test('one send is one chip, however many receivers it has, and what no longer matters has none', () => {
+test('a send has one chip, however many receivers it has, and an idle message has none', () => {
   const messages = [
-    message(0, 1, 'vote?'),
-    message(0, 2, 'vote?'),
-    message(1, 2, 'vote?'),
-    { ...message(2, 0, 'no'), isIdle: true },
+    buildMessage(0, 1, 'vote?'),
+    buildMessage(0, 2, 'vote?'),
+    buildMessage(1, 2, 'vote?'),
+    { ...buildMessage(2, 0, 'no'), isIdle: true },
   ];
-  expect(buildMessageChips({ nodes: nodesOf(3), messages }).map(({ label, route }) => `${label} ${route}`)).toEqual([
+  expect(buildMessageChips({ nodes: buildNodes(3), messages }).map(({ label, route }) => `${label} ${route}`)).toEqual([
     'vote? A → B C',
     'vote? B → C',
   ]);
 });
 
-test('messages that look the same on one wire also show what tells them apart', () => {
-  const labels = (...requests: number[]) =>
+test('messages that look the same on one link also show what distinguishes them', () => {
+  const listChipLabels = (...requests: number[]) =>
     buildMessageChips({
-      nodes: nodesOf(2),
-      messages: requests.map((each) => message(0, 1, 'value?', `A’s query (request ${each})`)),
+      nodes: buildNodes(2),
+      messages: requests.map((request) => buildMessage(0, 1, 'value?', `A’s query (request ${request})`)),
     }).map(({ label }) => label);
-  expect(labels(2)).toEqual(['value?']);
-  expect(labels(2, 3)).toEqual(['value? request 2', 'value? request 3']);
+  expect(listChipLabels(2)).toEqual(['value?']);
+  expect(listChipLabels(2, 3)).toEqual(['value? request 2', 'value? request 3']);
 });
 
-const plans = fc
+/**
+ * Generates random stages. Each `sent` tuple is a sender, an offset that picks a different node as the receiver, and a
+ * label.
+ */
+const layoutInputs = fc
   .record({
     count: fc.integer({ min: 2, max: 8 }),
     width: fc.integer({ min: 300, max: 600 }),
@@ -53,10 +57,10 @@ const plans = fc
     choice: fc.nat(),
   })
   .map(({ count, width, height, sent, choice }): ChipLayoutInput => {
-    const messages = sent.map(([from, skip, brief]) =>
-      message(from % count, (from + 1 + (skip % (count - 1))) % count, brief),
+    const messages = sent.map(([from, receiverOffset, brief]) =>
+      buildMessage(from % count, (from + 1 + (receiverOffset % (count - 1))) % count, brief),
     );
-    const state: BoardState = { nodes: nodesOf(count), messages };
+    const state: BoardState = { nodes: buildNodes(count), messages };
     const room = { width, height };
     const chips = buildMessageChips(state);
     return {
@@ -76,48 +80,54 @@ const plans = fc
       earlier: new Map(),
     };
   });
-const seeded = { seed: 50, numRuns: 60 };
+const seededRunOptions = { seed: 50, numRuns: 60 };
 
-test('no chip covers a node, another chip or an inbox of the selected chip, and the fold takes those without room', () => {
+test('no chip covers a node, another chip or the selected chip’s inboxes, and chips that don’t fit are collapsed', () => {
   fc.assert(
-    fc.property(plans, (plan) => {
-      const places = layOutChips(plan);
-      const selected = plan.chips.find(({ key }) => key === plan.selected)!;
-      const inboxes = selected.messages.map(({ to }): StageBox => [
-        plan.seats[to]!.inbox,
+    fc.property(layoutInputs, (input) => {
+      const layout = layOutChips(input);
+      const selectedChip = input.chips.find(({ key }) => key === input.selected)!;
+      const inboxes = selectedChip.messages.map(({ to }): StageBox => [
+        input.seats[to]!.inbox,
         [TAP_TARGET_SIZE, TAP_TARGET_SIZE],
       ]);
-      const boxes = [...plan.seats.map(({ place }) => getNodeHitBox(place)), ...inboxes, ...places.values()];
-      expect(boxes.filter((box, index) => boxes.slice(0, index).some((other) => boxesOverlap(box, other)))).toEqual([]);
-      expect(places.has(selected.key)).toBe(true);
-      expect(places.has(COLLAPSED_MESSAGES_KEY)).toBe(plan.chips.some(({ key }) => !places.has(key)));
+      const boxes = [...input.seats.map(({ place }) => getNodeHitBox(place)), ...inboxes, ...layout.values()];
+      expect(
+        boxes.filter((box, index) => boxes.slice(0, index).some((otherBox) => boxesOverlap(box, otherBox))),
+      ).toEqual([]);
+      expect(layout.has(selectedChip.key)).toBe(true);
+      expect(layout.has(COLLAPSED_MESSAGES_KEY)).toBe(input.chips.some(({ key }) => !layout.has(key)));
     }),
-    seeded,
+    seededRunOptions,
   );
 });
 
-test('when another chip goes, the selected one stays in its place', () => {
+test('when another chip is removed, the selected chip doesn’t move', () => {
   fc.assert(
-    fc.property(plans, (plan) => {
-      const earlier = layOutChips(plan);
-      const gone = plan.chips.find(({ key }) => key !== plan.selected);
-      const places = layOutChips({ ...plan, chips: plan.chips.filter((chip) => chip !== gone), earlier });
-      expect(places.get(plan.selected!)).toEqual(earlier.get(plan.selected!));
+    fc.property(layoutInputs, (input) => {
+      const previousLayout = layOutChips(input);
+      const removedChip = input.chips.find(({ key }) => key !== input.selected);
+      const layout = layOutChips({
+        ...input,
+        chips: input.chips.filter((chip) => chip !== removedChip),
+        earlier: previousLayout,
+      });
+      expect(layout.get(input.selected!)).toEqual(previousLayout.get(input.selected!));
     }),
-    seeded,
+    seededRunOptions,
   );
 });
 
-/** Four nodes on a low stage, with a wide chip for each of these words. The last one is selected. */
-function lowStage(...briefs: string[]): ChipLayoutInput {
-  const messages = briefs.map((brief) => message(2, 1, brief));
-  const state: BoardState = { nodes: nodesOf(4), messages };
+/** Builds a short stage with four nodes and one wide chip for each label. The last chip is selected. */
+function buildShortStage(...briefs: string[]): ChipLayoutInput {
+  const messages = briefs.map((brief) => buildMessage(2, 1, brief));
+  const state: BoardState = { nodes: buildNodes(4), messages };
   const room = { width: 336, height: 184 };
   const chips = buildMessageChips(state);
   const seats = layOutSeats(room, state.nodes, splitMachineRows(state), []);
-  const rest = { stuck: [], hasFolded: false, obstacles: [], earlier: new Map() };
+  const defaults = { stuck: [], hasFolded: false, obstacles: [], earlier: new Map() };
   return {
-    ...rest,
+    ...defaults,
     room,
     chips,
     seats,
@@ -126,16 +136,16 @@ function lowStage(...briefs: string[]): ChipLayoutInput {
   };
 }
 
-test('a wide chip in the middle of a low stage does not crowd out the only other one', () => {
-  const plan = lowStage('write x', 'token 2');
-  expect(new Set(layOutChips(plan).keys())).toEqual(new Set(plan.chips.map(({ key }) => key)));
+test('a wide chip in the middle of a short stage doesn’t crowd out the only other chip', () => {
+  const input = buildShortStage('write x', 'token 2');
+  expect(new Set(layOutChips(input).keys())).toEqual(new Set(input.chips.map(({ key }) => key)));
 });
 
-test('where room is short, a chip that cannot arrive is folded first, and then one that was not in view', () => {
-  const plan = lowStage('a', 'b', 'c', 'd', 'e', 'f', 'g');
-  const [oldest, ...others] = plan.chips.map(({ key }) => key) as [string, ...string[]];
-  expect(layOutChips(plan).has(oldest)).toBe(false);
-  expect(layOutChips({ ...plan, stuck: others }).has(oldest)).toBe(true);
-  const earlier = layOutChips({ ...plan, chips: plan.chips.slice(0, 1), selected: oldest });
-  expect(layOutChips({ ...plan, earlier }).has(oldest)).toBe(true);
+test('when space is short, undeliverable chips are collapsed first, followed by chips that weren’t already visible', () => {
+  const input = buildShortStage('a', 'b', 'c', 'd', 'e', 'f', 'g');
+  const [oldestKey, ...otherKeys] = input.chips.map(({ key }) => key) as [string, ...string[]];
+  expect(layOutChips(input).has(oldestKey)).toBe(false);
+  expect(layOutChips({ ...input, stuck: otherKeys }).has(oldestKey)).toBe(true);
+  const previousLayout = layOutChips({ ...input, chips: input.chips.slice(0, 1), selected: oldestKey });
+  expect(layOutChips({ ...input, earlier: previousLayout }).has(oldestKey)).toBe(true);
 });

@@ -13,8 +13,8 @@ import { buildStepBoardConfig } from '#view/figures/timeline/step-story.ts';
 import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 
-/** A has accepted x in ballot 1, and C has just begun ballot 3. */
-const overtaking: StepActionOf<'move'> = {
+/** A Paxos step that opens after A has accepted x in ballot 1, and C has just started ballot 3. */
+const overtakeAction: StepActionOf<'move'> = {
   kind: 'move',
   prompt: 'How can z still be chosen?',
   system: { protocol: 'paxos', moves: ['request', 'deliver'] },
@@ -28,12 +28,12 @@ const overtaking: StepActionOf<'move'> = {
   moves: 3,
   missed: 'No.',
 };
-const loaded = createGameSync(overtaking.system);
-if (!loaded.ok) throw new Error(loaded.error.reason);
-const game = loaded.value;
-const start = resolveOpeningPath(game, overtaking);
+const gameResult = createGameSync(overtakeAction.system);
+if (!gameResult.ok) throw new Error(gameResult.error.reason);
+const game = gameResult.value;
+const openingPath = resolveOpeningPath(game, overtakeAction);
 
-function show(scenery: Scenery, path = start) {
+function renderBoard(scenery: Scenery, path = openingPath) {
   cleanup();
   const { replay } = replayAll(game.system, path);
   const moves = listBoardMoves(game, lastState(replay));
@@ -42,37 +42,38 @@ function show(scenery: Scenery, path = start) {
   return { moves, onMove };
 }
 
-function stepWith(keys: Partial<StepActionOf<'move'>>): Scenery {
-  const solution = solveMoveStep(overtaking);
+/** Builds the scenery that the lesson step would have with these overrides. */
+function buildStepScenery(overrides: Partial<StepActionOf<'move'>>): Scenery {
+  const solution = solveMoveStep(overtakeAction);
   if (!solution.ok) throw new Error(solution.error);
   const { hides } = buildStepBoardConfig(
-    createStepPlay(game, { ...overtaking, solution: solution.value, ...keys }),
+    createStepPlay(game, { ...overtakeAction, solution: solution.value, ...overrides }),
   ).telling;
-  return buildGameScenery(game, start, hides);
+  return buildGameScenery(game, openingPath, hides);
 }
 
-const texts = (elements: Iterable<Element>) => [...elements].map(({ textContent }) => textContent?.trim());
-const headings = () => texts(screen.getAllByRole('rowheader'));
-const chips = () => texts(document.querySelectorAll('[data-chip] b')).toSorted();
+const listTexts = (elements: Iterable<Element>) => [...elements].map(({ textContent }) => textContent?.trim());
+const listRowHeadings = () => listTexts(screen.getAllByRole('rowheader'));
+const listChipLabels = () => listTexts(document.querySelectorAll('[data-chip] b')).toSorted();
 
-test('servers of one kind share a table with headings, whose cells have names, and have no tags', () => {
-  show(buildGameScenery(game, start));
+test('servers of the same kind share a table with headings and named cells, instead of having their own tags', () => {
+  renderBoard(buildGameScenery(game, openingPath));
   const table = within(screen.getByRole('table', { name: 'Server state' }));
-  expect(texts(table.getAllByRole('columnheader'))).toEqual(['A', 'B', 'C']);
+  expect(listTexts(table.getAllByRole('columnheader'))).toEqual(['A', 'B', 'C']);
   expect(table.getByRole('row', { name: 'accepted x at 1 none none' })).toBeTruthy();
-  expect(texts(document.querySelectorAll('[data-cell="promised of C"] [data-tag]'))).toEqual(['3 (just changed)']);
+  expect(listTexts(document.querySelectorAll('[data-cell="promised of C"] [data-tag]'))).toEqual(['3 (just changed)']);
   expect(document.querySelector('[data-machine] [data-tag]')).toBeNull();
 });
 
 test('the table has all its rows before any server holds anything', () => {
-  const scenery = buildGameScenery(game, start);
-  const rows = [[], start].map((path) => (show(scenery, path), headings()));
-  expect(rows).toEqual(rows.map(() => ['state', 'promised', 'accepted', 'wants', 'answered by']));
+  const scenery = buildGameScenery(game, openingPath);
+  const headingsByPath = [[], openingPath].map((path) => (renderBoard(scenery, path), listRowHeadings()));
+  expect(headingsByPath).toEqual(headingsByPath.map(() => ['state', 'promised', 'accepted', 'wants', 'answered by']));
 });
 
-test('a screen reader hears a fact in the table or with its server, but never in both places', () => {
-  show(buildGameScenery(game, start, ['promised']));
-  expect(headings()).not.toContain('promised');
+test('a screen reader gets a fact either in the table or with its server, but never in both places', () => {
+  renderBoard(buildGameScenery(game, openingPath, ['promised']));
+  expect(listRowHeadings()).not.toContain('promised');
   expect(screen.getByText(/^A is up/).textContent).toMatch(/On disk: promised ballot 1\./);
 });
 
@@ -80,23 +81,23 @@ test.each<[Partial<StepActionOf<'move'>>, string[]]>([
   [{}, ['promised', 'accepted']],
   [{ shows: ['role', 'accepted'] }, ['state', 'accepted']],
   [{ hides: ['role', 'wants'] }, ['promised', 'accepted', 'answered by']],
-])('a step with the keys %j shows %j', (keys, shown) => {
-  show(stepWith(keys));
-  expect(headings()).toEqual(shown);
+])('a step with the keys %j shows %j', (overrides, expectedHeadings) => {
+  renderBoard(buildStepScenery(overrides));
+  expect(listRowHeadings()).toEqual(expectedHeadings);
 });
 
-test('a message stays in view although its sender has sent a newer one', () => {
-  show(buildGameScenery(game, start));
-  expect(chips()).toEqual(['accept x at 1', 'prepare 1', 'prepare 3']);
+test('a message stays visible after its sender has sent a newer one', () => {
+  renderBoard(buildGameScenery(game, openingPath));
+  expect(listChipLabels()).toEqual(['accept x at 1', 'prepare 1', 'prepare 3']);
 });
 
-test('the oldest of four messages is folded, and the fold still delivers it', () => {
-  const busy = resolveOpeningPath(game, {
-    start: [...overtaking.start!, 'C’s prepare request for ballot 3 reaches B'],
+test('the oldest of four messages is collapsed, and can still be delivered from the “more messages” menu', () => {
+  const busyPath = resolveOpeningPath(game, {
+    start: [...overtakeAction.start!, 'C’s prepare request for ballot 3 reaches B'],
   });
-  const { moves, onMove } = show(buildGameScenery(game, busy), busy);
+  const { moves, onMove } = renderBoard(buildGameScenery(game, busyPath), busyPath);
   fireEvent.click(screen.getByText('1 more message'));
   fireEvent.click(screen.getByText('Deliver'));
-  const old = moves.find(({ sentence }) => sentence === 'A’s prepare request for ballot 1 reaches C');
-  expect(onMove).toHaveBeenCalledWith(old?.index);
+  const oldestDelivery = moves.find(({ sentence }) => sentence === 'A’s prepare request for ballot 1 reaches C');
+  expect(onMove).toHaveBeenCalledWith(oldestDelivery?.index);
 });

@@ -9,17 +9,17 @@ import type { Protocol } from '#simulation/simulator/protocol.ts';
 import { buildBoardState, type BoardState } from '#simulation/simulator/board.ts';
 import { noFaults, type RunConfig, type World } from '#simulation/simulator/world.ts';
 
-interface Durable {
+interface DurableState {
   readonly votedFor: string;
   readonly log: readonly SummaryCell[];
 }
-interface Volatile {
+interface VolatileState {
   readonly votes: number;
 }
-type Voting = Protocol<Durable, Volatile, string, string, string, string>;
+type VotingProtocol = Protocol<DurableState, VolatileState, string, string, string, string>;
 
-/** A protocol whose nodes do nothing, because the tests put them into the states that they need. */
-const voting: Voting = {
+/** A stub protocol whose nodes do nothing. The tests set the nodes' states directly. */
+const votingProtocol: VotingProtocol = {
   name: 'Voting',
   newDisk: () => ({ votedFor: 'nobody', log: [] }),
   boot: () => ({ volatile: { votes: 0 }, effects: [] }),
@@ -42,23 +42,38 @@ const voting: Voting = {
     }),
   },
 };
-const config: RunConfig<Voting> = { protocol: voting, size: 3, budget: noFaults, requests: [], comparesHistory: false };
-const start = initialWorld(config);
+const config: RunConfig<VotingProtocol> = {
+  protocol: votingProtocol,
+  size: 3,
+  budget: noFaults,
+  requests: [],
+  comparesHistory: false,
+};
+const startWorld = initialWorld(config);
 
-const withFirstNode = (world: World<Voting>, change: Partial<World<Voting>['nodes'][number]>): World<Voting> => ({
+const withFirstNode = (
+  world: World<VotingProtocol>,
+  overrides: Partial<World<VotingProtocol>['nodes'][number]>,
+): World<VotingProtocol> => ({
   ...world,
-  nodes: world.nodes.map((node, self) => (self === 0 ? { ...node, ...change } : node)),
+  nodes: world.nodes.map((node, index) => (index === 0 ? { ...node, ...overrides } : node)),
 });
 
-interface Shown {
-  readonly before?: World<Voting>;
+interface RenderOptions {
+  /** The world before the last move, so that the board can mark what changed. */
+  readonly before?: World<VotingProtocol>;
+  /** The names of the facts to hide. */
   readonly hides?: readonly string[];
+  /** The facts that the end of a round highlights. */
   readonly marks?: readonly string[];
   readonly messages?: BoardState['messages'];
   readonly canCrash?: boolean;
 }
 
-function show(world: World<Voting>, { before, hides, marks, messages = [], canCrash = true }: Shown = {}) {
+function renderBoard(
+  world: World<VotingProtocol>,
+  { before, hides, marks, messages = [], canCrash = true }: RenderOptions = {},
+) {
   cleanup();
   const state = { ...buildBoardState(config, world, false), messages };
   const scenery = { ...buildScenery([{ board: state }], hides), showsDisk: canCrash };
@@ -73,14 +88,16 @@ function show(world: World<Voting>, { before, hides, marks, messages = [], canCr
   return screen;
 }
 
-/** The tags beside A, or in its menu. Screen readers do not get them. */
-const seen = (where = '[data-machine="0"] > :not([data-spare])') =>
-  [...document.querySelectorAll(`${where} [data-tag]`)].map(
+/**
+ * Lists the visible tags in a container, which by default is the area beside node A. Screen readers can't reach them.
+ */
+const listVisibleTags = (containerSelector = '[data-machine="0"] > :not([data-spare])') =>
+  [...document.querySelectorAll(`${containerSelector} [data-tag]`)].map(
     (tag) => `${tag.querySelector('[data-disk]') ? 'disk: ' : ''}${tag.textContent?.trim()}`,
   );
 
-test('a screen reader hears sentences that say what is on disk and what a crash would lose', () => {
-  const leader = withFirstNode(start, {
+test('a screen reader gets sentences that say what’s on disk and what a crash would lose', () => {
+  const leaderWorld = withFirstNode(startWorld, {
     durable: {
       votedFor: 'A',
       log: [
@@ -91,73 +108,74 @@ test('a screen reader hears sentences that say what is on disk and what a crash 
     volatile: { votes: 2 },
   });
   expect(
-    show(leader).getByText(
+    renderBoard(leaderWorld).getByText(
       'A is up and in charge: leader. On disk: voted for A; log: 1 x committed, 2 y. In memory only: votes 2 of 3.',
     ),
   ).toBeTruthy();
 });
 
 test('a crashed node shows only what is on its disk', () => {
-  const board = show(withFirstNode(start, { status: 'down', volatile: null }));
+  const board = renderBoard(withFirstNode(startWorld, { status: 'down', volatile: null }));
   expect(board.getByText('A is down. On disk: voted for nobody; log: empty.')).toBeTruthy();
-  expect(seen()).toEqual(['crashed', 'disk: voted for nobody', 'disk: log empty']);
+  expect(listVisibleTags()).toEqual(['crashed', 'disk: voted for nobody', 'disk: log empty']);
 });
 
-test('a node says from which other nodes it is cut off', () => {
-  show({ ...start, cuts: [[0, 2]] });
-  expect(seen()[0]).toBe('cut from C');
-  show({
-    ...start,
+test('a node says which other nodes it’s cut off from', () => {
+  renderBoard({ ...startWorld, cuts: [[0, 2]] });
+  expect(listVisibleTags()[0]).toBe('cut from C');
+  renderBoard({
+    ...startWorld,
     cuts: [
       [0, 1],
       [0, 2],
     ],
   });
-  expect(seen()[0]).toBe('cut off');
+  expect(listVisibleTags()[0]).toBe('cut off');
 });
 
 test('a node marks what the last move has changed, and nothing else', () => {
   const x = { tag: '1', text: 'x' };
   const y = { tag: '1', text: 'y' };
   const z = { tag: '2', text: 'z' };
-  const before = withFirstNode(start, { durable: { votedFor: 'B', log: [x, y] } });
-  const after = withFirstNode(start, { durable: { votedFor: 'B', log: [x, z] }, volatile: { votes: 1 } });
+  const before = withFirstNode(startWorld, { durable: { votedFor: 'B', log: [x, y] } });
+  const after = withFirstNode(startWorld, { durable: { votedFor: 'B', log: [x, z] }, volatile: { votes: 1 } });
   expect(
-    show(after, { before }).getByText(
+    renderBoard(after, { before }).getByText(
       'A is up. On disk: voted for B; log: 1 x, 2 z (just changed), and 1 just removed. In memory only: votes 1 of 3 (just changed).',
     ),
   ).toBeTruthy();
-  expect(show(after).queryByText(/just/)).toBeNull();
+  expect(renderBoard(after).queryByText(/just/)).toBeNull();
 });
 
-const full = withFirstNode(start, {
+/** A is the leader, and its log is too long to show in full. */
+const longLogWorld = withFirstNode(startWorld, {
   durable: { votedFor: 'A', log: ['u', 'v', 'w', 'x', 'y', 'z'].map((text) => ({ text })) },
   volatile: { votes: 2 },
 });
 
-test('what is on disk is marked only where a node can crash, and of a long row the end is shown', () => {
-  show(full);
-  expect(seen()).toEqual(['leader', 'disk: voted for A', 'votes 2 of 3', 'disk: log … xyz']);
-  show(full, { canCrash: false });
-  expect(seen()).toEqual(['leader', 'voted for A', 'votes 2 of 3', 'log … xyz']);
+test('facts are only marked as on disk if a node can crash, and a long row only shows its end', () => {
+  renderBoard(longLogWorld);
+  expect(listVisibleTags()).toEqual(['leader', 'disk: voted for A', 'votes 2 of 3', 'disk: log … xyz']);
+  renderBoard(longLogWorld, { canCrash: false });
+  expect(listVisibleTags()).toEqual(['leader', 'voted for A', 'votes 2 of 3', 'log … xyz']);
 });
 
-test('a screen reader hears a summary of a long row, the hidden facts, and what waits for the node', () => {
+test('a screen reader gets a summary of a long row, the hidden facts, and the messages in flight to the node', () => {
   const messages = [{ key: 'vote', from: 1, to: 0, brief: 'yes', noun: 'B’s vote' }];
   expect(
-    show(full, { hides: ['votes'], messages }).getByText(
+    renderBoard(longLogWorld, { hides: ['votes'], messages }).getByText(
       'A is up and in charge: leader. On disk: voted for A; log: 6 entries, the last is z. In memory only: votes 2 of 3. In flight: B’s vote.',
     ),
   ).toBeTruthy();
 });
 
-test('a hidden fact takes a tap on its node, unless the end of the round points at it', () => {
+test('a hidden fact only appears when its node is tapped, unless the end of the round highlights it', () => {
   const hides = ['role', 'votes', 'log'];
-  show(full, { hides });
-  expect(seen()).toEqual(['disk: voted for A']);
+  renderBoard(longLogWorld, { hides });
+  expect(listVisibleTags()).toEqual(['disk: voted for A']);
   expect(screen.queryByRole('button')).toBeNull();
   fireEvent.click(screen.getByTitle('A'));
-  expect(seen('[data-menu]')).toEqual(['leader', 'disk: voted for A', 'votes 2 of 3', 'disk: log uvwxyz']);
-  show(full, { hides, marks: ['votes 2'] });
-  expect(seen()).toEqual(['disk: voted for A', 'votes 2 of 3']);
+  expect(listVisibleTags('[data-menu]')).toEqual(['leader', 'disk: voted for A', 'votes 2 of 3', 'disk: log uvwxyz']);
+  renderBoard(longLogWorld, { hides, marks: ['votes 2'] });
+  expect(listVisibleTags()).toEqual(['disk: voted for A', 'votes 2 of 3']);
 });

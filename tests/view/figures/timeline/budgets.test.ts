@@ -6,7 +6,7 @@ test.each([
   ['raft', '2 timeouts'],
   ['or-set', '2 sends'],
   ['lease-lock', '2 clock checks or writes'],
-])('the timers of %s are counted as what they are', async (protocol, words) => {
+])('the remaining timers in %s are described in that protocol’s own terms', async (protocol, expectedText) => {
   const game = await loadGameOrThrow({ protocol, budget: { fires: 2 } });
-  expect(describeTimersLeft(game, game.system.init())).toMatch(new RegExp(`${words} left$`));
+  expect(describeTimersLeft(game, game.system.init())).toMatch(new RegExp(`${expectedText} left$`));
 });

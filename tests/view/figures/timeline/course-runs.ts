@@ -1,4 +1,4 @@
-/** Runs of every round, repair and lesson board of the course that is played on a timeline. */
+/** Builds test runs for every puzzle round, repair and lesson board in the course that's played on a timeline. */
 import { join } from 'node:path';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
 import { hashText, createRandom } from '#base/random.ts';
@@ -26,6 +26,7 @@ export interface CourseRun {
   readonly id: string;
   readonly game: Game;
   readonly replay: Replay<unknown, unknown>;
+  /** The options that control how the timeline shows the run. */
   readonly telling: TimelineOptions;
   readonly story: Story;
 }
@@ -35,57 +36,68 @@ const puzzles = files.flatMap(({ name, json }) =>
   /^puzzles-\d/.test(name) ? (JSON.parse(json) as PuzzlePages).puzzles.filter(({ id }) => isPinned(id)) : [],
 );
 
-function gameOf(system: PuzzleSystem): Game {
+function createGameOrThrow(system: PuzzleSystem): Game {
   const game = createGameSync(system);
   if (!game.ok) throw new Error(game.error.reason);
   return game.value;
 }
 
 const allRounds = puzzles.flatMap((puzzle) =>
-  puzzle.rounds.map((round) => ({ id: `${puzzle.id}/${round.id}`, puzzle, round, game: gameOf(round.system) })),
+  puzzle.rounds.map((round) => ({
+    id: `${puzzle.id}/${round.id}`,
+    puzzle,
+    round,
+    game: createGameOrThrow(round.system),
+  })),
 );
 
 export const timelineRounds = allRounds.filter(({ game }) => hasTimeline(game));
 export const stageRounds = allRounds.filter(({ game }) => !hasTimeline(game));
 
 export const getTimelineRound = (id: string): (typeof timelineRounds)[number] =>
-  timelineRounds.find((each) => each.id === id)!;
+  timelineRounds.find((round) => round.id === id)!;
 
-/** Without its edits, a puzzle is like one from the course of an earlier release. */
-export function buildEndingRun(id: string, isEdited = true): CourseRun {
+/**
+ * Builds the run that's shown when a round ends. If `usesTimelineOptions` is false, only the puzzle's `hides` list is
+ * applied, as in an earlier release's course. The run's ID then ends in "without edits".
+ */
+export function buildEndingRun(id: string, usesTimelineOptions = true): CourseRun {
   const { puzzle, round, game } = getTimelineRound(id);
-  const telling: TimelineOptions = isEdited ? getRoundTimelineOptions(puzzle, round) : { hides: puzzle.hides };
+  const timelineOptions: TimelineOptions = usesTimelineOptions
+    ? getRoundTimelineOptions(puzzle, round)
+    : { hides: puzzle.hides };
   const path = round.truth.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
   const { replay } = replayAll(game.system, path);
   const board = buildFinalBoard(game, replay, round.evidence);
   const marks = getEndingMarks(round, board, puzzle.hides);
   const story = applyStoryEnding(
-    buildStory(game, replay, telling),
-    { state: board.state, marks, highlights: telling.highlights },
-    telling,
+    buildStory(game, replay, timelineOptions),
+    { state: board.state, marks, highlights: timelineOptions.highlights },
+    timelineOptions,
   );
-  return { id: isEdited ? id : `${id} without edits`, game, replay, telling, story };
+  return { id: usesTimelineOptions ? id : `${id} without edits`, game, replay, telling: timelineOptions, story };
 }
 
-export function buildCourseRun(id: string, game: Game, path: MovePath, telling: TimelineOptions): CourseRun {
+export function buildCourseRun(id: string, game: Game, path: MovePath, timelineOptions: TimelineOptions): CourseRun {
   const { replay } = replayAll(game.system, path);
   return {
     id: `${id} ${path.join('-')}`,
     game,
     replay,
-    telling,
-    story: addReceiversToLabels(buildStory(game, replay, telling)),
+    telling: timelineOptions,
+    story: addReceiversToLabels(buildStory(game, replay, timelineOptions)),
   };
 }
 
-const WALK_LENGTH = 14;
+const MAX_WALK_MOVES = 14;
 
+/** Extends `start` with random moves, seeded by `id`. Returns one path, or 25 in a full sweep. */
 export function generateRandomWalks(id: string, game: Game, start: MovePath): readonly MovePath[] {
   const random = createRandom(hashText(id));
   return Array.from({ length: chooseSweepSize(1, 25) }, () => {
     const path = [...start];
     let state = lastState(replayAll(game.system, start).replay);
-    for (let count = 0; count < WALK_LENGTH; count++) {
+    for (let count = 0; count < MAX_WALK_MOVES; count++) {
       const moves = game.system.moves(state);
       if (moves.length === 0) break;
       const index = Math.floor(random() * moves.length);
@@ -96,7 +108,7 @@ export function generateRandomWalks(id: string, game: Game, start: MovePath): re
   });
 }
 
-const roundRuns = (): readonly CourseRun[] =>
+const listRoundRuns = (): readonly CourseRun[] =>
   timelineRounds.flatMap(({ id, puzzle, round, game }) => [
     buildEndingRun(id),
     buildEndingRun(id, false),
@@ -106,12 +118,12 @@ const roundRuns = (): readonly CourseRun[] =>
     ]),
   ]);
 
-const repairRuns = (): readonly CourseRun[] =>
+const listRepairRuns = (): readonly CourseRun[] =>
   puzzles.flatMap(({ repair, ...puzzle }) =>
     repair
       ? listRepairChoices(repair).flatMap((choice) => {
           if (choice.truth?.kind !== 'possible') return [];
-          const game = gameOf(applyRepairChoice(repair, choice));
+          const game = createGameOrThrow(applyRepairChoice(repair, choice));
           const id = `${puzzle.id}/repair/${choice.id}`;
           return hasTimeline(game)
             ? buildCourseRun(id, game, choice.truth.path, getPuzzleTimelineOptions(puzzle, repair))
@@ -120,19 +132,23 @@ const repairRuns = (): readonly CourseRun[] =>
       : [],
   );
 
-const lessonRuns = (): readonly CourseRun[] =>
+const listLessonRuns = (): readonly CourseRun[] =>
   files
     .flatMap(({ name, json }) => (name.startsWith('module-') ? (JSON.parse(json) as ModuleContent).sections : []))
     .flatMap(({ steps }) => steps)
     .flatMap(({ id, ask }) => {
       if (ask?.kind !== 'move') return [];
-      const play = createStepPlay(gameOf(ask.system), ask);
+      const play = createStepPlay(createGameOrThrow(ask.system), ask);
       const { game, start } = play;
       if (!hasTimeline(game)) return [];
-      const { telling } = buildStepBoardConfig(play);
+      const { telling: timelineOptions } = buildStepBoardConfig(play);
       const paths = [start, [...start, ...getSolutionMoveIndexes(ask)], ...generateRandomWalks(id, game, start)];
-      return paths.map((path) => buildCourseRun(id, game, path, telling));
+      return paths.map((path) => buildCourseRun(id, game, path, timelineOptions));
     });
 
-/** The stored runs, and seeded random walks from each opening. */
-export const listCourseRuns = (): readonly CourseRun[] => [...roundRuns(), ...repairRuns(), ...lessonRuns()];
+/** Lists the stored runs, plus seeded random walks from each opening position. */
+export const listCourseRuns = (): readonly CourseRun[] => [
+  ...listRoundRuns(),
+  ...listRepairRuns(),
+  ...listLessonRuns(),
+];

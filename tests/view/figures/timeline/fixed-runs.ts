@@ -1,4 +1,4 @@
-/** The runs that a course draws without a board, and what must hold for the drawing of any run. */
+/** Lists the course's fixed runs, which are drawn without a board, and provides layout checks that apply to any run. */
 import { runSimulation } from '#authoring/parse/run-simulation.ts';
 import { expandRuns } from '#authoring/parse/expand-runs.ts';
 import type { Run } from '#content/figures/figure.ts';
@@ -18,65 +18,68 @@ export interface NamedRun {
 
 export const listFixedRuns = (): readonly NamedRun[] =>
   [...getPinnedCourse().writtenFiles].flatMap(([path, json]) => {
-    const named = (run: Run, index: number): NamedRun => ({ name: `${path.split('/').at(-1)} ${index + 1}`, run });
-    if (path.includes('/records/')) return [recordToRun(json as never) ?? []].flat().map(named);
-    const filled = expandRuns(filterPinnedJson(json), runSimulation);
-    if (!filled.ok) throw new Error(`A simulation in ${path} fails.`);
-    return runsIn(filled.value).map(named);
+    const toNamedRun = (run: Run, index: number): NamedRun => ({ name: `${path.split('/').at(-1)} ${index + 1}`, run });
+    if (path.includes('/records/')) return [recordToRun(json as never) ?? []].flat().map(toNamedRun);
+    const expandResult = expandRuns(filterPinnedJson(json), runSimulation);
+    if (!expandResult.ok) throw new Error(`A simulation in ${path} fails.`);
+    return findRuns(expandResult.value).map(toNamedRun);
   });
 
-function runsIn(json: unknown): readonly Run[] {
+/** Finds every run in a content file, at any depth. A consistency model's history counts as a run too. */
+function findRuns(json: unknown): readonly Run[] {
   if (typeof json !== 'object' || json === null) return [];
   if ('operations' in json && 'forbiddenBy' in json) return [historyToRun(json.operations as HistoryOperation[])];
-  return [...('nodes' in json && 'events' in json ? [json as Run] : []), ...Object.values(json).flatMap(runsIn)];
+  return [...('nodes' in json && 'events' in json ? [json as Run] : []), ...Object.values(json).flatMap(findRuns)];
 }
 
 export const PHONE_TIMELINE_WIDTH = 294;
 
-export const layOutFixedRun = (run: Run, width = PHONE_TIMELINE_WIDTH, known = run.events.length): StoryLayout =>
-  createPlaybackLayout(runToStory(run, known), width)(known);
+export const layOutFixedRun = (run: Run, width = PHONE_TIMELINE_WIDTH, visibleCount = run.events.length): StoryLayout =>
+  createPlaybackLayout(runToStory(run, visibleCount), width)(visibleCount);
 
-/** The labels that cover each other or leave the canvas. */
+/** Lists the labels that overlap each other or extend past the canvas. */
 export function listLabelCollisions({ scene, shapes, width, height }: StoryLayout): readonly string[] {
-  const inShapes = shapes.flatMap(({ at: [x, y], size, lines = [] }) =>
+  // Turn the text inside shapes into notes, centred and 13 units apart, so that it's checked too.
+  const shapeLabels = shapes.flatMap(({ at: [x, y], size, lines = [] }) =>
     lines.map((text, index) => ({
       text,
       at: [x + size[0] / 2, y + size[1] / 2 + 13 * (index - (lines.length - 1) / 2)] as [number, number],
     })),
   );
-  return findSceneCollisions({ scene: { ...scene, notes: [...scene.notes!, ...inShapes] }, width, height }).map(
+  return findSceneCollisions({ scene: { ...scene, notes: [...scene.notes!, ...shapeLabels] }, width, height }).map(
     ({ shape, other }) => `${shape.name} ${other?.name ?? 'outside'}`,
   );
 }
 
-/** The pairs of things on one lane that are drawn in another order than they happened. */
+/** Finds pairs of events on the same lane that aren't drawn in the order they happened. */
 export function findMisorderedEvents(run: Run): readonly string[] {
   const story = runToStory(run);
   const { heights } = layOutFixedRun(run);
   const points = run.events.flatMap((event, index) => {
-    const own = story.events.flatMap((drawn, place) =>
-      drawn.move === index + 1 && drawn.kind !== 'sending' ? { drawn, y: heights[place]! } : [],
+    const drawnEvents = story.events.flatMap((storyEvent, storyIndex) =>
+      storyEvent.move === index + 1 && storyEvent.kind !== 'sending'
+        ? { drawn: storyEvent, y: heights[storyIndex]! }
+        : [],
     );
-    const { drawn, y } = own[0]!;
+    const { drawn: firstDrawn, y } = drawnEvents[0]!;
     const { at, text } = event;
     if (event.kind === 'cut') return [];
     if (event.kind !== 'message') {
-      return own.map((point, isEnd) => ({
+      // An event that lasts has a second point, at its end.
+      return drawnEvents.map((point, pointIndex) => ({
         text,
         lane: event.node,
-        at: isEnd && 'until' in event ? event.until : at,
+        at: pointIndex && 'until' in event ? event.until : at,
         y: point.y,
       }));
     }
-    const sending = story.events.findIndex(
-      (other) => other.kind === 'sending' && 'sending' in drawn && other.id === drawn.sending,
+    const sendingIndex = story.events.findIndex(
+      (candidate) => candidate.kind === 'sending' && 'sending' in firstDrawn && candidate.id === firstDrawn.sending,
     );
-    const sent = { text, lane: event.from, at, y: heights[sending]! };
-    return event.isLost || event.isUnderWay ? [sent] : [sent, { text, lane: event.to, at: event.arrives, y }];
+    const sendPoint = { text, lane: event.from, at, y: heights[sendingIndex]! };
+    return event.isLost || event.isUnderWay ? [sendPoint] : [sendPoint, { text, lane: event.to, at: event.arrives, y }];
   });
-  return points.flatMap((one) =>
-    points.flatMap((other) =>
-      one.lane === other.lane && one.at < other.at && !(one.y < other.y) ? `${one.text} / ${other.text}` : [],
-    ),
+  return points.flatMap((a) =>
+    points.flatMap((b) => (a.lane === b.lane && a.at < b.at && !(a.y < b.y) ? `${a.text} / ${b.text}` : [])),
   );
 }

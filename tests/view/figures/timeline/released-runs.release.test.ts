@@ -6,7 +6,7 @@ import { listLabelCollisions, listFixedRuns, layOutFixedRun, findMisorderedEvent
 afterEach(() => void vi.unstubAllEnvs());
 
 test.skipIf(isGitHistoryMissing(...releases)).each(releases)(
-  'the runs of the course of %s lay out in order, without collisions',
+  'the runs in the course from %s are laid out in order, without collisions',
   (release) => {
     vi.stubEnv('COURSE', ensureCommitCourse(release));
     const runs = listFixedRuns();

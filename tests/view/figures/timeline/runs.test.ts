@@ -1,4 +1,7 @@
-/** Compares what the timeline draws with the `Run` that it was given, for every source of runs. */
+/**
+ * Checks that the timeline draws each `Run` faithfully, using runs from the course, the lab, games and a random
+ * generator.
+ */
 import { describe, expect, test } from 'vitest';
 import { hashText, createRandom } from '#base/random.ts';
 import type { Point } from '#content/figures/drawing.ts';
@@ -26,81 +29,86 @@ import {
   type NamedRun,
 } from './fixed-runs.ts';
 
-/** Raft, with B cut off from time 300. */
-async function labRun(until: number): Promise<NamedRun> {
-  const setUp = buildLabConfig(await protocolCatalog['raft']!(), {
+/** Simulates Raft in the lab until the given time, with B cut off from time 300. */
+async function simulateLabRun(until: number): Promise<NamedRun> {
+  const configResult = buildLabConfig(await protocolCatalog['raft']!(), {
     ...initialLabSettings,
     faults: [{ at: 300, kind: 'cut', node: 1 }],
   });
-  if (!setUp.ok) throw new Error('The lab has no such cluster.');
-  const run = createLabRun(setUp.value);
+  if (!configResult.ok) throw new Error('The lab has no such cluster.');
+  const run = createLabRun(configResult.value);
   advanceRunTo(run, until);
   return {
     name: `lab at ${until}`,
-    run: buildDiagramWindow(getLabMoment({ setUp: setUp.value, run }, run.history().length - 1)).run,
+    run: buildDiagramWindow(getLabMoment({ setUp: configResult.value, run }, run.history().length - 1)).run,
   };
 }
 
-const runOf = (events: RunEvent[]): Run => ({
+const buildRun = (events: RunEvent[]): Run => ({
   nodes: ['A', 'B', 'C', 'D'].map((name) => ({ id: name, name })),
   events,
 });
 
-/** Full of overtaking, ties and nested operations, which courses rarely have. */
-function tangledRun(seed: number): NamedRun {
+/** Generates a run full of overtaking messages, ties and nested operations, which real courses rarely have. */
+function generateTangledRun(seed: number): NamedRun {
   const random = createRandom(hashText(`tangle ${seed}`));
-  const below = (limit: number): number => Math.floor(random() * limit);
+  const randomIntBelow = (limit: number): number => Math.floor(random() * limit);
   const events = Array.from({ length: seed % 4 ? 12 : 5 }, (_, index): RunEvent => {
-    const at = below(20);
-    const lane = below(4);
-    const length = 1 + below(8);
+    const at = randomIntBelow(20);
+    const lane = randomIntBelow(4);
+    const duration = 1 + randomIntBelow(8);
     const node = 'ABCD'[lane]!;
-    const to = 'ABCD'[(lane + 1 + below(3)) % 4]!;
-    const told = { at, label: `e${index}`, text: `e${index}` };
-    if (seed % 4 === 0 || index < 3) return { ...told, kind: 'span', node, until: at + length };
+    const to = 'ABCD'[(lane + 1 + randomIntBelow(3)) % 4]!;
+    const commonFields = { at, label: `e${index}`, text: `e${index}` };
+    if (seed % 4 === 0 || index < 3) return { ...commonFields, kind: 'span', node, until: at + duration };
     return index < 5
-      ? { ...told, kind: 'local', node }
-      : { ...told, kind: 'message', from: node, to, arrives: at + length, isLost: index === 5 };
+      ? { ...commonFields, kind: 'local', node }
+      : { ...commonFields, kind: 'message', from: node, to, arrives: at + duration, isLost: index === 5 };
   });
-  return { name: `tangle ${seed}`, run: runOf(events.toSorted((one, other) => one.at - other.at)) };
+  return { name: `tangle ${seed}`, run: buildRun(events.toSorted((a, b) => a.at - b.at)) };
 }
 
-const course = listFixedRuns();
-const lab = await Promise.all([168, 560, 1500].map(labRun));
-const games = stageRounds.flatMap(({ id, game }) =>
+const courseRuns = listFixedRuns();
+const labRuns = await Promise.all([168, 560, 1500].map(simulateLabRun));
+const gameRuns = stageRounds.flatMap(({ id, game }) =>
   generateRandomWalks(id, game, []).map((path) => ({
     name: id,
     run: gameToRun(game, replayAll(game.system, path).replay),
   })),
 );
-const runs = [...course, ...lab, ...games, ...Array.from({ length: 40 }, (_, seed) => tangledRun(seed))];
+const runs = [
+  ...courseRuns,
+  ...labRuns,
+  ...gameRuns,
+  ...Array.from({ length: 40 }, (_, seed) => generateTangledRun(seed)),
+];
 
-const wordsIn = ({ scene, shapes }: StoryLayout): readonly string[] => [
+const listLabels = ({ scene, shapes }: StoryLayout): readonly string[] => [
   ...scene.notes!.map(({ text }) => text),
   ...shapes.flatMap(({ lines = [] }) => lines),
 ];
-const shapesOf = (run: Run, ...kinds: readonly string[]) =>
+const listShapes = (run: Run, ...kinds: readonly string[]) =>
   layOutFixedRun(run).shapes.filter(({ kind }) => kinds.includes(kind));
 
 test('each lane shows its events in the order in which they happened', () => {
-  expect([course.length > 50, games.length > 0]).toEqual([true, true]);
+  expect([courseRuns.length > 50, gameRuns.length > 0]).toEqual([true, true]);
   for (const { name, run } of runs) expect.soft(findMisorderedEvents(run), name).toEqual([]);
 });
 
-test('two operations overlap exactly if they overlapped in time, and never cover each other', () => {
+test('two operations share a vertical range exactly when they overlapped in time, and never cover each other', () => {
   for (const { name, run } of runs) {
     const spans = run.events.filter((event) => event.kind === 'span');
-    const bars = shapesOf(run, 'bar', 'box').slice(-spans.length);
-    const wrong = spans.flatMap((one, index) =>
-      spans.filter((other, otherIndex) => {
-        if (otherIndex <= index || one.until === other.at) return false;
+    const bars = listShapes(run, 'bar', 'box').slice(-spans.length);
+    const misdrawnSpans = spans.flatMap((span, index) =>
+      spans.filter((laterSpan, laterIndex) => {
+        if (laterIndex <= index || span.until === laterSpan.at) return false;
         const upper = bars[index]!;
-        const lower = bars[otherIndex]!;
+        const lower = bars[laterIndex]!;
         const overlaps = upper.at[1] + upper.size[1] > lower.at[1];
-        return overlaps !== one.until > other.at || (overlaps && upper.at[0] === lower.at[0]);
+        return overlaps !== span.until > laterSpan.at || (overlaps && upper.at[0] === lower.at[0]);
       }),
     );
-    expect.soft(wrong, name).toEqual([]);
+    expect.soft(misdrawnSpans, name).toEqual([]);
   }
 });
 
@@ -108,11 +116,11 @@ test('there is an arrow for each delivery, an envelope for each message in fligh
   for (const { name, run } of runs) {
     const { scene, envelopes, laneXs } = layOutFixedRun(run);
     const messages = run.events.filter((event) => event.kind === 'message');
-    const reached = scene.wires!.flatMap(({ to, hasArrow }) =>
+    const reachedNodes = scene.wires!.flatMap(({ to, hasArrow }) =>
       run.nodes.filter((_, lane) => hasArrow && Math.abs(laneXs[lane]! - (to as Point)[0]) < 3),
     );
     expect
-      .soft([reached.map(({ id }) => id).toSorted(), envelopes.length, scene.crosses!.length], name)
+      .soft([reachedNodes.map(({ id }) => id).toSorted(), envelopes.length, scene.crosses!.length], name)
       .toEqual([
         messages.flatMap(({ to, isLost, isUnderWay }) => (isLost || isUnderWay ? [] : to)).toSorted(),
         messages.filter(({ isUnderWay }) => isUnderWay).length,
@@ -126,101 +134,109 @@ test.each([276, PHONE_TIMELINE_WIDTH, 400])('no labels collide or leave a canvas
 });
 
 test('before a prediction, the drawing is the same whatever happens next, and however long an open operation takes', () => {
-  for (const { name, run } of course) {
-    const known = Math.ceil(run.events.length / 2);
-    const now = run.events[known - 1]!.at;
-    const next = run.events[known]!.at;
-    const prolonged = run.events
-      .slice(0, known)
+  for (const { name, run } of courseRuns) {
+    const visibleCount = Math.ceil(run.events.length / 2);
+    const now = run.events[visibleCount - 1]!.at;
+    const nextEventTime = run.events[visibleCount]!.at;
+    const prolongedEvents = run.events
+      .slice(0, visibleCount)
       .map((event) => ('until' in event && event.until > now ? { ...event, until: 400 } : event));
-    const other: Run = {
+    const alternativeRun: Run = {
       ...run,
-      events: [...prolonged, { kind: 'crash', at: next, node: run.nodes[0]!.id, text: '' }],
+      events: [...prolongedEvents, { kind: 'crash', at: nextEventTime, node: run.nodes[0]!.id, text: '' }],
     };
     expect
-      .soft(JSON.stringify(layOutFixedRun(other, PHONE_TIMELINE_WIDTH, known)), name)
-      .toBe(JSON.stringify(layOutFixedRun(run, PHONE_TIMELINE_WIDTH, known)));
+      .soft(JSON.stringify(layOutFixedRun(alternativeRun, PHONE_TIMELINE_WIDTH, visibleCount)), name)
+      .toBe(JSON.stringify(layOutFixedRun(run, PHONE_TIMELINE_WIDTH, visibleCount)));
   }
 });
 
-/** For each arrival, by its move: what is drawn above it on its receiver's lane. */
-function aboveArrivals({ events }: Story): ReadonlyMap<number, readonly string[]> {
-  const touches = (event: StoryEvent, lane: number): boolean =>
+/** Maps each arrival's move number to the events drawn above it on the receiver's lane. */
+function mapEventsAboveArrivals({ events }: Story): ReadonlyMap<number, readonly string[]> {
+  const isOnLane = (event: StoryEvent, lane: number): boolean =>
     !['flight', 'loss'].includes(event.kind) &&
     (('node' in event && event.node === lane) || ('other' in event && event.other === lane));
   return new Map(
     events.flatMap((arrival, index) => {
       if (arrival.kind !== 'arrival') return [];
-      const above = events.slice(0, index).filter((event) => touches(event, arrival.node));
-      return [[arrival.move, above.map(({ kind, move }) => `${kind} ${move}`)]];
+      const eventsAbove = events.slice(0, index).filter((event) => isOnLane(event, arrival.node));
+      return [[arrival.move, eventsAbove.map(({ kind, move }) => `${kind} ${move}`)]];
     }),
   );
 }
 
 test('wherever a run stops for a prediction, the answer inserts nothing above an arrival on the same lane', () => {
   for (const { name, run } of runs) {
-    const revealed = aboveArrivals(runToStory(run));
-    const inserted = run.events.flatMap((_, known) =>
-      [...aboveArrivals(runToStory(run, known))].flatMap(([move, above]) =>
-        revealed.get(move)!.flatMap((event) => (above.includes(event) ? [] : `${event} above ${move} after ${known}`)),
+    const aboveInFullRun = mapEventsAboveArrivals(runToStory(run));
+    const insertedEvents = run.events.flatMap((_, visibleCount) =>
+      [...mapEventsAboveArrivals(runToStory(run, visibleCount))].flatMap(([move, eventsAbove]) =>
+        aboveInFullRun
+          .get(move)!
+          .flatMap((event) => (eventsAbove.includes(event) ? [] : `${event} above ${move} after ${visibleCount}`)),
       ),
     );
-    expect.soft(inserted, name).toEqual([]);
+    expect.soft(insertedEvents, name).toEqual([]);
   }
 });
 
-test('before a prediction, a message is only delivered if nothing hidden comes first', () => {
-  const fateWithNextAt = (at: number) =>
+test('before a prediction, a message is only drawn as delivered if no hidden event comes before its arrival', () => {
+  /** Returns how the message is drawn if the next event, which is still hidden, happens at `time`. */
+  const getMessageOutcome = (time: number) =>
     runToStory(
-      runOf([
+      buildRun([
         { kind: 'message', at: 1, arrives: 5, from: 'A', to: 'B', label: 'write', text: '' },
-        { kind: 'local', at, node: 'C', label: 'reads', text: '' },
+        { kind: 'local', at: time, node: 'C', label: 'reads', text: '' },
       ]),
       1,
     ).events.at(-1)?.kind;
-  expect([4, 5, 6].map(fateWithNextAt)).toEqual(['flight', 'arrival', 'arrival']);
+  expect([4, 5, 6].map(getMessageOutcome)).toEqual(['flight', 'arrival', 'arrival']);
 });
 
-test('each step of playback shows its event, moves nothing, and adds nothing above what has happened', () => {
-  for (const { name, run } of [...course, ...games]) {
+test('each playback step shows its event, moves nothing, and adds nothing above the events already shown', () => {
+  for (const { name, run } of [...courseRuns, ...gameRuns]) {
     const story = runToStory(run);
     const layoutAt = createPlaybackLayout(story, PHONE_TIMELINE_WIDTH);
     const { heights, areas } = layoutAt(run.events.length);
-    let lowest = 0;
-    let before: StoryLayout['areas'] = new Map();
+    let maxY = 0;
+    let previousAreas: StoryLayout['areas'] = new Map();
     for (let until = 1; until <= run.events.length; until++) {
-      const drawn = layoutAt(until).areas;
-      const added = story.events.flatMap((event, index) =>
-        drawn.has(event) && !before.has(event) ? heights[index]! : [],
+      const currentAreas = layoutAt(until).areas;
+      const addedYs = story.events.flatMap((event, index) =>
+        currentAreas.has(event) && !previousAreas.has(event) ? heights[index]! : [],
       );
-      const moved = [...drawn].filter(([event, { y }]) => areas.has(event) && areas.get(event)!.y !== y);
+      const movedAreas = [...currentAreas].filter(([event, { y }]) => areas.has(event) && areas.get(event)!.y !== y);
       expect
         .soft(
-          [[...drawn.keys()].some(({ move }) => move === until), moved, added.filter((y) => y < lowest)],
+          [[...currentAreas.keys()].some(({ move }) => move === until), movedAreas, addedYs.filter((y) => y < maxY)],
           `${name} at ${until}`,
         )
         .toEqual([true, [], []]);
-      [before, lowest] = [drawn, Math.max(lowest, ...added)];
+      [previousAreas, maxY] = [currentAreas, Math.max(maxY, ...addedYs)];
     }
   }
 });
 
 describe.each([276, PHONE_TIMELINE_WIDTH, 400])('on a time axis that is %i units wide', (width) => {
-  const timed = course
+  const timedRuns = courseRuns
     .filter(({ run }) => run.timeAxis)
     .map(({ name, run }) => {
       const layout = layOutFixedRun(run, width);
-      const [first, second] = layout.scene
+      // The axis labels are at the left edge, and the first two are enough to convert a y position to a time.
+      const [firstTick, secondTick] = layout.scene
         .notes!.filter(({ at }) => at[0] < 5)
         .map(({ at, text }) => ({ y: at[1], at: parseFloat(text) / run.timeAxis!.perStep }));
       const timeAt = (y: number): number =>
-        Math.abs(Math.round(first!.at + ((y - first!.y) * (second!.at - first!.at)) / (second!.y - first!.y)));
+        Math.abs(
+          Math.round(
+            firstTick!.at + ((y - firstTick!.y) * (secondTick!.at - firstTick!.at)) / (secondTick!.y - firstTick!.y),
+          ),
+        );
       return { name, run, layout, timeAt };
     });
 
   test('the times at which messages leave and arrive can be read off the axis', () => {
-    expect(timed).not.toEqual([]);
-    for (const { name, run, layout, timeAt } of timed) {
+    expect(timedRuns).not.toEqual([]);
+    for (const { name, run, layout, timeAt } of timedRuns) {
       expect
         .soft(
           layout.scene
@@ -234,52 +250,60 @@ describe.each([276, PHONE_TIMELINE_WIDTH, 400])('on a time axis that is %i units
     }
   });
 
-  test('the label of an operation stands on its own bar', () => {
-    for (const { name, run, layout, timeAt } of timed) {
-      const strays = [...layout.areas].filter(([{ move }, { y }]) => {
+  test('an operation’s label is placed on its own bar', () => {
+    for (const { name, run, layout, timeAt } of timedRuns) {
+      const misplacedLabels = [...layout.areas].filter(([{ move }, { y }]) => {
         const event = run.events[move - 1]!;
         return event.kind === 'span' && (timeAt(y) < event.at || timeAt(y) > event.until);
       });
-      expect.soft(strays, name).toEqual([]);
+      expect.soft(misplacedLabels, name).toEqual([]);
     }
   });
 });
 
 describe('a partition', () => {
-  const cut = (link: string): RunEvent => ({ kind: 'cut', at: 1, until: 5, between: [link[0]!, link[1]!], text: '' });
-  const later = (at: number): RunEvent => ({ kind: 'clock', at, node: 'A', shows: '7', text: '' });
+  const buildCut = (link: string): RunEvent => ({
+    kind: 'cut',
+    at: 1,
+    until: 5,
+    between: [link[0]!, link[1]!],
+    text: '',
+  });
+  const buildLaterEvent = (at: number): RunEvent => ({ kind: 'clock', at, node: 'A', shows: '7', text: '' });
 
-  test('has one label and one shaded gap, and is only said to heal if the run outlasts it', () => {
-    const cuts = ['AC', 'AD', 'BC', 'BD'].map(cut);
-    expect(shapesOf(runOf(cuts), 'partition')).toHaveLength(1);
-    expect(wordsIn(layOutFixedRun(runOf([...cuts, later(4)])))).toEqual([
+  test('has one label and one shaded gap, and is only shown as healing if the run outlasts it', () => {
+    const cuts = ['AC', 'AD', 'BC', 'BD'].map(buildCut);
+    expect(listShapes(buildRun(cuts), 'partition')).toHaveLength(1);
+    expect(listLabels(layOutFixedRun(buildRun([...cuts, buildLaterEvent(4)])))).toEqual([
       'A and B are cut off from C and D',
       'clock: 7',
     ]);
-    expect(wordsIn(layOutFixedRun(runOf([...cuts, later(6)])))).toContain('A and B are reconnected to C and D');
+    expect(listLabels(layOutFixedRun(buildRun([...cuts, buildLaterEvent(6)])))).toContain(
+      'A and B are reconnected to C and D',
+    );
   });
 
   test('between distant lanes does not separate the lanes between them', () => {
-    expect(shapesOf(runOf([cut('AD')]), 'partition').map(({ size }) => size[0] < 10)).toEqual([true, true]);
+    expect(listShapes(buildRun([buildCut('AD')]), 'partition').map(({ size }) => size[0] < 10)).toEqual([true, true]);
   });
 
   test('stays in the lab’s history after its start has left the window', () => {
-    expect(wordsIn(layOutFixedRun(lab.at(-1)!.run))).toContain('B is cut off');
+    expect(listLabels(layOutFixedRun(labRuns.at(-1)!.run))).toContain('B is cut off');
   });
 });
 
-test('a broadcast has one label, and so has a long state that neighbours enter together', () => {
+test('a broadcast has one label, and so does a long state that neighbouring nodes enter together', () => {
   const events = ['B', 'C', 'D'].flatMap((node, index): RunEvent[] => [
     { kind: 'message', at: 1, arrives: 2 + index, from: 'A', to: node, label: 'vote?', text: '' },
     { kind: 'local', at: 9, node, label: 'follows A in term 2', text: '' },
   ]);
-  expect(wordsIn(layOutFixedRun(runOf(events)))).toEqual(['vote?', 'follows A in term 2']);
+  expect(listLabels(layOutFixedRun(buildRun(events)))).toEqual(['vote?', 'follows A in term 2']);
 });
 
-test('a planned shutdown is not called a crash, nor a restore a restart', () => {
-  const run = runOf([
+test('a planned shutdown isn’t called a crash, and a restore isn’t called a restart', () => {
+  const run = buildRun([
     { kind: 'crash', at: 1, node: 'A', text: 'A is shut down.' },
     { kind: 'restart', at: 2, node: 'A', text: 'A is restored from a backup.' },
   ]);
-  expect(wordsIn(layOutFixedRun(run))).toEqual(['down', 'up again']);
+  expect(listLabels(layOutFixedRun(run))).toEqual(['down', 'up again']);
 });

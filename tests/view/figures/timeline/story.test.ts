@@ -4,29 +4,31 @@ import { describeStory, findTurningPoints } from '#view/figures/timeline/describ
 import type { Story } from '#view/figures/timeline/story.ts';
 import { buildEndingRun, timelineRounds } from './course-runs.ts';
 
-const endingOf = (id: string, isEdited = true): Story => buildEndingRun(id, isEdited).story;
+const buildEndingStory = (id: string, usesTimelineOptions = true): Story =>
+  buildEndingRun(id, usesTimelineOptions).story;
 
-const wordsFromTheTop = (story: Story): string =>
+/** Joins the timeline's labels, from top to bottom. */
+const joinLabels = (story: Story): string =>
   layOutStory(story, 600)
-    .scene.notes!.toSorted((one, other) => one.at[1] - other.at[1])
+    .scene.notes!.toSorted((a, b) => a.at[1] - b.at[1])
     .map(({ text }) => text)
     .join(' ');
 
-describe.each([true, false])('with edits: %s', (isEdited) => {
-  const endings = timelineRounds.map(({ id }) => ({ id, story: endingOf(id, isEdited) }));
+describe.each([true, false])('with the puzzle’s timeline options: %s', (usesTimelineOptions) => {
+  const endings = timelineRounds.map(({ id }) => ({ id, story: buildEndingStory(id, usesTimelineOptions) }));
 
-  test('only a message that has arrived has an arrow without an envelope, in the order of the moves', () => {
+  test('only messages that have arrived get an arrow without an envelope, and the arrows are in move order', () => {
     for (const { id, story } of endings) {
       const { scene, inFlight } = layOutStory(story, 300);
       const arrows = scene.wires!.filter(({ hasArrow, to }) => hasArrow && inFlight.every(({ y }) => y !== to[1]));
       const heights = arrows.map(({ to }) => Number(to[1]));
       expect(arrows, id).toHaveLength(story.events.filter(({ kind }) => kind === 'arrival').length);
-      expect(heights, id).toEqual([...new Set(heights)].toSorted((one, other) => one - other));
+      expect(heights, id).toEqual([...new Set(heights)].toSorted((a, b) => a - b));
     }
   });
 
-  test('a win by a crash shows the crash and what it has erased', () => {
-    expect(wordsFromTheTop(endingOf('one-vote-each/a-vote-forgotten', isEdited))).toMatch(
+  test('a win by crashing a node shows the crash and what it erased', () => {
+    expect(joinLabels(buildEndingStory('one-vote-each/a-vote-forgotten', usesTimelineOptions))).toMatch(
       /crashes forgets “voted for A” restarts vote\? term 1 voted for C/,
     );
   });
@@ -38,43 +40,45 @@ test.each([
   ['two-values-chosen/promises-forgotten', /z chosen.*forgets “promised 3”.*x chosen/],
   ['reading-the-past/one-of-three', /still in flight to B and C.*holds nothing no value read: nothing/],
   ['charged-twice/with-a-key', /key k1 saved.*try 2, key k1 knows k1, no new charge$/],
-])('the ending of %s draws its cause above its outcome', (id, words) => {
-  expect(wordsFromTheTop(endingOf(id))).toMatch(words);
+])('the ending of %s draws its cause above its outcome', (id, expectedLabels) => {
+  expect(joinLabels(buildEndingStory(id))).toMatch(expectedLabels);
 });
 
-test('an ending labels each charge once, and leaves out what its last move has sent', () => {
-  const words = wordsFromTheTop(endingOf('charged-twice/without-a-key'));
-  expect(words.match(/charges:/g)).toHaveLength(2);
-  expect(words).toMatch(/charges: 20, 20$/);
+test('an ending labels each charge once, and leaves out the messages that its last move sent', () => {
+  const labels = joinLabels(buildEndingStory('charged-twice/without-a-key'));
+  expect(labels.match(/charges:/g)).toHaveLength(2);
+  expect(labels).toMatch(/charges: 20, 20$/);
 });
 
-test('the servers stand between the clients, unless a puzzle names its lanes', () => {
-  const [usual, named] = [false, true].map((isEdited) => {
-    const { lanes, names } = endingOf('the-stand-in/sloppy', isEdited);
+test('the servers are placed between the clients, unless a puzzle specifies its lanes', () => {
+  const [defaultOrder, customOrder] = [false, true].map((usesTimelineOptions) => {
+    const { lanes, names } = buildEndingStory('the-stand-in/sloppy', usesTimelineOptions);
     return lanes.map((node) => names[node]).join();
   });
-  expect([usual, named]).toEqual(['Client 1,A,B,C,D,Client 2', 'Client 1,D,A,B,C,Client 2']);
+  expect([defaultOrder, customOrder]).toEqual(['Client 1,A,B,C,D,Client 2', 'Client 1,D,A,B,C,Client 2']);
 });
 
-test('a listener hears each move with its effect, what has not arrived, and what went wrong', () => {
-  expect(describeStory(endingOf('charged-or-not/one-silence'))).toEqual([
+test('a screen reader gets each move with its effect, the messages that haven’t arrived, and what went wrong', () => {
+  expect(describeStory(buildEndingStory('charged-or-not/one-silence'))).toEqual([
     'Customer pays 20.',
     expect.stringMatching(/reaches Shop; Shop: charges: 20; .* has not reached Customer\.$/),
     'Customer’s request times out; Customer: cannot know (this is what went wrong).',
   ]);
 });
 
-test('what a crash has erased and what an ending highlights are turning points, at the height where it is drawn', () => {
-  const [forgotten, charged] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map((id) => {
-    const story = endingOf(id);
-    const { heights, scene } = layOutStory(story, 600);
-    return findTurningPoints(story, heights).map(({ words, y }) => [
-      words,
-      scene.notes!.find(({ at }) => at[1] === y)?.text,
-    ]);
-  });
-  expect(forgotten).toContainEqual(['B: forgets “promised 3”', 'forgets “promised 3”']);
-  expect(charged?.map(([words]) => words)).toEqual(['Customer: times out', 'Shop: charges: 20, 20']);
+test('erased facts and an ending’s highlights are turning points, at the height where they’re drawn', () => {
+  const [paxosPoints, paymentPoints] = ['two-values-chosen/promises-forgotten', 'charged-twice/without-a-key'].map(
+    (id) => {
+      const story = buildEndingStory(id);
+      const { heights, scene } = layOutStory(story, 600);
+      return findTurningPoints(story, heights).map(({ words, y }) => [
+        words,
+        scene.notes!.find(({ at }) => at[1] === y)?.text,
+      ]);
+    },
+  );
+  expect(paxosPoints).toContainEqual(['B: forgets “promised 3”', 'forgets “promised 3”']);
+  expect(paymentPoints?.map(([label]) => label)).toEqual(['Customer: times out', 'Shop: charges: 20, 20']);
 });
 
 test('no two rounds of a puzzle open with the same goal and reminder', () => {

@@ -15,7 +15,7 @@ const readStrip = (...phrases: readonly (readonly [when: string, says: string])[
   return buildStripLines(follower, undefined, { telling: { strip }, showsDisk: false }).map(({ text }) => text);
 };
 
-test('a phrase about one fact doesn’t match another whose name starts the same way', () => {
+test('a phrase for one fact doesn’t match another fact whose name starts the same way', () => {
   expect(readStrip(['log empty', 'empty log'], ['log {v}', 'has {v}'])).toEqual(['empty log']);
   expect(readStrip(['log from term {n}', 'since {n}'])).toEqual(['since\u00A00']);
 });

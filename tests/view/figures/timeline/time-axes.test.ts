@@ -5,34 +5,41 @@ import { listFixedRuns } from './fixed-runs.ts';
 
 const runs = listFixedRuns();
 
-/** Its steps are drawn at equal distances, and its ten seconds are a setting of the protocol and no moment of the run. */
-const NOT_TO_SCALE = 'kubernetes-lease';
+/**
+ * This protocol's figures are exempt. Their steps are evenly spaced, and the ten seconds that they mention is a
+ * protocol setting rather than a time in the run.
+ */
+const EXEMPT_PROTOCOL = 'kubernetes-lease';
 
-test('a figure whose text names a time has a time axis, or shows the clocks of its nodes', () => {
-  const namesTime = /\b(at|after|until|from) \d[\d.,]* (ms|seconds?|units)\b/i;
-  const timed = runs.filter(
-    ({ run }) => namesTime.test(JSON.stringify(run)) && run.simulation?.protocol !== NOT_TO_SCALE,
+test('a figure whose text mentions a time has a time axis, or shows its nodes’ clocks', () => {
+  const timePattern = /\b(at|after|until|from) \d[\d.,]* (ms|seconds?|units)\b/i;
+  const runsMentioningTime = runs.filter(
+    ({ run }) => timePattern.test(JSON.stringify(run)) && run.simulation?.protocol !== EXEMPT_PROTOCOL,
   );
-  expect(timed).not.toEqual([]);
-  const bare = timed.filter(({ run }) => !run.timeAxis && !run.events.some(({ kind }) => kind === 'clock'));
-  expect(bare.map(({ name }) => name)).toEqual([]);
+  expect(runsMentioningTime).not.toEqual([]);
+  const runsWithoutAxis = runsMentioningTime.filter(
+    ({ run }) => !run.timeAxis && !run.events.some(({ kind }) => kind === 'clock'),
+  );
+  expect(runsWithoutAxis.map(({ name }) => name)).toEqual([]);
 });
 
-/** Each question with a diagram, together with its prompt and its options. */
-function questionsIn(json: unknown): readonly { id?: string; prompt: string; run: Partial<Run> }[] {
+/** Finds every question that has a diagram, at any depth. The whole question is returned, including its options. */
+function findDiagramQuestions(json: unknown): readonly { id?: string; prompt: string; run: Partial<Run> }[] {
   if (typeof json !== 'object' || json === null) return [];
-  return 'prompt' in json && 'run' in json ? [json as never] : Object.values(json).flatMap(questionsIn);
+  return 'prompt' in json && 'run' in json ? [json as never] : Object.values(json).flatMap(findDiagramQuestions);
 }
 
-test('a question that names a time anywhere has a time axis, or shows the clocks of its nodes', () => {
-  const namesTime = /\b(at|time) \d|\bfrom \d+ to \d|\d (ms|seconds?|units)\b/i;
-  const timed = [...getPinnedCourse().writtenFiles]
+test('a question that mentions a time anywhere has a time axis, or shows its nodes’ clocks', () => {
+  const timePattern = /\b(at|time) \d|\bfrom \d+ to \d|\d (ms|seconds?|units)\b/i;
+  const questionsMentioningTime = [...getPinnedCourse().writtenFiles]
     .filter(([path]) => /\/(check|sections)\//.test(path))
-    .flatMap(([, json]) => questionsIn(filterPinnedJson(json)))
+    .flatMap(([, json]) => findDiagramQuestions(filterPinnedJson(json)))
     .filter(
-      (question) => namesTime.test(JSON.stringify(question)) && question.run.simulation?.protocol !== NOT_TO_SCALE,
+      (question) => timePattern.test(JSON.stringify(question)) && question.run.simulation?.protocol !== EXEMPT_PROTOCOL,
     );
-  expect(timed.map(({ id }) => id)).toContain('where-one-order-ends');
-  const bare = timed.filter(({ run }) => !run.timeAxis && !run.events?.some(({ kind }) => kind === 'clock'));
-  expect(bare.map(({ prompt }) => prompt)).toEqual([]);
+  expect(questionsMentioningTime.map(({ id }) => id)).toContain('where-one-order-ends');
+  const questionsWithoutAxis = questionsMentioningTime.filter(
+    ({ run }) => !run.timeAxis && !run.events?.some(({ kind }) => kind === 'clock'),
+  );
+  expect(questionsWithoutAxis.map(({ prompt }) => prompt)).toEqual([]);
 });

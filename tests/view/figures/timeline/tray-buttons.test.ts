@@ -13,14 +13,14 @@ test.each([
     ['to Oslo', 'to Rome'],
   ],
 ])(
-  'a message to several receivers names each, and its sender too if the names %j leave room',
-  async (names, routes) => {
+  'a message to several receivers has a button naming each, and the sender too if the names %j leave room',
+  async (names, expectedRoutes) => {
     const game = await loadGameOrThrow({ protocol: 'raft', names });
     const { system, board } = game;
     const start = system.init();
-    const timeout = listBoardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
-    const state = system.apply(start, system.moves(start)[timeout.index]);
+    const timeoutMove = listBoardMoves(game, start).find(({ sentence }) => sentence.includes('timer'))!;
+    const state = system.apply(start, system.moves(start)[timeoutMove.index]);
     const buttons = buildTrayButtons({ state: board(state), moves: listBoardMoves(game, state) }, {});
-    expect(buttons.map(({ detail }) => detail)).toEqual(routes);
+    expect(buttons.map(({ detail }) => detail)).toEqual(expectedRoutes);
   },
 );

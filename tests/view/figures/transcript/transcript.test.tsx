@@ -12,13 +12,13 @@ afterEach(() => {
 
 const { steps, tryIt } = validRecord();
 
-const show = () => render(<Transcript steps={steps} />);
+const renderTranscript = () => render(<Transcript steps={steps} />);
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-const shownSteps = () => screen.getAllByRole('listitem').map((step) => step.textContent);
+const listStepTexts = () => screen.getAllByRole('listitem').map((step) => step.textContent);
 
-test('each step says who typed what, and what the server answered', () => {
-  show();
-  expect(shownSteps()).toEqual([
+test('each step shows who typed which command, and the server’s response', () => {
+  renderTranscript();
+  expect(listStepTexts()).toEqual([
     'client →to old leaderetcdctl put x 1OK',
     'The old leader is cut off',
     'client →to old leaderetcdctl put x 2 --command-timeout=4s{"level":"warn"}Error: context deadline exceededIt has no majority.',
@@ -26,23 +26,23 @@ test('each step says who typed what, and what the server answered', () => {
   ]);
 });
 
-test('what a command prints later is a step of its own, so the command is not called silent', () => {
+test('a command’s later output is a separate step, and the command isn’t labelled “no output”', () => {
   const watch = { atMs: 0, who: 'watcher', command: 'etcdctl watch x' };
   const put = { atMs: 9, who: 'client', command: 'etcdctl put x 1', output: ['OK'] };
   const { rerender } = render(<Transcript steps={[watch, put]} />);
-  expect(shownSteps()[0]).toBe('watcheretcdctl watch xno output');
+  expect(listStepTexts()[0]).toBe('watcheretcdctl watch xno output');
   rerender(<Transcript steps={[watch, put, { atMs: 10, who: 'watcher', output: ['PUT x 1'] }]} />);
-  expect(shownSteps()).toEqual(['watcheretcdctl watch x', 'clientetcdctl put x 1OK', 'watcherPUT x 1']);
+  expect(listStepTexts()).toEqual(['watcheretcdctl watch x', 'clientetcdctl put x 1OK', 'watcherPUT x 1']);
 });
 
-test('only the lines that matter are marked', () => {
-  const { container } = show();
+test('only the important lines are highlighted', () => {
+  const { container } = renderTranscript();
   expect([...container.querySelectorAll('[data-marked]')].map((line) => line.textContent)).toEqual([
     'Error: context deadline exceeded',
   ]);
 });
 
-test('the commands to try are copied as they are, one on each line', async () => {
+test('the commands to try are copied unchanged, one per line', async () => {
   const writeText = vi.fn(async () => {});
   vi.stubGlobal('navigator', { ...navigator, clipboard: { writeText } });
   render(<TryIt commands={tryIt} />);
@@ -56,7 +56,7 @@ test('the commands to try are copied as they are, one on each line', async () =>
   vi.unstubAllGlobals();
 });
 
-test('a list says how to run it, and sets its preparation apart from the experiment', () => {
+test('a command list says how to run it, and separates the preparation from the experiment', () => {
   const { rerender } = render(<TryIt commands={['start', '# The experiment begins here.', 'put']} />);
   expect(screen.getByText(/Paste the whole list/)).toBeTruthy();
   expect(screen.getAllByRole('listitem').map((item) => 'preparation' in item.dataset)).toEqual([true, false, false]);

@@ -3,23 +3,23 @@ import type { ImportWarning } from '#study/card-files/import-warning.ts';
 import { summariseImportLosses, getWarningRank } from '#view/screens/card-import/import-messages.ts';
 import type { ImportSource } from '#device/services/cards/import-source.ts';
 
-const remarkOf = (kind: ImportWarning['kind'], media: string[] = []): ImportWarning => ({
+const buildWarning = (kind: ImportWarning['kind'], media: string[] = []): ImportWarning => ({
   row: { number: 1, line: 0, cells: [] },
   kind,
   media,
 });
 
-test('missing pictures and lost words come before colours and scripts, in the summary and in the list', () => {
+test('missing images and lost text come before colours and scripts, both in the summary and in the list', () => {
   const worstFirst = [
-    remarkOf('media', ['a.png']),
-    remarkOf('missing'),
-    remarkOf('media', ['a.mp3']),
-    remarkOf('colours'),
-    remarkOf('script'),
+    buildWarning('media', ['a.png']),
+    buildWarning('missing'),
+    buildWarning('media', ['a.mp3']),
+    buildWarning('colours'),
+    buildWarning('script'),
   ];
-  const found = worstFirst.toReversed();
-  expect(found.toSorted((one, other) => getWarningRank(one) - getWarningRank(other))).toEqual(worstFirst);
-  expect(summariseImportLosses(found, 0, { kind: 'package' } as ImportSource, new Set())).toMatch(
+  const warnings = worstFirst.toReversed();
+  expect(warnings.toSorted((a, b) => getWarningRank(a) - getWarningRank(b))).toEqual(worstFirst);
+  expect(summariseImportLosses(warnings, 0, { kind: 'package' } as ImportSource, new Set())).toMatch(
     /^1 note has an image that is missing.* text that isn’t.* sound.* colours.* scripts/,
   );
 });

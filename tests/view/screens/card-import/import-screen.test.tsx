@@ -17,73 +17,75 @@ const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
 beforeEach(() => void (services = fakeServices(content)));
 
-/** The live region repeats a headline that has changed. */
-const headline = (words: string) => screen.findByText(words, { selector: 'p' });
-const list = () => unwrapValue(readCardList(services));
-const ownCards = async () =>
-  (await list()).own.flatMap(({ card, isDeleted }) => ('text' in card && !isDeleted ? [card] : []));
-const mine = async () => (await ownCards()).map(({ text }) => `${text.prompt} → ${text.answer}`).sort();
+/** Only matches paragraphs, because the live region repeats a headline when it changes. */
+const findHeadline = (text: string) => screen.findByText(text, { selector: 'p' });
+const readList = () => unwrapValue(readCardList(services));
+const readOwnCards = async () =>
+  (await readList()).own.flatMap(({ card, isDeleted }) => ('text' in card && !isDeleted ? [card] : []));
+/** Returns the learner's own cards as sorted "question → answer" lines. */
+const readOwnCardLines = async () => (await readOwnCards()).map(({ text }) => `${text.prompt} → ${text.answer}`).sort();
 
-async function paste(value: string): Promise<void> {
+async function pasteRows(value: string): Promise<void> {
   cleanup();
   await renderScreen(importScreen, {}, services);
   fireEvent.input(await screen.findByLabelText(/Paste rows/), { target: { value } });
   await press('Preview rows');
 }
 
-async function pasteNewer(value: string): Promise<void> {
-  await paste(value);
+/** Pastes rows, and confirms that they're a newer version of the deck that was pasted before. */
+async function pasteNewerVersion(value: string): Promise<void> {
+  await pasteRows(value);
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “Pasted rows”.');
 }
 
-const typeName = async (value: string) =>
+const typeDeckName = async (value: string) =>
   fireEvent.input(await screen.findByLabelText('Deck name'), { target: { value } });
-const deckNames = async () => toNamedImportDecks(await list()).map(({ name }) => name);
+const readDeckNames = async () => toNamedImportDecks(await readList()).map(({ name }) => name);
 
 test('a deck is named in the preview, and importing the same rows again can rename it', async () => {
-  await paste('Term,Definition\nLease,A lock');
-  await typeName(' my_locks ');
+  await pasteRows('Term,Definition\nLease,A lock');
+  await typeDeckName(' my_locks ');
   fireEvent.click(screen.getByLabelText('First row contains column names'));
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
-  expect(await deckNames()).toEqual(['my_locks']);
+  expect(await readDeckNames()).toEqual(['my_locks']);
 
-  await paste('Question,Answer\nTerm,Definition\nLease,A lock');
+  await pasteRows('Question,Answer\nTerm,Definition\nLease,A lock');
   await screen.findByRole('group', { name: 'Is this a newer version of “my_locks”?' });
   fireEvent.click(screen.getByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “my_locks”.');
-  await typeName('Leases');
+  await typeDeckName('Leases');
   await press('Rename deck');
   await screen.findByText('The deck is now called “Leases”.');
-  expect(await deckNames()).toEqual(['Leases']);
+  expect(await readDeckNames()).toEqual(['Leases']);
   await press('Undo import');
-  await headline('Import undone. Your cards are back as they were.');
-  expect(await deckNames()).toEqual(['my_locks']);
+  await findHeadline('Import undone. Your cards are back as they were.');
+  expect(await readDeckNames()).toEqual(['my_locks']);
 });
 
 test('an overlong name blocks the import, and an empty one falls back to the suggestion', async () => {
-  await paste('Lease?,A lock');
-  await typeName('x'.repeat(81));
+  await pasteRows('Lease?,A lock');
+  await typeDeckName('x'.repeat(81));
   await press('Import 1 card');
-  await typeName(' ');
+  await typeDeckName(' ');
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
-  expect(await deckNames()).toEqual(['Pasted rows']);
+  expect(await readDeckNames()).toEqual(['Pasted rows']);
 });
 
-test('the learner can swap the sides, and take a row of names for a card', async () => {
-  await paste('Term\tDefinition\tOwner\nLease\tA timed lock\tAna');
+test('the learner can swap the sides, and import the header row as a card', async () => {
+  await pasteRows('Term\tDefinition\tOwner\nLease\tA timed lock\tAna');
   await screen.findByText(/Column “Owner” isn’t imported/);
   fireEvent.change(screen.getByLabelText('Question'), { target: { value: '1' } });
   fireEvent.click(screen.getByLabelText('First row contains column names'));
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
-  expect(await mine()).toEqual(['A timed lock → Lease', 'Definition → Term']);
+  expect(await readOwnCardLines()).toEqual(['A timed lock → Lease', 'Definition → Term']);
 });
 
-test('the learner says whether a first row in any language is a card, and can take all columns along', async () => {
-  await paste('Neno,Maana,Mfano\nmbwa,dog,It barks');
+test('the learner says whether a first row in any language is a card, and can import all the columns', async () => {
+  await pasteRows('Neno,Maana,Mfano\nmbwa,dog,It barks');
   await screen.findByRole('radio', { name: 'A card', checked: true });
   fireEvent.click(screen.getByRole('radio', { name: 'Column names' }));
   await screen.findByText(/Column “Mfano” isn’t imported/);
@@ -91,46 +93,47 @@ test('the learner says whether a first row in any language is a card, and can ta
   await screen.findByText(/It barks/);
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
-  expect(await mine()).toEqual(['mbwa → dog\n\nIt barks']);
+  expect(await readOwnCardLines()).toEqual(['mbwa → dog\n\nIt barks']);
 });
 
-test('the learner says how a quiz counts its options if the file does not show it', async () => {
-  await paste('[{"question": "Who?", "options": ["Follower", "Leader"], "answer": 1}]');
+test('the learner says how a quiz numbers its options if the file doesn’t make that clear', async () => {
+  await pasteRows('[{"question": "Who?", "options": ["Follower", "Leader"], "answer": 1}]');
   await screen.findByText(/1 item has an answer that could mean more than one option/);
   fireEvent.click(screen.getByRole('radio', { name: 'An option, counting from 0' }));
   await screen.findByText(/Item 1 is multiple choice/);
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
-  expect(await mine()).toEqual(['Who? → Leader']);
+  expect(await readOwnCardLines()).toEqual(['Who? → Leader']);
 });
 
-test('a row without an answer can come along put away, and joins the reviews once its file has the answer', async () => {
-  const away = async () => (await unwrapValue(services.progress.rows('card'))).filter(({ isSuspended }) => isSuspended);
-  await paste('Lease?,A lock\nShard?,');
+test('a row without an answer can be imported as suspended, and joins the reviews once its file has the answer', async () => {
+  const readSuspendedCards = async () =>
+    (await unwrapValue(services.progress.rows('card'))).filter(({ isSuspended }) => isSuspended);
+  await pasteRows('Lease?,A lock\nShard?,');
   fireEvent.click(await screen.findByLabelText('Import 1 card without an answer (suspended)'));
   await press('Import 2 cards');
   await screen.findByText('Added 1 card to your reviews. Added 1 card without an answer, and suspended it.');
-  expect(await away()).toHaveLength(1);
-  await pasteNewer('Lease?,A lock\nShard?,A slice');
+  expect(await readSuspendedCards()).toHaveLength(1);
+  await pasteNewerVersion('Lease?,A lock\nShard?,A slice');
   await press('Import 1 card');
   await screen.findByText('Updated 1 card and kept its schedule.');
-  expect([await mine(), await away()]).toEqual([['Lease? → A lock', 'Shard? → A slice'], []]);
+  expect([await readOwnCardLines(), await readSuspendedCards()]).toEqual([['Lease? → A lock', 'Shard? → A slice'], []]);
 });
 
-test('a newer sheet that has gained a column of guids updates the cards of the older one', async () => {
-  await paste('Question,Answer\nLease?,A lock\nShard?,A slice');
+test('a newer sheet with an added GUID column still updates the older sheet’s cards', async () => {
+  await pasteRows('Question,Answer\nLease?,A lock\nShard?,A slice');
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
-  await pasteNewer('Question,Answer,guid\nLease?,A timed lock,k7\nShard?,A slice,p2');
-  await headline('Found 2 cards: 1 changed and 1 unchanged.');
+  await pasteNewerVersion('Question,Answer,guid\nLease?,A timed lock,k7\nShard?,A slice,p2');
+  await findHeadline('Found 2 cards: 1 changed and 1 unchanged.');
 });
 
-test('a file that makes cards much shorter names them, and the learner can keep the longer text', async () => {
-  const longer = 'Lease? → A lock that ends by itself unless its holder renews it';
-  await paste(`${longer.replace(' → ', ',')}\nShard?,A slice`);
+test('the preview lists cards that a file makes much shorter, and the learner can keep the longer text', async () => {
+  const longCardLine = 'Lease? → A lock that ends by itself unless its holder renews it';
+  await pasteRows(`${longCardLine.replace(' → ', ',')}\nShard?,A slice`);
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
-  await pasteNewer('Lease?,A lock\nShard?,A part');
+  await pasteNewerVersion('Lease?,A lock\nShard?,A part');
   await screen.findByText(/^This file makes 1 card much shorter\./);
   expect(screen.getByRole('list', { name: 'Much shorter', hidden: true }).textContent).toBe(
     'Lease?The file’s answer: A lock',
@@ -139,56 +142,61 @@ test('a file that makes cards much shorter names them, and the learner can keep 
   fireEvent.click(screen.getByLabelText('Keep the longer text'));
   await press('Import 1 card');
   await screen.findByRole('button', { name: 'Undo import' });
-  expect(await mine()).toEqual([longer, 'Shard? → A part']);
+  expect(await readOwnCardLines()).toEqual([longCardLine, 'Shard? → A part']);
 });
 
-test('undoing an import removes its new cards and brings the earlier answers back', async () => {
-  await paste('Lease?,Old');
+test('undoing an import removes its new cards and restores the previous answers', async () => {
+  await pasteRows('Lease?,Old');
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
-  await pasteNewer('Lease?,New\nShard?,A slice\nShard?,A part\nShard?,A slice');
-  await headline('Found 3 cards: 2 new and 1 changed. 1 row is skipped.');
+  await pasteNewerVersion('Lease?,New\nShard?,A slice\nShard?,A part\nShard?,A slice');
+  await findHeadline('Found 3 cards: 2 new and 1 changed. 1 row is skipped.');
   within(screen.getByRole('list', { name: 'Skipped' })).getByText('Row 4 repeats an earlier row.');
   await press('Import 3 cards');
   await press('Undo import');
   await screen.findByText(/^Import undone/);
-  expect(await mine()).toEqual(['Lease? → Old']);
+  expect(await readOwnCardLines()).toEqual(['Lease? → Old']);
 });
 
-test('a second import names edits and deletions, and asks only about the card that both sides have changed', async () => {
-  await paste('Lease?,A lock\nShard?,A slice\nWAL?,A log\nTerm?,An epoch');
+test('a second import reports edits and deletions, and only asks about the card that changed on both sides', async () => {
+  await pasteRows('Lease?,A lock\nShard?,A slice\nWAL?,A log\nTerm?,An epoch');
   await press('Import 4 cards');
   await screen.findByText('Added 4 cards to your reviews.');
   await editCard(services, 'Lease?', { answer: 'My lock' });
   await editCard(services, 'Shard?', { answer: 'My slice' });
   await deleteCard(services, 'WAL?');
-  const changed = 'Lease?,A lock\nShard?,A partition\nWAL?,A log\nTerm?,An epoch';
-  await pasteNewer(changed);
-  await headline(
+  const changedRows = 'Lease?,A lock\nShard?,A partition\nWAL?,A log\nTerm?,An epoch';
+  await pasteNewerVersion(changedRows);
+  await findHeadline(
     'Found 4 cards: 1 unchanged, 1 edited by you, 1 deleted by you and 1 changed both here and in the file.',
   );
-  const choice = within(screen.getByRole('group', { name: 'Shard?' }));
-  choice.getByRole('radio', { name: 'Mine Answer: My slice', checked: true });
-  fireEvent.click(choice.getByRole('radio', { name: 'The file’s Answer: A partition' }));
+  const conflictGroup = within(screen.getByRole('group', { name: 'Shard?' }));
+  conflictGroup.getByRole('radio', { name: 'Mine Answer: My slice', checked: true });
+  fireEvent.click(conflictGroup.getByRole('radio', { name: 'The file’s Answer: A partition' }));
   fireEvent.click(screen.getByLabelText('Restore 1 deleted card'));
   await press('Import 2 cards');
   await screen.findByText('Restored 1 card. Updated 1 card and kept its schedule. Kept your version of 1 card.');
-  expect(await mine()).toEqual(['Lease? → My lock', 'Shard? → A partition', 'Term? → An epoch', 'WAL? → A log']);
+  expect(await readOwnCardLines()).toEqual([
+    'Lease? → My lock',
+    'Shard? → A partition',
+    'Term? → An epoch',
+    'WAL? → A log',
+  ]);
 
   await press('Undo import');
   await screen.findByText(/^Import undone/);
-  await pasteNewer(changed);
+  await pasteNewerVersion(changedRows);
   await press('Keep mine');
   await screen.findByText('Kept your version of 2 cards. 1 card stays deleted.');
-  await paste(changed);
-  await headline('Found 4 cards: 1 unchanged, 2 edited by you and 1 deleted by you.');
-  expect(await mine()).toEqual(['Lease? → My lock', 'Shard? → My slice', 'Term? → An epoch']);
+  await pasteRows(changedRows);
+  await findHeadline('Found 4 cards: 1 unchanged, 2 edited by you and 1 deleted by you.');
+  expect(await readOwnCardLines()).toEqual(['Lease? → My lock', 'Shard? → My slice', 'Term? → An epoch']);
 });
 
-test('an import that finds no room changes nothing, and can be tried again', async () => {
+test('an import that runs out of storage changes nothing, and can be retried', async () => {
   const { append } = services.progress;
   Object.assign(services.progress, { append: async () => failed({ kind: 'quota' }) });
-  await paste('Lease?,A timed lock');
+  await pasteRows('Lease?,A timed lock');
   await press('Import 1 card');
   await screen.findByText(/^Nothing was changed, because this device is out of space/);
   Object.assign(services.progress, { append });
@@ -196,101 +204,101 @@ test('an import that finds no room changes nothing, and can be tried again', asy
   await screen.findByText('Added 1 card to your reviews.');
 });
 
-test('no export of Quorum’s, today’s or an earlier one, doubles a card, unless the learner asks for copies of the course', async () => {
+test('importing a current or legacy Quorum export duplicates no cards, unless the learner asks for copies of course cards', async () => {
   await importCards(services, [
     incomingCard({ prompt: '{{c1::a}} {{c2::b}}' }),
     incomingCard({ prompt: '=a', answer: '`b`' }),
   ]);
-  const { cards, collection } = await list();
-  // Release 37c2a1b7 could also write a row for each gap.
-  const own = await ownCards();
-  const gaps = own.filter(({ text }) => text.answer === '');
-  const others = [...collection.deck.cards, ...own.filter((card) => !gaps.includes(card))];
-  const rowsOfGaps = gaps.map(({ id }) => `quorum-${id}\tQuorum\t[…] of ${id}\t<b>a</b> b\t\n`);
-  await paste(exportCards(others, collection.rows).buildText(new Map()) + rowsOfGaps.join(''));
-  await headline('Found 1 card: 1 unchanged. 5 rows are skipped.');
-  await paste(
+  const { cards, collection } = await readList();
+  // Release 37c2a1b7 could also export one row for each cloze.
+  const ownCards = await readOwnCards();
+  const clozeCards = ownCards.filter(({ text }) => text.answer === '');
+  const otherCards = [...collection.deck.cards, ...ownCards.filter((card) => !clozeCards.includes(card))];
+  const legacyClozeRows = clozeCards.map(({ id }) => `quorum-${id}\tQuorum\t[…] of ${id}\t<b>a</b> b\t\n`);
+  await pasteRows(exportCards(otherCards, collection.rows).buildText(new Map()) + legacyClozeRows.join(''));
+  await findHeadline('Found 1 card: 1 unchanged. 5 rows are skipped.');
+  await pasteRows(
     exportCards(
       cards.map(({ card }) => card),
       collection.rows,
     ).buildText(new Map()),
   );
-  await headline('Found 3 cards: 3 unchanged. 3 rows are skipped.');
+  await findHeadline('Found 3 cards: 3 unchanged. 3 rows are skipped.');
   fireEvent.click(screen.getByLabelText('Import copies of the course’s cards too'));
   await screen.findByRole('button', { name: 'Import 3 cards' });
 });
 
-test('a sheet with the same questions waits for the learner’s word, and then shows each old answer beside the new one', async () => {
+test('a sheet with the same questions asks whether it’s an update, and then shows each old answer beside the new one', async () => {
   await importCards(services, [incomingCard({ prompt: 'dog', answer: 'le chien' })], 'mine', 'french.csv');
-  await paste('Question,Answer\ndog,der Hund');
+  await pasteRows('Question,Answer\ndog,der Hund');
   await screen.findByText('First say whether this is a newer version.');
   screen.getByRole('group', { name: /1 card has the same question but a different answer.*“French”/ });
   fireEvent.click(screen.getByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “French”.');
   expect(screen.getByRole('list', { name: 'Changed cards' }).textContent).toMatch(/Before.*le chien.*Now.*der Hund/);
   fireEvent.click(screen.getByRole('radio', { name: 'No, it’s a different deck' }));
-  await headline('Found 1 new card.');
+  await findHeadline('Found 1 new card.');
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
-  expect(await mine()).toEqual(['dog → der Hund', 'dog → le chien']);
+  expect(await readOwnCardLines()).toEqual(['dog → der Hund', 'dog → le chien']);
 });
 
-test('a pair that differs on both sides only takes the old card’s place if the learner ticks it', async () => {
+test('a card whose question and answer both differ only replaces a similar old card if the learner confirms it', async () => {
   await importCards(services, [
     incomingCard({ prompt: 'Lease?', answer: 'A lock' }),
     incomingCard({ prompt: 'When should you retry?', answer: 'When it is idempotent' }),
   ]);
-  await paste('Lease?\tA lock\nWhen should you not retry?\tWhen it is not idempotent');
+  await pasteRows('Lease?\tA lock\nWhen should you not retry?\tWhen it is not idempotent');
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
-  const tick = await screen.findByRole('checkbox', { name: 'This is the same card', checked: false });
-  await headline('Found 2 cards: 1 new and 1 unchanged.');
+  const sameCardCheckbox = await screen.findByRole('checkbox', { name: 'This is the same card', checked: false });
+  await findHeadline('Found 2 cards: 1 new and 1 unchanged.');
   screen.getByLabelText('Suspend 1 card no longer in this version');
-  fireEvent.click(tick);
-  await headline('Found 2 cards: 1 changed and 1 unchanged.');
+  fireEvent.click(sameCardCheckbox);
+  await findHeadline('Found 2 cards: 1 changed and 1 unchanged.');
 });
 
 test('the preview asks about a line that could be a question', async () => {
-  await paste('Lease?\n\nA lock\n\nThe capital of France\n\nParis\n\nQuorum?\n\nMost');
+  await pasteRows('Lease?\n\nA lock\n\nThe capital of France\n\nParis\n\nQuorum?\n\nMost');
   await screen.findByText(/“The capital of France” could start a card or continue an answer/);
   fireEvent.click(screen.getByRole('radio', { name: 'Always as a question' }));
   await press('Import 3 cards');
   await screen.findByText('Added 3 cards to your reviews.');
-  expect(await mine()).toContain('The capital of France → Paris');
+  expect(await readOwnCardLines()).toContain('The capital of France → Paris');
 });
 
 test('the preview offers both separators if two fit', async () => {
-  await paste('Lease => a lock,timed\nQuorum => most,always');
+  await pasteRows('Lease => a lock,timed\nQuorum => most,always');
   await screen.findByRole('radio', { name: 'The comma', checked: true });
   fireEvent.click(screen.getByRole('radio', { name: 'The “=>”' }));
   await screen.findByText(/Each line is split at “=>”/);
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
-  expect(await mine()).toEqual(['Lease → a lock,timed', 'Quorum → most,always']);
+  expect(await readOwnCardLines()).toEqual(['Lease → a lock,timed', 'Quorum → most,always']);
 });
 
 test('the learner can type a separator', async () => {
-  await paste('Lease means a lock\nQuorum means most');
+  await pasteRows('Lease means a lock\nQuorum means most');
   fireEvent.change(await screen.findByLabelText('Or type another separator'), { target: { value: ' means ' } });
   await press('Import 2 cards');
   await screen.findByText('Added 2 cards to your reviews.');
-  expect(await mine()).toEqual(['Lease → a lock', 'Quorum → most']);
+  expect(await readOwnCardLines()).toEqual(['Lease → a lock', 'Quorum → most']);
 });
 
-test('the preview of JSON names the keys that it uses and leaves out, and a syntax error names its place', async () => {
-  await paste('[{"id": 1, "front": "Lease?", "back": "A lock"}]');
+test('a JSON preview names the keys that it uses and leaves out, and a syntax error gives its position', async () => {
+  await pasteRows('[{"id": 1, "front": "Lease?", "back": "A lock"}]');
   await screen.findByText(/Questions come from “front” and answers from “back”\. Column “id” isn’t imported\./);
-  await paste('[{"front": "Lease?"\n"back": "A lock"}]');
+  await pasteRows('[{"front": "Lease?"\n"back": "A lock"}]');
   await screen.findAllByText(/This JSON has a syntax error at line 2, column 1\./);
 });
 
 test('a new deck gets the name that its file declares, but an update keeps the deck’s name', async () => {
-  await paste('#deck:Garden Birds\nOwl?\tHoots');
+  await pasteRows('#deck:Garden Birds\nOwl?\tHoots');
   await press('Import 1 card');
   await screen.findByText('Added 1 card to your reviews.');
-  expect(await deckNames()).toEqual(['Garden Birds']);
+  expect(await readDeckNames()).toEqual(['Garden Birds']);
 
   await importCards(services, [incomingCard({ prompt: 'Oak?', answer: 'Acorns' }, '\nOak?')]);
-  await paste('#deck:Trees\nOak?\tAcorns\nPine?\tCones');
+  await pasteRows('#deck:Trees\nOak?\tAcorns\nPine?\tCones');
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “Team”.');
   expect(screen.getByLabelText<HTMLInputElement>('Deck name').value).toBe('Team');

@@ -24,113 +24,116 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-const open = (path: string) => {
+const openPath = (path: string) => {
   cleanup();
   history.replaceState(null, '', path);
   return path.startsWith('/review/')
     ? renderScreen(reviewScreen, {}, services)
     : renderScreen(cardsScreen, {}, services);
 };
-const wordsOf = ({ textContent }: Element) => textContent.replaceAll(/\s+/g, ' ').replace(' ,', ',').trim();
-const decks = async () =>
+const getNormalisedText = ({ textContent }: Element) => textContent.replaceAll(/\s+/g, ' ').replace(' ,', ',').trim();
+const findDeckLines = async () =>
   within(await screen.findByRole('group', { name: 'Decks' }))
     .getAllByRole('link')
-    .map(wordsOf);
-const pathOf = async (name: string | RegExp) => (await screen.findByRole('link', { name })).getAttribute('href') ?? '';
-const counts = async () =>
+    .map(getNormalisedText);
+const findLinkPath = async (name: string | RegExp) =>
+  (await screen.findByRole('link', { name })).getAttribute('href') ?? '';
+const findCounts = async () =>
   within(await screen.findByRole('list', { name: 'Counts' }))
     .getAllByRole('listitem')
-    .map(wordsOf);
-const readSection = () => appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-const review = async (query: string) => {
+    .map(getNormalisedText);
+const markSectionRead = () =>
+  appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+/** Grades every card in today's review that matches the filter query. */
+const completeReview = async (query: string) => {
   for (const { card } of (await unwrapValue(readFilteredReview(services, query))).entries)
     await appendGrade(services, card);
 };
 
-test('each deck shows its share of the review, and opens as a page whose button reviews that share and leads back', async () => {
-  await open('/cards/');
-  expect(await decks()).toEqual([
+test('each deck shows its share of the review, and its page has a button that reviews that share and links back', async () => {
+  await openPath('/cards/');
+  expect(await findDeckLines()).toEqual([
     expect.stringMatching(/Crossing Not started$/),
     'Browse all cards Search and filter 3 cards',
   ]);
   await importCards(services, numberedCards(2), 'mine', 'on_call.txt');
-  await readSection();
+  await markSectionRead();
   services.advanceTime({ days: 1 });
-  await open('/cards/');
-  expect(await decks()).toEqual([
+  await openPath('/cards/');
+  expect(await findDeckLines()).toEqual([
     'On call Imported · 2 cards, 2 today',
     expect.stringMatching(/Crossing Learning, 3 today$/),
     'Browse all cards Search and filter 5 cards',
   ]);
-  expect(await pathOf('Review 5 cards')).toBe('/review/');
-  const page = await pathOf(/^Crossing/);
-  await open(page);
+  expect(await findLinkPath('Review 5 cards')).toBe('/review/');
+  const deckPath = await findLinkPath(/^Crossing/);
+  await openPath(deckPath);
   await screen.findByRole('heading', { level: 1, name: 'Crossing' });
-  expect([await counts(), screen.queryByLabelText('Search cards')]).toEqual([
+  expect([await findCounts(), screen.queryByLabelText('Search cards')]).toEqual([
     ['3 today', '0 started', '3 cards'],
     null,
   ]);
-  await open(await pathOf('Review 3 cards'));
+  await openPath(await findLinkPath('Review 3 cards'));
   await screen.findByText('1 of 3');
-  expect(await pathOf('The deck')).toBe(page);
+  expect(await findLinkPath('The deck')).toBe(deckPath);
 });
 
-test('once the day is done, no deck has cards for today, and going on is called studying more', async () => {
+test('once the day’s review is done, no deck has cards for today, and the button offers to study more', async () => {
   await importCards(services, numberedCards(15), 'mine', 'queues.txt');
   await importCards(services, numberedCards(30).slice(15), 'mine', 'caches.txt');
-  await review('');
-  await open('/cards/');
+  await completeReview('');
+  await openPath('/cards/');
   await screen.findByText('Done for today');
   screen.getByText(/^Tomorrow: \d+ cards\.$/);
-  expect((await decks()).join()).not.toContain('today');
-  await open(await pathOf(/^Queues/));
-  expect(await counts()).toEqual(['0 today', '5 started', '15 cards']);
-  await pathOf('Study 5 more cards');
+  expect((await findDeckLines()).join()).not.toContain('today');
+  await openPath(await findLinkPath(/^Queues/));
+  expect(await findCounts()).toEqual(['0 today', '5 started', '15 cards']);
+  await findLinkPath('Study 5 more cards');
 });
 
 test('reviewing one import’s share finishes that deck for the day, and leaves the other’s share alone', async () => {
   const queues = await importCards(services, numberedCards(15), 'mine', 'queues.txt');
   const caches = await importCards(services, numberedCards(30).slice(15), 'mine', 'caches.txt');
-  await review(`?deck=${importDeckId(queues.import)}`);
-  const counted = countCardsByDeck(await unwrapValue(readCardList(services)));
-  expect([queues, caches].map((plan) => counted.get(importDeckId(plan.import))?.today)).toEqual([0, 5]);
+  await completeReview(`?deck=${importDeckId(queues.import)}`);
+  const countsByDeck = countCardsByDeck(await unwrapValue(readCardList(services)));
+  expect([queues, caches].map((plan) => countsByDeck.get(importDeckId(plan.import))?.today)).toEqual([0, 5]);
 });
 
-test('a card that two imports share is listed in both and counts in the older one, even after that is updated', async () => {
+test('a card in two imports is listed in both but counts in the older one, even after that import is updated', async () => {
   const older = await importCards(services, numberedCards(3), 'mine', 'older.csv');
   services.advanceTime({ days: 1 });
   await importCards(services, numberedCards(4).slice(2), 'mine', 'newer.csv');
   services.advanceTime({ days: 1 });
   await importCards(services, numberedCards(3), 'mine', 'older.csv', older.import.id);
-  await open('/cards/');
-  expect((await decks()).slice(0, 2).sort()).toEqual([
+  await openPath('/cards/');
+  expect((await findDeckLines()).slice(0, 2).sort()).toEqual([
     'Newer Imported · 1 card, 1 today',
     'Older Imported · 3 cards, 3 today',
   ]);
-  await open(await pathOf(/^Newer/));
+  await openPath(await findLinkPath(/^Newer/));
   await screen.findByText(/^Plus 1 card that an older deck also has/);
   expect(within(screen.getByRole('list', { name: 'Cards' })).getAllByRole('listitem')).toHaveLength(2);
-  await pathOf('Review 1 card');
+  await findLinkPath('Review 1 card');
 });
 
 test('a card written in a concept’s deck says which deck it went to, and links to it', async () => {
-  await open('/cards/?deck=concept:crossing');
-  await counts();
+  await openPath('/cards/?deck=concept:crossing');
+  await findCounts();
   await press('Deck options');
   await press('New card');
   fireEvent.input(await screen.findByLabelText('Question'), { target: { value: 'Where?' } });
   fireEvent.input(screen.getByLabelText('Answer'), { target: { value: 'Here' } });
   await press('Save');
   await screen.findByText('Added 1 card to the deck “Cards you wrote”.');
-  await open(await pathOf('Open deck'));
-  expect(await counts()).toEqual(['1 today', '0 started', '1 card']);
+  await openPath(await findLinkPath('Open deck'));
+  expect(await findCounts()).toEqual(['1 today', '0 started', '1 card']);
   screen.getByRole('button', { name: /^Where\? Crossing/ });
 });
 
 test('a deck’s cards can be selected and exported from its page', async () => {
-  const { import: made } = await importCards(services, numberedCards(2));
-  await open(`/cards/?deck=${importDeckId(made)}`);
-  await counts();
+  const { import: importRecord } = await importCards(services, numberedCards(2));
+  await openPath(`/cards/?deck=${importDeckId(importRecord)}`);
+  await findCounts();
   await press('Deck options', 'Export for Anki', 'Export 2 cards');
   await screen.findByText(/^Saved 2 cards/);
   await press('Deck options', 'Select cards', 'All', 'Actions', 'Suspend (2 cards)');
@@ -138,9 +141,9 @@ test('a deck’s cards can be selected and exported from its page', async () => 
 });
 
 test('a link to a deck that isn’t here says so', async () => {
-  await open('/cards/?deck=import:gone');
+  await openPath('/cards/?deck=import:gone');
   await screen.findByText('This deck isn’t on this device');
-  expect(await pathOf('See all decks')).toBe('/cards/');
+  expect(await findLinkPath('See all decks')).toBe('/cards/');
 });
 
 test('a deck with a due card from another module shows just its counts until its concept is started', async () => {
@@ -149,8 +152,8 @@ test('a deck with a due card from another module shows just its counts until its
   services = fakeServices({ ...services.content, deck: async () => ({ ...deck, cards }) });
   await appendGrade(services, 'watch-1', 'again');
   services.advanceTime({ days: 1 });
-  await open('/cards/');
-  expect((await decks())[0]).toMatch(/Crossing 3 cards, 1 today$/);
+  await openPath('/cards/');
+  expect((await findDeckLines())[0]).toMatch(/Crossing 3 cards, 1 today$/);
 });
 
 test('a suspended card still counts as started if it has been reviewed, but is no longer in the reviews', async () => {
@@ -160,96 +163,96 @@ test('a suspended card still counts as started if it has been reviewed, but is n
     { kind: 'cardSuspended', card: 'watch-1' },
     { kind: 'cardSuspended', card: 'watch-2' },
   );
-  await open('/cards/');
-  await open(await pathOf(/^Crossing/));
-  expect(await counts()).toEqual(['0 today', '1 started', '3 cards']);
+  await openPath('/cards/');
+  await openPath(await findLinkPath(/^Crossing/));
+  expect(await findCounts()).toEqual(['0 today', '1 started', '3 cards']);
   expect(filterCards(await unwrapValue(readCardList(services)), { ...emptyCardFilter, show: 'started' })).toEqual([]);
 });
 
 test('deleted cards don’t count in their deck, and a deck with no other cards isn’t listed', async () => {
-  const { import: made } = await importCards(services, numberedCards(2));
-  await review('');
+  const { import: importRecord } = await importCards(services, numberedCards(2));
+  await completeReview('');
   await deleteCard(services, 'Mine 1?');
-  expect(countCardsByDeck(await unwrapValue(readCardList(services))).get(importDeckId(made))).toMatchObject({
+  expect(countCardsByDeck(await unwrapValue(readCardList(services))).get(importDeckId(importRecord))).toMatchObject({
     started: 1,
     cards: 1,
   });
   await deleteCard(services, 'Mine 2?');
-  await open('/cards/');
-  expect((await decks()).join()).not.toContain('Team');
+  await openPath('/cards/');
+  expect((await findDeckLines()).join()).not.toContain('Team');
 });
 
 test.each([
   ['Cards you wrote', '1 card'],
   ['Queues', '2 cards'],
   ['Crossing', '3 cards'],
-])('searching the deck “%s” finds only its %s', async (name, count) => {
+])('searching the deck “%s” finds only its %s', async (name, countHeading) => {
   await importCards(services, numberedCards(2), 'mine', 'queues.txt');
   await importCards(services, numberedCards(7).slice(2), 'mine', 'caches.txt');
   const texts = { prompt: 'Where?', answer: 'Here', concept: 'crossing' };
   await appendTestEvents(services, ...buildTextsWrittenEvents('ownCard', [{ key: 'where', texts }], 'typed'));
-  await open('/cards/');
-  await open(await pathOf(new RegExp(`^${name}`)));
-  await counts();
+  await openPath('/cards/');
+  await openPath(await findLinkPath(new RegExp(`^${name}`)));
+  await findCounts();
   await press('Deck options');
-  await open(await pathOf('Search and filter'));
-  await screen.findByRole('heading', { name: count });
+  await openPath(await findLinkPath('Search and filter'));
+  await screen.findByRole('heading', { name: countHeading });
   screen.getByRole('button', { name, pressed: true });
 });
 
-const heading = (name: string) => screen.findByRole('heading', { level: 1, name });
-const typeName = (value: string) => fireEvent.input(screen.getByLabelText('Deck name'), { target: { value } });
+const findHeading = (name: string) => screen.findByRole('heading', { level: 1, name });
+const typeDeckName = (value: string) => fireEvent.input(screen.getByLabelText('Deck name'), { target: { value } });
 
 test('a deck can be renamed, but not to an empty or overlong name, and the rename can be undone', async () => {
-  const { import: made } = await importCards(services, numberedCards(2));
-  await open(`/cards/?deck=${importDeckId(made)}`);
-  await counts();
+  const { import: importRecord } = await importCards(services, numberedCards(2));
+  await openPath(`/cards/?deck=${importDeckId(importRecord)}`);
+  await findCounts();
   await press('Deck options', 'Rename deck');
-  typeName('x'.repeat(81));
+  typeDeckName('x'.repeat(81));
   await press('Save');
   screen.getByText(/81 characters and the limit is 80/, { selector: 'p' });
-  typeName('  ');
+  typeDeckName('  ');
   await press('Save');
   within(screen.getByRole('dialog')).getByText('Enter a name for the deck.', { selector: 'p' });
-  typeName(' etcd_v3  <b>.md ');
+  typeDeckName(' etcd_v3  <b>.md ');
   await press('Save');
-  await heading('etcd_v3 <b>.md');
+  await findHeading('etcd_v3 <b>.md');
   await press('Undo');
-  await heading('Team');
+  await findHeading('Team');
 });
 
 test('a deck that two devices named differently shows both names until the learner picks one', async () => {
-  const { import: made } = await importCards(services, numberedCards(2));
+  const { import: importRecord } = await importCards(services, numberedCards(2));
   await appendTestEvents(
     services,
-    ...['Locks', 'Leases'].map((name) => buildDeckNamedEvent({ id: made.id, names: [] }, name, name)),
+    ...['Locks', 'Leases'].map((name) => buildDeckNamedEvent({ id: importRecord.id, names: [] }, name, name)),
   );
-  await open(`/cards/?deck=${importDeckId(made)}`);
-  await heading('Leases');
+  await openPath(`/cards/?deck=${importDeckId(importRecord)}`);
+  await findHeading('Leases');
   await press('Keep “Locks”');
-  await heading('Locks');
+  await findHeading('Locks');
   expect(screen.queryByRole('button', { name: /^Keep/ })).toBeNull();
 });
 
-test('the decks give way to a search and return when it is emptied, while the field keeps the focus', async () => {
-  await open('/cards/');
-  await decks();
+test('search results replace the decks until the search is cleared, and the field keeps the focus', async () => {
+  await openPath('/cards/');
+  await findDeckLines();
   const field = screen.getByLabelText('Search cards');
   field.focus();
   fireEvent.input(field, { target: { value: 'watch-2' } });
   await screen.findByRole('heading', { name: '1 card' });
   fireEvent.input(field, { target: { value: '' } });
-  await decks();
+  await findDeckLines();
   expect(document.activeElement).toBe(field);
 });
 
 test('a deck’s name finds its cards, and is shown in their details', async () => {
-  const { import: made } = await importCards(services, numberedCards(2));
-  await appendTestEvents(services, buildDeckNamedEvent(made, 'Field Botany', 'named'));
+  const { import: importRecord } = await importCards(services, numberedCards(2));
+  await appendTestEvents(services, buildDeckNamedEvent(importRecord, 'Field Botany', 'named'));
   const list = await unwrapValue(readCardList(services));
   const queries = ['botany', 'botany 2?', 'deck:"field botany"', '-deck:field*', 'tag:field*'];
-  expect(queries.map((q) => filterCards(list, { ...emptyCardFilter, q }).length)).toEqual([2, 1, 2, 3, 0]);
-  await open('/cards/?q=botany');
+  expect(queries.map((query) => filterCards(list, { ...emptyCardFilter, q: query }).length)).toEqual([2, 1, 2, 3, 0]);
+  await openPath('/cards/?q=botany');
   fireEvent.click(await screen.findByRole('button', { name: /^Mine 1/ }));
   expect((await screen.findByRole('dialog')).textContent).toContain('Deck: Field Botany');
 });

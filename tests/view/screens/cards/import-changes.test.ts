@@ -1,4 +1,4 @@
-/** The rows of imports, also of those that older releases have only left a label of. */
+/** Tests the list of imports and changes to it, including imports that older releases recorded only as a label. */
 import { expect, test } from 'vitest';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import {
@@ -15,11 +15,12 @@ import { readCardLines, deleteCard, editCard, importCards, incomingCard } from '
 import { unwrapValue } from '#tests/support/stores.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 
-const write = ({ progress, clock }: FakeServices, events: readonly EventBody[]) =>
+const appendEvents = ({ progress, clock }: FakeServices, events: readonly EventBody[]) =>
   unwrapValue(progress.append(events, clock.now()));
 
-const importAsReleased = (services: FakeServices, label: string, ...keys: string[]) =>
-  write(
+/** Imports cards the way older releases did, with only a label on each card to identify the import. */
+const importWithLegacyLabel = (services: FakeServices, label: string, ...keys: string[]) =>
+  appendEvents(
     services,
     buildTextsWrittenEvents(
       'ownCard',
@@ -28,79 +29,89 @@ const importAsReleased = (services: FakeServices, label: string, ...keys: string
     ),
   );
 
-async function rowsOf(services: FakeServices) {
+/** Returns the card list, and a "label: card count" row for each import. */
+async function readImportRows(services: FakeServices) {
   const list = await unwrapValue(readCardList(services));
-  return { list, rows: list.imports.map((each) => `${each.label}: ${listImportCards(each, list).length}`) };
+  return {
+    list,
+    rows: list.imports.map((importEntry) => `${importEntry.label}: ${listImportCards(importEntry, list).length}`),
+  };
 }
 
-test('old labels with one file name are one row that can be split, and each paste is its own', async () => {
+test('legacy labels with the same file name share a row that can be split, and each paste has its own row', async () => {
   const services = fakeServices();
-  await importAsReleased(services, 'README.md, 2026-03-01 09:30', 'a', 'b');
-  await importAsReleased(services, 'README.md, 2026-03-04 09:30', 'c');
-  await importAsReleased(services, 'Pasted rows, 2026-03-02 09:30', 'd');
-  await importAsReleased(services, 'Pasted rows, 2026-03-02 09:30', 'e');
-  const pastes = ['Pasted rows, 2026-03-02 09:30: 1', 'Pasted rows, 2026-03-02 09:30: 1'];
-  const { list, rows } = await rowsOf(services);
-  expect(rows).toEqual(['README.md, 2026-03-04 09:30: 3', ...pastes]);
+  await importWithLegacyLabel(services, 'README.md, 2026-03-01 09:30', 'a', 'b');
+  await importWithLegacyLabel(services, 'README.md, 2026-03-04 09:30', 'c');
+  await importWithLegacyLabel(services, 'Pasted rows, 2026-03-02 09:30', 'd');
+  await importWithLegacyLabel(services, 'Pasted rows, 2026-03-02 09:30', 'e');
+  const pastedImportRows = ['Pasted rows, 2026-03-02 09:30: 1', 'Pasted rows, 2026-03-02 09:30: 1'];
+  const { list, rows } = await readImportRows(services);
+  expect(rows).toEqual(['README.md, 2026-03-04 09:30: 3', ...pastedImportRows]);
   expect(list.imports.map(({ isJoined }) => isJoined)).toEqual([true, false, false]);
 
   const split = buildSplitChange(list.imports[0]!, list);
-  await write(services, split.events('split'));
-  expect((await rowsOf(services)).rows).toEqual([
+  await appendEvents(services, split.events('split'));
+  expect((await readImportRows(services)).rows).toEqual([
     'README.md, 2026-03-04 09:30: 1',
-    ...pastes,
+    ...pastedImportRows,
     'README.md, 2026-03-01 09:30: 2',
   ]);
-  await write(services, split.undo!('split'));
-  expect((await rowsOf(services)).rows).toEqual(rows);
+  await appendEvents(services, split.undo!('split'));
+  expect((await readImportRows(services)).rows).toEqual(rows);
 });
 
 test('the parts of a split deck keep its name', async () => {
   const services = fakeServices();
-  await importAsReleased(services, 'README.md, 2026-03-01 09:30', 'a');
-  await importAsReleased(services, 'README.md, 2026-03-04 09:30', 'b');
-  await write(services, buildRenameChange((await rowsOf(services)).list.imports[0]!, 'Ops').events('named'));
-  const { list } = await rowsOf(services);
-  await write(services, buildSplitChange(list.imports[0]!, list).events('split'));
+  await importWithLegacyLabel(services, 'README.md, 2026-03-01 09:30', 'a');
+  await importWithLegacyLabel(services, 'README.md, 2026-03-04 09:30', 'b');
+  await appendEvents(
+    services,
+    buildRenameChange((await readImportRows(services)).list.imports[0]!, 'Ops').events('named'),
+  );
+  const { list } = await readImportRows(services);
+  await appendEvents(services, buildSplitChange(list.imports[0]!, list).events('split'));
   expect(
-    toNamedImportDecks((await rowsOf(services)).list)
+    toNamedImportDecks((await readImportRows(services)).list)
       .map(({ name }) => name)
       .toSorted(),
   ).toEqual(['Ops', 'Ops (2)']);
 });
 
-const deck = (...prompts: string[]) => prompts.map((prompt) => incomingCard({ prompt, answer: 'So' }));
+const buildCards = (...prompts: string[]) => prompts.map((prompt) => incomingCard({ prompt, answer: 'So' }));
 
-test('removing an import spares what another holds, and can be undone', async () => {
+test('removing an import keeps the cards that another import also has, and can be undone', async () => {
   const services = fakeServices();
-  await importCards(services, deck('a', 'b', 'c'), 'mine', 'one.csv');
-  await importCards(services, deck('c', 'd'), 'mine', 'two.csv');
-  const { list, rows } = await rowsOf(services);
+  await importCards(services, buildCards('a', 'b', 'c'), 'mine', 'one.csv');
+  await importCards(services, buildCards('c', 'd'), 'mine', 'two.csv');
+  const { list, rows } = await readImportRows(services);
   const removal = buildRemovalChange(
     list.imports.find(({ label }) => label.startsWith('one'))!,
     list,
   );
   expect([removal.deleted.length, removal.sharedCount]).toEqual([2, 1]);
-  await write(services, removal.events('gone'));
-  expect([await readCardLines(services), (await rowsOf(services)).rows.length]).toEqual([['c → So', 'd → So'], 1]);
-  await write(services, removal.undo!('gone'));
-  expect((await rowsOf(services)).rows).toEqual(rows);
+  await appendEvents(services, removal.events('gone'));
+  expect([await readCardLines(services), (await readImportRows(services)).rows.length]).toEqual([
+    ['c → So', 'd → So'],
+    1,
+  ]);
+  await appendEvents(services, removal.undo!('gone'));
+  expect((await readImportRows(services)).rows).toEqual(rows);
 });
 
-test('the file of a removed import brings its cards back with their edits, except those that were deleted before', async () => {
+test('re-importing a removed file restores its cards with their edits, except cards that were already deleted', async () => {
   const services = fakeServices();
-  await importCards(services, deck('a', 'b'));
+  await importCards(services, buildCards('a', 'b'));
   await editCard(services, 'a', { answer: 'Mine' });
   await deleteCard(services, 'b');
-  const { list } = await rowsOf(services);
-  await write(services, buildRemovalChange(list.imports[0]!, list).events('gone'));
-  expect(await importCards(services, deck('a', 'b'))).toMatchObject({ restored: 1, deleted: 1 });
-  expect([await readCardLines(services), (await rowsOf(services)).rows.length]).toEqual([['a → Mine'], 1]);
+  const { list } = await readImportRows(services);
+  await appendEvents(services, buildRemovalChange(list.imports[0]!, list).events('gone'));
+  expect(await importCards(services, buildCards('a', 'b'))).toMatchObject({ restored: 1, deleted: 1 });
+  expect([await readCardLines(services), (await readImportRows(services)).rows.length]).toEqual([['a → Mine'], 1]);
 });
 
-test('a change by a newer file is no edit of the learner’s', async () => {
+test('a change made by a newer file doesn’t count as the learner’s edit', async () => {
   const services = fakeServices();
-  const { texts } = await importCards(services, deck('a', 'b'));
+  const { texts } = await importCards(services, buildCards('a', 'b'));
   await importCards(services, [incomingCard({ prompt: 'a', answer: 'Newer' })]);
   await editCard(services, 'b', { answer: 'Mine' });
   expect(await unwrapValue(readEditedKeys(services.progress))).toEqual(new Set([texts[1]!.key]));

@@ -10,20 +10,24 @@ import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
-const listOf = (device: FakeServices) => unwrapValue(readCardList(device));
-const shownNames = async (device: FakeServices) => toNamedImportDecks(await listOf(device)).map(({ name }) => name);
-const storedNames = async (device: FakeServices) => (await listOf(device)).imports[0]!.names.map(({ name }) => name);
-const rename = async (device: FakeServices, name: string) =>
-  appendTestEvents(device, ...buildRenameChange((await listOf(device)).imports[0]!, name).events(name));
+const readList = (device: FakeServices) => unwrapValue(readCardList(device));
+const readDisplayedNames = async (device: FakeServices) =>
+  toNamedImportDecks(await readList(device)).map(({ name }) => name);
+/** Returns every name stored for the first import in the list. There's more than one after conflicting renames. */
+const readStoredNames = async (device: FakeServices) =>
+  (await readList(device)).imports[0]!.names.map(({ name }) => name);
+/** Renames the first import in the list. */
+const renameDeck = async (device: FakeServices, name: string) =>
+  appendTestEvents(device, ...buildRenameChange((await readList(device)).imports[0]!, name).events(name));
 
-function twoDevices(): readonly [FakeServices, FakeServices] {
-  let token = 0;
-  return [fakeServices(), { ...fakeServices(), progress: createMemoryStore(() => `phone${++token}`) }];
+function createTwoDevices(): readonly [FakeServices, FakeServices] {
+  let tokenCount = 0;
+  return [fakeServices(), { ...fakeServices(), progress: createMemoryStore(() => `phone${++tokenCount}`) }];
 }
 
-async function sync(one: FakeServices, other: FakeServices): Promise<void> {
-  await unwrapValue(one.progress.merge(await unwrapValue(other.progress.events())));
-  await unwrapValue(other.progress.merge(await unwrapValue(one.progress.events())));
+async function syncDevices(deviceA: FakeServices, deviceB: FakeServices): Promise<void> {
+  await unwrapValue(deviceA.progress.merge(await unwrapValue(deviceB.progress.events())));
+  await unwrapValue(deviceB.progress.merge(await unwrapValue(deviceA.progress.events())));
 }
 
 test('new decks that would share a name are numbered, and the first one keeps its name', async () => {
@@ -37,7 +41,7 @@ test('new decks that would share a name are numbered, and the first one keeps it
   ].entries()) {
     await importCards(device, numberedCards(index + 1).slice(index), 'mine', file, '');
   }
-  expect((await shownNames(device)).toReversed()).toEqual([
+  expect((await readDisplayedNames(device)).toReversed()).toEqual([
     'Cards',
     'Cards (2)',
     'Cards (3)',
@@ -46,69 +50,72 @@ test('new decks that would share a name are numbered, and the first one keeps it
   ]);
 });
 
-test('a renamed deck is still matched by its file, and keeps its name if the file has another one', async () => {
+test('a renamed deck is still matched to its file, and keeps its name if the file is renamed', async () => {
   const device = fakeServices();
-  const first = await importCards(device, numberedCards(1));
-  await rename(device, 'Locks');
+  const firstImport = await importCards(device, numberedCards(1));
+  await renameDeck(device, 'Locks');
   expect(await importCards(device, numberedCards(9))).toMatchObject({ continuedName: 'Locks', added: 8 });
-  await importCards(device, numberedCards(10), 'mine', 'export.csv', first.import.id);
-  expect(await shownNames(device)).toEqual(['Locks']);
+  await importCards(device, numberedCards(10), 'mine', 'export.csv', firstImport.import.id);
+  expect(await readDisplayedNames(device)).toEqual(['Locks']);
 });
 
-test('a removed deck gets its name back with its file', async () => {
+test('a removed deck gets its name back when its file is imported again', async () => {
   const device = fakeServices();
   await importCards(device, numberedCards(2));
-  await rename(device, 'Locks');
-  const list = await listOf(device);
+  await renameDeck(device, 'Locks');
+  const list = await readList(device);
   await appendTestEvents(device, ...buildRemovalChange(list.imports[0]!, list).events('gone'));
   await importCards(device, numberedCards(2));
-  expect(await shownNames(device)).toEqual(['Locks']);
+  expect(await readDisplayedNames(device)).toEqual(['Locks']);
 });
 
 test('a backup restores the name', async () => {
-  const [laptop, phone] = twoDevices();
+  const [laptop, phone] = createTwoDevices();
   await importCards(laptop, numberedCards(2));
-  await rename(laptop, 'Locks');
+  await renameDeck(laptop, 'Locks');
   await unwrapValue(
     createBackupService(phone).restore((await unwrapValue(createBackupService(laptop).exportBackup())).text),
   );
-  expect(await shownNames(phone)).toEqual(['Locks']);
+  expect(await readDisplayedNames(phone)).toEqual(['Locks']);
 });
 
-test('importing the same file on another device before syncing leaves a typed name alone', async () => {
-  const [laptop, phone] = twoDevices();
+test('importing the same file on another device before syncing doesn’t overwrite a custom name', async () => {
+  const [laptop, phone] = createTwoDevices();
   await importCards(laptop, numberedCards(2));
-  await rename(laptop, 'Locks');
+  await renameDeck(laptop, 'Locks');
   phone.advanceTime({ days: 1 });
   await importCards(phone, numberedCards(2));
-  await sync(laptop, phone);
-  expect([await shownNames(phone), await storedNames(phone)]).toEqual([['Locks'], ['Locks']]);
+  await syncDevices(laptop, phone);
+  expect([await readDisplayedNames(phone), await readStoredNames(phone)]).toEqual([['Locks'], ['Locks']]);
 });
 
 test('two devices that rename a deck before syncing show the later name, and keep both until the next rename', async () => {
-  const [laptop, phone] = twoDevices();
+  const [laptop, phone] = createTwoDevices();
   await importCards(laptop, numberedCards(2));
-  await rename(laptop, 'Ops');
-  await sync(laptop, phone);
+  await renameDeck(laptop, 'Ops');
+  await syncDevices(laptop, phone);
   phone.advanceTime({ days: 1 });
-  await rename(phone, 'Leases');
-  await rename(laptop, 'Locks');
-  await sync(laptop, phone);
+  await renameDeck(phone, 'Leases');
+  await renameDeck(laptop, 'Locks');
+  await syncDevices(laptop, phone);
   for (const device of [laptop, phone]) {
-    expect([await shownNames(device), await storedNames(device)]).toEqual([['Leases'], ['Locks', 'Leases']]);
+    expect([await readDisplayedNames(device), await readStoredNames(device)]).toEqual([
+      ['Leases'],
+      ['Locks', 'Leases'],
+    ]);
   }
-  await rename(laptop, 'Locks and leases');
-  await sync(laptop, phone);
-  expect(await storedNames(phone)).toEqual(['Locks and leases']);
+  await renameDeck(laptop, 'Locks and leases');
+  await syncDevices(laptop, phone);
+  expect(await readStoredNames(phone)).toEqual(['Locks and leases']);
 });
 
-test('a deck that is renamed to another deck’s name shows its file, and an update doesn’t store that', async () => {
+test('decks that end up with the same name show their file names, and an update doesn’t store that suffix', async () => {
   const device = fakeServices();
   await importCards(device, numberedCards(1), 'mine', 'birds.txt');
   await importCards(device, numberedCards(2).slice(1), 'mine', 'trees.txt');
-  await rename(device, 'Birds');
-  expect(await shownNames(device)).toEqual(['Birds (trees.txt)', 'Birds (birds.txt)']);
+  await renameDeck(device, 'Birds');
+  expect(await readDisplayedNames(device)).toEqual(['Birds (trees.txt)', 'Birds (birds.txt)']);
   const update = await importCards(device, numberedCards(3).slice(1), 'mine', 'trees.txt');
   expect(update).toMatchObject({ deckName: 'Birds', continuedName: 'Birds' });
-  expect(await storedNames(device)).toEqual(['Birds']);
+  expect(await readStoredNames(device)).toEqual(['Birds']);
 });

@@ -1,4 +1,6 @@
-/** What the checks of the real course ask, over many attempts of which each follows the one before. */
+/**
+ * Tests which questions the real course's checks draw over many attempts, both first attempts and consecutive retakes.
+ */
 import { describe, expect, test } from 'vitest';
 import { selectMainStepItems } from '#study/assessment/main-items.ts';
 import { getItemSectionId } from '#study/assessment/mixed-draw.ts';
@@ -14,49 +16,51 @@ import { getFullQuestionText } from '#content/questions/question-text.ts';
 import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 
 const files = getPinnedFiles();
-const compiled = (name: string): unknown => files.get(name);
+const getCompiledFile = (name: string): unknown => files.get(name);
 
-const drawn = new Map<string, ReturnType<typeof drawChecks>>();
+const drawCache = new Map<string, ReturnType<typeof drawChecks>>();
 
-function checksOf(module: string, isRetake: boolean) {
+function getDrawnChecks(module: string, isRetake: boolean) {
   const key = `${module} ${isRetake}`;
-  if (!drawn.has(key)) drawn.set(key, drawChecks(module, isRetake));
-  return drawn.get(key)!;
+  if (!drawCache.has(key)) drawCache.set(key, drawChecks(module, isRetake));
+  return drawCache.get(key)!;
 }
 
 function drawChecks(module: string, isRetake: boolean) {
-  // The shares of single questions in first attempts are close to their limit, so a smaller sample could exceed it by chance.
-  const count = isRetake ? chooseSweepSize(400, 2000) : 2000;
-  const bank = compiled(`check-${module}`) as CheckBank;
+  // First attempts always use the full sample. Some questions come up nearly as often as the limit allows, so a smaller
+  // sample could exceed it by chance.
+  const attemptCount = isRetake ? chooseSweepSize(400, 2000) : 2000;
+  const bank = getCompiledFile(`check-${module}`) as CheckBank;
   const attempts: CheckRow[] = [];
-  for (let seed = 0; seed < count; seed++) attempts.unshift(startAttempt(bank, isRetake ? attempts : [], seed, 0));
+  for (let seed = 0; seed < attemptCount; seed++)
+    attempts.unshift(startAttempt(bank, isRetake ? attempts : [], seed, 0));
   return { bank, checks: attempts.map(({ items }) => items.flatMap((id) => findItemMetadata(id, bank) ?? [])) };
 }
 
 describe.each([false, true])('when attempts are retakes: %s', (isRetake) => {
   test.each(['5.1', '5.2', '5.3'])('every core section of %s is in at least half of the checks', (module) => {
-    const { checks } = checksOf(module, isRetake);
-    const { sections } = compiled(`module-${module}`) as ModuleContent;
+    const { checks } = getDrawnChecks(module, isRetake);
+    const { sections } = getCompiledFile(`module-${module}`) as ModuleContent;
     expect(sections.length).toBeGreaterThan(5);
     for (const { id } of sections) {
-      const asking = checks.filter((items) => items.some((item) => getItemSectionId(item) === id));
-      expect(asking.length / checks.length, id).toBeGreaterThanOrEqual(0.5);
+      const checksWithSection = checks.filter((items) => items.some((item) => getItemSectionId(item) === id));
+      expect(checksWithSection.length / checks.length, id).toBeGreaterThanOrEqual(0.5);
     }
   });
 
   test('every check of 5.2 asks about FLP, and no question about Paxos counts for that objective', () => {
-    for (const items of checksOf('5.2', isRetake).checks) {
-      const own = items.filter(({ objective }) => objective === 'state-what-flp-forbids');
-      expect(own.map(getItemSectionId)).toEqual(['agreeing-on-one-value', 'agreeing-on-one-value']);
-      expect(own.some(({ concept }) => concept === 'flp' || concept === 'partial-synchrony')).toBe(true);
+    for (const items of getDrawnChecks('5.2', isRetake).checks) {
+      const flpItems = items.filter(({ objective }) => objective === 'state-what-flp-forbids');
+      expect(flpItems.map(getItemSectionId)).toEqual(['agreeing-on-one-value', 'agreeing-on-one-value']);
+      expect(flpItems.some(({ concept }) => concept === 'flp' || concept === 'partial-synchrony')).toBe(true);
     }
   });
 });
 
 describe.each(['5.1', '5.2', '5.3'])('in 2,000 first attempts at the check of %s', (module) => {
-  const { bank, checks } = checksOf(module, false);
+  const { bank, checks } = getDrawnChecks(module, false);
 
-  test('every question on a main step comes, none in more than 40 %, and no other', () => {
+  test('every main-step question comes up, none in more than 40 % of checks, and no extra-step question does', () => {
     expect(checks.flat().filter(({ teaches }) => teaches in bank.extraSteps)).toEqual([]);
     for (const item of selectMainStepItems(bank)) {
       const share = checks.filter((items) => items.includes(item)).length / checks.length;
@@ -65,46 +69,54 @@ describe.each(['5.1', '5.2', '5.3'])('in 2,000 first attempts at the check of %s
     }
   });
 
-  test('none holds both of two twins, and every question names its idea', () => {
+  test('no check contains both twins of a pair, and every question names its idea', () => {
     expect(checks.flatMap((items) => items.filter(({ twin }) => items.some(({ id }) => id === twin?.id)))).toEqual([]);
     expect([...bank.items, ...bank.drills].flatMap(({ id, idea }) => (idea ? [] : id))).toEqual([]);
   });
 
-  test('each has a question on every key concept, or a drill on a concept that belongs to it', () => {
-    const { concepts } = compiled('concepts') as ConceptPages;
-    const keys = concepts.filter((concept) => concept.isKey && concept.module === module).map(({ id }) => id);
-    const keyOf = ({ id, concept }: ItemMetadata) =>
-      (parseDrillId(id, bank.drills) && concepts.find((each) => each.id === concept)?.below) ?? concept;
-    expect(keys.length).toBeGreaterThan(2);
-    expect(checks.flatMap((items) => keys.filter((key) => !items.map(keyOf).includes(key)))).toEqual([]);
+  test('each check has a question on every key concept, or a drill on one of its related concepts', () => {
+    const { concepts } = getCompiledFile('concepts') as ConceptPages;
+    const keyConceptIds = concepts.filter((concept) => concept.isKey && concept.module === module).map(({ id }) => id);
+    // A drill counts for the key concept that its own concept belongs to (`below`).
+    const getCoveredConcept = ({ id, concept }: ItemMetadata) =>
+      (parseDrillId(id, bank.drills) && concepts.find((candidate) => candidate.id === concept)?.below) ?? concept;
+    expect(keyConceptIds.length).toBeGreaterThan(2);
+    expect(
+      checks.flatMap((items) => keyConceptIds.filter((conceptId) => !items.map(getCoveredConcept).includes(conceptId))),
+    ).toEqual([]);
   });
 
-  test('each has ten questions, of which at most two are drills', () => {
-    const drills = checks.map((items) => items.filter(({ id }) => parseDrillId(id, bank.drills)).length);
-    expect(drills.filter((count) => count > 2)).toEqual([]);
+  test('each check has ten questions, of which at most two are drills', () => {
+    const drillCounts = checks.map((items) => items.filter(({ id }) => parseDrillId(id, bank.drills)).length);
+    expect(drillCounts.filter((count) => count > 2)).toEqual([]);
     expect(checks.filter((items) => new Set(items).size !== 10)).toEqual([]);
   });
 });
 
-test('a family that is only for practice is in no new check, but an earlier attempt still finds its drill', () => {
-  const { bank, checks } = checksOf('5.1', false);
-  const retired = bank.drills.filter(({ isPracticeOnly }) => isPracticeOnly);
-  expect(retired.map(({ id }) => id)).toEqual(
+test('a practice-only drill family is left out of new checks, but an earlier attempt can still find its drill', () => {
+  const { bank, checks } = getDrawnChecks('5.1', false);
+  const practiceOnlyFamilies = bank.drills.filter(({ isPracticeOnly }) => isPracticeOnly);
+  expect(practiceOnlyFamilies.map(({ id }) => id)).toEqual(
     expect.arrayContaining(['time-a-page', 'reconcile-the-pods', 'count-the-charges', 'clear-the-backlog']),
   );
-  expect(checks.flat().filter(({ id }) => parseDrillId(id, retired))).toEqual([]);
-  for (const family of retired)
+  expect(checks.flat().filter(({ id }) => parseDrillId(id, practiceOnlyFamilies))).toEqual([]);
+  for (const family of practiceOnlyFamilies)
     expect(findItemMetadata(`${family.id}/2/7`, bank)).toEqual(buildDrillMetadata(family, 2, 7));
 });
 
-test.each(['5.1', '5.2', '5.3'])('no check of %s asks two questions in a row that open alike', (module) => {
-  const bank = compiled(`check-${module}`) as CheckBank;
-  for (let seed = 0; seed < 40; seed++) {
-    const openings = startAttempt(bank, [], seed, 0, buildDrillFromHead)
-      .items.flatMap((id) => findItemMetadata(id, bank) ?? [])
-      .map((head) =>
-        getOpeningWords(getFullQuestionText(bank.items.find((item) => item === head) ?? buildDrillFromHead(head))),
-      );
-    expect(openings.filter((opening, index) => opening === openings[index - 1])).toEqual([]);
-  }
-});
+test.each(['5.1', '5.2', '5.3'])(
+  'no check of %s asks two questions in a row that start with the same words',
+  (module) => {
+    const bank = getCompiledFile(`check-${module}`) as CheckBank;
+    for (let seed = 0; seed < 40; seed++) {
+      const openings = startAttempt(bank, [], seed, 0, buildDrillFromHead)
+        .items.flatMap((id) => findItemMetadata(id, bank) ?? [])
+        .map((metadata) =>
+          getOpeningWords(
+            getFullQuestionText(bank.items.find((item) => item === metadata) ?? buildDrillFromHead(metadata)),
+          ),
+        );
+      expect(openings.filter((opening, index) => opening === openings[index - 1])).toEqual([]);
+    }
+  },
+);

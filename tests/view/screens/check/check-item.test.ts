@@ -5,8 +5,12 @@ import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { restoreAnsweredItem } from '#view/screens/check/check-item.ts';
 import { sampleDrill } from '#tests/study/drills/sample-drill.ts';
 
-test('an answer from when a drill had hot spots still opens', () => {
+test('an answer saved when a drill still had hot spots can be reopened', () => {
   const answer = { response: { kind: 'hot-spot', chosen: 'ben' } } as CheckAnswer;
-  const open = restoreAnsweredItem({ attempt: 'old' } as CheckRow, sampleDrill(linearizableReads, 1, 0), answer);
-  expect(open?.shown.parts.find(({ id }) => open.draft.chosen.includes(id))?.text).toBe('Ben’s read');
+  const openQuestion = restoreAnsweredItem(
+    { attempt: 'old' } as CheckRow,
+    sampleDrill(linearizableReads, 1, 0),
+    answer,
+  );
+  expect(openQuestion?.shown.parts.find(({ id }) => openQuestion.draft.chosen.includes(id))?.text).toBe('Ben’s read');
 });

@@ -15,33 +15,34 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 
 const bank = (await fixtureContent().check('9.1'))!;
-const [first, second] = bank.items.map(({ id }) => id) as [string, string];
-const begin = (items: readonly string[]) =>
+const [firstId, secondId] = bank.items.map(({ id }) => id) as [string, string];
+const startWithItems = (items: readonly string[]) =>
   enterAttempt(
     createInitialCheckState(bank),
     { attempt: 'a', module: '9.1', items, answers: [], startedAt: 0, result: null },
     0,
   );
-const [begun] = begin([first, second]);
+const [startedState] = startWithItems([firstId, secondId]);
 
-const drafted = (state: CheckState, isRight: boolean) =>
+const withDraft = (state: CheckState, isRight: boolean) =>
   updateAnswerDraft(state, responseToDraft(buildItemResponse(state.open!.item, isRight)));
-const answer = (state: CheckState, isRight = true) => submitCheckAnswer(drafted(state, isRight), 'sure', 7);
-const kindsOf = ([, ...events]: CheckTransition) => events.map(({ kind }) => kind);
+const answerOpenItem = (state: CheckState, isRight = true) => submitCheckAnswer(withDraft(state, isRight), 'sure', 7);
+const listEventKinds = ([, ...events]: CheckTransition) => events.map(({ kind }) => kind);
 
 test('an item is answered once, and its answer cannot be changed', () => {
-  const answered = answer(begun, false);
-  expect(kindsOf(answered)).toEqual(['itemAnswered']);
-  expect(answered[0].open).toMatchObject({ given: { isRight: false } });
-  expect(answer(answered[0])).toEqual([answered[0]]);
+  const transition = answerOpenItem(startedState, false);
+  expect(listEventKinds(transition)).toEqual(['itemAnswered']);
+  expect(transition[0].open).toMatchObject({ given: { isRight: false } });
+  expect(answerOpenItem(transition[0])).toEqual([transition[0]]);
 });
 
 test('an attempt whose items have all been removed ends at once', () => {
-  expect(kindsOf(begin(['removed']))).toEqual(['checkFinished']);
+  expect(listEventKinds(startWithItems(['removed']))).toEqual(['checkFinished']);
 });
 
 test('a fragment shows an answered item again, but an unknown or empty one leaves the open question alone', () => {
-  const [asking] = askNextItem(answer(begun)[0], 0);
-  expect(getCheckFragment(openCheckFragment(asking, first))).toBe(first);
-  for (const fragment of ['', 'main', second, 'a']) expect(openCheckFragment(asking, fragment)).toBe(asking);
+  const [stateOnSecondItem] = askNextItem(answerOpenItem(startedState)[0], 0);
+  expect(getCheckFragment(openCheckFragment(stateOnSecondItem, firstId))).toBe(firstId);
+  for (const fragment of ['', 'main', secondId, 'a'])
+    expect(openCheckFragment(stateOnSecondItem, fragment)).toBe(stateOnSecondItem);
 });

@@ -14,62 +14,72 @@ beforeEach(() => {
   services = fakeServices();
 });
 
-async function reloaded(fragment = '', from: CheckBank = bank): Promise<CheckModel> {
-  const model = createCheckModel(services.reloaded(), from);
+/** Simulates reloading the page, which keeps its history entry. */
+async function reloadCheck(fragment = '', checkBank: CheckBank = bank): Promise<CheckModel> {
+  const model = createCheckModel(services.reloaded(), checkBank);
   await model.load(fragment);
   return model;
 }
 
-function openedAnew(fragment = '', from: CheckBank = bank): Promise<CheckModel> {
+/** Simulates opening the check again after a restart, with no history state. */
+function reopenCheck(fragment = '', checkBank: CheckBank = bank): Promise<CheckModel> {
   history.replaceState(null, '', '/check/9.1/');
-  return reloaded(fragment, from);
+  return reloadCheck(fragment, checkBank);
 }
 
-const openIn = (model: CheckModel) => model.state.value.open;
-const enterWrong = (model: CheckModel) => model.change(responseToDraft(buildItemResponse(openIn(model)!.item, false)));
+const getOpenQuestion = (model: CheckModel) => model.state.value.open;
+const enterWrongAnswer = (model: CheckModel) =>
+  model.change(responseToDraft(buildItemResponse(getOpenQuestion(model)!.item, false)));
 
-async function begun(): Promise<CheckModel> {
-  const model = await openedAnew();
+/** Starts a check and enters a wrong answer, without submitting it. */
+async function startWithDraft(): Promise<CheckModel> {
+  const model = await reopenCheck();
   model.begin();
-  enterWrong(model);
+  enterWrongAnswer(model);
   await model.retry();
   return model;
 }
 
 test('a reload shows the open question as it was, and so does Continue after a restart', async () => {
-  const open = openIn(await begun());
-  expect(openIn(await reloaded())).toEqual(open);
-  const restarted = await openedAnew();
-  expect(openIn(restarted)).toBeNull();
-  restarted.resume();
-  expect(openIn(restarted)).toEqual(open);
+  const openQuestion = getOpenQuestion(await startWithDraft());
+  expect(getOpenQuestion(await reloadCheck())).toEqual(openQuestion);
+  const restartedModel = await reopenCheck();
+  expect(getOpenQuestion(restartedModel)).toBeNull();
+  restartedModel.resume();
+  expect(getOpenQuestion(restartedModel)).toEqual(openQuestion);
 });
 
-test('a verdict and an extra question come back', async () => {
-  const model = await begun();
+test('a verdict and an extra question are restored after a reload or a restart', async () => {
+  const model = await startWithDraft();
   model.answer('sure');
   await model.retry();
-  expect(openIn(await openedAnew('continue'))).toMatchObject({ item: openIn(model)!.item, given: { isRight: false } });
+  expect(getOpenQuestion(await reopenCheck('continue'))).toMatchObject({
+    item: getOpenQuestion(model)!.item,
+    given: { isRight: false },
+  });
   model.askVariant(model.variant()!);
-  enterWrong(model);
-  expect(openIn(await reloaded(model.fragment.value))).toEqual(openIn(model));
-  expect(openIn(await openedAnew('continue'))).toEqual(openIn(model));
+  enterWrongAnswer(model);
+  expect(getOpenQuestion(await reloadCheck(model.fragment.value))).toEqual(getOpenQuestion(model));
+  expect(getOpenQuestion(await reopenCheck('continue'))).toEqual(getOpenQuestion(model));
 });
 
-test('of the answer to a question that has changed, only typed text is left', async () => {
-  (await begun()).change({ typed: '12' });
-  const edited = { ...bank, items: bank.items.map((item) => ({ ...item, prompt: `Now: ${item.prompt}` })) };
-  expect(openIn(await openedAnew('continue', edited))?.draft).toEqual({ ...emptyAnswerDraft, typed: '12' });
+test('if a question has changed, only the typed text of its draft answer is kept', async () => {
+  (await startWithDraft()).change({ typed: '12' });
+  const editedBank = { ...bank, items: bank.items.map((item) => ({ ...item, prompt: `Now: ${item.prompt}` })) };
+  expect(getOpenQuestion(await reopenCheck('continue', editedBank))?.draft).toEqual({
+    ...emptyAnswerDraft,
+    typed: '12',
+  });
 });
 
-test('an answer on another device drops what was entered here', async () => {
-  const model = await begun();
-  const key = 'quorum.visit.check 9.1';
-  const onThisDevice = localStorage.getItem(key)!;
+test('an answer from another device discards the draft on this device', async () => {
+  const model = await startWithDraft();
+  const storageKey = 'quorum.visit.check 9.1';
+  const savedVisit = localStorage.getItem(storageKey)!;
   model.answer('sure');
   await model.retry();
-  localStorage.setItem(key, onThisDevice);
-  const open = openIn(await openedAnew('continue'));
-  expect(open?.item.id).not.toBe(openIn(model)?.item.id);
-  expect(open?.draft).toEqual(emptyAnswerDraft);
+  localStorage.setItem(storageKey, savedVisit);
+  const openQuestion = getOpenQuestion(await reopenCheck('continue'));
+  expect(openQuestion?.item.id).not.toBe(getOpenQuestion(model)?.item.id);
+  expect(openQuestion?.draft).toEqual(emptyAnswerDraft);
 });

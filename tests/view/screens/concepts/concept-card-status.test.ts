@@ -51,56 +51,65 @@ const row: CardRow = {
   reworded: null,
 };
 const deck = { ...(await fixtureContent().deck()), cards: [card] };
-const none = { sections: [], concepts: [], puzzles: [], days: [], checks: [], practice: undefined, ownDeck: undefined };
+const emptyRows = {
+  sections: [],
+  concepts: [],
+  puzzles: [],
+  days: [],
+  checks: [],
+  practice: undefined,
+  ownDeck: undefined,
+};
 
-function words(change: Partial<CardRow> | null, of = card, settings = defaultSettings): string {
-  const changed = change ? { ...row, ...change } : undefined;
-  const queue = buildCollection(
+/** Formats the status of a card whose row has these overrides. `null` means that the card has no row. */
+function formatStatus(overrides: Partial<CardRow> | null, deckCard = card, settings = defaultSettings): string {
+  const cardRow = overrides ? { ...row, ...overrides } : undefined;
+  const collection = buildCollection(
     deck,
-    { ...none, ...emptyStanding, offset: 0, settings, cardRows: changed ? [changed] : [] },
+    { ...emptyRows, ...emptyStanding, offset: 0, settings, cardRows: cardRow ? [cardRow] : [] },
     today,
   );
-  return formatConceptCardStatus(toCardWithStatus(of, changed, today), queue);
+  return formatConceptCardStatus(toCardWithStatus(deckCard, cardRow, today), collection);
 }
 
 test('a card that was never graded is new', () => {
-  expect(words(null)).toBe('new');
-  expect(words({ memory: null, dueDay: null, lastDay: null })).toBe('new');
+  expect(formatStatus(null)).toBe('new');
+  expect(formatStatus({ memory: null, dueDay: null, lastDay: null })).toBe('new');
 });
 
-test('a card shows when it returns, and how likely the learner is to recall it now', () => {
-  expect(words({})).toBe('due in 9 days · estimated recall 100\u00a0%');
-  expect(words({ lastDay: today - 10 })).toBe('due in 9 days · estimated recall 90\u00a0%');
+test('a card shows when it’s next due, and how likely the learner is to recall it now', () => {
+  expect(formatStatus({})).toBe('due in 9 days · estimated recall 100\u00a0%');
+  expect(formatStatus({ lastDay: today - 10 })).toBe('due in 9 days · estimated recall 90\u00a0%');
 });
 
 test('with a weekly review, a card is due on the day of that review', () => {
   // Today is a Friday.
-  expect(words({ dueDay: today }, card, { ...defaultSettings, reviewOn: 'monday' })).toMatch(/^due in 3 days/);
+  expect(formatStatus({ dueDay: today }, card, { ...defaultSettings, reviewOn: 'monday' })).toMatch(/^due in 3 days/);
 });
 
 test('an overdue card is shown as due today', () => {
-  expect(words({ lastDay: today - 40, dueDay: today - 30 })).toMatch(/^due today/);
+  expect(formatStatus({ lastDay: today - 40, dueDay: today - 30 })).toMatch(/^due today/);
 });
 
 test('if the clock was set back, recall is still at most 100 %', () => {
-  expect(words({ lastDay: today + 5 })).toContain('estimated recall 100\u00a0%');
+  expect(formatStatus({ lastDay: today + 5 })).toContain('estimated recall 100\u00a0%');
 });
 
-test('a buried card returns on the day until which it is buried', () => {
-  expect(words({ dueDay: today, buriedUntil: today + 1 })).toMatch(/^due tomorrow/);
+test('a buried card is due on the day that it’s unburied', () => {
+  expect(formatStatus({ dueDay: today, buriedUntil: today + 1 })).toMatch(/^due tomorrow/);
 });
 
-test('a card that was put away says so', () => {
-  expect(words({ isSuspended: true })).toBe('suspended');
+test('a suspended card is shown as suspended', () => {
+  expect(formatStatus({ isSuspended: true })).toBe('suspended');
 });
 
 test('a card with a new major revision is new again', () => {
-  expect(words({}, { ...card, rev: '2.0' })).toBe('new');
+  expect(formatStatus({}, { ...card, rev: '2.0' })).toBe('new');
 });
 
 test('the summary leaves out states that no card has', () => {
-  const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((each) =>
-    toCardWithStatus(card, each, today),
+  const cards = [undefined, undefined, row, { ...row, isSuspended: true }].map((cardRow) =>
+    toCardWithStatus(card, cardRow, today),
   );
   expect(formatStatusCounts(cards)).toBe('2 new, 1 started, 1 suspended');
   expect(formatStatusCounts(cards.slice(0, 2))).toBe('2 new');

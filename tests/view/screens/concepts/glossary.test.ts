@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Concept } from '#content/reference/concept.ts';
 import { groupByFirstLetter, filterConcepts } from '#view/screens/concepts/glossary.ts';
 
-const concept = (name: string, more: Partial<Concept> = {}): Concept => ({
+const buildConcept = (name: string, overrides: Partial<Concept> = {}): Concept => ({
   id: name.toLowerCase(),
   name,
   isKey: false,
@@ -12,11 +12,11 @@ const concept = (name: string, more: Partial<Concept> = {}): Concept => ({
   lookAlikes: [],
   aliases: [],
   sources: [],
-  ...more,
+  ...overrides,
 });
-const names = (concepts: readonly Concept[]) => concepts.map(({ name }) => name);
-const lease = concept('Lease', { meaning: 'A right that ends **by itself**.', aliases: ['Kubernetes Lease'] });
-const lock = concept('Lock', { meaning: 'Mutual exclusion.' });
+const listNames = (concepts: readonly Concept[]) => concepts.map(({ name }) => name);
+const lease = buildConcept('Lease', { meaning: 'A right that ends **by itself**.', aliases: ['Kubernetes Lease'] });
+const lock = buildConcept('Lock', { meaning: 'Mutual exclusion.' });
 
 test('a query of spaces matches every concept', () => {
   expect(filterConcepts([lease, lock], '  ')).toEqual([lease, lock]);
@@ -37,15 +37,15 @@ test('markup is not searched', () => {
   expect(filterConcepts([lease], '**by')).toEqual([]);
 });
 
-test('the glossary is sorted by letter, and ignores capitals and accents', () => {
-  const letters = groupByFirstLetter([
-    concept('timeout'),
-    concept('Zone'),
-    concept('Tail latency'),
-    concept('3PC'),
-    concept('Éclair'),
+test('the glossary is grouped by first letter, ignoring case and accents', () => {
+  const groups = groupByFirstLetter([
+    buildConcept('timeout'),
+    buildConcept('Zone'),
+    buildConcept('Tail latency'),
+    buildConcept('3PC'),
+    buildConcept('Éclair'),
   ]);
-  expect(letters.map(({ letter, concepts }) => [letter, names(concepts)])).toEqual([
+  expect(groups.map(({ letter, concepts }) => [letter, listNames(concepts)])).toEqual([
     ['#', ['3PC']],
     ['E', ['Éclair']],
     ['T', ['Tail latency', 'timeout']],

@@ -11,14 +11,17 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 const content = fixtureContent(withManyCards(12));
 const cards = getConceptCards(await content.deck(), 'crossing');
 
-/** Recalls every card after each gap, and then misses the first few. */
-async function explainAfter(gaps: readonly number[], misses: number, daysLater = 0) {
+/**
+ * Recalls every card after each interval, misses the first `missCount` cards, waits `daysLater` days, and returns the
+ * text that explains the concept's level.
+ */
+async function renderExplanationAfter(intervalsInDays: readonly number[], missCount: number, daysLater = 0) {
   const learner = await createDailyLearner(content);
-  for (const days of gaps) {
+  for (const days of intervalsInDays) {
     learner.wait(days);
     for (const { id } of cards) await learner.grade(id, 'review');
   }
-  for (const { id } of cards.slice(0, misses)) await learner.grade(id, 'review', 'again');
+  for (const { id } of cards.slice(0, missCount)) await learner.grade(id, 'review', 'again');
   learner.wait(daysLater);
   const level = computeConceptLevels((await learner.day()).collection!).get('crossing')!;
   return render(<LevelExplanation level={level} />).container.textContent;
@@ -33,10 +36,10 @@ test.each([
   ],
   ['recalls', [0, 7, 14], 3, /7 of the last 10 .*9 of its 12 .*Strong:Recall at least 8 of the last 10[^.]*\.[^.]*\.$/],
   ['nothing', [0, 7, 14], 2, /at least 21 days.*highest level.*fewer than 8 of the last 10/],
-])('a concept whose next level needs %s says so', async (_what, gaps, misses, text) => {
-  expect(await explainAfter(gaps, misses)).toMatch(text);
+])('a concept whose next level needs %s says so', async (_requirement, intervalsInDays, missCount, expectedText) => {
+  expect(await renderExplanationAfter(intervalsInDays, missCount)).toMatch(expectedText);
 });
 
 test('a fading concept gives no count, because its answers are old', async () => {
-  expect(await explainAfter([0, 3], 0, 365)).toMatch(/^\D+stops fading\D+$/);
+  expect(await renderExplanationAfter([0, 3], 0, 365)).toMatch(/^\D+stops fading\D+$/);
 });

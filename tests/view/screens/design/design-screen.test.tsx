@@ -13,55 +13,56 @@ import { unwrapValue } from '#tests/support/stores.ts';
 const pages = JSON.parse(
   loadCompiledContent(process.cwd()).files.find(({ name }) => name === 'optional/designs')?.json ?? '',
 ) as DesignPages;
-const newServices = () => fakeServices({ ...fixtureContent(), designs: async () => pages });
-const withoutKey = 'work=own&retries=3&key=none&v=1';
+const createServices = () => fakeServices({ ...fixtureContent(), designs: async () => pages });
+const NO_KEY_FRAGMENT = 'work=own&retries=3&key=none&v=1';
 
-async function show(model: string, fragment = '', services = newServices()) {
+async function renderDesign(model: string, fragment = '', services = createServices()) {
   history.replaceState(history.state, '', `/design/${model}/${fragment && `#${fragment}`}`);
   await renderScreen(designScreen, { model }, services);
   return services;
 }
 const press = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as HTMLElement);
-const rows = () => [...document.querySelectorAll('[data-found]')];
-const panel = () => document.querySelector('[data-verdict]')?.textContent;
-const openComparison = () =>
+const listFindingRows = () => [...document.querySelectorAll('[data-found]')];
+const getVerdictText = () => document.querySelector('[data-verdict]')?.textContent;
+/** Waits for a comparison to be shown expanded, and returns its text. */
+const findOpenComparisonText = () =>
   waitFor(() => document.querySelector('details[open]')?.textContent ?? expect.fail(), { timeout: 60_000 });
 
-test('a comparison has its pitfall under the change, and a field that it doesn’t set is only assumed', async () => {
-  await show('retry', withoutKey);
-  expect(await openComparison()).toMatch(
+test('a comparison shows its pitfall below the change, and lists a field that it doesn’t set as an assumption', async () => {
+  await renderDesign('retry', NO_KEY_FRAGMENT);
+  expect(await findOpenComparisonText()).toMatch(
     /from your None →.*Also assumed: The last retry.*Before you change this.*no single fault.*, as long as .*Cost.*Requirements/s,
   );
-  expect(panel()).toContain('Your relevant setting:\nIdempotency key: None.');
+  expect(getVerdictText()).toContain('Your relevant setting:\nIdempotency key: None.');
 });
 
 test('every field can say how to read its value from a live system', async () => {
-  await show('postgresql');
-  const helpOf = () =>
+  await renderDesign('postgresql');
+  const getHelpText = () =>
     document.getElementById(screen.getByLabelText('synchronous_commit').getAttribute('aria-describedby') ?? '');
-  expect(helpOf()?.textContent).not.toContain('SHOW');
+  expect(getHelpText()?.textContent).not.toContain('SHOW');
   fireEvent.click(screen.getByLabelText(/^Show how to look/));
-  expect(helpOf()?.textContent).toContain('SHOW synchronous_commit');
+  expect(getHelpText()?.textContent).toContain('SHOW synchronous_commit');
 });
 
 test('the page has its tile’s hue, and draws the servers where the settings put them', async () => {
-  await show('postgresql');
+  await renderDesign('postgresql');
   expect(screen.getByRole('article').dataset['hue']).toBe('teal');
   fireEvent.change(screen.getByLabelText('Where are the servers?'), { target: { value: '1+1' } });
   await screen.findByRole('img', { name: 'In the model: A, primary, Zone 1; B, standby, Zone 2' });
 });
 
-test('a damaged link gets its reason and no answers', async () => {
-  await show('retry', 'work=own&retr');
+test('a damaged link shows an explanation and no findings', async () => {
+  await renderDesign('retry', 'work=own&retr');
   await screen.findAllByText(/incomplete or damaged/);
-  expect(rows()).toEqual([]);
+  expect(listFindingRows()).toEqual([]);
   await press('Start from the defaults');
-  await waitFor(() => expect(location.hash).toBe(`#${withoutKey}`));
+  await waitFor(() => expect(location.hash).toBe(`#${NO_KEY_FRAGMENT}`));
 });
 
-test('the export has each count with its assumption, and the advice without steps', async () => {
-  const services = await show('retry', withoutKey);
+test('the export has each fault count with its assumption, and the advice without steps', async () => {
+  const services = await renderDesign('retry', NO_KEY_FRAGMENT);
   await screen.findByRole('group', { name: /^An idempotency key/ });
   await press('Add to a review');
   await press('A new review');
@@ -78,34 +79,38 @@ test('the export has each count with its assumption, and the advice without step
 
 test('a course without advice says so, instead of saying that nothing helps', async () => {
   const designs = pages.designs.map((page) => ({ ...page, advice: undefined }));
-  await show('retry', withoutKey, fakeServices({ ...fixtureContent(), designs: async () => ({ ...pages, designs }) }));
+  await renderDesign(
+    'retry',
+    NO_KEY_FRAGMENT,
+    fakeServices({ ...fixtureContent(), designs: async () => ({ ...pages, designs }) }),
+  );
   await screen.findAllByText('This course has no other configurations to compare for this model.');
 });
 
-test('a setting is called the cause if it alone differs', async () => {
-  await show('retry', 'key=same&saved=after&v=1');
-  await openComparison();
-  expect(panel()).toContain('causes this in the model:\nThe key is saved: After the work');
+test('a setting is called the cause if it’s the only one that differs', async () => {
+  await renderDesign('retry', 'key=same&saved=after&v=1');
+  await findOpenComparisonText();
+  expect(getVerdictText()).toContain('causes this in the model:\nThe key is saved: After the work');
 });
 
 test('a lock’s panel names the missing fencing token as well as the lock service', async () => {
-  await show('lock', 'service=failover&v=1');
-  await openComparison();
-  expect(panel()).toMatch(/Redis with a replica and failover.*Fencing token: None/s);
+  await renderDesign('lock', 'service=failover&v=1');
+  await findOpenComparisonText();
+  expect(getVerdictText()).toMatch(/Redis with a replica and failover.*Fencing token: None/s);
 });
 
-test('a setting that only the alternative has gets no arrow', async () => {
-  await show('kafka', 'replicas=1&v=1');
-  await openComparison();
+test('a setting that only the alternative has is shown without an arrow', async () => {
+  await renderDesign('kafka', 'replicas=1&v=1');
+  await findOpenComparisonText();
   const changes = [...document.querySelectorAll('[aria-label="What changes"] li')].map((item) => item.textContent);
-  const added = changes.filter((text) => !text.includes('from your'));
-  expect(added).not.toEqual([]);
-  expect(added.join()).not.toContain('→');
+  const addedSettings = changes.filter((text) => !text.includes('from your'));
+  expect(addedSettings).not.toEqual([]);
+  expect(addedSettings.join()).not.toContain('→');
 });
 
 test('a single Kafka replica is compared with three replicas in three zones, with both changes’ costs and pitfalls', async () => {
-  await show('kafka', 'replicas=1&v=1');
-  const text = await openComparison();
+  await renderDesign('kafka', 'replicas=1&v=1');
+  const text = await findOpenComparisonText();
   const advice = pages.designs.find(({ id }) => id === 'kafka')?.advice ?? [];
   const changes = advice.filter(({ title }) => text.includes(title));
   expect(changes.map(({ id }) => id)).toEqual(['three-replicas', 'three-zones']);
@@ -114,7 +119,7 @@ test('a single Kafka replica is compared with three replicas in three zones, wit
 });
 
 test('a placement that only helps against a lost zone isn’t blamed for a lost disk', async () => {
-  await show('redis', 'v=1');
-  expect(await openComparison()).toContain('All in one zone');
-  expect(panel()).toMatch(/^One lost disk.*Nothing that we compare.*how you restart/);
+  await renderDesign('redis', 'v=1');
+  expect(await findOpenComparisonText()).toContain('All in one zone');
+  expect(getVerdictText()).toMatch(/^One lost disk.*Nothing that we compare.*how you restart/);
 });

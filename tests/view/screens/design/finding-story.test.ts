@@ -1,4 +1,7 @@
-/** Compares what the timeline draws with the states of every design model, in found runs and in random ones. */
+/**
+ * Checks that a finding's timeline matches the model's states, for every design model. It uses both the runs that the
+ * search finds and random runs.
+ */
 import { describe, expect, test } from 'vitest';
 import { hashText, createRandom } from '#base/random.ts';
 import { computeAnswer, buildFinding, type Finding } from '#simulation/design/answers.ts';
@@ -14,83 +17,96 @@ import type { BoardNode } from '#simulation/simulator/board.ts';
 import { allDesignModels, sampleOfferedSettings } from '#tests/simulation/design/configs.ts';
 import { listLabelCollisions } from '#tests/view/figures/timeline/fixed-runs.ts';
 
-const CONFIGURATIONS = process.env['WHOLE_SWEEPS'] ? 150 : 10;
+const SAMPLED_CONFIG_COUNT = process.env['WHOLE_SWEEPS'] ? 150 : 10;
 
-/** Most moves are faults, so a fair choice would rarely get as far as a write. */
-function randomRun({ system }: AnyHarmSearch, random: () => number): Finding {
+/**
+ * Generates a run of up to ten moves. It favours moves that aren't faults, because most moves are faults and a uniform
+ * choice would rarely get as far as a write.
+ */
+function generateRandomRun({ system }: AnyHarmSearch, random: () => number): Finding {
   const moves: unknown[] = [];
   for (let state = system.init(); moves.length < 10; state = system.apply(state, moves.at(-1))) {
-    const all = system.moves(state).filter((move) => system.key(system.apply(state, move)) !== system.key(state));
-    const calm = all.filter((move) => system.faultOf(move, state) === null);
-    const offered = calm.length > 0 && random() < 0.7 ? calm : all;
-    if (offered.length === 0) break;
-    moves.push(offered[Math.floor(random() * offered.length)]);
+    const effectiveMoves = system
+      .moves(state)
+      .filter((move) => system.key(system.apply(state, move)) !== system.key(state));
+    const nonFaultMoves = effectiveMoves.filter((move) => system.faultOf(move, state) === null);
+    const candidates = nonFaultMoves.length > 0 && random() < 0.7 ? nonFaultMoves : effectiveMoves;
+    if (candidates.length === 0) break;
+    moves.push(candidates[Math.floor(random() * candidates.length)]);
   }
   return buildFinding({ system, isHarmed: () => true, outcome: () => '' }, moves);
 }
 
-function runsOf(model: DesignModel): readonly Finding[] {
+function collectRuns(model: DesignModel): readonly Finding[] {
   const random = createRandom(hashText(model.id));
-  return sampleOfferedSettings(model, CONFIGURATIONS).flatMap((settings) => {
+  return sampleOfferedSettings(model, SAMPLED_CONFIG_COUNT).flatMap((settings) => {
     const finder = createHarmFinder(model, { model: model.id, settings, ruledOut: [] });
     return model.questions.flatMap((question) => {
       const search = finder.searches[question.id];
       if (!search) return [];
       const { servers, others, zone } = computeAnswer(finder, question, 1);
-      return [servers, ...others, zone, randomRun(search, random), randomRun(search, random)].filter(
+      return [servers, ...others, zone, generateRandomRun(search, random), generateRandomRun(search, random)].filter(
         (run) => run !== null,
       );
     });
   });
 }
 
-function drawnStatus(events: readonly StoryEvent[], node: number): BoardNode['status'] {
-  const last = events.findLast(
+function getDrawnStatus(events: readonly StoryEvent[], node: number): BoardNode['status'] {
+  const lastStatusEvent = events.findLast(
     (event) => ['crash', 'pause', 'recovery'].includes(event.kind) && 'node' in event && event.node === node,
   );
-  if (last?.kind === 'pause') return 'paused';
-  return last?.kind === 'crash' ? 'down' : 'up';
+  if (lastStatusEvent?.kind === 'pause') return 'paused';
+  return lastStatusEvent?.kind === 'crash' ? 'down' : 'up';
 }
 
 const isDrawnCut = (events: readonly StoryEvent[], ...ends: readonly number[]): boolean =>
   events.findLast((event) => 'other' in event && ends.includes(event.node) && ends.includes(event.other))?.kind ===
   'cut';
 
-const onPhone = (story: Story): StoryLayout =>
+const layOutForPhone = (story: Story): StoryLayout =>
   layOutStory(story, computeTimelineWidth({ widthPx: 340, scale: 1, isMeasured: true }, story.lanes.length));
 
-const heldBy = ({ summary: { facts, row } }: BoardNode): string => JSON.stringify([facts, row]);
+const serialiseNodeData = ({ summary: { facts, row } }: BoardNode): string => JSON.stringify([facts, row]);
 
 describe.each(allDesignModels)('in the runs of $id', (model) => {
-  const frames = runsOf(model).flatMap((run) =>
+  // One frame for each step of each run, with the story up to that step.
+  const frames = collectRuns(model).flatMap((run) =>
     run.steps.map((step, index) => {
-      // Without the note that ends the run.
+      // Add a dummy step, so that the story never includes the note that ends a complete run.
       const story = buildFindingStory({ ...run, steps: [...run.steps, step] }, index + 1, '');
-      const own = story.events.filter(({ move }) => move === index + 1);
-      const before = run.steps[index - 1]?.board ?? run.start;
-      return { ...step, story, own, before, isLast: index === run.steps.length - 1, name: story.moves.join('. ') };
+      const stepEvents = story.events.filter(({ move }) => move === index + 1);
+      const previousBoard = run.steps[index - 1]?.board ?? run.start;
+      return {
+        ...step,
+        story,
+        own: stepEvents,
+        before: previousBoard,
+        isLast: index === run.steps.length - 1,
+        name: story.moves.join('. '),
+      };
     }),
   );
 
   test('every step draws something, and a fault is only called a crash or a pause if it is one', () => {
     expect(frames.length).toBeGreaterThan(100);
-    for (const { own, fault, name } of frames) {
-      expect(own.length, name).toBeGreaterThan(0);
+    for (const { own: stepEvents, fault, name } of frames) {
+      expect(stepEvents.length, name).toBeGreaterThan(0);
       expect(
-        own.some(({ label }) => label.includes('crashes')),
+        stepEvents.some(({ label }) => label.includes('crashes')),
         name,
       ).toBe(fault === 'crash');
-      if (own.some(({ kind }) => kind === 'pause')) expect(fault, name).toBe('pause');
+      if (stepEvents.some(({ kind }) => kind === 'pause')) expect(fault, name).toBe('pause');
     }
   });
 
   test('a lane keeps its name, and is drawn as down, paused or in charge exactly when it is', () => {
     for (const { story, board, name } of frames) {
-      const crowned = story.events.flatMap((event) =>
+      const crownedNodes = story.events.flatMap((event) =>
         event.kind === 'fact' && event.untilMove === Infinity ? event.node : [],
       );
       expect(
-        story.names.map((lane, node) => [lane, drawnStatus(story.events, node), crowned.includes(node)]),
+        story.names.map((lane, node) => [lane, getDrawnStatus(story.events, node), crownedNodes.includes(node)]),
         name,
       ).toEqual(
         board.nodes.map(({ name: lane, status, summary }) => [
@@ -103,8 +119,8 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('a node that is down isn’t said to lead or to be in sync', () => {
-    const down = frames.flatMap(({ board }) => board.nodes.filter(({ status }) => status === 'down'));
-    expect(down.map(({ role }) => role).join()).not.toMatch(/leader|primary|master|sync/);
+    const downNodes = frames.flatMap(({ board }) => board.nodes.filter(({ status }) => status === 'down'));
+    expect(downNodes.map(({ role }) => role).join()).not.toMatch(/leader|primary|master|sync/);
   });
 
   test.runIf(['outbox', 'retry', 'lock'].includes(model.id))('no node shows a raw request or an empty value', () => {
@@ -114,8 +130,10 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
 
   test('two running nodes are drawn as partitioned exactly when they are', () => {
     for (const { story, board, name } of frames) {
-      const running = story.lanes.filter((node) => board.nodes[node]!.status !== 'down');
-      const links = running.flatMap((one) => running.filter((other) => one < other).map((other) => [one, other]));
+      const runningNodes = story.lanes.filter((node) => board.nodes[node]!.status !== 'down');
+      const links = runningNodes.flatMap((nodeA) =>
+        runningNodes.filter((nodeB) => nodeA < nodeB).map((nodeB) => [nodeA, nodeB]),
+      );
       expect(
         links.filter((link) => isDrawnCut(story.events, ...link)),
         name,
@@ -123,21 +141,26 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
     }
   });
 
-  test('a message only arrives at a running node, from another one that it can reach', () => {
-    for (const { story, own, name } of frames) {
-      for (const event of own) {
+  test('a message only arrives at a running node, from another running node that can reach it', () => {
+    for (const { story, own: stepEvents, name } of frames) {
+      for (const event of stepEvents) {
         if (event.kind !== 'arrival') continue;
         const { from, node } = event;
-        const earlier = story.events.slice(0, story.events.indexOf(event));
+        const earlierEvents = story.events.slice(0, story.events.indexOf(event));
         expect(
-          [drawnStatus(earlier, from), drawnStatus(earlier, node), isDrawnCut(earlier, from, node), from === node],
+          [
+            getDrawnStatus(earlierEvents, from),
+            getDrawnStatus(earlierEvents, node),
+            isDrawnCut(earlierEvents, from, node),
+            from === node,
+          ],
           name,
         ).toEqual(['up', 'up', false, false]);
       }
     }
   });
 
-  test('the messages in flight are those of the model, and every other one has arrived or is lost', () => {
+  test('the messages in flight match the model’s, and every other message has arrived or been lost', () => {
     for (const { story, board, name } of frames) {
       const sendings = story.events.filter((event) => event.kind === 'sending');
       expect(new Set(sendings.flatMap(({ waiting }) => waiting)), name).toEqual(new Set(board.messages));
@@ -149,8 +172,8 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
   });
 
   test('data is only drawn as lost, on disk or acknowledged if the model agrees', () => {
-    for (const { own, before, board, name } of frames) {
-      for (const event of own) {
+    for (const { own: stepEvents, before: previousBoard, board, name } of frames) {
+      for (const event of stepEvents) {
         if (event.kind !== 'fact' && event.kind !== 'arrival') continue;
         const node = board.nodes[event.node]!;
         const { facts = [], row } = node.summary;
@@ -159,7 +182,8 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
         if (/on disk|in memory|not flushed/.test(event.label)) {
           expect(event.label.includes('on disk'), name).toBe(isOnDisk);
         }
-        if (event.label.startsWith('loses')) expect(heldBy(node), name).not.toBe(heldBy(before.nodes[event.node]!));
+        if (event.label.startsWith('loses'))
+          expect(serialiseNodeData(node), name).not.toBe(serialiseNodeData(previousBoard.nodes[event.node]!));
         if (event.label === ACKNOWLEDGED) expect(node.role, name).toMatch(/got an ack|success|wrote|added|read/);
       }
     }
@@ -167,21 +191,23 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
 
   test('on a phone, events are drawn in order and no labels collide', () => {
     for (const { story, name } of frames.filter(({ isLast }) => isLast)) {
-      const layout = onPhone(story);
-      const drawn = [...layout.areas];
+      const layout = layOutForPhone(story);
+      const drawnEvents = [...layout.areas];
       expect(
-        drawn.filter(([one, { y }]) => drawn.some(([other, area]) => one.at! < other.at! && y > area.y)),
+        drawnEvents.filter(([event, { y }]) =>
+          drawnEvents.some(([otherEvent, otherArea]) => event.at! < otherEvent.at! && y > otherArea.y),
+        ),
         name,
       ).toEqual([]);
       expect(listLabelCollisions(layout), name).toEqual([]);
     }
   });
 
-  test('the only partition of a run is drawn as one wall', () => {
+  test('if a run has a single partition, it’s drawn as one wall', () => {
     for (const { story, name } of frames.filter(({ isLast }) => isLast)) {
       if (new Set(story.events.flatMap((event) => ('other' in event ? event.at : []))).size !== 1) continue;
       expect(
-        onPhone(story).shapes.filter(({ kind }) => kind === 'partition'),
+        layOutForPhone(story).shapes.filter(({ kind }) => kind === 'partition'),
         name,
       ).toHaveLength(1);
     }

@@ -9,34 +9,36 @@ import { completeSettings } from '#simulation/design/model-settings.ts';
 import { explainNoAlternative } from '#view/screens/design/no-alternative-text.ts';
 import { faultListModel } from '#tests/simulation/design/fault-list-model.ts';
 
-const outage: FindingId = { question: 'outage', scope: 'servers' };
-const withTradeOff: DesignModel = {
+const outageId: FindingId = { question: 'outage', scope: 'servers' };
+const tradeOffModel: DesignModel = {
   ...faultListModel,
   questions: faultListModel.questions.map((question) => ({ ...question, isTradeOff: question.id === 'outage' })),
 };
 
-/** The list has one change, which makes the settings `set`. */
-function wordsFor(settings: SettingValues, set: SettingValues, model = faultListModel) {
+/** Returns the explanation of why the outage has no alternative, when the only advice is to apply `changedSettings`. */
+function buildExplanation(settings: SettingValues, changedSettings: SettingValues, model = faultListModel) {
   const advice: DesignAdvice[] = [
-    { id: 'a', title: 'Hurry', against: ['outage'], cases: [{ when: {}, set }], why: '', price: '' },
+    { id: 'a', title: 'Hurry', against: ['outage'], cases: [{ when: {}, set: changedSettings }], why: '', price: '' },
   ];
   const page = { advice } as unknown as DesignPage;
-  const setUp = { model: model.id, settings: completeSettings(model, settings), ruledOut: [] };
-  const answers = computeDesignAnswers(model, setUp);
-  const help = findAlternatives(model, setUp, answers.answers, advice);
-  const combinations = findCombinations(model, setUp, answers.answers, advice, help);
-  const report = { answers, singles: help, combinations, hasFailed: false };
-  return explainNoAlternative(page, report, outage);
+  const config = { model: model.id, settings: completeSettings(model, settings), ruledOut: [] };
+  const answers = computeDesignAnswers(model, config);
+  const alternatives = findAlternatives(model, config, answers.answers, advice);
+  const combinations = findCombinations(model, config, answers.answers, advice, alternatives);
+  const report = { answers, singles: alternatives, combinations, hasFailed: false };
+  return explainNoAlternative(page, report, outageId);
 }
 
-test('a change that endangers data is neither compared nor advised against, and other fields are named', () => {
-  const finding = wordsFor({ outage: 'cut' }, { outage: 'never', loss: 'cut' });
-  expect(finding).toMatch(
+test('a change that risks data is neither compared nor advised against, and other relevant fields are named', () => {
+  const explanation = buildExplanation({ outage: 'cut' }, { outage: 'never', loss: 'cut' });
+  expect(explanation).toMatch(
     /^No setting or placement on our list .* without making data easier to lose.*also depends on “outage”/,
   );
-  expect(finding).not.toMatch(/recommend|Hurry/);
+  expect(explanation).not.toMatch(/recommend|Hurry/);
 });
 
 test('a trade-off says why it has no alternative', () => {
-  expect(wordsFor({ outage: 'cut' }, { passing: 'cut' }, withTradeOff)).toContain('by risking acknowledged writes');
+  expect(buildExplanation({ outage: 'cut' }, { passing: 'cut' }, tradeOffModel)).toContain(
+    'by risking acknowledged writes',
+  );
 });

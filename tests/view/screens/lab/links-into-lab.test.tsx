@@ -10,15 +10,15 @@ import { parseLabFragment } from '#view/screens/lab/settings-link.ts';
 import { pushLinkFragment } from '#tests/support/link-fragment.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 
-async function open(link: string) {
+async function openLab(link: string) {
   pushLinkFragment(link);
   await renderScreen(labScreen, {}, fakeServices());
   await screen.findByRole('button', { name: 'Play' });
 }
 
-const moment = () => document.querySelector('[data-moment]')?.textContent;
+const getMomentText = () => document.querySelector('[data-moment]')?.textContent;
 
-test('the lab plays the script of a figure with its requests and names', async () => {
+test('the lab plays a figure’s script with its requests and node names', async () => {
   const figure = {
     protocol: 'request-response',
     broken: 'noIdempotencyKey',
@@ -32,19 +32,19 @@ test('the lab plays the script of a figure with its requests and names', async (
     names: ['Shop', 'Anna'],
     breaks: 'Charged at most once',
   };
-  await open(buildRunLabLink({ events: [] }, figure, 0));
-  expect(moment()).toMatch(/\bmove 0$/);
+  await openLab(buildRunLabLink({ events: [] }, figure, 0));
+  expect(getMomentText()).toMatch(/\bmove 0$/);
   cleanup();
   const run = simulate(await protocolCatalog['request-response']!(), figure);
   if (!run.ok) throw new Error('The figure cannot be simulated.');
   const { events } = run.value;
-  await open(buildRunLabLink({ events }, figure, events.length));
-  expect(moment()).toBe('move 4');
+  await openLab(buildRunLabLink({ events }, figure, events.length));
+  expect(getMomentText()).toBe('move 4');
   expect(screen.getByRole('region', { name: 'Safety check' }).textContent).toContain('“Charged at most once”');
   expect(document.querySelector('[data-node=Anna]')?.textContent).toMatch(/^Anna/);
 });
 
-test('a figure with a seed opens at the moment that the reader has reached, with its network and its faults', async () => {
+test('a seeded figure opens at the moment that the learner has reached, with its network settings and faults', async () => {
   const figure = {
     protocol: 'raft',
     timed: {
@@ -60,9 +60,9 @@ test('a figure with a seed opens at the moment that the reader has reached, with
   const run = simulate(await protocolCatalog['raft']!(), figure);
   if (!run.ok) throw new Error('The figure cannot be simulated.');
   const { events } = run.value;
-  await open(buildRunLabLink({ events }, figure, events.length));
+  await openLab(buildRunLabLink({ events }, figure, events.length));
   expect(screen.queryByText(/^The lab has changed/)).toBeNull();
-  expect(Number(/^(\S+) m?s/.exec(moment() ?? '')?.[1])).toBeGreaterThan(60);
+  expect(Number(/^(\S+) m?s/.exec(getMomentText() ?? '')?.[1])).toBeGreaterThan(60);
   await waitFor(() =>
     expect(parseLabFragment(location.hash)).toEqual({
       protocol: 'raft',
@@ -79,22 +79,22 @@ test('a figure with a seed opens at the moment that the reader has reached, with
   );
 });
 
-test('the position of a puzzle opens in the lab, and goes on there', async () => {
+test('a puzzle’s position opens in the lab, and can be continued there', async () => {
   const system = { protocol: 'request-response', requests: [[], [30]], names: ['Shop', 'Anna'] };
-  await open(buildPuzzleLabLink(system, ['Anna asks: pay 30']));
-  expect(moment()).toMatch(/\bmove 1$/);
-  // The puzzle's network lost nothing by chance, so the lab's must not either.
+  await openLab(buildPuzzleLabLink(system, ['Anna asks: pay 30']));
+  expect(getMomentText()).toMatch(/\bmove 1$/);
+  // The puzzle's network has no random message loss, so the lab's mustn't either.
   expect(screen.queryByRole('list', { name: 'Active faults' })).toBeNull();
   fireEvent.click(screen.getByRole('button', { name: 'Messages (1)' }));
   expect(screen.getByRole('group', { name: /^Anna’s request to pay 30 .*, to Shop/ })).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Close' }));
   fireEvent.keyDown(document.body, { key: 's' });
-  expect(moment()).toMatch(/\bmove 2$/);
+  expect(getMomentText()).toMatch(/\bmove 2$/);
 });
 
-test('a script that the lab no longer understands is played as far as possible, and the reader is told', async () => {
+test('a script that the lab no longer understands is played as far as possible, and the learner is told', async () => {
   const system = { protocol: 'request-response', requests: [[], [30]], names: ['Shop', 'Anna'] };
-  await open(buildPuzzleLabLink(system, ['Anna asks: pay 30', 'Anna flies away']));
+  await openLab(buildPuzzleLabLink(system, ['Anna asks: pay 30', 'Anna flies away']));
   expect(screen.getByText(/^The lab has changed since this link was made, so some of its moves/)).toBeTruthy();
-  expect(moment()).toMatch(/\bmove 1$/);
+  expect(getMomentText()).toMatch(/\bmove 1$/);
 });

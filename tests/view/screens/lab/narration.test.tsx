@@ -6,14 +6,14 @@ import { LabNarration, getLabNarration } from '#view/screens/lab/narration.tsx';
 import { LiveRegion } from '#view/ui/layout/live-region.tsx';
 import { openLabModel, getRunProgress } from './open-lab.ts';
 
-test('a broken rule is read out with its event, also while the run plays on', async () => {
+test('a violation is read out with its event, even while the run keeps playing', async () => {
   const faults = { rounds: 3, loss: 0.1, duplication: 0.1 };
   const model = await openLabModel({ protocol: 'lease-lock', broken: 'noFencingToken', seed: 22, ...faults });
   const { run } = getRunProgress(model);
-  for (let made = 0; made < 200 && run.violation() === null; made++) model.step();
-  const moment = model.cursor.value;
+  for (let i = 0; i < 200 && run.violation() === null; i++) model.step();
+  const violationCursor = model.cursor.value;
   model.step();
-  model.seek(moment - 1);
+  model.seek(violationCursor - 1);
   render(
     <>
       <LabNarration model={model} words={createRef()} />
@@ -22,7 +22,7 @@ test('a broken rule is read out with its event, also while the run plays on', as
   );
   expect(screen.getByRole('status').textContent).not.toContain('is violated');
   await act(() => {
-    model.seek(moment);
+    model.seek(violationCursor);
     model.isPlaying.value = true;
   });
   expect(screen.getByRole('status').textContent).toBe(

@@ -1,4 +1,4 @@
-/** Opens the lab without a screen, on this device and on another one. */
+/** Helpers for testing the lab's model without rendering a screen. */
 import type { WhatIf } from '#content/simulations/what-if.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { createLabModel, type LabModel } from '#view/screens/lab/lab-model.ts';
@@ -10,21 +10,21 @@ import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import type { LabSettings } from '#simulation/lab/lab-settings.ts';
 import { canonicalJson } from '#simulation/simulator/digest.ts';
 
-/** The cluster that the lab makes from these settings. */
+/** Builds the lab's configuration for these settings, or throws if they're invalid. */
 export async function loadTestLabConfig(settings: LabSettings): Promise<LabConfig> {
-  const made = buildLabConfig(await protocolCatalog[settings.protocol]!(), settings);
-  if (!made.ok) throw new Error(made.error);
-  return made.value;
+  const result = buildLabConfig(await protocolCatalog[settings.protocol]!(), settings);
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
 }
 
 export const openLabModel = async (settings: LabSettings): Promise<LabModel> =>
   createLabModel([await protocolCatalog[settings.protocol]!()], settings);
 
-/** Sends a link to the moment that is looked at, and opens it on another device. */
+/** Creates a link to the model's current moment and opens it in a new model, as if on another device. */
 export async function openOnOtherDevice(model: LabModel): Promise<LabModel> {
-  const named = parseLabFragment(`#${serialiseLabSettings(model.settingsHere())}`);
-  if (named === undefined) throw new Error('The link does not name a protocol.');
-  return openLabModel(named);
+  const linkSettings = parseLabFragment(`#${serialiseLabSettings(model.settingsHere())}`);
+  if (linkSettings === undefined) throw new Error('The link does not name a protocol.');
+  return openLabModel(linkSettings);
 }
 
 export function getRunProgress(model: LabModel): RunProgress {
@@ -33,7 +33,7 @@ export function getRunProgress(model: LabModel): RunProgress {
   return progress;
 }
 
-/** Everything that two runs must have in common to be at the same position. */
+/** Serialises a run's world and path. Two runs are at the same position if these strings are equal. */
 export const serialiseRunPosition = (run: LabRun): string =>
   canonicalJson({ world: run.world(), past: run.currentPath() });
 

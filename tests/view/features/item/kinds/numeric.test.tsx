@@ -16,7 +16,8 @@ const item = {
   ],
 };
 
-function answered(typed: string, unit = item.unit): readonly string[] {
+/** Renders the item with `typed` as its submitted answer, and returns the lines of feedback. */
+function renderFeedback(typed: string, unit = item.unit): readonly string[] {
   render(
     <numericRenderer.Answer
       item={{ ...item, unit }}
@@ -30,21 +31,21 @@ function answered(typed: string, unit = item.unit): readonly string[] {
   return screen.getAllByRole('listitem').map((entry) => entry.textContent ?? '');
 }
 
-test('a wrong number that is no known mistake gets a line of its own, and mistakes that were not made are left out', () => {
-  expect(answered('1')).toEqual([
+test('a wrong number that matches no trap gets its own line, and the other traps aren’t shown', () => {
+  expect(renderFeedback('1')).toEqual([
     'Correct: 30 million calls, give or take 1\u00A0Add them.',
     'Wrong: 1 million calls\u00A0',
   ]);
 });
 
-test('a known mistake is explained together with the number that the learner typed', () => {
-  expect(answered('15.2')).toContain('Wrong: 15.2 million calls\u00A0No halving is needed.');
+test('a number that matches a trap is shown with the trap’s explanation', () => {
+  expect(renderFeedback('15.2')).toContain('Wrong: 15.2 million calls\u00A0No halving is needed.');
 });
 
 test.each([
   ['rows', '1'],
   ['people', '1'],
   ['ms', '1 ms'],
-])('a 1 in %s is shown as “%s”', (unit, words) => {
-  expect(answered('1', unit)).toContain(`Wrong: ${words}\u00A0`);
+])('an answer of 1 with the unit %s is shown as “%s”', (unit, expectedText) => {
+  expect(renderFeedback('1', unit)).toContain(`Wrong: ${expectedText}\u00A0`);
 });
