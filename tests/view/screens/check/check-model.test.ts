@@ -174,10 +174,10 @@ test('answers that could not be saved are kept, and are saved in order later', a
   const firstItem = await answerOpenItem(true);
   model.next();
   const secondItem = await answerOpenItem(false);
-  expect(model.state.value).toMatchObject({ error: { kind: 'quota' }, unkept: 2 });
+  expect(model.state.value).toMatchObject({ error: { kind: 'quota' }, unsavedCount: 2 });
   services.breakStorage(null);
   await model.retry();
-  expect(model.state.value).toMatchObject({ error: null, unkept: 0 });
+  expect(model.state.value).toMatchObject({ error: null, unsavedCount: 0 });
   const answeredItemIds = (await readLog()).flatMap((event) => ('item' in event ? [event.item] : []));
   expect(answeredItemIds).toEqual([firstItem.id, secondItem.id]);
 });
