@@ -1,6 +1,6 @@
 /**
- * Decides which modules share a file. Left alone, the bundler makes a file for every set of screens that share a
- * module, and hundreds of small files compress worse than a few large ones and need more requests.
+ * Decides which modules share a chunk. By default, the bundler creates a chunk for every set of screens that share a
+ * module, but hundreds of small files need more requests and compress worse than a few large ones.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,32 +8,34 @@ import { normalizePath, type Rolldown } from 'vite';
 import { readFolderImports } from './import-graph.ts';
 import { WORKER_COPY_SUFFIX } from './shared-workers.ts';
 
-/** A chunk takes whole folders, only the small modules of folders, or some files with all that they import statically. */
+/**
+ * A chunk contains whole folders, only the small modules in some folders, or specific files and their static imports.
+ */
 export type ChunkRule =
   | { readonly folders: readonly string[] }
   | { readonly smallIn: readonly string[] }
   | { readonly files: readonly string[] };
 
 /**
- * A module goes into the first chunk that asks for it, and brings along what it imports unless an earlier chunk has
- * that. So the list runs from the bottom of the architecture to its top. A new module needs no entry.
+ * A module goes into the first chunk that matches it, along with any of its imports that aren't in an earlier chunk.
+ * The list therefore runs from the lowest layer of the architecture to the highest. New modules don't need an entry.
  */
 export const chunkRules: Readonly<Record<string, ChunkRule>> = {
-  // The worker that searches loads these too, so they come before every chunk that needs a page.
+  // The search worker loads these too, so they come before every chunk that only works in a page.
   base: { folders: ['src/base'] },
   simulator: { folders: ['src/simulation/simulator'] },
   'protocol-kit': { folders: ['src/simulation/protocols/kit'] },
   protocols: { folders: ['src/simulation/protocols'] },
-  // Only the lab and the puzzles put moves into words, so a search and a design do not load this.
+  // Only the lab and the puzzles narrate moves, so searches and the design tool don't load this chunk.
   narration: { folders: ['src/simulation/narration'] },
-  // A saved review names these losses, and must not load the search for that.
+  // A saved design review lists these losses, and shouldn't have to load the search code to do so.
   'unseen-losses': { files: ['src/simulation/design/unseen-losses.ts'] },
-  // Only the patterns need the protocols, so the databases stand apart from them.
+  // Only the pattern models need the protocols, so the database models get a separate chunk.
   'design-engine': { files: ['replies', 'paths', 'step-events'].map((name) => `src/simulation/design/${name}.ts`) },
   'design-patterns': { folders: ['lock', 'retry', 'outbox'].map((id) => `src/simulation/design/models/${id}`) },
   'design-databases': { folders: ['src/simulation/design/models'] },
 
-  // The daily path: the first page, and the first card. Even from the device, each further file delays them.
+  // The daily path, from the first page to the first card. Each extra file slows it down, even when it's cached.
   shell: { files: ['src/main.tsx', 'src/view/screens/today/today-screen.tsx'] },
   review: {
     files: [
@@ -65,116 +67,130 @@ export const chunkRules: Readonly<Record<string, ChunkRule>> = {
     ],
   },
 
-  // The timeline and the boards are made of the same parts, and must not load the layouts of all pictures for them.
+  // The timeline and the boards share these modules, and shouldn't have to load every diagram layout to get them.
   'scene-parts': {
     files: ['scene-shapes.tsx', 'use-picture-space.ts', 'server-badge.tsx', 'table.module.css'].map(
       (file) => `src/view/figures/pictures/${file}`,
     ),
   },
-  // A review loads it while the learner thinks about a card that has a figure.
+  // A review loads this chunk while the learner is thinking about a card that has a figure.
   pictures: { folders: ['src/view/figures/pictures'] },
 
-  // Each of these would otherwise be a file of a few hundred bytes, and an entry in the service worker's list.
+  // Otherwise, each small module would be a file of a few hundred bytes, with its own entry in the precache list.
   'storage-parts': { smallIn: ['src/device/storage'] },
   'service-parts': { smallIn: ['src/device/services'] },
   'figure-parts': { smallIn: ['src/view/ui', 'src/view/figures'] },
   'feature-parts': { smallIn: ['src/view/features'] },
   notices: { smallIn: ['src/view/app'] },
-  // What reads the text of a section needs the rules of all step actions, which are too much for a small module.
+  // Reading a section's text needs the rules of every step action, so these modules are too big to count as small.
   'section-text': { files: ['src/view/features/reading/load-paragraph.ts', 'src/content/lessons/step-pictures.ts'] },
 };
 
 /**
- * Nearly every function of the daily path runs at every start. This comment makes Chromium compile them all while the
- * file loads, off the main thread. It does so at every start, because these modules get no code cache (docs/decisions/0007).
+ * Returns a chunk's compile hint. Nearly every function on the daily path runs at startup, so the hint tells Chromium
+ * to compile them all off the main thread while the file loads. That happens on every launch, because these modules
+ * don't get a code cache (docs/decisions/0007).
  */
 export const getCompileHint = ({ name }: { readonly name: string }): string =>
   ['shell', 'review', 'today'].includes(name) ? '//# allFunctionsCalledOnLoad' : '';
 
-/** The bundler's own helpers for dynamic imports and for older browsers, which the worker needs as well. */
+/**
+ * The bundler's helpers for dynamic imports and older browsers. They go in `base`, because the worker needs them too.
+ */
 const BUNDLER_HELPERS = /vite\/preload-helper|@oxc-project.runtime/;
 
 /**
- * A module is small if it has at most so many bytes of source, with whatever it adds by its static imports. A part of the
- * design screens never is, because no other page may load it.
+ * A module counts as small if its source, plus any static imports that aren't in an earlier chunk, fits in this many
+ * bytes. Modules of the design screens never count as small, because no other page may load them.
  */
-const SMALL_BYTES = 7000;
+const MAX_SMALL_MODULE_BYTES = 7000;
 
-/** Nor is a module that needs the simulator, the pictures or the timeline, because every page that shares its file would wait for them. */
+/**
+ * A module that needs the simulator, the diagrams or the timeline is never small, because every page that shares its
+ * chunk would have to wait for them.
+ */
 const HEAVY_FOLDERS = /^src\/(simulation\/simulator|view\/figures\/(pictures|timeline))\//;
 
-/** The packages that the daily path loads anyway. A module that imports any other is not small. */
-const LOADED_PACKAGES = /^(preact|@preact\/signals|idb$)/;
+/** The packages that the daily path loads anyway. A module that imports any other package isn't small. */
+const DAILY_PATH_PACKAGES = /^(preact|@preact\/signals|idb$)/;
 
-/** The import worker would be too large as one file, so its copies of these modules, with their imports, get their own. */
-const IMPORT_WORKER_PARTS = Object.entries({
+/**
+ * The import worker is too large for one file, so its copies of these modules and their imports get separate chunks.
+ */
+const IMPORT_WORKER_GROUPS = Object.entries({
   'import-log': '/storage/log-reader.ts',
   'import-rows': '/card-files/json/json-table.ts',
 }).map(([name, file]) => ({ name, test: (id: string) => id.endsWith(file + WORKER_COPY_SUFFIX) }));
 
-/** Throws if a path of a chunk does not exist, because the modules meant by it would go astray. */
-export function buildChunkGroups(root: string, wanted: typeof chunkRules): Rolldown.CodeSplittingGroup[] {
-  const prefix = `${normalizePath(root)}/`;
-  const staticImports = staticImportsIn(root);
-  const taken = new Set<string>();
+/**
+ * Converts the rules to Rolldown's code-splitting groups. Throws if a rule lists a path that doesn't exist, because the
+ * intended modules would silently end up in other chunks.
+ */
+export function buildChunkGroups(root: string, rules: typeof chunkRules): Rolldown.CodeSplittingGroup[] {
+  const rootPrefix = `${normalizePath(root)}/`;
+  const getStaticImports = createStaticImportLookup(root);
+  const assignedModules = new Set<string>();
   const isSmall = (file: string): boolean =>
     !file.includes('/design/') &&
-    isLight(root, reachable([file], staticImports, taken)) &&
-    !reachable([file], staticImports, new Set()).some((module) => HEAVY_FOLDERS.test(module));
-  const groups = Object.entries(wanted).map(([name, chunk]) => {
-    const [paths = []]: (readonly string[])[] = Object.values(chunk);
-    const missing = paths.find((path) => !existsSync(join(root, path)));
-    if (missing !== undefined) {
+    fitsSmallModuleLimit(root, listReachableModules([file], getStaticImports, assignedModules)) &&
+    !listReachableModules([file], getStaticImports, new Set()).some((module) => HEAVY_FOLDERS.test(module));
+  const groups = Object.entries(rules).map(([name, rule]) => {
+    const [paths = []]: (readonly string[])[] = Object.values(rule);
+    const missingPath = paths.find((path) => !existsSync(join(root, path)));
+    if (missingPath !== undefined) {
       throw new Error(
-        `The chunk "${name}" lists ${missing}, which does not exist: correct it in build/chunk-groups.ts.`,
+        `The chunk "${name}" lists ${missingPath}, which does not exist: correct it in build/chunk-groups.ts.`,
       );
     }
-    const added = (files: readonly string[]): readonly string[] => reachable(files, staticImports, taken);
-    const files = new Set(
-      'files' in chunk
-        ? added(paths)
-        : modulesIn(root, paths).filter((file) => !taken.has(file) && ('folders' in chunk || isSmall(file))),
+    const listUnassignedWithImports = (entryFiles: readonly string[]): readonly string[] =>
+      listReachableModules(entryFiles, getStaticImports, assignedModules);
+    const chunkFiles = new Set(
+      'files' in rule
+        ? listUnassignedWithImports(paths)
+        : listModules(root, paths).filter((file) => !assignedModules.has(file) && ('folders' in rule || isSmall(file))),
     );
-    for (const file of added([...files])) taken.add(file);
+    for (const file of listUnassignedWithImports([...chunkFiles])) assignedModules.add(file);
     return {
       name,
       test: (id: string) =>
         BUNDLER_HELPERS.test(id)
           ? name === 'base'
-          : !id.endsWith(WORKER_COPY_SUFFIX) && files.has(normalizePath(id).replace(prefix, '').replace(/\?.*$/, '')),
+          : !id.endsWith(WORKER_COPY_SUFFIX) &&
+            chunkFiles.has(normalizePath(id).replace(rootPrefix, '').replace(/\?.*$/, '')),
     };
   });
-  return [...groups, ...IMPORT_WORKER_PARTS];
+  return [...groups, ...IMPORT_WORKER_GROUPS];
 }
 
-const modulesIn = (root: string, folders: readonly string[]): readonly string[] =>
+const listModules = (root: string, folders: readonly string[]): readonly string[] =>
   folders.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.(tsx?|css)$/.test(file))
       .map((file) => `${folder}/${normalizePath(file)}`),
   );
 
-function isLight(root: string, modules: readonly string[]): boolean {
-  const files = modules.filter((module) => !LOADED_PACKAGES.test(module) && !module.endsWith('.css'));
+function fitsSmallModuleLimit(root: string, modules: readonly string[]): boolean {
+  const files = modules.filter((module) => !DAILY_PATH_PACKAGES.test(module) && !module.endsWith('.css'));
   if (!files.every((file) => file.startsWith('src/'))) return false;
-  return files.reduce((bytes, file) => bytes + statSync(join(root, file)).size, 0) <= SMALL_BYTES;
+  return files.reduce((totalBytes, file) => totalBytes + statSync(join(root, file)).size, 0) <= MAX_SMALL_MODULE_BYTES;
 }
 
-/** These modules and all that they import, without going through those that are `taken`. */
-function reachable(
+/** Returns the modules and their transitive imports, without including or traversing any of `excludedModules`. */
+function listReachableModules(
   modules: readonly string[],
-  importsOf: (module: string) => readonly string[],
-  taken: ReadonlySet<string>,
+  getImports: (module: string) => readonly string[],
+  excludedModules: ReadonlySet<string>,
 ): readonly string[] {
-  const found = new Set(modules.filter((module) => !taken.has(module)));
-  for (const module of found) for (const next of importsOf(module)) if (!taken.has(next)) found.add(next);
-  return [...found];
+  const reachableModules = new Set(modules.filter((module) => !excludedModules.has(module)));
+  for (const module of reachableModules)
+    for (const dependency of getImports(module)) if (!excludedModules.has(dependency)) reachableModules.add(dependency);
+  return [...reachableModules];
 }
 
-function staticImportsIn(root: string): (module: string) => readonly string[] {
-  const imports = new Map<string, string[]>();
+function createStaticImportLookup(root: string): (module: string) => readonly string[] {
+  const importsByModule = new Map<string, string[]>();
   for (const { from, to, isType, isDynamic } of readFolderImports(root, 'src')) {
-    if (!isType && !isDynamic) imports.set(from, [...(imports.get(from) ?? []), to]);
+    if (!isType && !isDynamic) importsByModule.set(from, [...(importsByModule.get(from) ?? []), to]);
   }
-  return (module) => imports.get(module) ?? [];
+  return (module) => importsByModule.get(module) ?? [];
 }

@@ -1,7 +1,7 @@
 /**
- * Checking and compiling the course takes longer than bundling the app, so the result is kept on disk, under a hash of
- * the content and of all the code that makes it. Builds and tests therefore compile the same content only once.
- * The result includes every issue, so each command still decides for itself whether to stop.
+ * Checking and compiling the course takes longer than bundling the app, so the result is cached on disk, keyed by a
+ * hash of the content and all the code that compiles it. Builds and tests therefore only compile the same content once.
+ * The result includes every issue, so each command can still decide whether to fail.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -18,24 +18,24 @@ import { listTransitiveImports } from './import-graph.ts';
 
 export type CompiledContent = Omit<BuiltContent, 'course'>;
 
-const compiler = 'authoring/build-content.ts';
-const drillSearch = 'authoring/prove/drill-runs.ts';
-const cacheFolder = 'node_modules/.cache/quorum-content';
+const COMPILER_ENTRY = 'authoring/build-content.ts';
+const DRILL_SEARCH_ENTRY = 'authoring/prove/drill-runs.ts';
+const CACHE_FOLDER = 'node_modules/.cache/quorum-content';
 
 export function loadCompiledContent(root: string): CompiledContent {
-  // A folder that holds nothing but content, as in some tests, has no code from which to tell that the result is old.
-  if (!existsSync(join(root, compiler))) return buildContent(root);
-  const files = cacheFilesOf(root);
-  if (existsSync(files.compiled)) return JSON.parse(readFileSync(files.compiled, 'utf8')) as CompiledContent;
-  const { course: _course, ...compiled } = buildAndCache(root, files);
+  // Some tests use a folder that only has content. Without the compiler's code to hash, we can't detect a stale cache.
+  if (!existsSync(join(root, COMPILER_ENTRY))) return buildContent(root);
+  const cacheFiles = getCacheFiles(root);
+  if (existsSync(cacheFiles.compiled)) return JSON.parse(readFileSync(cacheFiles.compiled, 'utf8')) as CompiledContent;
+  const { course: _course, ...compiled } = buildAndCache(root, cacheFiles);
   return compiled;
 }
 
-/** The course as its authors wrote it, before it is compiled. Throws if its files cannot be parsed. */
+/** Loads the course as its authors wrote it, before compilation. Throws if its files can't be parsed. */
 export function loadParsedCourse(root: string): Course {
-  const files = cacheFilesOf(root);
-  if (existsSync(files.parsed)) return deserialize(readFileSync(files.parsed)) as Course;
-  const { course, issues } = buildAndCache(root, files);
+  const cacheFiles = getCacheFiles(root);
+  if (existsSync(cacheFiles.parsed)) return deserialize(readFileSync(cacheFiles.parsed)) as Course;
+  const { course, issues } = buildAndCache(root, cacheFiles);
   if (course === undefined) throw new Error(formatIssueReport(issues));
   return course;
 }
@@ -45,36 +45,45 @@ interface CacheFiles {
   readonly parsed: string;
 }
 
-function cacheFilesOf(root: string): CacheFiles {
-  const code = new Set([compiler, drillSearch].flatMap((entry) => listTransitiveImports(root, entry)));
-  // Issues name their files by path, so a copy of the course in another folder needs its own entry.
-  const inputs = [hashWithCourse(root, ['package-lock.json', ...code]), relative(root, findCourseFolder(root))];
-  const name = join(root, cacheFolder, createHash('sha256').update(inputs.join()).digest('hex'));
-  // A newer Node may write a format that an older one cannot read.
-  return { compiled: `${name}.json`, parsed: `${name}.${process.versions.v8}` };
+function getCacheFiles(root: string): CacheFiles {
+  const codeFiles = new Set(
+    [COMPILER_ENTRY, DRILL_SEARCH_ENTRY].flatMap((entry) => listTransitiveImports(root, entry)),
+  );
+  // Issues include file paths, so a copy of the course in another folder needs its own cache entry.
+  const inputs = [hashWithCourse(root, ['package-lock.json', ...codeFiles]), relative(root, findCourseFolder(root))];
+  const basePath = join(root, CACHE_FOLDER, createHash('sha256').update(inputs.join()).digest('hex'));
+  // The parsed file's name includes the V8 version, because an older Node may not be able to read a newer one's format.
+  return { compiled: `${basePath}.json`, parsed: `${basePath}.${process.versions.v8}` };
 }
 
-function buildAndCache(root: string, files: CacheFiles): BuiltContent {
+function buildAndCache(root: string, cacheFiles: CacheFiles): BuiltContent {
   checkDrillRunsOnce(root);
-  const built = buildContent(root);
-  const { course, ...compiled } = built;
-  if (course === undefined) return built;
-  writeWhole(files.parsed, serialize(course));
-  writeWhole(files.compiled, JSON.stringify(compiled));
-  return built;
+  const builtContent = buildContent(root);
+  const { course, ...compiled } = builtContent;
+  if (course === undefined) return builtContent;
+  writeAtomically(cacheFiles.parsed, serialize(course));
+  writeAtomically(cacheFiles.compiled, JSON.stringify(compiled));
+  return builtContent;
 }
 
-/** The search doesn't depend on the course, so it isn't repeated for an edit or for another course. */
+/**
+ * Checks that the stored drill runs are up to date, and records success in a marker file. The search behind this check
+ * doesn't depend on the course, so it isn't repeated after a content edit or for another course.
+ */
 function checkDrillRunsOnce(root: string): void {
-  const inputs = hashFiles(root, ['package-lock.json', drillRunsPath, ...listTransitiveImports(root, drillSearch)]);
-  const mark = join(root, cacheFolder, `${inputs}.drills`);
-  if (existsSync(mark)) return;
+  const inputHash = hashFiles(root, [
+    'package-lock.json',
+    drillRunsPath,
+    ...listTransitiveImports(root, DRILL_SEARCH_ENTRY),
+  ]);
+  const markerFile = join(root, CACHE_FOLDER, `${inputHash}.drills`);
+  if (existsSync(markerFile)) return;
   assertDrillRunsAreFresh(root);
-  writeWhole(mark, '');
+  writeAtomically(markerFile, '');
 }
 
-/** Another build may read the file at any moment, so it gets its name only when it is complete. */
-function writeWhole(file: string, data: string | Buffer): void {
+/** Another build may read the file at any moment, so this writes a temporary file and then renames it. */
+function writeAtomically(file: string, data: string | Buffer): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.${process.pid}`, data);
   renameSync(`${file}.${process.pid}`, file);

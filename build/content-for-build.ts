@@ -7,13 +7,15 @@ export interface ContentForBuild extends CompiledContent {
   readonly report: string | null;
 }
 
-/** `npm start` builds in the mode `start`. A build in any mode that isn't listed here could be published. */
-const PURPOSES: Readonly<Record<string, BuildPurpose>> = { draft: 'draft', start: 'serve' };
+/**
+ * Maps Vite modes to build purposes (`npm start` uses the `start` mode). A build in any other mode could be published.
+ */
+const PURPOSE_BY_MODE: Readonly<Record<string, BuildPurpose>> = { draft: 'draft', start: 'serve' };
 
 /** Throws an `AuthorError` if the course has issues that stop a build in this Vite mode. */
 export function loadContentForBuild(root: string, mode: string): ContentForBuild {
   const content = loadCompiledContent(root);
-  const { mustStop, report } = decideBuildVerdict(content, PURPOSES[mode] ?? 'publish');
+  const { mustStop, report } = decideBuildVerdict(content, PURPOSE_BY_MODE[mode] ?? 'publish');
   if (mustStop || content.files.length === 0) {
     throw new AuthorError(mustStop && report ? report : formatIssueReport(content.issues));
   }

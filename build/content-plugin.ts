@@ -6,32 +6,32 @@ import { loadContentForBuild, type ContentForBuild } from './content-for-build.t
 import { CONTENT_CHANGED, hotUpdateListenerCode } from './dev/content-changed.ts';
 import { startLiveContent, type LiveContentListeners, type LiveContent } from './dev/live-content.ts';
 
-const virtualId = 'virtual:content';
-const resolvedId = `\0${virtualId}`;
-/** The course's own colours are added to this stylesheet. */
-const tokensFile = /\/src\/view\/ui\/styles\/tokens\.css$/;
+const VIRTUAL_MODULE_ID = 'virtual:content';
+const RESOLVED_MODULE_ID = `\0${VIRTUAL_MODULE_ID}`;
+/** The course's custom colours are appended to this stylesheet. */
+const TOKENS_STYLESHEET = /\/src\/view\/ui\/styles\/tokens\.css$/;
 
 /**
- * Checks and compiles the course, and serves the files. In the build they are assets under `content/` with a hash in
- * their names, and the development server answers the same paths. The module `virtual:content` tells the app which name
- * has which hash. The build's mode decides which issues stop it, while the development server only reports them.
+ * Checks and compiles the course, and serves the resulting files. A build emits them as assets under `content/` with
+ * hashed names, and the dev server serves them at the same paths. The app gets each file's hash from the
+ * `virtual:content` module. A build's mode decides which issues fail it, whereas the dev server only reports them.
  */
 export function contentPlugin(): Plugin {
   let root = process.cwd();
   let base = '/';
   let mode = 'production';
-  let live: LiveContent | undefined;
-  let built: ContentForBuild | undefined;
-  const forBuild = () => (built ??= loadContentForBuild(root, mode));
-  const current = async (): Promise<CompiledCourse> => live?.current() ?? forBuild();
+  let liveContent: LiveContent | undefined;
+  let cachedContent: ContentForBuild | undefined;
+  const getBuildContent = () => (cachedContent ??= loadContentForBuild(root, mode));
+  const getCurrentCourse = async (): Promise<CompiledCourse> => liveContent?.current() ?? getBuildContent();
   return {
     name: 'quorum-content',
 
-    // While an author works, the course may get its first puzzle at any moment, so only a build leaves the lab out.
+    // Only a build omits the lab, because on the dev server an author may add the course's first puzzle at any moment.
     config(config, { command, mode: chosenMode }) {
       mode = chosenMode;
       root = resolve(config.root ?? root);
-      const isWithoutLab = command === 'build' && !forBuild().usesLab;
+      const isWithoutLab = command === 'build' && !getBuildContent().usesLab;
       return { define: { 'import.meta.env.WITHOUT_LAB': JSON.stringify(isWithoutLab) } };
     },
 
@@ -40,74 +40,76 @@ export function contentPlugin(): Plugin {
     },
 
     buildStart() {
-      if (live || this.environment.name !== 'client') return;
-      const { report } = forBuild();
+      if (liveContent || this.environment.name !== 'client') return;
+      const { report } = getBuildContent();
       if (report !== null) this.environment.logger.warn(report);
     },
 
-    resolveId: (id) => (id === virtualId ? resolvedId : undefined),
+    resolveId: (id) => (id === VIRTUAL_MODULE_ID ? RESOLVED_MODULE_ID : undefined),
 
     async load(id) {
-      if (id !== resolvedId) return undefined;
-      return `export const contentFiles = ${JSON.stringify(hashesOf(await current()))};${live ? hotUpdateListenerCode : ''}`;
+      if (id !== RESOLVED_MODULE_ID) return undefined;
+      return `export const contentFiles = ${JSON.stringify(getFileHashes(await getCurrentCourse()))};${liveContent ? hotUpdateListenerCode : ''}`;
     },
 
     transform: {
       order: 'pre',
-      filter: { id: tokensFile },
-      handler: async (code) => code + (await current()).styles,
+      filter: { id: TOKENS_STYLESHEET },
+      handler: async (code) => code + (await getCurrentCourse()).styles,
     },
 
-    /** Only the build for the browser writes the files. The renderer and the service worker just need their names. */
+    /** Only the client build emits the files. The renderer and the service worker just need their names. */
     generateBundle() {
       if (this.environment.name !== 'client') return;
-      for (const file of forBuild().files) this.emitFile({ type: 'asset', fileName: file.url, source: file.json });
+      for (const file of getBuildContent().files)
+        this.emitFile({ type: 'asset', fileName: file.url, source: file.json });
     },
 
     configureServer(server) {
       const folder = findCourseFolder(root);
-      live = startLiveContent(root, listenersOf(server));
+      liveContent = startLiveContent(root, createLiveContentListeners(server));
       server.watcher.add(folder);
       server.watcher.on('all', (_, path) => {
-        if (path.startsWith(folder + sep) && path.endsWith('.json')) live?.refresh();
+        if (path.startsWith(folder + sep) && path.endsWith('.json')) liveContent?.refresh();
       });
       server.middlewares.use((request, response, next) => {
         const path = (request.url ?? '').split('?')[0] ?? '';
         if (!path.startsWith(`${base}content/`)) return next();
-        current().then(({ files }) => {
-          const file = files.find((each) => path === base + each.url);
+        getCurrentCourse().then(({ files }) => {
+          const file = files.find((candidate) => path === base + candidate.url);
           if (file === undefined) return next();
           response.setHeader('Content-Type', 'application/json');
-          // The hash is in the path, so a page fetches only the files that a save has changed.
+          // The path includes the hash, so after a save, a page only refetches the files that changed.
           response.setHeader('Cache-Control', 'max-age=31536000, immutable');
           return response.end(file.json);
         }, next);
       });
     },
 
-    closeBundle: () => live?.close(),
+    closeBundle: () => liveContent?.close(),
   };
 }
 
-const hashesOf = ({ files }: CompiledCourse): Record<string, string> =>
+const getFileHashes = ({ files }: CompiledCourse): Record<string, string> =>
   Object.fromEntries(files.map((file) => [file.name, file.hash]));
 
-const listenersOf = ({ config: { logger }, environments }: ViteDevServer): LiveContentListeners => ({
-  onCompiled(now, before) {
-    if (before === undefined) return;
-    const hasNewStyles = now.styles !== before.styles;
+const createLiveContentListeners = ({ config: { logger }, environments }: ViteDevServer): LiveContentListeners => ({
+  onCompiled(course, previousCourse) {
+    if (previousCourse === undefined) return;
+    const hasNewStyles = course.styles !== previousCourse.styles;
     for (const { moduleGraph } of Object.values(environments)) {
       for (const [id, module] of moduleGraph.idToModuleMap) {
-        if (id === resolvedId || (hasNewStyles && tokensFile.test(id))) moduleGraph.invalidateModule(module);
+        if (id === RESOLVED_MODULE_ID || (hasNewStyles && TOKENS_STYLESHEET.test(id)))
+          moduleGraph.invalidateModule(module);
       }
     }
-    if (hasNewStyles || before.files.length === 0) environments.client.hot.send({ type: 'full-reload' });
-    else environments.client.hot.send(CONTENT_CHANGED, hashesOf(now));
+    if (hasNewStyles || previousCourse.files.length === 0) environments.client.hot.send({ type: 'full-reload' });
+    else environments.client.hot.send(CONTENT_CHANGED, getFileHashes(course));
   },
   onVerdict({ report, isCompiled }) {
     if (report === null) return logger.info('The content follows every rule.', { timestamp: true });
     logger.warn(report, { timestamp: true });
-    // The open pages still show the course as it was before, so the issues cover them.
+    // Open pages still show the previous version of the course, so cover them with Vite's error overlay.
     if (!isCompiled) environments.client.hot.send({ type: 'error', err: { message: report, stack: '' } });
   },
 });

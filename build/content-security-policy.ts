@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 
 /**
- * Allows a page to use only scripts and styles that the build made, and to send requests only to its own host. So
- * text of the course can never run as code. A worker that is loaded from a file does not inherit this policy, which is
- * how the worker for sync reaches the learner's storage.
+ * Restricts a page to the build's scripts and styles, and to requests to its own host, so course text can never run as
+ * code. A worker that's loaded from a file doesn't inherit this policy, which is how the sync worker can reach the
+ * learner's remote storage.
  */
 export function buildContentSecurityPolicy(inlineStyle: string): string {
   const hash = createHash('sha256').update(inlineStyle).digest('base64');

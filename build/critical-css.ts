@@ -1,71 +1,75 @@
-/** Finds the part of the stylesheet that a page needs before the app runs. The app then loads the whole stylesheet. */
+/** Extracts the critical CSS, meaning the rules that a page needs before the app runs and loads the full stylesheet. */
 import postcss, { type AtRule, type ChildNode, type Rule } from 'postcss';
 
-/**
- * `criticalOf` leaves out every rule that cannot match anything in a page, because it needs a class that is not there.
- * `added` are the classes of what a script may add to the page before the app runs.
- */
 export interface Stylesheet {
   readonly fullText: string;
-  readonly extractCritical: (html: string, added?: readonly string[]) => string;
+  /**
+   * Returns the stylesheet without the rules that can't match the page, because they need a class that it doesn't have.
+   * `addedClasses` are the classes of any elements that a script may insert before the app runs.
+   */
+  readonly extractCritical: (html: string, addedClasses?: readonly string[]) => string;
 }
 
-/** What a page with these classes needs of one part of the stylesheet. */
-type Part = (classes: ReadonlySet<string>) => string;
+/** Returns the CSS from one part of the stylesheet that a page with these classes needs. */
+type Extractor = (classes: ReadonlySet<string>) => string;
 
-/** Reads the stylesheet only once, because hundreds of pages ask for their parts of it. */
-export function parseSiteStylesheet(whole: string): Stylesheet {
-  const needed = joined(postcss.parse(whole).nodes);
-  return { fullText: whole, extractCritical: (html, added = []) => needed(new Set([...classesIn(html), ...added])) };
+/** Parses the stylesheet once up front, because hundreds of pages extract their critical CSS from it. */
+export function parseSiteStylesheet(fullText: string): Stylesheet {
+  const extract = createListExtractor(postcss.parse(fullText).nodes);
+  return {
+    fullText,
+    extractCritical: (html, addedClasses = []) => extract(new Set([...findHtmlClasses(html), ...addedClasses])),
+  };
 }
 
-function classesIn(html: string): ReadonlySet<string> {
-  const lists = [...html.matchAll(/\sclass="([^"]*)"/g)].map(([, list]) => list ?? '');
-  return new Set(lists.flatMap((list) => list.split(/\s+/)));
+function findHtmlClasses(html: string): ReadonlySet<string> {
+  const classLists = [...html.matchAll(/\sclass="([^"]*)"/g)].map(([, classList]) => classList ?? '');
+  return new Set(classLists.flatMap((classList) => classList.split(/\s+/)));
 }
 
-function joined(nodes: readonly ChildNode[]): Part {
-  const parts = nodes.map(partOf);
-  return (classes) => parts.map((part) => part(classes)).join('');
+function createListExtractor(nodes: readonly ChildNode[]): Extractor {
+  const extractors = nodes.map(createNodeExtractor);
+  return (classes) => extractors.map((extract) => extract(classes)).join('');
 }
 
-function partOf(node: ChildNode): Part {
-  if (node.type === 'rule') return partOfRule(node);
-  if (node.type === 'atrule' && isConditional(node)) return partOfConditional(node);
+function createNodeExtractor(node: ChildNode): Extractor {
+  if (node.type === 'rule') return createRuleExtractor(node);
+  if (node.type === 'atrule' && isGroupingRule(node)) return createGroupExtractor(node);
   const isStatement = node.type === 'atrule' && node.nodes === undefined;
   const text = node.toString() + (isStatement ? ';' : '');
   return () => text;
 }
 
-/** Leaves out the selectors that cannot match, and the whole rule if none is left. Nested rules stay with their parent. */
-function partOfRule(rule: Rule): Part {
-  const selectors = rule.selectors.map((text) => ({ text, needs: classesOf(text) }));
+/** Drops the selectors that can't match, and the whole rule if none are left. Nested rules stay with their parent. */
+function createRuleExtractor(rule: Rule): Extractor {
+  const selectors = rule.selectors.map((text) => ({ text, needs: findRequiredClasses(text) }));
   const block = rule.toString().slice(rule.selector.length);
   return (classes) => {
-    const kept = selectors.filter(({ needs }) => needs.every((name) => classes.has(name)));
-    return kept.length === 0 ? '' : kept.map(({ text }) => text).join(',') + block;
+    const matchingSelectors = selectors.filter(({ needs }) => needs.every((name) => classes.has(name)));
+    return matchingSelectors.length === 0 ? '' : matchingSelectors.map(({ text }) => text).join(',') + block;
   };
 }
 
-function partOfConditional({ name, params, raws, nodes = [] }: AtRule): Part {
-  const inside = joined(nodes);
+function createGroupExtractor({ name, params, raws, nodes = [] }: AtRule): Extractor {
+  const extractChildren = createListExtractor(nodes);
   return (classes) => {
-    const rules = inside(classes);
+    const rules = extractChildren(classes);
     return rules === '' ? '' : `@${name}${raws.afterName ?? ' '}${params}{${rules}}`;
   };
 }
 
 /**
- * The classes without which a selector cannot match. Those in the brackets of `:is`, `:has` or `:not` may be missing.
+ * Returns the classes that a selector needs in order to match. Classes inside `:is()`, `:has()` or `:not()` don't
+ * count.
  */
-const classesOf = (selector: string): readonly string[] =>
-  [...withoutBrackets(selector).matchAll(/\.(-?[A-Za-z_][\w-]*)/g)].map(([, name]) => name ?? '');
+const findRequiredClasses = (selector: string): readonly string[] =>
+  [...stripParentheses(selector).matchAll(/\.(-?[A-Za-z_][\w-]*)/g)].map(([, name]) => name ?? '');
 
-/** Brackets can be nested, as in `:has(:is(…))`. */
-function withoutBrackets(selector: string): string {
-  const shorter = selector.replaceAll(/\([^()]*\)/g, '');
-  return shorter === selector ? selector : withoutBrackets(shorter);
+/** Removes everything in parentheses. It's recursive because they can be nested, as in `:has(:is(…))`. */
+function stripParentheses(selector: string): string {
+  const strippedSelector = selector.replaceAll(/\([^()]*\)/g, '');
+  return strippedSelector === selector ? selector : stripParentheses(strippedSelector);
 }
 
-const isConditional = ({ name, nodes }: AtRule): boolean =>
+const isGroupingRule = ({ name, nodes }: AtRule): boolean =>
   ['layer', 'media', 'supports', 'container'].includes(name) && nodes !== undefined;

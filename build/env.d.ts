@@ -1,9 +1,11 @@
 /** Values that the build passes to the app. */
 interface ImportMetaEnv {
-  /** Identifies the version by a hash of the sources it was built from. */
+  /** Identifies the version, using a hash of the sources it was built from. */
   readonly BUILD_ID: string;
-  /** The number of the release, from package.json. Several builds can share it, so compare `BUILD_ID` instead. */
+  /** The version number from package.json. Several builds can share it, so compare `BUILD_ID` instead. */
   readonly VERSION: string;
-  /** True if the course uses no protocol, puzzle, drill or recorded run. Code behind this flag is then not shipped. */
+  /**
+   * True if the course has no protocols, puzzles, drills or recorded runs, so the code behind this flag isn't shipped.
+   */
   readonly WITHOUT_LAB?: boolean;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Resvg } from '@resvg/resvg-js';
 
 export interface AppIcon {
-  /** Its path in the built site. */
+  /** The icon's path in the built site. */
   readonly file: string;
   /** Width and height in pixels. */
   readonly size: number;
@@ -19,7 +19,7 @@ export const appIcons: readonly AppIcon[] = [
   { file: 'icons/apple-touch-icon.png', size: 180, purpose: 'apple' },
 ];
 
-/** Renders the SVG of an icon as a PNG. */
+/** Renders an icon's SVG source as a PNG. */
 export function renderIconPng(publicDir: string, { size, purpose }: AppIcon): Buffer {
   const svg = readFileSync(join(publicDir, `icons/${purpose === 'any' ? 'icon' : 'maskable'}.svg`), 'utf8');
   return new Resvg(svg, { fitTo: { mode: 'width', value: size }, font: { loadSystemFonts: false } }).render().asPng();

@@ -4,17 +4,17 @@ import { parseSync } from 'vite';
 import packageJson from '../package.json' with { type: 'json' };
 
 export interface ImportEdge {
-  /** The file that imports, as a path from the root, for example `src/view/app/app.tsx`. */
+  /** The importing file's path from the repository root, such as `src/view/app/app.tsx`. */
   readonly from: string;
-  /** What it imports: another file, as a path from the root, or the name of a package. */
+  /** The imported file's path from the repository root, or a package name. */
   readonly to: string;
-  /** Whether only types are imported, so that nothing of the import is left at run time. */
+  /** Whether it's a type-only import, which is erased at compile time. */
   readonly isType: boolean;
-  /** Whether it is an `import()` or the address of a worker, which loads its file only when it runs. */
+  /** Whether it's a dynamic `import()` or a worker URL, which only loads the file when that code runs. */
   readonly isDynamic: boolean;
 }
 
-/** Reads every import of the TypeScript files in a folder of `root`: static and dynamic ones, types and workers. */
+/** Reads the static, dynamic, type-only and worker imports of every TypeScript file in a folder under `root`. */
 export function readFolderImports(root: string, folder: string): readonly ImportEdge[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.tsx?$/.test(file))
@@ -22,7 +22,7 @@ export function readFolderImports(root: string, folder: string): readonly Import
     .flatMap((file) => readFileImports(root, `${folder}/${file.replaceAll('\\', '/')}`));
 }
 
-/** A TypeScript file and all files of the project whose code it can load, directly or through others. */
+/** Lists a TypeScript file and every project file that it can load at runtime, directly or indirectly. */
 export function listTransitiveImports(root: string, entry: string): readonly string[] {
   const files = new Set([entry]);
   for (const file of files) {
@@ -34,85 +34,88 @@ export function listTransitiveImports(root: string, entry: string): readonly str
   return [...files].toSorted();
 }
 
-/** A build asks about the same files several times, and parsing a file takes far longer than reading it. */
-const parsedFiles = new Map<string, { readonly text: string; readonly imports: readonly ImportEdge[] }>();
+/** A build looks up the same files several times, and parsing a file takes far longer than reading it. */
+const importCache = new Map<string, { readonly text: string; readonly imports: readonly ImportEdge[] }>();
 
-/** The imports of one file. */
 export function readFileImports(root: string, from: string): readonly ImportEdge[] {
   const text = readFileSync(join(root, from), 'utf8');
-  const known = parsedFiles.get(from);
-  if (known?.text === text) return known.imports;
+  const cachedEntry = importCache.get(from);
+  if (cachedEntry?.text === text) return cachedEntry.imports;
   const imports = parseImports(from, text);
-  parsedFiles.set(from, { text, imports });
+  importCache.set(from, { text, imports });
   return imports;
 }
 
-const WORKER_ADDRESS = /new URL\(\s*'(\.[^']*\.tsx?)',\s*import\.meta\.url/g;
+const WORKER_URL_PATTERN = /new URL\(\s*'(\.[^']*\.tsx?)',\s*import\.meta\.url/g;
 
 export function parseImports(from: string, text: string): readonly ImportEdge[] {
   const { module, errors } = parseSync(from, text);
   if (errors.length > 0) throw new Error(`${from} cannot be parsed: ${errors[0]?.message}`);
-  const found = (specifier: string, isType: boolean, isDynamic = false) => ({
+  const toEdge = (specifier: string, isType: boolean, isDynamic = false) => ({
     from,
-    to: target(from, specifier),
+    to: resolveSpecifier(from, specifier),
     isType,
     isDynamic,
   });
   return [
     ...module.staticImports.map(({ moduleRequest, entries }) =>
-      found(moduleRequest.value, entries.length > 0 && entries.every((entry) => entry.isType)),
+      toEdge(moduleRequest.value, entries.length > 0 && entries.every((entry) => entry.isType)),
     ),
     ...module.staticExports.flatMap(({ entries }) =>
-      entries.flatMap(({ moduleRequest, isType }) => (moduleRequest ? [found(moduleRequest.value, isType)] : [])),
+      entries.flatMap(({ moduleRequest, isType }) => (moduleRequest ? [toEdge(moduleRequest.value, isType)] : [])),
     ),
-    // An address that is computed at run time names no file or package.
+    // Skip specifiers that are computed at runtime, because they don't name a file or package.
     ...module.dynamicImports
       .map(({ moduleRequest }) => text.slice(moduleRequest.start, moduleRequest.end))
-      .filter((written) => /^['"`]/.test(written))
-      .map((quoted) => found(quoted.slice(1, -1), false, true)),
-    ...Array.from(text.matchAll(WORKER_ADDRESS), ([, path = '']) => found(path, false, true)),
+      .filter((expression) => /^['"`]/.test(expression))
+      .map((literal) => toEdge(literal.slice(1, -1), false, true)),
+    ...Array.from(text.matchAll(WORKER_URL_PATTERN), ([, path = '']) => toEdge(path, false, true)),
   ];
 }
 
-/** Turns `#view/ui/styles/icon.tsx` into `src/view/ui/styles/icon.tsx`, as `package.json` says. The names of packages stay as they are. */
-function target(from: string, specifier: string): string {
+/**
+ * Resolves a relative path or an alias from `package.json` to a path from the repository root. For example,
+ * `#view/ui/styles/icon.tsx` becomes `src/view/ui/styles/icon.tsx`. Package names are returned unchanged.
+ */
+function resolveSpecifier(from: string, specifier: string): string {
   if (specifier.startsWith('.')) return join(from, '..', specifier).replaceAll('\\', '/');
   const [, folder = '', file = ''] = /^(#[^/]+)\/(.+)$/.exec(specifier) ?? [];
   const alias: string | undefined = (packageJson.imports as Record<string, string>)[`${folder}/*`];
   return alias?.replace('./', '').replace('*', file) ?? specifier;
 }
 
-/** Finds the import circles. Each is a shortest chain that leads from a file back to itself: `a.ts → b.ts → a.ts`. */
+/** Finds import cycles. Each one is a shortest chain from a file back to itself, formatted as `a.ts → b.ts → a.ts`. */
 export function findImportCycles(imports: readonly ImportEdge[]): readonly string[] {
-  const importsFrom = new Map<string, string[]>();
-  for (const { from, to } of imports) importsFrom.set(from, [...(importsFrom.get(from) ?? []), to]);
+  const importsByFile = new Map<string, string[]>();
+  for (const { from, to } of imports) importsByFile.set(from, [...(importsByFile.get(from) ?? []), to]);
 
-  const chainBackTo = (start: string): readonly string[] | undefined => {
-    const reached = new Set<string>();
+  // A breadth-first search, which extends every chain by one import per round.
+  const findShortestCycle = (start: string): readonly string[] | undefined => {
+    const visitedFiles = new Set<string>();
     let chains: readonly (readonly string[])[] = [[start]];
     while (chains.length > 0) {
-      const longer: (readonly string[])[] = [];
+      const longerChains: (readonly string[])[] = [];
       for (const chain of chains) {
-        for (const next of importsFrom.get(chain.at(-1)!) ?? []) {
-          if (next === start) return chain;
-          if (reached.has(next)) continue;
-          reached.add(next);
-          longer.push([...chain, next]);
+        for (const importedFile of importsByFile.get(chain.at(-1)!) ?? []) {
+          if (importedFile === start) return chain;
+          if (visitedFiles.has(importedFile)) continue;
+          visitedFiles.add(importedFile);
+          longerChains.push([...chain, importedFile]);
         }
       }
-      chains = longer;
+      chains = longerChains;
     }
     return undefined;
   };
 
-  const circles = new Set<string>();
-  for (const start of importsFrom.keys()) {
-    const chain = chainBackTo(start);
+  const cycles = new Set<string>();
+  for (const start of importsByFile.keys()) {
+    const chain = findShortestCycle(start);
     if (!chain) continue;
-    // The same circle is found from each of its files, so it is always written from the first one in the alphabet.
-    const first = chain.indexOf(chain.toSorted()[0]!);
-    const files = [...chain.slice(first), ...chain.slice(0, first)];
-    circles.add([...files, files[0]].join(' → '));
+    // Each file in a cycle finds the same cycle, so rotate it to start at the alphabetically first file.
+    const startIndex = chain.indexOf(chain.toSorted()[0]!);
+    const files = [...chain.slice(startIndex), ...chain.slice(0, startIndex)];
+    cycles.add([...files, files[0]].join(' → '));
   }
-  return [...circles];
+  return [...cycles];
 }

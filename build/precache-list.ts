@@ -1,4 +1,4 @@
-/** Lists the files that the service worker keeps on the device. */
+/** Lists the files that the service worker precaches. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import type { PrecacheEntry } from 'workbox-precaching';
 /** A larger file has probably been included by accident, and every learner would have to download it. */
 const MAX_FILE_BYTES = 2 * 1024 * 1024;
 
-/** The names in these folders contain a hash of the content, so their files need no revision. */
+/** File names in these folders include a content hash, so the files don't need a revision. */
 const HASHED_FOLDER = /^(assets|content)\//;
 
 /**
@@ -33,7 +33,8 @@ function buildEntry(outDir: string, url: string): PrecacheEntry {
     );
   }
   const hash = createHash('sha256').update(bytes).digest('base64');
-  // Hosts may rewrite a page, so the worker checks it in another way (`src/device/service-worker/page-version.ts`).
+  // Hosts may rewrite HTML, so the service worker verifies pages differently (see
+  // `src/device/service-worker/page-version.ts`).
   if (url.endsWith('.html')) return { revision: hash, url };
   return { integrity: `sha256-${hash}`, revision: HASHED_FOLDER.test(url) ? null : hash.slice(0, 8), url };
 }

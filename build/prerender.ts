@@ -18,13 +18,13 @@ export interface PrerenderOptions {
   readonly outDir: string;
 }
 
-const headLinks = (base: string) => [
+const buildHeadLinks = (base: string) => [
   `<link rel="manifest" href="${base}manifest.webmanifest">`,
   `<link rel="icon" type="image/svg+xml" href="${base}icons/icon.svg">`,
   `<link rel="apple-touch-icon" href="${base}icons/apple-touch-icon.png">`,
 ];
 
-/** Writes a page for every route, and the shell for all other addresses. Returns the paths of the pages. */
+/** Writes a page for every route, plus the shell that's used for all other URLs. Returns the pages' paths. */
 export async function prerender({
   client,
   renderer,
@@ -32,57 +32,64 @@ export async function prerender({
   base,
   outDir,
 }: PrerenderOptions): Promise<readonly string[]> {
-  // A page is the same for everybody, so it reads no storage. A newer Node has one, and would warn when it is touched.
+  // Pages are the same for every learner, so they don't read storage. Newer versions of Node define `localStorage`, and
+  // would print a warning when it's accessed.
   Reflect.deleteProperty(globalThis, 'localStorage');
   const { pagePaths, render } = (await import(pathToFileURL(renderer).href)) as typeof Renderer;
   const { template, stylesheet } = client;
-  const framed = createPageTemplate(
+  const pageTemplate = createPageTemplate(
     template,
     parseSiteStylesheet(stylesheet.text),
     base + stylesheet.file,
-    headLinks(base),
+    buildHeadLinks(base),
   );
-  const write = (file: string, html: string) => {
+  const writeOutput = (file: string, html: string) => {
     mkdirSync(dirname(join(outDir, file)), { recursive: true });
     writeFileSync(join(outDir, file), html);
   };
 
-  /** Writes the part of the stylesheet that these source files need, and returns its URL. */
-  const writeStylesOf = (sources: readonly string[]): string => {
-    const text = framed.stylesheet.extractCritical('', sources.flatMap(client.classesOf));
-    const file = `assets/daily-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.css`;
-    write(file, text);
+  /** Writes a stylesheet with only the rules that these source files need, and returns its URL. */
+  const writeDailyStylesheet = (sources: readonly string[]): string => {
+    const css = pageTemplate.stylesheet.extractCritical('', sources.flatMap(client.classesOf));
+    const file = `assets/daily-${createHash('sha256').update(css).digest('hex').slice(0, 8)}.css`;
+    writeOutput(file, css);
     return base + file;
   };
 
-  const description = describeCourse(await content.visit().content.track());
+  const courseDescription = describeCourse(await content.visit().content.track());
   const paths = await pagePaths(content.visit().content);
-  // Render one page at a time, because the renderer keeps the current address in a global variable.
+  // Render one page at a time, because the renderer stores the current URL in a global variable.
   for (const path of paths) {
     const visit = content.visit();
-    const { html, title, chunks, returning, ...own } = await render(path, visit.content);
+    const { html, title, chunks, returning, ...renderedPage } = await render(path, visit.content);
     const modules = chunks.flatMap(client.chunksOf);
     const data = visit.urls();
     await returning.read(visit.content);
-    const urls = (files: Iterable<string>, known: readonly string[] = []) =>
-      [...new Set(files)].filter((file) => !known.includes(file)).map((file) => base + file);
-    const page = buildPageHtml(framed, {
+    const toUrls = (files: Iterable<string>, excludedFiles: readonly string[] = []) =>
+      [...new Set(files)].filter((file) => !excludedFiles.includes(file)).map((file) => base + file);
+    const pageHtml = buildPageHtml(pageTemplate, {
       title,
-      description: own.description ?? description,
-      modules: urls(modules),
-      data: urls(data),
+      description: renderedPage.description ?? courseDescription,
+      modules: toUrls(modules),
+      data: toUrls(data),
       returning: {
-        modules: urls(returning.chunks.flatMap(client.chunksOf), modules),
-        data: urls(visit.urls(), data),
-        ...(returning.styled && { stylesheet: writeStylesOf(returning.styled) }),
+        modules: toUrls(returning.chunks.flatMap(client.chunksOf), modules),
+        data: toUrls(visit.urls(), data),
+        ...(returning.styled && { stylesheet: writeDailyStylesheet(returning.styled) }),
       },
       body: { path, html, addedClasses: returning.remembered.flatMap(client.classesOf) },
     });
-    write(`${path.slice(1)}index.html`, page);
+    writeOutput(`${path.slice(1)}index.html`, pageHtml);
   }
 
-  const shell = buildPageHtml(framed, { title: 'Quorum', description, modules: [], data: [], body: null });
-  write('shell.html', shell);
-  write('404.html', shell);
+  const shell = buildPageHtml(pageTemplate, {
+    title: 'Quorum',
+    description: courseDescription,
+    modules: [],
+    data: [],
+    body: null,
+  });
+  writeOutput('shell.html', shell);
+  writeOutput('404.html', shell);
   return paths;
 }

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
 /**
- * Serves `/dev/`, where authors look at a single question, card, step, figure or puzzle. The plugin only applies to the
- * development server, so nothing of that page can get into the built site.
+ * Serves `/dev/`, where authors can preview a single question, card, step, figure or puzzle. The plugin only applies to
+ * the dev server, so none of that page's code can end up in the built site.
  */
 export function previewPlugin(): Plugin {
   return {
@@ -16,10 +16,10 @@ export function previewPlugin(): Plugin {
       server.middlewares.use((request, response, next) => {
         const url = request.url ?? '';
         if (!url.startsWith(`${base}dev/`)) return next();
-        const app = readFileSync(join(root, 'index.html'), 'utf8');
-        const page = app.replace('/src/main.tsx', '/build/preview/preview.tsx');
+        const appHtml = readFileSync(join(root, 'index.html'), 'utf8');
+        const previewHtml = appHtml.replace('/src/main.tsx', '/build/preview/preview.tsx');
         response.setHeader('Content-Type', 'text/html');
-        server.transformIndexHtml(url, page).then((html) => response.end(html), next);
+        server.transformIndexHtml(url, previewHtml).then((html) => response.end(html), next);
       });
     },
   };

@@ -1,33 +1,34 @@
 import type { Plugin } from 'vite';
 
-/** Follows the path of a CSS module, so that Vite no longer takes it for a stylesheet. */
-const SUFFIX = '.class-names.js';
+/** Appended to a CSS module's path, so that Vite no longer treats it as a stylesheet. */
+const CLASS_NAMES_SUFFIX = '.class-names.js';
 
 /**
- * The renderer needs only the class names of each CSS module. The app's build has just worked them out, so this hands
- * them on instead of having every stylesheet compiled a second time.
+ * The renderer only needs each CSS module's class names. The client build has just computed them, so this plugin reuses
+ * them instead of compiling every stylesheet a second time.
  */
 export function rendererStylesPlugin(): Plugin {
-  const classNames = new Map<string, Readonly<Record<string, string>>>();
+  const classNamesByFile = new Map<string, Readonly<Record<string, string>>>();
   return {
     name: 'quorum:renderer-styles',
     apply: 'build',
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === 'renderer',
 
-    config: () => ({ css: { modules: { getJSON: (file, names) => void classNames.set(file, names) } } }),
+    config: () => ({ css: { modules: { getJSON: (file, names) => void classNamesByFile.set(file, names) } } }),
 
     resolveId: {
       filter: { id: /\.module\.css$/ },
       async handler(source, importer) {
-        const found = await this.resolve(source, importer);
-        return found && classNames.has(found.id) ? found.id + SUFFIX : found;
+        const resolution = await this.resolve(source, importer);
+        return resolution && classNamesByFile.has(resolution.id) ? resolution.id + CLASS_NAMES_SUFFIX : resolution;
       },
     },
 
     load: {
       filter: { id: /\.class-names\.js$/ },
-      handler: (id) => `export default ${JSON.stringify(classNames.get(id.slice(0, -SUFFIX.length)))};`,
+      handler: (id) =>
+        `export default ${JSON.stringify(classNamesByFile.get(id.slice(0, -CLASS_NAMES_SUFFIX.length)))};`,
     },
   };
 }

@@ -1,19 +1,21 @@
-/** Lets a worker and the pages load the same files. Otherwise Vite would build all imports of the worker twice. */
+/**
+ * Lets workers share chunks with the pages. Otherwise, Vite would bundle a second copy of everything a worker imports.
+ */
 import { basename, dirname, resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** The workers that share files with the pages. They may import only pure code. */
-const programs = /^(design-search|search-worker)\.ts$/;
+/** The workers that share chunks with the pages. They may only import pure code. */
+const CHUNK_SHARING_WORKERS = /^(design-search|search-worker)\.ts$/;
 
 /**
- * This worker shares only `src/base` and the large packages. Many of its other modules lie in chunks that start the
- * app, so it gets copies of them, whose ids end with `WORKER_COPY`.
+ * This worker only shares `src/base` and the large packages. Many of its other modules are in chunks that start the
+ * app, so it gets its own copies of them, whose IDs end with `WORKER_COPY_SUFFIX`.
  */
-const COPYING_PROGRAM = 'import-worker.ts';
-const sharedImports = /^(#base\/|markdown-it$|htmlparser2$|jsonc-parser$|@noble\/hashes\/)/;
+const IMPORT_WORKER_FILE = 'import-worker.ts';
+const IMPORT_WORKER_SHARED_IMPORTS = /^(#base\/|markdown-it$|htmlparser2$|jsonc-parser$|@noble\/hashes\/)/;
 export const WORKER_COPY_SUFFIX = '?worker-copy';
 
-const workerUrl = /new URL\('(\.\.?\/[\w./-]*workers\/([\w-]+\.ts))', import\.meta\.url\)/g;
+const WORKER_URL_PATTERN = /new URL\('(\.\.?\/[\w./-]*workers\/([\w-]+\.ts))', import\.meta\.url\)/g;
 
 export function sharedWorkersPlugin(): Plugin {
   return {
@@ -24,18 +26,20 @@ export function sharedWorkersPlugin(): Plugin {
 
     async resolveId(source, importer, options) {
       if (!importer?.endsWith(WORKER_COPY_SUFFIX)) return null;
-      const found = await this.resolve(source, importer.slice(0, -WORKER_COPY_SUFFIX.length), options);
-      return found && !sharedImports.test(source) ? { ...found, id: found.id + WORKER_COPY_SUFFIX } : found;
+      const resolution = await this.resolve(source, importer.slice(0, -WORKER_COPY_SUFFIX.length), options);
+      return resolution && !IMPORT_WORKER_SHARED_IMPORTS.test(source)
+        ? { ...resolution, id: resolution.id + WORKER_COPY_SUFFIX }
+        : resolution;
     },
 
     transform: {
       filter: { code: 'new Worker(' },
       handler(code, id) {
-        return code.replaceAll(workerUrl, (written, path: string, file: string) => {
-          if (!programs.test(file) && file !== COPYING_PROGRAM) return written;
-          const program = resolve(dirname(id), path) + (file === COPYING_PROGRAM ? WORKER_COPY_SUFFIX : '');
+        return code.replaceAll(WORKER_URL_PATTERN, (match, path: string, file: string) => {
+          if (!CHUNK_SHARING_WORKERS.test(file) && file !== IMPORT_WORKER_FILE) return match;
+          const workerId = resolve(dirname(id), path) + (file === IMPORT_WORKER_FILE ? WORKER_COPY_SUFFIX : '');
           const name = basename(file, '.ts');
-          return `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id: program, name })}`;
+          return `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id: workerId, name })}`;
         });
       },
     },

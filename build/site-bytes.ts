@@ -1,4 +1,4 @@
-/** Measures a built site by reading its files. Sizes are in gzip bytes, because that is what a learner downloads. */
+/** Measures a built site by reading its files. Sizes are gzipped, because that's what a learner downloads. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -19,24 +19,24 @@ export interface SiteBytes {
   readonly serviceWorker: FileSize;
   /** The app and the core course, which the service worker downloads first. */
   readonly precache: readonly FileSize[];
-  /** What it downloads later, when the device is idle. */
+  /** The files that the service worker downloads later, when the device is idle. */
   readonly optional: readonly FileSize[];
-  /** What it keeps once a learner has needed it. No limit applies to these. */
+  /** The files that are only cached once a learner needs them. They have no size budget. */
   readonly onDemand: readonly FileSize[];
-  /** The JavaScript that a page starts with: its scripts, its preloads, and all static imports of these. */
+  /** Lists the JavaScript that a page loads at startup: its scripts, its preloads and all their static imports. */
   readonly listStartupScripts: (page: string) => readonly FileSize[];
   /** The chunks that a chunk imports. */
   readonly importsOf: (chunk: string) => { readonly static: readonly string[]; readonly dynamic: readonly string[] };
   readonly read: (file: string) => string;
 }
 
-export const sumGzipBytes = (weights: readonly FileSize[]): number =>
-  weights.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0);
+export const sumGzipBytes = (sizes: readonly FileSize[]): number =>
+  sizes.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0);
 
 export function measureSiteBytes(dist: string): SiteBytes {
   if (!existsSync(join(dist, 'version.json'))) throw new Error('there is no build: run `npm run build` first');
-  const read = oncePerFile((file) => readFileSync(join(dist, file), 'utf8'));
-  const weigh = oncePerFile((file): FileSize => ({
+  const read = memoiseByFile((file) => readFileSync(join(dist, file), 'utf8'));
+  const measure = memoiseByFile((file): FileSize => ({
     file,
     gzipBytes: gzipSync(readFileSync(join(dist, file)), { level: 9 }).length,
   }));
@@ -50,48 +50,50 @@ export function measureSiteBytes(dist: string): SiteBytes {
     )
     .toSorted();
 
-  const importsOf = oncePerFile((chunk) => {
+  const importsOf = memoiseByFile((chunk) => {
     const code = read(chunk);
-    const beside = (pattern: RegExp) =>
+    const findImportPaths = (pattern: RegExp) =>
       [...code.matchAll(pattern)].map(([, name]) => join(chunk, '..', name ?? '').replaceAll(sep, '/'));
     return {
-      static: beside(/\b(?:import|from)\s*["']\.\/([^"']+\.js)["']/g),
-      dynamic: beside(/\bimport\(\s*["'`]\.\/([^"'`]+\.js)["'`]/g),
+      static: findImportPaths(/\b(?:import|from)\s*["']\.\/([^"']+\.js)["']/g),
+      dynamic: findImportPaths(/\bimport\(\s*["'`]\.\/([^"'`]+\.js)["'`]/g),
     };
   });
 
-  const startOf = (page: string) => {
-    const scripts = read(page).matchAll(/<(?:script\b[^>]*\ssrc|link data-late="modulepreload"[^>]*\shref)="([^"]+)"/g);
-    const found = new Set<string>();
-    const add = (file: string) => {
-      if (found.has(file)) return;
-      found.add(file);
-      importsOf(file).static.forEach(add);
+  const listStartupScripts = (page: string) => {
+    const scriptMatches = read(page).matchAll(
+      /<(?:script\b[^>]*\ssrc|link data-late="modulepreload"[^>]*\shref)="([^"]+)"/g,
+    );
+    const startupFiles = new Set<string>();
+    const addWithImports = (file: string) => {
+      if (startupFiles.has(file)) return;
+      startupFiles.add(file);
+      importsOf(file).static.forEach(addWithImports);
     };
-    for (const [, url] of scripts) add((url ?? '').slice(base.length));
-    return [...found].map(weigh);
+    for (const [, url] of scriptMatches) addWithImports((url ?? '').slice(base.length));
+    return [...startupFiles].map(measure);
   };
 
-  const kept = keptUrls(read('sw.js')).map(weigh);
+  const cachedFiles = parsePrecacheUrls(read('sw.js')).map(measure);
 
   return {
     base,
     files,
     pages: files.filter((file) => file.endsWith('.html')),
-    chunks: files.filter((file) => /^assets\/.*\.js$/.test(file)).map(weigh),
-    bootScript: weigh('boot.js'),
-    serviceWorker: weigh('sw.js'),
-    precache: kept.filter(({ file }) => !isOptionalFile(file) && !getOnDemandFileName(file)),
-    optional: kept.filter(({ file }) => isOptionalFile(file)),
-    onDemand: kept.filter(({ file }) => getOnDemandFileName(file)),
-    listStartupScripts: startOf,
+    chunks: files.filter((file) => /^assets\/.*\.js$/.test(file)).map(measure),
+    bootScript: measure('boot.js'),
+    serviceWorker: measure('sw.js'),
+    precache: cachedFiles.filter(({ file }) => !isOptionalFile(file) && !getOnDemandFileName(file)),
+    optional: cachedFiles.filter(({ file }) => isOptionalFile(file)),
+    onDemand: cachedFiles.filter(({ file }) => getOnDemandFileName(file)),
+    listStartupScripts,
     importsOf,
     read,
   };
 }
 
-/** Hundreds of pages start with the same files, so each result is kept. */
-function oncePerFile<Value>(compute: (file: string) => Value): (file: string) => Value {
+/** Caches the result for each file, because hundreds of pages start with the same files. */
+function memoiseByFile<Value>(compute: (file: string) => Value): (file: string) => Value {
   const results = new Map<string, Value>();
   return (file) => {
     const result = results.get(file) ?? compute(file);
@@ -100,7 +102,7 @@ function oncePerFile<Value>(compute: (file: string) => Value): (file: string) =>
   };
 }
 
-/** Reads the list of files that the build wrote into the service worker. */
-function keptUrls(worker: string): string[] {
-  return [...worker.matchAll(/"revision":(?:null|"[^"]+"),"url":"([^"]+)"/g)].map(([, url]) => url ?? '');
+/** Extracts the URLs from the precache list that the build wrote into the service worker. */
+function parsePrecacheUrls(workerCode: string): string[] {
+  return [...workerCode.matchAll(/"revision":(?:null|"[^"]+"),"url":"([^"]+)"/g)].map(([, url]) => url ?? '');
 }

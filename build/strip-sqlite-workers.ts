@@ -1,4 +1,7 @@
-/** SQLite's package starts two more workers for storage that we do not use, and the bundler would ship both. */
+/**
+ * The SQLite package refers to two extra workers for storage that we don't use. This removes their URLs, so that the
+ * bundler doesn't ship them.
+ */
 import type { Plugin } from 'vite';
 
 export function stripSqliteWorkersPlugin(): Plugin {

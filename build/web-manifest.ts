@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import type { TrackIndex } from '#content/compiled.ts';
 import { appIcons } from './icons.ts';
 
-type Named = Pick<TrackIndex, 'subject' | 'appName'>;
+type CourseNames = Pick<TrackIndex, 'subject' | 'appName'>;
 
-export const describeCourse = ({ subject }: Named): string =>
+export const describeCourse = ({ subject }: CourseNames): string =>
   `A self-paced course on ${subject} that fits in a phone and works with the network off.`;
 
-/** The web app manifest of the course in `folder`. Every URL in it begins with the base path. */
-export function buildWebManifest(base: string, folder: string, track: Named) {
+/** Builds the web app manifest for the course in `folder`. Every URL in it starts with the base path. */
+export function buildWebManifest(base: string, folder: string, track: CourseNames) {
   const { appName = 'Quorum' } = track;
   return {
     id: base,
@@ -35,8 +35,8 @@ export function buildWebManifest(base: string, folder: string, track: Named) {
       { name: 'Continue', url: base },
       { name: 'Learn', url: `${base}learn/` },
     ],
-    // Lets a learner on Android share a text file with the installed app, so that a backup can come from another
-    // device. The service worker receives the file, so it never leaves the device.
+    // Lets a learner on Android share a text file with the installed app, such as a backup from another device. The
+    // service worker receives the file, so it never leaves the device.
     share_target: {
       action: `${base}received-file`,
       method: 'POST',
@@ -45,7 +45,7 @@ export function buildWebManifest(base: string, folder: string, track: Named) {
     },
     screenshots: readManifestScreenshots(folder).map(({ file, png, form_factor, label }) => ({
       src: base + file,
-      sizes: pngSize(png),
+      sizes: readPngSize(png),
       type: 'image/png',
       form_factor,
       label,
@@ -53,20 +53,18 @@ export function buildWebManifest(base: string, folder: string, track: Named) {
   };
 }
 
-const screenshotsTaken = [
+const manifestScreenshots = [
   { file: 'screenshots/phone.png', form_factor: 'narrow', label: 'The course on a phone' },
   { file: 'screenshots/lesson.png', form_factor: 'narrow', label: 'A lesson in pictures' },
   { file: 'screenshots/card.png', form_factor: 'narrow', label: 'A card with its figure' },
   { file: 'screenshots/wide.png', form_factor: 'wide', label: 'The course on a laptop' },
 ] as const;
 
-/** The screenshots that the course has in its folder. `npm run screens -- --publish` takes them anew. */
+/** Reads whichever screenshots exist in the course's folder. `npm run screens -- --publish` retakes them. */
 export const readManifestScreenshots = (folder: string) =>
-  screenshotsTaken
+  manifestScreenshots
     .filter(({ file }) => existsSync(join(folder, file)))
-    .map((taken) => ({ ...taken, png: readFileSync(join(folder, taken.file)) }));
+    .map((screenshot) => ({ ...screenshot, png: readFileSync(join(folder, screenshot.file)) }));
 
-/**
- * A PNG begins with an 8-byte signature, followed by 4 bytes each for the length and type of IHDR, width and height.
- */
-const pngSize = (png: Buffer): string => `${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`;
+/** A PNG starts with an 8-byte signature, then 4 bytes each for the IHDR chunk's length, type, width and height. */
+const readPngSize = (png: Buffer): string => `${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`;

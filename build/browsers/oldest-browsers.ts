@@ -1,16 +1,19 @@
-/** The oldest browsers in which Quorum works, and what they lack according to MDN's compatibility data. */
+/** The oldest browsers that Quorum supports, and the features they lack according to MDN's compatibility data. */
 import { createRequire } from 'node:module';
 import type { CompatData, Identifier } from '@mdn/browser-compat-data/types';
 
-/** `public/boot.js` and the README name the same versions. */
+/** Keep these versions in sync with `public/boot.js` and the README. */
 export const oldestBrowsers = { safari: 15.4, safari_ios: 15.4, chrome: 108, firefox: 121 } as const;
 
-/** The bundler rewrites newer syntax, CSS nesting and `light-dark()` for these. */
+/** The bundler transpiles newer syntax, CSS nesting and `light-dark()` for these targets. */
 export const buildTargets = Object.entries(oldestBrowsers).map(
   ([name, version]) => `${name.replace('safari_', '')}${version}`,
 );
 
-/** What `src/device/fallbacks` supplies, by its name in a finding, with the expression that is missing in an old browser. */
+/**
+ * The features that `src/device/fallbacks` polyfills. Each key is the feature's name in a `CompatIssue`, and its value
+ * is an expression that's `undefined` in a browser without the feature.
+ */
 export const polyfilledFeatures: Readonly<Record<string, string>> = {
   toReversed: '[].toReversed',
   toSorted: '[].toSorted',
@@ -20,12 +23,12 @@ export const polyfilledFeatures: Readonly<Record<string, string>> = {
   DecompressionStream: 'self.DecompressionStream',
 };
 
-let data: CompatData | undefined;
-/** The data is large, so only a build loads it. */
+let cachedCompatData: CompatData | undefined;
+/** The data is large, so it's loaded lazily, and only during a build. */
 export const loadCompatData = (): CompatData =>
-  (data ??= createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData);
+  (cachedCompatData ??= createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData);
 
-/** A feature by its place in the data, such as `css.properties.overflow.clip`, or `undefined` if there is none. */
+/** Looks up a feature by its path in the compatibility data, such as `css.properties.overflow.clip`. */
 export const findCompatFeature = (...path: readonly string[]): Identifier | undefined =>
   path.reduce<Identifier | undefined>(
     (parent, name) => (parent && Object.hasOwn(parent, name) ? parent[name] : undefined),
@@ -33,8 +36,8 @@ export const findCompatFeature = (...path: readonly string[]): Identifier | unde
   );
 
 /**
- * The first of the oldest browsers that lacks a feature, as in "Safari 15.4", or `undefined` if all have it. In CSS, the
- * bundler adds vendor prefixes, so a prefixed form counts there.
+ * Returns the first of our oldest browsers that lacks the feature, such as "Safari 15.4", or `undefined` if they all
+ * support it. For CSS, prefixed support counts, because the bundler adds vendor prefixes.
  */
 export function findUnsupportedBrowser(
   feature: Identifier | undefined,
@@ -42,24 +45,24 @@ export function findUnsupportedBrowser(
 ): string | undefined {
   const { __compat: compat } = feature ?? {};
   if (!compat) return undefined;
-  for (const [browser, oldest] of Object.entries(oldestBrowsers)) {
+  for (const [browser, oldestVersion] of Object.entries(oldestBrowsers)) {
     const name = browser as keyof typeof oldestBrowsers;
-    const hasIt = [compat.support[name] ?? []]
+    const isSupported = [compat.support[name] ?? []]
       .flat()
       .some(
-        ({ version_added: added, version_removed: removed, flags, prefix, alternative_name: alias }) =>
-          typeof added === 'string' &&
-          Number(added.replace('≤', '')) <= oldest &&
-          (removed === undefined || Number(removed) > oldest) &&
+        ({ version_added: addedVersion, version_removed: removedVersion, flags, prefix, alternative_name: alias }) =>
+          typeof addedVersion === 'string' &&
+          Number(addedVersion.replace('≤', '')) <= oldestVersion &&
+          (removedVersion === undefined || Number(removedVersion) > oldestVersion) &&
           flags === undefined &&
           (language === 'css' || (prefix ?? alias) === undefined),
       );
-    if (!hasIt) return `${loadCompatData().browsers[name].name} ${oldest}`;
+    if (!isSupported) return `${loadCompatData().browsers[name].name} ${oldestVersion}`;
   }
   return undefined;
 }
 
-/** A use of something that one of the oldest browsers lacks. */
+/** A use of a feature that at least one of our oldest browsers lacks. */
 export interface CompatIssue {
   readonly file: string;
   readonly feature: string;

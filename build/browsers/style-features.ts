@@ -1,14 +1,14 @@
-/** Finds the properties, values, units, selectors, at-rules and media conditions in a stylesheet that the oldest browsers lack. */
+/** Finds the CSS properties, values, units, selectors, at-rules and media conditions that our oldest browsers lack. */
 import type { Identifier } from '@mdn/browser-compat-data/types';
 import { parse, type Declaration, type Node } from 'postcss';
 import { findCompatFeature, findUnsupportedBrowser, type CompatIssue } from './oldest-browsers.ts';
 
-/** The bundler rewrites these for older browsers. */
-const rewritten = /^(light-dark\(\)|print-color-adjust: exact)$/;
-/** The data gives these the version in which they reached the last kind of layout, but grids have always had them. */
-const inGrids = /^(align|justify|place)-(content|items|self)/;
+/** The bundler transpiles these features for older browsers. */
+const TRANSPILED_FEATURES = /^(light-dark\(\)|print-color-adjust: exact)$/;
+/** MDN lists the version in which these properties reached every layout mode, but they've always worked in grids. */
+const GRID_ALIGNMENT_PROPERTIES = /^(align|justify|place)-(content|items|self)/;
 
-/** A browser that ignores these shows the same page with less polish. An entry also covers the names that it begins. */
+/** A browser that ignores these features shows the same page with less polish. Entries are matched as prefixes. */
 const harmless = [
   '@container',
   '@media (forced-colors)',
@@ -34,19 +34,24 @@ const harmless = [
   'widows',
 ];
 
-const isAccepted = (feature: string): boolean =>
-  rewritten.test(feature) || inGrids.test(feature) || harmless.some((name) => feature.startsWith(name));
+const isExempt = (feature: string): boolean =>
+  TRANSPILED_FEATURES.test(feature) ||
+  GRID_ALIGNMENT_PROPERTIES.test(feature) ||
+  harmless.some((prefix) => feature.startsWith(prefix));
 
-const ADVICE =
+const DEFAULT_ADVICE =
   'Put it inside @supports, after a value that older browsers can show. If the page works without it, list it under ' +
   '`harmless` in build/browsers/style-features.ts instead.';
 
-type Use = readonly [name: string, feature: Identifier | undefined, advice?: string];
+type FeatureUse = readonly [name: string, feature: Identifier | undefined, advice?: string];
 
-const LINES = /\b(none|underline|overline|line-through|inherit|initial|unset|revert)\b/g;
+const DECORATION_LINE_KEYWORDS = /\b(none|underline|overline|line-through|inherit|initial|unset|revert)\b/g;
 
-/** Forms of a value that came later than their property and their keywords. `key` is the form's name in the data. */
-const forms = [
+/**
+ * Value syntax that browsers added later than the property and its keywords. `key` is the syntax's name in MDN's data,
+ * and `isIn` tests whether a value uses it.
+ */
+const newerValueSyntaxes = [
   {
     property: /^text-decoration$/,
     name: 'a thickness',
@@ -58,7 +63,7 @@ const forms = [
     property: /^text-decoration$/,
     name: 'a colour or a style',
     key: 'includes_color-and-style',
-    isIn: (value: string) => /(^|\s)[a-z#]/i.test(value.replaceAll(LINES, '')),
+    isIn: (value: string) => /(^|\s)[a-z#]/i.test(value.replaceAll(DECORATION_LINE_KEYWORDS, '')),
     advice: 'Use text-decoration-line, text-decoration-color and text-decoration-style.',
   },
   {
@@ -76,54 +81,58 @@ const forms = [
 ];
 
 export function checkStyleCompat(file: string, css: string): CompatIssue[] {
-  const findings: CompatIssue[] = [];
+  const issues: CompatIssue[] = [];
   parse(css).walk((node) => {
     if (isInSupports(node)) return;
-    const uses: Use[] = [];
+    const uses: FeatureUse[] = [];
     if (node.type === 'atrule') uses.push([`@${node.name}`, findCompatFeature('css', 'at-rules', node.name)]);
-    if (node.type === 'atrule' && node.name === 'media') uses.push(...usesInMedia(node.params));
+    if (node.type === 'atrule' && node.name === 'media') uses.push(...findMediaQueryUses(node.params));
     if (node.type === 'rule') {
-      for (const [name, bare = ''] of node.selector.matchAll(/::?([a-z][a-z-]*)/g)) {
-        uses.push([name, findCompatFeature('css', 'selectors', bare)]);
+      for (const [pseudoSelector, nameWithoutColons = ''] of node.selector.matchAll(/::?([a-z][a-z-]*)/g)) {
+        uses.push([pseudoSelector, findCompatFeature('css', 'selectors', nameWithoutColons)]);
       }
     }
-    if (node.type === 'decl' && !hasFallback(node)) uses.push(...usesIn(node));
-    const report = ([feature, data, advice = ADVICE]: Use, language: 'css' | 'script'): void => {
-      const browser = findUnsupportedBrowser(data, language);
-      if (browser) findings.push({ file: `${file}:${node.source?.start?.line}`, feature, browser, advice });
+    if (node.type === 'decl' && !hasFallback(node)) uses.push(...findDeclarationUses(node));
+    const report = ([feature, compatData, advice = DEFAULT_ADVICE]: FeatureUse, language: 'css' | 'script'): void => {
+      const browser = findUnsupportedBrowser(compatData, language);
+      if (browser) issues.push({ file: `${file}:${node.source?.start?.line}`, feature, browser, advice });
     };
-    for (const use of uses) if (!isAccepted(use[0])) report(use, 'css');
-    // As in a script, a prefixed form does not count here, because the bundler cannot rewrite a value with `var()`.
-    if (node.type === 'decl' && !hasFallback(node)) for (const use of formsIn(node)) report(use, 'script');
+    for (const use of uses) if (!isExempt(use[0])) report(use, 'css');
+    // Pass 'script' so that prefixed support doesn't count, because the bundler can't rewrite a value that has `var()`.
+    if (node.type === 'decl' && !hasFallback(node)) for (const use of findValueSyntaxUses(node)) report(use, 'script');
   });
-  return findings;
+  return issues;
 }
 
 const isInSupports = (node: Node | undefined): boolean =>
   node !== undefined && (('name' in node && node.name === 'supports') || isInSupports(node.parent));
 
-/** A browser keeps the earlier of two declarations only if it can refuse the later one at once, which `var()` prevents. */
+/**
+ * Whether the previous declaration is a fallback for this one. A browser only uses the fallback if it can reject the
+ * later value at parse time, which `var()` prevents.
+ */
 function hasFallback(declaration: Declaration): boolean {
-  const before = declaration.prev();
-  return before?.type === 'decl' && before.prop === declaration.prop && !declaration.value.includes('var(');
+  const previous = declaration.prev();
+  return previous?.type === 'decl' && previous.prop === declaration.prop && !declaration.value.includes('var(');
 }
 
-function usesIn({ prop, value }: Declaration): Use[] {
-  // A name that begins with a hyphen is a custom property, or is meant for the browsers of one maker.
-  const uses: Use[] = prop.startsWith('-') ? [] : [[prop, findCompatFeature('css', 'properties', prop)]];
-  const bare = value.replaceAll(/"[^"]*"|'[^']*'|--[\w-]+|#\w+/g, '');
-  for (const [, number, word = '', call] of bare.matchAll(/([\d.]*)([a-z][a-z-]*)(\(?)/g)) {
-    if (call) uses.push([`${word}()`, functionNamed(word)]);
-    else if (number) uses.push([word, unitNamed(word)]);
+function findDeclarationUses({ prop, value }: Declaration): FeatureUse[] {
+  // A name that starts with a hyphen is a custom property or has a vendor prefix.
+  const uses: FeatureUse[] = prop.startsWith('-') ? [] : [[prop, findCompatFeature('css', 'properties', prop)]];
+  // Remove strings, custom property names and hex colours, which could be mistaken for keywords.
+  const strippedValue = value.replaceAll(/"[^"]*"|'[^']*'|--[\w-]+|#\w+/g, '');
+  for (const [, number, word = '', openParenthesis] of strippedValue.matchAll(/([\d.]*)([a-z][a-z-]*)(\(?)/g)) {
+    if (openParenthesis) uses.push([`${word}()`, findFunctionFeature(word)]);
+    else if (number) uses.push([word, findUnitFeature(word)]);
     else if (!prop.startsWith('-')) uses.push([`${prop}: ${word}`, findCompatFeature('css', 'properties', prop, word)]);
   }
   return uses;
 }
 
-const formsIn = ({ prop, value }: Declaration): Use[] =>
-  forms
+const findValueSyntaxUses = ({ prop, value }: Declaration): FeatureUse[] =>
+  newerValueSyntaxes
     .filter(({ property, isIn }) => property.test(prop) && isIn(value))
-    .map(({ name, key, advice = ADVICE }) => [
+    .map(({ name, key, advice = DEFAULT_ADVICE }) => [
       `${prop} with ${name}`,
       findCompatFeature('css', 'properties', prop, key),
       advice,
@@ -132,11 +141,11 @@ const formsIn = ({ prop, value }: Declaration): Use[] =>
 const MEDIA_ADVICE = 'Join conditions with “and” or a comma, and write a limit as in “max-width: 899px”.';
 
 /**
- * The bundler rewrites `<=` and `>=`, but it turns `width < 900px` into `not (min-width: 900px)`. A `not` before a bracket
- * came together with `or`, and an older browser drops the whole rule.
+ * The bundler transpiles `<=` and `>=`, but turns `width < 900px` into `not (min-width: 900px)`. Browsers added `not`
+ * before a parenthesis at the same time as `or`, and older ones drop the whole rule.
  */
-function usesInMedia(conditions: string): Use[] {
-  const uses = [...conditions.matchAll(/\(\s*(?:min-|max-)?([a-z][a-z-]*)/g)].map(([, name = '']): Use => [
+function findMediaQueryUses(conditions: string): FeatureUse[] {
+  const uses = [...conditions.matchAll(/\(\s*(?:min-|max-)?([a-z][a-z-]*)/g)].map(([, name = '']): FeatureUse => [
     `@media (${name})`,
     findCompatFeature('css', 'at-rules', 'media', name),
   ]);
@@ -150,10 +159,10 @@ function usesInMedia(conditions: string): Use[] {
   return uses;
 }
 
-const functionNamed = (name: string) =>
+const findFunctionFeature = (name: string) =>
   [[], ['color'], ['image'], ['gradient'], ['basic-shape']]
     .map((group) => findCompatFeature('css', 'types', ...group, name))
     .find(Boolean);
 
-const unitNamed = (name: string) =>
+const findUnitFeature = (name: string) =>
   findCompatFeature('css', 'types', 'length', name.startsWith('cq') ? 'container_query_length_units' : name);

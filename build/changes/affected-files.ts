@@ -1,4 +1,4 @@
-/** Finds the code that a change can reach, because that code imports or reads a changed file. */
+/** Finds the modules that a change can affect, because they import or read a changed file. */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { readFileImports } from '../import-graph.ts';
@@ -6,13 +6,15 @@ import { getPathsReadBy } from './files-read.ts';
 
 export interface ModuleInfo {
   readonly file: string;
-  /** The files and packages that it can load. Types are left out, because they change nothing in a run. */
+  /**
+   * The files and packages that the module can load. Type-only imports are excluded, as they have no runtime effect.
+   */
   readonly imports: readonly string[];
-  /** The beginnings of the paths that it imports by a pattern. */
+  /** The path prefixes that the module imports with a glob pattern. */
   readonly patterns: readonly string[];
-  /** The beginnings of the paths that it reads from the disk. */
+  /** The path prefixes that the module reads from disk. */
   readonly reads: readonly string[];
-  /** Whether it has tests that Vitest runs only for a release. */
+  /** Whether the module has tests that Vitest only runs for a release. */
   readonly hasReleaseTests: boolean;
 }
 
@@ -32,32 +34,36 @@ export function readModuleInfo(root: string, file: string): ModuleInfo {
     file,
     imports,
     hasReleaseTests,
-    patterns: patternStartsIn(file, text),
+    patterns: findGlobPrefixes(file, text),
     reads: usesDisk ? getPathsReadBy(file) : [],
   };
 }
 
-/** For each `import.meta.glob`, the part of its pattern before the first wildcard. */
-function patternStartsIn(file: string, text: string): readonly string[] {
+/** Returns the part of each `import.meta.glob` pattern before its first wildcard, relative to the repository root. */
+function findGlobPrefixes(file: string, text: string): readonly string[] {
   return Array.from(text.matchAll(/import\.meta\.glob\b[^(\n]*\(\s*'(?<start>[^'*{]*)/g), ({ groups }) => {
-    const start = groups?.start ?? '';
-    return start.startsWith('/') ? start.slice(1) : posix.join(file, '..', start);
+    const prefix = groups?.start ?? '';
+    return prefix.startsWith('/') ? prefix.slice(1) : posix.join(file, '..', prefix);
   });
 }
 
-/** The changed files, the modules that read one of them, and all modules that import any of these, however indirectly. */
-export function findAffectedFiles(modules: readonly ModuleInfo[], changed: readonly string[]): ReadonlySet<string> {
-  const isChanged = (start: string): boolean => changed.some((file) => file.startsWith(start));
-  const readers = modules.filter(({ reads }) => reads.some(isChanged)).map(({ file }) => file);
-  const affected = new Set([...changed, ...readers]);
-  // The loop also visits the files that it adds.
-  for (const file of affected) for (const importer of findImporters(modules, file)) affected.add(importer);
-  return affected;
+/** Returns the changed files, the modules that read them, and every module that transitively imports any of those. */
+export function findAffectedFiles(
+  modules: readonly ModuleInfo[],
+  changedFiles: readonly string[],
+): ReadonlySet<string> {
+  const hasChangeUnder = (prefix: string): boolean => changedFiles.some((file) => file.startsWith(prefix));
+  const readers = modules.filter(({ reads }) => reads.some(hasChangeUnder)).map(({ file }) => file);
+  const affectedFiles = new Set([...changedFiles, ...readers]);
+  // Iterating over a set also visits the entries that are added during the loop.
+  for (const file of affectedFiles) for (const importer of findImporters(modules, file)) affectedFiles.add(importer);
+  return affectedFiles;
 }
 
-export const findImporters = (modules: readonly ModuleInfo[], imported: string): readonly string[] =>
+export const findImporters = (modules: readonly ModuleInfo[], importedFile: string): readonly string[] =>
   modules
     .filter(
-      ({ imports, patterns }) => imports.includes(imported) || patterns.some((start) => imported.startsWith(start)),
+      ({ imports, patterns }) =>
+        imports.includes(importedFile) || patterns.some((prefix) => importedFile.startsWith(prefix)),
     )
     .map(({ file }) => file);

@@ -1,13 +1,14 @@
-/** Imports do not show which files a module reads from the disk, so this list does. */
+/** Imports don't reveal which files a module reads from disk, so they're listed here by hand. */
 
 const COURSE = ['content/'];
 const SAMPLES = ['tests/released/samples/'];
-/** For modules that touch only temporary folders, built sites and installed programs. */
+/** For modules that only touch temporary folders, built sites and installed programs. */
 const NOTHING: readonly string[] = [];
+/** The empty prefix matches every path. */
 const EVERYTHING = [''];
 
-/** Both sides are beginnings of paths, and the first line that fits a module counts. */
-const readers: readonly (readonly [module: string, reads: readonly string[]])[] = [
+/** Modules and the files they read are both given as path prefixes. The first entry that matches a module wins. */
+const readsByModule: readonly (readonly [module: string, reads: readonly string[]])[] = [
   ['authoring/', COURSE],
   ['build/commands/', NOTHING],
   ['build/hosting/', NOTHING],
@@ -58,8 +59,8 @@ const readers: readonly (readonly [module: string, reads: readonly string[]])[] 
 ];
 
 /**
- * What a module that uses the disk may read. One that is missing from the list may read anything, so forgetting a line
- * only makes its tests run more often. The tests of the architecture and of the documents are left out on purpose.
+ * Returns the path prefixes that a module may read from disk. An unlisted module is assumed to read everything, so
+ * forgetting an entry only makes its tests run more often. The architecture and docs tests are deliberately unlisted.
  */
 export const getPathsReadBy = (module: string): readonly string[] =>
-  readers.find(([start]) => module.startsWith(start))?.[1] ?? EVERYTHING;
+  readsByModule.find(([prefix]) => module.startsWith(prefix))?.[1] ?? EVERYTHING;

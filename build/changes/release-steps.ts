@@ -1,23 +1,26 @@
-/** Decides which steps of `npm run test:release` a change affects. The names are those in `build/commands/steps.mjs`. */
+/**
+ * Decides which steps of `npm run test:release` a change affects. The step names must match those in
+ * `build/commands/steps.mjs`.
+ */
 import { findAffectedFiles, type ModuleInfo } from './affected-files.ts';
 
-interface ReleasePart {
+interface ReleaseStep {
   readonly name: string;
-  /** Matches the files with its tests. */
+  /** Matches the step's test files. */
   readonly tests: RegExp;
   /**
-   * Matches the sources that it covers. A test in a browser uses the whole app without importing it, so this has to be
-   * said by hand. If it is absent, the part covers what its tests import or read.
+   * Matches the source files that the step covers. Browser tests exercise the whole app without importing it, so their
+   * coverage has to be listed by hand. By default, a step covers whatever its tests import or read.
    */
   readonly covers?: RegExp;
 }
 
-const engines = {
+const everyEngineFiles = {
   tests: /^tests\/engines\//,
   covers: /^(src\/device\/|src\/view\/app\/|public\/|build\/(browsers\/|service-worker))/,
 };
 
-const parts: readonly ReleasePart[] = [
+const releaseSteps: readonly ReleaseStep[] = [
   {
     name: 'whole walks',
     tests:
@@ -59,29 +62,30 @@ const parts: readonly ReleasePart[] = [
     tests: /^tests\/long\/(another-course|released-courses)\./,
     covers: /^(authoring|build|examples|src\/content|src\/view\/screens\/(lesson|puzzles|outages))\//,
   },
-  { name: 'every engine: webkit', ...engines },
-  { name: 'every engine: firefox', ...engines },
+  { name: 'every engine: webkit', ...everyEngineFiles },
+  { name: 'every engine: firefox', ...everyEngineFiles },
   { name: 'a short run of the bench', tests: /^tools\/bench\// },
   { name: 'the screen reader', tests: /^tests\/long\/(screen-reader\.|orca\/)/, covers: /^src\/view\/.*\.tsx$/ },
 ];
 
-export const allReleaseSteps: readonly string[] = parts.map(({ name }) => name);
+export const allReleaseSteps: readonly string[] = releaseSteps.map(({ name }) => name);
 
 export function findAffectedReleaseSteps(
   modules: readonly ModuleInfo[],
-  changed: readonly string[],
+  changedFiles: readonly string[],
 ): readonly string[] {
-  const otherTests = modules.filter(({ file, hasReleaseTests }) => /\.test\.tsx?$/.test(file) && !hasReleaseTests);
-  const ignored = new Set(otherTests.map(({ file }) => file));
-  const affected = [...findAffectedFiles(modules, changed)].filter((file) => !ignored.has(file));
-  // A browser test imports a few modules of the app, which says nothing about what it covers.
-  const changedTests = changed.filter((file) => /^(tests|tools)\//.test(file));
+  const nonReleaseTests = modules.filter(({ file, hasReleaseTests }) => /\.test\.tsx?$/.test(file) && !hasReleaseTests);
+  const ignoredFiles = new Set(nonReleaseTests.map(({ file }) => file));
+  const affectedFiles = [...findAffectedFiles(modules, changedFiles)].filter((file) => !ignoredFiles.has(file));
+  // A browser test's few imports from the app say nothing about its coverage, so only follow changes to tests and
+  // tools.
+  const changedTests = changedFiles.filter((file) => /^(tests|tools)\//.test(file));
   const affectedTests = [...findAffectedFiles(modules.map(withoutReads), changedTests)];
-  const isAffected = ({ tests, covers }: ReleasePart): boolean => {
-    if (covers === undefined) return affected.some((file) => tests.test(file));
-    return changed.some((file) => covers.test(file)) || affectedTests.some((file) => tests.test(file));
+  const isAffected = ({ tests, covers }: ReleaseStep): boolean => {
+    if (covers === undefined) return affectedFiles.some((file) => tests.test(file));
+    return changedFiles.some((file) => covers.test(file)) || affectedTests.some((file) => tests.test(file));
   };
-  return parts.filter(isAffected).map(({ name }) => name);
+  return releaseSteps.filter(isAffected).map(({ name }) => name);
 }
 
 const withoutReads = (module: ModuleInfo): ModuleInfo => ({ ...module, reads: [] });

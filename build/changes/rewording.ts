@@ -1,6 +1,6 @@
-/** Tells a change of wording from one that could change how something works or is drawn. */
+/** Distinguishes changes that only reword prose from changes that could affect behaviour or layout. */
 
-/** The keys of sentences. Labels and captions are left out, because they decide the layout of a picture. */
+/** The content keys that hold prose. Labels and captions are excluded, because they affect a diagram's layout. */
 const PROSE_KEYS = new Set(
   `text prompt why meaning idea fact instead takeaway points summary problem remedy catch difference
    outcome missed tooLow tooHigh story hints explanation lesson examples traps items opening exactly`.split(/\s+/),
@@ -9,23 +9,24 @@ const PROSE_KEYS = new Set(
 export const canBeReworded = (file: string): boolean => /^content\/.*\.json$|\.md$/.test(file);
 
 export function isRewording(file: string, before: string, after: string): boolean {
-  if (file.endsWith('.md')) return codeAndLinksIn(before) === codeAndLinksIn(after);
+  if (file.endsWith('.md')) return extractCodeAndLinks(before) === extractCodeAndLinks(after);
   try {
-    return withoutProse(before) === withoutProse(after);
+    return stripProse(before) === stripProse(after);
   } catch {
-    // The content check says what is wrong with the JSON.
+    // Invalid JSON doesn't count as a rewording. The content check reports the syntax error.
     return false;
   }
 }
 
-const codeAndLinksIn = (markdown: string): string =>
+const extractCodeAndLinks = (markdown: string): string =>
   JSON.stringify(markdown.replaceAll('\r', '').match(/(`+).*?\1|\]\(.*?\)/gs));
 
-const withoutProse = (json: string): string =>
+/** Returns the JSON with its prose blanked and its revision fields removed, so that two wordings compare as equal. */
+const stripProse = (json: string): string =>
   JSON.stringify(JSON.parse(json), function (this: object, key, value: unknown) {
     if (key === 'rev' || key === 'revReason') return undefined;
-    // Only on a card are these sentences. Elsewhere, they are the id of an option or a label.
+    // These keys only hold prose on a card, which has a `paragraph`. Elsewhere, they hold an option's ID or a label.
     if (key === 'answer' || key === 'note') return 'paragraph' in this ? '' : value;
     if (key === 'whys') return Object.keys(value as object);
-    return PROSE_KEYS.has(key) ? [value].flat().map((each) => (typeof each === 'string' ? '' : each)) : value;
+    return PROSE_KEYS.has(key) ? [value].flat().map((item) => (typeof item === 'string' ? '' : item)) : value;
   });

@@ -1,79 +1,79 @@
-/** Decides what `npm test -- changed` runs. The names are those of the steps in `build/commands/steps.mjs`. */
+/** Decides what `npm test -- changed` runs. The step names must match those in `build/commands/steps.mjs`. */
 import { findAffectedFiles, findImporters, isCodeFile, readModuleInfo, type ModuleInfo } from './affected-files.ts';
 import { listChangedFiles, listProjectFiles, listRewordedFiles } from './changed-files.ts';
 import { findAffectedReleaseSteps, allReleaseSteps } from './release-steps.ts';
 
-/** A step that the plan does not name runs as usual. */
+/** Any step that the plan doesn't mention runs as usual. */
 export interface TestPlan {
-  /** The steps that the changes cannot affect. */
+  /** The steps that the changes can't affect. */
   readonly unaffected: readonly string[];
-  /** The steps that the changes may affect, but that take too long for everyday work. */
+  /** The steps that the changes may affect, but that are too slow for everyday work. */
   readonly postponed: readonly string[];
-  /** The steps that look only at these files. */
+  /** Maps a step's name to the only files that it needs to check. */
   readonly filesOf: Readonly<Record<string, readonly string[]>>;
-  /** The steps of `npm run test:release` that the changes affect. They are only named. */
+  /** The affected steps of `npm run test:release`. They're listed for the developer, but aren't run. */
   readonly releaseParts: readonly string[];
 }
 
-/** Every step depends on the packages and on the configuration of the tools. */
-const configuration = [
+/** Every step depends on the installed packages and the tools' configuration. */
+const configFilePatterns = [
   /^package(-lock)?\.json$/,
   /(^|\/)tsconfig[\w.]*\.json$/,
   /^(vitest\.config\.ts|knip\.json|\.oxlintrc\.json|\.oxfmtrc\.json|\.gitignore)$/,
 ];
-const setUpOfTests = ['tests/support/clean-slate.ts', 'tests/support/every-test.ts'];
-const checksOfCode = ['types', 'types of the pure folders', 'types of the service worker', 'unused code'];
+const testSetupFiles = ['tests/support/clean-slate.ts', 'tests/support/every-test.ts'];
+const staticCheckSteps = ['types', 'types of the pure folders', 'types of the service worker', 'unused code'];
 
-/** A longer list would not fit into a command line on Windows, so the step then looks at all files. */
-const MOST_CHARACTERS = 7000;
+/** In characters. A longer list wouldn't fit on a Windows command line, so the step checks every file instead. */
+const MAX_FILE_LIST_LENGTH = 7000;
 
-/** `undefined` if nothing has changed. */
+/** Builds the test plan for the changes in the working tree, or returns `undefined` if nothing has changed. */
 export function planOfWorkTree(root: string): TestPlan | undefined {
-  const changed = listChangedFiles(root);
-  if (changed.length === 0) return undefined;
-  const code = listProjectFiles(root).filter(isCodeFile);
+  const changedFiles = listChangedFiles(root);
+  if (changedFiles.length === 0) return undefined;
+  const codeFiles = listProjectFiles(root).filter(isCodeFile);
   return buildTestPlan(
-    code.map((file) => readModuleInfo(root, file)),
-    changed,
+    codeFiles.map((file) => readModuleInfo(root, file)),
+    changedFiles,
     listRewordedFiles(root),
   );
 }
 
 export function buildTestPlan(
   modules: readonly ModuleInfo[],
-  changed: readonly string[],
-  reworded: readonly string[],
+  changedFiles: readonly string[],
+  rewordedFiles: readonly string[],
 ): TestPlan {
-  const hasChanged = (pattern: RegExp): boolean => changed.some((file) => pattern.test(file));
-  if (configuration.some(hasChanged)) {
+  const hasChanged = (pattern: RegExp): boolean => changedFiles.some((file) => pattern.test(file));
+  if (configFilePatterns.some(hasChanged)) {
     return { unaffected: [], postponed: [], filesOf: {}, releaseParts: allReleaseSteps };
   }
 
-  const affected = findAffectedFiles(modules, changed);
-  const existing = modules.map(({ file }) => file);
+  const affectedFiles = findAffectedFiles(modules, changedFiles);
+  const moduleFiles = modules.map(({ file }) => file);
   const unaffected: string[] = [];
   const filesOf: Record<string, readonly string[]> = {};
-  const limit = (step: string, files: readonly string[]): void => {
+  const limitStepToFiles = (step: string, files: readonly string[]): void => {
     if (files.length === 0) unaffected.push(step);
-    else if (files.join(' ').length <= MOST_CHARACTERS) filesOf[step] = files;
+    else if (files.join(' ').length <= MAX_FILE_LIST_LENGTH) filesOf[step] = files;
   };
 
-  // The rules that know types can also find a new mistake in a file that uses a changed one.
-  const nearChanges = new Set(changed.flatMap((file) => [file, ...findImporters(modules, file)]));
-  limit(
+  // Type-aware lint rules can also find a new problem in a file that imports a changed file.
+  const changesAndImporters = new Set(changedFiles.flatMap((file) => [file, ...findImporters(modules, file)]));
+  limitStepToFiles(
     'lint',
-    existing.filter((file) => nearChanges.has(file)),
+    moduleFiles.filter((file) => changesAndImporters.has(file)),
   );
-  if (![...nearChanges].some(isCodeFile)) unaffected.push(...checksOfCode);
-  if (!affected.has('build/check-content.ts')) unaffected.push('content');
-  if (!setUpOfTests.some((file) => affected.has(file))) {
-    limit(
+  if (![...changesAndImporters].some(isCodeFile)) unaffected.push(...staticCheckSteps);
+  if (!affectedFiles.has('build/check-content.ts')) unaffected.push('content');
+  if (!testSetupFiles.some((file) => affectedFiles.has(file))) {
+    limitStepToFiles(
       'source',
-      existing.filter((file) => isQuickTest(file) && affected.has(file)),
+      moduleFiles.filter((file) => isQuickTest(file) && affectedFiles.has(file)),
     );
   }
 
-  // Nearly every change reaches the built site, so its steps run only for changes to the build or to their own tests.
+  // Nearly every change affects the built site, so these steps only run if the build or their own tests have changed.
   const postponed: string[] = [];
   if (!hasChanged(/^(build\/|public\/|tests\/site\/|index\.html$|vite\.config\.ts$)/)) {
     postponed.push('build', 'what is shipped');
@@ -81,8 +81,8 @@ export function buildTestPlan(
   if (!hasChanged(/^tests\/e2e\/(support\/|learning-loop\.spec\.ts$|playwright\.config\.ts$)/)) {
     postponed.push('end to end: the learning loop');
   }
-  const beyondWording = changed.filter((file) => !reworded.includes(file));
-  return { unaffected, postponed, filesOf, releaseParts: findAffectedReleaseSteps(modules, beyondWording) };
+  const substantiveChanges = changedFiles.filter((file) => !rewordedFiles.includes(file));
+  return { unaffected, postponed, filesOf, releaseParts: findAffectedReleaseSteps(modules, substantiveChanges) };
 }
 
 const isQuickTest = (file: string): boolean =>

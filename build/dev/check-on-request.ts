@@ -1,6 +1,6 @@
 /**
- * The process that checks and compiles the course for `npm run dev`, so that the server goes on answering meanwhile.
- * Every request checks the whole course, but the work on a file that has not changed is remembered.
+ * The child process that checks and compiles the course for `npm run dev`, so that the dev server stays responsive.
+ * Every request checks the whole course, but the results for unchanged files are cached.
  */
 import { once } from 'node:events';
 import { compileCourse, collectFindings, parseContent, type CompiledCourse } from '#authoring/build-content.ts';
@@ -8,30 +8,30 @@ import type { ContentFile } from '#authoring/parse/parse-json.ts';
 import { readContent } from '#authoring/parse/read-content.ts';
 import { decideBuildVerdict } from '#authoring/verdict.ts';
 
-/** The compiled course comes before the verdict, so that the browser can load it while the rules are checked. */
+/** The compiled course is sent before the check's result, so the browser can load it while the lint rules run. */
 export type ContentCheckMessage = { readonly compiled: CompiledCourse } | ContentCheckResult;
 
 export interface ContentCheckResult {
-  /** The issues as they are printed, or `null` if there are none. */
+  /** The formatted issues, or `null` if there are none. */
   readonly report: string | null;
   readonly isCompiled: boolean;
 }
 
-const tell = (answer: ContentCheckMessage): Promise<unknown> =>
-  new Promise((resolve) => process.send?.(answer, resolve));
+const sendToParent = (message: ContentCheckMessage): Promise<unknown> =>
+  new Promise((resolve) => process.send?.(message, resolve));
 
-/** Checks once at the start, and then again for each message. */
+/** Checks the course at startup, and again on each message from the parent process. */
 export async function main(root: string): Promise<number> {
-  const read = rereader(root);
-  process.on('message', () => void check(read));
-  await Promise.all([once(process, 'disconnect'), check(read)]);
+  const readFiles = createCachingReader(root);
+  process.on('message', () => void checkCourse(readFiles));
+  await Promise.all([once(process, 'disconnect'), checkCourse(readFiles)]);
   return 0;
 }
 
-async function check(read: () => readonly ContentFile[]): Promise<void> {
+async function checkCourse(readFiles: () => readonly ContentFile[]): Promise<void> {
   const reports: string[] = [];
-  // A file can vanish while it is read, for example, and the next save should still be checked.
-  const attempt = <Value>(compute: () => Value): Value | undefined => {
+  // Report errors instead of crashing, so the next save is still checked. For example, a file can vanish mid-read.
+  const tryOrReport = <Value>(compute: () => Value): Value | undefined => {
     try {
       return compute();
     } catch (error) {
@@ -39,23 +39,23 @@ async function check(read: () => readonly ContentFile[]): Promise<void> {
       return undefined;
     }
   };
-  const parsed = attempt(() => parseContent(read()));
-  const compiled = parsed?.ok ? attempt(() => compileCourse(parsed.value)) : undefined;
-  if (compiled) await tell({ compiled });
-  const report = parsed && attempt(() => decideBuildVerdict(collectFindings(parsed), 'serve').report);
+  const parseResult = tryOrReport(() => parseContent(readFiles()));
+  const compiled = parseResult?.ok ? tryOrReport(() => compileCourse(parseResult.value)) : undefined;
+  if (compiled) await sendToParent({ compiled });
+  const report = parseResult && tryOrReport(() => decideBuildVerdict(collectFindings(parseResult), 'serve').report);
   if (report) reports.unshift(report);
-  await tell({ report: reports.length > 0 ? reports.join('\n') : null, isCompiled: compiled !== undefined });
+  await sendToParent({ report: reports.length > 0 ? reports.join('\n') : null, isCompiled: compiled !== undefined });
 }
 
-/** Reads all files each time, but returns the same object as before for a file that has not changed. */
-function rereader(root: string): () => readonly ContentFile[] {
-  let known = new Map<string, ContentFile>();
-  const unlessKnown = (file: ContentFile): ContentFile => {
-    const before = known.get(file.path);
-    return before?.text === file.text && before.error === file.error ? before : file;
+/** Returns a function that rereads every content file, but reuses the previous object if a file hasn't changed. */
+function createCachingReader(root: string): () => readonly ContentFile[] {
+  let filesByPath = new Map<string, ContentFile>();
+  const reuseIfUnchanged = (file: ContentFile): ContentFile => {
+    const previous = filesByPath.get(file.path);
+    return previous?.text === file.text && previous.error === file.error ? previous : file;
   };
   return () => {
-    known = new Map(readContent(root).map((file) => [file.path, unlessKnown(file)]));
-    return [...known.values()];
+    filesByPath = new Map(readContent(root).map((file) => [file.path, reuseIfUnchanged(file)]));
+    return [...filesByPath.values()];
   };
 }

@@ -1,10 +1,10 @@
 /**
- * The event on `window` that tells a page of `npm run dev` that `contentFiles` has new hashes. The page is then reloaded,
- * unless a listener prevents that because it shows the new content itself.
+ * Under `npm run dev`, this event is dispatched on `window` when `contentFiles` has new hashes. The page then reloads,
+ * unless a listener calls `preventDefault` because it displays the new content itself.
  */
 export const CONTENT_CHANGED = 'quorum:content-changed';
 
-/** The development server adds this to the module `virtual:content`. */
+/** The dev server appends this code to the `virtual:content` module. */
 export const hotUpdateListenerCode = `
 import.meta.hot?.on('${CONTENT_CHANGED}', (hashes) => {
   for (const name of Object.keys(contentFiles)) delete contentFiles[name];

@@ -3,47 +3,48 @@ import { join } from 'node:path';
 import { EMPTY_COMPILED_COURSE, type CompiledCourse } from '#authoring/build-content.ts';
 import type { ContentCheckMessage, ContentCheckResult } from './check-on-request.ts';
 
-/** The course while somebody is writing it. */
+/** The course on the dev server, which is recompiled as its author edits it. */
 export interface LiveContent {
-  /** The last version that could be compiled. It waits for the first answer. */
+  /** Resolves to the latest version that compiled. It waits for the checker process's first message. */
   readonly current: () => Promise<CompiledCourse>;
-  /** Checks the course again. Saves that happen during a check lead to one more check after it. */
+  /** Checks the course again. Any saves during a check trigger one more check after it. */
   readonly refresh: () => void;
   readonly close: () => void;
 }
 
 export interface LiveContentListeners {
-  /** `before` is absent for the first answer, which every request has waited for. */
-  readonly onCompiled: (now: CompiledCourse, before: CompiledCourse | undefined) => void;
-  /** It is called only if no file has changed during the check, so it never hears of faults that are mended. */
+  /** `previousCourse` is `undefined` on the first message, which every request has waited for, so no page is stale. */
+  readonly onCompiled: (course: CompiledCourse, previousCourse: CompiledCourse | undefined) => void;
+  /** Only called if no file changed during the check, so it never reports issues that have already been fixed. */
   readonly onVerdict: (verdict: ContentCheckResult) => void;
 }
 
 export function startLiveContent(root: string, { onCompiled, onVerdict }: LiveContentListeners): LiveContent {
-  const command = join(import.meta.dirname, 'check-on-request.ts');
-  const checker = fork(join(import.meta.dirname, '../run.mjs'), [command], {
+  const checkerScript = join(import.meta.dirname, 'check-on-request.ts');
+  const checker = fork(join(import.meta.dirname, '../run.mjs'), [checkerScript], {
     cwd: root,
     execArgv: [],
     serialization: 'advanced',
   });
+  // 'outdated' means that a file changed during the current check, so another check has to follow.
   let state: 'idle' | 'checking' | 'outdated' = 'checking';
-  let latest: CompiledCourse | undefined;
-  const firstAnswer = new Promise((resolve) => checker.once('message', resolve).once('exit', resolve));
+  let latestCourse: CompiledCourse | undefined;
+  const firstMessage = new Promise((resolve) => checker.once('message', resolve).once('exit', resolve));
 
   const ask = (): void => {
     state = 'checking';
     checker.send('check');
   };
-  checker.on('message', (answer: ContentCheckMessage) => {
-    if ('compiled' in answer) {
-      const before = latest;
-      latest = answer.compiled;
-      return onCompiled(latest, before);
+  checker.on('message', (message: ContentCheckMessage) => {
+    if ('compiled' in message) {
+      const previousCourse = latestCourse;
+      latestCourse = message.compiled;
+      return onCompiled(latestCourse, previousCourse);
     }
-    latest ??= EMPTY_COMPILED_COURSE;
+    latestCourse ??= EMPTY_COMPILED_COURSE;
     if (state === 'outdated') return ask();
     state = 'idle';
-    onVerdict(answer);
+    onVerdict(message);
   });
   checker.on('exit', () => {
     state = 'checking';
@@ -53,7 +54,7 @@ export function startLiveContent(root: string, { onCompiled, onVerdict }: LiveCo
   });
 
   return {
-    current: () => firstAnswer.then(() => latest ?? EMPTY_COMPILED_COURSE),
+    current: () => firstMessage.then(() => latestCourse ?? EMPTY_COMPILED_COURSE),
     refresh: () => {
       if (state === 'idle') ask();
       else state = 'outdated';

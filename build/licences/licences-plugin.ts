@@ -5,13 +5,13 @@ import type { Plugin } from 'vite';
 import { buildLicenceNotices } from './notices.ts';
 
 interface LicencePlugins {
-  /** Belongs in every build whose output is shipped. */
+  /** Records the modules that were bundled. Add it to every build whose output is shipped. */
   readonly collect: Plugin;
   readonly write: Plugin;
 }
 
 export function licencePlugins(root: string): LicencePlugins {
-  const bundled = new Set<string>();
+  const bundledIds = new Set<string>();
   return {
     collect: {
       name: 'quorum:collect-licences',
@@ -19,7 +19,7 @@ export function licencePlugins(root: string): LicencePlugins {
       applyToEnvironment: ({ config }) => config.consumer === 'client',
       generateBundle(_, bundle) {
         for (const output of Object.values(bundle)) {
-          for (const id of output.type === 'chunk' ? output.moduleIds : output.originalFileNames) bundled.add(id);
+          for (const id of output.type === 'chunk' ? output.moduleIds : output.originalFileNames) bundledIds.add(id);
         }
       },
     },
@@ -32,7 +32,7 @@ export function licencePlugins(root: string): LicencePlugins {
           // The byte order mark tells a browser the encoding if the host doesn't.
           writeFileSync(
             resolve(root, config.build.outDir, 'licences.txt'),
-            `\uFEFF${buildLicenceNotices(root, [...bundled])}`,
+            `\uFEFF${buildLicenceNotices(root, [...bundledIds])}`,
           );
         },
       },

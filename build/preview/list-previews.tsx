@@ -19,26 +19,29 @@ export const previewKinds = ['Questions', 'Drills', 'Cards', 'Steps', 'Figures',
 
 export interface ContentPreview {
   readonly kind: (typeof previewKinds)[number];
-  /** A step or a figure is named by its section and its own id, as in `section-id/block-id`. */
+  /** For a step or a figure, this is `section-id/block-id`. */
   readonly id: string;
-  /** The states to show, each with a heading. */
+  /** Renders the states to preview, as pairs of a heading and a view. */
   readonly states: () => readonly (readonly [string, ComponentChild])[];
 }
 
-/** Everything in the course that the page can show, in the order in which it is taught. `wanted` is the id in the address. */
-export async function listPreviews(services: Services, wanted: string): Promise<readonly ContentPreview[]> {
+/** Lists everything in the course that can be previewed, in teaching order. `requestedId` is the ID in the URL. */
+export async function listPreviews(services: Services, requestedId: string): Promise<readonly ContentPreview[]> {
   const { content } = services;
   const [{ modules }, { cards }, { puzzles }] = await Promise.all([content.track(), content.deck(), content.puzzles()]);
   const banks = await Promise.all(modules.map(({ id }) => content.check(id)));
-  const readings = await Promise.all(modules.map(({ id }) => content.module(id)));
-  const deeper = await Promise.all(modules.map(({ id }) => content.deeper(id)));
-  const lessons = readings.flatMap((core, index) => (core ? [core, { ...core, sections: [], ...deeper[index] }] : []));
+  const moduleContents = await Promise.all(modules.map(({ id }) => content.module(id)));
+  const deeperContents = await Promise.all(modules.map(({ id }) => content.deeper(id)));
+  // Each module appears twice: once with its core sections, and once with its deeper sections.
+  const lessonGroups = moduleContents.flatMap((coreContent, index) =>
+    coreContent ? [coreContent, { ...coreContent, sections: [], ...deeperContents[index] }] : [],
+  );
   return [
-    ...[...banks, ...deeper.map((reading) => reading?.bank)].flatMap((bank) =>
-      bank ? questionsIn(bank, services) : [],
+    ...[...banks, ...deeperContents.map((deeperContent) => deeperContent?.bank)].flatMap((bank) =>
+      bank ? listQuestionPreviews(bank, services) : [],
     ),
     ...banks.flatMap((bank) =>
-      bank ? questionsIn({ ...bank, items: drillsOf(bank, wanted) }, services, 'Drills') : [],
+      bank ? listQuestionPreviews({ ...bank, items: buildSampleDrills(bank, requestedId) }, services, 'Drills') : [],
     ),
     ...cards.map((card): ContentPreview => ({
       kind: 'Cards',
@@ -51,12 +54,12 @@ export async function listPreviews(services: Services, wanted: string): Promise<
           </Sheet>,
         ]),
     })),
-    ...lessons.flatMap((each) => stepsIn(each, services)),
-    ...lessons.flatMap((each) =>
-      each.sections.flatMap((section) =>
+    ...lessonGroups.flatMap((moduleContent) => listStepPreviews(moduleContent, services)),
+    ...lessonGroups.flatMap((moduleContent) =>
+      moduleContent.sections.flatMap((section) =>
         getLessonBlocks(section)
           .filter(isInteractiveBlock)
-          .map((block) => figureIn({ content: each, section }, block, services)),
+          .map((block) => buildFigurePreview({ content: moduleContent, section }, block, services)),
       ),
     ),
     ...puzzles.map(({ id, title }): ContentPreview => ({
@@ -72,25 +75,25 @@ export async function listPreviews(services: Services, wanted: string): Promise<
   ];
 }
 
-/** One drill of each family and level, made from the seed with which the wanted id ends, or else from seed 1. */
-function drillsOf({ drills }: CheckBank, wanted: string) {
-  const seed = Number(/\/(\d+)$/.exec(wanted)?.[1] ?? 1);
+/** Builds one drill for each family and level. The seed is the number at the end of `requestedId`, or 1 by default. */
+function buildSampleDrills({ drills }: CheckBank, requestedId: string) {
+  const seed = Number(/\/(\d+)$/.exec(requestedId)?.[1] ?? 1);
   return drills.flatMap((family) =>
     drillLevels.map((level) => buildDrillFromHead(buildDrillMetadata(family, level, seed))),
   );
 }
 
-const questionsIn = (
+const listQuestionPreviews = (
   bank: CheckBank,
   services: Services,
   kind: ContentPreview['kind'] = 'Questions',
 ): readonly ContentPreview[] =>
   bank.items.map((item) => {
-    const inState = (isRight?: boolean) => <QuestionPreview {...{ services, bank, item, isRight }} />;
-    return { kind, id: item.id, states: () => beforeAndAfter(inState) };
+    const renderState = (isRight?: boolean) => <QuestionPreview {...{ services, bank, item, isRight }} />;
+    return { kind, id: item.id, states: () => renderAnswerStates(renderState) };
   });
 
-const stepsIn = (content: ModuleContent, services: Services): readonly ContentPreview[] =>
+const listStepPreviews = (content: ModuleContent, services: Services): readonly ContentPreview[] =>
   content.sections.flatMap((section) =>
     section.steps
       .filter(({ page }) => !page)
@@ -100,15 +103,21 @@ const stepsIn = (content: ModuleContent, services: Services): readonly ContentPr
       }),
   );
 
-const beforeAndAfter = (inState: (isRight?: boolean) => ComponentChild): ReturnType<ContentPreview['states']> => [
-  ['Not answered yet', inState()],
-  ['Answered right', inState(true)],
-  ['Answered wrong', inState(false)],
+const renderAnswerStates = (
+  renderState: (isRight?: boolean) => ComponentChild,
+): ReturnType<ContentPreview['states']> => [
+  ['Not answered yet', renderState()],
+  ['Answered right', renderState(true)],
+  ['Answered wrong', renderState(false)],
 ];
 
-function figureIn({ content, section }: LessonData, block: InteractiveBlock, services: Services): ContentPreview {
+function buildFigurePreview(
+  { content, section }: LessonData,
+  block: InteractiveBlock,
+  services: Services,
+): ContentPreview {
   const preview = { kind: 'Figures', id: `${section.id}/${block.id}` } as const;
-  const after = (answer?: StepAnswer): ComponentChild => {
+  const renderWithAnswer = (answer?: StepAnswer): ComponentChild => {
     const model = createLessonModel(services, content, section);
     if (answer) model.answerStep(block, answer);
     return (
@@ -118,15 +127,16 @@ function figureIn({ content, section }: LessonData, block: InteractiveBlock, ser
     );
   };
   if (block.kind !== 'figure') {
-    return { ...preview, states: () => [[block.kind === 'models' ? 'The map' : 'The ring', after()]] };
+    return { ...preview, states: () => [[block.kind === 'models' ? 'The map' : 'The ring', renderWithAnswer()]] };
   }
-  const { options, answer } = block.prediction;
+  const { options, answer: correctId } = block.prediction;
   return {
     ...preview,
     states: () => [
-      ['Before the prediction', after()],
+      ['Before the prediction', renderWithAnswer()],
       ...options.map(
-        ({ id }) => [`After the prediction “${id}”`, after({ choice: id, isRight: id === answer })] as const,
+        ({ id }) =>
+          [`After the prediction “${id}”`, renderWithAnswer({ choice: id, isRight: id === correctId })] as const,
       ),
     ],
   };

@@ -1,6 +1,6 @@
 /**
- * The page `/dev/` of `npm run dev`. It lists every question, card, step, figure and puzzle by its id, and `/dev/<id>` shows
- * one of them in each state that matters to its author. Only the development server knows this page.
+ * The `/dev/` page of `npm run dev`. It lists every question, card, step, figure and puzzle by ID, and `/dev/<id>`
+ * shows one of them in each state that matters to its author. This page only exists on the dev server.
  */
 import '#view/app/styles.ts';
 import { contentFiles } from 'virtual:content';
@@ -16,47 +16,47 @@ import { CONTENT_CHANGED } from '../dev/content-changed.ts';
 import { previewKinds, listPreviews, type ContentPreview } from './list-previews.tsx';
 import styles from './preview.module.css';
 
-// Several questions stand on one page, so a key would answer all of them.
+// Several questions share one page, so a keyboard shortcut would answer all of them.
 shortcutsEnabled.value = false;
 
-const base = `${import.meta.env.BASE_URL}dev/`;
+const previewBase = `${import.meta.env.BASE_URL}dev/`;
 
 function PreviewPage({ previews, id }: { readonly previews: readonly ContentPreview[]; readonly id: string }) {
-  const [typed, setTyped] = useState('');
-  const shown = previews.find((preview) => preview.id === id);
-  const found = previews.filter((preview) => preview.id.includes(typed.trim().toLowerCase()));
+  const [query, setQuery] = useState('');
+  const selectedPreview = previews.find((preview) => preview.id === id);
+  const matches = previews.filter((preview) => preview.id.includes(query.trim().toLowerCase()));
   return (
     <main class={styles.page}>
       <FilterField
         label="Find an id"
-        value={typed}
-        onInput={setTyped}
-        count={`${found.length} of ${previews.length}`}
+        value={query}
+        onInput={setQuery}
+        count={`${matches.length} of ${previews.length}`}
       />
-      {shown && typed === '' ? (
+      {selectedPreview && query === '' ? (
         <>
           <p class="quiet">
-            <a href={base}>All ids</a> · {shown.kind} · <code>{shown.id}</code>
+            <a href={previewBase}>All ids</a> · {selectedPreview.kind} · <code>{selectedPreview.id}</code>
           </p>
-          {shown.states().map(([state, view]) => (
-            <section key={state} class={styles.state}>
-              <h2 class={styles.name}>{state}</h2>
+          {selectedPreview.states().map(([heading, view]) => (
+            <section key={heading} class={styles.state}>
+              <h2 class={styles.name}>{heading}</h2>
               {view}
             </section>
           ))}
         </>
       ) : (
         <>
-          {id !== '' && !shown && <p>Nothing has the id {id}.</p>}
+          {id !== '' && !selectedPreview && <p>Nothing has the id {id}.</p>}
           {previewKinds.map((kind) => (
             <section key={kind}>
               <h2>{kind}</h2>
               <ul class={styles.ids}>
-                {found
+                {matches
                   .filter((preview) => preview.kind === kind)
                   .map((preview) => (
                     <li key={preview.id}>
-                      <a href={base + preview.id}>{preview.id}</a>
+                      <a href={previewBase + preview.id}>{preview.id}</a>
                     </li>
                   ))}
               </ul>
@@ -68,35 +68,35 @@ function PreviewPage({ previews, id }: { readonly previews: readonly ContentPrev
   );
 }
 
-const id = decodeURIComponent(location.pathname.slice(base.length)).replace(/\/$/, '');
-document.title = `${id || 'All ids'} · Quorum`;
-let newestVersion = 0;
+const requestedId = decodeURIComponent(location.pathname.slice(previewBase.length)).replace(/\/$/, '');
+document.title = `${requestedId || 'All ids'} · Quorum`;
+let latestVersion = 0;
 
-/** Reads the content afresh, and starts every state anew unless a later save has overtaken this one. */
-async function show(): Promise<void> {
-  const version = ++newestVersion;
+/** Reloads the content and remounts every preview, unless a later save has superseded this call in the meantime. */
+async function renderPreviewPage(): Promise<void> {
+  const version = ++latestVersion;
   const content = createHttpContentService({
     files: contentFiles,
     base: import.meta.env.BASE_URL,
     fetch: (url) => fetch(url),
   });
-  // These services keep nothing, so an author's answers never reach the log of the app that runs beside this page.
+  // These services don't persist anything, so an author's answers never reach the log of the app on the same origin.
   const { services } = createPrerenderServices(content);
-  const [previews, { sources }] = await Promise.all([listPreviews(services, id), content.front()]);
-  if (version !== newestVersion) return;
+  const [previews, { sources }] = await Promise.all([listPreviews(services, requestedId), content.front()]);
+  if (version !== latestVersion) return;
   render(
     <ServicesContext.Provider key={version} value={services}>
       <ReferencesProvider sources={sources}>
-        <PreviewPage previews={previews} id={id} />
+        <PreviewPage previews={previews} id={requestedId} />
       </ReferencesProvider>
     </ServicesContext.Provider>,
     document.getElementById('app') ?? document.body,
   );
 }
 
-// Loading all modules again would take seconds, so this page shows a saved file without a reload.
+// Reloading every module would take seconds, so this page shows saved changes without a page reload.
 addEventListener(CONTENT_CHANGED, (event) => {
   event.preventDefault();
-  void show();
+  void renderPreviewPage();
 });
-await show();
+await renderPreviewPage();

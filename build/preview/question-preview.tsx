@@ -11,29 +11,29 @@ interface QuestionPreviewProps {
   readonly services: Services;
   readonly bank: CheckBank;
   readonly item: Item;
-  /** Whether it was answered rightly. Without it, the author can answer. */
+  /** Whether to show the question answered correctly or incorrectly. If it's omitted, the author can answer. */
   readonly isRight?: boolean | undefined;
 }
 
-/** A question as the check shows it, in a check that asks nothing else. */
+/** Shows a question as it would appear in a check that has no other questions. */
 export function QuestionPreview({ services, bank, item, isRight }: QuestionPreviewProps) {
-  const only = useMemo(() => ({ ...bank, items: [item], drills: [] }), []);
+  const singleItemBank = useMemo(() => ({ ...bank, items: [item], drills: [] }), []);
   const model = useMemo(() => {
-    const created = createCheckModel(services, only);
-    void created.load('').then(() => {
-      created.begin();
+    const checkModel = createCheckModel(services, singleItemBank);
+    void checkModel.load('').then(() => {
+      checkModel.begin();
       if (isRight === undefined) return;
-      created.change(responseToDraft(buildItemResponse(item, isRight)));
-      created.answer('sure');
+      checkModel.change(responseToDraft(buildItemResponse(item, isRight)));
+      checkModel.answer('sure');
     });
-    return created;
+    return checkModel;
   }, []);
   const { open } = model.state.value;
   return (
     open && (
-      // The check moves the focus to each verdict. Here the page would scroll to it, so what is answered is inert.
+      // A check moves focus to each verdict, which would scroll this page, so pre-answered questions are inert.
       <div data-hue={bank.module.hue} inert={isRight !== undefined}>
-        <CheckItemView bank={only} model={model} open={open} onNext={model.next} />
+        <CheckItemView bank={singleItemBank} model={model} open={open} onNext={model.next} />
       </div>
     )
   );

@@ -18,51 +18,60 @@ interface StepPreviewProps {
   readonly content: ModuleContent;
   readonly section: Lesson;
   readonly step: LessonStep;
-  /** Without it, the author can answer. */
+  /** The answer to show the step with. If it's omitted, the author can answer. */
   readonly answer?: StepAnswer | undefined;
 }
 
-const nowhere: StepNavigation = { onNext: () => {}, onBack: undefined, onSkipSection: undefined };
+const noNavigation: StepNavigation = { onNext: () => {}, onBack: undefined, onSkipSection: undefined };
 
-/** A step as its section shows it. */
+/** Shows a step as it would appear in its section. */
 function StepPreview({ services, content, section, step, answer }: StepPreviewProps) {
   const model = useMemo(() => {
-    const created = createLessonModel(services, content, section);
-    // Loading would restore the visit that another state of this step has kept. Only a written answer has to wait for it.
-    if (!hasStepVerdict(step)) void created.load('');
-    if (answer && step.ask) created.answerStep(step, answer, !getActionRules(step.ask).marking?.hasOneTry?.(step.ask));
-    return created;
+    const lessonModel = createLessonModel(services, content, section);
+    // Loading would restore the visit saved by another preview of this step. Only written answers need a loaded model.
+    if (!hasStepVerdict(step)) void lessonModel.load('');
+    if (answer && step.ask)
+      lessonModel.answerStep(step, answer, !getActionRules(step.ask).marking?.hasOneTry?.(step.ask));
+    return lessonModel;
   }, []);
   return (
     <ReferencesProvider sources={[]} meanings={content.meanings}>
       <div class="stack loose" data-hue={content.module.hue}>
-        <StepView step={step} model={model} exits={nowhere} />
+        <StepView step={step} model={model} exits={noNavigation} />
       </div>
     </ReferencesProvider>
   );
 }
 
-/** What is wrong with the step's picture, and then the step as it opens, after its right answer and after each wrong one. */
+/**
+ * Renders any problems with the step's diagram, followed by the step itself: unanswered, answered correctly, and with
+ * each wrong answer. Each entry is a heading and a view.
+ */
 export function renderStepStates(
   props: Omit<StepPreviewProps, 'answer'>,
 ): readonly (readonly [string, ComponentChild])[] {
   const { ask } = props.step;
   const { errors, shortRows, flaws, canBeDrawn } = findPictureProblems(props.section.steps, props.step);
-  const inherited = canBeDrawn || errors.length > 0 ? [] : ['the picture that it is based on has to be mended first'];
-  const faults = [...inherited, ...errors, ...shortRows, ...flaws].map((fault) => <li key={fault}>{fault}</li>);
-  const warning =
-    faults.length > 0 ? [['What is wrong with the picture', <ul role="alert">{faults}</ul>] as const] : [];
-  if (!canBeDrawn) return warning;
+  const inheritedProblems =
+    canBeDrawn || errors.length > 0 ? [] : ['the picture that it is based on has to be mended first'];
+  const problemItems = [...inheritedProblems, ...errors, ...shortRows, ...flaws].map((problem) => (
+    <li key={problem}>{problem}</li>
+  ));
+  const problemStates =
+    problemItems.length > 0 ? [['What is wrong with the picture', <ul role="alert">{problemItems}</ul>] as const] : [];
+  if (!canBeDrawn) return problemStates;
   const marking = ask && getActionRules(ask).marking;
-  if (!ask || !marking) return [...warning, ['Its screen', <StepPreview {...props} />]];
-  const after = (given: unknown, isRight: boolean) => (
-    <StepPreview {...props} answer={{ choice: marking.toLog(given), isRight }} />
+  if (!ask || !marking) return [...problemStates, ['Its screen', <StepPreview {...props} />]];
+  const renderAnswered = (response: unknown, isRight: boolean) => (
+    <StepPreview {...props} answer={{ choice: marking.toLog(response), isRight }} />
   );
-  const wrong = getActionAuthoring(ask).wrongAnswers?.(ask) ?? [];
+  const wrongAnswers = getActionAuthoring(ask).wrongAnswers?.(ask) ?? [];
   return [
-    ...warning,
+    ...problemStates,
     ['Not answered yet', <StepPreview {...props} />],
-    ['Answered right', after(marking.solution(ask), true)],
-    ...wrong.map((given) => [`Answered wrong: ${marking.toLog(given)}`, after(given, false)] as const),
+    ['Answered right', renderAnswered(marking.solution(ask), true)],
+    ...wrongAnswers.map(
+      (response) => [`Answered wrong: ${marking.toLog(response)}`, renderAnswered(response, false)] as const,
+    ),
   ];
 }

@@ -4,23 +4,23 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findImportCycles, readFolderImports } from '#build/import-graph.ts';
 
-test.each(['src', 'authoring'])('no file of %s imports itself through others, not even for a type', (folder) => {
+test.each(['src', 'authoring'])('%s has no import cycles, not even through type-only imports', (folder) => {
   expect(findImportCycles(readFolderImports('.', folder))).toEqual([]);
 });
 
-/** Writes `files` into a temporary folder, and expects these circles among them. */
-function check(files: Readonly<Record<string, string>>, circles: readonly string[]) {
+/** Writes `files` to a temporary folder, and expects exactly these import cycles. */
+function expectCycles(files: Readonly<Record<string, string>>, cycles: readonly string[]) {
   const root = mkdtempSync(join(tmpdir(), 'circles-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [file, code] of Object.entries(files)) {
     mkdirSync(join(root, dirname(file)), { recursive: true });
     writeFileSync(join(root, file), code);
   }
-  expect(findImportCycles(readFolderImports(root, 'src'))).toEqual(circles);
+  expect(findImportCycles(readFolderImports(root, 'src'))).toEqual(cycles);
 }
 
-test('a circle at run time is found, and named as a chain of files', () => {
-  check(
+test('a runtime import cycle is reported as a chain of files', () => {
+  expectCycles(
     {
       'src/view/app/start.ts': "import { a } from '#base/a.ts';\nexport const start = a;",
       'src/base/a.ts': "export * from './b.ts';",
@@ -31,8 +31,8 @@ test('a circle at run time is found, and named as a chain of files', () => {
   );
 });
 
-test('a circle of types is found as well', () => {
-  check(
+test('a cycle through a type-only import is reported too', () => {
+  expectCycles(
     {
       'src/view/ui/child.tsx': "import type { Props } from './parent.tsx';\nexport const Child = (_: Props) => null;",
       'src/view/ui/parent.tsx':
@@ -42,8 +42,8 @@ test('a circle of types is found as well', () => {
   );
 });
 
-test('files that import each other in one direction make no circle', () => {
-  check(
+test('imports that only go in one direction aren’t reported as a cycle', () => {
+  expectCycles(
     {
       'src/view/ui/a.ts': "import { b } from './b.ts';\nimport { c } from './c.ts';\nexport const a = b + c;",
       'src/view/ui/b.ts': "import { c } from './c.ts';\nexport const b = c;",

@@ -14,72 +14,77 @@ import {
 
 const imports = Object.keys(folderRules).flatMap((folder) => readFolderImports('.', getFolderPath(folder)));
 
-/** The folder of the rules that a file is in, for example `ui` for `src/view/ui/styles/icon.tsx`. */
-const folderOf = (file: string): string | undefined =>
+/** Returns the key in `folderRules` that applies to a file, such as `ui` for `src/view/ui/styles/icon.tsx`. */
+const findRuleFolder = (file: string): string | undefined =>
   Object.keys(folderRules).find((folder) => file.startsWith(`${getFolderPath(folder)}/`));
-const screenOf = (file: string) => /^src\/view\/screens\/([^/]+)\//.exec(file)?.[1];
-const partOf = (file: string): string | undefined =>
+const findScreenName = (file: string) => /^src\/view\/screens\/([^/]+)\//.exec(file)?.[1];
+const findOptionalFeature = (file: string): string | undefined =>
   coreFiles.includes(file)
     ? undefined
-    : Object.keys(optionalFeatureRules).find((part) =>
-        optionalFeatureRules[part]!.paths.some((path) => file.startsWith(path)),
+    : Object.keys(optionalFeatureRules).find((feature) =>
+        optionalFeatureRules[feature]!.paths.some((path) => file.startsWith(path)),
       );
 
-/** Which rule an import breaks, or `null` if it is allowed. */
-function brokenRule({ from, to, isType }: Omit<ImportEdge, 'isDynamic'>): string | null {
-  const folder = folderOf(from)!;
-  const other = folderOf(to);
-  if (screenOf(from) && screenOf(to) && screenOf(from) !== screenOf(to)) return 'a screen imports no other screen';
-  const part = partOf(to);
-  if (part !== undefined && part !== partOf(from) && folder !== 'authoring') {
-    const { entry } = optionalFeatureRules[part]!;
+/** Describes the rule that an import breaks, or returns `null` if the import is allowed. */
+function findViolation({ from, to, isType }: Omit<ImportEdge, 'isDynamic'>): string | null {
+  const fromFolder = findRuleFolder(from)!;
+  const toFolder = findRuleFolder(to);
+  if (findScreenName(from) && findScreenName(to) && findScreenName(from) !== findScreenName(to))
+    return 'a screen imports no other screen';
+  const feature = findOptionalFeature(to);
+  if (feature !== undefined && feature !== findOptionalFeature(from) && fromFolder !== 'authoring') {
+    const { entry } = optionalFeatureRules[feature]!;
     const isRoute = from === ROUTES_PATH && to.endsWith('-screen.tsx');
-    if (to !== entry && !isRoute) return `${part} is reached only through the routes and ${entry}`;
+    if (to !== entry && !isRoute) return `${feature} is reached only through the routes and ${entry}`;
   }
-  if (other === folder || to.startsWith('virtual:') || (to.startsWith('node:') && folder === 'authoring')) return null;
-  const { imports: allowed, importsTypes = [] } = folderRules[folder]!;
-  if (other !== undefined) {
-    return allowed.includes(other) || (isType && importsTypes.includes(other))
+  if (toFolder === fromFolder || to.startsWith('virtual:') || (to.startsWith('node:') && fromFolder === 'authoring'))
+    return null;
+  const { imports: allowedFolders, importsTypes = [] } = folderRules[fromFolder]!;
+  if (toFolder !== undefined) {
+    return allowedFolders.includes(toFolder) || (isType && importsTypes.includes(toFolder))
       ? null
-      : `${folder} may not import ${other}`;
+      : `${fromFolder} may not import ${toFolder}`;
   }
-  const name = /^(@[^/]+\/)?[^/]*/.exec(to)?.[0] ?? to;
-  return packageRules[name]?.includes(folder) ? null : `${folder} may not import ${name}`;
+  const packageName = /^(@[^/]+\/)?[^/]*/.exec(to)?.[0] ?? to;
+  return packageRules[packageName]?.includes(fromFolder) ? null : `${fromFolder} may not import ${packageName}`;
 }
 
-const foldersIn = (path: string) =>
+const listSubfolders = (path: string) =>
   readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [entry.name] : []));
 
-test('src holds the six layers, and every folder of a layer has its rules', () => {
-  expect(foldersIn('src').toSorted()).toEqual(Object.keys(layers).toSorted());
+test('src contains the six layers, and every folder in a layer has import rules', () => {
+  expect(listSubfolders('src').toSorted()).toEqual(Object.keys(layers).toSorted());
   for (const layer of ['simulation', 'study', 'device', 'view'] as const) {
     expect(new Set(readdirSync(`src/${layer}`))).toEqual(new Set(layers[layer]));
   }
   expect(Object.keys(folderRules)).toEqual([...Object.values(layers).flat(), 'authoring']);
 });
 
-test('the rules let no folder import from a later layer', () => {
-  const rank = (folder: string) => Object.values<readonly string[]>(layers).findIndex((each) => each.includes(folder));
+test('the rules don’t allow any folder to import from a higher layer', () => {
+  const getLayerIndex = (folder: string) =>
+    Object.values<readonly string[]>(layers).findIndex((layerFolders) => layerFolders.includes(folder));
   for (const folder of Object.values(layers).flat()) {
-    const { imports: allowed, importsTypes = [] } = folderRules[folder]!;
+    const { imports: allowedFolders, importsTypes = [] } = folderRules[folder]!;
     expect(
-      [...allowed, ...importsTypes].filter((other) => rank(other) > rank(folder)),
+      [...allowedFolders, ...importsTypes].filter(
+        (importedFolder) => getLayerIndex(importedFolder) > getLayerIndex(folder),
+      ),
       folder,
     ).toEqual([]);
   }
 });
 
-test('the tests of a folder lie in the same layer as its code', () => {
-  for (const [layer, inside] of Object.entries<readonly string[]>(layers)) {
-    if (inside.includes(layer)) continue;
-    expect(inside).toEqual(expect.arrayContaining(foldersIn(`tests/${layer}`)));
-    expect(foldersIn('tests').filter((folder) => inside.includes(folder))).toEqual([]);
+test('a folder’s tests are filed under the same layer as its code', () => {
+  for (const [layer, layerFolders] of Object.entries<readonly string[]>(layers)) {
+    if (layerFolders.includes(layer)) continue;
+    expect(layerFolders).toEqual(expect.arrayContaining(listSubfolders(`tests/${layer}`)));
+    expect(listSubfolders('tests').filter((folder) => layerFolders.includes(folder))).toEqual([]);
   }
 });
 
 test('every import follows the rules in tools/import-rules/import-rules.ts', () => {
   expect(imports.length).toBeGreaterThan(1000);
-  expect(imports.filter(brokenRule).map((each) => `${each.from} → ${each.to}: ${brokenRule(each)}`)).toEqual([]);
+  expect(imports.filter(findViolation).map((edge) => `${edge.from} → ${edge.to}: ${findViolation(edge)}`)).toEqual([]);
 });
 
 test.each([
@@ -95,7 +100,7 @@ test.each([
   ['src/view/app/a.ts', 'a-package-without-a-rule'],
   ['src/view/app/a.ts', 'node:fs'],
 ])('%s may not import %s', (from, to) => {
-  expect(brokenRule({ from, to, isType: false })).not.toBeNull();
+  expect(findViolation({ from, to, isType: false })).not.toBeNull();
 });
 
 test.each([
@@ -105,25 +110,27 @@ test.each([
   ['src/view/app/a.ts', "import('#view/screens/card-import/import-screen.tsx');", 'the import of cards'],
   [ROUTES_PATH, "import('#view/screens/sync/join-form.tsx');", 'sync'],
   ['src/device/services/a.ts', "new Worker(new URL('../workers/sync-worker.ts', import.meta.url));", 'sync'],
-])('in %s, %s goes past the entry of %s', (from, code, part) => {
-  expect(parseImports(from, code).map(brokenRule)).toEqual([expect.stringContaining(`${part} is reached only`)]);
+])('in %s, %s bypasses the entry point of %s', (from, code, feature) => {
+  expect(parseImports(from, code).map(findViolation)).toEqual([expect.stringContaining(`${feature} is reached only`)]);
 });
 
 test.each(Object.entries(optionalFeatureRules))(
-  '%s has its files, and the architecture names its entry',
-  (part, rule) => {
+  'the paths listed for %s are in use, and the architecture doc names its entry point',
+  (feature, rule) => {
     expect(rule.paths.filter((path) => !imports.some(({ to }) => to.startsWith(path)))).toEqual([]);
-    expect(partOf(rule.entry)).toBe(part);
+    expect(findOptionalFeature(rule.entry)).toBe(feature);
     expect(readFileSync(ARCHITECTURE_DOC_PATH, 'utf8')).toContain(rule.entry);
   },
 );
 
-test('a widget may name a type of a pure folder, but not one of a service', () => {
-  expect(brokenRule({ from: 'src/view/ui/a.ts', to: 'src/content/text/markup.ts', isType: true })).toBeNull();
-  expect(brokenRule({ from: 'src/view/ui/a.ts', to: 'src/device/services/services.ts', isType: true })).not.toBeNull();
+test('a UI component may import types from a pure folder, but not from a service', () => {
+  expect(findViolation({ from: 'src/view/ui/a.ts', to: 'src/content/text/markup.ts', isType: true })).toBeNull();
+  expect(
+    findViolation({ from: 'src/view/ui/a.ts', to: 'src/device/services/services.ts', isType: true }),
+  ).not.toBeNull();
 });
 
-test('src/view/screens holds only routes', () => {
+test('src/view/screens only contains folders that have a screen', () => {
   const screens = new Set(
     imports.map(({ from }) => /^src\/view\/screens\/([^/]+)\/[^/]+-screen\.tsx$/.exec(from)?.[1]),
   );
@@ -134,9 +141,12 @@ test('src/view/screens holds only routes', () => {
   ).toEqual([]);
 });
 
-test('the table of the architecture repeats the current rules', () => {
-  // The formatter decides about spaces, and about the length of the lines in a table.
-  const bare = (written: string) => written.replaceAll(/\s/g, '').replaceAll(/-{3,}/g, '---');
+test('the table in the architecture doc matches the current rules', () => {
+  // Ignore whitespace and the length of a table's divider lines, because the formatter controls both.
+  const stripFormatting = (markdown: string) => markdown.replaceAll(/\s/g, '').replaceAll(/-{3,}/g, '---');
   const text = readFileSync(ARCHITECTURE_DOC_PATH, 'utf8');
-  expect(bare(text) === bare(updateFolderTable(text)), 'It is out of date: run `npm run rules`.').toBe(true);
+  expect(
+    stripFormatting(text) === stripFormatting(updateFolderTable(text)),
+    'It is out of date: run `npm run rules`.',
+  ).toBe(true);
 });

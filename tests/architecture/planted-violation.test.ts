@@ -7,9 +7,10 @@ import { launchOf, localProgram } from '#build/commands/set-up.mjs';
 import { getFolderPath, pureFolders, pureLayers } from '#tools/import-rules/import-rules.ts';
 import pureProject from '../../src/tsconfig.pure.json' with { type: 'json' };
 
-/** A copy of the house with one violation a file, so that nothing is ever planted in the tree itself. */
-const plot = mkdtempSync(join(tmpdir(), 'planted-'));
+/** A temporary project with one violation per file, so that nothing is ever planted in the real source tree. */
+const tempProject = mkdtempSync(join(tmpdir(), 'planted-'));
 
+/** Each `says` pattern matches the name of the lint rule that should report the file. */
 const violations: readonly { readonly file: string; readonly code: string; readonly says: RegExp }[] = [
   ...pureFolders.flatMap((folder) => [
     {
@@ -43,48 +44,50 @@ interface Diagnostic {
   readonly code: string;
   readonly filename: string;
 }
-let found: readonly Diagnostic[] = [];
+let diagnostics: readonly Diagnostic[] = [];
 
 beforeAll(() => {
   for (const { file, code } of violations) {
-    mkdirSync(join(plot, file, '..'), { recursive: true });
-    writeFileSync(join(plot, file), code);
+    mkdirSync(join(tempProject, file, '..'), { recursive: true });
+    writeFileSync(join(tempProject, file), code);
   }
-  copyFileSync('.oxlintrc.json', join(plot, '.oxlintrc.json'));
-  const linted = spawnSync(...launchOf(localProgram('oxlint'), ['--format', 'json', 'src'], { cwd: plot }));
-  found = (JSON.parse(String(linted.stdout)) as { diagnostics: Diagnostic[] }).diagnostics;
+  copyFileSync('.oxlintrc.json', join(tempProject, '.oxlintrc.json'));
+  const lintResult = spawnSync(...launchOf(localProgram('oxlint'), ['--format', 'json', 'src'], { cwd: tempProject }));
+  diagnostics = (JSON.parse(String(lintResult.stdout)) as { diagnostics: Diagnostic[] }).diagnostics;
 }, 60_000);
 
-afterAll(() => rmSync(plot, { recursive: true, force: true }));
+afterAll(() => rmSync(tempProject, { recursive: true, force: true }));
 
-describe('the linter refuses', () => {
+describe('the linter rejects', () => {
   test.each(violations)('$file', ({ file, says }) => {
-    const codes = found.filter(({ filename }) => filename.replaceAll('\\', '/').endsWith(file)).map(({ code }) => code);
+    const codes = diagnostics
+      .filter(({ filename }) => filename.replaceAll('\\', '/').endsWith(file))
+      .map(({ code }) => code);
     expect(codes.join(' ')).toMatch(says);
   });
 });
 
-test('every file and folder for which the linter has rules of its own exists', () => {
+test('every file and folder that has a lint override exists', () => {
   const { overrides } = JSON.parse(readFileSync('.oxlintrc.json', 'utf8')) as { overrides: { files: string[] }[] };
   const paths = overrides.flatMap(({ files }) => files).map((pattern) => pattern.replace(/\*.*/, ''));
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test('the compiler checks every pure layer without the types of the DOM', () => {
+test('the compiler checks every pure layer without the DOM types', () => {
   expect(pureProject.include).toEqual(pureLayers);
 });
 
-test('a pure folder that uses the DOM does not compile', () => {
-  const project = join(plot, 'tsconfig.json');
-  writeFileSync(join(plot, 'src/base/dom.ts'), 'export const planted = document.title;\n');
+test('a pure folder that uses the DOM doesn’t compile', () => {
+  const tsconfigPath = join(tempProject, 'tsconfig.json');
+  writeFileSync(join(tempProject, 'src/base/dom.ts'), 'export const planted = document.title;\n');
   writeFileSync(
-    project,
+    tsconfigPath,
     JSON.stringify({
       extends: join(process.cwd(), 'src/tsconfig.pure.json'),
       include: ['src/base/dom.ts'],
       exclude: [],
     }),
   );
-  const compiled = spawnSync(...launchOf(localProgram('tsc'), ['-p', project]));
-  expect(String(compiled.stdout)).toMatch(/base\/dom\.ts.*Cannot find name 'document'/);
+  const compileResult = spawnSync(...launchOf(localProgram('tsc'), ['-p', tsconfigPath]));
+  expect(String(compileResult.stdout)).toMatch(/base\/dom\.ts.*Cannot find name 'document'/);
 }, 60_000);

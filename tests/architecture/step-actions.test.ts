@@ -1,4 +1,7 @@
-/** The tables of step actions are the only way to an action, and they stay out of the pages that need none. */
+/**
+ * Checks that step actions are only reached through their lookup tables, and aren't loaded by pages that don't need
+ * them.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { chunkRules } from '#build/chunk-groups.ts';
@@ -6,34 +9,35 @@ import { readFolderImports } from '#build/import-graph.ts';
 
 const imports = ['src', 'authoring', 'build', 'tests/e2e/support'].flatMap((folder) => readFolderImports('.', folder));
 
-/** The files and packages that are loaded at once with these files. */
-function loadedWith(...entries: readonly string[]): readonly string[] {
-  const loaded = new Set(entries);
-  for (const file of loaded) {
-    for (const { from, to, isType, isDynamic } of imports) if (from === file && !isType && !isDynamic) loaded.add(to);
+/** Lists the entry files, plus every file and package that they load through static imports. */
+function listEagerImports(...entries: readonly string[]): readonly string[] {
+  const loadedFiles = new Set(entries);
+  for (const file of loadedFiles) {
+    for (const { from, to, isType, isDynamic } of imports)
+      if (from === file && !isType && !isDynamic) loadedFiles.add(to);
   }
-  return [...loaded];
+  return [...loadedFiles];
 }
 
-test('the rules and the widgets of the actions load neither the simulator, nor the checks, nor the schemas', () => {
-  const loaded = loadedWith('src/content/actions/actions.ts', 'src/view/screens/lesson/step/widgets.ts');
-  expect(loaded).toContain('src/content/actions/move.ts');
-  const heavy = /^(zod|authoring\/|src\/(simulation|study\/assessment|view\/features\/item)\/)/;
+test('the actions’ rules and widgets don’t load the simulator, the checks or the schemas', () => {
+  const loadedFiles = listEagerImports('src/content/actions/actions.ts', 'src/view/screens/lesson/step/widgets.ts');
+  expect(loadedFiles).toContain('src/content/actions/move.ts');
+  const heavyModulePattern = /^(zod|authoring\/|src\/(simulation|study\/assessment|view\/features\/item)\/)/;
   expect(
-    loaded.filter((file) => heavy.test(file)),
+    loadedFiles.filter((file) => heavyModulePattern.test(file)),
     'load these through Deferred',
   ).toEqual([]);
 });
 
-test('the first visit and the daily path load no action', () => {
+test('the first visit and the daily path don’t load any actions', () => {
   const entries = ['shell', 'review', 'today'].flatMap((name) => Object.values(chunkRules[name]!).flat() as string[]);
-  const loaded = loadedWith(...entries);
-  expect(loaded).toContain('src/main.tsx');
-  expect(loaded.filter((file) => /^src\/(content\/actions|view\/screens\/lesson\/)/.test(file))).toEqual([]);
+  const loadedFiles = listEagerImports(...entries);
+  expect(loadedFiles).toContain('src/main.tsx');
+  expect(loadedFiles.filter((file) => /^src\/(content\/actions|view\/screens\/lesson\/)/.test(file))).toEqual([]);
 });
 
-test('no code asks which action a step has, because a new action would fall through unnoticed', () => {
-  const branch = /\bask[?!]?\.kind [!=]==|switch \([\w.]*\bask[?!]?\.kind|' in (\w+\.)?ask\b/;
+test('no code branches on a step’s kind of action, because a new action would fall through unnoticed', () => {
+  const branchPattern = /\bask[?!]?\.kind [!=]==|switch \([\w.]*\bask[?!]?\.kind|' in (\w+\.)?ask\b/;
   const files = [...new Set(imports.map(({ from }) => from))];
-  expect(files.filter((file) => branch.test(readFileSync(file, 'utf8')))).toEqual([]);
+  expect(files.filter((file) => branchPattern.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

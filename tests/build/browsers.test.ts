@@ -8,8 +8,9 @@ import { polyfilledFeatures, oldestBrowsers } from '#build/browsers/oldest-brows
 import { checkScriptCompat } from '#build/browsers/script-features.ts';
 import { checkStyleCompat } from '#build/browsers/style-features.ts';
 
-const inScript = (code: string) => checkScriptCompat([{ file: 'a.ts', code }]).map(({ feature }) => feature);
-const inStyle = (css: string) => checkStyleCompat('a.css', css).map(({ feature }) => feature);
+const findUnsupportedInScript = (code: string) =>
+  checkScriptCompat([{ file: 'a.ts', code }]).map(({ feature }) => feature);
+const findUnsupportedInStyle = (css: string) => checkStyleCompat('a.css', css).map(({ feature }) => feature);
 
 test.each([
   ['Object.groupBy(list, kind)', 'Object.groupBy'],
@@ -21,8 +22,8 @@ test.each([
   ['text.isWellFormed()', 'isWellFormed'],
   ['form.requestSubmit()', 'requestSubmit'],
   ['/[a]/v.test(text)', 'unicodeSets'],
-])('the build refuses the script %s', (code, feature) => {
-  expect(inScript(code)).toContain(feature);
+])('the build rejects the script %s', (code, feature) => {
+  expect(findUnsupportedInScript(code)).toContain(feature);
 });
 
 test.each([
@@ -34,19 +35,22 @@ test.each([
   'navigator.setAppBadge?.(1)',
   'class Highlight { isWellFormed() {} } new Highlight().isWellFormed()',
 ])('the build accepts the script %s', (code) => {
-  expect(inScript(code)).toEqual([]);
+  expect(findUnsupportedInScript(code)).toEqual([]);
 });
 
 /** Builds a site from one script, which is either bundled or copied from `public/`. */
-async function buildWith(file: 'main.js' | 'public/boot.js', code: string): Promise<void> {
+async function buildSiteWithScript(file: 'main.js' | 'public/boot.js', code: string): Promise<void> {
   const root = mkdtempSync(join(tmpdir(), 'quorum-browsers-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   mkdirSync(join(root, 'public'));
   writeFileSync(join(root, 'main.js'), 'console.log(1)');
   writeFileSync(join(root, file), code);
-  const site: Plugin = { name: 'site', buildApp: async (app) => void (await app.build(app.environments.client!)) };
+  const sitePlugin: Plugin = {
+    name: 'site',
+    buildApp: async (builder) => void (await builder.build(builder.environments.client!)),
+  };
   const build = { rolldownOptions: { input: join(root, 'main.js') } };
-  const plugins = [browserCheckPlugin(root), site];
+  const plugins = [browserCheckPlugin(root), sitePlugin];
   await (await createBuilder({ root, configFile: false, logLevel: 'silent', plugins, build })).buildApp();
 }
 
@@ -57,12 +61,12 @@ test.each([
   ['main.js', 'const part = "(?<" + "=a)"; name.split(new RegExp(part))', 'lookbehind_assertion'],
   ['main.js', 'name.split(new RegExp("(?i:a)" + name))', 'modifier'],
   ['public/boot.js', 'name.split(/(?<=a) /)', 'boot.js uses lookbehind_assertion'],
-] as const)('the build refuses a %s with the regular expression in %s', async (file, code, finding) => {
-  await expect(buildWith(file, code)).rejects.toThrow(finding);
+] as const)('the build rejects a %s that has the regular expression in %s', async (file, code, expectedMessage) => {
+  await expect(buildSiteWithScript(file, code)).rejects.toThrow(expectedMessage);
 });
 
 test('the build accepts named and non-capturing groups, and a lookahead', async () => {
-  await expect(buildWith('main.js', 'name.split(/(?<name>a)(?:b)(?!c)/)')).resolves.toBeUndefined();
+  await expect(buildSiteWithScript('main.js', 'name.split(/(?<name>a)(?:b)(?!c)/)')).resolves.toBeUndefined();
 });
 
 test.each([
@@ -83,8 +87,8 @@ test.each([
   ['@media not (hover: hover) { a { color: red } }', '@media with “<”, “>”, “not” or “or”'],
   ['@media (hover: none) or (max-width: 9px) { a { color: red } }', '@media with “<”, “>”, “not” or “or”'],
   ['@media (scripting: none) { a { color: red } }', '@media (scripting)'],
-])('the build refuses the style %s', (css, feature) => {
-  expect(inStyle(css)).toContain(feature);
+])('the build rejects the style %s', (css, feature) => {
+  expect(findUnsupportedInStyle(css)).toContain(feature);
 });
 
 test.each([
@@ -95,10 +99,10 @@ test.each([
   '@media (300px <= height <= 560px) and (max-width: 899px), (orientation: portrait) { a { color: red } }',
   '@media not print { @media (forced-colors: active) { a { color: red } } }',
 ])('the build accepts the style %s', (css) => {
-  expect(inStyle(css)).toEqual([]);
+  expect(findUnsupportedInStyle(css)).toEqual([]);
 });
 
-test('a finding names the line, the browser and what to do', () => {
+test('an issue includes the line, the browser and advice', () => {
   expect(checkStyleCompat('a.css', 'a {\n  overflow: clip;\n}')).toEqual([
     {
       file: 'a.css:2',
@@ -109,17 +113,14 @@ test('a finding names the line, the browser and what to do', () => {
   ]);
 });
 
-test('boot.js names the oldest browsers, in syntax that even older ones can read', () => {
+test('boot.js names the oldest supported browsers, and uses syntax that even older ones can parse', () => {
   const { safari, chrome, firefox } = oldestBrowsers;
   const code = readFileSync('public/boot.js', 'utf8').replaceAll(/^\s*\/\/.*$/gm, '');
   expect(code).toContain(`Safari or iOS ${safari}, Chrome ${chrome} or Firefox ${firefox}`);
   expect(code).not.toMatch(/\?[.?]/);
 });
 
-test.each(Object.keys(polyfilledFeatures))(
-  'the fallback for %s, which the check relies on, is really supplied',
-  (name) => {
-    const source = readFileSync('src/device/fallbacks/fallbacks.ts', 'utf8');
-    expect(source.replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
-  },
-);
+test.each(Object.keys(polyfilledFeatures))('the polyfill for %s, which the check relies on, really exists', (name) => {
+  const source = readFileSync('src/device/fallbacks/fallbacks.ts', 'utf8');
+  expect(source.replaceAll('-', '').toLowerCase()).toMatch(new RegExp(`[ .]${name.toLowerCase()}(:|\\.js)`));
+});

@@ -1,4 +1,4 @@
-/** What `npm test -- changed` chooses, in a small repository of its own. */
+/** Tests which steps and files `npm test -- changed` selects, using a small temporary repository. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,13 +10,13 @@ import { descriptionOf, plannedStages } from '#build/commands/changed-steps.mjs'
 import { chosenSteps } from '#build/commands/run-steps.mjs';
 import { changedStages, releaseStages } from '#build/commands/steps.mjs';
 
-const READS = "import { readFileSync } from 'node:fs';";
-const project = {
+const FS_IMPORT = "import { readFileSync } from 'node:fs';";
+const projectFiles = {
   '.gitignore': 'dist',
   'package.json': '{}',
   'README.md': '',
   'content/course/track.json': '{}',
-  'authoring/read-content.ts': READS,
+  'authoring/read-content.ts': FS_IMPORT,
   'build/check-content.ts': "import '#authoring/read-content.ts';",
   'src/base/sum.ts': '',
   'src/view/ui/styles/tokens.css': '',
@@ -32,69 +32,69 @@ const project = {
   'tests/base/types.test.ts': "import type { Sum } from '#base/sum.ts';",
   'tests/view/screens/today.test.tsx': "await import('#view/screens/today/today-screen.tsx');",
   'tests/authoring/course.test.ts': "import '#authoring/read-content.ts';",
-  // In two parts, so that this file itself does not seem to import by a pattern.
+  // Split in two, so that this test file doesn't appear to have a glob import itself.
   'tests/simulation/protocols/all.test.ts': [
     'import.meta',
     "glob<object>('../../../src/simulation/protocols/**/*.ts');",
   ].join('.'),
-  'tests/view/ui/contrast.test.ts': READS,
-  'tests/docs/references.test.ts': READS,
+  'tests/view/ui/contrast.test.ts': FS_IMPORT,
+  'tests/docs/references.test.ts': FS_IMPORT,
   'tests/support/every-test.ts': "import './seed.ts';",
   'tests/support/seed.ts': '',
 };
-/** It is in no list, so it may read anything. */
-const always = 'tests/docs/references.test.ts';
+/** This test isn't listed in `build/changes/files-read.ts`, so it's assumed to read everything and always runs. */
+const ALWAYS_RUN_TEST = 'tests/docs/references.test.ts';
 
 let root: string;
-const git = (...words: string[]) =>
+const runGit = (...args: string[]) =>
   execFileSync(
     'git',
-    ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false', ...words],
+    ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgsign=false', ...args],
     { cwd: root, stdio: 'pipe' },
   );
 
-function write(file: string, text = '\n'): void {
+function appendToFile(file: string, text = '\n'): void {
   mkdirSync(dirname(join(root, file)), { recursive: true });
   writeFileSync(join(root, file), text, { flag: 'a' });
 }
 
-function commit(): void {
-  git('add', '.');
-  git('commit', '--no-verify', '-m', 'Change something');
+function commitAll(): void {
+  runGit('add', '.');
+  runGit('commit', '--no-verify', '-m', 'Change something');
 }
 
-function planAfter(...changed: string[]): TestPlan {
-  for (const file of changed) write(file);
+function planAfterChanging(...changedFiles: string[]): TestPlan {
+  for (const file of changedFiles) appendToFile(file);
   return planOfWorkTree(root)!;
 }
 
-const stepsOf = (plan: TestPlan) => plannedStages(changedStages, plan).flat(2);
-const namesOf = (plan: TestPlan) => stepsOf(plan).map(({ name }) => name);
-const namesOfRelease = chosenSteps(releaseStages, []).map(({ name }) => name);
+const listPlannedSteps = (plan: TestPlan) => plannedStages(changedStages, plan).flat(2);
+const listPlannedStepNames = (plan: TestPlan) => listPlannedSteps(plan).map(({ name }) => name);
+const releaseStepNames = chosenSteps(releaseStages, []).map(({ name }) => name);
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'changed-'));
-  for (const [file, text] of Object.entries(project)) write(file, text);
-  git('init', '--initial-branch=main');
-  commit();
+  for (const [file, text] of Object.entries(projectFiles)) appendToFile(file, text);
+  runGit('init', '--initial-branch=main');
+  commitAll();
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-test('on a branch, its commits, its edits and its new files count, but not what main has gained since', () => {
-  git('switch', '-c', 'work');
-  git('mv', 'src/base/sum.ts', 'src/base/total.ts');
-  commit();
-  git('switch', 'main');
-  write('src/simulation/protocols/raft.ts');
-  commit();
+test('a branch’s commits, edits and new files count as changes, but later commits on main don’t', () => {
+  runGit('switch', '-c', 'work');
+  runGit('mv', 'src/base/sum.ts', 'src/base/total.ts');
+  commitAll();
+  runGit('switch', 'main');
+  appendToFile('src/simulation/protocols/raft.ts');
+  commitAll();
   expect(planOfWorkTree(root)).toBeUndefined();
-  git('switch', 'work');
-  for (const file of ['README.md', 'docs/größe.md', 'dist/ignored.js']) write(file);
+  runGit('switch', 'work');
+  for (const file of ['README.md', 'docs/größe.md', 'dist/ignored.js']) appendToFile(file);
   expect(listChangedFiles(root)).toEqual(['README.md', 'docs/größe.md', 'src/base/sum.ts', 'src/base/total.ts']);
 });
 
-test('without a branch main, the error says what to run instead', () => {
-  git('branch', '--move', 'trunk');
+test('without a main branch, the error says what to run instead', () => {
+  runGit('branch', '--move', 'trunk');
   expect(() => planOfWorkTree(root)).toThrow('Run "npm test" instead');
 });
 
@@ -107,49 +107,49 @@ test.each([
   ['src/base/random.ts', ['tests/simulation/protocols/all.test.ts']],
   ['tests/base/new.test.ts', ['tests/base/new.test.ts']],
   ['README.md', []],
-])('a change of %s runs the quick tests that import or read it', (file, tests) => {
-  expect(planAfter(file).filesOf.source?.toSorted()).toEqual([...tests, always].toSorted());
+])('a change to %s runs the quick tests that import or read it', (file, tests) => {
+  expect(planAfterChanging(file).filesOf.source?.toSorted()).toEqual([...tests, ALWAYS_RUN_TEST].toSorted());
 });
 
-test('a deleted file runs the tests that still import it, and a deleted test is not asked for', () => {
+test('deleting a file runs the tests that still import it, but a deleted test isn’t run', () => {
   for (const file of ['src/base/sum.ts', 'tests/base/sum.test.ts']) rmSync(join(root, file));
-  expect(planAfter().filesOf.source).toEqual([always, 'tests/view/screens/today.test.tsx']);
+  expect(planAfterChanging().filesOf.source).toEqual([ALWAYS_RUN_TEST, 'tests/view/screens/today.test.tsx']);
 });
 
-test('a document needs no check of the code, and the course needs its own check', () => {
-  expect(namesOf(planAfter('README.md'))).toEqual(['format', 'source']);
-  expect(namesOf(planAfter('content/course/track.json'))).toEqual(['format', 'content', 'source']);
+test('a docs change skips the static code checks, and a course change also runs the content check', () => {
+  expect(listPlannedStepNames(planAfterChanging('README.md'))).toEqual(['format', 'source']);
+  expect(listPlannedStepNames(planAfterChanging('content/course/track.json'))).toEqual(['format', 'content', 'source']);
 });
 
-test('a screen gets the checks of the code, with a lint of its users, and leaves the built site to the full run', async () => {
-  const plan = planAfter('src/view/screens/today/today-screen.tsx');
+test('a screen change runs the static checks, lints its importers and postpones the built site’s steps', async () => {
+  const plan = planAfterChanging('src/view/screens/today/today-screen.tsx');
   expect(plan.unaffected).toEqual(['content']);
   expect(plan.postponed).toEqual(['build', 'what is shipped', 'end to end: the learning loop']);
-  const commandOf = async (step: string) =>
-    stepsOf(plan)
-      .find(({ name }) => name === step)
+  const getStepCommand = async (stepName: string) =>
+    listPlannedSteps(plan)
+      .find(({ name }) => name === stepName)
       ?.command();
-  expect((await commandOf('lint'))?.slice(-2)).toEqual([
+  expect((await getStepCommand('lint'))?.slice(-2)).toEqual([
     'src/view/screens/today/today-screen.tsx',
     'tests/view/screens/today.test.tsx',
   ]);
-  expect((await commandOf('source'))?.slice(-2)).toEqual([always, 'tests/view/screens/today.test.tsx']);
+  expect((await getStepCommand('source'))?.slice(-2)).toEqual([ALWAYS_RUN_TEST, 'tests/view/screens/today.test.tsx']);
 });
 
-test('a change of the build runs the build, and one of the learning loop runs that loop', () => {
-  expect(planAfter('build/icons.ts').postponed).toEqual(['end to end: the learning loop']);
-  expect(planAfter('tests/e2e/learning-loop.spec.ts').postponed).toEqual([]);
+test('a change to the build runs the build, and a change to the learning loop test runs that test', () => {
+  expect(planAfterChanging('build/icons.ts').postponed).toEqual(['end to end: the learning loop']);
+  expect(planAfterChanging('tests/e2e/learning-loop.spec.ts').postponed).toEqual([]);
 });
 
-test('a change of what every test loads runs all tests, and a change of the packages runs all steps', () => {
-  const plan = planAfter('tests/support/seed.ts');
-  expect(namesOf(plan)).toContain('source');
+test('a change to the shared test setup runs every test, and a change to the packages runs every step', () => {
+  const plan = planAfterChanging('tests/support/seed.ts');
+  expect(listPlannedStepNames(plan)).toContain('source');
   expect(plan.filesOf.source).toBeUndefined();
-  expect(planAfter('package.json')).toEqual({
+  expect(planAfterChanging('package.json')).toEqual({
     unaffected: [],
     postponed: [],
     filesOf: {},
-    releaseParts: expect.arrayContaining(namesOfRelease),
+    releaseParts: expect.arrayContaining(releaseStepNames),
   });
 });
 
@@ -163,8 +163,8 @@ test.each([
   ['examples/module/module.json', ['an added module', 'other courses']],
   ['tests/support/pinned-course.ts', ['an added module']],
   ['docs/how-to/add-a-drill.md', ['samples of the guides']],
-])('a change of %s names the parts of a release that it affects', (file, parts) => {
-  expect(planAfter(file).releaseParts).toEqual(parts);
+])('a change to %s lists the release steps that it affects', (file, releaseSteps) => {
+  expect(planAfterChanging(file).releaseParts).toEqual(releaseSteps);
 });
 
 test.each([
@@ -175,24 +175,24 @@ test.each([
   ['content/step.json', '{"text":"Keep it."}', '{"text":', true],
   ['docs/how-to/guide.md', 'Run `npm test`.', 'Now type `npm test`.', false],
   ['docs/how-to/guide.md', 'Run `npm test`.', 'Run `npm start`.', true],
-])('in %s, a change from %s to %s asks for parts of a release: %s', (file, before, after, isAsked) => {
-  git('switch', 'main');
-  write(file, before);
-  commit();
+])('in %s, a change from %s to %s affects release steps: %s', (file, before, after, affectsRelease) => {
+  runGit('switch', 'main');
+  appendToFile(file, before);
+  commitAll();
   writeFileSync(join(root, file), after);
-  expect(planOfWorkTree(root)!.releaseParts.length > 0).toBe(isAsked);
+  expect(planOfWorkTree(root)!.releaseParts.length > 0).toBe(affectsRelease);
 });
 
-test('the parts of a release are named in a command that runs them', () => {
-  expect(descriptionOf(planAfter('README.md'))).toContain('no part of "npm run test:release"');
-  expect(descriptionOf(planAfter('src/base/random.ts', 'content/course/new.json'))).toContain(
+test('the plan’s description includes a command that runs the affected release steps', () => {
+  expect(descriptionOf(planAfterChanging('README.md'))).toContain('no part of "npm run test:release"');
+  expect(descriptionOf(planAfterChanging('src/base/random.ts', 'content/course/new.json'))).toContain(
     'npm run test:release -- "whole walks" "whole walks in webkit" "slow proofs"',
   );
 });
 
-test('a plan names only steps that exist', () => {
-  const { unaffected, postponed, filesOf } = planAfter('README.md');
+test('a plan only names steps that exist', () => {
+  const { unaffected, postponed, filesOf } = planAfterChanging('README.md');
   const names = changedStages.flat(2).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining([...unaffected, ...postponed, ...Object.keys(filesOf)]));
-  expect(namesOfRelease).toEqual(expect.arrayContaining([...planAfter('package.json').releaseParts]));
+  expect(releaseStepNames).toEqual(expect.arrayContaining([...planAfterChanging('package.json').releaseParts]));
 });

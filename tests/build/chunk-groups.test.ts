@@ -3,8 +3,8 @@ import { buildChunkGroups, chunkRules } from '#build/chunk-groups.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 
 const groups = buildChunkGroups(repositoryRoot, chunkRules);
-const chunkOf = (file: string) =>
-  groups.find(({ test: takes }) => typeof takes === 'function' && takes(`${repositoryRoot}/${file}`))?.name;
+const findChunkName = (file: string) =>
+  groups.find(({ test: matches }) => typeof matches === 'function' && matches(`${repositoryRoot}/${file}`))?.name;
 
 test.each([
   ['src/simulation/simulator/apply.ts', 'simulator'],
@@ -19,11 +19,11 @@ test.each([
   ['src/simulator-like/apply.ts', undefined],
   ['src/view/screens/review/review-screen.tsx', 'review'],
   ['src/view/screens/review/review-end.tsx', undefined],
-])('%s goes into the first chunk that asks for it: %s', (file, expected) => {
-  expect(chunkOf(file)).toBe(expected);
+])('%s goes into the first chunk that matches it: %s', (file, expected) => {
+  expect(findChunkName(file)).toBe(expected);
 });
 
-test('a path that does not exist stops the build, and the message says where to correct it', () => {
+test('a path that doesn’t exist fails the build, with a message that says where to fix it', () => {
   expect(() => buildChunkGroups(repositoryRoot, { shell: { folders: ['src/base', 'src/view/ui/control'] } })).toThrow(
     'The chunk "shell" lists src/view/ui/control, which does not exist: correct it in build/chunk-groups.ts.',
   );

@@ -10,11 +10,11 @@ import { exportSite } from '#build/hosting/export-site.mjs';
 import { readOptions } from '#build/hosting/options.mjs';
 import { PLACEHOLDER_BASE } from '#build/hosting/packaged-site.mjs';
 
-describe('the arguments', () => {
-  const read = (line: string, env = {}) => readOptions(line.split(' ').filter(Boolean), env);
+describe('command-line arguments', () => {
+  const parseCommandLine = (line: string, env = {}) => readOptions(line.split(' ').filter(Boolean), env);
 
-  test('by default, only this computer is served', () => {
-    expect(read('')).toEqual({ command: 'serve', host: 'localhost', port: 4173, base: '/' });
+  test('the server only listens on localhost by default', () => {
+    expect(parseCommandLine('')).toEqual({ command: 'serve', host: 'localhost', port: 4173, base: '/' });
   });
 
   test.each([
@@ -26,8 +26,8 @@ describe('the arguments', () => {
     ['export site --base a/b', { command: 'export', folder: 'site', base: '/a/b/' }],
     ['export --help', { command: 'help' }],
     ['-v', { command: 'version' }],
-  ])('"%s" is understood, and wins over the environment', (line, wanted) => {
-    expect(read(line, { PORT: '5000', BASE_PATH: '/below/' })).toMatchObject(wanted);
+  ])('"%s" is parsed, and overrides the environment variables', (line, expected) => {
+    expect(parseCommandLine(line, { PORT: '5000', BASE_PATH: '/below/' })).toMatchObject(expected);
   });
 
   test.each([
@@ -42,40 +42,51 @@ describe('the arguments', () => {
     ['export site --base https://example.com/', 'must be a path'],
     ['export site --base /../', 'must be a path'],
     ['export site --base /a"b/', 'must be a path'],
-  ])('"%s" is refused with the reason', (line, reason) => {
-    expect(() => read(line)).toThrow(reason);
+  ])('"%s" is rejected with a reason', (line, reason) => {
+    expect(() => parseCommandLine(line)).toThrow(reason);
   });
 });
 
-test('the installed command says that it ignores COURSE, and goes on', () => {
-  const run = (COURSE: string) =>
+test('the installed command warns that it ignores COURSE, and continues', () => {
+  const runWithCourse = (COURSE: string) =>
     spawnSync(process.execPath, ['build/commands/quorum.mjs', '--help'], {
       env: { ...process.env, COURSE },
       encoding: 'utf8',
     });
-  expect(run('tea')).toMatchObject({ status: 0, stderr: expect.stringMatching(/^COURSE is ignored.*npm pack.*\n$/) });
-  expect(run('').stderr).toBe('');
+  expect(runWithCourse('tea')).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/^COURSE is ignored.*npm pack.*\n$/),
+  });
+  expect(runWithCourse('').stderr).toBe('');
 });
 
-describe('the address', () => {
-  const at = (address: string, internal = false) => [{ address, family: 'IPv4', internal } as NetworkInterfaceInfo];
-  const interfaces = { lo: at('127.0.0.1', true), docker: at('172.17.0.1'), wifi: at('192.168.1.7') };
+describe('the startup message', () => {
+  const createInterfaceInfo = (address: string, internal = false) => [
+    { address, family: 'IPv4', internal } as NetworkInterfaceInfo,
+  ];
+  const interfaces = {
+    lo: createInterfaceInfo('127.0.0.1', true),
+    docker: createInterfaceInfo('172.17.0.1'),
+    wifi: createInterfaceInfo('192.168.1.7'),
+  };
 
-  test('of this computer alone comes with one line on how to get the app onto a phone', () => {
+  test('includes one line about installing on a phone when only serving localhost', () => {
     expect(addressWords('http://localhost:4173/', interfaces, true)).toBe(
       'Quorum is at http://localhost:4173/\nTo install it on a phone, export the site to a host with HTTPS, as docs/hosting.md describes.',
     );
   });
 
-  test('for a phone is in the home network, and comes with its QR code and with what needs HTTPS', () => {
-    const words = addressWords('http://0.0.0.0:4173/below/', interfaces, false);
-    expect(words).toMatch(/at http:\/\/localhost:4173\/below\/.*open http:\/\/192\.168\.1\.7:4173\/below\//s);
-    expect(words).toContain('try http://172.17.0.1:4173/below/');
-    expect(words).toContain('offline need HTTPS');
-    // Each line shows two rows of the code, and draws their light squares.
-    const upperRows = words.match(/^█.*$|^▀+$/gm)?.map((line) => line.split('').map((mark) => ' ▄'.includes(mark)));
+  test('gives the home network URL and its QR code when serving a phone, and says what needs HTTPS', () => {
+    const message = addressWords('http://0.0.0.0:4173/below/', interfaces, false);
+    expect(message).toMatch(/at http:\/\/localhost:4173\/below\/.*open http:\/\/192\.168\.1\.7:4173\/below\//s);
+    expect(message).toContain('try http://172.17.0.1:4173/below/');
+    expect(message).toContain('offline need HTTPS');
+    // Each line of text draws the light squares of two QR code rows. Decode the upper row, with `true` for dark.
+    const upperRows = message
+      .match(/^█.*$|^▀+$/gm)
+      ?.map((line) => line.split('').map((character) => ' ▄'.includes(character)));
     const rows = encodeQR('http://192.168.1.7:4173/below/', 'raw', { ecc: 'low', border: 2 });
-    expect(upperRows).toEqual(rows.filter((_, row) => row % 2 === 0));
+    expect(upperRows).toEqual(rows.filter((_, rowIndex) => rowIndex % 2 === 0));
   });
 
   test('says so if there is no network', () => {
@@ -84,34 +95,38 @@ describe('the address', () => {
 });
 
 describe('an export', () => {
-  const temporary = mkdtempSync(join(tmpdir(), 'quorum-export-'));
-  afterAll(() => rmSync(temporary, { recursive: true }));
-  const folderWith = (files: Record<string, string>): string => {
-    const folder = mkdtempSync(join(temporary, 'folder-'));
+  const tempFolder = mkdtempSync(join(tmpdir(), 'quorum-export-'));
+  afterAll(() => rmSync(tempFolder, { recursive: true }));
+  const createFolderWith = (files: Record<string, string>): string => {
+    const folder = mkdtempSync(join(tempFolder, 'folder-'));
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
     return folder;
   };
-  const siteAt = (base: string) => {
+  const buildSiteFiles = (base: string) => {
     const page = `<a href="${base}learn/">Übung</a>`;
     const worker = `keep("sha256-${createHash('sha256').update(page).digest('base64')}")`;
     return { 'shell.html': page, 'sw.js': worker, 'repair.js': '', 'version.json': base };
   };
-  const root = folderWith(siteAt(PLACEHOLDER_BASE));
-  const filesOf = (folder: string) =>
+  const root = createFolderWith(buildSiteFiles(PLACEHOLDER_BASE));
+  const readFolder = (folder: string) =>
     Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
 
-  test('replaces an earlier one, with the hashes for its own base path, and keeps what is beside it', () => {
-    const folder = folderWith({ CNAME: 'example.com' });
+  test('replaces an earlier export, updates the hashes for its base path, and keeps unrelated files', () => {
+    const folder = createFolderWith({ CNAME: 'example.com' });
     for (const base of ['/', '/below/']) {
       exportSite({ root, folder, base });
-      expect(filesOf(folder)).toEqual({ ...siteAt(base), CNAME: 'example.com', _headers: expect.any(String) });
+      expect(readFolder(folder)).toEqual({
+        ...buildSiteFiles(base),
+        CNAME: 'example.com',
+        _headers: expect.any(String),
+      });
     }
   });
 
-  test('changes nothing in a folder with other files, and does not replace a file', () => {
-    const folder = folderWith({ 'index.html': 'mine' });
+  test('doesn’t touch a folder that has other files, and doesn’t overwrite a file', () => {
+    const folder = createFolderWith({ 'index.html': 'mine' });
     expect(() => exportSite({ root, folder, base: '/' })).toThrow('contains other files, such as index.html');
     expect(() => exportSite({ root, folder: join(folder, 'index.html'), base: '/' })).toThrow('is a file');
-    expect(filesOf(folder)).toEqual({ 'index.html': 'mine' });
+    expect(readFolder(folder)).toEqual({ 'index.html': 'mine' });
   });
 });

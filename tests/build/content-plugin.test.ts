@@ -14,9 +14,9 @@ import { parseFixture, fixturePaths, validFixture, type CourseFixture } from '#t
 
 const root = mkdtempSync(join(tmpdir(), 'content-'));
 afterAll(() => rmSync(root, { recursive: true }));
-beforeEach(() => write(() => undefined));
+beforeEach(() => writeFixture(() => undefined));
 
-function write(change: (fixture: CourseFixture) => void): void {
+function writeFixture(change: (fixture: CourseFixture) => void): void {
   const fixture = validFixture();
   change(fixture);
   writeCourse(root, fixture);
@@ -25,7 +25,7 @@ function write(change: (fixture: CourseFixture) => void): void {
 
 const config: InlineConfig = { root, configFile: false, logLevel: 'silent', publicDir: false };
 
-async function built(options: { readonly ssr?: boolean; readonly mode?: string } = {}) {
+async function runBuild(options: { readonly ssr?: boolean; readonly mode?: string } = {}) {
   const warnings: string[] = [];
   const result = await build({
     ...config,
@@ -47,8 +47,8 @@ async function built(options: { readonly ssr?: boolean; readonly mode?: string }
   };
 }
 
-/** Ends the name of a content file. */
-const hashOf = (asset: string): string => /-([0-9a-f]{8})\.json$/.exec(asset)?.[1] ?? 'no hash';
+/** Extracts the hash from the end of a content file's name. */
+const extractHash = (asset: string): string => /-([0-9a-f]{8})\.json$/.exec(asset)?.[1] ?? 'no hash';
 
 const breakRules = (fixture: CourseFixture) => {
   fixture.module.summary = 'It works!';
@@ -56,75 +56,77 @@ const breakRules = (fixture: CourseFixture) => {
   fixture.track.quote!.source = 'lost';
 };
 
-test('the build for the browser contains every content file, and the app knows its hash', async () => {
-  const { assets, code } = await built();
+test('the client build contains every content file, and the app’s code has each file’s hash', async () => {
+  const { assets, code } = await runBuild();
   expect(assets).toHaveLength(14);
   for (const asset of assets) {
     expect(asset).toMatch(/^content\/(optional\/)?[a-z0-9.-]+-[0-9a-f]{8}\.json$/);
-    expect(code).toContain(hashOf(asset));
+    expect(code).toContain(extractHash(asset));
   }
 });
 
-test('the build for prerendering uses the same hashes, but contains no content files', async () => {
-  const client = await built();
-  const server = await built({ ssr: true });
+test('the prerendering build uses the same hashes, but contains no content files', async () => {
+  const client = await runBuild();
+  const server = await runBuild({ ssr: true });
   expect(server.assets).toEqual([]);
-  for (const asset of client.assets) expect(server.code).toContain(hashOf(asset));
+  for (const asset of client.assets) expect(server.code).toContain(extractHash(asset));
 });
 
 test('an edit changes only the names of the files that it affects', async () => {
-  const before = loadContentFromDisk(root).files.map((file) => file.url);
-  write((fixture) => Object.assign(fixture.questions[0] ?? {}, { traps: ['It will not pass.'] }));
-  const after = loadContentFromDisk(root).files.map((file) => file.url);
-  expect(after.filter((url) => !before.includes(url)).map((url) => url.replace(/-[0-9a-f]+\.json/, ''))).toEqual([
-    'content/questions',
-  ]);
+  const urlsBefore = loadContentFromDisk(root).files.map((file) => file.url);
+  writeFixture((fixture) => Object.assign(fixture.questions[0] ?? {}, { traps: ['It will not pass.'] }));
+  const urlsAfter = loadContentFromDisk(root).files.map((file) => file.url);
+  expect(
+    urlsAfter.filter((url) => !urlsBefore.includes(url)).map((url) => url.replace(/-[0-9a-f]+\.json/, '')),
+  ).toEqual(['content/questions']);
 });
 
-test.each(['production', 'start'])('a %s build stops for broken content, without a stack trace', async (mode) => {
-  write(breakRules);
+test.each(['production', 'start'])('a %s build fails on broken content, without a stack trace', async (mode) => {
+  writeFixture(breakRules);
   // Vite prints an error with `inspect`.
-  expect(await built({ mode }).catch(inspect)).toBe(
+  expect(await runBuild({ mode }).catch(inspect)).toBe(
     `The content has 1 issue:\n${fixturePaths.track}: quote.source: there is no source lost. You can use “harbour-1999”. A new source goes in a file in sources/.\nThe app can’t show the course until you fix this.`,
   );
 });
 
-test('house style only gets a warning from the build, but fails the content check', async () => {
-  write((fixture) => {
+test('a house style issue is only a warning in a build, but fails the content check', async () => {
+  writeFixture((fixture) => {
     breakRules(fixture);
     fixture.track.quote = validFixture().track.quote;
   });
-  expect((await built()).warnings).toEqual([
+  expect((await runBuild()).warnings).toEqual([
     `The content has 1 warning:\n${fixturePaths.module}\n  summary: no exclamation marks. Reword the text without that.`,
   ]);
   vi.spyOn(console, 'log').mockImplementation(() => undefined);
   expect(checkContent(root)).toBe(1);
 });
 
-test('a change that could damage progress stops a build, but not npm start', async () => {
-  write((fixture) => {
+test('a change that could damage progress fails a build, but not npm start', async () => {
+  writeFixture((fixture) => {
     fixture.released = buildNextLedger(parseFixture(fixture));
     fixture.cards[0]!.note = 'A new note.';
   });
-  expect((await built({ mode: 'start' })).warnings).toEqual([expect.stringContaining('cards[0].rev: it was edited')]);
-  await expect(built()).rejects.toThrow('could damage learners’ progress');
+  expect((await runBuild({ mode: 'start' })).warnings).toEqual([
+    expect.stringContaining('cards[0].rev: it was edited'),
+  ]);
+  await expect(runBuild()).rejects.toThrow('could damage learners’ progress');
 });
 
-test('the build warns of content that it leaves out, and goes on', async () => {
-  const stray = join(root, `${fixturePaths.cards}.txt`);
-  writeFileSync(stray, '{}');
-  const { warnings } = await built().finally(() => rmSync(stray));
+test('the build warns about a file that it ignores, and continues', async () => {
+  const strayFile = join(root, `${fixturePaths.cards}.txt`);
+  writeFileSync(strayFile, '{}');
+  const { warnings } = await runBuild().finally(() => rmSync(strayFile));
   expect(warnings).toEqual([expect.stringContaining(`1 warning:\n${fixturePaths.cards}.txt\n  this file is ignored`)]);
 });
 
-test('a draft is built in spite of its issues, unless it cannot be parsed', async () => {
-  write(breakRules);
-  expect((await built({ mode: 'draft' })).assets).toHaveLength(14);
+test('a draft builds despite its issues, unless it can’t be parsed', async () => {
+  writeFixture(breakRules);
+  expect((await runBuild({ mode: 'draft' })).assets).toHaveLength(14);
   writeFileSync(join(root, fixturePaths.track), '{');
-  await expect(built({ mode: 'draft' })).rejects.toThrow(`${fixturePaths.track}: line 1`);
+  await expect(runBuild({ mode: 'draft' })).rejects.toThrow(`${fixturePaths.track}: line 1`);
 });
 
-test('the development server serves the content files below the base path', async () => {
+test('the dev server serves the content files under the base path', async () => {
   const server = await createServer({
     ...config,
     plugins: [contentPlugin()],
@@ -145,53 +147,54 @@ test('the development server serves the content files below the base path', asyn
   }
 });
 
-test('the development server reports on each save, and keeps the last course while a file cannot be read', async () => {
+test('the dev server reports on each save, and keeps the last course while a file can’t be parsed', async () => {
   const verdicts = new EventEmitter();
-  const tell = (text: string) => void verdicts.emit('verdict', text);
-  const next = async () => ((await once(verdicts, 'verdict')) as string[])[0];
-  const first = next();
+  const emitVerdict = (text: string) => void verdicts.emit('verdict', text);
+  const waitForVerdict = async () => ((await once(verdicts, 'verdict')) as string[])[0];
+  const firstVerdict = waitForVerdict();
   const server = await createServer({
     ...config,
     plugins: [contentPlugin()],
-    customLogger: { ...createLogger('silent'), info: tell, warn: tell },
+    customLogger: { ...createLogger('silent'), info: emitVerdict, warn: emitVerdict },
     server: { middlewareMode: true, ws: false, watch: null },
   });
-  const saved = () => server.watcher.emit('all', 'change', join(root, fixturePaths.module));
-  const hashes = async () => (await server.transformRequest('virtual:content'))?.code;
+  const simulateSave = () => server.watcher.emit('all', 'change', join(root, fixturePaths.module));
+  const loadHashModule = async () => (await server.transformRequest('virtual:content'))?.code;
   try {
-    expect(await first).toBe('The content follows every rule.');
-    const sound = await hashes();
+    expect(await firstVerdict).toBe('The content follows every rule.');
+    const initialHashModule = await loadHashModule();
 
     writeFileSync(join(root, fixturePaths.module), '{');
-    saved();
-    expect(await next()).toContain(`${fixturePaths.module}: line 1`);
-    expect(await hashes()).toBe(sound);
+    simulateSave();
+    expect(await waitForVerdict()).toContain(`${fixturePaths.module}: line 1`);
+    expect(await loadHashModule()).toBe(initialHashModule);
 
-    // The second save comes during the check of the first, whose verdict would be out of date.
-    saved();
-    write(breakRules);
-    saved();
-    expect(await next()).toContain('quote.source: there is no source lost');
-    expect(await hashes()).not.toBe(sound);
+    // The second save arrives while the first is being checked, so the first check's verdict is stale and isn't
+    // reported.
+    simulateSave();
+    writeFixture(breakRules);
+    simulateSave();
+    expect(await waitForVerdict()).toContain('quote.source: there is no source lost');
+    expect(await loadHashModule()).not.toBe(initialHashModule);
 
-    write(() => undefined);
+    writeFixture(() => undefined);
     rmSync(join(root, fixturePaths.sources));
-    saved();
-    expect(await next()).toContain(`${fixturePaths.track}: quote.source: there is no source`);
+    simulateSave();
+    expect(await waitForVerdict()).toContain(`${fixturePaths.track}: quote.source: there is no source`);
   } finally {
     await server.close();
   }
 });
 
-test('a visit knows which content files its page has read', async () => {
-  const disk = loadContentFromDisk(root);
-  const page = disk.visit();
-  await page.content.track();
-  await page.content.module('9.1');
-  await page.content.module('9.9');
-  expect(page.urls().map((url) => url.replace(/-[0-9a-f]{8}\.json/, ''))).toEqual([
+test('a visit records which content files its page has read', async () => {
+  const diskContent = loadContentFromDisk(root);
+  const visit = diskContent.visit();
+  await visit.content.track();
+  await visit.content.module('9.1');
+  await visit.content.module('9.9');
+  expect(visit.urls().map((url) => url.replace(/-[0-9a-f]{8}\.json/, ''))).toEqual([
     'content/track',
     'content/module-9.1',
   ]);
-  expect(disk.visit().urls()).toEqual([]);
+  expect(diskContent.visit().urls()).toEqual([]);
 });

@@ -1,20 +1,22 @@
 import { expect, test } from 'vitest';
 import { createClassNameGenerator } from '#build/css-names.ts';
 
-test('the name of a class does not depend on where the repository is', () => {
-  const here = createClassNameGenerator('/home/ada/quorum', false)(
+test('a class name doesn’t depend on the repository’s location', () => {
+  const localName = createClassNameGenerator('/home/ada/quorum', false)(
     'card',
     '/home/ada/quorum/src/view/ui/card.module.css',
   );
-  const there = createClassNameGenerator('/srv/build', false)('card', '/srv/build/src/view/ui/card.module.css');
-  expect(here).toBe(there);
+  const serverName = createClassNameGenerator('/srv/build', false)('card', '/srv/build/src/view/ui/card.module.css');
+  expect(localName).toBe(serverName);
 });
 
 test('the same class in two files gets two different names', () => {
-  const name = createClassNameGenerator('/q', false);
-  expect(name('card', '/q/src/view/ui/card.module.css')).not.toBe(name('card', '/q/src/view/ui/list.module.css'));
+  const generateName = createClassNameGenerator('/q', false);
+  expect(generateName('card', '/q/src/view/ui/card.module.css')).not.toBe(
+    generateName('card', '/q/src/view/ui/list.module.css'),
+  );
 });
 
-test('in development, the name of a class contains the name of its file', () => {
+test('in development, a class name includes its file’s name', () => {
   expect(createClassNameGenerator('/q', true)('card', '/q/src/view/ui/sheet.module.css')).toBe('sheet__card');
 });

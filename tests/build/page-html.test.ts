@@ -18,55 +18,56 @@ const template = `<!doctype html>
   </body>
 </html>`;
 
-const styles = parseSiteStylesheet('h1{color:red}.other{color:blue}');
-const framed = createPageTemplate(template, styles, '/assets/style-1.css', ['<link rel="icon" href="/icon.svg">']);
+const stylesheet = parseSiteStylesheet('h1{color:red}.other{color:blue}');
+const pageTemplate = createPageTemplate(template, stylesheet, '/assets/style-1.css', [
+  '<link rel="icon" href="/icon.svg">',
+]);
 
-const page = (parts: Partial<PageHtmlOptions>) =>
-  buildPageHtml(framed, {
+const buildPage = (overrides: Partial<PageHtmlOptions>) =>
+  buildPageHtml(pageTemplate, {
     title: 'Learn',
     description: 'A course',
     modules: [],
     data: [],
     body: { path: '/learn/', html: '<h1>Learn</h1>' },
-    ...parts,
+    ...overrides,
   });
 
 test('the security policy comes first, and allows only the page’s own styles and files from the same host', () => {
-  const html = page({});
+  const html = buildPage({});
   const hash = createHash('sha256').update('h1{color:red}').digest('base64');
   expect(html).toMatch(/<head>\n<meta http-equiv="Content-Security-Policy"/);
   expect(html).toContain(`style-src 'self' 'sha256-${hash}'`);
   expect(html).toContain('<style>h1{color:red}</style>');
 });
 
-test('the complete stylesheet is loaded late, after the critical styles in the page', () => {
-  expect(page({})).toContain('</style>\n<link data-late="stylesheet" crossorigin href="/assets/style-1.css">');
-  expect(page({})).not.toContain('rel="stylesheet"');
+test('the full stylesheet is deferred, and comes after the inline critical CSS', () => {
+  expect(buildPage({})).toContain('</style>\n<link data-late="stylesheet" crossorigin href="/assets/style-1.css">');
+  expect(buildPage({})).not.toContain('rel="stylesheet"');
 });
 
-test('a page with a small stylesheet leaves the complete one to the app, and lists it last so that its order decides', () => {
-  const html = page({ returning: { modules: [], data: [], stylesheet: '/assets/daily-1.css' } });
+test('a page with a small stylesheet loads the full one on demand, and lists it last so that its order wins', () => {
+  const html = buildPage({ returning: { modules: [], data: [], stylesheet: '/assets/daily-1.css' } });
   expect([...html.matchAll(/<link data-([\w-]+)="stylesheet".*href="(.*)">/g)].map((link) => link.slice(1))).toEqual([
     ['daily', '/assets/daily-1.css'],
     ['on-demand', '/assets/style-1.css'],
   ]);
 });
 
-test('a page contains its own path, so that the app knows which page it takes over', () => {
-  expect(page({})).toContain('<div id="app" data-path="/learn/"><h1>Learn</h1></div>');
+test('a page includes its own path, so that the app knows which page it’s taking over', () => {
+  expect(buildPage({})).toContain('<div id="app" data-path="/learn/"><h1>Learn</h1></div>');
 });
 
 test('the shell has neither content nor a path', () => {
-  expect(page({ body: null })).toContain('<div id="app"></div>');
+  expect(buildPage({ body: null })).toContain('<div id="app"></div>');
 });
 
 test('a page lists the files that it will need, but loads none of them before the first paint', () => {
-  const html = page({ modules: ['/assets/a.js'], data: ['/content/track.json'] });
-  const late = [...html.matchAll(/<link data-late="(.*?)" crossorigin href="([^"]+)">/g)].map(([, kind, url]) => [
-    kind,
-    url,
-  ]);
-  expect(late).toEqual([
+  const html = buildPage({ modules: ['/assets/a.js'], data: ['/content/track.json'] });
+  const deferredLinks = [...html.matchAll(/<link data-late="(.*?)" crossorigin href="([^"]+)">/g)].map(
+    ([, kind, url]) => [kind, url],
+  );
+  expect(deferredLinks).toEqual([
     ['modulepreload', '/assets/shell.js'],
     ['modulepreload', '/assets/base.js'],
     ['modulepreload', '/assets/a.js'],
@@ -76,19 +77,19 @@ test('a page lists the files that it will need, but loads none of them before th
   expect(html).not.toMatch(/<script type="module"|rel="(modulepreload|preload)"/);
 });
 
-test('the front page asks for its own files at once, but neither runs them nor fetches those of a returning learner', () => {
-  const html = page({
+test('the home page preloads its own files, but doesn’t run them or fetch the files for returning learners', () => {
+  const html = buildPage({
     body: { path: '/', html: '<h1>Today</h1>' },
     data: ['/content/track.json'],
     returning: { modules: ['/assets/store.js'], data: [] },
   });
-  const preloaded = [...html.matchAll(/ rel="\w*preload"[^>]* href="([^"]+)"/g)].map(([, url]) => url);
-  expect(preloaded).toEqual(['/assets/shell.js', '/assets/base.js', '/content/track.json']);
+  const preloadedUrls = [...html.matchAll(/ rel="\w*preload"[^>]* href="([^"]+)"/g)].map(([, url]) => url);
+  expect(preloadedUrls).toEqual(['/assets/shell.js', '/assets/base.js', '/content/track.json']);
   expect(html).not.toContain('<script type="module"');
 });
 
-test('the script comes after the links, including those that only a returning learner needs', () => {
-  const html = page({ returning: { modules: ['/assets/store.js'], data: [] } });
+test('boot.js comes after the links, including those that only a returning learner needs', () => {
+  const html = buildPage({ returning: { modules: ['/assets/store.js'], data: [] } });
   expect(html).toContain(
     '<link data-daily="modulepreload" crossorigin href="/assets/store.js">\n<script async src="/boot.js"></script>\n</head>',
   );
@@ -96,11 +97,13 @@ test('the script comes after the links, including those that only a returning le
 });
 
 test('special characters in a title are escaped', () => {
-  expect(page({ title: 'R + W > N & "quorum"' })).toContain('<title>R + W &gt; N &amp; &quot;quorum&quot;</title>');
+  expect(buildPage({ title: 'R + W > N & "quorum"' })).toContain(
+    '<title>R + W &gt; N &amp; &quot;quorum&quot;</title>',
+  );
 });
 
-test('dollar signs in a page stay as they are', () => {
-  expect(page({ body: { path: '/', html: "<p>$& $' $1</p>" } })).toContain("<p>$& $' $1</p>");
+test('dollar signs in a page aren’t treated as replacement patterns', () => {
+  expect(buildPage({ body: { path: '/', html: "<p>$& $' $1</p>" } })).toContain("<p>$& $' $1</p>");
 });
 
 test.each([
@@ -109,16 +112,16 @@ test.each([
   ['a style element', '<style>p{}</style>'],
   ['a script', '<script src="/x.js"></script>'],
   ['an inline handler', '<a onclick="go()">'],
-])('a page with %s stops the build', (_, html) => {
-  expect(() => page({ body: { path: '/', html } })).toThrow('which the content security policy refuses');
+])('a page with %s fails the build', (_, html) => {
+  expect(() => buildPage({ body: { path: '/', html } })).toThrow('which the content security policy refuses');
 });
 
 test('a page may mention styles and scripts in its text', () => {
   const html = '<p>Set style="x" and onclick= in &lt;script> by hand.</p>';
-  expect(page({ body: { path: '/', html } })).toContain(html);
+  expect(buildPage({ body: { path: '/', html } })).toContain(html);
 });
 
-test('a stylesheet that refers to a file stops the build', () => {
+test('a stylesheet that refers to a file fails the build', () => {
   expect(() =>
     createPageTemplate(template, parseSiteStylesheet('p{background:url(/paper.png)}'), '/assets/style-1.css', []),
   ).toThrow('names a file');

@@ -13,29 +13,30 @@ afterEach(cleanup);
 const { services } = createPrerenderServices(fixtureContent(convertToSteps));
 const previews = (await listPreviews(services, '')).filter(({ kind }) => kind === 'Steps');
 
-test.each(stepsFixture().section.steps ?? [])('the authors’ page shows the step $id in each state', async (step) => {
-  const load = vi.spyOn(services.progress, 'rows').mockClear();
+test.each(stepsFixture().section.steps ?? [])('the preview page shows the step $id in each state', async (step) => {
+  const rowsSpy = vi.spyOn(services.progress, 'rows').mockClear();
   const states = previews.find(({ id }) => id === `two-harbours/${step.id}`)?.states() ?? [];
   render(<ServicesContext.Provider value={services}>{states.map(([, view]) => view)}</ServicesContext.Provider>);
-  const verdicts = () =>
-    [...document.querySelectorAll<HTMLElement>('[data-verdict]')].map((it) => it.dataset['verdict']);
-  const wrong = (step.ask && getActionAuthoring(step.ask).wrongAnswers?.(step.ask)) ?? [];
-  await waitFor(() => expect(verdicts()).toEqual(step.why ? ['true', ...wrong.map(() => 'false')] : []));
+  const readVerdicts = () =>
+    [...document.querySelectorAll<HTMLElement>('[data-verdict]')].map((element) => element.dataset['verdict']);
+  const wrongAnswers = (step.ask && getActionAuthoring(step.ask).wrongAnswers?.(step.ask)) ?? [];
+  await waitFor(() => expect(readVerdicts()).toEqual(step.why ? ['true', ...wrongAnswers.map(() => 'false')] : []));
   expect(await screen.findAllByText(step.ask?.prompt ?? /needs/)).toHaveLength(states.length);
-  // The states would otherwise all turn into the one that has kept its visit last.
-  if (step.why) expect(load).not.toHaveBeenCalled();
+  // If the previews loaded saved progress, they'd all show whichever state saved its visit last.
+  if (step.why) expect(rowsSpy).not.toHaveBeenCalled();
 });
 
-test('the authors’ page says what is wrong with a picture', async () => {
-  const broken = fixtureContent((fixture) => {
+test('the preview page reports problems with a diagram', async () => {
+  const brokenContent = fixtureContent((fixture) => {
     convertToSteps(fixture);
     getFixtureStep(fixture, 'how-deep').picture = {
       meaning: 'A log.',
       logs: [{ at: [10, 200], cells: [{ text: '1' }] }],
     };
   });
-  const { services: own } = createPrerenderServices(broken);
-  const states = (await listPreviews(own, '')).find(({ id }) => id === 'two-harbours/how-deep')?.states() ?? [];
-  render(<ServicesContext.Provider value={own}>{states.map(([, view]) => view)}</ServicesContext.Provider>);
+  const { services: brokenServices } = createPrerenderServices(brokenContent);
+  const states =
+    (await listPreviews(brokenServices, '')).find(({ id }) => id === 'two-harbours/how-deep')?.states() ?? [];
+  render(<ServicesContext.Provider value={brokenServices}>{states.map(([, view]) => view)}</ServicesContext.Provider>);
   expect(screen.getByRole('alert').textContent).toContain('the log “1” leaves the picture');
 });

@@ -13,47 +13,57 @@ afterAll(() => rmSync(logFolder, { recursive: true }));
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-const node = (name: string, code: string): TestStep => ({ name, command: () => [process.execPath, '-e', code] });
-const ends = (name: string, verdict: Verdict): TestStep => ({ name, command: () => verdict });
+const createNodeStep = (name: string, code: string): TestStep => ({
+  name,
+  command: () => [process.execPath, '-e', code],
+});
+const createStepWithVerdict = (name: string, verdict: Verdict): TestStep => ({ name, command: () => verdict });
 
-/** Code that reports results as the reporters do. */
-const noting = (...results: readonly object[]): string =>
+/** Returns code that reports these results the same way as our test reporters. */
+const buildReportingCode = (...results: readonly object[]): string =>
   `import('./build/commands/test-results.mjs').then(({ notePlan, noteResult }) => {
     notePlan({ total: 20, unit: 'files' });
     for (const result of ${JSON.stringify(results).replaceAll('"', "'")})
       noteResult({ file: 'a.test.ts', ms: 0, passed: 0, failed: 0, skipped: 0, ...result });
   })`.replaceAll('\n', '');
 
-/** The printed lines come without their times, and without empty ones. */
-async function run(stages: readonly Stage[], ...wanted: string[]) {
-  const texts: string[] = [];
-  const status = await runSteps(stages, wanted, { stream: { write: (text) => texts.push(text) }, logFolder });
-  const lines = texts
+/** Runs the steps, and returns the exit status and the printed lines, without durations or blank lines. */
+async function runAndCapture(stages: readonly Stage[], ...stepFilters: string[]) {
+  const outputChunks: string[] = [];
+  const status = await runSteps(stages, stepFilters, {
+    stream: { write: (text) => outputChunks.push(text) },
+    logFolder,
+  });
+  const lines = outputChunks
     .join('\n')
     .replaceAll(/ +\d+\.\d s +/g, ' ')
     .split('\n');
   return { status, lines: lines.filter(Boolean) };
 }
 
-test('lanes run at the same time, and the log of a step can be read while it runs', async () => {
-  // Each step ends only after it has found the first words of the other one in its log.
-  const meets = (name: string, other: string) => {
-    const log = `'${join(logFolder, `${other}.log`).replaceAll('\\', '/')}'`;
-    const hasStarted = `fs.existsSync(${log}) && fs.readFileSync(${log}, 'utf8').includes('started')`;
-    return node(name, `console.log('started'); while (!(${hasStarted}));`);
+test('lanes run in parallel, and a step’s log can be read while it runs', async () => {
+  // Each step only finishes once the other step's log says that it has started.
+  const createWaitingStep = (name: string, otherName: string) => {
+    const quotedLogPath = `'${join(logFolder, `${otherName}.log`).replaceAll('\\', '/')}'`;
+    const hasStartedExpression = `fs.existsSync(${quotedLogPath}) && fs.readFileSync(${quotedLogPath}, 'utf8').includes('started')`;
+    return createNodeStep(name, `console.log('started'); while (!(${hasStartedExpression}));`);
   };
-  const { status, lines } = await run([[[meets('left', 'right')], [meets('right', 'left')]]]);
+  const { status, lines } = await runAndCapture([
+    [[createWaitingStep('left', 'right')], [createWaitingStep('right', 'left')]],
+  ]);
   expect(status).toBe(0);
   expect(lines.at(-1)).toBe('Steps: 2 passed, 0 failed');
 });
 
-test('a step gets one line, and a failure also its details, before the next step starts', async () => {
-  const quiet = node('quiet', "console.log('all is well')");
-  const wrong = node(
+test('each step prints one line, plus its output if it fails, before the next step starts', async () => {
+  const passingStep = createNodeStep('quiet', "console.log('all is well')");
+  const failingStep = createNodeStep(
     'wrong',
     "console.log(' \\u2713 a test that passes'); console.error('1 is not 2'); process.exitCode = 3",
   );
-  const { status, lines } = await run([[[quiet, wrong, ends('next', 'passed')]]]);
+  const { status, lines } = await runAndCapture([
+    [[passingStep, failingStep, createStepWithVerdict('next', 'passed')]],
+  ]);
   expect(status).toBe(1);
   expect(lines.slice(1)).toEqual([
     'passed quiet',
@@ -66,19 +76,24 @@ test('a step gets one line, and a failure also its details, before the next step
   ]);
 });
 
-test('a step that cannot even start fails with its reason, and the run goes on', async () => {
-  const missing = { name: 'missing', command: () => ['no-such-program-of-quorum'] };
-  const unprepared = { name: 'unprepared', command: () => Promise.reject(new Error('There is no browser.')) };
-  const { status, lines } = await run([[[missing, unprepared]], [[ends('last', 'passed')]]]);
+test('a step that can’t start fails with the reason, and the run continues', async () => {
+  const missingProgramStep = { name: 'missing', command: () => ['no-such-program-of-quorum'] };
+  const rejectingStep = { name: 'unprepared', command: () => Promise.reject(new Error('There is no browser.')) };
+  const { status, lines } = await runAndCapture([
+    [[missingProgramStep, rejectingStep]],
+    [[createStepWithVerdict('last', 'passed')]],
+  ]);
   expect(status).toBe(1);
   expect(lines).toContain('There is no browser.');
   expect(lines.slice(-2)).toEqual(['Failed: missing, unprepared', 'Steps: 1 passed, 2 failed']);
 });
 
-test('a skipped step does not count as passed, and the run ends with the number of tests', async () => {
-  const inVitest = node('source', noting({ passed: 4 }, { passed: 5, skipped: 2 }));
-  const inPlaywright = node('browser', noting({ passed: 8, skipped: 3 }));
-  const { status, lines } = await run([[[inVitest, inPlaywright, ends('webkit', 'skipped')]]]);
+test('a skipped step doesn’t count as passed, and the run ends with the test counts', async () => {
+  const vitestStep = createNodeStep('source', buildReportingCode({ passed: 4 }, { passed: 5, skipped: 2 }));
+  const playwrightStep = createNodeStep('browser', buildReportingCode({ passed: 8, skipped: 3 }));
+  const { status, lines } = await runAndCapture([
+    [[vitestStep, playwrightStep, createStepWithVerdict('webkit', 'skipped')]],
+  ]);
   expect(status).toBe(0);
   expect(lines.slice(1, 4)).toEqual([
     'passed source (skipped tests: 2)',
@@ -88,98 +103,120 @@ test('a skipped step does not count as passed, and the run ends with the number 
   expect(lines.slice(-2)).toEqual(['Steps: 2 passed, 0 failed, 1 skipped', 'Tests: 17 passed, 0 failed, 5 skipped']);
 });
 
-test('a piped log gets a plain line that says how far the running steps have got', async () => {
+test('when the output is piped, a plain line reports the progress of the running steps', async () => {
   const command = (): Verdict => {
     const env = { ...process.env, TEST_RESULTS: join(logFolder, 'slow.results') };
-    execFileSync(process.execPath, ['-e', noting({ passed: 3 }, { failed: 1 })], { env });
+    execFileSync(process.execPath, ['-e', buildReportingCode({ passed: 3 }, { failed: 1 })], { env });
     vi.advanceTimersToNextTimer();
     return 'FAILED';
   };
-  const { lines } = await run([[[ends('first', 'passed'), { name: 'slow', command }]]]);
+  const { lines } = await runAndCapture([[[createStepWithVerdict('first', 'passed'), { name: 'slow', command }]]]);
   expect(lines.slice(1, 4)).toEqual(['passed first', 'running     15 s  slow (2/20 files, 1 failed)', 'FAILED slow']);
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('on a terminal, the progress fits on one line, which is cleared for other text and at the end', async () => {
+test('on a terminal, progress fits on one line, which is cleared before other output and at the end', async () => {
   vi.stubEnv('TERM', 'xterm');
-  let text = '';
-  const stream = { isTTY: true, columns: 24, write: (more: string) => (text += more) };
+  let output = '';
+  const stream = { isTTY: true, columns: 24, write: (chunk: string) => (output += chunk) };
   const work = withProgress(stream, () => 'types, build', Promise.resolve());
   vi.advanceTimersToNextTimer();
   print(stream, 'passed');
   await work;
-  expect(text.split('\r\u001B[K')).toEqual(['', 'running      1 s  types', 'passed\n', '']);
+  expect(output.split('\r\u001B[K')).toEqual(['', 'running      1 s  types', 'passed\n', '']);
 });
 
-test('words choose steps by their names, including those that run only on request', async () => {
-  const stages = [[[ends('types', 'passed'), { ...ends('extra', 'FAILED'), isOnRequest: true }]]];
-  expect((await run(stages)).lines.at(-1)).toBe('Steps: 1 passed, 0 failed');
-  expect((await run(stages, 'ext')).lines.at(-1)).toBe('Steps: 0 passed, 1 failed');
-  expect(await run(stages, 'typo')).toEqual({
+test('arguments select steps by name, including steps that only run on request', async () => {
+  const stages = [
+    [[createStepWithVerdict('types', 'passed'), { ...createStepWithVerdict('extra', 'FAILED'), isOnRequest: true }]],
+  ];
+  expect((await runAndCapture(stages)).lines.at(-1)).toBe('Steps: 1 passed, 0 failed');
+  expect((await runAndCapture(stages, 'ext')).lines.at(-1)).toBe('Steps: 0 passed, 1 failed');
+  expect(await runAndCapture(stages, 'typo')).toEqual({
     status: 1,
     lines: ['Unknown step typo. Available steps:', '  types', '  extra'],
   });
 });
 
-test('a word that names no step is refused beside one that does, also after "changed"', async () => {
-  const stages = [[[ends('format', 'passed')]]];
+test('an unknown step name is rejected even alongside a valid one, including after "changed"', async () => {
+  const stages = [[[createStepWithVerdict('format', 'passed')]]];
   const lines = ['Unknown step typecheck. Available steps:', '  format'];
-  expect(await run(stages, 'typecheck', 'format')).toEqual({ status: 1, lines });
-  const error = vi.spyOn(console, 'error').mockReturnValue();
+  expect(await runAndCapture(stages, 'typecheck', 'format')).toEqual({ status: 1, lines });
+  const errorSpy = vi.spyOn(console, 'error').mockReturnValue();
   expect(await runChangedSteps(stages, ['typecheck', 'format'])).toBe(1);
-  expect(error).toHaveBeenCalledWith(lines.join('\n'));
+  expect(errorSpy).toHaveBeenCalledWith(lines.join('\n'));
 });
 
-test('what several steps need runs once and before them, even if it is not named, and they fail without it', async () => {
-  const site = ends('site', 'passed');
-  const broken = ends('broken site', 'FAILED');
-  const needing = (name: string, needed: TestStep): TestStep => ({ ...ends(name, 'passed'), needs: [needed] });
-  const stages = [[[needing('walk', site)], [needing('update', site)]], [[needing('sync', broken)]]];
-  expect((await run(stages, 'walk', 'update')).lines.slice(1, -2)).toEqual([
+test('a shared prerequisite runs first and only once, even if it isn’t named, and its failure fails its dependants', async () => {
+  const siteStep = createStepWithVerdict('site', 'passed');
+  const brokenSiteStep = createStepWithVerdict('broken site', 'FAILED');
+  const createDependentStep = (name: string, prerequisite: TestStep): TestStep => ({
+    ...createStepWithVerdict(name, 'passed'),
+    needs: [prerequisite],
+  });
+  const stages = [
+    [[createDependentStep('walk', siteStep)], [createDependentStep('update', siteStep)]],
+    [[createDependentStep('sync', brokenSiteStep)]],
+  ];
+  expect((await runAndCapture(stages, 'walk', 'update')).lines.slice(1, -2)).toEqual([
     'passed site',
     'passed walk',
     'passed update',
   ]);
-  expect((await run(stages, 'sync')).lines.slice(1, 4)).toEqual([
+  expect((await runAndCapture(stages, 'sync')).lines.slice(1, 4)).toEqual([
     'FAILED broken site',
     'FAILED sync',
     'It needs "broken site".',
   ]);
 });
 
-test('the run ends with the ten files that took longest, with the times of their tests added up', async () => {
-  const cheap = Array.from({ length: 11 }, (_, index) => ({ file: `${index}.test.ts`, ms: index * 1000 }));
-  const half = { file: 'twice.spec.ts', ms: 6000 };
-  const { lines } = await run([[[node('node', noting(...cheap)), node('browser', noting(half, half))]]]);
-  const listed = lines.slice(lines.indexOf('Slowest files:') + 1, -3).map((line) => line.trim());
-  expect(listed).toEqual(['twice.spec.ts', ...[10, 9, 8, 7, 6, 5, 4, 3, 2].map((index) => `${index}.test.ts`)]);
+test('the run ends by listing the ten slowest files, with each file’s test times added up', async () => {
+  const singleResults = Array.from({ length: 11 }, (_, index) => ({ file: `${index}.test.ts`, ms: index * 1000 }));
+  const repeatedResult = { file: 'twice.spec.ts', ms: 6000 };
+  const { lines } = await runAndCapture([
+    [
+      [
+        createNodeStep('node', buildReportingCode(...singleResults)),
+        createNodeStep('browser', buildReportingCode(repeatedResult, repeatedResult)),
+      ],
+    ],
+  ]);
+  const slowestFiles = lines.slice(lines.indexOf('Slowest files:') + 1, -3).map((line) => line.trim());
+  expect(slowestFiles).toEqual(['twice.spec.ts', ...[10, 9, 8, 7, 6, 5, 4, 3, 2].map((index) => `${index}.test.ts`)]);
 });
 
-test('a step of a release runs the tests of each tag that a submission leaves out', () => {
-  const tags = readFileSync('tests/e2e/support/release-tags.ts', 'utf8').match(/(?<=inStep\(')[^']+/g) ?? [];
-  const run = readFileSync('build/commands/steps.mjs', 'utf8').match(/(?<=tagged\('[^']+', ')[^']+/g) ?? [];
-  expect(run.toSorted()).toEqual([...tags, '@walk'].toSorted());
+test('every tag that the everyday suites skip has a release step that runs it', () => {
+  const releaseTags = readFileSync('tests/e2e/support/release-tags.ts', 'utf8').match(/(?<=inStep\(')[^']+/g) ?? [];
+  const tagsWithSteps = readFileSync('build/commands/steps.mjs', 'utf8').match(/(?<=tagged\('[^']+', ')[^']+/g) ?? [];
+  expect(tagsWithSteps.toSorted()).toEqual([...releaseTags, '@walk'].toSorted());
 });
 
-test('"source" runs each quick test in one of its two steps, and "changed" can choose any of them', async () => {
-  const filesOf = async ({ command, env }: TestStep) => {
+test('"source" runs each quick test in exactly one of its two steps, and "changed" can select any of them', async () => {
+  const listTestFiles = async ({ command, env }: TestStep) => {
     const args = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', ...(await command()).slice(2)];
     const options = { env: { ...process.env, TEST_GROUP: '', ...env }, encoding: 'utf8' } as const;
     return execFileSync(process.execPath, args, options).match(/tests\/\S+/g) ?? [];
   };
   const steps = chosenSteps([...quickStages, ...longStages, ...changedStages], ['source']);
-  const [core = [], rest = [], all = []] = await Promise.all(steps.map(filesOf));
-  expect([...core, ...rest].toSorted()).toEqual(all.toSorted());
-  expect(core).toContain('tests/authoring/course.test.ts');
-  expect(rest).toEqual(
+  const [coreFiles = [], otherFiles = [], allFiles = []] = await Promise.all(steps.map(listTestFiles));
+  expect([...coreFiles, ...otherFiles].toSorted()).toEqual(allFiles.toSorted());
+  expect(coreFiles).toContain('tests/authoring/course.test.ts');
+  expect(otherFiles).toEqual(
     expect.arrayContaining(['tests/authoring/lint/cards.test.ts', 'tests/device/sync/sync.test.ts']),
   );
 });
 
-test('every released name still chooses a step', () => {
-  const namesOf = (stages: readonly Stage[]) => stages.flat(2).map(({ name }) => name);
-  const quick = ['format', 'types', 'types of the pure folders', 'types of the service worker', 'lint', 'unused code'];
-  quick.push(
+test('every step name from an earlier release still selects a step', () => {
+  const listStepNames = (stages: readonly Stage[]) => stages.flat(2).map(({ name }) => name);
+  const quickStepNames = [
+    'format',
+    'types',
+    'types of the pure folders',
+    'types of the service worker',
+    'lint',
+    'unused code',
+  ];
+  quickStepNames.push(
     'code that only tests use',
     'content',
     'source',
@@ -187,9 +224,14 @@ test('every released name still chooses a step', () => {
     'what is shipped',
     'end to end: the learning loop',
   );
-  const long = ['end to end: everything else', 'long searches', 'long runs in chromium', 'a short run of the bench'];
-  long.push('every engine: chromium', 'every engine: webkit', 'every engine: firefox');
-  // A command also finds the steps of the dearer sets, if they are named.
-  expect(namesOf([...quickStages, ...longStages])).toEqual(expect.arrayContaining(quick));
-  expect(namesOf([...longStages, ...releaseStages])).toEqual(expect.arrayContaining(long));
+  const longStepNames = [
+    'end to end: everything else',
+    'long searches',
+    'long runs in chromium',
+    'a short run of the bench',
+  ];
+  longStepNames.push('every engine: chromium', 'every engine: webkit', 'every engine: firefox');
+  // A command can also run steps from the slower suites if they're named explicitly.
+  expect(listStepNames([...quickStages, ...longStages])).toEqual(expect.arrayContaining(quickStepNames));
+  expect(listStepNames([...longStages, ...releaseStages])).toEqual(expect.arrayContaining(longStepNames));
 });

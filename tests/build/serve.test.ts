@@ -26,61 +26,61 @@ afterAll(async () => {
   rmSync(root, { recursive: true });
 });
 
-/** Sends a request like a browser, but does not follow redirects or normalize the path. */
+/** Sends a request like a browser, but doesn't follow redirects or normalise the path. */
 function ask(
   path: string,
   { url } = site,
 ): Promise<{ status: number | undefined; headers: Record<string, unknown>; text: string }> {
   const { hostname, port } = new URL(url);
-  return new Promise((done, fail) => {
-    const asked = request({ hostname, port, path }, (response) => {
+  return new Promise((resolve, reject) => {
+    const clientRequest = request({ hostname, port, path }, (response) => {
       let text = '';
-      response.on('data', (part) => (text += part));
-      response.on('end', () => done({ status: response.statusCode, headers: response.headers, text }));
+      response.on('data', (chunk) => (text += chunk));
+      response.on('end', () => resolve({ status: response.statusCode, headers: response.headers, text }));
     });
-    asked.on('error', fail).end();
+    clientRequest.on('error', reject).end();
   });
 }
 
-test('an address that ends with a slash shows the index page of its folder', async () => {
+test('a URL with a trailing slash serves its folder’s index page', async () => {
   expect(await ask('/quorum/learn/5.1/')).toMatchObject({ status: 200, text: 'module' });
 });
 
-test('an address without the slash is redirected to the one with it, and keeps its query', async () => {
+test('a URL without the trailing slash redirects to the URL with it, and keeps its query', async () => {
   const { status, headers } = await ask('/quorum/learn/5.1?from=here');
   expect([status, headers['location']]).toEqual([301, '/quorum/learn/5.1/?from=here']);
 });
 
-test('a page can be opened without the extension of its file', async () => {
+test('a page can be opened without its file extension', async () => {
   expect(await ask('/quorum/about')).toMatchObject({ status: 200, text: 'about' });
 });
 
-test('an address that does not exist gets the 404 page with status 404', async () => {
+test('an unknown URL gets the 404 page with status 404', async () => {
   expect(await ask('/quorum/learn/9.9/')).toMatchObject({ status: 404, text: 'shell' });
 });
 
-test('no other site can show a page in a frame', async () => {
+test('other sites can’t embed a page in a frame', async () => {
   const { headers } = await ask('/quorum/');
   expect(headers['content-security-policy']).toBe("frame-ancestors 'none'");
 });
 
-test('every file is sent with the headers of an export, which let a worker reach other hosts', async () => {
+test('every file is sent with the same headers as an export, which let a worker reach other hosts', async () => {
   const { headers } = await ask('/quorum/boot.js');
   const [rule, ...lines] = headersFile('/quorum/').trimEnd().split('\n');
   expect(rule).toBe('/quorum/*');
-  const exported = lines.map((line) => line.trim().split(': '));
-  expect(exported).toContainEqual(['Content-Security-Policy', "frame-ancestors 'none'"]);
-  for (const [name = '', value] of exported) expect(headers[name.toLowerCase()]).toBe(value);
+  const exportedHeaders = lines.map((line) => line.trim().split(': '));
+  expect(exportedHeaders).toContainEqual(['Content-Security-Policy', "frame-ancestors 'none'"]);
+  for (const [name = '', value] of exportedHeaders) expect(headers[name.toLowerCase()]).toBe(value);
 });
 
-test('the base path without its slash leads to the site, and no redirect leads to another host', async () => {
+test('the base path without its slash redirects to the site, and no redirect points to another host', async () => {
   expect((await ask('/quorum')).headers['location']).toBe('/quorum/');
-  const atRoot = await serve({ root: join(root, 'site') });
-  const { headers } = await ask('/.//other.test/..%2flearn', atRoot).finally(atRoot.close);
+  const rootSite = await serve({ root: join(root, 'site') });
+  const { headers } = await ask('/.//other.test/..%2flearn', rootSite).finally(rootSite.close);
   expect(headers['location']).toBe('/other.test/..%2flearn/');
 });
 
-test.each(['/quorum/%00', '/quorum/boot.js/more'])('a path that no file can have is not found: %s', async (path) => {
+test.each(['/quorum/%00', '/quorum/boot.js/more'])('an impossible file path gets a 404: %s', async (path) => {
   expect((await ask(path)).status).toBe(404);
 });
 
@@ -89,13 +89,13 @@ test('nothing is served outside the base path', async () => {
 });
 
 test.each(['/quorum/../secret.txt', '/quorum/..%2fsecret.txt', '/quorum/%2e%2e/secret.txt', '/quorum/%'])(
-  'a path cannot leave the folder of the site: %s',
+  'a path can’t escape the site’s folder: %s',
   async (path) => {
     expect((await ask(path)).text).not.toBe('secret');
   },
 );
 
-test('a script has the right type, and is not cached if the server was told so', async () => {
+test('a script has the correct content type, and isn’t cached if noStore is set', async () => {
   const { headers } = await ask('/quorum/boot.js');
   expect(headers['content-type']).toBe('text/javascript; charset=utf-8');
   expect(headers['cache-control']).toBe('no-store');

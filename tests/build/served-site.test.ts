@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { ensureServedSite } from '#build/commands/served-site.mjs';
 
-const inputs = [
+const inputFiles = [
   'src/main.tsx',
   'public/boot.js',
   'build/prerender.ts',
@@ -18,37 +18,39 @@ const inputs = [
   'package-lock.json',
 ];
 let root = '';
-let builds = 0;
+let buildCount = 0;
 
-function write(file: string): void {
+/** Creates the file, or changes it if it already exists. */
+function modifyFile(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
   appendFileSync(file, 'more');
 }
 
-function build(folder: string): string {
+/** Returns a warning that includes the build count, so a test can tell whether the site was rebuilt. */
+function fakeBuild(folder: string): string {
   rmSync(folder, { recursive: true, force: true });
-  for (const file of ['index.html', 'assets/app.js']) write(join(folder, file));
-  return `warning ${++builds}`;
+  for (const file of ['index.html', 'assets/app.js']) modifyFile(join(folder, file));
+  return `warning ${++buildCount}`;
 }
 
-const start = (env = {}, base = '/') => ensureServedSite({ root, base, env }, build);
+const start = (env = {}, base = '/') => ensureServedSite({ root, base, env }, fakeBuild);
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'quorum-served-'));
-  builds = 0;
-  for (const file of [...inputs, 'examples/moon/track.json']) write(join(root, file));
+  buildCount = 0;
+  for (const file of [...inputFiles, 'examples/moon/track.json']) modifyFile(join(root, file));
   return () => rmSync(root, { recursive: true });
 });
 
-test('an unchanged site is served again, with the warnings of its build', () => {
-  const first = start();
-  for (const file of ['README.md', 'tests/new.test.ts', 'content/ours/.DS_Store']) write(join(root, file));
-  expect(start()).toEqual({ folder: first.folder, warnings: 'warning 1' });
+test('an unchanged site is served again, along with the warnings from its build', () => {
+  const firstSite = start();
+  for (const file of ['README.md', 'tests/new.test.ts', 'content/ours/.DS_Store']) modifyFile(join(root, file));
+  expect(start()).toEqual({ folder: firstSite.folder, warnings: 'warning 1' });
 });
 
-test.each([...inputs, 'src/added.ts'])('a change to %s rebuilds the site once', (file) => {
+test.each([...inputFiles, 'src/added.ts'])('a change to %s rebuilds the site once', (file) => {
   start();
-  write(join(root, file));
+  modifyFile(join(root, file));
   expect([start().warnings, start().warnings]).toEqual(['warning 2', 'warning 2']);
 });
 
@@ -64,7 +66,7 @@ test.each([
 
 test('a change to a course outside the content folder rebuilds the site', () => {
   start({ COURSE: 'examples/moon' });
-  write(join(root, 'examples/moon/track.json'));
+  modifyFile(join(root, 'examples/moon/track.json'));
   expect(start({ COURSE: 'examples/moon' }).warnings).toBe('warning 2');
 });
 
@@ -73,7 +75,7 @@ test.each<[string, (folder: string) => void]>([
   ['has lost a file', (folder) => rmSync(join(folder, 'assets/app.js'))],
   ['has a truncated file', (folder) => writeFileSync(join(folder, 'index.html'), '')],
   ['has a half-written stamp', (folder) => writeFileSync(`${folder}.json`, '{"inputs":')],
-])('a site that %s is rebuilt', (_what, damage) => {
+])('a site that %s is rebuilt', (_description, damage) => {
   damage(start().folder);
   expect(start().warnings).toBe('warning 2');
 });

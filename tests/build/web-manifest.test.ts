@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { buildWebManifest } from '#build/web-manifest.ts';
 
-test('every address in the manifest carries the base path', () => {
+test('every URL in the manifest starts with the base path', () => {
   const manifest = buildWebManifest('/quorum/', '/nowhere', { subject: 'ferries' });
-  const addresses = [
+  const urls = [
     manifest.id,
     manifest.start_url,
     manifest.share_target.action,
@@ -11,7 +11,7 @@ test('every address in the manifest carries the base path', () => {
     ...manifest.icons.map(({ src }) => src),
     ...manifest.shortcuts.map(({ url }) => url),
   ];
-  expect(addresses.filter((address) => !/^\/quorum\/(?!\/)/.test(address))).toEqual([]);
+  expect(urls.filter((url) => !/^\/quorum\/(?!\/)/.test(url))).toEqual([]);
 });
 
 test('if there are no screenshots of the app, the manifest lists none', () => {

@@ -1,31 +1,33 @@
-/** Adds the example module, and the guide's section and question to ask, to a copy of our course. */
+/**
+ * Adds the example module to a copy of our course, along with the writing guide's section and "question to ask".
+ */
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { copyRepository, followGuide, runGuideCommand } from './follow-guide.ts';
 
-const copy = copyRepository();
-const course = join(copy, 'content/distributed-systems');
+const repoCopy = copyRepository();
+const courseFolder = join(repoCopy, 'content/distributed-systems');
 
 beforeAll(async () => {
-  cpSync(join(copy, 'examples/module'), course, { recursive: true });
-  const track = JSON.parse(readFileSync(join(course, 'track.json'), 'utf8'));
+  cpSync(join(repoCopy, 'examples/module'), courseFolder, { recursive: true });
+  const track = JSON.parse(readFileSync(join(courseFolder, 'track.json'), 'utf8'));
   track.path.modules.push('5.4');
-  writeFileSync(join(course, 'track.json'), JSON.stringify(track));
-  await followGuide(copy, 'docs/writing-content.md');
+  writeFileSync(join(courseFolder, 'track.json'), JSON.stringify(track));
+  await followGuide(repoCopy, 'docs/writing-content.md');
 });
 
-afterAll(() => rmSync(copy, { recursive: true }));
+afterAll(() => rmSync(repoCopy, { recursive: true }));
 
 test('the content check passes', async () => {
-  expect(await runGuideCommand(copy, 'npm run content:check -- --counts')).toContain('one-cell-at-a-time');
+  expect(await runGuideCommand(repoCopy, 'npm run content:check -- --counts')).toContain('one-cell-at-a-time');
 });
 
 test('the Node tests that read the course pass', async () => {
-  const projects = ['pure', 'shared', 'page', 'isolated', 'site'].map((name) => `--project ${name}`).join(' ');
-  const printed = await runGuideCommand(
-    copy,
-    `npx vitest related authoring/parse/read-content.ts --run --reporter tap ${projects}`,
+  const projectFlags = ['pure', 'shared', 'page', 'isolated', 'site'].map((name) => `--project ${name}`).join(' ');
+  const output = await runGuideCommand(
+    repoCopy,
+    `npx vitest related authoring/parse/read-content.ts --run --reporter tap ${projectFlags}`,
   );
-  expect(printed).toMatch(/^ok .*tests\/authoring\/course\.test\.ts/m);
+  expect(output).toMatch(/^ok .*tests\/authoring\/course\.test\.ts/m);
 });

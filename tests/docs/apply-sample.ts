@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path';
 import type { CodeBlock } from './code-blocks.ts';
 
 /**
- * Does to a copy of the repository what a reader does with the sample. A `diff` changes lines of a file that exists. Any
- * other sample begins a file, or continues the one that an earlier sample has begun.
+ * Applies a guide's code sample to a copy of the repository, as a reader would. A `diff` edits an existing file. Any
+ * other sample creates its file, or is appended to the file that an earlier sample created.
  */
 export function applySample(root: string, { language, file, text }: CodeBlock): void {
   if (file === undefined) return;
@@ -17,18 +17,19 @@ export function applySample(root: string, { language, file, text }: CodeBlock): 
 }
 
 /**
- * Lines that begin with a space or a minus must be in the file exactly once, one after the other. An empty line of the
- * diff separates two places of the file.
+ * Applies a simplified diff, whose hunks are separated by blank lines. A hunk's context and removed lines (those
+ * starting with a space or a minus) must appear in the file consecutively, and exactly once.
  */
-export function applyDiff(before: string, diff: string): string {
-  return diff.split(/\n\n/).reduce((source, place) => {
-    const lines = place.split('\n').filter((line) => line !== '');
-    const withoutSign = (sign: string) =>
-      lines.flatMap((line) => (line.startsWith(sign) ? [] : [`${line.slice(1)}\n`])).join('');
-    const old = withoutSign('+');
-    const changed = withoutSign('-');
-    const found = source.split(old).length - 1;
-    if (found !== 1) throw new Error(`These lines are in the file ${found} times instead of once:\n${old}`);
-    return source.replace(old, () => changed);
-  }, before);
+export function applyDiff(original: string, diff: string): string {
+  return diff.split(/\n\n/).reduce((source, hunk) => {
+    const lines = hunk.split('\n').filter((line) => line !== '');
+    const joinLinesExcept = (marker: string) =>
+      lines.flatMap((line) => (line.startsWith(marker) ? [] : [`${line.slice(1)}\n`])).join('');
+    const oldText = joinLinesExcept('+');
+    const newText = joinLinesExcept('-');
+    const matchCount = source.split(oldText).length - 1;
+    if (matchCount !== 1)
+      throw new Error(`These lines are in the file ${matchCount} times instead of once:\n${oldText}`);
+    return source.replace(oldText, () => newText);
+  }, original);
 }

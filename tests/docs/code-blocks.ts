@@ -1,10 +1,10 @@
-/** A block of code in a document, such as "```ts src/simulation/protocols/catalog.ts". */
+/** A fenced code block in a document, such as one that opens with "```ts src/simulation/protocols/catalog.ts". */
 export interface CodeBlock {
   readonly language: string;
-  /** The file of the repository that the code belongs to, if the block names one. */
+  /** The repository file that the code belongs in, if the block names one. */
   readonly file: string | undefined;
   readonly text: string;
-  /** The line of the document on which the block begins, counted from 1. */
+  /** The 1-based line in the document on which the block starts. */
   readonly line: number;
 }
 

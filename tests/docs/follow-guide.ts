@@ -1,6 +1,6 @@
 /**
- * Follows the guides as a newcomer would: makes their changes in a copy of the repository, one document
- * after the other, and runs their commands there. A block of the language `text` shows what the commands above it print.
+ * Follows the guides as a newcomer would, by making their changes and running their commands in a copy of the
+ * repository, one guide at a time. A `text` code block shows the expected output of the commands above it.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,7 +17,7 @@ import { applySample } from './apply-sample.ts';
 import { type CodeBlock, findCodeBlocks } from './code-blocks.ts';
 import { findCommandError, isLongRunningCommand, findMentionedPaths } from './commands.ts';
 
-/** Each builds on the ones before it, so the content check of a later guide also covers the samples of the first. */
+/** Each guide builds on the previous ones, so a later guide's content check also covers the earlier samples. */
 export const guideDocuments = [
   'writing-content',
   'how-to/add-a-protocol',
@@ -30,77 +30,85 @@ export const guideDocuments = [
 
 const root = resolve(import.meta.dirname, '../..');
 
-/** Copies the sources into a temporary folder, which shares the installed packages. */
+/** Copies the sources to a temporary folder that shares the installed packages, and returns its path. */
 export function copyRepository(): string {
-  const copy = mkdtempSync(join(tmpdir(), 'how-to-'));
+  const repoCopy = mkdtempSync(join(tmpdir(), 'how-to-'));
   const isSource = (path: string) =>
     !/^(node_modules|dist|dist-package|\.git|\.cache)$/.test(path.slice(root.length + 1));
-  cpSync(root, copy, { recursive: true, filter: isSource });
-  // Windows lets everybody make a junction, unlike a symbolic link. Other systems ignore the kind.
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
-  removeAdditions(copy);
-  return copy;
+  cpSync(root, repoCopy, { recursive: true, filter: isSource });
+  // Unlike a symlink, a junction needs no special privileges on Windows. Other systems ignore the link type.
+  symlinkSync(join(root, 'node_modules'), join(repoCopy, 'node_modules'), 'junction');
+  removeAdditions(repoCopy);
+  return repoCopy;
 }
 
-/** The course's owner may have added the same samples already, or used their ids. */
-function removeAdditions(copy: string): void {
+/**
+ * Removes content that isn't pinned, because the course's owner may already have added the samples or used their IDs.
+ */
+function removeAdditions(repoCopy: string): void {
   const course = loadParsedCourse(root);
   for (const [file, json] of course.writtenFiles) {
-    const pinned = file === course.ledger.file ? withoutAddedIds(course) : filterPinnedJson(json);
-    if (pinned === null) rmSync(join(copy, file));
-    else if (!isDeepStrictEqual(pinned, json)) writeContentFile(join(copy, file), JSON.stringify(pinned, null, 2));
+    const pinnedJson = file === course.ledger.file ? getLedgerWithoutAdditions(course) : filterPinnedJson(json);
+    if (pinnedJson === null) rmSync(join(repoCopy, file));
+    else if (!isDeepStrictEqual(pinnedJson, json))
+      writeContentFile(join(repoCopy, file), JSON.stringify(pinnedJson, null, 2));
   }
 }
 
-function withoutAddedIds({ ledger, tombstones }: Course): object {
-  const isKept = (id: string) => isPinned(id) || tombstones.some(({ value }) => value.id === id);
-  return Object.fromEntries(Object.entries(ledger.value).filter(([id]) => isKept(id)));
+function getLedgerWithoutAdditions({ ledger, tombstones }: Course): object {
+  const shouldKeep = (id: string) => isPinned(id) || tombstones.some(({ value }) => value.id === id);
+  return Object.fromEntries(Object.entries(ledger.value).filter(([id]) => shouldKeep(id)));
 }
 
-/** Does everything that a document says, except for the commands that never end. Throws at the first line that is wrong. */
-export async function followGuide(copy: string, document: string): Promise<void> {
+/** Follows every instruction in a document, apart from long-running commands. Throws at the first block that fails. */
+export async function followGuide(repoCopy: string, document: string): Promise<void> {
   const markdown = readFileSync(join(root, document), 'utf8');
-  let printed = '';
+  let output = '';
   for (const block of findCodeBlocks(markdown)) {
     try {
-      printed = await followBlock(copy, block, printed);
+      output = await followBlock(repoCopy, block, output);
     } catch (error) {
       throw new Error(`${document}:${block.line} no longer works. ${String(error)}`, { cause: error });
     }
   }
-  const missing = findMentionedPaths(markdown, dirname(document)).filter((path) => !existsSync(join(copy, path)));
-  expect(missing, `files that ${document} names or links to`).toEqual([]);
+  const missingPaths = findMentionedPaths(markdown, dirname(document)).filter(
+    (path) => !existsSync(join(repoCopy, path)),
+  );
+  expect(missingPaths, `files that ${document} names or links to`).toEqual([]);
 }
 
-/** `printed` is what the commands of the block before have printed. Returns what those of this block print. */
-async function followBlock(copy: string, block: CodeBlock, printed: string): Promise<string> {
-  applySample(copy, block);
+/**
+ * Applies, checks or runs one code block. Returns its commands' output, which the next block gets as `previousOutput`.
+ */
+async function followBlock(repoCopy: string, block: CodeBlock, previousOutput: string): Promise<string> {
+  applySample(repoCopy, block);
   const lines = block.text.trimEnd().split('\n');
   if (block.language === 'text') {
-    for (const line of lines) if (line.trim() !== '…') expect(printed, 'what the commands print').toContain(line);
+    for (const line of lines)
+      if (line.trim() !== '…') expect(previousOutput, 'what the commands print').toContain(line);
   }
   if (block.language !== 'sh') return '';
   const outputs = [];
   for (const command of lines) {
-    expect(findCommandError(copy, command), command).toBeNull();
-    if (!isLongRunningCommand(command)) outputs.push(await runGuideCommand(copy, command));
+    expect(findCommandError(repoCopy, command), command).toBeNull();
+    if (!isLongRunningCommand(command)) outputs.push(await runGuideCommand(repoCopy, command));
   }
   return outputs.join('');
 }
 
-/** Runs a command as a reader does, and returns what it prints. Throws if the command fails. */
-export async function runGuideCommand(copy: string, command: string): Promise<string> {
-  // Vitest tells the processes that it starts that they are tests.
+/** Runs a command as a reader would, and returns its output. Throws if the command fails. */
+export async function runGuideCommand(repoCopy: string, command: string): Promise<string> {
+  // Remove the variables that Vitest sets, which would tell the child process that it's running in a test.
   const environment = Object.entries(process.env).filter(
     ([name]) => !/^(VITEST|WHOLE_SWEEPS|TEST|NODE_ENV|VITE_)/.test(name),
   );
-  // The shell of Windows knows neither variables before a command nor comments after it.
-  const [, variables = '', rest = ''] = /^((?:[A-Z_]+=\S+ )*)(.*?)(?: +#.*)?$/.exec(command) ?? [];
-  for (const [, name = '', value] of variables.matchAll(/([A-Z_]+)=(\S+)/g)) environment.push([name, value]);
-  const shell = spawn(rest, { shell: true, cwd: copy, env: Object.fromEntries(environment) });
-  let printed = '';
-  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (text) => (printed += String(text)));
-  const [code] = (await once(shell, 'close')) as [number | null];
-  if (code !== 0) throw new Error(`${command} failed:\n${printed}`);
-  return printed;
+  // The Windows shell doesn't support variables before a command or a comment after it, so split those off.
+  const [, assignments = '', bareCommand = ''] = /^((?:[A-Z_]+=\S+ )*)(.*?)(?: +#.*)?$/.exec(command) ?? [];
+  for (const [, name = '', value] of assignments.matchAll(/([A-Z_]+)=(\S+)/g)) environment.push([name, value]);
+  const shell = spawn(bareCommand, { shell: true, cwd: repoCopy, env: Object.fromEntries(environment) });
+  let output = '';
+  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (text) => (output += String(text)));
+  const [exitCode] = (await once(shell, 'close')) as [number | null];
+  if (exitCode !== 0) throw new Error(`${command} failed:\n${output}`);
+  return output;
 }

@@ -2,9 +2,12 @@ import { rmSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
 import { copyRepository, guideDocuments, followGuide, runGuideCommand } from './follow-guide.ts';
 
-const copy = copyRepository();
-afterAll(() => rmSync(copy, { recursive: true }));
+const repoCopy = copyRepository();
+afterAll(() => rmSync(repoCopy, { recursive: true }));
 
-test.each(guideDocuments)('%s: every sample fits, and every command works', (document) => followGuide(copy, document));
+test.each(guideDocuments)('%s: every sample applies, and every command works', (document) =>
+  followGuide(repoCopy, document),
+);
 
-test('with all samples of the documents, the types are right', () => runGuideCommand(copy, 'npx tsc -p tsconfig.json'));
+test('the project still type-checks with all the guides’ samples applied', () =>
+  runGuideCommand(repoCopy, 'npx tsc -p tsconfig.json'));

@@ -12,7 +12,7 @@ test('the README’s card passes the content check in the file that the README n
   const readme = readFileSync(join(root, 'README.md'), 'utf8');
   const card = findCodeBlocks(readme).find(({ language }) => language === 'json')!;
   const path = /`(content\/\S+\/cards\/\S+\.json)`/.exec(readme)![1];
-  // A reader may have pasted the card already.
+  // A reader may already have pasted the card into the course.
   const files = readContent(root).map((file) =>
     file.path === path && !file.text.includes('"what-a-failover-is"')
       ? { ...file, text: file.text.replace('"cards": [', `"cards": [${card.text}`) }

@@ -4,22 +4,24 @@ import { expect, test } from 'vitest';
 import { applyDiff } from './apply-sample.ts';
 import { findCodeBlocks } from './code-blocks.ts';
 import { findCommandError, findCommands, findMentionedPaths } from './commands.ts';
-import { guideDocuments as followed } from './follow-guide.ts';
+import { guideDocuments as followedGuides } from './follow-guide.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
-const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+const readRepoFile = (file: string): string => readFileSync(join(root, file), 'utf8');
 
-const everyDocument = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+const allDocuments = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.md'))
   .map((file) => `docs/${file.replaceAll('\\', '/')}`)
   .concat('README.md', 'CONTRIBUTING.md')
-  .map((file) => ({ file, markdown: read(file) }));
+  .map((file) => ({ file, markdown: readRepoFile(file) }));
 
-/** `how-to.release.test.ts` checks the how-to guides that it follows, because they name files that they create themselves. */
-const documents = everyDocument.filter(({ file }) => !(file.startsWith('docs/how-to/') && followed.includes(file)));
+/** Excludes the how-to guides that `how-to.release.test.ts` checks, because they mention files that they create. */
+const documents = allDocuments.filter(
+  ({ file }) => !(file.startsWith('docs/how-to/') && followedGuides.includes(file)),
+);
 
-test('every command in the documents exists, with the files that it names', () => {
+test('every command in the docs exists, and so do the files that it names', () => {
   const commands = documents.flatMap(({ file, markdown }) =>
     findCommands(markdown).map((command) => ({ file, command })),
   );
@@ -28,7 +30,7 @@ test('every command in the documents exists, with the files that it names', () =
   expect(errors.filter(({ error }) => error !== null)).toEqual([]);
 });
 
-test('every file that the documents name or link to exists', () => {
+test('every file that the docs mention or link to exists', () => {
   const paths = documents.flatMap(({ file, markdown }) =>
     findMentionedPaths(markdown, dirname(file)).map((path) => ({ file, path })),
   );
@@ -36,8 +38,8 @@ test('every file that the documents name or link to exists', () => {
   expect(paths.filter(({ path }) => !existsSync(join(root, path)))).toEqual([]);
 });
 
-/** The anchors that GitHub makes of a document's headings. */
-const anchorsIn = (markdown: string): readonly string[] =>
+/** Lists the anchors that GitHub generates for a document's headings. */
+const listAnchors = (markdown: string): readonly string[] =>
   Array.from(markdown.matchAll(/^#+ (.+)$/gm), ([, heading = '']) =>
     heading
       .toLowerCase()
@@ -45,8 +47,8 @@ const anchorsIn = (markdown: string): readonly string[] =>
       .replaceAll(' ', '-'),
   );
 
-test('every link to a part of a document finds its heading', () => {
-  const links = everyDocument.flatMap(({ file, markdown }) =>
+test('every link with an anchor points to an existing heading', () => {
+  const links = allDocuments.flatMap(({ file, markdown }) =>
     Array.from(markdown.matchAll(/\]\(([\w./-]*)#([^)]+)\)/g), ([, path, anchor = '']) => ({
       file,
       target: path ? join(dirname(file), path) : file,
@@ -54,11 +56,11 @@ test('every link to a part of a document finds its heading', () => {
     })),
   );
   expect(links).toContainEqual(expect.objectContaining({ anchor: 'words-to-know' }));
-  expect(links.filter(({ target, anchor }) => !anchorsIn(read(target)).includes(anchor))).toEqual([]);
+  expect(links.filter(({ target, anchor }) => !listAnchors(readRepoFile(target)).includes(anchor))).toEqual([]);
 });
 
-test('the first change of a contributor fits the lesson that it edits', () => {
-  const [change] = findCodeBlocks(read('CONTRIBUTING.md')).filter(({ language }) => language === 'diff');
-  const lesson = read(change!.file!);
+test('the example first change in CONTRIBUTING.md applies to its lesson', () => {
+  const [change] = findCodeBlocks(readRepoFile('CONTRIBUTING.md')).filter(({ language }) => language === 'diff');
+  const lesson = readRepoFile(change!.file!);
   expect(applyDiff(lesson, change!.text)).not.toBe(lesson);
 });

@@ -1,4 +1,7 @@
-/** The course has gained screens and sections since the releases, and some ideas have left its core. */
+/**
+ * Checks that progress from earlier releases still works, although the course has since gained screens and sections,
+ * and some topics have moved out of its core.
+ */
 import { expect, test } from 'vitest';
 import type { CheckBank, Deck, DeeperContent, TrackIndex } from '#content/compiled.ts';
 import { getMajorRevision } from '#content/revision.ts';
@@ -30,53 +33,64 @@ const rows = releases.flatMap((release) => {
   const log = lines.map((line) => JSON.parse(line) as LogEvent);
   return [...replayLog(log, fsrs)];
 });
-const rowsOf = (kind: string) => rows.filter(([subject]) => subject.startsWith(`${kind}:`)).map(([, row]) => row);
-const attempts = rowsOf('check') as CheckRow[];
+const getRowsOfKind = (kind: string) =>
+  rows.filter(([subject]) => subject.startsWith(`${kind}:`)).map(([, row]) => row);
+const attempts = getRowsOfKind('check') as CheckRow[];
 
-test('a module that was passed in a release is not offered again', () => {
-  const passes = attempts.filter(({ result }) => result?.passed);
-  const read = (rowsOf('section') as SectionRow[]).filter(({ isRead }) => isRead);
-  expect(new Set(passes.map(({ module }) => module))).toEqual(new Set(['5.1', '5.2', '5.3']));
+test('a module that was passed in an earlier release isn’t offered again', () => {
+  const passedAttempts = attempts.filter(({ result }) => result?.passed);
+  const readSections = (getRowsOfKind('section') as SectionRow[]).filter(({ isRead }) => isRead);
+  expect(new Set(passedAttempts.map(({ module }) => module))).toEqual(new Set(['5.1', '5.2', '5.3']));
   const { modules } = files.get('track') as TrackIndex;
-  const firstTwo = passes.filter(({ module }) => module !== '5.3');
-  expect(findNextCourseStep(modules, buildStandingFromRows(modules, read, firstTwo))).toMatchObject({
-    module: { id: '5.3' },
-  });
-  expect(findNextCourseStep(modules, buildStandingFromRows(modules, read, passes))).toBeNull();
+  const firstTwoModulePasses = passedAttempts.filter(({ module }) => module !== '5.3');
+  expect(findNextCourseStep(modules, buildStandingFromRows(modules, readSections, firstTwoModulePasses))).toMatchObject(
+    {
+      module: { id: '5.3' },
+    },
+  );
+  expect(findNextCourseStep(modules, buildStandingFromRows(modules, readSections, passedAttempts))).toBeNull();
 });
 
-test('nothing that was read or asked in a release is taken for another course, even if it was removed since', async () => {
+test('sections and questions from earlier releases aren’t mistaken for another course’s, even if they’ve been removed', async () => {
   const content = createContentService(new Set(files.keys()), async (name) => files.get(name));
-  const asked = attempts.flatMap(({ items }) => items);
-  const read = (rowsOf('section') as SectionRow[]).map(({ section }) => section);
-  expect(await checkForeignIds([...asked, ...read], content)).toBe('none');
-  expect(await checkForeignIds([...asked, 'changing-shape'], content)).toBe('some');
+  const itemIds = attempts.flatMap(({ items }) => items);
+  const sectionIds = (getRowsOfKind('section') as SectionRow[]).map(({ section }) => section);
+  expect(await checkForeignIds([...itemIds, ...sectionIds], content)).toBe('none');
+  expect(await checkForeignIds([...itemIds, 'changing-shape'], content)).toBe('some');
 });
 
-test('an outage that was finished in a release stays finished', () => {
-  const finished = listOutages(deck.incidents, rowsOf('prompt') as PromptRow[]).filter(({ isDone }) => isDone);
-  expect(finished.map(({ path }) => path)).toContain('/outages/zalando-2019/');
+test('an outage that was finished in an earlier release stays finished', () => {
+  const finishedOutages = listOutages(deck.incidents, getRowsOfKind('prompt') as PromptRow[]).filter(
+    ({ isDone }) => isDone,
+  );
+  expect(finishedOutages.map(({ path }) => path)).toContain('/outages/zalando-2019/');
 });
 
-const bankOf = (module: string) => files.get(`check-${module}`) as CheckBank;
-const deeperItemsOf = (module: string) => (files.get(`optional/deeper-${module}`) as DeeperContent).bank.items;
-const rightly = { response: { kind: 'single', chosen: 'a' }, isRight: true, score: 1, confidence: 'sure' } as const;
+const getCheckBank = (module: string) => files.get(`check-${module}`) as CheckBank;
+const getDeeperItems = (module: string) => (files.get(`optional/deeper-${module}`) as DeeperContent).bank.items;
+const correctAnswer = {
+  response: { kind: 'single', chosen: 'a' },
+  isRight: true,
+  score: 1,
+  confidence: 'sure',
+} as const;
 
-function finished(open: CheckRow): CheckRow {
-  const bank = bankOf(open.module);
-  let attempt = open;
+/** Answers all the remaining questions in an attempt correctly. */
+function finishAttempt(openAttempt: CheckRow): CheckRow {
+  const bank = getCheckBank(openAttempt.module);
+  let attempt = openAttempt;
   for (let item; (item = findNextItem(replaceRemovedItems(attempt, bank), bank));) {
-    attempt = addCheckAnswer(attempt, { ...rightly, item: item.id, objective: item.objective });
+    attempt = addCheckAnswer(attempt, { ...correctAnswer, item: item.id, objective: item.objective });
   }
   return attempt;
 }
 
-test('a finished attempt of a release keeps its score, wherever its questions are now', () => {
-  const ended = attempts.filter(({ result }) => result !== null);
-  expect(ended).not.toEqual([]);
-  for (const attempt of ended) {
+test('a finished attempt from an earlier release keeps its score, even if its questions have moved', () => {
+  const finishedAttempts = attempts.filter(({ result }) => result !== null);
+  expect(finishedAttempts).not.toEqual([]);
+  for (const attempt of finishedAttempts) {
     const { right, of, passed } = attempt.result!;
-    const bank = bankOf(attempt.module);
+    const bank = getCheckBank(attempt.module);
     for (const items of [bank.items, []]) {
       expect(replaceRemovedItems(attempt, { ...bank, items })).toBe(attempt);
       expect(getAttemptResult(attempt)).toMatchObject({ right, of, passed });
@@ -85,43 +99,52 @@ test('a finished attempt of a release keeps its score, wherever its questions ar
 });
 
 test.each(['5.1', '5.2', '5.3'])(
-  'an open check of %s keeps its answers if all its questions have moved deeper',
+  'an open check for %s keeps its answers if all its questions have moved to deeper sections',
   (module) => {
-    const items = deeperItemsOf(module).slice(0, 10);
-    const answers = items.slice(0, 4).map(({ id, objective }) => ({ ...rightly, item: id, objective }));
-    const open = { attempt: 'open', module, items: items.map(({ id }) => id), answers, startedAt: 0, result: null };
-    const attempt = finished(open);
+    const items = getDeeperItems(module).slice(0, 10);
+    const answers = items.slice(0, 4).map(({ id, objective }) => ({ ...correctAnswer, item: id, objective }));
+    const openAttempt = {
+      attempt: 'open',
+      module,
+      items: items.map(({ id }) => id),
+      answers,
+      startedAt: 0,
+      result: null,
+    };
+    const attempt = finishAttempt(openAttempt);
     expect(attempt.answers.slice(0, 4)).toEqual(answers);
     expect(getAttemptResult(attempt)).toMatchObject({ right: 10, of: 10, passed: true });
   },
 );
 
-test('a check that a release has drawn still asks twice about each objective, whichever questions were replaced', () => {
-  const drawn = attempts.filter(({ items }) => items.length === 10);
-  expect(drawn).not.toEqual([]);
-  for (const stored of drawn) {
-    const { answers } = finished({ ...stored, answers: [], result: null });
+test('a check started in an earlier release still has two questions per objective, even if some were replaced', () => {
+  const tenItemAttempts = attempts.filter(({ items }) => items.length === 10);
+  expect(tenItemAttempts).not.toEqual([]);
+  for (const storedAttempt of tenItemAttempts) {
+    const { answers } = finishAttempt({ ...storedAttempt, answers: [], result: null });
     expect(
-      bankOf(stored.module).objectives.map(({ id }) => answers.filter(({ objective }) => objective === id).length),
-      stored.attempt,
+      getCheckBank(storedAttempt.module).objectives.map(
+        ({ id }) => answers.filter(({ objective }) => objective === id).length,
+      ),
+      storedAttempt.attempt,
     ).toEqual([2, 2, 2, 2, 2]);
   }
 });
 
-const moved = ['overload-with-backoff-and-jitter', 'devices-return-after-exact-waits'];
+const movedItemIds = ['overload-with-backoff-and-jitter', 'devices-return-after-exact-waits'];
 
-test('a check that a release has drawn can be passed, even with questions that have left the core', () => {
-  const drawn = attempts.filter(({ items }) => items.length === 10);
-  const withMoved = drawn
+test('a check started in an earlier release can be passed, even if it has questions that have left the core', () => {
+  const tenItemAttempts = attempts.filter(({ items }) => items.length === 10);
+  const attemptsWithMovedItems = tenItemAttempts
     .filter(({ module }) => module === '5.1')
     .map((attempt) => ({
       ...attempt,
-      items: [...moved, ...attempt.items.filter((id) => !moved.includes(id))].slice(0, 10),
+      items: [...movedItemIds, ...attempt.items.filter((id) => !movedItemIds.includes(id))].slice(0, 10),
     }));
-  expect(withMoved).not.toEqual([]);
-  for (const stored of [...drawn, ...withMoved]) {
-    const attempt = finished({ ...stored, answers: [], result: null });
-    expect(getAttemptResult(attempt), stored.attempt).toMatchObject({ right: 10, passed: true });
+  expect(attemptsWithMovedItems).not.toEqual([]);
+  for (const storedAttempt of [...tenItemAttempts, ...attemptsWithMovedItems]) {
+    const attempt = finishAttempt({ ...storedAttempt, answers: [], result: null });
+    expect(getAttemptResult(attempt), storedAttempt.attempt).toMatchObject({ right: 10, passed: true });
   }
 });
 
@@ -138,13 +161,13 @@ test.each<[string, number]>([
   await learner.grade(card, major, 'recall', 'good');
   learner.goTo(0);
   const { entries, collection } = await readReview(learner.services);
-  const toStart = listCardIdsToStart(collection);
+  const cardIdsToStart = listCardIdsToStart(collection);
   expect(deck.cards.find(({ id }) => id === card)?.isDeeper).toBe(true);
   expect(entries.map((entry) => entry.card)).toEqual([card]);
-  expect(toStart).not.toContain(card);
+  expect(cardIdsToStart).not.toContain(card);
 });
 
-test('every card of a deeper section keeps its schedule, so it does not matter which of them were in the core', async () => {
+test('every card in a deeper section keeps its schedule, whether or not it was once in the core', async () => {
   const learner = createScriptedLearner(
     { deck: async () => deck, track: async () => files.get('track') } as ContentService,
     {
@@ -152,18 +175,18 @@ test('every card of a deeper section keeps its schedule, so it does not matter w
       offset: 0,
     },
   );
-  const deeper = deck.cards.filter(({ isDeeper }) => isDeeper);
+  const deeperCards = deck.cards.filter(({ isDeeper }) => isDeeper);
   learner.goTo(30);
-  for (const card of deeper) await learner.grade(card.id, getMajorRevision(card), 'recall', 'good');
-  const seen = new Set<string>();
-  // A day has only so many reviews, and it asks only one of the cards that give each other away.
+  for (const card of deeperCards) await learner.grade(card.id, getMajorRevision(card), 'recall', 'good');
+  const reviewedIds = new Set<string>();
+  // This takes several days, because reviews are limited per day, and cards that give each other away are kept apart.
   for (let daysAgo = 20; daysAgo > 0; daysAgo--) {
     learner.goTo(daysAgo);
     const { entries, collection } = await readReview(learner.services);
-    const toStart = listCardIdsToStart(collection);
-    expect(deeper.filter(({ id }) => toStart.includes(id))).toEqual([]);
-    for (const { card } of entries) seen.add(card);
+    const cardIdsToStart = listCardIdsToStart(collection);
+    expect(deeperCards.filter(({ id }) => cardIdsToStart.includes(id))).toEqual([]);
+    for (const { card } of entries) reviewedIds.add(card);
     await learner.review('easy');
   }
-  expect(seen).toEqual(new Set(deeper.map(({ id }) => id)));
+  expect(reviewedIds).toEqual(new Set(deeperCards.map(({ id }) => id)));
 });

@@ -1,6 +1,6 @@
 /**
- * Checks and compiles the unedited course of every release. The results are cached, so the courses that
- * `tests/long/released-courses.spec.ts` builds into whole sites are not compiled a second time.
+ * Checks and compiles every release's unmodified course. The results are cached, so
+ * `tests/long/released-courses.spec.ts` doesn't compile them again when it builds full sites.
  */
 import { expect, test, vi } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
@@ -13,18 +13,18 @@ import { repositoryRoot } from '#tests/support/built-site.ts';
 import { ensureCommitCourse, isGitHistoryMissing } from '#tests/support/other-commits.ts';
 import { releases } from './samples.ts';
 
-/** The sections of these releases begin with a guess, and are all written as texts. */
-const withGuesses: readonly string[] = ['3c1a735d', '37c2a1b7'];
-const FIRST_WITH_STEPS = 'ac334263';
+/** In these releases, every section starts with a guess and is written as an article. */
+const releasesWithGuesses: readonly string[] = ['3c1a735d', '37c2a1b7'];
+const FIRST_RELEASE_WITH_STEPS = 'ac334263';
 
-/** The key concepts that wouldn't be Very strong for someone who has held every card for three weeks. */
-function unreachableConcepts(files: readonly { name: string; json: string }[]) {
-  const read = (wanted: string): unknown => JSON.parse(files.find(({ name }) => name === wanted)!.json);
-  const deck = read('cards') as Deck;
-  const held = { major: 99, heldDays: 21, memory: { stability: 30, difficulty: 5 } };
-  const rows = new Map(deck.cards.map(({ id }) => [id, { ...cardProjection.initial(id), ...held }]));
+/** Finds the key concepts that wouldn't be Very strong for a learner who has remembered every card for three weeks. */
+function findUnreachableConcepts(files: readonly { name: string; json: string }[]) {
+  const parseFile = (fileName: string): unknown => JSON.parse(files.find(({ name }) => name === fileName)!.json);
+  const deck = parseFile('cards') as Deck;
+  const rememberedState = { major: 99, heldDays: 21, memory: { stability: 30, difficulty: 5 } };
+  const rows = new Map(deck.cards.map(({ id }) => [id, { ...cardProjection.initial(id), ...rememberedState }]));
   const levels = computeConceptLevels({ deck, rows, studyRows: emptyStanding, today: 0 });
-  return (read('track') as TrackIndex).keyConcepts.filter(({ id }) => levels.get(id)?.strength !== 'veryStrong');
+  return (parseFile('track') as TrackIndex).keyConcepts.filter(({ id }) => levels.get(id)?.strength !== 'veryStrong');
 }
 
 test.for(releases)('the course of %s still builds, with a level for every key concept', (release, { skip }) => {
@@ -32,15 +32,15 @@ test.for(releases)('the course of %s still builds, with a level for every key co
   vi.stubEnv('COURSE', ensureCommitCourse(release));
   const { files, issues } = loadCompiledContent(repositoryRoot);
   expect(issues.map(formatIssue)).toEqual([]);
-  expect(unreachableConcepts(files)).toEqual([]);
+  expect(findUnreachableConcepts(files)).toEqual([]);
   const sections = files
     .filter(({ name }) => name.startsWith('module-'))
     .flatMap(({ json }) => (JSON.parse(json) as ModuleContent).sections);
   expect(sections).not.toEqual([]);
   expect(sections.some(({ steps }) => steps.every(({ page }) => !page))).toBe(
-    releases.indexOf(release) >= releases.indexOf(FIRST_WITH_STEPS),
+    releases.indexOf(release) >= releases.indexOf(FIRST_RELEASE_WITH_STEPS),
   );
-  if (withGuesses.includes(release)) {
+  if (releasesWithGuesses.includes(release)) {
     expect(sections.filter(({ steps: [guess, ...pages] }) => !guess?.isGuess || pages.length < 2)).toEqual([]);
   }
 });

@@ -11,7 +11,7 @@ import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/store
 import { allDesignModels } from '#tests/simulation/design/configs.ts';
 import { sample } from './samples.ts';
 
-async function reviewOf(release: string) {
+async function loadReleasedReview(release: string) {
   resetIndexedDb();
   const progress = openTestStore({ name: 'quorum' });
   const clock = { now: () => ({ at: Date.UTC(2027, 0, 1), offset: 0 }) };
@@ -19,19 +19,19 @@ async function reviewOf(release: string) {
   return (await unwrapValue(progress.rows('designReview'))).find((row) => parseSavedConfigs(row).length > 0);
 }
 
-test('a review of 3c1a735d keeps its findings, calls them out of date, and knows its set-up again', async () => {
-  const review = await reviewOf('3c1a735d');
-  const [held] = review ? parseSavedConfigs(review) : [];
-  const model = allDesignModels.find(({ id }) => held?.path.startsWith(`/design/${id}/`));
-  if (!review || !held || !model) return expect.fail('The backup holds a review with a set-up.');
+test('a review from 3c1a735d keeps its findings, marks them as out of date, and still recognises its configuration', async () => {
+  const review = await loadReleasedReview('3c1a735d');
+  const [savedConfig] = review ? parseSavedConfigs(review) : [];
+  const model = allDesignModels.find(({ id }) => savedConfig?.path.startsWith(`/design/${id}/`));
+  if (!review || !savedConfig || !model) return expect.fail('The backup holds a review with a set-up.');
 
-  const text = designReviewMarkdown(review, [], (path) => path);
-  expect(text).toMatch(/These findings are out of date.*\n\n\| # /s);
-  expect(held.findings).not.toEqual([]);
-  for (const { headline } of held.findings) expect(text).toContain(headline);
+  const markdown = designReviewMarkdown(review, [], (path) => path);
+  expect(markdown).toMatch(/These findings are out of date.*\n\n\| # /s);
+  expect(savedConfig.findings).not.toEqual([]);
+  for (const { headline } of savedConfig.findings) expect(markdown).toContain(headline);
 
-  const setUp = parseConfigFragment(model, held.path.split('#')[1] ?? '');
-  expect(setUp.ok && configField(designConfigPath(model, setUp.value))).toBe(held.field);
+  const configResult = parseConfigFragment(model, savedConfig.path.split('#')[1] ?? '');
+  expect(configResult.ok && configField(designConfigPath(model, configResult.value))).toBe(savedConfig.field);
 });
 
 test.each([
@@ -39,10 +39,10 @@ test.each([
   ['37c2a1b7', true],
   ['ac334263', false],
   ['25a6339a', false],
-])('the review of %s says whether its advice was withdrawn: %s', async (release, isWithdrawn) => {
-  const review = await reviewOf(release);
-  const text = review ? designReviewMarkdown(review, [], (path) => path) : '';
-  expect(text).toContain('One fault can get the work done twice.');
-  expect(text.includes(WITHDRAWN_ADVICE_WARNING)).toBe(isWithdrawn);
-  expect(/What helps|smallest change|Option A/.test(text)).toBe(!isWithdrawn);
+])('the review from %s says whether its advice was withdrawn: %s', async (release, isWithdrawn) => {
+  const review = await loadReleasedReview(release);
+  const markdown = review ? designReviewMarkdown(review, [], (path) => path) : '';
+  expect(markdown).toContain('One fault can get the work done twice.');
+  expect(markdown.includes(WITHDRAWN_ADVICE_WARNING)).toBe(isWithdrawn);
+  expect(/What helps|smallest change|Option A/.test(markdown)).toBe(!isWithdrawn);
 });

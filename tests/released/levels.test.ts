@@ -9,9 +9,9 @@ import { readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
 import { linesOf, releases, sample } from './samples.ts';
 
 const { content } = await readSceneCourse(repositoryRoot);
-const RELEASE_WITH_WEEKS = '9f7f3759';
+const RELEASE_WITH_WEEKS_OF_STUDY = '9f7f3759';
 
-/** The levels on the day of the backup's last event. */
+/** Returns the concept levels on the day of the backup's last event. */
 async function loadLevels(release: string): Promise<ConceptLevels> {
   const log = linesOf(sample(`backup-${release}.jsonl`))
     .slice(1)
@@ -22,8 +22,8 @@ async function loadLevels(release: string): Promise<ConceptLevels> {
   return computeConceptLevels((await learner.day()).collection!);
 }
 
-test.each(releases.filter((release) => release !== RELEASE_WITH_WEEKS))(
-  'the few days of study in the backup of %s start concepts, but make none Strong',
+test.each(releases.filter((release) => release !== RELEASE_WITH_WEEKS_OF_STUDY))(
+  'the few days of study in the backup from %s start some concepts, but don’t make any Strong',
   async (release) => {
     const levels = [...(await loadLevels(release)).values()];
     expect(levels).not.toEqual([]);
@@ -31,8 +31,8 @@ test.each(releases.filter((release) => release !== RELEASE_WITH_WEEKS))(
   },
 );
 
-test(`the three weeks of study in the backup of ${RELEASE_WITH_WEEKS} keep the levels that it showed`, async () => {
-  const levels = await loadLevels(RELEASE_WITH_WEEKS);
+test(`the three weeks of study in the backup of ${RELEASE_WITH_WEEKS_OF_STUDY} keep the levels that it showed`, async () => {
+  const levels = await loadLevels(RELEASE_WITH_WEEKS_OF_STUDY);
   expect(Array.from(levels, ([concept, { strength }]) => `${concept} ${strength}`)).toEqual([
     'cap-theorem learning',
     'consensus learning',

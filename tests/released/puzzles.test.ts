@@ -1,4 +1,7 @@
-/** Rounds now open with moves already made. What the releases stored and shared still counts from the very first move. */
+/**
+ * Some rounds open with a few moves already played, but the positions that earlier releases stored and shared are still
+ * counted from the very first move.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { buildPuzzleIndex } from '#authoring/compile/puzzle-pages.ts';
@@ -17,10 +20,10 @@ const folder = new URL('../../content/distributed-systems/puzzles/', import.meta
 const puzzles = readdirSync(folder).map((file) =>
   puzzle.parse(JSON.parse(readFileSync(new URL(file, folder), 'utf8'))),
 );
-const puzzleOf = (id: string) => puzzles.find((each) => each.id === id)!;
+const getPuzzle = (id: string) => puzzles.find((candidate) => candidate.id === id)!;
 
-async function inPlay(puzzleId: string, roundId: string) {
-  const round = puzzleOf(puzzleId).rounds.find(({ id }) => id === roundId) as ProvenRound;
+async function loadRoundInPlay(puzzleId: string, roundId: string) {
+  const round = getPuzzle(puzzleId).rounds.find(({ id }) => id === roundId) as ProvenRound;
   const game = await loadGameOrThrow(round.system);
   return { round, game, start: resolveOpeningPath(game, round) };
 }
@@ -34,39 +37,41 @@ const links = allLinks
   .filter((link) => /^\/puzzles\/.*#/.test(link))
   .map((link) => parseSharedRun(link.split('#')[1]!)!);
 
-test('a released link opens its own position, also in a round that now starts later', async () => {
-  const later = links.filter((link) =>
-    puzzleOf(link.puzzle).rounds.some(({ id, start }) => id === link.round && start),
+test('a released link opens the same position, even in a round that now starts later', async () => {
+  const laterStartLinks = links.filter((link) =>
+    getPuzzle(link.puzzle).rounds.some(({ id, start }) => id === link.round && start),
   );
-  expect(later.length).toBeGreaterThan(40);
-  for (const link of later) {
-    const attempt = startSharedAttempt(await inPlay(link.puzzle, link.round), link.moves);
+  expect(laterStartLinks.length).toBeGreaterThan(40);
+  for (const link of laterStartLinks) {
+    const attempt = startSharedAttempt(await loadRoundInPlay(link.puzzle, link.round), link.moves);
     expect(attempt.play.replay.indexes, link.round).toEqual(link.moves);
   }
 });
 
-test('a stored attempt goes on where it was left, and can be taken back to the released start', async () => {
+test('a stored attempt resumes where it was left, and can be undone back to the released start', async () => {
   const attempts = events.flatMap((event) => (event.kind === 'puzzleAttempted' ? [event] : []));
-  // The samples were left in first rounds, so the links stand in for attempts at later ones.
-  const more = links.map((link) => ({ ...link, path: link.moves, hints: 0, wrongClaims: 0 }));
+  // The sample attempts are all in first rounds, so the links are used as attempts at later rounds.
+  const linkAttempts = links.map((link) => ({ ...link, path: link.moves, hints: 0, wrongClaims: 0 }));
   expect(attempts).not.toEqual([]);
-  for (const kept of [...attempts, ...more]) {
-    const roundInPlay = await inPlay(kept.puzzle, kept.round);
-    const attempt = startRoundAttempt(roundInPlay, kept);
-    expect(attempt.play.replay.indexes, kept.round).toEqual(kept.path);
+  for (const savedAttempt of [...attempts, ...linkAttempts]) {
+    const roundInPlay = await loadRoundInPlay(savedAttempt.puzzle, savedAttempt.round);
+    const attempt = startRoundAttempt(roundInPlay, savedAttempt);
+    expect(attempt.play.replay.indexes, savedAttempt.round).toEqual(savedAttempt.path);
     const { replay } = applyAttemptAction(roundInPlay, attempt, { kind: 'goBack', length: 0 }).play;
     expect(replay.states).toEqual([roundInPlay.game.system.init()]);
   }
 });
 
-test('a solved round still exists, and a solution without a detour is still as short as any', () => {
+test('a solved round still exists, and its recorded solution is still as short as the par', () => {
   const solves = events.flatMap((event) => (event.kind === 'puzzleSolved' ? [event] : []));
   expect(solves.map(({ round }) => round)).toContain(REPAIR_ROUND_ID);
   for (const solve of solves) {
-    const { rounds, repair } = puzzleOf(solve.puzzle);
+    const { rounds, repair } = getPuzzle(solve.puzzle);
     const truth = rounds.find(({ id }) => id === solve.round)?.truth;
-    const now = solve.round === REPAIR_ROUND_ID ? repair && 0 : truth?.kind === 'possible' ? truth.par : truth && 0;
-    expect(now, solve.round).toBe(solve.moves);
+    // A repair round, or a round whose goal is impossible, is solved without any moves.
+    const currentPar =
+      solve.round === REPAIR_ROUND_ID ? repair && 0 : truth?.kind === 'possible' ? truth.par : truth && 0;
+    expect(currentPar, solve.round).toBe(solve.moves);
   }
 });
 
@@ -74,10 +79,10 @@ test.each([
   ['reading-the-past', ['one-of-three', 'two-and-one', 'they-overlap']],
   ['the-stand-in', ['sloppy', 'strict', 'handed-off']],
   ['acknowledged-and-lost', ['asynchronous', 'semi-synchronous', 'quorum']],
-])('%s was released without a repair, and stays solved without it', (id, released) => {
-  const [summary] = buildPuzzleIndex([puzzleOf(id) as ProvenPuzzle]).puzzles;
-  const solved = { prediction: null, open: null, solves: [], isSolved: true };
-  const rounds = Object.fromEntries(released.map((round) => [round, solved]));
+])('%s was released without a repair, and stays solved without it', (id, releasedRoundIds) => {
+  const [summary] = buildPuzzleIndex([getPuzzle(id) as ProvenPuzzle]).puzzles;
+  const solvedRound = { prediction: null, open: null, solves: [], isSolved: true };
+  const rounds = Object.fromEntries(releasedRoundIds.map((round) => [round, solvedRound]));
   expect(summary!.hasRepair).toBe(true);
   expect(computePuzzleProgress(summary!, [{ puzzle: id, rounds, cards: [], lastAt: 0 }]).isSolved).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** Lists what a course can quote in a position. */
+/** Lists the simulator phrases that a course can quote at a given position in a run. */
 import type { PhraseKind } from '#authoring/legacy-wordings/rewordings.ts';
 import type { PuzzleSystem } from '#content/puzzles/puzzle-system.ts';
 import { formatMessageEvidence, formatForbiddenMove } from '#view/figures/play/final-board.ts';
@@ -11,62 +11,71 @@ import { lastState, type Replay } from '#simulation/simulator/replay.ts';
 import { formatScriptLine } from '#simulation/simulator/script-line.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
-/** `said` quotes pieces of the phrases that `event` lists. */
+/** `said` is excluded, because it only quotes parts of the phrases that `event` lists. */
 export type ListedPhraseKind = Exclude<PhraseKind, 'said'>;
 
-/** A line of `samples/phrases-*.jsonl`: a run, and what could be quoted after so many of its moves. */
+/**
+ * A line of `samples/phrases-*.jsonl`: a run, and the phrases that could be quoted after a given number of its moves.
+ */
 export interface FrozenRun {
   readonly system: PuzzleSystem;
   readonly path: readonly number[];
   readonly phrases: readonly (readonly [moves: number, kind: ListedPhraseKind, phrase: string])[];
 }
 
-type Played = Replay<unknown, unknown>;
-type Cluster = Replay<World<AnyProtocol>, Move<AnyProtocol>>;
+type AnyReplay = Replay<unknown, unknown>;
+type ClusterReplay = Replay<World<AnyProtocol>, Move<AnyProtocol>>;
 
-export const quotablePhrases: Readonly<Record<ListedPhraseKind, (game: Game, replay: Played) => readonly string[]>> = {
-  line: (game, replay) => {
-    const { picture } = game;
-    if (picture.kind !== 'worlds') return [];
-    const moves = movesAfter(game, replay) as Cluster['moves'];
-    return moves.map((move) => formatScriptLine(picture.config, lastState(replay as Cluster), move));
-  },
-  event: (game, replay) => eventsOf(game, replay as Cluster),
-  timer: (game, replay) => timersOf(game, movesAfter(game, replay) as Cluster['moves']),
-  sentence: (game, replay) => movesAfter(game, replay).map((move) => game.describeMove(lastState(replay), move)),
-  move: (game, replay) => movesAfter(game, replay).flatMap((move) => game.listMoveNames(move)),
-  mark: (game, replay) => game.board(lastState(replay)).nodes.flatMap(listMarkablePhrases),
-  evidence: (game, replay) => {
-    const board = game.board(lastState(replay));
-    const forbidden = game.forbidden?.(lastState(replay)) ?? [];
-    return [
-      ...board.messages.map(formatMessageEvidence),
-      ...forbidden.map(({ handle }) => formatForbiddenMove(board, handle)),
-    ];
-  },
-  fact: (game, replay) =>
-    game
-      .board(lastState(replay))
-      .nodes.flatMap(({ summary: { facts = [], row } }) => [...facts, ...(row ? [row] : [])].map(({ name }) => name)),
-  observation: (game) => Object.keys(game.observations),
-  value: (game, replay) =>
-    Object.values(game.observations)
-      .map((observe) => observe(lastState(replay)))
-      .filter((value) => typeof value === 'string'),
-  invariant: (game) => game.invariants.map(({ name }) => name),
-};
+export const quotablePhrases: Readonly<Record<ListedPhraseKind, (game: Game, replay: AnyReplay) => readonly string[]>> =
+  {
+    line: (game, replay) => {
+      const { picture } = game;
+      if (picture.kind !== 'worlds') return [];
+      const moves = listNextMoves(game, replay) as ClusterReplay['moves'];
+      return moves.map((move) => formatScriptLine(picture.config, lastState(replay as ClusterReplay), move));
+    },
+    event: (game, replay) => listEventTexts(game, replay as ClusterReplay),
+    timer: (game, replay) => listTimerLabels(game, listNextMoves(game, replay) as ClusterReplay['moves']),
+    sentence: (game, replay) => listNextMoves(game, replay).map((move) => game.describeMove(lastState(replay), move)),
+    move: (game, replay) => listNextMoves(game, replay).flatMap((move) => game.listMoveNames(move)),
+    mark: (game, replay) => game.board(lastState(replay)).nodes.flatMap(listMarkablePhrases),
+    evidence: (game, replay) => {
+      const board = game.board(lastState(replay));
+      const forbiddenMoves = game.forbidden?.(lastState(replay)) ?? [];
+      return [
+        ...board.messages.map(formatMessageEvidence),
+        ...forbiddenMoves.map(({ handle }) => formatForbiddenMove(board, handle)),
+      ];
+    },
+    fact: (game, replay) =>
+      game
+        .board(lastState(replay))
+        .nodes.flatMap(({ summary: { facts = [], row } }) => [...facts, ...(row ? [row] : [])].map(({ name }) => name)),
+    observation: (game) => Object.keys(game.observations),
+    value: (game, replay) =>
+      Object.values(game.observations)
+        .map((observe) => observe(lastState(replay)))
+        .filter((value) => typeof value === 'string'),
+    invariant: (game) => game.invariants.map(({ name }) => name),
+  };
 
-const movesAfter = (game: Game, replay: Played): readonly unknown[] => game.system.moves(lastState(replay));
+const listNextMoves = (game: Game, replay: AnyReplay): readonly unknown[] => game.system.moves(lastState(replay));
 
-const timersOf = ({ picture }: Game, moves: Cluster['moves']): readonly string[] =>
+const listTimerLabels = ({ picture }: Game, moves: ClusterReplay['moves']): readonly string[] =>
   moves.flatMap((move) =>
     picture.kind === 'worlds' && move.kind === 'fire' ? [picture.config.protocol.labels.timer(move.timer)] : [],
   );
 
-function eventsOf(game: Game, { states, moves }: Cluster): readonly string[] {
-  const [start, ...worlds] = states;
-  if (game.picture.kind !== 'worlds' || !start) return [];
-  const happenings = moves.map((move, index) => ({ at: 4 * (index + 1), move, world: worlds[index] ?? start }));
-  const options = { scale: 1, showsClocks: true, showsRows: true, showsTimers: timersOf(game, moves), hides: [] };
-  return traceToRun(game.picture.config, start, happenings, options).events.map(({ text }) => text);
+function listEventTexts(game: Game, { states, moves }: ClusterReplay): readonly string[] {
+  const [initialWorld, ...worlds] = states;
+  if (game.picture.kind !== 'worlds' || !initialWorld) return [];
+  const timedMoves = moves.map((move, index) => ({ at: 4 * (index + 1), move, world: worlds[index] ?? initialWorld }));
+  const options = {
+    scale: 1,
+    showsClocks: true,
+    showsRows: true,
+    showsTimers: listTimerLabels(game, moves),
+    hides: [],
+  };
+  return traceToRun(game.picture.config, initialWorld, timedMoves, options).events.map(({ text }) => text);
 }

@@ -1,4 +1,4 @@
-/** Rewording the course must cost the learners of earlier releases nothing. */
+/** Checks that rewording the course doesn't cost learners any progress that they made in earlier releases. */
 import { expect, test } from 'vitest';
 import { normaliseTrap } from '#authoring/legacy-formats/normalise-trap.ts';
 import type { CheckBank, QuestionPages, TrackIndex } from '#content/compiled.ts';
@@ -20,102 +20,107 @@ import { getPinnedCourse, getPinnedFiles } from '#tests/support/pinned-course.ts
 import { linesOf, sample } from './samples.ts';
 
 const course = getPinnedCourse();
-const retired = new Set(course.tombstones.map(({ value }) => value.id));
+const retiredIds = new Set(course.tombstones.map(({ value }) => value.id));
 const files = getPinnedFiles();
 const content = createContentService(new Set(files.keys()), async (name) => files.get(name));
 const now = { at: Date.UTC(2026, 11, 31, 12), offset: 0 };
 const releases = ['5a639497', '7d2b3e56', 'c0e35a39', '9f7f3759'];
-const rowsOf = (name: string, release: string) =>
+const readSampleRows = (name: string, release: string) =>
   linesOf(sample(`${name}-${release}.txt`)).map((line) => line.split(' '));
 
-/** The events of somebody who has read every main section and passed every check of that release. */
-function graduation(release: string): readonly EventBody[] {
-  const firstWords = (name: string) => [...new Set(rowsOf(name, release).map(([first = '']) => first))];
+/** Builds the events of a graduate: a learner who has read every main section and passed every check in the release. */
+function buildGraduationEvents(release: string): readonly EventBody[] {
+  const readFirstColumn = (name: string) => [
+    ...new Set(readSampleRows(name, release).map(([firstCell = '']) => firstCell)),
+  ];
   return [
-    ...firstWords('steps').map((path): EventBody => {
+    ...readFirstColumn('steps').map((path): EventBody => {
       const [module = '', section = ''] = path.split('/');
       return { kind: 'sectionRead', module, section };
     }),
-    ...firstWords('questions').flatMap((module): EventBody[] => [
+    ...readFirstColumn('questions').flatMap((module): EventBody[] => [
       { kind: 'checkStarted', attempt: module, module, items: [] },
       { kind: 'checkFinished', attempt: module, module, right: 8, of: 10, passed: true },
     ]),
   ];
 }
 
-async function graduate(release: string) {
+async function createGraduate(release: string) {
   const learner = createScriptedLearner(content, now);
   learner.goTo(1);
-  await learner.append(...graduation(release));
+  await learner.append(...buildGraduationEvents(release));
   return learner;
 }
 
-test.each(releases)('no card of %s starts again, or goes without a tombstone', async (release) => {
-  const learner = await graduate(release);
-  const majors = new Map(rowsOf('cards', release).map(([card = '', major]) => [card, Number(major)]));
-  for (const [card, major] of majors) await learner.grade(card, major, 'recall', 'easy');
+test.each(releases)('no card from %s is reset, or removed without a tombstone', async (release) => {
+  const learner = await createGraduate(release);
+  const majorRevisions = new Map(readSampleRows('cards', release).map(([card = '', major]) => [card, Number(major)]));
+  for (const [card, major] of majorRevisions) await learner.grade(card, major, 'recall', 'easy');
   learner.goTo(0);
   const { entries, collection } = await readReview(learner.services);
-  const toStart = listCardIdsToStart(collection);
+  const cardIdsToStart = listCardIdsToStart(collection);
   const { cards } = collection;
-  expect([...majors.keys()].filter((card) => !cards.has(card) && !retired.has(card))).toEqual([]);
-  expect([...toStart, ...entries.map(({ card }) => card)].filter((card) => majors.has(card))).toEqual([]);
+  expect([...majorRevisions.keys()].filter((card) => !cards.has(card) && !retiredIds.has(card))).toEqual([]);
+  expect([...cardIdsToStart, ...entries.map(({ card }) => card)].filter((card) => majorRevisions.has(card))).toEqual(
+    [],
+  );
 });
 
 test.each([
   [10, 15],
   [3, 5],
 ])(
-  'a graduate of c0e35a39 stays finished, and gets the added cards at %i a day in %i minutes',
-  async (mostNew, minutes) => {
+  'a graduate of c0e35a39 stays finished, and gets the added cards at up to %i a day within %i minutes',
+  async (maxNewCards, minutes) => {
     const learner = await createDailyLearner(content);
     const { cards } = await content.deck();
-    const known = rowsOf('cards', 'c0e35a39').map(([card = '']) => card);
-    const main = cards.filter(({ isDeeper }) => !isDeeper).map(({ id }) => id);
-    for (const card of known.filter((id) => main.includes(id) || retired.has(id))) {
+    const releasedIds = readSampleRows('cards', 'c0e35a39').map(([card = '']) => card);
+    const coreIds = cards.filter(({ isDeeper }) => !isDeeper).map(({ id }) => id);
+    for (const card of releasedIds.filter((id) => coreIds.includes(id) || retiredIds.has(id))) {
       await learner.grade(card, 'recall', 'easy');
     }
     await learner.log(
-      ...graduation('c0e35a39'),
+      ...buildGraduationEvents('c0e35a39'),
       { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' },
-      { kind: 'settingChanged', name: 'newCardsPerDay', value: mostNew },
+      { kind: 'settingChanged', name: 'newCardsPerDay', value: maxNewCards },
       { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: minutes },
     );
-    const toStart = async () => listCardIdsToStart((await learner.day()).collection!).filter((id) => main.includes(id));
-    const added = main.filter((id) => !known.includes(id));
-    expect(added).toContain('what-a-lease-is');
-    expect(await toStart()).toEqual(added);
+    const listCoreIdsToStart = async () =>
+      listCardIdsToStart((await learner.day()).collection!).filter((id) => coreIds.includes(id));
+    const addedIds = coreIds.filter((id) => !releasedIds.includes(id));
+    expect(addedIds).toContain('what-a-lease-is');
+    expect(await listCoreIdsToStart()).toEqual(addedIds);
 
-    for (let day = 0; day < added.length; day++) {
+    for (let day = 0; day < addedIds.length; day++) {
       learner.wait(1);
-      const before = (await toStart()).length;
+      const countBefore = (await listCoreIdsToStart()).length;
       expect((await learner.day()).plan.step).toBeNull();
       expect((await learner.review()) * SECONDS_PER_CARD).toBeLessThanOrEqual(minutes * 60);
-      expect(before - (await toStart()).length).toBeLessThanOrEqual(mostNew);
+      expect(countBefore - (await listCoreIdsToStart()).length).toBeLessThanOrEqual(maxNewCards);
     }
-    expect(await toStart()).toEqual([]);
+    expect(await listCoreIdsToStart()).toEqual([]);
   },
 );
 
-test.each(releases)('no section or check of %s reopens', async (release) => {
-  const { progress } = (await graduate(release)).services;
+test.each(releases)('no section or check from %s is reopened', async (release) => {
+  const { progress } = (await createGraduate(release)).services;
   const { modules } = files.get('track') as TrackIndex;
-  const read = await unwrapValue(progress.rows('section'));
-  const checks = await unwrapValue(progress.rows('check'));
+  const sectionRows = await unwrapValue(progress.rows('section'));
+  const checkRows = await unwrapValue(progress.rows('check'));
   const sections = modules.flatMap((module) => module.sections);
-  expect(sections.map(({ id }) => id).toSorted()).toEqual(read.map(({ section }) => section).toSorted());
+  expect(sections.map(({ id }) => id).toSorted()).toEqual(sectionRows.map(({ section }) => section).toSorted());
   expect(sections.filter((section) => isAddedSince(section, now.at))).toEqual([]);
-  expect(findNextCourseStep(modules, buildStandingFromRows(modules, read, checks))).toBeNull();
+  expect(findNextCourseStep(modules, buildStandingFromRows(modules, sectionRows, checkRows))).toBeNull();
 });
 
-test.each(releases)('every question that an open check of %s can hold is still in its bank', (release) => {
+test.each(releases)('every question that an open check from %s can contain is still in its bank', (release) => {
   const isInBank = ([module, id]: readonly string[]) =>
     (files.get(`check-${module}`) as CheckBank).items.some((item) => item.id === id);
-  expect(rowsOf('questions', release).filter((row) => !isInBank(row))).toEqual([]);
+  expect(readSampleRows('questions', release).filter((row) => !isInBank(row))).toEqual([]);
 });
 
-test('a design review keeps the tick of every trap, under the same question', async () => {
-  const traps = rowsOf('traps', '5a639497').map(([question, id = '', ...words]) => ({
+test('a design review keeps every trap ticked, under the same question', async () => {
+  const traps = readSampleRows('traps', '5a639497').map(([question, id = '', ...words]) => ({
     question,
     id,
     text: words.join(' '),
@@ -128,11 +133,11 @@ test('a design review keeps the tick of every trap, under the same question', as
   expect(questions.flatMap(({ question, traps: { ruledOut } }) => ruledOut.map(() => question.id))).toEqual(
     traps.map(({ question }) => question),
   );
-  // Another course may still write a trap as a plain text, and that has to give the same id as before.
+  // Another course may still write a trap as a plain string, which has to produce the same ID as before.
   expect(traps.map(({ text }) => normaliseTrap(text).id)).toEqual(traps.map(({ id }) => id));
 });
 
-test('the labels that are stored as well as shown keep their wording', () => {
+test('labels that are stored as well as displayed keep their wording', () => {
   expect(
     [TRAP_APPLIES, TRAP_RULED_OUT, PASTED_IMPORT_NAME],
     'Saved design reviews and imports contain these texts. To reword one on screen, give it a separate label',

@@ -1,4 +1,4 @@
-/** Runs the storage code of the release 4fa14d85 beside today's. */
+/** Runs the storage code from release 4fa14d85 alongside the current code. */
 import { expect, test } from 'vitest';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { MAX_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
@@ -15,17 +15,17 @@ import { eventExamples, exampleEventBodies } from '#tests/support/event-examples
 import { buildItemResponse } from '#tests/support/responses.ts';
 import { resetIndexedDb, fakeDatabaseDependencies, unwrapValue } from '#tests/support/stores.ts';
 
-const today = { createIndexedDbStore, createBackupService };
-const released = (await import(new URL('samples/store-4fa14d85.js', import.meta.url).href)) as typeof today;
+const currentCode = { createIndexedDbStore, createBackupService };
+const releasedCode = (await import(new URL('samples/store-4fa14d85.js', import.meta.url).href)) as typeof currentCode;
 const clock = { now: () => ({ at: Date.UTC(2026, 2, 1, 12), offset: 60 }) };
 
-function open(app: typeof today, name: string) {
-  const progress = app.createIndexedDbStore({ ...fakeDatabaseDependencies(), name });
-  return { progress, backup: app.createBackupService({ progress, clock }) };
+function openApp(storageCode: typeof currentCode, name: string) {
+  const progress = storageCode.createIndexedDbStore({ ...fakeDatabaseDependencies(), name });
+  return { progress, backup: storageCode.createBackupService({ progress, clock }) };
 }
 
-/** Every kind of event, and of the kinds that have variants, every setting, kind of writing and form of answer. */
-const everything: readonly EventBody[] = [
+/** One event of every kind, plus one for every setting, every kind of writing and every type of response. */
+const allEventBodies: readonly EventBody[] = [
   ...exampleEventBodies,
   ...writingKinds.flatMap((kind) =>
     buildTextsWrittenEvents(kind, [buildWritingEdit('key', undefined, { text: kind })], 'first'),
@@ -42,64 +42,71 @@ const everything: readonly EventBody[] = [
   })),
 ];
 
-async function writeEverything(name: string) {
+async function openAppWithAllEvents(name: string) {
   resetIndexedDb();
-  const app = open(today, name);
-  for (const body of everything) await unwrapValue(app.progress.append([body], clock.now()));
+  const app = openApp(currentCode, name);
+  for (const body of allEventBodies) await unwrapValue(app.progress.append([body], clock.now()));
   return app;
 }
 
-const whole = { leftOut: [], missing: 0 };
+const losslessRestore = { leftOut: [], missing: 0 };
 
-test('a backup with every kind of event goes through 4fa14d85 and back, and loses nothing', async () => {
-  const first = await writeEverything('first');
-  const old = open(released, 'old');
-  const last = open(today, 'last');
-  const there = await unwrapValue(old.backup.restore((await unwrapValue(first.backup.exportBackup())).text));
-  expect(there).toMatchObject({ ...whole, added: everything.length });
-  expect(there.ofUnknownKind).toBeGreaterThan(writingKinds.length);
-  const back = await unwrapValue(last.backup.restore((await unwrapValue(old.backup.exportBackup())).text));
-  expect(back).toMatchObject({ ...whole, added: everything.length, ofUnknownKind: 0 });
+test('a backup with every kind of event survives a round trip through 4fa14d85', async () => {
+  const sourceApp = await openAppWithAllEvents('first');
+  const oldApp = openApp(releasedCode, 'old');
+  const destinationApp = openApp(currentCode, 'last');
+  const oldAppRestore = await unwrapValue(
+    oldApp.backup.restore((await unwrapValue(sourceApp.backup.exportBackup())).text),
+  );
+  expect(oldAppRestore).toMatchObject({ ...losslessRestore, added: allEventBodies.length });
+  expect(oldAppRestore.ofUnknownKind).toBeGreaterThan(writingKinds.length);
+  const destinationRestore = await unwrapValue(
+    destinationApp.backup.restore((await unwrapValue(oldApp.backup.exportBackup())).text),
+  );
+  expect(destinationRestore).toMatchObject({ ...losslessRestore, added: allEventBodies.length, ofUnknownKind: 0 });
 
-  // The old app is then updated, and makes sense of what it has kept.
-  old.progress.close();
-  for (const { progress } of [last, open(today, 'old')]) {
-    expect(await unwrapValue(progress.events())).toEqual(await unwrapValue(first.progress.events()));
+  // Once the old app is updated, it can interpret the unknown events that it stored.
+  oldApp.progress.close();
+  for (const { progress } of [destinationApp, openApp(currentCode, 'old')]) {
+    expect(await unwrapValue(progress.events())).toEqual(await unwrapValue(sourceApp.progress.events()));
     for (const kind of allSubjectKinds) {
-      expect(await unwrapValue(progress.rows(kind))).toEqual(await unwrapValue(first.progress.rows(kind)));
+      expect(await unwrapValue(progress.rows(kind))).toEqual(await unwrapValue(sourceApp.progress.rows(kind)));
     }
   }
 });
 
-test('after a rollback, 4fa14d85 cannot use the newer database, but it saves a whole backup of it', async () => {
-  const { progress } = await writeEverything('shared');
+test('after a rollback, 4fa14d85 can’t use the newer database, but can still export a complete backup of it', async () => {
+  const { progress } = await openAppWithAllEvents('shared');
   const log = await unwrapValue(progress.events());
   progress.close();
-  const old = open(released, 'shared');
-  // That release calls the error of a result `fault`.
-  expect(await old.progress.rows('card')).toMatchObject({ ok: false, fault: { kind: 'newer' } });
-  const other = open(today, 'other');
-  await unwrapValue(other.backup.restore((await unwrapValue(old.backup.exportBackup())).text));
-  expect(await unwrapValue(other.progress.events())).toEqual(log);
+  const oldApp = openApp(releasedCode, 'shared');
+  // In that release, a result's `error` field is called `fault`.
+  expect(await oldApp.progress.rows('card')).toMatchObject({ ok: false, fault: { kind: 'newer' } });
+  const destinationApp = openApp(currentCode, 'other');
+  await unwrapValue(destinationApp.backup.restore((await unwrapValue(oldApp.backup.exportBackup())).text));
+  expect(await unwrapValue(destinationApp.progress.events())).toEqual(log);
 });
 
-test('the largest import goes through 4fa14d85 and back, and ten of them fit into a backup', async () => {
+test('the largest import survives a round trip through 4fa14d85, and ten such imports fit in a backup', async () => {
   resetIndexedDb();
-  const last = open(today, 'last');
+  const destinationApp = openApp(currentCode, 'last');
   const cards = Array.from({ length: 20_000 }, (_, index) =>
     buildWritingEdit(`own-${index}`, undefined, {
       prompt: `Question ${index}?`,
       answer: 'A "quoted" word. '.repeat(58),
     }),
   );
-  const end = { device: 'phone', nextSeq: 1, nextTick: 0 };
-  const written = stampEvents(end, [], buildTextsWrittenEvents('ownCard', cards, 'import'), clock.now(), 'n').events;
-  const file = new Blob([serialiseBackup(written, 'phone', clock.now().at)]);
+  const logEnd = { device: 'phone', nextSeq: 1, nextTick: 0 };
+  const events = stampEvents(logEnd, [], buildTextsWrittenEvents('ownCard', cards, 'import'), clock.now(), 'n').events;
+  const file = new Blob([serialiseBackup(events, 'phone', clock.now().at)]);
   expect(file.size).toBeGreaterThan(20_000_000);
   expect(10 * file.size).toBeLessThan(MAX_BACKUP_BYTES);
-  const old = open(released, 'old');
-  expect(await unwrapValue(old.backup.restore(file))).toMatchObject({ ...whole, added: written.length });
-  const back = new Blob([(await unwrapValue(old.backup.exportBackup())).text]);
-  expect(await unwrapValue(last.backup.restore(back))).toMatchObject({ ...whole, added: written.length });
-  expect(await unwrapValue(last.progress.rows('ownCard'))).toHaveLength(20_000);
+  const oldApp = openApp(releasedCode, 'old');
+  expect(await unwrapValue(oldApp.backup.restore(file))).toMatchObject({ ...losslessRestore, added: events.length });
+  const reexportedFile = new Blob([(await unwrapValue(oldApp.backup.exportBackup())).text]);
+  expect(await unwrapValue(destinationApp.backup.restore(reexportedFile))).toMatchObject({
+    ...losslessRestore,
+    added: events.length,
+  });
+  expect(await unwrapValue(destinationApp.progress.rows('ownCard'))).toHaveLength(20_000);
 });

@@ -1,4 +1,4 @@
-/** What else the deployed folder must contain, and what it must not contain. */
+/** Checks what the deployed folder must and mustn't contain, apart from its pages. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -25,49 +25,54 @@ interface Manifest {
 
 const manifest = JSON.parse(site.read('manifest.webmanifest')) as Manifest;
 
-test('the manifest describes an app that can be installed', () => {
+test('the manifest describes an installable app', () => {
   expect(manifest).toMatchObject({ id: '/', name: 'Quorum', start_url: '/', scope: '/', display: 'standalone' });
-  const sizes = (purpose: string) =>
+  const listIconSizes = (purpose: string) =>
     manifest.icons.filter((icon) => icon.purpose === purpose && icon.type === 'image/png').map((icon) => icon.sizes);
-  expect(sizes('any')).toEqual(['192x192', '512x512']);
-  expect(sizes('maskable')).toEqual(['192x192', '512x512']);
+  expect(listIconSizes('any')).toEqual(['192x192', '512x512']);
+  expect(listIconSizes('maskable')).toEqual(['192x192', '512x512']);
 });
 
-test('each icon is as large as the manifest says', () => {
-  const wrong = manifest.icons.filter(({ src, sizes, type }) => {
+test('each icon has the size that the manifest declares', () => {
+  const mismatchedIcons = manifest.icons.filter(({ src, sizes, type }) => {
     const bytes = readFileSync(join(distFolder, src));
+    // A PNG stores its width at byte 16 and its height at byte 20.
     return type === 'image/png' && `${bytes.readUInt32BE(16)}x${bytes.readUInt32BE(20)}` !== sizes;
   });
-  expect(wrong).toEqual([]);
+  expect(mismatchedIcons).toEqual([]);
 });
 
 test('each shortcut leads to a page', () => {
   expect(manifest.shortcuts.filter(({ url }) => !site.files.includes(`${url.slice(1)}index.html`))).toEqual([]);
 });
 
-test('the app can load every chunk, so the code that prerenders pages is not deployed', () => {
-  const reached = new Set<string>();
+test('every chunk is reachable from the app, so the prerendering code isn’t deployed', () => {
+  const reachableChunks = new Set<string>();
   const visit = (chunk: string): void => {
-    if (reached.has(chunk)) return;
-    reached.add(chunk);
-    const { static: needed, dynamic } = site.importsOf(chunk);
-    // The code refers to a worker by its address.
+    if (reachableChunks.has(chunk)) return;
+    reachableChunks.add(chunk);
+    const { static: staticImports, dynamic: dynamicImports } = site.importsOf(chunk);
+    // Workers aren't imported, but referenced by URL.
     const workers = site.chunks
       .map(({ file }) => file)
       .filter(
         (file) =>
           site.read(chunk).includes(`"${site.base}${file}"`) || site.read(chunk).includes(`\`${site.base}${file}\``),
       );
-    [...needed, ...dynamic, ...workers].forEach(visit);
+    [...staticImports, ...dynamicImports, ...workers].forEach(visit);
   };
   site.listStartupScripts('shell.html').forEach(({ file }) => visit(file));
-  expect(site.chunks.map(({ file }) => file).filter((file) => !reached.has(file))).toEqual([]);
+  expect(site.chunks.map(({ file }) => file).filter((file) => !reachableChunks.has(file))).toEqual([]);
 });
 
-test('the service worker stores the shell, every chunk and all content', () => {
-  const kept = new Set([...site.precache, ...site.optional, ...site.onDemand].map(({ file }) => file));
-  const needed = site.files.filter((file) => /^(assets|content)\//.test(file));
-  expect(['shell.html', 'index.html', 'boot.js', 'repair.js', ...needed].filter((file) => !kept.has(file))).toEqual([]);
+test('the service worker caches the shell, every chunk and all the content', () => {
+  const cachedFiles = new Set([...site.precache, ...site.optional, ...site.onDemand].map(({ file }) => file));
+  const assetAndContentFiles = site.files.filter((file) => /^(assets|content)\//.test(file));
+  expect(
+    ['shell.html', 'index.html', 'boot.js', 'repair.js', ...assetAndContentFiles].filter(
+      (file) => !cachedFiles.has(file),
+    ),
+  ).toEqual([]);
 });
 
 test('a new service worker never takes over without being asked', () => {
@@ -76,16 +81,20 @@ test('a new service worker never takes over without being asked', () => {
 });
 
 test('no deployed file contains the sample items, which only authors and tests need', () => {
-  const texts = Object.values(sampleItems).flatMap((item) => JSON.stringify(item).match(/(?<="text":")[^"]+/g) ?? []);
-  expect(texts).not.toEqual([]);
+  const sampleTexts = Object.values(sampleItems).flatMap(
+    (item) => JSON.stringify(item).match(/(?<="text":")[^"]+/g) ?? [],
+  );
+  expect(sampleTexts).not.toEqual([]);
   const scripts = site.chunks.map(({ file }) => site.read(file)).join('\n');
-  // With quotation marks, so that the sample "Step b" is not found in "Step back".
-  expect(texts.filter((text) => ['"', "'", '`'].some((quote) => scripts.includes(quote + text + quote)))).toEqual([]);
+  // Include the quotes, so that the sample "Step b" doesn't match "Step back".
+  expect(sampleTexts.filter((text) => ['"', "'", '`'].some((quote) => scripts.includes(quote + text + quote)))).toEqual(
+    [],
+  );
 });
 
-test('the page on which authors look at a single question is not deployed', () => {
-  const texts = site.files.filter((file) => /\.(html|js|css|json)$/.test(file));
-  expect(texts.filter((file) => /Answered wrong|All ids/.test(site.read(file)))).toEqual([]);
+test('the authors’ preview page isn’t deployed', () => {
+  const textFiles = site.files.filter((file) => /\.(html|js|css|json)$/.test(file));
+  expect(textFiles.filter((file) => /Answered wrong|All ids/.test(site.read(file)))).toEqual([]);
   expect(site.files.filter((file) => file.startsWith('dev/'))).toEqual([]);
 });
 
@@ -98,9 +107,9 @@ test.each([
   ['the service worker', 'workbox-core', 'Permission is hereby granted'],
   ['the fallbacks', 'core-js', 'Permission is hereby granted'],
   ['the font', '@fontsource/stix-two-math', 'SIL OPEN FONT LICENSE'],
-])('the licences cover %s', (_, name, words) => {
+])('the licences cover %s', (_, packageName, licenceExcerpt) => {
   const notices = site.read('licences.txt').split(/^={80}$/m);
-  expect(notices.find((notice) => notice.trim().split(/\s/)[0] === name)).toContain(words);
+  expect(notices.find((notice) => notice.trim().split(/\s/)[0] === packageName)).toContain(licenceExcerpt);
 });
 
 test('the sources page links to the licences, and the router leaves that link to the browser', () => {

@@ -1,4 +1,4 @@
-/** Rules for every page, checked in the built files. */
+/** Checks the rules that apply to every page, using the built files. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { pagePaths } from '#view/app/render.tsx';
@@ -9,62 +9,65 @@ import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 const site = measureSiteBytes(distFolder);
 const pages = site.pages.map((file) => ({ file, html: site.read(file) }));
 
-/** The files of all pages that break a rule. */
-const breaking = (rule: (html: string) => boolean) => pages.filter(({ html }) => !rule(html)).map(({ file }) => file);
+/** Returns the file names of the pages for which `rule` returns false. */
+const findPagesViolating = (rule: (html: string) => boolean) =>
+  pages.filter(({ html }) => !rule(html)).map(({ file }) => file);
 
 test('every route has a page that contains its own path', async () => {
   const paths = await pagePaths(loadContentFromDisk(repositoryRoot).visit().content);
-  const wrong = paths.filter((path) => {
+  const pathsWithoutPage = paths.filter((path) => {
     const file = `${path.slice(1)}index.html`;
     return !site.files.includes(file) || !site.read(file).includes(`<div id="app" data-path="${path}">`);
   });
-  expect(wrong).toEqual([]);
+  expect(pathsWithoutPage).toEqual([]);
 });
 
-test('an address without a page gets the empty shell', () => {
+test('a URL without a page gets the empty shell', () => {
   expect(site.read('404.html')).toBe(site.read('shell.html'));
   expect(site.read('shell.html')).toContain('<div id="app"></div>');
 });
 
 test('no page can send data to another host', () => {
-  const mayConnect = /<meta http-equiv="Content-Security-Policy" content="(?:[^";]+; )*connect-src 'self'; /;
-  expect(breaking((html) => mayConnect.test(html))).toEqual([]);
+  const connectSrcPattern = /<meta http-equiv="Content-Security-Policy" content="(?:[^";]+; )*connect-src 'self'; /;
+  expect(findPagesViolating((html) => connectSrcPattern.test(html))).toEqual([]);
 });
 
 test('every page begins with a policy that allows only its own styles and files from the same host', () => {
-  const holds = (html: string) => {
+  const hasStrictPolicy = (html: string) => {
     const [, stylesheet] = /<style>([^]*?)<\/style>/.exec(html) ?? [];
     const [, policy] = /<head>\s*<meta http-equiv="Content-Security-Policy" content="([^"]+)">/.exec(html) ?? [];
     const hash = createHash('sha256')
       .update(stylesheet ?? '')
       .digest('base64');
-    const allows = new Map(policy?.split('; ').map((directive) => [directive.split(' ')[0], directive] as const));
+    const directives = new Map(policy?.split('; ').map((directive) => [directive.split(' ')[0], directive] as const));
     return (
-      allows.get('default-src') === "default-src 'none'" &&
-      allows.get('script-src') === "script-src 'self'" &&
-      allows.get('style-src') === `style-src 'self' 'sha256-${hash}'`
+      directives.get('default-src') === "default-src 'none'" &&
+      directives.get('script-src') === "script-src 'self'" &&
+      directives.get('style-src') === `style-src 'self' 'sha256-${hash}'`
     );
   };
-  expect(breaking(holds)).toEqual([]);
+  expect(findPagesViolating(hasStrictPolicy)).toEqual([]);
 });
 
 test('no page has a style attribute, an inline script or a second style element', () => {
-  expect(breaking((html) => !/<[a-z][^<>]*\sstyle=/i.test(html))).toEqual([]);
-  expect(breaking((html) => [...html.matchAll(/<script\b[^>]*>/g)].every(([tag]) => /\ssrc="/.test(tag)))).toEqual([]);
-  expect(breaking((html) => html.match(/<style\b/g)?.length === 1)).toEqual([]);
+  expect(findPagesViolating((html) => !/<[a-z][^<>]*\sstyle=/i.test(html))).toEqual([]);
+  expect(
+    findPagesViolating((html) => [...html.matchAll(/<script\b[^>]*>/g)].every(([tag]) => /\ssrc="/.test(tag))),
+  ).toEqual([]);
+  expect(findPagesViolating((html) => html.match(/<style\b/g)?.length === 1)).toEqual([]);
 });
 
 test('every file that a page refers to exists', () => {
-  const missing = pages.flatMap(({ file, html }) =>
+  const missingFiles = pages.flatMap(({ file, html }) =>
     [...html.matchAll(/<(?:script|link)\b[^>]*\s(?:src|href)="([^"#][^"]*)"/g)]
       .map(([, url]) => url ?? '')
       .filter((url) => !url.startsWith(site.base) || !site.files.includes(url.slice(site.base.length)))
       .map((url) => `${file}: ${url}`),
   );
-  expect(missing).toEqual([]);
+  expect(missingFiles).toEqual([]);
 });
 
-test('a step is painted only once its controls have arrived, while Today waits for nothing', () => {
+test('a step is only painted once its controls have arrived, but Today doesn’t block rendering', () => {
   expect(site.read('learn/5.1/slow-or-dead/index.html')).toMatch(
     /<link rel="expect" href="#main" blocking="render">[^]*<\/head>[^]*<main[^>]* id="main"/,
   );
@@ -72,8 +75,8 @@ test('a step is painted only once its controls have arrived, while Today waits f
 });
 
 test('every page has its own title and exactly one h1', () => {
-  const withBody = pages.filter(({ html }) => !html.includes('<div id="app"></div>'));
-  const titles = withBody.map(({ html }) => /<title>(.*?)<\/title>/.exec(html)?.[1]);
+  const prerenderedPages = pages.filter(({ html }) => !html.includes('<div id="app"></div>'));
+  const titles = prerenderedPages.map(({ html }) => /<title>(.*?)<\/title>/.exec(html)?.[1]);
   expect(titles.filter((title, index) => !title || titles.indexOf(title) !== index)).toEqual([]);
-  expect(withBody.filter(({ html }) => html.match(/<h1\b/g)?.length !== 1).map(({ file }) => file)).toEqual([]);
+  expect(prerenderedPages.filter(({ html }) => html.match(/<h1\b/g)?.length !== 1).map(({ file }) => file)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /**
- * The size of each protocol, minified and gzipped. This includes its rules, texts, example and invariants, and
- * everything in src/simulation/protocols that they import. All protocols share the simulator and `base`, so these are measured
- * elsewhere.
+ * Checks each protocol's minified and gzipped size. That includes its rules, texts, example and invariants, and
+ * everything they import from `src/simulation/protocols`. All protocols share the simulator and `base`, so those are
+ * measured elsewhere.
  */
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
@@ -11,10 +11,10 @@ import { designModels } from '#simulation/design/catalog.ts';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 
-const PROTOCOL_BYTES = 10 * 1024;
+const MAX_PROTOCOL_BYTES = 10 * 1024;
 
-/** Maps the id of each protocol to the file that the catalog imports. */
-const entries = new Map(
+/** Maps each protocol's ID to the file that the catalog imports for it. */
+const fileByProtocolId = new Map(
   Array.from(
     readFileSync(`${repositoryRoot}/src/simulation/protocols/catalog.ts`, 'utf8').matchAll(
       /^ {2}'?([\w-]+)'?: async \(\) =>\s*\(await import\('\.\/([^']+)'\)/gm,
@@ -23,7 +23,7 @@ const entries = new Map(
   ),
 );
 
-async function gzipBytesOf(file: string, external: RegExp): Promise<number> {
+async function measureGzipBytes(file: string, external: RegExp): Promise<number> {
   const { output } = (await build({
     root: repositoryRoot,
     configFile: false,
@@ -38,19 +38,21 @@ async function gzipBytesOf(file: string, external: RegExp): Promise<number> {
       },
     },
   })) as Rolldown.RolldownOutput;
-  return gzipSync(output.map((part) => (part.type === 'chunk' ? part.code : '')).join(''), { level: 9 }).length;
+  return gzipSync(output.map((outputFile) => (outputFile.type === 'chunk' ? outputFile.code : '')).join(''), {
+    level: 9,
+  }).length;
 }
 
 test('every protocol in the catalog is measured', () => {
-  expect([...entries.keys()]).toEqual(Object.keys(protocolCatalog));
+  expect([...fileByProtocolId.keys()]).toEqual(Object.keys(protocolCatalog));
 });
 
-test.each([...entries])('%s has at most 10 KB with its catalog entry', async (_, file) => {
-  expect(await gzipBytesOf(`protocols/${file}`, /^#(simulation\/simulator|base)\//)).toBeLessThanOrEqual(
-    PROTOCOL_BYTES,
+test.each([...fileByProtocolId])('%s is at most 10 KB, including its catalog entry', async (_, file) => {
+  expect(await measureGzipBytes(`protocols/${file}`, /^#(simulation\/simulator|base)\//)).toBeLessThanOrEqual(
+    MAX_PROTOCOL_BYTES,
   );
 });
 
-test.each(Object.keys(designModels))('the design model %s has at most 10 KB of its own', async (id) => {
-  expect(await gzipBytesOf(`design/models/${id}/model.ts`, /^#/)).toBeLessThanOrEqual(PROTOCOL_BYTES);
+test.each(Object.keys(designModels))('the design model %s is at most 10 KB, excluding shared code', async (id) => {
+  expect(await measureGzipBytes(`design/models/${id}/model.ts`, /^#/)).toBeLessThanOrEqual(MAX_PROTOCOL_BYTES);
 });

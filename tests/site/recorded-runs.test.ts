@@ -6,12 +6,12 @@ import { recordedRuns } from '#tests/support/records.ts';
 
 const site = measureSiteBytes(distFolder);
 
-test('every released run that was removed says so, and links to a design model', () => {
-  const removed = linesOf(sample('routes-37c2a1b7.txt'))
+test('the page of every released run that has been removed says so, and links to a design model', () => {
+  const removedIds = linesOf(sample('routes-37c2a1b7.txt'))
     .flatMap((route) => /^\/learn\/records\/([^/]+)/.exec(route)?.[1] ?? [])
     .filter((id) => !recordedRuns.some((run) => run.id === id));
-  expect(removed.length).toBeGreaterThan(20);
-  for (const id of removed) {
+  expect(removedIds.length).toBeGreaterThan(20);
+  for (const id of removedIds) {
     const page = site.read(`learn/records/${id}/index.html`);
     expect(page, id).toContain('This run was removed');
     const [, model] = /href="\/(design\/\w+\/)[^>]*>Test your design/.exec(page) ?? [];
@@ -19,7 +19,7 @@ test('every released run that was removed says so, and links to a design model',
   }
 });
 
-test('every run that is left has its warning in the page as it is served', () => {
+test('every remaining run has its warning in the prerendered page', () => {
   expect(recordedRuns).not.toEqual([]);
   for (const { id } of recordedRuns) {
     expect(site.read(`learn/records/${id}/index.html`), id).toContain('This was recorded on scratch servers.');

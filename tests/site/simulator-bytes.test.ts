@@ -1,4 +1,4 @@
-/** The size of a search without its protocol, and the pages that load it. */
+/** Checks the size of the simulator's search code, excluding protocols, and which pages load it. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -8,9 +8,10 @@ import { measureSiteBytes, type SiteBytes } from '#build/site-bytes.ts';
 import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
 
 /**
- * Everything that a search consists of, and what protocols and figures need besides: a checker and the timed schedule.
+ * A virtual module that exports everything a search needs, plus the extras that protocols and figures need: a checker
+ * and the timed schedule.
  */
-const parts = [
+const entryCode = [
   `export { searchInSlices } from '#simulation/simulator/search.ts';`,
   `export { systemOf } from '#simulation/simulator/system.ts';`,
   `export { moveSentence } from '#simulation/simulator/sentence.ts';`,
@@ -19,10 +20,10 @@ const parts = [
   `export { schedule } from '#simulation/simulator/schedule.ts';`,
 ].join('\n');
 
-const entry = join(repositoryRoot, 'src/parts.ts');
+const entryPath = join(repositoryRoot, 'src/parts.ts');
 
-/** Returns the minified code. */
-async function bundled(): Promise<string> {
+/** Bundles the virtual module, and returns the minified code. */
+async function bundleSimulator(): Promise<string> {
   const { output } = (await build({
     root: repositoryRoot,
     configFile: false,
@@ -30,15 +31,15 @@ async function bundled(): Promise<string> {
     plugins: [
       {
         name: 'parts',
-        resolveId: (id) => (id === entry ? id : null),
-        load: (id) => (id === entry ? parts : null),
+        resolveId: (id) => (id === entryPath ? id : null),
+        load: (id) => (id === entryPath ? entryCode : null),
       },
     ],
     build: {
       write: false,
       target: 'es2022',
       rolldownOptions: {
-        input: entry,
+        input: entryPath,
         preserveEntrySignatures: 'strict',
       },
     },
@@ -47,59 +48,68 @@ async function bundled(): Promise<string> {
   return output[0].code;
 }
 
-test('the simulator, its search and its checkers have at most 14 KB', async () => {
-  const code = await bundled();
+test('the simulator, its search and its checkers total at most 14 KB', async () => {
+  const code = await bundleSimulator();
   expect(code).toContain('duplicate');
   const { length } = gzipSync(code, { level: 9 });
   expect(length, `${length} bytes`).toBeLessThanOrEqual(14 * 1024);
 });
 
-/** A chunk and everything that it imports, statically or dynamically. */
-function closureOf(site: SiteBytes, chunk: string, found = new Set<string>()): ReadonlySet<string> {
-  if (found.has(chunk)) return found;
-  found.add(chunk);
-  const { static: atOnce, dynamic: later } = site.importsOf(chunk);
-  for (const imported of [...atOnce, ...later]) closureOf(site, imported, found);
-  return found;
+/** Returns a chunk and everything that it transitively imports, statically or dynamically. */
+function collectReachableChunks(
+  site: SiteBytes,
+  chunk: string,
+  visitedChunks = new Set<string>(),
+): ReadonlySet<string> {
+  if (visitedChunks.has(chunk)) return visitedChunks;
+  visitedChunks.add(chunk);
+  const { static: staticImports, dynamic: dynamicImports } = site.importsOf(chunk);
+  for (const importedChunk of [...staticImports, ...dynamicImports])
+    collectReachableChunks(site, importedChunk, visitedChunks);
+  return visitedChunks;
 }
 
-test('a search works offline, shares its code with the pages, and does not load the code of the page itself', () => {
+test('the search worker works offline, shares its code with the pages, and doesn’t load the app shell', () => {
   const site = measureSiteBytes(distFolder);
-  const kept = new Set(site.precache.map(({ file }) => file));
-  const worker = site.chunks.find(({ file }) => /^assets\/search-worker-.{8}\.js$/.test(file))?.file ?? '';
-  const needed = [...closureOf(site, worker)];
-  expect(needed.filter((file) => !kept.has(file))).toEqual([]);
-  for (const part of ['simulator', 'protocols']) {
-    const copies = site.chunks.map(({ file }) => file).filter((file) => file.startsWith(`assets/${part}-`));
+  const precachedFiles = new Set(site.precache.map(({ file }) => file));
+  const workerChunk = site.chunks.find(({ file }) => /^assets\/search-worker-.{8}\.js$/.test(file))?.file ?? '';
+  const loadedChunks = [...collectReachableChunks(site, workerChunk)];
+  expect(loadedChunks.filter((file) => !precachedFiles.has(file))).toEqual([]);
+  for (const chunkName of ['simulator', 'protocols']) {
+    const copies = site.chunks.map(({ file }) => file).filter((file) => file.startsWith(`assets/${chunkName}-`));
     expect(copies).toHaveLength(1);
-    expect(needed).toContain(copies[0]);
+    expect(loadedChunks).toContain(copies[0]);
   }
-  const [shell] = site.chunks.filter(({ file }) => file.startsWith('assets/shell-'));
-  expect(shell).toBeDefined();
-  expect(needed).not.toContain(shell?.file);
+  const [shellChunk] = site.chunks.filter(({ file }) => file.startsWith('assets/shell-'));
+  expect(shellChunk).toBeDefined();
+  expect(loadedChunks).not.toContain(shellChunk?.file);
 });
 
-test('only the lab, the puzzles and the design models load code of the simulator at the start', () => {
+test('only the lab, the puzzles and the design models load the simulator at startup', () => {
   const site = measureSiteBytes(distFolder);
-  const isOfSimulator = ({ file }: { readonly file: string }) => /\/(simulator|protocols|protocol-search)-/.test(file);
-  expect(site.chunks.some(isOfSimulator)).toBe(true);
-  const isPlayed = (page: string) => /^(puzzles\/.+|design\/.+|lab)\/index\.html$/.test(page);
-  expect(site.pages.filter((page) => !isPlayed(page) && site.listStartupScripts(page).some(isOfSimulator))).toEqual([]);
+  const isSimulatorChunk = ({ file }: { readonly file: string }) =>
+    /\/(simulator|protocols|protocol-search)-/.test(file);
+  expect(site.chunks.some(isSimulatorChunk)).toBe(true);
+  const isSimulatorPage = (page: string) => /^(puzzles\/.+|design\/.+|lab)\/index\.html$/.test(page);
+  expect(
+    site.pages.filter((page) => !isSimulatorPage(page) && site.listStartupScripts(page).some(isSimulatorChunk)),
+  ).toEqual([]);
 });
 
-test('the drills hold the runs of the design models, and load none of the models', () => {
+test('the drills include the design models’ runs, but don’t load the models themselves', () => {
   const site = measureSiteBytes(distFolder);
-  const drills = site.chunks.find(({ file }) => file.startsWith('assets/build-drill-'))?.file ?? '';
-  const codeOf = (files: readonly string[]) => files.map((file) => readFileSync(join(distFolder, file), 'utf8')).join();
-  // A shared chunk can open other screens later, which is none of the drills' doing.
+  const drillsChunk = site.chunks.find(({ file }) => file.startsWith('assets/build-drill-'))?.file ?? '';
+  const readCode = (files: readonly string[]) =>
+    files.map((file) => readFileSync(join(distFolder, file), 'utf8')).join();
+  // Only follow static imports from here, because a shared chunk's lazy imports belong to other screens.
   const withStaticImports = (chunk: string): readonly string[] => [
     chunk,
     ...site.importsOf(chunk).static.flatMap(withStaticImports),
   ];
-  const loaded = codeOf([drills, ...site.importsOf(drills).dynamic].flatMap(withStaticImports));
-  expect(loaded).toContain('The failover tool promotes B');
-  // Every model names the question by its effect, which no drill does.
-  const isOfModel = /effect:[`"']/;
-  expect(codeOf(site.chunks.map(({ file }) => file))).toMatch(isOfModel);
-  expect(isOfModel.test(loaded)).toBe(false);
+  const loadedCode = readCode([drillsChunk, ...site.importsOf(drillsChunk).dynamic].flatMap(withStaticImports));
+  expect(loadedCode).toContain('The failover tool promotes B');
+  // Every model gives its questions an `effect` and no drill does, so that key identifies a model's code.
+  const modelCodePattern = /effect:[`"']/;
+  expect(readCode(site.chunks.map(({ file }) => file))).toMatch(modelCodePattern);
+  expect(modelCodePattern.test(loadedCode)).toBe(false);
 });

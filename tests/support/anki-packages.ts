@@ -1,4 +1,4 @@
-/** Writes Anki packages of all three generations, so that the tests need no files of other people. */
+/** Builds all three generations of Anki's package format, so that the tests don't need third-party files. */
 import initSqlite, { type PreparedStatement } from '@sqlite.org/sqlite-wasm';
 import { zipSync } from 'fflate';
 import { PbfWriter } from 'pbf';
@@ -11,18 +11,22 @@ export interface TestNoteType {
   readonly templates: readonly (readonly [front: string, back: string])[];
 }
 
+/**
+ * Columns of Anki's `cards` table. `ord` is the template's index, `ivl` the interval, `factor` the ease, and `odue` the
+ * due day from before the card moved to a filtered deck.
+ */
 type CardColumn = 'ord' | 'type' | 'queue' | 'due' | 'ivl' | 'factor' | 'odue' | 'flags';
 
 export interface TestAnkiCard extends Partial<Record<CardColumn, number>> {
   readonly deck?: string;
-  /** The filtered deck that has borrowed it. */
+  /** The name of the filtered deck that the card is temporarily in. */
   readonly filter?: string;
   readonly data?: string;
-  /** UTC ms. */
+  /** When the card was reviewed. This and the times below are in UTC ms, and each adds an entry to the review log. */
   readonly reviewedAt?: number;
   readonly crammedAt?: number;
   readonly resetAt?: number;
-  /** When its due date was set by hand. */
+  /** When the card's due date was set manually. */
   readonly movedAt?: number;
 }
 
@@ -34,16 +38,16 @@ export interface TestAnkiNote {
   readonly cards?: readonly TestAnkiCard[];
 }
 
-const answer = (field: string) => `{{FrontSide}}\n\n<hr id=answer>\n\n{{${field}}}`;
+const buildBackTemplate = (field: string) => `{{FrontSide}}\n\n<hr id=answer>\n\n{{${field}}}`;
 export const basicNoteType: TestNoteType = {
   name: 'Basic',
   fields: ['Front', 'Back'],
-  templates: [['{{Front}}', answer('Back')]],
+  templates: [['{{Front}}', buildBackTemplate('Back')]],
 };
 export const reversedNoteType: TestNoteType = {
   ...basicNoteType,
   name: 'Basic (and reversed card)',
-  templates: [...basicNoteType.templates, ['{{Back}}', answer('Front')]],
+  templates: [...basicNoteType.templates, ['{{Back}}', buildBackTemplate('Front')]],
 };
 export const clozeNoteType: TestNoteType = {
   name: 'Cloze',
@@ -52,47 +56,56 @@ export const clozeNoteType: TestNoteType = {
   templates: [['{{cloze:Text}}', '{{cloze:Text}}<br>\n{{Extra}}']],
 };
 
-/** Anki counts due days from this study day. The collection was made at 04:00 in Tokyo, which in UTC is the day before. */
+/**
+ * Anki counts due days from this study day. The collection was created at 04:00 in Tokyo, which is the previous day in
+ * UTC.
+ */
 export const ANKI_CREATION_DAY = 19_000;
-const CREATED_SECONDS = ANKI_CREATION_DAY * 86_400 - 5 * 3600;
-const MINUTES_WEST = -540;
+const CREATION_TIME_SECONDS = ANKI_CREATION_DAY * 86_400 - 5 * 3600;
+const MINUTES_WEST_OF_UTC = -540;
 
 const sqlite = await initSqlite();
-const bytesOf = (text: string) => new TextEncoder().encode(text);
+const encodeUtf8 = (text: string) => new TextEncoder().encode(text);
 
 export function buildAnkiPackage(
   notes: readonly TestAnkiNote[],
   generation = 3,
   media: Readonly<Record<string, Uint8Array>> = {},
 ) {
-  const pack = generation === 3 ? zstdFrame : (bytes: Uint8Array) => bytes;
-  const names = Object.keys(media);
-  const list =
+  const compress = generation === 3 ? wrapInZstdFrame : (bytes: Uint8Array) => bytes;
+  const mediaNames = Object.keys(media);
+  const mediaList =
     generation === 3
-      ? message((writer) =>
-          names.forEach((name) =>
+      ? encodeProtobuf((writer) =>
+          mediaNames.forEach((name) =>
             writer.writeBytesField(
               1,
-              message((entry) => entry.writeStringField(1, name)),
+              encodeProtobuf((entry) => entry.writeStringField(1, name)),
             ),
           ),
         )
-      : bytesOf(JSON.stringify(Object.fromEntries(names.entries())));
+      : encodeUtf8(JSON.stringify(Object.fromEntries(mediaNames.entries())));
   const files = {
     'collection.anki2': buildAnkiDatabase(
       generation === 1 ? notes : [{ fields: ['Please update Anki.', 'Placeholder'] }],
       false,
     ),
     ...(generation === 2 && { 'collection.anki21': buildAnkiDatabase(notes, false) }),
-    ...(generation === 3 && { 'collection.anki21b': pack(buildAnkiDatabase(notes, true)), meta: Uint8Array.of(8, 3) }),
-    media: pack(list),
-    ...Object.fromEntries(Object.values(media).map((bytes, index) => [index, [pack(bytes), { level: 0 }]])),
+    // `meta` is a protobuf message whose field 1, the package version, is 3.
+    ...(generation === 3 && {
+      'collection.anki21b': compress(buildAnkiDatabase(notes, true)),
+      meta: Uint8Array.of(8, 3),
+    }),
+    media: compress(mediaList),
+    ...Object.fromEntries(Object.values(media).map((bytes, index) => [index, [compress(bytes), { level: 0 }]])),
   };
   return Buffer.from(zipSync(files, { level: 1, mtime: '2026-01-01' }));
 }
 
-/** The time of each entry, with its ease, its type and its factor. */
-const historyOf = ({ reviewedAt, crammedAt, resetAt, movedAt }: TestAnkiCard) =>
+/**
+ * Returns a card's possible review log entries as `[time, ease, type, factor]`. Entries without a time aren't written.
+ */
+const listReviewLogEntries = ({ reviewedAt, crammedAt, resetAt, movedAt }: TestAnkiCard) =>
   [
     [reviewedAt, 3, 1, 2500],
     [crammedAt, 3, 3, 0],
@@ -111,29 +124,30 @@ export function buildAnkiDatabase(notes: readonly TestAnkiNote[], isSchema18: bo
   database.exec(`CREATE TABLE col (crt, conf, models, decks); CREATE TABLE revlog (id, cid, ease, type, factor);
     CREATE TABLE notes (id integer PRIMARY KEY, guid, mid, tags, flds);
     CREATE TABLE cards (id integer PRIMARY KEY, nid, did, ord, type, queue, due, ivl, factor, odue, odid, data, flags); BEGIN`);
-  const types = [...new Set(notes.map(({ type = basicNoteType }) => type))];
-  const decks = [''];
-  const deckId = (name: string) => (decks.includes(name) ? decks.indexOf(name) : decks.push(name) - 1);
-  let id = 0;
-  for (const [index, { guid = `guid${index}`, type = basicNoteType, fields, tags = '', cards }] of notes.entries()) {
-    insert('notes', index, guid, types.indexOf(type), ` ${tags} `, fields.join('\x1f'));
-    for (const [at, card] of (cards ?? type.templates.map((): TestAnkiCard => ({}))).entries()) {
+  const noteTypes = [...new Set(notes.map(({ type = basicNoteType }) => type))];
+  const deckNames = [''];
+  const getOrAddDeckId = (name: string) =>
+    deckNames.includes(name) ? deckNames.indexOf(name) : deckNames.push(name) - 1;
+  let cardId = 0;
+  for (const [noteId, { guid = `guid${noteId}`, type = basicNoteType, fields, tags = '', cards }] of notes.entries()) {
+    insert('notes', noteId, guid, noteTypes.indexOf(type), ` ${tags} `, fields.join('\x1f'));
+    for (const [cardIndex, card] of (cards ?? type.templates.map((): TestAnkiCard => ({}))).entries()) {
       const {
         deck = 'Default',
         filter,
-        ord = at,
+        ord = cardIndex,
         type: state = 0,
         queue = state,
-        due = index,
+        due = noteId,
         ivl = 0,
         factor = 0,
         odue = 0,
       } = card;
       insert(
         'cards',
-        ++id,
-        index,
-        deckId(filter ?? deck),
+        ++cardId,
+        noteId,
+        getOrAddDeckId(filter ?? deck),
         ord,
         state,
         queue,
@@ -141,46 +155,48 @@ export function buildAnkiDatabase(notes: readonly TestAnkiNote[], isSchema18: bo
         ivl,
         factor,
         odue,
-        filter ? deckId(deck) : 0,
+        filter ? getOrAddDeckId(deck) : 0,
         card.data ?? '',
         card.flags ?? 0,
       );
-      for (const [time, ...entry] of historyOf(card)) if (time) insert('revlog', time, id, ...entry);
+      for (const [time, ...entry] of listReviewLogEntries(card)) if (time) insert('revlog', time, cardId, ...entry);
     }
   }
   if (isSchema18) {
-    insert('col', CREATED_SECONDS, '', '', '');
+    insert('col', CREATION_TIME_SECONDS, '', '', '');
     database.exec(`CREATE TABLE notetypes (id, name COLLATE nocase, config); CREATE TABLE decks (id, name); CREATE TABLE config (key, val);
       CREATE TABLE fields (ntid, ord, name COLLATE nocase, config, PRIMARY KEY (ntid, ord)) WITHOUT ROWID;
       CREATE TABLE templates (ntid, ord, name COLLATE nocase, config, PRIMARY KEY (ntid, ord)) WITHOUT ROWID;
       CREATE UNIQUE INDEX names ON templates (name, ntid)`);
-    insert('config', 'creationOffset', bytesOf(String(MINUTES_WEST)));
-    for (const [deck, name] of decks.entries()) insert('decks', deck, name.replaceAll('::', '\x1f'));
-    for (const [type, { name, isCloze, css = '', fields, templates }] of types.entries()) {
+    insert('config', 'creationOffset', encodeUtf8(String(MINUTES_WEST_OF_UTC)));
+    for (const [deckId, name] of deckNames.entries()) insert('decks', deckId, name.replaceAll('::', '\x1f'));
+    for (const [noteTypeId, { name, isCloze, css = '', fields, templates }] of noteTypes.entries()) {
       insert(
         'notetypes',
-        type,
+        noteTypeId,
         name,
+        // A protobuf message whose field 1 is the cloze flag and whose field 3 is the CSS.
         Buffer.concat([
           Uint8Array.of(8, Number(isCloze === true)),
-          message((writer) => writer.writeStringField(3, css)),
+          encodeProtobuf((writer) => writer.writeStringField(3, css)),
         ]),
       );
-      for (const [ord, field] of fields.entries()) insert('fields', type, ord, field, '');
+      for (const [ord, field] of fields.entries()) insert('fields', noteTypeId, ord, field, '');
       for (const [ord, sides] of templates.entries()) {
         insert(
           'templates',
-          type,
+          noteTypeId,
           ord,
           `Card ${ord + 1}`,
-          message((writer) => sides.forEach((side, at) => writer.writeStringField(at + 1, side))),
+          encodeProtobuf((writer) => sides.forEach((side, sideIndex) => writer.writeStringField(sideIndex + 1, side))),
         );
       }
     }
+    // Anki uses a custom `unicase` collation that plain SQLite lacks, so patch it into the schema afterwards.
     database.exec("PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'nocase', 'unicase')");
   } else {
-    const byId = (values: readonly object[]) => JSON.stringify(Object.fromEntries(values.entries()));
-    const models = types.map(({ name, isCloze, css, fields, templates }) => ({
+    const toJsonKeyedByIndex = (values: readonly object[]) => JSON.stringify(Object.fromEntries(values.entries()));
+    const models = noteTypes.map(({ name, isCloze, css, fields, templates }) => ({
       name,
       css,
       type: Number(isCloze === true),
@@ -189,33 +205,35 @@ export function buildAnkiDatabase(notes: readonly TestAnkiNote[], isSchema18: bo
     }));
     insert(
       'col',
-      CREATED_SECONDS,
-      JSON.stringify({ creationOffset: MINUTES_WEST }),
-      byId(models),
-      byId(decks.map((name) => ({ name }))),
+      CREATION_TIME_SECONDS,
+      JSON.stringify({ creationOffset: MINUTES_WEST_OF_UTC }),
+      toJsonKeyedByIndex(models),
+      toJsonKeyedByIndex(deckNames.map((name) => ({ name }))),
     );
   }
   database.exec('COMMIT');
   const bytes = sqlite.capi.sqlite3_js_db_export(database);
   database.close();
-  // Anki leaves its databases in the mode with a write-ahead log.
+  // Anki leaves its databases in write-ahead log mode, which is indicated by a 2 in header bytes 18 and 19.
   return bytes.fill(2, 18, 20);
 }
 
-function message(write: (writer: PbfWriter) => void): Uint8Array {
+function encodeProtobuf(write: (writer: PbfWriter) => void): Uint8Array {
   const writer = new PbfWriter();
   write(writer);
   return writer.finish();
 }
 
-/** Node 20 cannot compress with zstd, so this is a frame of blocks that are stored as they are. */
-function zstdFrame(bytes: Uint8Array): Uint8Array {
-  const BLOCK = 2 ** 17;
-  const parts: Uint8Array[] = [Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0, 0x38)];
-  for (let at = 0; at === 0 || at < bytes.length; at += BLOCK) {
-    const block = bytes.subarray(at, at + BLOCK);
-    const head = block.length * 8 + Number(at + BLOCK >= bytes.length);
-    parts.push(Uint8Array.of(head, head >> 8, head >> 16), block);
+/** Node 20 can't compress with zstd, so this builds a valid frame out of raw, uncompressed blocks. */
+function wrapInZstdFrame(bytes: Uint8Array): Uint8Array {
+  const MAX_BLOCK_BYTES = 2 ** 17;
+  // The magic number, followed by a frame header that declares a 128 KiB window.
+  const chunks: Uint8Array[] = [Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0, 0x38)];
+  for (let offset = 0; offset === 0 || offset < bytes.length; offset += MAX_BLOCK_BYTES) {
+    const block = bytes.subarray(offset, offset + MAX_BLOCK_BYTES);
+    // Bit 0 marks the last block, bits 1 and 2 are zero for a raw block, and the rest is the size.
+    const blockHeader = block.length * 8 + Number(offset + MAX_BLOCK_BYTES >= bytes.length);
+    chunks.push(Uint8Array.of(blockHeader, blockHeader >> 8, blockHeader >> 16), block);
   }
-  return Buffer.concat(parts);
+  return Buffer.concat(chunks);
 }

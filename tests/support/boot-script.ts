@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 const bootScript = readFileSync('public/boot.js', 'utf8');
 
-/** Runs `public/boot.js` in a simulated page of the deployment at `base`. */
+/** Runs `public/boot.js` in a simulated page, as if the app were deployed at `base`. */
 export function runBootScript(base = '/'): void {
   const script = { src: `https://learn.example${base}boot.js` };
   Object.defineProperty(document, 'currentScript', { value: script, configurable: true });

@@ -1,21 +1,21 @@
-/** Builds the app for tests: into `dist` if that build is missing or out of date, and into other folders on request. */
+/** Builds the app for tests: into `dist` if that build is missing or stale, and into other folders on request. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { computeBuildId } from '#build/build-id.ts';
 
 export const repositoryRoot = resolve(import.meta.dirname, '../..');
-/** The normal build, for the root of a host. */
+/** The default build, which is served from the root of a host. */
 export const distFolder = join(repositoryRoot, 'dist');
 
 export interface BuildOptions {
   readonly outDir: string;
   readonly base?: string;
-  /** Identifies the version. By default it is the hash of the sources. */
+  /** The build ID. It defaults to a hash of the sources. */
   readonly id?: string;
-  /** Makes the build believe that its database is one version newer. */
+  /** Builds the app with a database version that's one higher than the real one. */
   readonly hasNewerDatabase?: boolean;
-  /** The folder of another course. */
+  /** The folder of a course to build instead of the default one. */
   readonly course?: string;
 }
 
@@ -27,10 +27,12 @@ export function buildSite({
   hasNewerDatabase = false,
   course,
 }: BuildOptions): void {
-  const vite = join(repositoryRoot, 'node_modules/vite/bin/vite.js');
-  const config = hasNewerDatabase ? ['--config', join(repositoryRoot, 'tests/support/newer-database.config.ts')] : [];
-  const options = ['--outDir', outDir, '--emptyOutDir', '--logLevel', 'warn', ...config];
-  const { status } = spawnSync(process.execPath, [vite, 'build', ...options], {
+  const viteScript = join(repositoryRoot, 'node_modules/vite/bin/vite.js');
+  const configArgs = hasNewerDatabase
+    ? ['--config', join(repositoryRoot, 'tests/support/newer-database.config.ts')]
+    : [];
+  const buildArgs = ['--outDir', outDir, '--emptyOutDir', '--logLevel', 'warn', ...configArgs];
+  const { status } = spawnSync(process.execPath, [viteScript, 'build', ...buildArgs], {
     cwd: repositoryRoot,
     stdio: ['ignore', 2, 2],
     env: {
@@ -45,13 +47,15 @@ export function buildSite({
   if (status !== 0) throw new Error(`The build into ${outDir} failed.`);
 }
 
-/** Builds into `dist`, unless the build there was made from the current sources. */
+/** Builds into `dist`, unless it already has a build of the current sources. */
 export function ensureDist(): void {
   const id = computeBuildId(repositoryRoot);
-  const version = join(distFolder, 'version.json');
-  const wanted = JSON.stringify({ id, base: '/', mode: 'production' });
+  const versionFile = join(distFolder, 'version.json');
+  const expectedVersion = JSON.stringify({ id, base: '/', mode: 'production' });
   const isFresh =
-    existsSync(join(distFolder, 'sw.js')) && existsSync(version) && readFileSync(version, 'utf8') === wanted;
+    existsSync(join(distFolder, 'sw.js')) &&
+    existsSync(versionFile) &&
+    readFileSync(versionFile, 'utf8') === expectedVersion;
   if (!isFresh) buildSite({ outDir: distFolder, id });
 }
 

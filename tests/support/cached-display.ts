@@ -1,24 +1,26 @@
 /**
- * A query by role asks every element whether it is displayed, and happy-dom answers by working out all properties of all
- * its ancestors. But unless a stylesheet or a `style` has a say, the answer is the same for all elements with one tag.
+ * Wraps `getComputedStyle` to speed up queries by role. They check whether every element is displayed, and happy-dom
+ * answers by computing every property of all its ancestors. But unless a stylesheet or an inline style applies, the
+ * answer is the same for all elements with the same tag, so it can be cached.
  */
-export function withCachedDisplay(computedStyleOf: typeof getComputedStyle): typeof getComputedStyle {
-  const displays = new Map<string, string>();
+export function withCachedDisplay(getOriginalStyle: typeof getComputedStyle): typeof getComputedStyle {
+  const displayCache = new Map<string, string>();
   return (element) => {
-    const style = computedStyleOf(element);
-    if (!element.isConnected || document.styleSheets.length > 0 || isStyled(element)) return style;
-    const tag = `${element.tagName} ${element.hasAttribute('open')}`;
-    const display = displays.get(tag) ?? style.display;
-    displays.set(tag, display);
-    const known: Readonly<Record<PropertyKey, unknown>> = {
+    const style = getOriginalStyle(element);
+    if (!element.isConnected || document.styleSheets.length > 0 || hasInlineVisibilityStyle(element)) return style;
+    const cacheKey = `${element.tagName} ${element.hasAttribute('open')}`;
+    const display = displayCache.get(cacheKey) ?? style.display;
+    displayCache.set(cacheKey, display);
+    const overrides: Readonly<Record<PropertyKey, unknown>> = {
       display,
       visibility: '',
-      getPropertyValue: (name: string) => known[name] ?? style.getPropertyValue(name),
+      getPropertyValue: (name: string) => overrides[name] ?? style.getPropertyValue(name),
     };
-    return new Proxy({} as CSSStyleDeclaration, { get: (_, name) => known[name] ?? Reflect.get(style, name) });
+    return new Proxy({} as CSSStyleDeclaration, { get: (_, name) => overrides[name] ?? Reflect.get(style, name) });
   };
 }
 
-const isStyled = (element: Element | null): boolean =>
+/** Whether the element or one of its ancestors sets `display` or `visibility` in its `style` attribute. */
+const hasInlineVisibilityStyle = (element: Element | null): boolean =>
   element !== null &&
-  (/display|visibility/.test(element.getAttribute('style') ?? '') || isStyled(element.parentElement));
+  (/display|visibility/.test(element.getAttribute('style') ?? '') || hasInlineVisibilityStyle(element.parentElement));

@@ -8,20 +8,20 @@ import { readTextCards, type TextChoices } from '#device/workers/import/text-car
 
 const noPause = async () => {};
 
-/** Reads a file as the import does, which first decides what kind of file it is. Without a name, the text is pasted. */
+/** Reads text the same way as the importer, which first detects the kind of file. An empty `name` means pasted text. */
 export async function readCardFileText(text: string, name = '', choices: TextChoices = {}) {
   const source = await openImportSource(name === '' ? text : [new File([text], name)]);
   if (!source.ok) return source;
   assert(source.value.kind !== 'package', 'the text is no package');
-  const reading = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
-  return readTextCards(reading, source.value.medium, noPause);
+  const readOptions = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
+  return readTextCards(readOptions, source.value.medium, noPause);
 }
 
-/** Each card as "question → answer #tag", and each remark as its kind and row. */
+/** Reads the text, and formats each card as "question → answer #tag" and each warning as its kind and row number. */
 export async function summariseCardFile(text: string, name = '', choices: TextChoices = {}) {
-  const read = await readCardFileText(text, name, choices);
-  if (!read.ok) return { error: read.error };
-  const { cards, remarks, guesses } = read.value;
+  const result = await readCardFileText(text, name, choices);
+  if (!result.ok) return { error: result.error };
+  const { cards, remarks, guesses } = result.value;
   return {
     cards: cards.map(({ text: { prompt, answer, tags } }) => [`${prompt} → ${answer}`, ...tags].join(' #')),
     remarks: remarks.map(({ kind, row }) => `${kind} ${row.number}`),
@@ -29,37 +29,42 @@ export async function summariseCardFile(text: string, name = '', choices: TextCh
   };
 }
 
-/** Reads a text with all of the reader's own guesses. */
+/** Reads a table's cards, accepting all of the parser's guesses about separators and columns. */
 export async function readGuessedTableCards(text: string) {
-  const parsed = await readTable(text, {}, noPause);
-  assert(parsed.ok, 'the text has too many rows, or too long a header');
-  const table = parsed.value;
+  const tableResult = await readTable(text, {}, noPause);
+  assert(tableResult.ok, 'the text has too many rows, or too long a header');
+  const table = tableResult.value;
   const columns = new Map(Array.from(sampleRowsByNoteType(table), ([type, rows]) => [type, guessColumns(table, rows)]));
-  const read = await buildCardsFromRows(table, columns, async () => undefined, noPause);
-  assert(read !== null, 'the text has too many cards');
-  return read;
+  const result = await buildCardsFromRows(table, columns, async () => undefined, noPause);
+  assert(result !== null, 'the text has too many cards');
+  return result;
 }
 
-/** Reads a Markdown file on 22 November 2026. Resolves to `null` if no style gives a card. */
-export async function readMarkdownText(text: string, reading: Partial<MarkdownReadOptions> = {}, name = 'notes.md') {
+/**
+ * Reads a Markdown file with the date fixed at 22 November 2026. Resolves to `null` if no card style finds any cards.
+ */
+export async function readMarkdownText(text: string, overrides: Partial<MarkdownReadOptions> = {}, name = 'notes.md') {
   const now = { at: Date.UTC(2026, 10, 22, 11), offset: 60 };
-  const read = await readMarkdownCards([{ name, text }], {
+  const result = await readMarkdownCards([{ name, text }], {
     findImage: async () => undefined,
     pause: noPause,
     now,
-    ...reading,
+    ...overrides,
   });
-  assert(read.ok || read.error !== 'tooMany', 'the text has too many cards');
-  return read.ok ? read.value : null;
+  assert(result.ok || result.error !== 'tooMany', 'the text has too many cards');
+  return result.ok ? result.value : null;
 }
 
-/** A sheet whose cards have about 200 characters each. Every tenth answer has two lines. */
+/** Builds a CSV sheet whose cards have about 200 characters each. Every tenth answer has two lines. */
 export function buildLargeSheet(count: number): string {
-  const words = (index: number, length: number) =>
-    Array.from({ length }, (_, word) => ((index * 7919 + word * 104_729) % 36 ** 4).toString(36) + 'e').join(' ');
+  // Deterministic nonsense words. The two primes spread them over all base-36 numbers of up to four digits.
+  const generateWords = (seed: number, length: number) =>
+    Array.from({ length }, (_, wordIndex) => ((seed * 7919 + wordIndex * 104_729) % 36 ** 4).toString(36) + 'e').join(
+      ' ',
+    );
   const rows = Array.from({ length: count }, (_, index) => {
-    const answer = `Réponse ${index + 1},${index % 10 === 0 ? '\n' : ' '}${words(index + 1, 20)}`;
-    return `What is service${index + 1}x for: ${words(index, 10)}?,"${answer}",topic${index % 50}`;
+    const answer = `Réponse ${index + 1},${index % 10 === 0 ? '\n' : ' '}${generateWords(index + 1, 20)}`;
+    return `What is service${index + 1}x for: ${generateWords(index, 10)}?,"${answer}",topic${index % 50}`;
   });
   return ['Question,Answer,Tags', ...rows].join('\r\n');
 }

@@ -1,7 +1,7 @@
 /**
- * The causal order of reads and writes, and a check that a log respects it. It looks for the four bad patterns of
- * causal consistency (Bouajjani et al. 2017, §5), and needs logs in which no key is written twice with the same value.
- * Every key holds `null` at first.
+ * Computes the causal order of reads and writes, and checks that a log respects it, by looking for the four bad
+ * patterns of causal consistency (Bouajjani et al. 2017, §5). Every key starts as `null`, and a log mustn't write the
+ * same value to the same key twice.
  */
 import { assert } from '#base/assert.ts';
 
@@ -14,13 +14,13 @@ export interface CausalOp {
 
 export interface CausalOrder {
   /**
-   * Whether operation `one` causally precedes `other`; both are indexes in the log. If neither precedes the other, they
-   * are concurrent.
+   * Whether the first operation causally precedes the second, given their indexes in the log. If neither precedes the
+   * other, they're concurrent.
    */
-  readonly isBefore: (one: number, other: number) => boolean;
+  readonly isBefore: (a: number, b: number) => boolean;
   /**
-   * For each read, the write whose value it returned. `null` for writes, for reads of the initial value, and for reads
-   * of a value that nobody wrote.
+   * For each read, the index of the write whose value it returned. It's `null` for writes, for reads of the initial
+   * value, and for reads of a value that was never written.
    */
   readonly readsFrom: readonly (number | null)[];
 }
@@ -34,39 +34,42 @@ export type CausalViolation =
   | { readonly kind: 'overwrittenRead'; readonly read: number; readonly from: number; readonly write: number };
 
 /**
- * The smallest order that keeps each process's own order and puts each read after the write whose value it returned.
+ * Computes the smallest partial order that preserves each process's program order, and puts each read after the write
+ * whose value it returned.
  */
 export function computeCausalOrder(operations: readonly CausalOp[]): CausalOrder {
-  const writers = new Map<string, number>();
+  const writeIndexes = new Map<string, number>();
   operations.forEach(({ kind, key, value }, index) => {
     if (kind !== 'write') return;
-    assert(!writers.has(nameOf(key, value)), `${key} is given ${value} twice`);
-    writers.set(nameOf(key, value), index);
+    assert(!writeIndexes.has(toWriteKey(key, value)), `${key} is given ${value} twice`);
+    writeIndexes.set(toWriteKey(key, value), index);
   });
   const readsFrom = operations.map(({ kind, key, value }) =>
-    kind === 'read' ? (writers.get(nameOf(key, value)) ?? null) : null,
+    kind === 'read' ? (writeIndexes.get(toWriteKey(key, value)) ?? null) : null,
   );
-  const width = Math.ceil(operations.length / 32);
-  const causes = operations.map(() => new Int32Array(width));
-  const latest = new Map<number, number>();
-  const parents = operations.map(({ process }, index) => {
-    const own = latest.get(process);
-    latest.set(process, index);
-    return [own, readsFrom[index]].filter((parent) => typeof parent === 'number');
+  const wordsPerBitset = Math.ceil(operations.length / 32);
+  // For each operation, a bitset of the operations that causally precede it.
+  const causes = operations.map(() => new Int32Array(wordsPerBitset));
+  const lastIndexByProcess = new Map<number, number>();
+  // An operation's direct causes are its process's previous operation and, for a read, the write that it read from.
+  const directCauses = operations.map(({ process }, index) => {
+    const previousIndex = lastIndexByProcess.get(process);
+    lastIndexByProcess.set(process, index);
+    return [previousIndex, readsFrom[index]].filter((parent) => typeof parent === 'number');
   });
   // A read may come before its write in the log, so we propagate causes until nothing changes.
   for (let isChanged = true; isChanged;) {
     isChanged = false;
-    parents.forEach((of, index) => {
-      for (const parent of of) {
-        isChanged = inherit(causes[index] as Int32Array, causes[parent] as Int32Array, parent) || isChanged;
+    directCauses.forEach((parents, index) => {
+      for (const parent of parents) {
+        isChanged = inheritCauses(causes[index] as Int32Array, causes[parent] as Int32Array, parent) || isChanged;
       }
     });
   }
-  return { readsFrom, isBefore: (one, other) => has(causes[other] as Int32Array, one) };
+  return { readsFrom, isBefore: (a, b) => hasBit(causes[b] as Int32Array, a) };
 }
 
-/** The first bad pattern in log order, or `null` if the log is causally consistent. */
+/** Returns the first bad pattern in log order, or `null` if the log is causally consistent. */
 export function findCausalViolation(operations: readonly CausalOp[]): CausalViolation | null {
   const { isBefore, readsFrom } = computeCausalOrder(operations);
   for (const [index, { kind, key, value }] of operations.entries()) {
@@ -74,9 +77,15 @@ export function findCausalViolation(operations: readonly CausalOp[]): CausalViol
     if (kind === 'write') continue;
     const from = readsFrom[index] ?? null;
     if (from === null && value !== null) return { kind: 'thinAirRead', read: index };
-    const write = operations.findIndex((other, position) => {
-      if (other.kind !== 'write' || other.key !== key || position === from || !isBefore(position, index)) return false;
-      return from === null || isBefore(from, position);
+    const write = operations.findIndex((candidate, candidateIndex) => {
+      if (
+        candidate.kind !== 'write' ||
+        candidate.key !== key ||
+        candidateIndex === from ||
+        !isBefore(candidateIndex, index)
+      )
+        return false;
+      return from === null || isBefore(from, candidateIndex);
     });
     if (write >= 0) {
       return from === null
@@ -87,17 +96,18 @@ export function findCausalViolation(operations: readonly CausalOp[]): CausalViol
   return null;
 }
 
-const nameOf = (key: string, value: string | number | null): string => JSON.stringify([key, value]);
+const toWriteKey = (key: string, value: string | number | null): string => JSON.stringify([key, value]);
 
-const has = (row: Int32Array, bit: number): boolean => (((row[bit >> 5] as number) >>> (bit & 31)) & 1) === 1;
+const hasBit = (bitset: Int32Array, bit: number): boolean => (((bitset[bit >> 5] as number) >>> (bit & 31)) & 1) === 1;
 
-/** Adds a parent and all its causes to a row, and returns whether the row changed. */
-function inherit(row: Int32Array, parents: Int32Array, parent: number): boolean {
+/** Adds a parent and all of its causes to a bitset, and returns whether the bitset changed. */
+function inheritCauses(bitset: Int32Array, parentBitset: Int32Array, parent: number): boolean {
   let isChanged = false;
-  for (let word = 0; word < row.length; word++) {
-    const before = row[word] as number;
-    row[word] = before | (parents[word] as number) | (parent >> 5 === word ? 1 << (parent & 31) : 0);
-    isChanged ||= row[word] !== before;
+  for (let wordIndex = 0; wordIndex < bitset.length; wordIndex++) {
+    const previousWord = bitset[wordIndex] as number;
+    bitset[wordIndex] =
+      previousWord | (parentBitset[wordIndex] as number) | (parent >> 5 === wordIndex ? 1 << (parent & 31) : 0);
+    isChanged ||= bitset[wordIndex] !== previousWord;
   }
   return isChanged;
 }

@@ -3,18 +3,19 @@ import { buildSearchIndex, type CourseSearchIndex } from '#study/text-search/cou
 import { buildSearchDocuments, type SearchDocument } from '#study/text-search/search-documents.ts';
 import { getPinnedFiles } from '#tests/support/pinned-course.ts';
 
+/** Builds a search index synchronously, instead of in slices as the app does. */
 export function buildIndexAtOnce(
-  findables: readonly SearchDocument[],
+  documents: readonly SearchDocument[],
   synonyms: CourseSearchIndex['synonyms'],
 ): CourseSearchIndex {
-  const slices = buildSearchIndex(findables, synonyms);
+  const slices = buildSearchIndex(documents, synonyms);
   for (;;) {
     const { done, value } = slices.next();
     if (done) return value;
   }
 }
 
-/** The index that the app builds, for the pinned course, because added pages change the ranking. */
+/** Builds the app's search index for the pinned course, because any added pages would change the ranking. */
 export function buildPinnedCourseIndex(): CourseSearchIndex {
   const files = getPinnedFiles();
   const { entries, synonyms } = files.get('search') as SearchFile;

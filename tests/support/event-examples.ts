@@ -1,4 +1,4 @@
-/** An example of every kind of event. The type makes sure that a new kind gets one. */
+/** An example of every kind of event. The type forces you to add one for each new kind. */
 import type { EventBody, EventKind } from '#study/progress/log/event.ts';
 
 const card = { card: 'lease' };
@@ -7,7 +7,7 @@ const attempt = { attempt: 'first', module: '5.2' };
 const outcome = { grade: 'good', dueDay: 20_520, memoryBefore: 'new', retention: 0.9 } as const;
 const answer = { ...card, major: 1, isRight: true, confidence: 'sure', outcome } as const;
 const round = { puzzle: 'shop', round: 'silence' };
-const tried = { ...round, rung: 'alone', hints: 1, wrongClaims: 0 } as const;
+const roundAttempt = { ...round, rung: 'alone', hints: 1, wrongClaims: 0 } as const;
 
 export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBody, { kind: Kind }>, 'kind'> } = {
   cardGraded: { ...card, ...outcome, major: 1, during: 'review', elapsedMs: 4000 },
@@ -37,8 +37,8 @@ export const eventExamples: { readonly [Kind in EventKind]: Omit<Extract<EventBo
   drillAnswered: { family: 'compare-vectors', level: 1, isRight: true },
   cardsCrammed: {},
   puzzlePredicted: { ...round, ...answer, choice: 'a' },
-  puzzleAttempted: { ...tried, path: [0, 2] },
-  puzzleSolved: { ...tried, moves: 3, by: 'moves', isClean: false, cards: ['lease'] },
+  puzzleAttempted: { ...roundAttempt, path: [0, 2] },
+  puzzleSolved: { ...roundAttempt, moves: 3, by: 'moves', isClean: false, cards: ['lease'] },
   textsWritten: {
     of: 'note',
     version: 'second',

@@ -1,11 +1,12 @@
 /**
- * Settings for every test. Random tests use the same cases in each run, and screens get more time on a busy machine.
+ * Setup for every test file. Property tests use the same cases on each run, and UI tests get a longer timeout in case
+ * the machine is busy.
  */
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { withCachedDisplay } from './cached-display.ts';
 
-// If another seed finds a failure, we add that case as a test of its own.
+// If a different seed finds a failure, add that case as a separate test.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 20_261_122 });
 
 // Screens prefetch code. Vitest rejects any import that outlives its test file, and in a shared process the next file
@@ -16,12 +17,12 @@ if (typeof document !== 'undefined') {
   const { configure } = await import('@testing-library/preact');
   configure({ asyncUtilTimeout: 20_000 });
   globalThis.getComputedStyle = withCachedDisplay(getComputedStyle);
-  // happy-dom's observer never reports. A browser's reports once for each element, as soon as the page is laid out.
+  // happy-dom's `ResizeObserver` never fires. A browser's fires once per element, as soon as the page is laid out.
   globalThis.ResizeObserver = class {
     private isConnected = false;
     private readonly report: ResizeObserverCallback;
-    constructor(report: ResizeObserverCallback) {
-      this.report = report;
+    constructor(callback: ResizeObserverCallback) {
+      this.report = callback;
     }
     observe(target: Element) {
       this.isConnected = true;

@@ -15,13 +15,16 @@ export interface FakeSearch<Question = ProtocolSearchRequest, Outcome = SearchOu
   readonly signal: AbortSignal;
   readonly progress: SearchOptions['onProgress'];
   readonly end: (outcome: Outcome) => void;
-  /** Makes the search fail, as it does if its code cannot be loaded. */
+  /** Makes the search fail, as it would if its code couldn't be loaded. */
   readonly fail: (error: Error) => void;
 }
 
-type Stopped = Extract<SearchOutcome, { kind: 'stopped' }>;
+type StoppedOutcome = Extract<SearchOutcome, { kind: 'stopped' }>;
 
-/** Searches that make no progress by themselves, but stop when they are aborted. */
+/**
+ * Fake searches that never progress by themselves, but stop when they're aborted. Calls to `run`, `prove` and
+ * `findPath` are recorded in `asked`, `proofs` and `paths` respectively.
+ */
 export function fakeSearches(): SearchService & {
   readonly asked: readonly FakeSearch[];
   readonly proofs: readonly FakeSearch<ProofRequest, ProofOutcome>[];
@@ -30,12 +33,19 @@ export function fakeSearches(): SearchService & {
   const asked: FakeSearch[] = [];
   const proofs: FakeSearch<ProofRequest, ProofOutcome>[] = [];
   const paths: FakeSearch<PathRequest, PathOutcome>[] = [];
-  const heldIn =
-    <Question, Outcome>(list: FakeSearch<Question, Outcome | Stopped>[]) =>
+  const recordCallsIn =
+    <Question, Outcome>(searches: FakeSearch<Question, Outcome | StoppedOutcome>[]) =>
     (question: Question, { onProgress, signal }: SearchOptions) =>
-      new Promise<Outcome | Stopped>((resolve, reject) => {
+      new Promise<Outcome | StoppedOutcome>((resolve, reject) => {
         signal.addEventListener('abort', () => resolve({ kind: 'stopped' }), { once: true });
-        list.push({ question, signal, progress: onProgress, end: resolve, fail: reject });
+        searches.push({ question, signal, progress: onProgress, end: resolve, fail: reject });
       });
-  return { asked, proofs, paths, run: heldIn(asked), prove: heldIn(proofs), findPath: heldIn(paths) };
+  return {
+    asked,
+    proofs,
+    paths,
+    run: recordCallsIn(asked),
+    prove: recordCallsIn(proofs),
+    findPath: recordCallsIn(paths),
+  };
 }

@@ -21,52 +21,52 @@ import { fixtureContent } from './fixture-content.ts';
 const DAY_MS = 86_400_000;
 
 /** Noon in Berlin on a Sunday in winter. */
-const start: Instant = { at: Date.UTC(2026, 10, 22, 11), offset: 60 };
+const START_TIME: Instant = { at: Date.UTC(2026, 10, 22, 11), offset: 60 };
 
-/** Services with a store in memory and a clock that stands still. A test can change them and see what the app did. */
+/** Services with an in-memory store and a frozen clock. A test can control them and inspect what the app did. */
 export interface FakeServices extends Services {
   readonly searches: ReturnType<typeof fakeSearches>;
   readonly snapshots: ReturnType<typeof fakeSnapshots>;
-  /** Lets time pass. */
   readonly advanceTime: (time: { readonly days?: number; readonly ms?: number }) => void;
-  /** Makes every access to storage fail in this way, until it is called with `null`. */
+  /** Makes every access to the progress store fail with this error, until it's called with `null`. */
   readonly breakStorage: (error: StorageError | null) => void;
-  /** The services after a reload of the page. Whatever was only in the memory of the page is lost. */
+  /** Returns the services as they'd be after a page reload, which loses anything that was only in the page's memory. */
   readonly reloaded: () => FakeServices;
   /** The paths that the app has navigated to, in order. */
   readonly visitedPaths: readonly string[];
-  /** How many screens are holding back an update of the app at the moment. */
+  /** Returns the number of screens that are currently blocking an app update. */
   readonly countUpdateHolds: () => number;
+  /** The files that the app has downloaded. For a `Blob`, `text` is its MIME type. */
   readonly savedFiles: readonly { readonly name: string; readonly text: string }[];
 }
 
-const textOf = (content: string | Blob): string => (typeof content === 'string' ? content : content.type);
+const describeContent = (content: string | Blob): string => (typeof content === 'string' ? content : content.type);
 
 export function fakeServices(content: ContentService = fixtureContent()): FakeServices {
-  // These services stand for a new device.
+  // These services represent a new device, so clear any saved visits.
   removeAllVisits();
-  let now = start;
-  let held = 0;
+  let now = START_TIME;
+  let updateHoldCount = 0;
   let seed = 0;
-  let token = 0;
-  let error: StorageError | null = null;
+  let tokenCount = 0;
+  let storageError: StorageError | null = null;
   const storage = fakeStorage();
-  const visited: string[] = [];
+  const visitedPaths: string[] = [];
   const savedFiles: { name: string; text: string }[] = [];
   const wasEmptied = signal(false);
-  const progress = breakable(
-    createMemoryStore(() => `token${++token}`),
-    () => error,
+  const progress = withInjectedErrors(
+    createMemoryStore(() => `token${++tokenCount}`),
+    () => storageError,
   );
   const openJournal = () =>
-    createJournal({ name: 'journal', storage: () => storage, newToken: () => `journal${++token}` });
+    createJournal({ name: 'journal', storage: () => storage, newToken: () => `journal${++tokenCount}` });
   const services: FakeServices = {
     content,
     progress,
     images: createMemoryImageStore(),
     journal: openJournal(),
     clock: { now: () => now },
-    pageAgeMs: () => now.at - start.at,
+    pageAgeMs: () => now.at - START_TIME.at,
     newSeed: () => ++seed,
     searches: fakeSearches(),
     backup: {
@@ -80,7 +80,7 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
       storage: async () => ({ isPersisted: false, usedBytes: null, quotaBytes: null }),
       persist: async () => false,
       isVersionReplaced: () => Promise.resolve(false),
-      downloadFile: (name, _type, content) => void savedFiles.push({ name, text: textOf(content) }),
+      downloadFile: (name, _type, fileContent) => void savedFiles.push({ name, text: describeContent(fileContent) }),
       saveFirstPaint: () => {},
       takeReceivedFile: async () => null,
       wasEmptied,
@@ -93,57 +93,57 @@ export function fakeServices(content: ContentService = fixtureContent()): FakeSe
     sync: { isOn: () => false, open: () => Promise.reject(new Error('Use `fakeSync` for a test of sync.')) },
     navigation: {
       ...createRouter(),
-      // A test without a page has no history, so every screen is opened anew.
+      // A test without a DOM has no history, so every screen opens in its initial state.
       ...(typeof history === 'undefined' && { entryState: () => undefined, setEntryState: () => {} }),
-      go: (path) => void visited.push(path),
-      replace: (path) => void visited.push(path),
+      go: (path) => void visitedPaths.push(path),
+      replace: (path) => void visitedPaths.push(path),
       holdUpdates: () => {
-        held++;
-        return () => void held--;
+        updateHoldCount++;
+        return () => void updateHoldCount--;
       },
     },
     advanceTime: ({ days = 0, ms = 0 }) => {
       now = { ...now, at: now.at + days * DAY_MS + ms };
     },
-    breakStorage: (next) => {
-      error = next;
+    breakStorage: (error) => {
+      storageError = error;
     },
     reloaded: () => ({ ...services, journal: openJournal() }),
-    visitedPaths: visited,
-    countUpdateHolds: () => held,
+    visitedPaths,
+    countUpdateHolds: () => updateHoldCount,
     savedFiles,
   };
   return services;
 }
 
-/** The same store, but nothing can be read or written while `errorNow` returns an error. */
-function breakable(store: ProgressStore, errorNow: () => StorageError | null): ProgressStore {
-  const unlessBroken =
-    <Args extends readonly unknown[], Outcome>(call: (...args: Args) => Promise<Outcome>) =>
+/** Wraps a store so that every read and write fails while `getError` returns an error. */
+function withInjectedErrors(store: ProgressStore, getError: () => StorageError | null): ProgressStore {
+  const failIfBroken =
+    <Args extends readonly unknown[], Outcome>(method: (...args: Args) => Promise<Outcome>) =>
     async (...args: Args) => {
-      const error = errorNow();
-      return error ? failed(error) : call(...args);
+      const error = getError();
+      return error ? failed(error) : method(...args);
     };
   return {
     ...store,
-    append: unlessBroken(store.append),
-    row: unlessBroken(store.row) as ProgressStore['row'],
-    rows: unlessBroken(store.rows) as ProgressStore['rows'],
-    touchedCards: unlessBroken(store.touchedCards),
-    dueCounts: unlessBroken(store.dueCounts),
-    countOpenChoices: unlessBroken(store.countOpenChoices),
-    cardHistories: unlessBroken(store.cardHistories),
-    events: unlessBroken(store.events),
-    merge: unlessBroken(store.merge),
-    summary: unlessBroken(store.summary),
-    deleteEverything: unlessBroken(store.deleteEverything),
+    append: failIfBroken(store.append),
+    row: failIfBroken(store.row) as ProgressStore['row'],
+    rows: failIfBroken(store.rows) as ProgressStore['rows'],
+    touchedCards: failIfBroken(store.touchedCards),
+    dueCounts: failIfBroken(store.dueCounts),
+    countOpenChoices: failIfBroken(store.countOpenChoices),
+    cardHistories: failIfBroken(store.cardHistories),
+    events: failIfBroken(store.events),
+    merge: failIfBroken(store.merge),
+    summary: failIfBroken(store.summary),
+    deleteEverything: failIfBroken(store.deleteEverything),
   };
 }
 
 export const renderWithServices = (services: Services, view: ComponentChildren): RenderResult =>
   render(<ServicesContext.Provider value={services}>{view}</ServicesContext.Provider>);
 
-/** Loads the content of a screen and renders it, together with the live region that announces messages. */
+/** Loads a screen's data and renders the screen, along with the live region that announces messages. */
 export async function renderScreen<Data>(screen: Screen<Data>, params: RouteParams, services: Services) {
   const data = await screen.load(params, services.content);
   if (data === undefined) throw new Error('There is no such page.');
