@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The screens agree on where the learner stands and on what comes next, whatever the learner has done. */
+/** Whatever the learner has done, all the screens must agree on their progress and on what comes next. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -29,47 +29,52 @@ import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 const content = createPinnedContent();
 const { modules } = await content.track();
-const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
-type Place = (typeof places)[number];
+const sectionRefs = modules.flatMap(({ id, sections }) =>
+  sections.map((section) => ({ module: id, section: section.id })),
+);
+type SectionRef = (typeof sectionRefs)[number];
 let services: FakeServices;
 
-const dayNow = async (): Promise<DayOverview> =>
+const readDayOverview = async (): Promise<DayOverview> =>
   (await unwrapValue(readToday(services, modules))).dayAt(services.clock.now())!;
-const mainButton = (): Element | null => document.querySelector(`[data-foot] .${buttonStyles.go}`);
-const mainPath = (): string | null | undefined => mainButton()?.getAttribute('href');
-const aheadPath = () => mainButton()?.previousElementSibling?.getAttribute('href');
-const text = (): string => document.body.textContent;
-const holds = (check: () => void): Promise<void> => waitFor(check, { interval: 5, onTimeout: (error) => error });
+const queryMainButton = (): Element | null => document.querySelector(`[data-foot] .${buttonStyles.go}`);
+const getMainPath = (): string | null | undefined => queryMainButton()?.getAttribute('href');
+/** Returns the path of the link before the main button, which lets the learner carry on beyond the day's plan. */
+const getAheadPath = () => queryMainButton()?.previousElementSibling?.getAttribute('href');
+const getPageText = (): string => document.body.textContent;
+const waitUntil = (assertion: () => void): Promise<void> =>
+  waitFor(assertion, { interval: 5, onTimeout: (error) => error });
 
-async function show<Data>(shown: Screen<Data>, params: RouteParams = {}, fragment = ''): Promise<void> {
+async function showScreen<Data>(screenToShow: Screen<Data>, params: RouteParams = {}, fragment = ''): Promise<void> {
   cleanup();
   history.replaceState(null, '', `/${fragment}`);
-  await renderScreen(shown, params, services);
+  await renderScreen(screenToShow, params, services);
 }
 
-async function finish(place: Place): Promise<void> {
+/** Finishes a section and shows its wrap-up. */
+async function finishSection(sectionRef: SectionRef): Promise<void> {
   cleanup();
   history.replaceState(null, '', '/');
-  const data = (await lessonScreen.load(place, content))!;
+  const data = (await lessonScreen.load(sectionRef, content))!;
   const model = createLessonModel(services, data.content, data.section);
   await model.load('');
   model.finish();
   await model.retry();
-  await show(lessonScreen, place, '#summary');
-  await holds(() => expect(mainPath()).toBeTruthy());
+  await showScreen(lessonScreen, sectionRef, '#summary');
+  await waitUntil(() => expect(getMainPath()).toBeTruthy());
 }
 
-async function log(...events: readonly EventBody[]): Promise<void> {
+async function logEvents(...events: readonly EventBody[]): Promise<void> {
   services.advanceTime({ ms: 60_000 });
   await appendTestEvents(services, ...events);
 }
 
-/** Without a score, the attempt stays open. */
-async function takeCheck(module: string, right?: number): Promise<string> {
+/** Logs a check attempt and returns its ID. Without `correctCount` (out of 10), the attempt stays open. */
+async function takeCheck(module: string, correctCount?: number): Promise<string> {
   const attempt = `attempt-${services.newSeed()}`;
-  await log({ kind: 'checkStarted', attempt, module, items: ['one', 'two'] });
+  await logEvents({ kind: 'checkStarted', attempt, module, items: ['one', 'two'] });
   const answer = { item: 'one', objective: 'one', card: 'one', major: 1, isRight: true, score: 1, outcome: null };
-  await log({
+  await logEvents({
     kind: 'checkAnswered',
     attempt,
     module,
@@ -77,24 +82,27 @@ async function takeCheck(module: string, right?: number): Promise<string> {
     response: { kind: 'single', chosen: 'a' },
     confidence: 'sure',
   });
-  if (right !== undefined) await log({ kind: 'checkFinished', attempt, module, right, of: 10, passed: right >= 8 });
+  if (correctCount !== undefined)
+    await logEvents({ kind: 'checkFinished', attempt, module, right: correctCount, of: 10, passed: correctCount >= 8 });
   return attempt;
 }
 
-const skip = (module: string): Promise<void> =>
-  log(
-    ...places
-      .filter((each) => each.module === module)
-      .map((each): EventBody => ({ kind: 'sectionMarked', ...each, isKnown: true })),
+const skipModule = (module: string): Promise<void> =>
+  logEvents(
+    ...sectionRefs
+      .filter((sectionRef) => sectionRef.module === module)
+      .map((sectionRef): EventBody => ({ kind: 'sectionMarked', ...sectionRef, isKnown: true })),
   );
 
 const cardActions = ['good', 'again', 'bury', 'suspend', 'undo', 'refresh'] as const;
 type CardAction = (typeof cardActions)[number];
 
-/** Does these things to the first cards, and knows the rest. An edit ends with `refresh`. */
-async function review(actions: readonly CardAction[], mostCards?: number): Promise<ReviewModel> {
+/**
+ * Applies `actions` to the first cards and grades the rest `good`. `refresh` is what happens after a card is edited.
+ */
+async function runReview(actions: readonly CardAction[], maxCards?: number): Promise<ReviewModel> {
   const model = createReviewModel(services);
-  await model.load(mostCards);
+  await model.load(maxCards);
   for (let turn = 0; model.card.value; turn++) {
     await model.retry();
     const action = actions[turn] ?? 'good';
@@ -103,172 +111,181 @@ async function review(actions: readonly CardAction[], mostCards?: number): Promi
     services.advanceTime({ ms: 5000 });
     await (action === 'good' || action === 'again' ? model.grade(action) : model[action]());
   }
-  await holds(() => expect(model.state.value.isWriting).toBe(false));
+  await waitUntil(() => expect(model.state.value.isWriting).toBe(false));
   return model;
 }
 
-const anyPlace = fc.constantFrom(...places);
+const anySection = fc.constantFrom(...sectionRefs);
 const anyDay = fc.record({
+  // A negative value means that the clock was put back.
   daysLater: fc.constantFrom(1, 1, 1, 1, 0, 4, 20, -1 / 24, -30),
   work: fc.constantFrom('none', 'none', 'read', 'begin', 'skip', 'pass', 'fail', 'leave'),
-  place: anyPlace,
+  place: anySection,
   actions: fc.array(fc.constantFrom(...cardActions), { maxLength: 5 }),
   mostCards: fc.constantFrom(undefined, undefined, 5),
 });
 
-function workOn(work: string, place: Place): Promise<unknown> | undefined {
-  const { module } = place;
-  const works: Record<string, () => Promise<unknown>> = {
-    read: () => log({ kind: 'sectionRead', ...place }),
-    begin: () => log({ kind: 'sectionReached', ...place, screen: 1 }),
-    skip: () => skip(module),
+function doWork(work: string, sectionRef: SectionRef): Promise<unknown> | undefined {
+  const { module } = sectionRef;
+  const tasksByName: Record<string, () => Promise<unknown>> = {
+    read: () => logEvents({ kind: 'sectionRead', ...sectionRef }),
+    begin: () => logEvents({ kind: 'sectionReached', ...sectionRef, screen: 1 }),
+    skip: () => skipModule(module),
     pass: () => takeCheck(module, 9),
     fail: () => takeCheck(module, 6),
     leave: () => takeCheck(module),
   };
-  return works[work]?.();
+  return tasksByName[work]?.();
 }
 
-/** Returns the kind of Today's step. */
+/** Checks the end of a review against Today's plan. Returns the kind of the first open task, or `done`. */
 async function expectReviewToAgree(model: ReviewModel): Promise<string> {
   const View = () => <ReviewEnd model={model} review={model.state.value.review!} modules={modules} />;
-  await show({ load: async () => null, title: () => 'Review', View });
-  const day = await dayNow();
+  await showScreen({ load: async () => null, title: () => 'Review', View });
+  const day = await readDayOverview();
   const [task] = day.plan.open;
-  expect(text().includes('Done for today')).toBe(day.isDone);
+  expect(getPageText().includes('Done for today')).toBe(day.isDone);
   if (getReviewQueue(day.collection!).entries.length + day.left.due + day.left.toRetry > 0) {
-    expect(text()).not.toMatch(/cards are done|Nothing is due/);
+    expect(getPageText()).not.toMatch(/cards are done|Nothing is due/);
   }
-  if (day.left.due > 0) expect(text()).toContain(`${day.left.due} more card`);
-  if (task?.kind === 'review') expect(mainButton()?.textContent).toContain(describeTask(task, day.rows).label);
-  else expect(mainPath()).toBe(task ? describeTask(task, day.rows).path : '/');
+  if (day.left.due > 0) expect(getPageText()).toContain(`${day.left.due} more card`);
+  if (task?.kind === 'review') expect(queryMainButton()?.textContent).toContain(describeTask(task, day.rows).label);
+  else expect(getMainPath()).toBe(task ? describeTask(task, day.rows).path : '/');
   return task?.kind ?? 'done';
 }
 
-/** Finishes a section, and returns whether it was read for the first time or again. */
-async function expectEndingToAgree(place: Place): Promise<string> {
-  const isAgain = (await dayNow()).rows.known.has(place.section);
-  await finish(place);
-  const { plan, rows, isDone } = await dayNow();
-  for (const module of rows.passed) expect(mainPath()).not.toContain(`/check/${module}/`);
-  const successor = places[places.indexOf(place) + 1];
-  const isAhead = !isAgain && plan.open.every(({ kind }) => kind !== 'course');
-  const rereadingPath = isDone ? aheadPath() : mainPath();
-  if (isDone) expect(mainPath()).toBe('/');
-  if (isAhead) {
-    expect(mainPath()).toBe(isDone ? '/' : describeTask(plan.open[0]!, rows).path);
-    expect(aheadPath()).toContain(getCourseStepPath(plan.step!));
-  } else if (!isAgain) expect(mainPath()).toContain(getCourseStepPath(plan.step!));
-  else if (successor?.module !== place.module && !rows.passed.has(place.module)) {
-    expect(rereadingPath).toContain(`/check/${place.module}/`);
-  } else if (successor) expect(rereadingPath).toBe(`/learn/${successor.module}/${successor.section}/`);
+/**
+ * Finishes a section and checks its wrap-up against Today's plan. Returns whether this was the first time or a reread.
+ */
+async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
+  const isReread = (await readDayOverview()).rows.known.has(sectionRef.section);
+  await finishSection(sectionRef);
+  const { plan, rows, isDone } = await readDayOverview();
+  for (const module of rows.passed) expect(getMainPath()).not.toContain(`/check/${module}/`);
+  const nextSection = sectionRefs[sectionRefs.indexOf(sectionRef) + 1];
+  const isAheadOfPlan = !isReread && plan.open.every(({ kind }) => kind !== 'course');
+  const rereadingPath = isDone ? getAheadPath() : getMainPath();
+  if (isDone) expect(getMainPath()).toBe('/');
+  if (isAheadOfPlan) {
+    expect(getMainPath()).toBe(isDone ? '/' : describeTask(plan.open[0]!, rows).path);
+    expect(getAheadPath()).toContain(getCourseStepPath(plan.step!));
+  } else if (!isReread) expect(getMainPath()).toContain(getCourseStepPath(plan.step!));
+  else if (nextSection?.module !== sectionRef.module && !rows.passed.has(sectionRef.module)) {
+    expect(rereadingPath).toContain(`/check/${sectionRef.module}/`);
+  } else if (nextSection) expect(rereadingPath).toBe(`/learn/${nextSection.module}/${nextSection.section}/`);
   screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
-  return isAgain ? 'again' : 'first';
+  return isReread ? 'again' : 'first';
 }
 
 async function expectCourseToAgree(): Promise<void> {
-  const { plan, rows } = await dayNow();
+  const { plan, rows } = await readDayOverview();
   if (!plan.step || rows.isCoursePassed) return;
   const path = getCourseStepPath(plan.step);
-  await show(todayScreen);
-  await holds(() => expect(document.querySelector(`section li [href^="${path}"]`)).not.toBeNull());
-  await show(learnScreen);
-  await holds(() => expect(document.querySelector('[data-next]')?.getAttribute('href')).toBe(path));
-  await show(moduleScreen, { module: plan.step.module.id });
-  await holds(() => expect(mainPath()).toBe(path));
-  await show(progressScreen);
-  await holds(() => expect(text()).toContain('Course record'));
+  await showScreen(todayScreen);
+  await waitUntil(() => expect(document.querySelector(`section li [href^="${path}"]`)).not.toBeNull());
+  await showScreen(learnScreen);
+  await waitUntil(() => expect(document.querySelector('[data-next]')?.getAttribute('href')).toBe(path));
+  await showScreen(moduleScreen, { module: plan.step.module.id });
+  await waitUntil(() => expect(getMainPath()).toBe(path));
+  await showScreen(progressScreen);
+  await waitUntil(() => expect(getPageText()).toContain('Course record'));
   expect(document.querySelector(`[aria-label=Modules] [href="${path}"]`)).not.toBeNull();
 }
 
-test('after any history, the endings, Learn, the module and You lead where Today does', async () => {
-  const met = new Set<string>();
+test('after any history, the wrap-ups, Learn, the module page and Progress lead to the same place as Today', async () => {
+  const casesSeen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(anyDay, { minLength: 6, maxLength: 10 }), anyPlace, async (days, last) => {
+    fc.asyncProperty(fc.array(anyDay, { minLength: 6, maxLength: 10 }), anySection, async (days, lastSection) => {
       services = fakeServices(content);
-      await log({ kind: 'sectionRead', ...places[0]! });
+      await logEvents({ kind: 'sectionRead', ...sectionRefs[0]! });
       for (const { daysLater, work, place, actions, mostCards } of days) {
         cleanup();
         services.advanceTime({ days: daysLater });
-        await workOn(work, place);
-        met.add(await expectReviewToAgree(await review(actions, mostCards)));
+        await doWork(work, place);
+        casesSeen.add(await expectReviewToAgree(await runReview(actions, mostCards)));
       }
       await expectCourseToAgree();
-      met.add(await expectEndingToAgree(last));
+      casesSeen.add(await expectWrapUpToAgree(lastSection));
     }),
     { seed: 1, numRuns: chooseSweepSize(12, 40), endOnFailure: true },
   );
-  expect([...met]).toEqual(expect.arrayContaining(['done', 'course', 'review', 'first', 'again']));
+  expect([...casesSeen]).toEqual(expect.arrayContaining(['done', 'course', 'review', 'first', 'again']));
 });
 
-test('a check that is open in a half-read module comes next on every screen, until the learner reads on', async () => {
+test('an open check in a half-read module comes next on every screen, until the learner reads on', async () => {
   services = fakeServices(content);
-  await log({ kind: 'sectionRead', ...places[0]! });
+  await logEvents({ kind: 'sectionRead', ...sectionRefs[0]! });
   await takeCheck('5.1');
-  await show(moduleScreen, { module: '5.1' });
-  await holds(() => expect(mainPath()).toBe('/check/5.1/'));
-  await log({ kind: 'sectionReached', ...places.at(-1)!, screen: 0 });
+  await showScreen(moduleScreen, { module: '5.1' });
+  await waitUntil(() => expect(getMainPath()).toBe('/check/5.1/'));
+  await logEvents({ kind: 'sectionReached', ...sectionRefs.at(-1)!, screen: 0 });
   await expectCourseToAgree();
-  await expectEndingToAgree(places[1]!);
+  await expectWrapUpToAgree(sectionRefs[1]!);
   await expectCourseToAgree();
-  expect((await dayNow()).plan.step?.kind).toBe('section');
+  expect((await readDayOverview()).plan.step?.kind).toBe('section');
 });
 
-test('a pass and the last section of its module both lead to the next module, and the sections count as done', async () => {
+test('passing a check and finishing its module’s last section both lead to the next module, and the sections count as done', async () => {
   services = fakeServices(content);
-  const ofModule = places.filter(({ module }) => module === '5.2');
+  const moduleSections = sectionRefs.filter(({ module }) => module === '5.2');
   const path = `/learn/5.3/${modules[2]!.sections[0]!.id}/`;
-  await show(checkScreen, { module: '5.2' }, `#${await takeCheck('5.2', 10)}`);
-  await holds(() => expect([aheadPath(), mainPath()]).toEqual([path, '/']));
-  await finish(ofModule.at(-1)!);
-  expect([aheadPath(), mainPath()]).toEqual([path, '/']);
-  const { known } = (await dayNow()).rows;
-  expect(ofModule.filter(({ section }) => !known.has(section))).toEqual([]);
+  await showScreen(checkScreen, { module: '5.2' }, `#${await takeCheck('5.2', 10)}`);
+  await waitUntil(() => expect([getAheadPath(), getMainPath()]).toEqual([path, '/']));
+  await finishSection(moduleSections.at(-1)!);
+  expect([getAheadPath(), getMainPath()]).toEqual([path, '/']);
+  const { known } = (await readDayOverview()).rows;
+  expect(moduleSections.filter(({ section }) => !known.has(section))).toEqual([]);
 });
 
-test('the day’s section leads to the review if that is open, and otherwise ends the day', async () => {
+test('the day’s section leads to the review if it’s still open, and otherwise ends the day', async () => {
   services = fakeServices(content);
-  await finish(places[0]!);
-  expect([aheadPath(), mainButton()?.textContent]).toEqual([`/learn/5.1/${places[1]!.section}/`, 'Done for today']);
+  await finishSection(sectionRefs[0]!);
+  expect([getAheadPath(), queryMainButton()?.textContent]).toEqual([
+    `/learn/5.1/${sectionRefs[1]!.section}/`,
+    'Done for today',
+  ]);
   services.advanceTime({ days: 1 });
-  await finish(places[1]!);
-  expect([aheadPath(), mainPath()]).toEqual([`/learn/5.1/${places[2]!.section}/`, '/review/']);
+  await finishSection(sectionRefs[1]!);
+  expect([getAheadPath(), getMainPath()]).toEqual([`/learn/5.1/${sectionRefs[2]!.section}/`, '/review/']);
 });
 
 test('after the course, a module can be read again in order, without reopening the day', async () => {
   services = fakeServices(content);
   for (const { id } of modules) await takeCheck(id, 9);
-  await finish(places[2]!);
-  expect([aheadPath(), mainPath()]).toEqual([`/learn/5.1/${places[3]!.section}/`, '/']);
+  await finishSection(sectionRefs[2]!);
+  expect([getAheadPath(), getMainPath()]).toEqual([`/learn/5.1/${sectionRefs[3]!.section}/`, '/']);
 });
 
-test('the ending of a review and Today both ask for the cards that are left of yesterday’s pass', async () => {
+test('the end of a review and Today both ask for the remaining cards from yesterday’s passed check', async () => {
   services = fakeServices(content);
   await takeCheck('5.1', 9);
   services.advanceTime({ days: 1 });
-  await expectReviewToAgree(await review([], 4));
-  expect(text()).toContain('Today’s review has 6 cards left.');
-  await show(todayScreen);
+  await expectReviewToAgree(await runReview([], 4));
+  expect(getPageText()).toContain('Today’s review has 6 cards left.');
+  await showScreen(todayScreen);
   await screen.findByRole('link', { name: 'Review 6 cards' });
 });
 
-test('the ending of a review and Today both only offer the new cards of today’s pass', async () => {
+test('the end of a review and Today both treat the new cards from today’s passed check as optional', async () => {
   services = fakeServices(content);
   await takeCheck('5.1', 10);
-  await expectReviewToAgree(await review([], 4));
-  expect(text()).toContain('6 new cards are ready');
-  await show(todayScreen);
+  await expectReviewToAgree(await runReview([], 4));
+  expect(getPageText()).toContain('6 new cards are ready');
+  await showScreen(todayScreen);
   await screen.findByRole('link', { name: /^Study more.*6 new cards/ });
 });
 
-test('a review that runs out of time says that a missed card is left, and can go on with it', async () => {
+test('a review that runs out of time says that a missed card is left, and can continue with it', async () => {
   services = fakeServices(content);
-  await log({ kind: 'sectionRead', ...places[0]! }, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
+  await logEvents(
+    { kind: 'sectionRead', ...sectionRefs[0]! },
+    { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 },
+  );
   // The second answer is the missed card's last try.
-  const model = await review(['again', 'again']);
+  const model = await runReview(['again', 'again']);
   await expectReviewToAgree(model);
-  expect(text()).toContain('You have 1 card to retry.');
-  await show(todayScreen);
+  expect(getPageText()).toContain('You have 1 card to retry.');
+  await showScreen(todayScreen);
   expect((await screen.findByRole('link', { name: /1 card to retry/ })).getAttribute('href')).toBe('/review/#retry');
   for (const load of [model.loadRetries, model.goOn]) {
     await load();
@@ -276,51 +293,55 @@ test('a review that runs out of time says that a missed card is left, and can go
   }
 });
 
-test('an attempt without an answer is listed nowhere', async () => {
+test('an attempt without any answers isn’t listed anywhere', async () => {
   services = fakeServices(content);
   await takeCheck('5.1', 6);
-  await log({ kind: 'checkStarted', attempt: 'look', module: '5.1', items: ['one'] });
-  await show(courseEndScreen);
+  await logEvents({ kind: 'checkStarted', attempt: 'look', module: '5.1', items: ['one'] });
+  await showScreen(courseEndScreen);
   await screen.findByText('1 attempt');
-  await show(checkScreen, { module: '5.1' });
+  await showScreen(checkScreen, { module: '5.1' });
   await screen.findByRole('button', { name: 'New attempt' });
-  expect(text()).not.toContain('answered');
+  expect(getPageText()).not.toContain('answered');
 });
 
-test('skipped sections are called done, and never read', async () => {
+test('skipped sections are described as done, not as read', async () => {
   services = fakeServices(content);
-  await skip('5.1');
-  await show(moduleScreen, { module: '5.1' });
+  await skipModule('5.1');
+  await showScreen(moduleScreen, { module: '5.1' });
   await screen.findByText('Every section is done, so only the check is left.');
   screen.getByText('done · ready for the check');
 });
 
-test('the record leads to nothing optional if the closing section was read before the last check', async () => {
+test('the course record doesn’t lead to anything optional if the closing section was read before the last check', async () => {
   services = fakeServices(content);
-  await log({ kind: 'sectionRead', module: '5.3', section: modules[2]!.deeper.find(({ isClosing }) => isClosing)!.id });
+  await logEvents({
+    kind: 'sectionRead',
+    module: '5.3',
+    section: modules[2]!.deeper.find(({ isClosing }) => isClosing)!.id,
+  });
   for (const { id } of modules) await takeCheck(id, 9);
-  await show(courseEndScreen);
-  await holds(() => expect(mainPath()).toBe('/'));
+  await showScreen(courseEndScreen);
+  await waitUntil(() => expect(getMainPath()).toBe('/'));
 });
 
 test.each([undefined, 6])(
-  'an attempt under a clock a year ahead (score %s) does not end a later one',
-  async (right) => {
+  'an attempt made while the clock was a year ahead (score %s) doesn’t end a later attempt',
+  async (correctCount) => {
     services = fakeServices(content);
     services.advanceTime({ days: 365 });
-    await takeCheck('5.1', right);
+    await takeCheck('5.1', correctCount);
     services.advanceTime({ days: -365 });
     await takeCheck('5.1');
-    await show(checkScreen, { module: '5.1' });
+    await showScreen(checkScreen, { module: '5.1' });
     await screen.findByText('Check in progress: 1 of 2 answered.');
   },
 );
 
-test('a learner whose answers cannot be saved can still read on', async () => {
+test('a learner whose answers can’t be saved can still read on', async () => {
   services = fakeServices(content);
   services.breakStorage({ kind: 'blocked' });
-  await show(lessonScreen, places[1]!);
+  await showScreen(lessonScreen, sectionRefs[1]!);
   await screen.findByRole('button', { name: 'Try again' });
   fireEvent.click(await screen.findByRole('button', { name: 'Skip section' }));
-  await holds(() => expect(mainPath()).toBe(`/learn/5.1/${places[2]!.section}/`));
+  await waitUntil(() => expect(getMainPath()).toBe(`/learn/5.1/${sectionRefs[2]!.section}/`));
 });

@@ -18,7 +18,7 @@ afterEach(() => {
   localStorage.clear();
 });
 
-test('the header has a title, and links to the page above and to the search', () => {
+test('the header has a title, and links to the parent page and to search', () => {
   render(<PageHeader title="Leases" back={{ path: '/learn/', name: 'Learn' }} end="4 min" />);
   expect(screen.getByRole('heading', { level: 1, name: 'Leases' })).toBeTruthy();
   expect(screen.getByRole('link', { name: /Learn/ }).getAttribute('href')).toBe('/learn/');
@@ -37,7 +37,7 @@ test('a cloze hides its words until the answer is shown', () => {
   expect(container.querySelector('hr')).toBeNull();
 });
 
-test('a text links to its concepts, and numbers its sources as the page does', () => {
+test('prose links to its concepts, and numbers its sources as the page does', () => {
   const source = {
     id: 'book',
     title: 'Book',
@@ -57,12 +57,12 @@ test('a text links to its concepts, and numbers its sources as the page does', (
   expect(screen.getAllByRole('link')).toHaveLength(2);
 });
 
-test('the address of a paragraph is in its section or on the page of its concept', () => {
+test('a paragraph’s path points to its section or to its concept’s page', () => {
   expect(getParagraphPath('leases#expiry', '5.2')).toBe('/learn/5.2/leases/#expiry');
   expect(getParagraphPath('concept/lease#expiry', '5.2')).toBe('/concepts/lease/#expiry');
 });
 
-const errors: readonly [StorageError, RegExp][] = [
+const errorCases: readonly [StorageError, RegExp][] = [
   [{ kind: 'blocked' }, /Close the other Quorum tabs/],
   [{ kind: 'newer', found: 3, known: 2 }, /Reload to get that version/],
   [{ kind: 'quota' }, /is out of space/],
@@ -71,24 +71,24 @@ const errors: readonly [StorageError, RegExp][] = [
   [{ kind: 'unknown', message: 'Odd' }, /Couldn’t save: Odd/],
 ];
 
-test.each(errors)('a storage error is explained in words that say what to do: %o', async (error, words) => {
-  expect(describeStorageError(error)).toMatch(words);
+test.each(errorCases)('a storage error’s message says what to do: %o', async (error, messagePattern) => {
+  expect(describeStorageError(error)).toMatch(messagePattern);
   expect(describeStorageError(error)).not.toContain('!');
-  let tries = 0;
+  let retryCount = 0;
   const services = fakeServices();
-  const view = (now: StorageError | null) => (
+  const buildNotice = (currentError: StorageError | null) => (
     <ServicesContext.Provider value={services}>
-      <StorageNotice error={now} onRetry={() => void tries++} />
+      <StorageNotice error={currentError} onRetry={() => void retryCount++} />
       <LiveRegion />
     </ServicesContext.Provider>
   );
-  const { rerender } = render(view(error));
-  // Trying again cannot help if the database is newer than this version, but a reload can.
+  const { rerender } = render(buildNotice(error));
+  // Trying again can't help if the database is newer than this version of the app, but a reload can.
   if (error.kind === 'newer') await screen.findByRole('button', { name: 'Reload' });
   else fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
-  expect(tries).toBe(error.kind === 'newer' ? 0 : 1);
-  await waitFor(() => expect(screen.getByRole('status').textContent).toMatch(words));
-  rerender(view(null));
+  expect(retryCount).toBe(error.kind === 'newer' ? 0 : 1);
+  await waitFor(() => expect(screen.getByRole('status').textContent).toMatch(messagePattern));
+  rerender(buildNotice(null));
   expect(screen.queryByRole('button')).toBeNull();
 });
 

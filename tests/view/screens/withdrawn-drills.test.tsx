@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** Every screen that picks a seed skips the drills that approve of an idempotency key in memory. */
+/**
+ * Drills that approve of storing an idempotency key in memory have been withdrawn, so every screen that picks a seed
+ * must skip them.
+ */
 import { fireEvent, screen } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { findItemMetadata, startAttempt, findFollowUpItem } from '#study/assessment/check-attempt.ts';
@@ -34,7 +37,8 @@ const family = {
 const seeds = Array.from({ length: 2000 }, (_, seed) => seed);
 const isWithdrawn = (level: DrillLevel, seed: number): boolean =>
   approvesKeyInMemory(buildDrillFromHead(buildDrillMetadata(family, level, seed)));
-const SEED = seeds.find((seed) => isWithdrawn(1, seed) && isWithdrawn(2, seed))!;
+/** A seed whose drill is withdrawn at both levels 1 and 2. */
+const WITHDRAWN_SEED = seeds.find((seed) => isWithdrawn(1, seed) && isWithdrawn(2, seed))!;
 const isDrill = ({ id }: Pick<Item, 'id'>): boolean => id.startsWith(`${family.id}/`);
 
 let services: FakeServices;
@@ -45,23 +49,23 @@ beforeEach(async () => {
     fixture.drills.push(family);
     fixture.items = fixture.items.filter(({ kind }) => kind === 'single');
   });
-  services = { ...fakeServices(content), newSeed: () => SEED };
+  services = { ...fakeServices(content), newSeed: () => WITHDRAWN_SEED };
   bank = (await content.check('9.1'))!;
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 });
 
-function expectSoundDrill(drill: Item | null | undefined): void {
+function expectValidDrill(drill: Item | null | undefined): void {
   expect(drill?.id).toMatch(/^fix-the-retry\//);
   expect(approvesKeyInMemory(drill!), drill?.id).toBe(false);
 }
 
-test('a new check stores the id of another drill', () => {
-  const { items } = startAttempt(bank, [], SEED, 0, buildDrillFromHead);
-  expectSoundDrill(buildDrillFromHead(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
+test('a new check stores the ID of a different drill', () => {
+  const { items } = startAttempt(bank, [], WITHDRAWN_SEED, 0, buildDrillFromHead);
+  expectValidDrill(buildDrillFromHead(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
 });
 
 test('an open check and a missed question keep the drill that they stored', async () => {
-  const { id } = buildDrillMetadata(family, 2, SEED);
+  const { id } = buildDrillMetadata(family, 2, WITHDRAWN_SEED);
   await appendTestEvents(services, { kind: 'checkStarted', attempt: 'open', module: '9.1', items: [id] });
   const model = createCheckModel(services, bank);
   await model.load('');
@@ -72,51 +76,53 @@ test('an open check and a missed question keep the drill that they stored', asyn
   }
 });
 
-test('a miss in a check offers another drill', async () => {
-  const missed = buildDrillFromHead(buildDrillMetadata(family, 2, 0));
-  const open = { module: '9.1', items: [missed.id], answers: [], startedAt: 0, result: null };
-  // The seed of the extra question comes from the attempt's id.
+test('a miss in a check offers a different drill', async () => {
+  const missedDrill = buildDrillFromHead(buildDrillMetadata(family, 2, 0));
+  const openAttempt = { module: '9.1', items: [missedDrill.id], answers: [], startedAt: 0, result: null };
+  // The follow-up question's seed comes from the attempt's ID, so find an ID that leads to a withdrawn drill.
   const attempt = seeds
     .map(String)
     .find((id) =>
-      approvesKeyInMemory(buildDrillFromHead(findFollowUpItem(missed, { ...open, attempt: id }, bank, new Set())!)),
+      approvesKeyInMemory(
+        buildDrillFromHead(findFollowUpItem(missedDrill, { ...openAttempt, attempt: id }, bank, new Set())!),
+      ),
     )!;
-  await appendTestEvents(services, { kind: 'checkStarted', attempt, module: '9.1', items: open.items });
+  await appendTestEvents(services, { kind: 'checkStarted', attempt, module: '9.1', items: openAttempt.items });
   const model = createCheckModel(services, bank);
   await model.load('');
   model.resume();
-  model.change(responseToDraft(buildItemResponse(missed, false)));
+  model.change(responseToDraft(buildItemResponse(missedDrill, false)));
   model.answer('sure');
-  expectSoundDrill(model.variant());
+  expectValidDrill(model.variant());
 });
 
-test('the mixed quiz asks another drill, and offers another after a miss', async () => {
+test('the mixed quiz asks a different drill, and offers a different one after a miss', async () => {
   const model = createMixedModel(services, (await services.content.track()).modules);
   await model.load();
   const question = model.state.value.questions?.find(({ item }) => isDrill(item));
-  expectSoundDrill(question?.item);
+  expectValidDrill(question?.item);
   model.missed(question!, 0);
-  expectSoundDrill(model.state.value.extra?.item);
+  expectValidDrill(model.state.value.extra?.item);
 });
 
-test('the page of a family asks another drill, and resumes it after a reload', async () => {
+test('a drill family’s page asks a different drill, and resumes it after a reload', async () => {
   const model = createDrillModel(services, family, bank);
   await model.load();
   model.next();
-  expectSoundDrill(model.state.value.open?.item);
-  const reloaded = createDrillModel(services, family, bank);
-  await reloaded.load();
-  expect(reloaded.state.value.open).toEqual(model.state.value.open);
+  expectValidDrill(model.state.value.open?.item);
+  const reloadedModel = createDrillModel(services, family, bank);
+  await reloadedModel.load();
+  expect(reloadedModel.state.value.open).toEqual(model.state.value.open);
 });
 
-test('a review asks another drill', async () => {
+test('a review asks a different drill', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
   services.advanceTime({ days: 4 });
   const [drill] = await loadNewQuestion(services, await readReview(services));
-  expectSoundDrill(drill?.item);
+  expectValidDrill(drill?.item);
 });
 
-test('a miss at the end of a deeper section offers another drill', async () => {
+test('a miss at the end of a deeper section offers a different drill', async () => {
   const content = (await services.content.module('9.1'))!;
   const model = { ...createLessonModel(services, content, content.sections[0]!), items: bank.items.slice(0, 2) };
   const View = () => <SectionQuestions bank={{ ...bank, drills: [] }} model={model} />;
@@ -125,5 +131,5 @@ test('a miss at the end of a deeper section offers another drill', async () => {
   services.advanceTime({ ms: MIN_READING_MS });
   fireEvent.click(await screen.findByRole('button', { name: 'Submit' }));
   await screen.findByRole('button', { name: 'Try a similar question' });
-  expectSoundDrill(model.state.value.questions?.drill);
+  expectValidDrill(model.state.value.questions?.drill);
 });

@@ -17,22 +17,22 @@ const options = [
 ];
 
 test('a learner chooses an option by its radio button, in a group that is named after the question', () => {
-  const chosen: string[] = [];
+  const chosenIds: string[] = [];
   render(
     <OptionList
       legend="What happens to the entry?"
       options={options}
       chosen={null}
-      onChoose={(id) => chosen.push(id)}
+      onChoose={(id) => chosenIds.push(id)}
     />,
   );
   const group = screen.getByRole('group', { name: 'What happens to the entry?' });
   fireEvent.click(within(group).getByRole('radio', { name: 'It is kept' }));
-  expect(chosen).toEqual(['kept']);
+  expect(chosenIds).toEqual(['kept']);
   expect(screen.queryByText('A majority has it.')).toBeNull();
 });
 
-test('a heading of the screen can name the group of options', () => {
+test('a heading on the screen can label the group of options', () => {
   render(
     <>
       <h1 id="question">What happens?</h1>
@@ -43,17 +43,17 @@ test('a heading of the screen can name the group of options', () => {
   expect(within(group).getByRole<HTMLInputElement>('radio', { name: 'It is lost' }).checked).toBe(true);
 });
 
-test('after the answer, every option explains itself, and the chosen one is marked in words, not only by colour', () => {
+test('after the answer, every option has an explanation, and the chosen one is marked in text, not only by colour', () => {
   render(<OptionList legend="What happens?" options={options} chosen="lost" onChoose={() => {}} right={['kept']} />);
-  const [lost, kept] = screen.getAllByRole('listitem').map((item) => item.textContent);
-  expect(lost).toBe('Wrong: It is lost\u00A0Nothing was lost.');
-  expect(kept).toBe('Correct: It is kept\u00A0A majority has it.');
+  const [lostText, keptText] = screen.getAllByRole('listitem').map((item) => item.textContent);
+  expect(lostText).toBe('Wrong: It is lost\u00A0Nothing was lost.');
+  expect(keptText).toBe('Correct: It is kept\u00A0A majority has it.');
   expect(screen.getByText('A key prevents it.').closest('details')?.open).toBe(false);
   expect(screen.queryByRole('radio')).toBeNull();
 });
 
 test('a list of checkboxes says how many options to choose, and how many are chosen', () => {
-  function Asked() {
+  function StatefulCheckboxList() {
     const [chosen, setChosen] = useState<readonly string[]>([]);
     return (
       <CheckboxList
@@ -66,7 +66,7 @@ test('a list of checkboxes says how many options to choose, and how many are cho
       />
     );
   }
-  render(<Asked />);
+  render(<StatefulCheckboxList />);
   expect(screen.getByText('Choose 2 (0 selected)')).toBeTruthy();
   fireEvent.click(screen.getByRole('checkbox', { name: 'It is lost' }));
   fireEvent.click(screen.getByRole('checkbox', { name: 'It is kept' }));
@@ -77,12 +77,12 @@ test('a list of checkboxes says how many options to choose, and how many are cho
   expect(screen.getByRole('checkbox', { checked: true })).toHaveProperty('value', 'twice');
 });
 
-test('where several options are right, each one says whether the learner chose it', () => {
+test('if several options are correct, each one says whether the learner chose it', () => {
   render(<CheckboxList options={options} chosen={['kept']} onChoose={() => {}} count={2} right={['kept', 'twice']} />);
   expect(screen.getByText('You chose this.').closest('li')?.textContent).toContain('It is kept');
 });
 
-function Ordered() {
+function StatefulOrderList() {
   const [order, setOrder] = useState<readonly string[]>(['lost', 'kept', 'twice']);
   return (
     <>
@@ -93,10 +93,10 @@ function Ordered() {
 }
 
 test('a button moves a step, keeps the focus, and announces the new position', () => {
-  render(<Ordered />);
-  const down = screen.getByRole('button', { name: 'Move down It is lost' });
-  down.focus();
-  fireEvent.click(down);
+  render(<StatefulOrderList />);
+  const downButton = screen.getByRole('button', { name: 'Move down It is lost' });
+  downButton.focus();
+  fireEvent.click(downButton);
   expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
     '1It is keptMove upMove down',
     '2It is lostMove upMove down',
@@ -107,7 +107,7 @@ test('a button moves a step, keeps the focus, and announces the new position', (
 });
 
 test('the arrow keys move the step whose button has the focus', () => {
-  render(<Ordered />);
+  render(<StatefulOrderList />);
   screen.getByRole('button', { name: 'Move up It is lost' }).focus();
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp']) {
     fireEvent.keyDown(document.activeElement as Element, { key });
@@ -115,15 +115,15 @@ test('the arrow keys move the step whose button has the focus', () => {
   expect(screen.getAllByRole('listitem')[1]?.textContent).toBe('2It is lostMove upMove down');
 });
 
-test('the first step cannot move up, but its button can still be reached with the keyboard', () => {
-  render(<Ordered />);
-  const up = screen.getByRole('button', { name: 'Move up It is lost' });
-  expect(up.getAttribute('aria-disabled')).toBe('true');
-  fireEvent.click(up);
+test('the first step can’t move up, but its button can still be reached with the keyboard', () => {
+  render(<StatefulOrderList />);
+  const upButton = screen.getByRole('button', { name: 'Move up It is lost' });
+  expect(upButton.getAttribute('aria-disabled')).toBe('true');
+  fireEvent.click(upButton);
   expect(screen.getAllByRole('listitem')[0]?.textContent).toBe('1It is lostMove upMove down');
 });
 
-test('after the answer, the right order is shown, with the position that the learner had given each step', () => {
+test('after the answer, the correct order is shown, with the position that the learner gave each step', () => {
   render(
     <OrderList
       legend="Order"
@@ -138,13 +138,19 @@ test('after the answer, the right order is shown, with the position that the lea
   expect(items[2]?.textContent).toContain('3. It is there twice\u00A0A key prevents it.');
 });
 
-test('a check mark shows which steps the learner had put in the right place, and no step has a cross', () => {
-  const right = ['lost', 'kept', 'twice'];
+test('a check mark shows which steps the learner put in the correct position, and no step has a cross', () => {
+  const correctOrder = ['lost', 'kept', 'twice'];
   render(
-    <OrderList legend="Order" steps={options} order={['kept', 'lost', 'twice']} right={right} onReorder={() => {}} />,
+    <OrderList
+      legend="Order"
+      steps={options}
+      order={['kept', 'lost', 'twice']}
+      right={correctOrder}
+      onReorder={() => {}}
+    />,
   );
-  const isMarked = screen.getAllByRole('listitem').map((item) => item.querySelector('svg') !== null);
-  expect(isMarked).toEqual([false, false, true]);
+  const hasCheckMarks = screen.getAllByRole('listitem').map((item) => item.querySelector('svg') !== null);
+  expect(hasCheckMarks).toEqual([false, false, true]);
 });
 
 const pairs = [
@@ -152,7 +158,7 @@ const pairs = [
   { id: 'lock', left: 'Lock', right: 'is released', why: 'It has none.' },
 ];
 
-function Matched() {
+function StatefulMatchList() {
   const [matches, setMatches] = useState({});
   return (
     <>
@@ -163,31 +169,31 @@ function Matched() {
 }
 
 const tap = (...names: string[]) => names.forEach((name) => fireEvent.click(screen.getByRole('button', { name })));
-const matchedWith = (name: string) =>
+const queryMatchFor = (name: string) =>
   screen.queryByRole('button', { description: `Matched with ${name}` })?.textContent;
 
 test('a tap on each side makes a pair, whichever side comes first, and the pair is announced', () => {
-  render(<Matched />);
+  render(<StatefulMatchList />);
   tap('Lease', 'runs out', 'is released', 'Lock');
-  expect(['Lease', 'Lock'].map(matchedWith)).toEqual(['runs out', 'is released']);
+  expect(['Lease', 'Lock'].map(queryMatchFor)).toEqual(['runs out', 'is released']);
   expect(screen.getByRole('status').textContent).toBe('Lock: is released. 2 of 2 matched.');
 });
 
-test('a card that is matched again leaves its earlier partner', () => {
-  render(<Matched />);
+test('matching a card again removes its earlier match', () => {
+  render(<StatefulMatchList />);
   tap('Lease', 'runs out', 'Lock', 'runs out');
-  expect(['Lease', 'Lock'].map(matchedWith)).toEqual([undefined, 'runs out']);
+  expect(['Lease', 'Lock'].map(queryMatchFor)).toEqual([undefined, 'runs out']);
 });
 
-test('a tap on the same side selects another card, and a second tap on that card lets it go', () => {
-  render(<Matched />);
+test('a tap on the same side selects another card, and a second tap on that card deselects it', () => {
+  render(<StatefulMatchList />);
   tap('Lease', 'Lock');
   expect(screen.getByRole('button', { pressed: true }).textContent).toBe('Lock');
   tap('Lock');
   expect(screen.queryByRole('button', { pressed: true })).toBeNull();
 });
 
-test('after the answer, each row shows both the chosen match and the right one', () => {
+test('after the answer, each row shows both the chosen match and the correct one', () => {
   render(
     <MatchList
       legend="Match"
@@ -198,16 +204,16 @@ test('after the answer, each row shows both the chosen match and the right one',
       isAnswered
     />,
   );
-  const choicesFor = (name: string) =>
+  const listChoicesFor = (name: string) =>
     within(screen.getByRole('list', { name }))
       .getAllByRole('listitem')
       .map((item) => item.textContent);
-  expect(choicesFor('Lease')).toEqual(['Wrong: is released\u00A0', 'Correct: runs out\u00A0It has a time.']);
-  expect(choicesFor('Lock')).toEqual(['Correct: is released\u00A0It has none.']);
+  expect(listChoicesFor('Lease')).toEqual(['Wrong: is released\u00A0', 'Correct: runs out\u00A0It has a time.']);
+  expect(listChoicesFor('Lock')).toEqual(['Correct: is released\u00A0It has none.']);
 });
 
 test('a spare match is offered like the others, and after the answer it is shown as left over', () => {
-  const matching = {
+  const matchProps = {
     legend: 'Match',
     pairs,
     spares: [{ id: 'spare', right: 'is copied', why: 'Neither is copied.' }],
@@ -215,35 +221,35 @@ test('a spare match is offered like the others, and after the answer it is shown
     matches: { lease: 'spare', lock: 'lock' },
     onMatch: () => {},
   };
-  const { rerender } = render(<MatchList {...matching} />);
-  expect(matchedWith('Lease')).toBe('is copied');
+  const { rerender } = render(<MatchList {...matchProps} />);
+  expect(queryMatchFor('Lease')).toBe('is copied');
   expect(document.body.textContent).not.toContain('Neither is copied.');
-  rerender(<MatchList {...matching} isAnswered />);
-  const lease = screen.getByRole('list', { name: 'Lease' }).textContent;
-  expect(lease).toBe('Wrong: is copied\u00A0Correct: runs out\u00A0It has a time.');
+  rerender(<MatchList {...matchProps} isAnswered />);
+  const leaseText = screen.getByRole('list', { name: 'Lease' }).textContent;
+  expect(leaseText).toBe('Wrong: is copied\u00A0Correct: runs out\u00A0It has a time.');
   expect(screen.getByRole('list', { name: 'Left over' }).textContent).toBe(
     'Correct: is copied\u00A0Neither is copied.',
   );
 });
 
-test('a learner fills a gap from its list, and after the answer the gap shows both the chosen word and the right one', () => {
-  const chosen: string[] = [];
-  const words = [
+test('a learner fills a blank from its list, and after the answer it shows both the chosen word and the correct one', () => {
+  const chosenIds: string[] = [];
+  const blankOptions = [
     { id: 'a', text: 'expires' },
     { id: 'b', text: 'waits' },
   ];
   const { rerender } = render(
-    <ChoiceBlank label="Blank 1 of 1" options={words} chosen={null} onChoose={(id) => chosen.push(id)} />,
+    <ChoiceBlank label="Blank 1 of 1" options={blankOptions} chosen={null} onChoose={(id) => chosenIds.push(id)} />,
   );
   fireEvent.change(screen.getByRole('combobox', { name: 'Blank 1 of 1' }), { target: { value: 'b' } });
-  expect(chosen).toEqual(['b']);
-  rerender(<FilledBlank options={words} chosen={null} />);
+  expect(chosenIds).toEqual(['b']);
+  rerender(<FilledBlank options={blankOptions} chosen={null} />);
   expect(document.body.textContent).toBe('blank');
-  rerender(<FilledBlank number={2} options={words} chosen={null} />);
+  rerender(<FilledBlank number={2} options={blankOptions} chosen={null} />);
   expect(document.body.textContent).toBe('blank\u00A02');
-  rerender(<FilledBlank number={2} options={words} chosen="b" />);
+  rerender(<FilledBlank number={2} options={blankOptions} chosen="b" />);
   expect(document.body.textContent).toBe('2waits');
-  rerender(<FilledBlank options={words} chosen="b" right="a" />);
+  rerender(<FilledBlank options={blankOptions} chosen="b" right="a" />);
   expect(document.body.textContent).toContain('You chose: waits . Correct: expires');
 });
 
@@ -251,8 +257,8 @@ test('a number field has a unit, and explains what is wrong with the input', () 
   render(<NumberField label="How many nodes?" unit="nodes" value="x" onInput={() => {}} error="Type a number." />);
   const field = screen.getByRole('textbox', { name: 'How many nodes?' });
   expect(field.getAttribute('aria-invalid')).toBe('true');
-  const described = (field.getAttribute('aria-describedby') ?? '')
+  const descriptions = (field.getAttribute('aria-describedby') ?? '')
     .split(' ')
     .map((id) => document.getElementById(id)?.textContent);
-  expect(described).toEqual(['nodes', 'Type a number.']);
+  expect(descriptions).toEqual(['nodes', 'Type a number.']);
 });

@@ -2,18 +2,21 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { computeContrastRatio } from '#authoring/lint/hue-rules.ts';
 
-const css = readFileSync('src/view/ui/styles/tokens.css', 'utf8');
+const tokensCss = readFileSync('src/view/ui/styles/tokens.css', 'utf8');
 
 type Tokens = Readonly<Record<string, string>>;
 
-const colours = [...css.matchAll(/--([\w-]+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\);/g)];
-const light: Tokens = Object.fromEntries(colours.map(([, name, value]) => [name, value]));
-const dark: Tokens = Object.fromEntries(colours.map(([, name, , value]) => [name, value]));
+/** Each match captures a token's name, its light value and its dark value. */
+const colourMatches = [...tokensCss.matchAll(/--([\w-]+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\);/g)];
+const lightTokens: Tokens = Object.fromEntries(colourMatches.map(([, name, value]) => [name, value]));
+const darkTokens: Tokens = Object.fromEntries(colourMatches.map(([, name, , value]) => [name, value]));
 
 const hues = ['m1', 'm2', 'm3'];
+/** A wash is a tinted background that goes with a hue. */
 const washes = [...hues.map((hue) => `${hue}-wash`), 'right-wash', 'wrong-wash'];
 const surfaces = ['paper', 'sheet', 'sunk'];
-const pairs: readonly (readonly [string, string])[] = [
+/** Each pair names a text colour and a background colour that it can appear on. */
+const colourPairs: readonly (readonly [string, string])[] = [
   ...[...surfaces, ...washes].flatMap(
     (surface) =>
       [
@@ -27,16 +30,18 @@ const pairs: readonly (readonly [string, string])[] = [
 ];
 
 for (const [theme, tokens] of [
-  ['light', light],
-  ['dark', dark],
+  ['light', lightTokens],
+  ['dark', darkTokens],
 ] as const) {
   test(`text has AA contrast on every background in the ${theme} theme`, () => {
-    const weak = pairs.filter(([words, paper]) => computeContrastRatio(tokens[words] ?? '', tokens[paper] ?? '') < 4.5);
-    expect(weak).toEqual([]);
+    const lowContrastPairs = colourPairs.filter(
+      ([foreground, background]) => computeContrastRatio(tokens[foreground] ?? '', tokens[background] ?? '') < 4.5,
+    );
+    expect(lowContrastPairs).toEqual([]);
   });
 }
 
 test('every colour has a value for each theme', () => {
-  expect(css.match(/#[0-9a-f]{3,8}\b/gi)).toHaveLength(2 * colours.length);
-  expect(colours.length).toBeGreaterThan(0);
+  expect(tokensCss.match(/#[0-9a-f]{3,8}\b/gi)).toHaveLength(2 * colourMatches.length);
+  expect(colourMatches.length).toBeGreaterThan(0);
 });

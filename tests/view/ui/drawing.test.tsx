@@ -9,24 +9,24 @@ test.each([0, 1, 2, 3, 6, 7, 8, 14, 40, 41, 99, 160, 161, 200, 1000])(
   (count) => {
     const { points, radius, wires } = layOutRing(count);
     expect(points).toHaveLength(count);
-    const nearest = points.map(([x, y], index) =>
+    const nearestDistances = points.map(([x, y], index) =>
       Math.min(...points.slice(0, index).map(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY))),
     );
-    expect(Math.min(...nearest)).toBeGreaterThan(2.5 * radius);
+    expect(Math.min(...nearestDistances)).toBeGreaterThan(2.5 * radius);
     expect(points.every((point) => Math.hypot(...point) + 1.8 * radius <= 120)).toBe(true);
     expect(points.every((point) => Math.hypot(...point) - radius > 42)).toBe(true);
     expect(wires.map(({ path }) => path).join('')).toMatch(/^[-\d. MLA]+$/);
   },
 );
 
-test('a drawing says what it means, unless the words beside it do', () => {
+test('a drawing has alt text, unless it’s decorative', () => {
   const drawing = { meaning: 'The ferry waits.', nodes: [] };
   render(<DrawingView drawing={drawing} />);
   render(<DrawingView drawing={drawing} isDecorative />);
-  expect(screen.getAllByRole('img').map((each) => each.getAttribute('aria-label'))).toEqual(['The ferry waits.']);
+  expect(screen.getAllByRole('img').map((image) => image.getAttribute('aria-label'))).toEqual(['The ferry waits.']);
 });
 
-test('nothing stands in for a drawing that a course does not have', () => {
+test('nothing is rendered for a drawing that the course doesn’t have', () => {
   const { container } = render(<DrawingView drawing={undefined} />);
   expect(container.innerHTML).toBe('');
 });

@@ -10,10 +10,10 @@ import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { ProgressDots } from '#view/ui/drawing/progress-dots.tsx';
 
 test('a disabled button keeps the focus, but does nothing and submits no form', () => {
-  const done: string[] = [];
+  const calls: string[] = [];
   render(
-    <form onSubmit={() => done.push('submitted')}>
-      <Button type="submit" isDisabled onClick={() => done.push('clicked')}>
+    <form onSubmit={() => calls.push('submitted')}>
+      <Button type="submit" isDisabled onClick={() => calls.push('clicked')}>
         Run it
       </Button>
     </form>,
@@ -21,22 +21,22 @@ test('a disabled button keeps the focus, but does nothing and submits no form', 
   const button = screen.getByRole('button', { name: 'Run it' });
   button.focus();
   fireEvent.click(button);
-  expect(done).toEqual([]);
+  expect(calls).toEqual([]);
   expect(document.activeElement).toBe(button);
   expect(button.getAttribute('aria-disabled')).toBe('true');
 });
 
 test('each of the four grades says when the card returns', () => {
-  const graded: string[] = [];
+  const grades: string[] = [];
   render(
     <GradeButtons
       due={{ again: '10 min', hard: 'in 4 days', good: 'in 9 days', easy: '3 weeks' }}
-      onGrade={(grade) => graded.push(grade)}
+      onGrade={(grade) => grades.push(grade)}
     />,
   );
   fireEvent.click(screen.getByRole('button', { name: 'Good in 9 days' }));
   fireEvent.click(screen.getByRole('button', { name: 'Again 10 min' }));
-  expect(graded).toEqual(['good', 'again']);
+  expect(grades).toEqual(['good', 'again']);
   expect(screen.getAllByRole('button').map((button) => button.getAttribute('aria-keyshortcuts'))).toEqual([
     '1',
     '2',
@@ -45,7 +45,7 @@ test('each of the four grades says when the card returns', () => {
   ]);
 });
 
-test('progress is also described in words', () => {
+test('progress is also described in text', () => {
   render(
     <>
       <ProgressDots dots={[{ isLit: true }]} label="Screen 3 of 5" />
@@ -59,30 +59,30 @@ test('progress is also described in words', () => {
 test('if the same sentence is announced twice, a screen reader speaks it twice', async () => {
   render(<LiveRegion />);
   announce('Saved');
-  const first = (await screen.findByText('Saved')).textContent;
+  const firstText = (await screen.findByText('Saved')).textContent;
   announce('Saved');
   await screen.findByText((text) => text === 'Saved\u00a0', { normalizer: (text) => text });
-  expect(screen.getByRole('status').textContent).not.toBe(first);
+  expect(screen.getByRole('status').textContent).not.toBe(firstText);
 });
 
-test('a dialog notices when the browser closes it, but ignores a late event from an earlier closing', () => {
-  const closed: string[] = [];
+test('a dialog notices when the browser closes it, but ignores a stale close event', () => {
+  const closeCalls: string[] = [];
   render(
-    <Dialog title="Hints" isOpen onClose={() => closed.push('closed')}>
+    <Dialog title="Hints" isOpen onClose={() => closeCalls.push('closed')}>
       Text
     </Dialog>,
   );
   const dialog = screen.getByRole<HTMLDialogElement>('dialog');
   dialog.dispatchEvent(new Event('close'));
-  expect(closed).toEqual([]);
+  expect(closeCalls).toEqual([]);
   dialog.close();
-  expect(closed).toEqual(['closed']);
+  expect(closeCalls).toEqual(['closed']);
 });
 
-test('a click beside a dialog closes it, but a drag across its edge doesn’t', () => {
-  let closings = 0;
+test('a click on the backdrop closes a dialog, but a drag across its edge doesn’t', () => {
+  let closeCount = 0;
   render(
-    <Dialog title="Source" isOpen closesOnBackdropClick onClose={() => closings++}>
+    <Dialog title="Source" isOpen closesOnBackdropClick onClose={() => closeCount++}>
       <p>Text</p>
     </Dialog>,
   );
@@ -92,12 +92,12 @@ test('a click beside a dialog closes it, but a drag across its edge doesn’t', 
     fireEvent.mouseDown(from);
     fireEvent.mouseUp(to);
     fireEvent.click(backdrop);
-    return closings;
+    return closeCount;
   };
   expect([drag(text, backdrop), drag(backdrop, text), drag(backdrop, backdrop)]).toEqual([0, 0, 1]);
 });
 
-test('a notice can be dismissed only if the screen handles that', () => {
+test('a notice can only be dismissed if it has an onDismiss handler', () => {
   const { rerender } = render(<Notice>Kept</Notice>);
   expect(screen.queryByRole('button')).toBeNull();
   rerender(<Notice onDismiss={() => {}}>Kept</Notice>);

@@ -5,19 +5,19 @@ import { serialiseLabSettings } from '#simulation/lab/settings-params.ts';
 import { labFaultKinds, type LabSettings } from '#simulation/lab/lab-settings.ts';
 
 const time = fc.integer({ min: 0, max: 1000 }).map((tenths) => tenths / 10);
-const span = fc.tuple(time, time).map(([one, other]) => [Math.min(one, other), Math.max(one, other)] as const);
-const share = fc.integer({ min: 0, max: 90 }).map((hundredths) => hundredths / 100);
+const timeRange = fc.tuple(time, time).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
+const probability = fc.integer({ min: 0, max: 90 }).map((hundredths) => hundredths / 100);
 const node = fc.integer({ min: 0, max: 3 });
 const fault = fc
   .record(
     { at: time, kind: fc.constantFrom(...labFaultKinds), node, other: node },
     { requiredKeys: ['at', 'kind', 'node'] },
   )
-  .filter((each) => each.other !== each.node);
+  .filter((candidate) => candidate.other !== candidate.node);
 
 const position = fc.record({
   steps: fc.nat(9_999_999),
-  end: fc.integer({ min: 0, max: 0xffffffff }).map((digits) => digits.toString(16).padStart(8, '0')),
+  end: fc.integer({ min: 0, max: 0xffffffff }).map((digest) => digest.toString(16).padStart(8, '0')),
   made: fc.array(
     fc.oneof(
       fc.record({ after: fc.nat(9_999_999), index: fc.nat(9_999) }),
@@ -27,17 +27,17 @@ const position = fc.record({
   ),
 });
 
-const settings = fc.record(
+const labSettings = fc.record(
   {
     protocol: fc.constantFrom('raft', 'quorum-register'),
     broken: fc.constant('noWriteBack'),
     size: fc.integer({ min: 1, max: 9 }),
     options: fc.constantFrom({ r: 2 }, { r: 1, writesBack: false }),
     seed: fc.integer({ min: 0, max: 4_294_967_295 }),
-    latency: span,
-    loss: share,
-    duplication: share,
-    thinkTime: span,
+    latency: timeRange,
+    loss: probability,
+    duplication: probability,
+    thinkTime: timeRange,
     clients: fc.integer({ min: 0, max: 8 }),
     rounds: fc.integer({ min: 1, max: 50 }),
     clockRates: fc.array(fc.constantFrom(0.5, 1, 2), { minLength: 1, maxLength: 5 }),
@@ -51,15 +51,15 @@ const settings = fc.record(
   { requiredKeys: ['protocol', 'seed'] },
 );
 
-test('a link gives back exactly the settings that it was made from', () => {
+test('settings survive a round trip through a link unchanged', () => {
   fc.assert(
-    fc.property(settings, (each) => {
-      expect(parseLabFragment(serialiseLabSettings(each as LabSettings))).toEqual(each);
+    fc.property(labSettings, (settings) => {
+      expect(parseLabFragment(serialiseLabSettings(settings as LabSettings))).toEqual(settings);
     }),
   );
 });
 
-test('a link is readable, and needs no escaping in an address', () => {
+test('a link is readable, and needs no escaping in a URL', () => {
   const link = serialiseLabSettings({
     protocol: 'raft',
     size: 5,
@@ -94,6 +94,6 @@ test.each([
   ['#protocol=raft&at=12.9f86d081.4~', { protocol: 'raft', seed: 1, position: { steps: 0, end: '', made: [] } }],
   ['#protocol=raft&script=[1]&told=[{"at":-1,"move":"x"}]&names={}', { protocol: 'raft', seed: 1 }],
   ['#protocol=raft&options=[1]&clocks=fast', { protocol: 'raft', seed: 1 }],
-])('invalid settings in %j are ignored', (text, expected) => {
-  expect(parseLabFragment(text)).toEqual(expected);
+])('invalid settings in %j are ignored', (fragment, expected) => {
+  expect(parseLabFragment(fragment)).toEqual(expected);
 });

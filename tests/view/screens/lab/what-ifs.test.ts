@@ -1,4 +1,4 @@
-/** The answer to every question of the lab is what its run shows. */
+/** Checks that the answer to each of the lab's what-if questions matches what its run shows. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -13,26 +13,29 @@ import { canonicalJson } from '#simulation/simulator/digest.ts';
 import { rerunWithChange, findComparedTotal } from '#tests/simulation/lab/comparison/rerun.ts';
 import { openLabModel, getRunProgress } from './open-lab.ts';
 
-const file = join(import.meta.dirname, '../../../../content/distributed-systems/what-ifs.json');
-const { whatIfs } = whatIfsFile.parse(JSON.parse(readFileSync(file, 'utf8')));
+const whatIfsPath = join(import.meta.dirname, '../../../../content/distributed-systems/what-ifs.json');
+const { whatIfs } = whatIfsFile.parse(JSON.parse(readFileSync(whatIfsPath, 'utf8')));
 
-async function asked(whatIf: WhatIf): Promise<LabModel> {
+async function openWhatIf(whatIf: WhatIf): Promise<LabModel> {
   const model = await openLabModel({ protocol: whatIf.protocol, seed: 1 });
   model.ask(whatIf);
   return model;
 }
 
-/** Plays the answer in frames, as on the screen. */
-function playAnswer(model: LabModel, isLate: () => boolean): void {
-  for (let frames = 0; model.asked.value?.isAnswered === false; frames++) {
-    if (frames > 50_000) throw new Error('The answer never comes.');
-    model.frame(50, isLate);
+/**
+ * Plays the answer frame by frame, as the screen does. `isOverBudget` says whether the current frame has run out of
+ * time.
+ */
+function playAnswer(model: LabModel, isOverBudget: () => boolean): void {
+  for (let frameCount = 0; model.asked.value?.isAnswered === false; frameCount++) {
+    if (frameCount > 50_000) throw new Error('The answer never comes.');
+    model.frame(50, isOverBudget);
   }
 }
 
-const worldOf = (model: LabModel): string => canonicalJson(getRunProgress(model).run.world());
+const serialiseWorld = (model: LabModel): string => canonicalJson(getRunProgress(model).run.world());
 
-test('each question has a name of its own, and its answer is one of its options', () => {
+test('each question has a unique ID, and its answer is one of its options', () => {
   expect(new Set(whatIfs.map(({ id }) => id)).size).toBe(whatIfs.length);
   for (const { id, answer, options, protocol } of whatIfs) {
     expect(
@@ -51,29 +54,29 @@ test.each(Object.keys(protocolCatalog))('the lab has three to seven questions ab
 
 test('the answer about R = W = 1 names the value that was read and the one that was missed', async () => {
   const whatIf = whatIfs.find(({ id }) => id === 'quorum-register-one-is-enough')!;
-  const model = await asked(whatIf);
+  const model = await openWhatIf(whatIf);
   model.guess(whatIf.answer, false);
-  const [, read, missed] = /returned (\w), although the write of (\w)/.exec(
+  const [, readValue, missedValue] = /returned (\w), although the write of (\w)/.exec(
     getRunProgress(model).run.violation()!.why,
   )!;
-  expect(whatIf.why).toMatch(new RegExp(`read ${read} .* write of ${missed}\\b`));
+  expect(whatIf.why).toMatch(new RegExp(`read ${readValue} .* write of ${missedValue}\\b`));
 });
 
 test.each([
   ['is left out with its heartbeat', 'raft-half-failed-link', undefined],
   ['says “ok” if it’s the latest move', 'raft-cut-off-two', 'ok'],
-])('in the history, the response to a heartbeat %s', async (_, question, label) => {
-  const whatIf = whatIfs.find(({ id }) => id === question)!;
-  const model = await asked(whatIf);
+])('in the history, the response to a heartbeat %s', async (_, whatIfId, expectedLabel) => {
+  const whatIf = whatIfs.find(({ id }) => id === whatIfId)!;
+  const model = await openWhatIf(whatIf);
   model.guess(whatIf.answer, false);
   const { events } = buildDiagramWindow(getLabMoment(getRunProgress(model), model.cursor.value)).run;
   const labels = events.flatMap((event) => (event.kind === 'message' ? event.label : []));
-  expect(labels.findLast((each) => each === 'stored' || each === 'ok')).toBe(label);
+  expect(labels.findLast((label) => label === 'stored' || label === 'ok')).toBe(expectedLabel);
 });
 
 describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, whatIf) => {
   test('the run shows what the answer says', async () => {
-    const model = await asked(whatIf);
+    const model = await openWhatIf(whatIf);
     expect(model.error.value).toBeNull();
     model.guess(whatIf.answer, false);
     const { run, setUp } = getRunProgress(model);
@@ -86,55 +89,56 @@ describe.each(whatIfs.map((whatIf) => [whatIf.id, whatIf] as const))('%s:', (_, 
     expect(compileCondition(whatIf.shows, scope)(run.world())).toBe(true);
   });
 
-  test('all of its faults happen, and before the answer', async () => {
-    const model = await asked(whatIf);
+  test('all of its faults happen before the answer', async () => {
+    const model = await openWhatIf(whatIf);
     const { setUp } = getRunProgress(model);
     expect(setUp.faults).toHaveLength(whatIf.faults.length);
     model.guess(whatIf.answer, false);
-    const happened = getRunProgress(model)
+    const timedMoves = getRunProgress(model)
       .run.history()
       .map(({ at, move }) => canonicalJson({ at, move }));
-    for (const { at, move } of setUp.timed.faults ?? []) expect(happened).toContain(canonicalJson({ at, move }));
+    for (const { at, move } of setUp.timed.faults ?? []) expect(timedMoves).toContain(canonicalJson({ at, move }));
   });
 
-  test('the run is the same each time: in one go, in frames, on a slow device, and after the reader has played with it', async () => {
-    const model = await asked(whatIf);
+  test('the run is the same in one go, frame by frame, on a slow device, and after the learner has stepped through it', async () => {
+    const model = await openWhatIf(whatIf);
     model.guess(whatIf.answer, false);
-    const shown = worldOf(model);
-    let looks = 0;
-    for (const isLate of [() => false, () => ++looks % 3 === 0]) {
-      const replayed = await asked(whatIf);
-      replayed.guess(whatIf.options[0]!.id, true);
-      playAnswer(replayed, isLate);
-      expect(replayed.isPlaying.value).toBe(false);
-      expect(worldOf(replayed)).toBe(shown);
+    const expectedWorld = serialiseWorld(model);
+    let budgetChecks = 0;
+    for (const isOverBudget of [() => false, () => ++budgetChecks % 3 === 0]) {
+      const replayedModel = await openWhatIf(whatIf);
+      replayedModel.guess(whatIf.options[0]!.id, true);
+      playAnswer(replayedModel, isOverBudget);
+      expect(replayedModel.isPlaying.value).toBe(false);
+      expect(serialiseWorld(replayedModel)).toBe(expectedWorld);
     }
-    const touched = await asked(whatIf);
-    for (let made = 0; made < 20; made++) touched.step();
-    touched.guess(whatIf.answer, false);
-    expect(worldOf(touched)).toBe(shown);
-    // So a link needs to name only the question.
+    const steppedModel = await openWhatIf(whatIf);
+    for (let step = 0; step < 20; step++) steppedModel.step();
+    steppedModel.guess(whatIf.answer, false);
+    expect(serialiseWorld(steppedModel)).toBe(expectedWorld);
+    // Because the run is deterministic, a link only has to name the question.
     expect(model.settingsHere()).toEqual({ protocol: whatIf.protocol, seed: whatIf.seed, ask: whatIf.id });
   });
 });
 
-describe('an answer that names a cure', () => {
-  const cured = whatIfs.filter(({ why }) => /\bfix|Compare/.test(why));
+describe('an answer that suggests a fix', () => {
+  const whatIfsWithFix = whatIfs.filter(({ why }) => /\bfix|Compare/.test(why));
 
-  async function steppedDown(whatIf: WhatIf, change: string) {
-    const model = await asked(whatIf);
+  /** Returns the number of leaders that stepped down, without and then with `change`. */
+  async function compareStepDowns(whatIf: WhatIf, change: string) {
+    const model = await openWhatIf(whatIf);
     model.guess(whatIf.answer, false);
     return findComparedTotal(rerunWithChange(model, change), 'Leaders that stepped down');
   }
 
-  test.each(cured)('$id: with that change, no leader steps down any more', async (whatIf) => {
+  test.each(whatIfsWithFix)('$id: with that change, no leader steps down', async (whatIf) => {
     const [, switches] = /and turn on (.+)\.$/.exec(whatIf.why) ?? [];
-    expect(await steppedDown(whatIf, `Turn on ${switches}`)).toEqual([expect.stringMatching(/^[1-9]/), '0']);
+    expect(await compareStepDowns(whatIf, `Turn on ${switches}`)).toEqual([expect.stringMatching(/^[1-9]/), '0']);
   });
 
-  test('is right that Pre-Vote alone does not help against one cut link', async () => {
-    const whatIf = cured.find(({ why }) => why.includes('Pre-Vote alone doesn’t'))!;
-    const [, changed] = await steppedDown(whatIf, 'Turn on Pre-Vote');
-    expect(Number(changed)).toBeGreaterThan(0);
+  test('is right that Pre-Vote alone doesn’t help when one link is cut', async () => {
+    const whatIf = whatIfsWithFix.find(({ why }) => why.includes('Pre-Vote alone doesn’t'))!;
+    const [, stepDownsWithPreVote] = await compareStepDowns(whatIf, 'Turn on Pre-Vote');
+    expect(Number(stepDownsWithPreVote)).toBeGreaterThan(0);
   });
 });

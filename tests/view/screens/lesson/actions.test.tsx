@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** What the widget of every action has to do, tried on its sample. */
+/** The behaviour that every step action's widget must have, tested on the action's sample. */
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/preact';
 import { describe, expect, test } from 'vitest';
 import type { StepDriver } from '#authoring/action-authoring.ts';
@@ -25,33 +25,33 @@ import { buildStepAnswer } from '#tests/support/step-answers.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const exits = { onNext: () => {}, onOnePage: () => {}, onBack: undefined, onSkipSection: undefined };
-const inGroup = async (name: string) => within(await screen.findByRole('group', { name }));
+const withinGroup = async (name: string) => within(await screen.findByRole('group', { name }));
 
-const reader: StepDriver = {
+const driver: StepDriver = {
   press: async (name) => void fireEvent.click(await screen.findByRole('button', { name })),
-  pressInGroup: async (group, index) => void fireEvent.click((await inGroup(group)).getAllByRole('button')[index]!),
+  pressInGroup: async (group, index) => void fireEvent.click((await withinGroup(group)).getAllByRole('button')[index]!),
   type: async (name, value) =>
     void fireEvent.input(await screen.findByRole('textbox', { name }), { target: { value } }),
-  mark: async (which, isMarked) => {
+  mark: async (nameOrIndex, isMarked) => {
     const button =
-      typeof which === 'string'
-        ? await screen.findByRole('button', { name: which })
-        : (await inGroup('Your answer')).getAllByRole('checkbox')[which]!;
+      typeof nameOrIndex === 'string'
+        ? await screen.findByRole('button', { name: nameOrIndex })
+        : (await withinGroup('Your answer')).getAllByRole('checkbox')[nameOrIndex]!;
     if (button.matches('[aria-pressed=true], :checked') !== isMarked) fireEvent.click(button);
   },
   turn: async (position) => void fireEvent.click((await screen.findAllByRole('radio'))[position]!),
-  move: async (name) => void fireEvent.click((await inGroup('Possible moves')).getByRole('button', { name })),
+  move: async (name) => void fireEvent.click((await withinGroup('Possible moves')).getByRole('button', { name })),
 };
 
-/** Units are joined to their numbers by a space that does not break. */
-const wordsOf = (text: string): string => text.replaceAll(/\s+/g, ' ');
-const shown = (): string => wordsOf(document.body.textContent);
-const verdict = () => document.querySelector<HTMLElement>('[data-verdict]')?.dataset['verdict'];
-const hasVerdict = (wanted: string) => waitFor(() => expect(verdict()).toBe(wanted));
-const verdictHasFocus = () =>
+/** Needed because units are joined to their numbers with a non-breaking space. */
+const normaliseSpaces = (text: string): string => text.replaceAll(/\s+/g, ' ');
+const getPageText = (): string => normaliseSpaces(document.body.textContent);
+const getVerdict = () => document.querySelector<HTMLElement>('[data-verdict]')?.dataset['verdict'];
+const waitForVerdict = (expected: string) => waitFor(() => expect(getVerdict()).toBe(expected));
+const waitForVerdictFocus = () =>
   waitFor(() => expect(document.activeElement).toBe(document.querySelector('[data-verdict]')));
 
-async function lessonWith(sample: StepAction) {
+async function setUpLesson(sample: StepAction) {
   const services = fakeServices(fixtureContent(withSampleStep(sample)));
   const content = (await services.content.module('9.1'))!;
   const section = content.sections[0]!;
@@ -62,119 +62,125 @@ async function lessonWith(sample: StepAction) {
     section,
     step,
     ask,
-    enter: (isRight: boolean) => getActionAuthoring(ask).enter(reader, ask, buildStepAnswer(ask, isRight)),
+    /** Enters a correct or a wrong answer through the widget. */
+    enter: (isRight: boolean) => getActionAuthoring(ask).enter(driver, ask, buildStepAnswer(ask, isRight)),
+    /** Reads the answers that have been logged. */
     stored: async () => (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered'),
-    /** Opens the step as a new visit does, or as a link to it does. */
-    open: async (link = '') => {
+    /** Opens the step as a new visit would or, if `fragment` is given, as a link would. */
+    open: async (fragment = '') => {
       cleanup();
       const model = createLessonModel(services, content, section);
-      await model.load(link);
-      if (link === '') model.goTo(section.steps.length - 1);
+      await model.load(fragment);
+      if (fragment === '') model.goTo(section.steps.length - 1);
       renderWithServices(services, <StepView {...{ step, model, exits }} />);
-      await waitFor(() => expect(shown()).toContain(wordsOf(markupToPlainText(ask.prompt))));
+      await waitFor(() => expect(getPageText()).toContain(normaliseSpaces(markupToPlainText(ask.prompt))));
       return model;
     },
   };
 }
 
 describe.each(sampleAsks)('the action $kind', (sample) => {
-  test('shows its question, and can be worked', async () => {
-    const { open, enter } = await lessonWith(sample);
+  test('shows its question, and can be answered', async () => {
+    const { open, enter } = await setUpLesson(sample);
     await open();
     await enter(true);
     expect(await screen.findByRole('button', { name: 'Next' })).toBeTruthy();
   });
 
-  test('stands on the one page with its answer', async () => {
-    const { section, step, ask } = await lessonWith(sample);
+  test('appears with its answer in the one-page view', async () => {
+    const { section, step, ask } = await setUpLesson(sample);
     const { answer, points = [] } = getActionRules(ask).describe(ask);
     render(<StepAsProse steps={section.steps} step={step} records={[]} />);
-    const told = [answer, ...points.map(({ text }) => text)];
-    expect(told.join('')).not.toBe('');
-    for (const text of [ask.prompt, ...told]) expect(shown()).toContain(wordsOf(markupToPlainText(text)));
+    const answerTexts = [answer, ...points.map(({ text }) => text)];
+    expect(answerTexts.join('')).not.toBe('');
+    for (const text of [ask.prompt, ...answerTexts])
+      expect(getPageText()).toContain(normaliseSpaces(markupToPlainText(text)));
   });
 });
 
 describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
-  test('answers a mistake with its own reason, keeps the story, and then takes the right answer', async () => {
-    const { step, ask, open, enter, stored } = await lessonWith(sample);
+  test('explains a mistake, keeps the step’s text visible, and then accepts the correct answer', async () => {
+    const { step, ask, open, enter, stored } = await setUpLesson(sample);
     const marking = getActionRules(ask).marking!;
-    const reason = wordsOf(markupToPlainText(marking.mistake(ask, buildStepAnswer(ask, false)).why ?? ''));
+    const reason = normaliseSpaces(markupToPlainText(marking.mistake(ask, buildStepAnswer(ask, false)).why ?? ''));
     expect(reason, 'the sample needs a reason for its wrong answer').not.toBe('');
     await open();
-    for (const text of [reason, SAMPLE_WHY]) expect(shown()).not.toContain(text);
+    for (const text of [reason, SAMPLE_WHY]) expect(getPageText()).not.toContain(text);
     expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
     await enter(false);
-    await hasVerdict('false');
-    await verdictHasFocus();
+    await waitForVerdict('false');
+    await waitForVerdictFocus();
     for (const text of [reason, markupToPlainText(step.text!).replace(/\.$/, '').trim()])
-      expect(shown()).toContain(text);
+      expect(getPageText()).toContain(text);
     const hasOneTry = marking.hasOneTry?.(ask) === true;
-    expect(shown().includes(SAMPLE_WHY), 'only the last try gives the answer away').toBe(hasOneTry);
-    await (hasOneTry ? reader.press('Ask me again') : getActionAuthoring(ask).retry?.(reader, ask));
+    expect(getPageText().includes(SAMPLE_WHY), 'only the last try gives the answer away').toBe(hasOneTry);
+    await (hasOneTry ? driver.press('Ask me again') : getActionAuthoring(ask).retry?.(driver, ask));
     await enter(true);
-    await hasVerdict('true');
-    await verdictHasFocus();
-    expect(shown()).toContain(SAMPLE_WHY);
+    await waitForVerdict('true');
+    await waitForVerdictFocus();
+    expect(getPageText()).toContain(SAMPLE_WHY);
     await waitFor(async () => expect(await stored()).toMatchObject([{ isRight: false }]));
   });
 
-  test('shows its answer to whoever asks for it, and can be asked again', async () => {
-    const { step, ask, open } = await lessonWith(sample);
+  test('shows its answer on request, and can be asked again', async () => {
+    const { step, ask, open } = await setUpLesson(sample);
     await open();
-    await reader.press('Show answer');
-    await hasVerdict('shown');
-    await verdictHasFocus();
-    for (const text of [SAMPLE_WHY, wordsOf(markupToPlainText(describeStepAnswer(ask)))])
-      expect(shown()).toContain(text);
+    await driver.press('Show answer');
+    await waitForVerdict('shown');
+    await waitForVerdictFocus();
+    for (const text of [SAMPLE_WHY, normaliseSpaces(markupToPlainText(describeStepAnswer(ask)))])
+      expect(getPageText()).toContain(text);
     expect(screen.getByRole('button', { name: 'Next' })).toBeTruthy();
-    await reader.press('Ask me again');
-    expect(verdict()).toBeUndefined();
+    await driver.press('Ask me again');
+    expect(getVerdict()).toBeUndefined();
     await waitFor(() => expect(document.activeElement?.id).toBe(step.id));
   });
 
-  test.each([true, false])('stores an answer, and says the same after a reload (right: %s)', async (isRight) => {
-    const { ask, open, enter, stored } = await lessonWith(sample);
-    await open();
-    await enter(isRight);
-    await hasVerdict(String(isRight));
-    const choice = getActionRules(ask).marking?.toLog(buildStepAnswer(ask, isRight));
-    await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight }]));
-    const said = () => document.querySelector('[data-verdict]')?.textContent;
-    const before = said();
-    await open();
-    expect(said()).toBe(before);
-  });
+  test.each([true, false])(
+    'stores an answer, and shows the same verdict after a reload (correct: %s)',
+    async (isRight) => {
+      const { ask, open, enter, stored } = await setUpLesson(sample);
+      await open();
+      await enter(isRight);
+      await waitForVerdict(String(isRight));
+      const choice = getActionRules(ask).marking?.toLog(buildStepAnswer(ask, isRight));
+      await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight }]));
+      const getVerdictText = () => document.querySelector('[data-verdict]')?.textContent;
+      const textBeforeReload = getVerdictText();
+      await open();
+      expect(getVerdictText()).toBe(textBeforeReload);
+    },
+  );
 
-  test('shows its answer to a link, and stores none', async () => {
-    const { step, open, stored } = await lessonWith(sample);
+  test('shows its answer when opened from a link, and stores nothing', async () => {
+    const { step, open, stored } = await setUpLesson(sample);
     await open(step.id);
-    await hasVerdict('shown');
+    await waitForVerdict('shown');
     expect(await stored()).toEqual([]);
   });
 
-  test('bears an answer that was stored before the step was edited', async () => {
-    const { step, open, enter } = await lessonWith(sample);
+  test('copes with an answer that was stored before the step was edited', async () => {
+    const { step, open, enter } = await setUpLesson(sample);
     const model = await open();
     await act(() => model.answerStep(step, { choice: 'long-gone 99', isRight: false }));
-    await hasVerdict('false');
-    await reader.press('Ask me again');
+    await waitForVerdict('false');
+    await driver.press('Ask me again');
     await enter(true);
-    await hasVerdict('true');
+    await waitForVerdict('true');
   });
 });
 
-test('an answer that is too long for a backup is cut, and keeps its verdict', async () => {
+test('an answer that’s too long for a backup is truncated, and keeps its verdict', async () => {
   const targets = [0, 1, 2, 3, 4, 5].map((index) => ({
     id: `${'far-'.repeat(11)}${index}`,
     name: `Buoy ${index}`,
     at: [30 + index * 50, 20] as [number, number],
     isRight: index > 0,
   }));
-  const { open, enter, stored } = await lessonWith({ kind: 'point', prompt: 'Which?', isSeveral: true, targets });
+  const { open, enter, stored } = await setUpLesson({ kind: 'point', prompt: 'Which?', isSeveral: true, targets });
   await open();
   await enter(true);
-  await hasVerdict('true');
+  await waitForVerdict('true');
   const choice = expect.stringMatching(new RegExp(`^.{${MAX_IDENTIFIER_CHARACTERS}}$`));
   await waitFor(async () => expect(await stored()).toMatchObject([{ choice, isRight: true }]));
 });

@@ -16,8 +16,8 @@ const content = fixtureContent(({ section }) => {
   section.screens[1]!.replaces = ['gone', 'also-gone'];
 });
 const section = (await content.module('9.1'))!.sections[0]!;
-const [, quay, water] = section.steps.map(({ id }) => id);
-const loaded = { ...createInitialLessonState(section), isLoaded: true };
+const [, quayStepId, waterStepId] = section.steps.map(({ id }) => id);
+const loadedState = { ...createInitialLessonState(section), isLoaded: true };
 
 let services: FakeServices;
 beforeEach(() => {
@@ -25,44 +25,55 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-const focused = () => document.activeElement?.textContent;
-const prediction = () => within(screen.getByRole('group', { name: 'Who hears of it?' }));
-const hasLog = (...lines: string[]) => waitFor(async () => expect(await readLogLines(services)).toEqual(lines));
+const getFocusedText = () => document.activeElement?.textContent;
+const withinPrediction = () => within(screen.getByRole('group', { name: 'Who hears of it?' }));
+const waitForLog = (...lines: string[]) => waitFor(async () => expect(await readLogLines(services)).toEqual(lines));
 
-test('a miss gets another try, and only the first is logged, under the name that it always had', async () => {
+test('a miss gets another try, and only the first try is logged, under its original key', async () => {
   await openInNewHistoryEntry(services);
   await press('One');
-  expect(focused()).toMatch(/^Not quite\. It has to land somewhere\. Try again/);
+  expect(getFocusedText()).toMatch(/^Not quite\. It has to land somewhere\. Try again/);
   await openInNewHistoryEntry(services);
   await press('Two');
-  expect(focused()).toMatch(/^Correct\. One at each end\./);
+  expect(getFocusedText()).toMatch(/^Correct\. One at each end\./);
   await press('South');
-  await hasLog('guess false', 'at guess', 'letter-and-reply true');
+  await waitForLog('guess false', 'at guess', 'letter-and-reply true');
 });
 
-test('a miss closes a prediction with two options, and its verdict describes the ending', async () => {
+test('a miss ends a prediction with two options, and the verdict describes how the run ends', async () => {
   await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /1 of 3 steps shown/ })).toBeTruthy();
   await press('North');
-  expect(focused()).toMatch(/^Not quite\. It hears nothing\. The answer is: South\. The diagram now ends with: \w/);
-  await hasLog('letter-and-reply false', 'at guess');
+  expect(getFocusedText()).toMatch(
+    /^Not quite\. It hears nothing\. The answer is: South\. The diagram now ends with: \w/,
+  );
+  await waitForLog('letter-and-reply false', 'at guess');
   removeAllVisits();
   await openInNewHistoryEntry(services);
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
-  expect(prediction().getByRole('button', { name: /^Wrong: ?North/ })).toBeTruthy();
-  expect(focused()).toBe(section.title);
+  expect(withinPrediction().getByRole('button', { name: /^Wrong: ?North/ })).toBeTruthy();
+  expect(getFocusedText()).toBe(section.title);
 });
 
 test('showing the answer completes the figure and logs no answer', async () => {
   await openInNewHistoryEntry(services);
   fireEvent.click(screen.getByRole('button', { name: 'Show answer', description: 'Who hears of it?' }));
-  expect(focused()).toMatch(/^The answer is: South\./);
+  expect(getFocusedText()).toMatch(/^The answer is: South\./);
   expect(screen.getByRole('img', { name: /all 3 steps shown/ })).toBeTruthy();
-  await hasLog('at guess');
+  await waitForLog('at guess');
 });
 
-test.each(['one-page', 'guess', quay, 'letter-and-reply', 'what-to-watch', 'gone', 'also-gone', 'source-harbour-1999'])(
-  'the link #%s opens its target, even for a learner who has reached the cards, and answers nothing',
+test.each([
+  'one-page',
+  'guess',
+  quayStepId,
+  'letter-and-reply',
+  'what-to-watch',
+  'gone',
+  'also-gone',
+  'source-harbour-1999',
+])(
+  'the link #%s opens its target without answering anything, even if the learner has reached the cards',
   async (id) => {
     await appendTestEvents(services, {
       kind: 'sectionReached',
@@ -76,25 +87,26 @@ test.each(['one-page', 'guess', quay, 'letter-and-reply', 'what-to-watch', 'gone
   },
 );
 
-test('a heading is logged when the place changes in either direction, unless the article is finished', () => {
-  let state = loaded;
-  const logged = (at: number) => {
-    const [next, ...events] = saveReadingPart(state, at);
-    state = next;
+test('the reading position is logged when it moves in either direction, unless the article is finished', () => {
+  let state = loadedState;
+  /** Moves to a part of the article, and returns the step IDs that were logged. */
+  const readPart = (partIndex: number) => {
+    const [nextState, ...events] = saveReadingPart(state, partIndex);
+    state = nextState;
     return events.map((event) => 'step' in event && event.step);
   };
-  expect([0, 2, 2, 1, 1, 0].flatMap(logged)).toEqual([water, quay, 'guess']);
+  expect([0, 2, 2, 1, 1, 0].flatMap(readPart)).toEqual([waterStepId, quayStepId, 'guess']);
   state = { ...state, isRead: true };
-  expect(logged(1)).toEqual([]);
+  expect(readPart(1)).toEqual([]);
 });
 
-test('a visit to the one-page view of an earlier release resumes at the same heading', () => {
-  const visit = toLessonVisit({ ...loaded, onePageAt: 'what-to-watch' });
+test('a visit to the one-page view that an earlier release saved resumes at the same heading', () => {
+  const visit = toLessonVisit({ ...loadedState, onePageAt: 'what-to-watch' });
   const arrival = { fragment: '', isReturn: false, isLogReadable: true };
-  expect(restoreLessonVisit(loaded, visit, arrival)).toMatchObject({ at: 2, onePageAt: null });
+  expect(restoreLessonVisit(loadedState, visit, arrival)).toMatchObject({ at: 2, onePageAt: null });
 });
 
-test('the ending leads back to the article, and a finished article leads straight to the ending', async () => {
+test('the wrap-up links back to the article, and a finished article links straight to the wrap-up', async () => {
   await openInNewHistoryEntry(services);
   await press('One', 'Finish with 2 flashcards');
   await gradeCards(services, 'Got it', 'Got it');

@@ -8,14 +8,14 @@ import { press } from '#tests/support/press.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 import { readLogLines, openInNewHistoryEntry, reloadSection } from './reader.ts';
 
-const BOARD = 'lose-the-receipt';
+const BOARD_STEP_ID = 'lose-the-receipt';
 const content = fixtureContent((fixture) => {
   convertToSteps(fixture);
-  getFixtureStep(fixture, BOARD).replaces = ['a-former-choice'];
+  getFixtureStep(fixture, BOARD_STEP_ID).replaces = ['a-former-choice'];
   getFixtureAsk(fixture, 'move').mistakes = [{ moves: ['deliver: Paid'], why: 'Now the customer knows.' }];
 });
 const { steps } = (await content.module('9.1'))!.sections[0]!;
-const stepIndex = steps.findIndex(({ id }) => id === BOARD);
+const stepIndex = steps.findIndex(({ id }) => id === BOARD_STEP_ID);
 
 let services: FakeServices;
 beforeEach(() => {
@@ -23,48 +23,49 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-async function resumeAt(step: string, rightChoice?: string): Promise<void> {
-  const place = { screen: steps[stepIndex]!.screen, step, stepIndex };
-  if (rightChoice) {
+async function resumeAt(step: string, correctChoice?: string): Promise<void> {
+  const position = { screen: steps[stepIndex]!.screen, step, stepIndex };
+  if (correctChoice) {
     await appendTestEvents(services, {
       kind: 'promptAnswered',
       prompt: `two-harbours#step:${step}`,
-      choice: rightChoice,
+      choice: correctChoice,
       isRight: true,
     });
   }
-  await appendTestEvents(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...place });
+  await appendTestEvents(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', ...position });
   await openInNewHistoryEntry(services);
   await screen.findByRole('group', { name: 'Possible moves' });
 }
 
-const hasFocus = (words: RegExp) => waitFor(() => expect(document.activeElement?.textContent).toMatch(words));
+const waitForFocusedText = (pattern: RegExp) =>
+  waitFor(() => expect(document.activeElement?.textContent).toMatch(pattern));
 
-test('Undo takes a move back without a miss, and a listener hears that', async () => {
-  await resumeAt(BOARD);
+test('Undo reverts a move without counting a miss, and announces it to screen readers', async () => {
+  await resumeAt(BOARD_STEP_ID);
   await press(/reaches Shop/, 'Undo');
   await screen.findByText('Move undone. Up to 2 moves.');
   await press(/reaches Shop/, /is lost/);
-  await expect.poll(() => readLogLines(services)).toContain(`step:${BOARD} true`);
+  await expect.poll(() => readLogLines(services)).toContain(`step:${BOARD_STEP_ID} true`);
 });
 
-test.each(['z', 'u'])('the key %s takes back a move, even a losing one, but not a win', async (key) => {
+test.each(['z', 'u'])('the key %s undoes a move, even a losing one, but not a win', async (key) => {
   const undo = () => fireEvent.keyDown(document.body, { key });
-  await resumeAt(BOARD);
+  await resumeAt(BOARD_STEP_ID);
   await press(/reaches Shop/, /reaches Customer/);
   undo();
   await screen.findByText('Move undone. 1 move left.');
   undo();
   await screen.findByText('Move undone. Up to 2 moves.');
-  // `fireEvent` returns true if nothing has taken the key.
+  // `fireEvent` returns true if no handler called `preventDefault`.
   expect(undo()).toBe(true);
   await press(/reaches Shop/, /is lost/);
-  await hasFocus(/^Correct\./);
+  await waitForFocusedText(/^Correct\./);
   expect(undo()).toBe(true);
 });
 
-test('a fault is chosen before its target, and a second tap on it cancels that', async () => {
-  await resumeAt(BOARD);
+test('a fault is chosen before its target, and a second tap on the fault cancels it', async () => {
+  await resumeAt(BOARD_STEP_ID);
   fireEvent.click(screen.getByText('Drop a message'));
   await screen.findByText(/^Drop which message/);
   fireEvent.click(screen.getByText('Drop a message'));
@@ -72,38 +73,38 @@ test('a fault is chosen before its target, and a second tap on it cancels that',
   const receipt = await screen.findByText(/^charged/, { selector: 'button' });
   fireEvent.click(screen.getByText('Drop a message'));
   fireEvent.click(receipt);
-  await hasFocus(/^Correct\./);
+  await waitForFocusedText(/^Correct\./);
 });
 
-test('a losing move gets its own reply, and Undo takes back only that move, also after a reload', async () => {
-  await resumeAt(BOARD);
+test('a losing move gets its own feedback, and Undo reverts only that move, even after a reload', async () => {
+  await resumeAt(BOARD_STEP_ID);
   await press(/reaches Shop/, /reaches Customer/);
-  await hasFocus(/out of reach\. Now the customer knows\./);
+  await waitForFocusedText(/out of reach\. Now the customer knows\./);
   expect(screen.getByRole('group', { name: 'Now' }).querySelector('[data-new=true]')).not.toBeNull();
   await reloadSection(services);
   await screen.findByText(/Now the customer knows/);
   await press('Undo', /is lost/);
-  await hasFocus(/^Correct\./);
+  await waitForFocusedText(/^Correct\./);
 });
 
-test('the move that has lost the goal is told on the screen and to a listener', async () => {
-  await resumeAt(BOARD);
+test('the move that put the goal out of reach is shown on screen and announced to screen readers', async () => {
+  await resumeAt(BOARD_STEP_ID);
   await press(/is lost/);
-  await hasFocus(/Your last move put the goal out of reach\. The request has to arrive first\./);
+  await waitForFocusedText(/Your last move put the goal out of reach\. The request has to arrive first\./);
   await waitFor(() => {
-    const told = screen.getAllByText(/is lost on its way to the shop\.$/);
-    expect(told.some((each) => each.closest('article'))).toBe(true);
-    expect(told.some((each) => each.closest('[aria-live], [role=status]'))).toBe(true);
+    const narrations = screen.getAllByText(/is lost on its way to the shop\.$/);
+    expect(narrations.some((element) => element.closest('article'))).toBe(true);
+    expect(narrations.some((element) => element.closest('[aria-live], [role=status]'))).toBe(true);
   });
 });
 
-test('whoever stopped at a choice resumes at the board that has replaced it, which is still to be played', async () => {
+test('a learner who stopped at a choice resumes at the board that replaced it, which is still unplayed', async () => {
   await resumeAt('a-former-choice', '0');
   expect(screen.getByText(/^Up to 2 moves/)).toBeTruthy();
   expect(document.querySelector('[data-verdict]')).toBeNull();
 });
 
-test('moves that won before a board was rewritten stay right, and the board shows today’s solution', async () => {
-  await resumeAt(BOARD, '7 7');
+test('moves that won before a board was rewritten still count as correct, and the board shows the current solution', async () => {
+  await resumeAt(BOARD_STEP_ID, '7 7');
   expect(screen.getByRole('article').textContent).toMatch(/is lost on its way to the customer\.Correct\./);
 });

@@ -7,10 +7,10 @@ test.each([
   [['0 retries', '1 retry', '2 retries'], '2 retries'],
   [['2 s', '5 s', '10 s'], '5 s'],
   [['2 ms', '1 s', '2 s'], '1 s'],
-])('on a dial of %j, the key 2 chooses %s', (labels, chosen) => {
+])('on a dial of %j, the key 2 chooses %s', (labels, expectedLabel) => {
   const turns: string[] = [];
   const positions = labels.map((label) => ({ id: label, label, spoken: '', isRight: undefined }));
   render(<Dial name="Dial" positions={positions} chosen="" onTurn={(id) => turns.push(id)} />);
   fireEvent.keyDown(document.body, { key: '2' });
-  expect(turns).toEqual([chosen]);
+  expect(turns).toEqual([expectedLabel]);
 });

@@ -10,57 +10,57 @@ import { unwrapValue } from '#tests/support/stores.ts';
 import { buildSearchDocuments } from '#study/text-search/search-documents.ts';
 import { openInNewHistoryEntry } from './reader.ts';
 
-const drawing = (meaning: string) => ({ meaning, nodes: [{ id: 'ferry', at: [80, 50] as [number, number] }] });
-const frames = (...captions: string[]) =>
-  captions.map((caption) => ({ drawing: drawing(`Shows: ${caption}`), caption }));
+const createDrawing = (meaning: string) => ({ meaning, nodes: [{ id: 'ferry', at: [80, 50] as [number, number] }] });
+const createFrames = (...captions: string[]) =>
+  captions.map((caption) => ({ drawing: createDrawing(`Shows: ${caption}`), caption }));
 const content = fixtureContent(({ section, module }) => {
-  Object.assign(module.openingCase ?? {}, { frames: frames('Fog falls.', 'Fog lifts.') });
-  Object.assign(section, { drawing: drawing('One ferry'), takeaway: 'A ferry needs two harbours.' });
-  section.screens[1]?.blocks.push({ kind: 'frames', id: 'crossing', frames: frames('It leaves.', 'It lands.') });
+  Object.assign(module.openingCase ?? {}, { frames: createFrames('Fog falls.', 'Fog lifts.') });
+  Object.assign(section, { drawing: createDrawing('One ferry'), takeaway: 'A ferry needs two harbours.' });
+  section.screens[1]?.blocks.push({ kind: 'frames', id: 'crossing', frames: createFrames('It leaves.', 'It lands.') });
 });
 const module = (await content.module('9.1'))!;
 
 let services: FakeServices;
 beforeEach(() => void (services = fakeServices(content)));
 
-const open = (hash = '') => openInNewHistoryEntry(services, hash);
-const isHeading = (name: string | RegExp) => screen.findByRole('heading', { level: 1, name });
-const isSaved = (count: number) =>
+const openLesson = (hash = '') => openInNewHistoryEntry(services, hash);
+const findMainHeading = (name: string | RegExp) => screen.findByRole('heading', { level: 1, name });
+const waitForEventCount = (count: number) =>
   waitFor(async () => expect(await unwrapValue(services.progress.events())).toHaveLength(count));
 
-test('a case in frames is the first part, and each drawing has its meaning', async () => {
-  await open();
+test('an opening case with frames is the first part, and each drawing has alt text', async () => {
+  await openLesson();
   expect(screen.getAllByRole('heading', { level: 2 })[0]?.textContent).toBe('A ferry in fog');
   expect(screen.getAllByRole('img', { name: /^Shows: Fog/ })).toHaveLength(2);
   expect(screen.getAllByText(/^A ferry waited/)[0]?.id).toBe('the-opening-case-1');
   expect(screen.queryByText(/^Case study/)).toBeNull();
 });
 
-test('a link leads to frames, and they can be bookmarked', async () => {
-  await open('#crossing');
+test('frames can be linked to and bookmarked', async () => {
+  await openLesson('#crossing');
   await waitFor(() => expect(document.activeElement?.textContent).toBe('It leaves.It lands.'));
   await press('Bookmark a paragraph');
   expect(document.querySelector('button[aria-describedby=crossing]')?.textContent).toContain('Bookmark this');
 });
 
-test('the search, a quotation and a printout have the captions, those of the case too', async () => {
+test('search, quotations and the printout include the captions, even the opening case’s', async () => {
   const entry = { kind: 'section', title: '', path: '/learn/9.1/two-harbours/', words: '', about: '' } as const;
-  const [found] = buildSearchDocuments([entry], { sections: module.sections, concepts: [], cards: [] });
-  expect(found?.passages).toContainEqual({ id: 'the-opening-case', text: 'Fog falls. Fog lifts.' });
-  expect(found?.passages).toContainEqual({ id: 'crossing', text: 'It leaves. It lands.' });
+  const [searchDocument] = buildSearchDocuments([entry], { sections: module.sections, concepts: [], cards: [] });
+  expect(searchDocument?.passages).toContainEqual({ id: 'the-opening-case', text: 'Fog falls. Fog lifts.' });
+  expect(searchDocument?.passages).toContainEqual({ id: 'crossing', text: 'It leaves. It lands.' });
   expect((await loadParagraph(content, 'two-harbours#crossing', '9.1'))?.texts).toEqual(['It leaves.', 'It lands.']);
   render(<PrintedSection content={module} section={module.sections[0]!} />);
   expect(document.body.textContent).toMatch(/Fog falls.*It lands.*A ferry needs two harbours.*Ask this/s);
 });
 
-test('the end shows the picture and the takeaway, and the question is folded unless the address names it', async () => {
-  const fold = async () => (await screen.findByText('Ask this about your system')).closest('details');
-  await open();
+test('the wrap-up shows the diagram and the takeaway, and its question is collapsed unless the URL points to it', async () => {
+  const findDisclosure = async () => (await screen.findByText('Ask this about your system')).closest('details');
+  await openLesson();
   await press('Skip section');
-  await isHeading('A ferry needs two harbours.');
+  await findMainHeading('A ferry needs two harbours.');
   expect(screen.getByRole('img', { name: 'One ferry' })).toBeTruthy();
-  expect((await fold())?.open).toBe(false);
-  await isSaved(1);
-  await open('#your-system');
-  expect((await fold())?.open).toBe(true);
+  expect((await findDisclosure())?.open).toBe(false);
+  await waitForEventCount(1);
+  await openLesson('#your-system');
+  expect((await findDisclosure())?.open).toBe(true);
 });

@@ -1,3 +1,4 @@
+/** Checks that no lesson in the real course gives away an answer before the learner has responded. */
 import { join } from 'node:path';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -20,10 +21,10 @@ const modules = course.modules.flatMap(({ module: { value } }) => {
   return [core, { ...core, ...(files.get(`optional/deeper-${value.id}`) as DeeperContent) }];
 });
 
-/** Only the letters, because citations, terms and emphasis put elements between them. */
-const wordsOf = (text: string) => (markupToPlainText(text).match(/\p{L}+/gu) ?? []).join('');
-const wordsOn = (html: string) =>
-  wordsOf(
+/** Keeps only the letters, because citations, terms and emphasis insert elements into the text. */
+const extractLetters = (text: string) => (markupToPlainText(text).match(/\p{L}+/gu) ?? []).join('');
+const extractHtmlLetters = (html: string) =>
+  extractLetters(
     html
       .replace(/<sup.*?<\/sup>/gs, ' ')
       .replace(/<span[^>]* role="note".*?<\/span>/gs, ' ')
@@ -36,50 +37,57 @@ const bookmarks = { notes: [], isLoaded: true, isChoosing: false, setChoosing: (
 
 const lessons = modules.flatMap((content) => content.sections.map((section) => ({ content, section })));
 const articles = lessons.filter(({ section }) => isArticle(section));
-const asking = lessons.filter(({ section }) => !isArticle(section));
+const stepLessons = lessons.filter(({ section }) => !isArticle(section));
 
-test.each(articles)('$section.id shows all its text and anchors, but no run’s ending before its answer', (lesson) => {
-  const services = fakeServices();
-  const model = createLessonModel(services, lesson.content, lesson.section);
-  const html = () =>
-    renderToString(
-      <ServicesContext.Provider value={services}>
-        <Article {...lesson} {...{ model, bookmarks }} turnPage={() => {}} />
-      </ServicesContext.Provider>,
-    );
-  const blocks = getLessonBlocks(lesson.section);
-  const before = html();
-  const words = wordsOn(before);
-  for (const text of blocks.filter(({ kind }) => kind !== 'step').flatMap(getBlockProse)) {
-    expect(words).toContain(wordsOf(text));
-  }
-  const anchors = [
-    ...blocks.map(({ id }) => id),
-    ...lesson.section.steps.flatMap(({ id, replaces = [] }) => [id, ...replaces]),
-  ];
-  expect(anchors.filter((id) => before.split(` id="${id}"`).length !== 2)).toEqual([]);
-  const figures = blocks.filter((block) => block.kind === 'figure');
-  expect(figures).not.toEqual([]);
-  for (const { id, outcome, again, events, shownBefore } of figures) {
-    const spoilers = [outcome, `ends with ${events.at(-1)?.text}`];
-    const secondRun = `${again?.title}. Timeline of`;
-    expect(before).not.toContain(secondRun);
-    expect(before).toContain(`${shownBefore} of ${events.length} steps shown`);
-    for (const spoiler of spoilers) expect(words).not.toContain(wordsOf(spoiler));
-    model.showAnswer({ id });
-    if (again) expect(html()).toContain(secondRun);
-    for (const spoiler of spoilers) expect(wordsOn(html())).toContain(wordsOf(spoiler));
-  }
-});
+test.each(articles)(
+  '$section.id shows all its text and anchors, but hides each run’s ending until it’s answered',
+  (lesson) => {
+    const services = fakeServices();
+    const model = createLessonModel(services, lesson.content, lesson.section);
+    const renderHtml = () =>
+      renderToString(
+        <ServicesContext.Provider value={services}>
+          <Article {...lesson} {...{ model, bookmarks }} turnPage={() => {}} />
+        </ServicesContext.Provider>,
+      );
+    const blocks = getLessonBlocks(lesson.section);
+    const initialHtml = renderHtml();
+    const initialLetters = extractHtmlLetters(initialHtml);
+    for (const text of blocks.filter(({ kind }) => kind !== 'step').flatMap(getBlockProse)) {
+      expect(initialLetters).toContain(extractLetters(text));
+    }
+    const anchors = [
+      ...blocks.map(({ id }) => id),
+      ...lesson.section.steps.flatMap(({ id, replaces = [] }) => [id, ...replaces]),
+    ];
+    // Each anchor must appear exactly once.
+    expect(anchors.filter((id) => initialHtml.split(` id="${id}"`).length !== 2)).toEqual([]);
+    const figures = blocks.filter((block) => block.kind === 'figure');
+    expect(figures).not.toEqual([]);
+    for (const { id, outcome, again, events, shownBefore } of figures) {
+      const spoilers = [outcome, `ends with ${events.at(-1)?.text}`];
+      const secondRunLabel = `${again?.title}. Timeline of`;
+      expect(initialHtml).not.toContain(secondRunLabel);
+      expect(initialHtml).toContain(`${shownBefore} of ${events.length} steps shown`);
+      for (const spoiler of spoilers) expect(initialLetters).not.toContain(extractLetters(spoiler));
+      model.showAnswer({ id });
+      if (again) expect(renderHtml()).toContain(secondRunLabel);
+      for (const spoiler of spoilers) expect(extractHtmlLetters(renderHtml())).toContain(extractLetters(spoiler));
+    }
+  },
+);
 
-test.each(asking)('each step of $section.id gives its reason only after its answer', ({ content, section }) => {
-  const model = createLessonModel(fakeServices(), content, section);
-  for (const step of section.steps.filter(({ why }) => why)) {
-    const words = () => wordsOn(renderToString(<StepView {...{ step, model, exits }} />));
-    const spoilers = [step.why, step.after?.meaning].flatMap((text) => (text ? wordsOf(text) : []));
-    expect(words()).toContain(wordsOf(step.ask?.prompt ?? ''));
-    for (const spoiler of spoilers) expect(words()).not.toContain(spoiler);
-    model.answerStep(step, { choice: '0', isRight: false });
-    for (const spoiler of spoilers) expect(words()).toContain(spoiler);
-  }
-});
+test.each(stepLessons)(
+  'each step of $section.id shows its explanation only after it’s answered',
+  ({ content, section }) => {
+    const model = createLessonModel(fakeServices(), content, section);
+    for (const step of section.steps.filter(({ why }) => why)) {
+      const renderLetters = () => extractHtmlLetters(renderToString(<StepView {...{ step, model, exits }} />));
+      const spoilers = [step.why, step.after?.meaning].flatMap((text) => (text ? extractLetters(text) : []));
+      expect(renderLetters()).toContain(extractLetters(step.ask?.prompt ?? ''));
+      for (const spoiler of spoilers) expect(renderLetters()).not.toContain(spoiler);
+      model.answerStep(step, { choice: '0', isRight: false });
+      for (const spoiler of spoilers) expect(renderLetters()).toContain(spoiler);
+    }
+  },
+);

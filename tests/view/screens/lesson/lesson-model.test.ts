@@ -7,43 +7,45 @@ import { holdWrites } from '#tests/support/held-writes.ts';
 import { readReview } from '#tests/support/read-review.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
+/** Lets pending reads and writes finish. */
 const settle = async () => {
-  for (let turn = 0; turn < 8; turn++) await new Promise((resolve) => setImmediate(resolve));
+  for (let tick = 0; tick < 8; tick++) await new Promise((resolve) => setImmediate(resolve));
 };
-const readerOf = async (services: Services) => {
+const createModel = async (services: Services) => {
   const content = await services.content.module('9.1');
   const section = content?.sections[0];
   if (!content || !section) throw new Error('The fixture has a section.');
   return { model: createLessonModel(services, content, section), section };
 };
-const opened = async (services: Services, block = '') => {
-  const { model, section } = await readerOf(services);
-  await model.load(block);
+const loadModel = async (services: Services, fragment = '') => {
+  const { model, section } = await createModel(services);
+  await model.load(fragment);
   await settle();
   return { model, section };
 };
-const guess = (model: LessonModel, choice: string) =>
+const answerGuess = (model: LessonModel, choice: string) =>
   model.answerStep(model.state.value.section.steps[0]!, { choice, isRight: choice === 'two' });
-const kinds = async (services: FakeServices) => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
-const place = async (services: FakeServices) =>
+const readEventKinds = async (services: FakeServices) =>
+  (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
+const readSavedScreen = async (services: FakeServices) =>
   (await unwrapValue(services.progress.row('section', 'two-harbours')))?.screen;
 
-test('if the learner goes on before the log is read, they stay where they are and keep their guess', async () => {
+test('a learner who moves on before the log is read stays where they are and keeps their guess', async () => {
   const services = fakeServices();
-  const { model } = await readerOf(services);
+  const { model } = await createModel(services);
   const loading = model.load('');
-  guess(model, 'one');
+  answerGuess(model, 'one');
   model.forward();
   await loading;
   await settle();
   expect(model.state.value).toMatchObject({ at: 1, records: { guess: { answer: { choice: 'one' } } } });
-  expect(await kinds(services)).toContain('promptAnswered');
-  expect(await place(services)).toBe(1);
+  expect(await readEventKinds(services)).toContain('promptAnswered');
+  expect(await readSavedScreen(services)).toBe(1);
 });
 
 test('answering a recall prompt introduces its card', async () => {
   const services = fakeServices();
-  const { model } = await opened(services);
+  const { model } = await loadModel(services);
   await model.recall('ferry-needs-two', 1, 'good', 1000);
   await model.recall('reply-is-lost', 1, 'again', 1000);
   model.finish();
@@ -57,19 +59,19 @@ test('answering a recall prompt introduces its card', async () => {
 
 test('a recall prompt is graded only once, however often its button is tapped', async () => {
   const services = fakeServices();
-  const { model } = await opened(services);
+  const { model } = await loadModel(services);
   void model.recall('ferry-needs-two', 1, 'good', 1000);
   void model.recall('ferry-needs-two', 1, 'good', 1000);
   await settle();
   expect(model.state.value.recalled).toHaveLength(1);
-  expect((await kinds(services)).filter((kind) => kind === 'cardGraded')).toHaveLength(1);
+  expect((await readEventKinds(services)).filter((kind) => kind === 'cardGraded')).toHaveLength(1);
 });
 
-test('events that could not be saved are kept in order, and are saved once later', async () => {
+test('events that couldn’t be saved are kept in order, and later saved exactly once', async () => {
   const services = fakeServices();
-  const { model } = await opened(services);
+  const { model } = await loadModel(services);
   services.breakStorage({ kind: 'quota' });
-  guess(model, 'two');
+  answerGuess(model, 'two');
   model.forward();
   await model.recall('ferry-needs-two', 1, 'good', 1000);
   model.finish();
@@ -77,7 +79,7 @@ test('events that could not be saved are kept in order, and are saved once later
   expect(model.state.value.error).toEqual({ kind: 'quota' });
   services.advanceTime({ ms: 9000 });
   services.breakStorage(null);
-  expect(await kinds(services)).toEqual([]);
+  expect(await readEventKinds(services)).toEqual([]);
   void model.retry();
   void model.retry();
   await settle();
@@ -93,89 +95,92 @@ test('events that could not be saved are kept in order, and are saved once later
   expect(new Set(events.map(({ at }) => at)).size).toBe(1);
 });
 
-test('a failed write is not forgotten, and is repeated before the next one', async () => {
+test('a failed write is retried before the next one', async () => {
   const services = fakeServices();
-  const failing = { once: true };
+  const shouldFail = { once: true };
   const append: typeof services.progress.append = async (bodies, time) => {
-    const isFirst = failing.once && bodies.some(({ kind }) => kind === 'promptAnswered');
-    if (isFirst) failing.once = false;
-    return isFirst ? { ok: false, error: { kind: 'lost' } } : services.progress.append(bodies, time);
+    const isFirstAnswer = shouldFail.once && bodies.some(({ kind }) => kind === 'promptAnswered');
+    if (isFirstAnswer) shouldFail.once = false;
+    return isFirstAnswer ? { ok: false, error: { kind: 'lost' } } : services.progress.append(bodies, time);
   };
-  const { model } = await opened({ ...services, progress: { ...services.progress, append } });
-  guess(model, 'two');
+  const { model } = await loadModel({ ...services, progress: { ...services.progress, append } });
+  answerGuess(model, 'two');
   await settle();
   expect(model.state.value.error).toEqual({ kind: 'lost' });
   model.forward();
   await settle();
   expect(model.state.value.error).toBeNull();
-  expect(await kinds(services)).toEqual(['promptAnswered', 'sectionReached', 'sectionReached']);
+  expect(await readEventKinds(services)).toEqual(['promptAnswered', 'sectionReached', 'sectionReached']);
 });
 
-test('if the remembered place could not be read, the learner can try again', async () => {
+test('if the saved position couldn’t be read, the learner can try again', async () => {
   const services = fakeServices();
-  const before = await opened(services);
-  before.model.forward();
+  const firstVisit = await loadModel(services);
+  firstVisit.model.forward();
   await settle();
-  // The place has come from another device, so only the log has it.
+  // Pretend that the position came from another device, so that only the log has it.
   removeAllVisits();
   services.breakStorage({ kind: 'lost' });
-  const { model } = await opened(services);
+  const { model } = await loadModel(services);
   expect(model.state.value).toMatchObject({ at: 0, error: { kind: 'lost' }, isLoaded: true });
   services.breakStorage(null);
   await model.retry();
   expect(model.state.value).toMatchObject({ at: 1, error: null });
 });
 
-test('a section counts as finished when the log has saved that, together with the last grade', async () => {
+test('a section counts as finished only once that’s in the log, saved together with the last grade', async () => {
   const services = fakeServices();
-  const held = holdWrites(services);
-  const { model } = await opened(held.services);
+  const writeGate = holdWrites(services);
+  const { model } = await loadModel(writeGate.services);
   await model.recall('ferry-needs-two', 1, 'good', 1000);
-  held.hold();
+  writeGate.hold();
   void model.recall('reply-is-lost', 1, 'again', 1000);
   await settle();
   expect(model.state.value).toMatchObject({ at: 'end', isRead: false });
-  expect(await kinds(services)).toEqual(['cardGraded']);
-  held.letThrough();
+  expect(await readEventKinds(services)).toEqual(['cardGraded']);
+  writeGate.letThrough();
   await expect.poll(() => model.state.value.isRead).toBe(true);
-  const [last, read] = (await unwrapValue(services.progress.events())).slice(-2);
-  expect([last, read]).toMatchObject([{ kind: 'cardGraded', grade: 'again' }, { kind: 'sectionRead' }]);
+  const [gradeEvent, sectionReadEvent] = (await unwrapValue(services.progress.events())).slice(-2);
+  expect([gradeEvent, sectionReadEvent]).toMatchObject([
+    { kind: 'cardGraded', grade: 'again' },
+    { kind: 'sectionRead' },
+  ]);
   // Events that are saved in one transaction have the same nonce.
-  expect(last?.id.split('-')[2]).toBe(read?.id.split('-')[2]);
+  expect(gradeEvent?.id.split('-')[2]).toBe(sectionReadEvent?.id.split('-')[2]);
 });
 
-test('reading a finished section again also counts only when it is saved', async () => {
+test('rereading a finished section also counts only once it’s saved', async () => {
   const services = fakeServices();
-  const read = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' } as const;
-  await services.progress.append([read], services.clock.now());
-  const held = holdWrites(services);
-  const { model } = await opened(held.services);
-  held.hold();
+  const sectionReadEvent = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' } as const;
+  await services.progress.append([sectionReadEvent], services.clock.now());
+  const writeGate = holdWrites(services);
+  const { model } = await loadModel(writeGate.services);
+  writeGate.hold();
   model.finish();
   await settle();
   expect(model.state.value.isRead).toBe(false);
-  held.letThrough();
+  writeGate.letThrough();
   await expect.poll(() => model.state.value.isRead).toBe(true);
 });
 
-test('progress from another device doesn’t move the reader of an article, and stays until they work on it', async () => {
+test('progress from another device doesn’t move the learner in an article, and is kept until they work on it', async () => {
   const services = fakeServices();
-  const { model } = await opened(services);
-  const stop = model.followLog();
-  const elsewhere = [
+  const { model } = await loadModel(services);
+  const unsubscribe = model.followLog();
+  const remoteEvents = [
     { kind: 'promptAnswered', prompt: 'two-harbours#guess', choice: 'one', isRight: false },
     { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 3 },
   ] as const;
-  await services.progress.append(elsewhere, services.clock.now());
+  await services.progress.append(remoteEvents, services.clock.now());
   await expect.poll(() => model.state.value.savedAt).toBe('cards');
   expect([model.state.value.at, model.state.value.records['guess']?.answer]).toEqual([0, undefined]);
   model.scrollToPart(1);
   await model.retry();
-  expect(await kinds(services)).toHaveLength(elsewhere.length);
-  // The place follows the reader, but the other device's answer stays the first try.
-  guess(model, 'two');
+  expect(await readEventKinds(services)).toHaveLength(remoteEvents.length);
+  // The saved position follows the learner, but the other device's answer still counts as the first try.
+  answerGuess(model, 'two');
   model.readPart(1);
   await model.retry();
-  expect((await kinds(services)).slice(elsewhere.length)).toEqual(['sectionReached']);
-  stop();
+  expect((await readEventKinds(services)).slice(remoteEvents.length)).toEqual(['sectionReached']);
+  unsubscribe();
 });

@@ -11,34 +11,35 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { waitForSectionSaved } from './reader.ts';
 
-const address = '/learn/9.1/two-harbours/';
+const lessonPath = '/learn/9.1/two-harbours/';
 let services: FakeServices;
 beforeEach(() => {
   localStorage.clear();
   services = fakeServices();
-  history.replaceState(null, '', address);
+  history.replaceState(null, '', lessonPath);
 });
 
-const show = () => renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
+const renderLesson = () => renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
 const reopen = async (hash = '') => {
   cleanup();
-  history.replaceState(null, '', address + hash);
-  await show();
+  history.replaceState(null, '', lessonPath + hash);
+  await renderLesson();
 };
-const heading = () => screen.getByRole('heading', { level: 1 }).textContent;
+const getHeadingText = () => screen.getByRole('heading', { level: 1 }).textContent;
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
-const key = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
-const kinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
-const isFocused = (text: RegExp) => waitFor(() => expect(document.activeElement?.textContent).toMatch(text));
+const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
+const readEventKinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
+const waitForFocusedText = (pattern: RegExp) =>
+  waitFor(() => expect(document.activeElement?.textContent).toMatch(pattern));
 
-test('a section that does not exist has no page, and neither has a module that does not exist', async () => {
+test('there’s no page for an unknown section or module', async () => {
   expect(await lessonScreen.load({ module: '9.1', section: 'three-harbours' }, fixtureContent())).toBeUndefined();
   expect(await lessonScreen.load({ module: '9.9', section: 'two-harbours' }, fixtureContent())).toBeUndefined();
 });
 
-test('texts have the right roles for a screen reader, and sources are numbered', async () => {
-  history.replaceState(null, '', `${address}#depths`);
-  await show();
+test('text blocks have the correct roles for screen readers, and sources are numbered', async () => {
+  history.replaceState(null, '', `${lessonPath}#depths`);
+  await renderLesson();
   expect(screen.getByRole('heading', { level: 3, name: 'The fog of March' })).toBeTruthy();
   expect(screen.getAllByRole('columnheader').map((cell) => cell.textContent)).toEqual(['Where', 'Depth1']);
   expect(within(document.getElementById('what-to-watch') ?? document.body).getAllByRole('listitem')).toHaveLength(2);
@@ -46,101 +47,105 @@ test('texts have the right roles for a screen reader, and sources are numbered',
 });
 
 /** Shows the answer, and lets enough time pass to read it. */
-const seeAnswer = () => {
+const revealAnswer = () => {
   press('Show answer');
   services.advanceTime({ ms: MIN_READING_MS });
 };
 
-const toRecall = async () => {
-  await show();
+const openRecallPrompts = async () => {
+  await renderLesson();
   press('Finish with 2 flashcards');
   await screen.findByText('From memory · 1 of 2');
 };
 
 test('recall prompts hide their answers at first, and lead to the end of the section', async () => {
-  await toRecall();
+  await openRecallPrompts();
   expect(screen.getByRole('group', { name: 'Card' }).textContent).not.toContain('two');
-  seeAnswer();
+  revealAnswer();
   expect(screen.getByRole('group', { name: 'Card' }).textContent).toContain('two');
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   press('Got it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
-  seeAnswer();
+  revealAnswer();
   press('Missed it');
   await waitForSectionSaved();
-  await isFocused(/^Two harbours$/);
+  await waitForFocusedText(/^Two harbours$/);
   expect(screen.getByRole('link', { name: 'Take check 9.1' }).getAttribute('href')).toBe('/check/9.1/');
-  await waitFor(async () => expect((await kinds()).slice(-3)).toEqual(['cardGraded', 'cardGraded', 'sectionRead']));
+  await waitFor(async () =>
+    expect((await readEventKinds()).slice(-3)).toEqual(['cardGraded', 'cardGraded', 'sectionRead']),
+  );
 });
 
 test('a double tap on "Show answer" does not grade a recall prompt', async () => {
-  await toRecall();
+  await openRecallPrompts();
   press('Show answer');
   services.advanceTime({ ms: 200 });
   press('Got it');
-  key(' ');
+  pressKey(' ');
   expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
   services.advanceTime({ ms: 200 });
   press('Got it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
 });
 
-test('recall prompts can be answered with the keyboard, and going back from the end does not ask them again', async () => {
-  await toRecall();
-  for (const grade of ['1', ' ']) {
+test('recall prompts can be answered with the keyboard, and going back from the end doesn’t repeat them', async () => {
+  await openRecallPrompts();
+  for (const gradeKey of ['1', ' ']) {
     await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
-    key(' ');
+    pressKey(' ');
     await screen.findByRole('button', { name: 'Got it' });
     services.advanceTime({ ms: MIN_READING_MS });
-    key(grade);
+    pressKey(gradeKey);
   }
   await waitForSectionSaved();
-  await isFocused(/^Two harbours$/);
-  key('ArrowLeft');
-  expect(heading()).toBe('Two harbours');
+  await waitForFocusedText(/^Two harbours$/);
+  pressKey('ArrowLeft');
+  expect(getHeadingText()).toBe('Two harbours');
   press('Continue');
   await waitForSectionSaved();
-  await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1));
+  await waitFor(async () => expect((await readEventKinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1));
 });
 
-const canUndo = () =>
+const waitForUndoEnabled = () =>
   waitFor(() =>
     expect(screen.getByRole('button', { name: 'Undo my last answer' }).getAttribute('aria-disabled')).toBeNull(),
   );
 
 test('after Undo, a recall prompt can be answered again, even the last one', async () => {
-  await toRecall();
+  await openRecallPrompts();
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
-  seeAnswer();
+  revealAnswer();
   press('Missed it');
   expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
-  await canUndo();
+  await waitForUndoEnabled();
   press('Undo my last answer');
   expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
   for (let prompt = 0; prompt < 2; prompt++) {
-    seeAnswer();
+    revealAnswer();
     press('Got it');
   }
   await waitForSectionSaved();
-  await canUndo();
-  key('u');
+  await waitForUndoEnabled();
+  pressKey('u');
   expect(await screen.findByText('From memory · 2 of 2')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
-  seeAnswer();
+  revealAnswer();
   press('Missed it');
   await waitForSectionSaved();
-  const rows = () => unwrapValue(services.progress.rows('card'));
-  await waitFor(async () => expect((await kinds()).filter((kind) => kind === 'cardGraded')).toHaveLength(4));
-  expect((await kinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1);
-  expect(Object.fromEntries((await rows()).map(({ card, reps, firstOfDay }) => [card, [reps, firstOfDay]]))).toEqual({
+  const readCardRows = () => unwrapValue(services.progress.rows('card'));
+  await waitFor(async () => expect((await readEventKinds()).filter((kind) => kind === 'cardGraded')).toHaveLength(4));
+  expect((await readEventKinds()).filter((kind) => kind === 'sectionRead')).toHaveLength(1);
+  expect(
+    Object.fromEntries((await readCardRows()).map(({ card, reps, firstOfDay }) => [card, [reps, firstOfDay]])),
+  ).toEqual({
     'ferry-needs-two': [1, [true]],
     'reply-is-lost': [1, [false]],
   });
 });
 
-test('updates wait while a recall prompt is open or something is not saved yet', async () => {
-  await toRecall();
+test('app updates wait while a recall prompt is open or something is unsaved', async () => {
+  await openRecallPrompts();
   await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   cleanup();
   await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
@@ -154,15 +159,15 @@ test('updates wait while a recall prompt is open or something is not saved yet',
   await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
 });
 
-const tides: ModelsBlock = {
+const tidesBlock: ModelsBlock = {
   kind: 'models',
   id: 'tides-in-order',
   title: 'Tides in order',
   models: [
     { id: 'spring', name: 'Spring', implies: ['neap'], forbiddenBy: [] },
     { id: 'neap', name: 'Neap', implies: [], forbiddenBy: ['spring'] },
-  ].map(({ forbiddenBy, ...names }) => ({
-    ...names,
+  ].map(({ forbiddenBy, ...model }) => ({
+    ...model,
     meaning: 'The water comes back.',
     history: {
       operations: [
@@ -177,17 +182,17 @@ const tides: ModelsBlock = {
 };
 
 test('a map of models is loaded with its article', async () => {
-  services = fakeServices(fixtureContent(({ section }) => section.screens[1]?.blocks.push(tides)));
-  history.replaceState(null, '', `${address}#tides-in-order`);
-  await show();
-  const figure = await screen.findByRole('figure', { name: tides.title });
-  const spring = await within(figure).findByRole('button', { name: /^Spring implies Neap/ });
-  fireEvent.click(spring);
+  services = fakeServices(fixtureContent(({ section }) => section.screens[1]?.blocks.push(tidesBlock)));
+  history.replaceState(null, '', `${lessonPath}#tides-in-order`);
+  await renderLesson();
+  const figure = await screen.findByRole('figure', { name: tidesBlock.title });
+  const springButton = await within(figure).findByRole('button', { name: /^Spring implies Neap/ });
+  fireEvent.click(springButton);
   expect(within(figure).getByRole('heading', { name: 'Spring' })).toBeTruthy();
   expect(within(figure).getByRole('link', { name: 'Source 1' })).toBeTruthy();
 });
 
-test('a deeper section ends with its own questions, and the card of a missed one comes back', async () => {
+test('a deeper section ends with its own questions, and a missed question’s card comes back', async () => {
   services = fakeServices(fixtureContent(addDeeperSection));
   await renderScreen(lessonScreen, { module: '9.1', section: 'in-the-fog' }, services);
   press('Finish with 2 flashcards');
@@ -200,7 +205,7 @@ test('a deeper section ends with its own questions, and the card of a missed one
   await screen.findByText('Question 1 of 2 · not scored');
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   press('Submit');
-  // The learner looks the answer up in this very section, and goes back.
+  // The learner looks up the answer in this same section, and then goes back.
   for (const hash of [screen.getByRole<HTMLAnchorElement>('link', { name: 'See the lesson' }).hash, '']) {
     location.hash = hash;
     fireEvent(window, new Event('hashchange'));
@@ -212,16 +217,18 @@ test('a deeper section ends with its own questions, and the card of a missed one
   press('Submit');
   expect(screen.getByText('Correct.')).toBeTruthy();
   press('Next');
-  const next = await screen.findByRole('link', { name: 'Next section' });
-  expect(next.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  const grades = async () =>
+  const nextLink = await screen.findByRole('link', { name: 'Next section' });
+  expect(nextLink.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
+  const readGrades = async () =>
     (await unwrapValue(services.progress.events())).flatMap((event) =>
       'grade' in event ? [`${event.card} ${event.grade}`] : [],
     );
-  await waitFor(async () => expect(await grades()).toEqual(['fog-hides good', 'fog-lifts good', 'fog-hides again']));
+  await waitFor(async () =>
+    expect(await readGrades()).toEqual(['fog-hides good', 'fog-lifts good', 'fog-hides again']),
+  );
 });
 
-test('an answer in the learner’s own words is kept while it is typed, and the points that it had grade its card', async () => {
+test('an answer in the learner’s own words is saved as it’s typed, and the points it covered grade its card', async () => {
   const points = ['tide', 'wind', 'fog'].map((id) => ({ id, text: `Mind the ${id}` }));
   const content = fixtureContent(({ section }) =>
     section.screens[1]?.blocks.push({
@@ -234,20 +241,20 @@ test('an answer in the learner’s own words is kept while it is typed, and the 
   );
   services = fakeServices(content);
   await reopen('#why-wait');
-  const answer = () => screen.findByRole<HTMLTextAreaElement>('textbox', { name: /just think it through/ });
-  fireEvent.input(await answer(), { target: { value: 'Because of the tide.' } });
+  const findAnswerField = () => screen.findByRole<HTMLTextAreaElement>('textbox', { name: /just think it through/ });
+  fireEvent.input(await findAnswerField(), { target: { value: 'Because of the tide.' } });
   expect(screen.queryByText('Mind the wind')).toBeNull();
   await reopen('#why-wait');
-  await waitFor(async () => expect((await answer()).value).toBe('Because of the tide.'));
+  await waitFor(async () => expect((await findAnswerField()).value).toBe('Because of the tide.'));
 
   press('Show a model answer');
   expect(screen.getByText('Because of the tide.')).toBeTruthy();
-  await isFocused(/Which did you cover/);
+  await waitForFocusedText(/Which did you cover/);
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the wind' }));
   press('Done');
   expect(screen.getByText(/You covered 2 of 3 points/)).toBeTruthy();
-  await waitFor(async () => expect(await kinds()).toContain('cardGraded'));
+  await waitFor(async () => expect(await readEventKinds()).toContain('cardGraded'));
   expect(await unwrapValue(services.progress.row('card', 'reply-is-lost'))).toMatchObject({ reps: 1 });
   await reopen('#why-wait');
   expect(await screen.findByText(/You covered 2 of 3 points/)).toBeTruthy();
@@ -259,4 +266,6 @@ test.each([
   [2, 4, 'hard'],
   [1, 3, 'again'],
   [0, 2, 'again'],
-])('%d of %d points grade a card “%s”', (had, of, grade) => expect(gradeCoveredPoints(had, of)).toBe(grade));
+])('covering %d of %d points grades a card “%s”', (coveredCount, pointCount, grade) =>
+  expect(gradeCoveredPoints(coveredCount, pointCount)).toBe(grade),
+);

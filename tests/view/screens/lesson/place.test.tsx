@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** An answer, Show answer and Next save the place, and nothing else does. */
+/** The learner's position is saved by an answer, by Show answer and by Next, and by nothing else. */
 import { cleanup, screen } from '@testing-library/preact';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createLessonModel } from '#view/screens/lesson/lesson-model.ts';
@@ -17,28 +17,28 @@ import { findStepIndicator, followHashLink, readLogLines, openInNewHistoryEntry 
 const content = fixtureContent(convertToStepsWithSummary);
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
-const ids = { section: section.id, module: '9.1' };
+const lessonIds = { section: section.id, module: '9.1' };
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
 
-const hasLog = (...entries: readonly string[]) => expect.poll(() => readLogLines(services)).toEqual(entries);
+const waitForLog = (...lines: readonly string[]) => expect.poll(() => readLogLines(services)).toEqual(lines);
 
-test('opening, the beads and Back save nothing, while an answer, Show answer and Next do', async () => {
+test('opening a section, the progress dots and Back save nothing, but an answer, Show answer and Next do', async () => {
   await openInNewHistoryEntry(services);
   await press('Go to wrap-up', 'Go to step 4', 'Back', 'South');
-  await hasLog('step:where-it-lands true', 'at where-it-lands');
+  await waitForLog('step:where-it-lands true', 'at where-it-lands');
   await press('Go to step 5', 'Show answer', 'Next', 'Go to step 8', 'Next');
-  await hasLog('step:where-it-lands true', 'at where-it-lands', 'at how-deep', 'at letter-and-reply', 'at 5');
+  await waitForLog('step:where-it-lands true', 'at where-it-lands', 'at how-deep', 'at letter-and-reply', 'at 5');
   expect((await unwrapValue(services.progress.events()))[2]).toMatchObject({ screen: 3, stepIndex: 4 });
 });
 
-test('whoever reads on from a link comes back to where they stopped', async () => {
+test('a learner who reads on from a link resumes where they stopped', async () => {
   await openInNewHistoryEntry(services, '#where-it-lands');
   await press('Next');
-  await hasLog('at who-has-a-quay');
+  await waitForLog('at who-has-a-quay');
   await openInNewHistoryEntry(services);
   await findStepIndicator(4);
 });
@@ -49,14 +49,14 @@ test.each([
     async () => {
       cleanup();
       history.replaceState(null, '', '#summary');
-      await renderScreen(lessonScreen, ids, services);
+      await renderScreen(lessonScreen, lessonIds, services);
     },
   ],
   ['followed within the section', async () => followHashLink('#summary')],
-])('a link to the summary that is %s leads to its page, and skips no step', async (_, look) => {
+])('a link to the summary that is %s goes to the summary page, and skips no steps', async (_, visitSummary) => {
   await openInNewHistoryEntry(services);
   await press('Two', 'Next');
-  await look();
+  await visitSummary();
   await expect.poll(() => services.visitedPaths).toEqual(['/learn/9.1/two-harbours/summary/']);
   expect(screen.queryByRole('article')).toBeNull();
   await openInNewHistoryEntry(services);
@@ -73,29 +73,32 @@ async function openTab() {
 test.each([
   ['tab', () => {}],
   ['device', removeAllVisits],
-])('an old tab follows another %s, and so neither erases its miss nor moves the place back', async (_, forget) => {
-  const old = await openTab();
-  const other = await openTab();
-  onTestFinished(old.followLog());
-  other.answerStep(section.steps[0]!, { choice: 'one', isRight: false });
-  for (let step = 1; step < 4; step++) other.forward();
-  forget();
-  await other.retry();
-  await expect.poll(() => old.state.value.at).toBe(3);
-  const before = await readLogLines(services);
-  old.answerStep(section.steps[0]!, { choice: 'two', isRight: true });
-  old.forward();
-  await hasLog(...before, 'at how-deep');
-});
+])(
+  'an old tab catches up with another %s, so it doesn’t erase that miss or move the position back',
+  async (_, clearVisits) => {
+    const oldTab = await openTab();
+    const otherTab = await openTab();
+    onTestFinished(oldTab.followLog());
+    otherTab.answerStep(section.steps[0]!, { choice: 'one', isRight: false });
+    for (let step = 1; step < 4; step++) otherTab.forward();
+    clearVisits();
+    await otherTab.retry();
+    await expect.poll(() => oldTab.state.value.at).toBe(3);
+    const logBefore = await readLogLines(services);
+    oldTab.answerStep(section.steps[0]!, { choice: 'two', isRight: true });
+    oldTab.forward();
+    await waitForLog(...logBefore, 'at how-deep');
+  },
+);
 
-test('an answer at a place that was worked out from an older one saves that place', async () => {
-  await appendTestEvents(services, { kind: 'sectionReached', ...ids, screen: 1, step: 'how-deep', stepIndex: 2 });
+test('answering at a position that was derived from an outdated one saves the new position', async () => {
+  await appendTestEvents(services, { kind: 'sectionReached', ...lessonIds, screen: 1, step: 'how-deep', stepIndex: 2 });
   await openInNewHistoryEntry(services);
   await press('South');
-  await hasLog('at how-deep', 'step:where-it-lands true', 'at where-it-lands');
+  await waitForLog('at how-deep', 'step:where-it-lands true', 'at where-it-lands');
 });
 
-const tried = { firstTry: { choice: '', isRight: true } };
+const answeredRecord = { firstTry: { choice: '', isRight: true } };
 
 test.each([
   ['the number of a screen leads to its first step', { screen: 1 }, {}, 1],
@@ -113,13 +116,20 @@ test.each([
     {},
     2,
   ],
-  ['an answered one does not', { screen: 1, step: 'who-has-a-quay', stepIndex: 2 }, { 'where-it-lands': tried }, 3],
+  [
+    'an answered one does not',
+    { screen: 1, step: 'who-has-a-quay', stepIndex: 2 },
+    { 'where-it-lands': answeredRecord },
+    3,
+  ],
   [
     'a step that has gone leads to the first unanswered one of its screen',
     { screen: 3, step: 'gone' },
-    { 'how-deep': tried },
+    { 'how-deep': answeredRecord },
     5,
   ],
-])('of a saved place, %s', (_, place, tries, at) => {
-  expect(getResumePosition(section, { ...ids, isRead: false, lastAt: 0, ...place }, tries)).toBe(at);
+])('when resuming from a saved position, %s', (_, savedPosition, records, expectedPosition) => {
+  expect(getResumePosition(section, { ...lessonIds, isRead: false, lastAt: 0, ...savedPosition }, records)).toBe(
+    expectedPosition,
+  );
 });

@@ -12,18 +12,18 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('the game of a step is set up once, while the reader is at the step before it', async () => {
+test('a step’s game is set up once, while the learner is still on the previous step', async () => {
   const content = fixtureContent(convertToSteps);
   const section = (await content.module('9.1'))!.sections[0]!;
   const steps = section.steps;
-  const at = steps.findIndex(({ ask }) => ask?.kind === 'move');
+  const gameStepIndex = steps.findIndex(({ ask }) => ask?.kind === 'move');
   const loadProtocol = vi.spyOn(protocolCatalog, getFixtureAsk(stepsFixture(), 'move').system.protocol);
 
-  history.replaceState(null, '', `/learn/9.1/two-harbours/#${steps[at - 1]!.id}`);
+  history.replaceState(null, '', `/learn/9.1/two-harbours/#${steps[gameStepIndex - 1]!.id}`);
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices(content));
   await waitFor(() => expect(loadProtocol).toHaveResolved());
 
-  fireEvent.click(screen.getByRole('button', { name: `Go to step ${at + 1}` }));
+  fireEvent.click(screen.getByRole('button', { name: `Go to step ${gameStepIndex + 1}` }));
   await screen.findByRole('group', { name: 'Possible moves' });
   expect(loadProtocol).toHaveBeenCalledOnce();
 });

@@ -1,4 +1,4 @@
-/** Reads a section of the fixture as a learner would. */
+/** Helpers that work through a fixture section as a learner would. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { expect } from 'vitest';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
@@ -7,7 +7,7 @@ import { renderScreen, type FakeServices } from '#tests/support/fake-services.ts
 import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-/** Opens a section in a new entry of the history, as a link or a restarted app does. */
+/** Opens a section in a new history entry, as following a link or restarting the app does. */
 export async function openInNewHistoryEntry(
   services: FakeServices,
   hash = '',
@@ -18,15 +18,15 @@ export async function openInNewHistoryEntry(
   await reloadSection(services, section);
 }
 
-/** Shows the entry of the history again, as a reload or Back does, and waits until something takes the focus. */
+/** Renders the current history entry again, as a reload or Back does, and waits until an element takes the focus. */
 export async function reloadSection(services: FakeServices, section = 'two-harbours'): Promise<void> {
   cleanup();
   await renderScreen(lessonScreen, { module: '9.1', section }, services.reloaded());
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
 }
 
-export const findStepIndicator = (number: number): Promise<HTMLElement> =>
-  screen.findByRole('img', { name: new RegExp(`^Step ${number} of`) });
+export const findStepIndicator = (stepNumber: number): Promise<HTMLElement> =>
+  screen.findByRole('img', { name: new RegExp(`^Step ${stepNumber} of`) });
 
 export async function gradeCards(services: FakeServices, ...grades: readonly string[]): Promise<void> {
   for (const grade of grades) {
@@ -42,15 +42,15 @@ export async function finishFixtureSection(services: FakeServices): Promise<void
   await waitForSectionSaved();
 }
 
-/** The ending's primary button only becomes a link once the log has been written. */
+/** The wrap-up's primary button only becomes a link once the log has been written. */
 export const waitForSectionSaved = (): Promise<void> =>
   waitFor(() => expect(document.querySelector('[data-foot] a[data-primary]')).not.toBeNull());
 
 export function expandDetails(summary: string): HTMLDetailsElement {
-  const fold = screen.getByText(summary).closest('details')!;
-  fold.open = true;
-  fireEvent(fold, new Event('toggle'));
-  return fold;
+  const details = screen.getByText(summary).closest('details')!;
+  details.open = true;
+  fireEvent(details, new Event('toggle'));
+  return details;
 }
 
 /** Follows a link within the open section. */
@@ -60,7 +60,10 @@ export function followHashLink(hash: string): void {
   fireEvent(window, new Event('hashchange'));
 }
 
-/** The places and answers in the log, as in `at how-deep` and `step:how-many false`, and the kinds of all other events. */
+/**
+ * Returns one line per logged event: `at how-deep` for a position, `step:how-many false` for an answer, and the event's
+ * kind for anything else.
+ */
 export async function readLogLines(services: FakeServices): Promise<readonly string[]> {
   return (await unwrapValue(services.progress.events())).map((event) => {
     if ('screen' in event) return `at ${event.step ?? event.screen}`;

@@ -23,8 +23,8 @@ const ask = {
   shownBefore: 2,
 };
 
-/** A section whose second screen has a record, and a paragraph that tells how the run ends. */
-const servicesWith = (record: RecordedRun, question: { readonly ask?: typeof ask } = {}) =>
+/** Creates services for a section whose second screen has a recorded run and a paragraph that says how the run ends. */
+const createServices = (record: RecordedRun, question: { readonly ask?: typeof ask } = {}) =>
   fakeServices(
     fixtureContent(({ records, section }) => {
       records.push(record);
@@ -35,32 +35,32 @@ const servicesWith = (record: RecordedRun, question: { readonly ask?: typeof ask
     }),
   );
 
-const show = (services: FakeServices) =>
+const renderLesson = (services: FakeServices) =>
   renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, services);
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 
-test('a section shows a recorded run whole', async () => {
-  await show(servicesWith(validRecord()));
+test('a section shows a recorded run in full', async () => {
+  await renderLesson(createServices(validRecord()));
   expect(await screen.findByText('Seen on etcd 3.4.23 · December 2026')).toBeTruthy();
   expect(screen.getByRole('figure', { name: 'The harbour is cut off' })).toBeTruthy();
   expect(screen.getByText('The old leader is cut off')).toBeTruthy();
   expect(screen.getByText('Try it yourself')).toBeTruthy();
 });
 
-test('a paragraph links to the run that bears it out, if the article doesn’t show that run', async () => {
+test('a paragraph links to the run that supports it, if the article doesn’t show that run', async () => {
   const content = fixtureContent(({ records, section }) => {
     records.push(validRecord());
     Object.assign(section.screens[0]!.blocks[0]!, { records: [validRecord().id] });
   });
-  await show(fakeServices(content));
+  await renderLesson(fakeServices(content));
   const link = await screen.findByRole('link', { name: 'The harbour is cut off' });
   expect(link.parentElement?.textContent).toBe('Seen on etcd 3.4.23: The harbour is cut off');
   expect(link.getAttribute('href')).toBe('/learn/records/harbour-cut-off/');
 });
 
-test('the reader predicts before the run goes on, and the answer is saved', async () => {
-  const services = servicesWith(validRecord(), { ask });
-  await show(services);
+test('the learner makes a prediction before the run continues, and the answer is saved', async () => {
+  const services = createServices(validRecord(), { ask });
+  await renderLesson(services);
   await screen.findByText(prompt);
   expect(screen.getByText('A leader without followers')).toBeTruthy();
   // The record's own title may give the answer away.
@@ -71,28 +71,30 @@ test('the reader predicts before the run goes on, and the answer is saved', asyn
   press('It waits');
   expect(screen.getByText('exceeded')).toBeTruthy();
   expect(document.activeElement?.textContent).toMatch(/^Correct\. It has no majority\. \w/);
-  const answers = async () =>
+  const readAnswers = async () =>
     (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'promptAnswered');
   await waitFor(async () =>
-    expect(await answers()).toMatchObject([{ prompt: 'two-harbours#harbour-cut-off', choice: 'waits', isRight: true }]),
+    expect(await readAnswers()).toMatchObject([
+      { prompt: 'two-harbours#harbour-cut-off', choice: 'waits', isRight: true },
+    ]),
   );
 
   cleanup();
-  await show(services);
+  await renderLesson(services);
   // On the next visit, the run is complete from the start.
   expect(await screen.findByText('exceeded')).toBeTruthy();
 });
 
-test('if the record holds messages, the question is about their diagram', async () => {
-  await show(servicesWith(validRecordWithMessages(), { ask: { ...ask, shownBefore: 1 } }));
+test('if the record has messages, the question is about their diagram', async () => {
+  await renderLesson(createServices(validRecordWithMessages(), { ask: { ...ask, shownBefore: 1 } }));
   expect(await screen.findByRole('img', { name: /^Messages between.*1 of 3 steps shown/ })).toBeTruthy();
   expect(screen.queryByText('etcdctl')).toBeNull();
 });
 
-test('a device that does not have the records yet says so, and the rest of the section can be read', async () => {
-  const services = servicesWith(validRecord());
+test('if the records aren’t on the device yet, the section says so and the rest can still be read', async () => {
+  const services = createServices(validRecord());
   const records = () => Promise.reject(new ContentUnavailable('records'));
-  await show({ ...services, content: { ...services.content, records } });
+  await renderLesson({ ...services, content: { ...services.content, records } });
   expect(await screen.findByText(/will appear here once you’re online/)).toBeTruthy();
   expect(screen.getByText('So it waited.')).toBeTruthy();
 });

@@ -13,64 +13,64 @@ beforeEach(() => {
   services = fakeServices();
 });
 
-const read = (hash = '') => openInNewHistoryEntry(services, hash);
+const openLesson = (hash = '') => openInNewHistoryEntry(services, hash);
 const press = async (name: string | RegExp) =>
   fireEvent.click((await screen.findAllByRole('button', { name }))[0] as Element);
-const section = () => unwrapValue(services.progress.row('section', 'two-harbours'));
-const notes = async () => rowsToNotes(await unwrapValue(services.progress.rows('note')));
-const hasNotes = (...texts: string[]) =>
-  waitFor(async () => expect((await notes()).map(({ text }) => text)).toEqual(texts));
+const readSectionRow = () => unwrapValue(services.progress.row('section', 'two-harbours'));
+const readNotes = async () => rowsToNotes(await unwrapValue(services.progress.rows('note')));
+const waitForNotes = (...texts: string[]) =>
+  waitFor(async () => expect((await readNotes()).map(({ text }) => text)).toEqual(texts));
 
-async function write(label: RegExp, value: string) {
+async function typeInto(label: RegExp, value: string) {
   const field = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: label });
   await waitFor(() => expect(field.readOnly).toBe(false));
   fireEvent.input(field, { target: { value } });
   fireEvent.blur(field);
 }
 
-async function bookmark(text: string) {
-  await read();
+async function addBookmark(text: string) {
+  await openLesson();
   await press('Bookmark a paragraph');
   fireEvent.click(document.querySelector('button[aria-describedby=two-are-enough]')!);
-  await hasNotes('');
-  await write(/Your note/, text);
-  await hasNotes(text);
+  await waitForNotes('');
+  await typeInto(/Your note/, text);
+  await waitForNotes(text);
 }
 
 test('"Skip section" finishes a section at once, and can be undone', async () => {
-  await read();
+  await openLesson();
   await press('Skip section');
   expect(screen.getByText(/^You marked this section as known/)).toBeTruthy();
-  await waitFor(async () => expect(await section()).toMatchObject({ isRead: true, isSkipped: true }));
+  await waitFor(async () => expect(await readSectionRow()).toMatchObject({ isRead: true, isSkipped: true }));
   await press('Undo and read it');
   expect(screen.getByRole('navigation', { name: 'Contents' })).toBeTruthy();
-  await waitFor(async () => expect((await section())?.isRead).toBe(false));
+  await waitFor(async () => expect((await readSectionRow())?.isRead).toBe(false));
 });
 
-test('a bookmark keeps its note beside the paragraph, and its removal can be undone', async () => {
-  await bookmark('Ask the pilot');
-  await read(`#${(await notes())[0]?.key.split('#')[1]}`);
+test('a bookmark shows its note beside the paragraph, and removing it can be undone', async () => {
+  await addBookmark('Ask the pilot');
+  await openLesson(`#${(await readNotes())[0]?.key.split('#')[1]}`);
   expect(await screen.findByDisplayValue('Ask the pilot')).toBeTruthy();
   await press('Remove');
-  await hasNotes();
+  await waitForNotes();
   await press('Undo');
-  await hasNotes('Ask the pilot');
+  await waitForNotes('Ask the pilot');
 });
 
-test('the question about the learner’s own system is answered in place, and an emptied answer is no note', async () => {
-  await read();
+test('the question about the learner’s own system is answered in place, and clearing the answer removes the note', async () => {
+  await openLesson();
   await press('Skip section');
-  await write(/Your answer/, 'We have one quay');
-  await hasNotes('We have one quay');
-  await read('#your-system');
+  await typeInto(/Your answer/, 'We have one quay');
+  await waitForNotes('We have one quay');
+  await openLesson('#your-system');
   expect(await screen.findByDisplayValue('We have one quay')).toBeTruthy();
-  await write(/Your answer/, '');
-  await hasNotes();
+  await typeInto(/Your answer/, '');
+  await waitForNotes();
 });
 
-test('a note is found by the search, and exported as Markdown in which its text stays text', async () => {
-  await bookmark('Zanzibar <img src=x>');
-  const [note] = await notes();
+test('a note is found by search, and its text is escaped when it’s exported as Markdown', async () => {
+  await addBookmark('Zanzibar <img src=x>');
+  const [note] = await readNotes();
   cleanup();
   history.replaceState(null, '', '/search/?q=zanz');
   await renderScreen(searchScreen, {}, services);
@@ -83,7 +83,7 @@ test('a note is found by the search, and exported as Markdown in which its text 
   await renderScreen(notesScreen, {}, services);
   await press('Export as Markdown');
   await waitFor(() => expect(services.savedFiles).toHaveLength(1));
-  const text = services.savedFiles[0]?.text ?? '';
-  expect(text).toMatch(/^# Notes on Ferries\n\n## 9\\?\.1 Two harbours\n\n> .+\n\nZanzibar /);
-  expect(text).not.toContain(' <img');
+  const markdown = services.savedFiles[0]?.text ?? '';
+  expect(markdown).toMatch(/^# Notes on Ferries\n\n## 9\\?\.1 Two harbours\n\n> .+\n\nZanzibar /);
+  expect(markdown).not.toContain(' <img');
 });

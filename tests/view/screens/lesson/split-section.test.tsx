@@ -24,8 +24,9 @@ import {
 
 const content = fixtureContent(convertToSplitSection);
 const module = (await content.module('9.1'))!;
-const whole = { section: 'two-harbours', module: '9.1' };
-const missedDial = {
+/** The first half of a split section keeps the ID of the original section. */
+const originalIds = { section: 'two-harbours', module: '9.1' };
+const missedDialEvent = {
   kind: 'promptAnswered',
   prompt: 'two-harbours#step:how-deep',
   choice: 'depth-2',
@@ -37,18 +38,19 @@ beforeEach(() => {
   services = fakeServices(content);
 });
 
-const sectionsRead = async () => computeModuleState(module.summary, await unwrapValue(readStanding(services))).done;
+const countReadSections = async () =>
+  computeModuleState(module.summary, await unwrapValue(readStanding(services))).done;
 
-test('whoever has finished the whole section has finished both halves, even while reading them again', async () => {
-  await appendTestEvents(services, { kind: 'sectionRead', ...whole });
-  expect(await sectionsRead()).toBe(2);
+test('a learner who finished the section before the split has finished both halves, even while rereading them', async () => {
+  await appendTestEvents(services, { kind: 'sectionRead', ...originalIds });
+  expect(await countReadSections()).toBe(2);
   await openInNewHistoryEntry(services, '', 'deep-water');
   await press('Show answer', 'Next');
   await openInNewHistoryEntry(services);
   await press('Go to step 4', 'Show answer', 'Next');
   await gradeCards(services, 'Got it', 'Got it');
   await waitForSectionSaved();
-  expect(await sectionsRead()).toBe(2);
+  expect(await countReadSections()).toBe(2);
 });
 
 test.each<[string, () => Promise<unknown>]>([
@@ -57,42 +59,44 @@ test.each<[string, () => Promise<unknown>]>([
   [
     'tests out of',
     async () =>
-      createCheckModel(services, (await content.check('9.1'))!, module.summary.sections).markKnown([whole.section]),
+      createCheckModel(services, (await content.check('9.1'))!, module.summary.sections).markKnown([
+        originalIds.section,
+      ]),
   ],
-])('whoever %s the first half now still has the second to read', async (_, end) => {
+])('a learner who %s the first half after the split still has the second to read', async (_, completeFirstHalf) => {
   await openInNewHistoryEntry(services);
-  await end();
-  await expect.poll(sectionsRead).toBe(1);
+  await completeFirstHalf();
+  await expect.poll(countReadSections).toBe(1);
 });
 
 test.each([
   [{ screen: 3, step: 'letter-and-reply', stepIndex: 5 }, 2],
   [{ screen: 3 }, 1],
-])('the place %j leads to its step in the second half, and only once', async (place, step) => {
-  await appendTestEvents(services, missedDial, { kind: 'sectionReached', ...whole, ...place });
+])('the saved position %j redirects to its step in the second half, but only once', async (position, stepNumber) => {
+  await appendTestEvents(services, missedDialEvent, { kind: 'sectionReached', ...originalIds, ...position });
   await openInNewHistoryEntry(services);
   expect(services.visitedPaths).toEqual(['/learn/9.1/deep-water/']);
   await openInNewHistoryEntry(services, '', 'deep-water');
-  await findStepIndicator(step);
+  await findStepIndicator(stepNumber);
   await press('Go to step 2', 'Show answer', 'Next');
   await openInNewHistoryEntry(services);
   await findStepIndicator(4);
   expect(services.visitedPaths).toHaveLength(1);
 });
 
-test('an answer, a link, a quotation and a note follow their step', async () => {
-  await appendTestEvents(services, missedDial);
+test('answers, links, quotations and notes follow their step to the second half', async () => {
+  await appendTestEvents(services, missedDialEvent);
   await openInNewHistoryEntry(services, '', 'deep-water');
   await screen.findByRole('button', { name: 'Go to step 1', description: 'Missed on the first try' });
   await openInNewHistoryEntry(services, '#how-deep');
   await expect.poll(() => services.visitedPaths).toEqual(['/learn/9.1/deep-water/#how-deep']);
   expect((await loadParagraph(content, 'two-harbours#how-deep', '9.1'))?.title).toBe('Deep water');
-  const half = module.sections[1]!;
+  const secondHalf = module.sections[1]!;
   const note = { key: 'two-harbours#how-deep' } as LearnerNote;
-  expect(findBlockNotes([note], half, { ...half.steps[0]!, kind: 'step' })).toEqual([note]);
+  expect(findBlockNotes([note], secondHalf, { ...secondHalf.steps[0]!, kind: 'step' })).toEqual([note]);
 });
 
-test('the cards of a first half are no place in the second, although a step there has their number', async () => {
+test('a position at the first half’s cards stays there, even if a step in the second half has that screen number', async () => {
   services = fakeServices(
     fixtureContent((fixture) => {
       convertToSplitSection(fixture);
@@ -100,22 +104,22 @@ test('the cards of a first half are no place in the second, although a step ther
       fixture.deeper[0]!.steps![0]!.screen = 2;
     }),
   );
-  await appendTestEvents(services, { kind: 'sectionReached', ...whole, screen: 2, stepIndex: 4 });
+  await appendTestEvents(services, { kind: 'sectionReached', ...originalIds, screen: 2, stepIndex: 4 });
   await openInNewHistoryEntry(services);
   await screen.findByText('From memory · 1 of 2');
   expect(services.visitedPaths).toEqual([]);
 });
 
-test('a second half that is a deeper section keeps the answers, but takes nobody out of the core', async () => {
+test('a second half that’s a deeper section keeps the answers, but doesn’t redirect learners out of the core', async () => {
   services = fakeServices(
     fixtureContent((fixture) => {
       convertToSplitSection(fixture);
       fixture.module.deeper = fixture.module.sections.splice(1);
     }),
   );
-  await appendTestEvents(services, missedDial, {
+  await appendTestEvents(services, missedDialEvent, {
     kind: 'sectionReached',
-    ...whole,
+    ...originalIds,
     screen: 3,
     step: 'how-deep',
     stepIndex: 4,

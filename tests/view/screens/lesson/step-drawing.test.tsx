@@ -12,16 +12,16 @@ const content = fixtureContent(({ section }) => {
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
 
-test('the drawing of a step stands below its title, in the lesson and in print', async () => {
+test('a step’s drawing appears below its title, in the lesson and in print', async () => {
   const { title, blocks } = section.steps[1]!.page!;
-  const belowTitle = async () => (await screen.findByRole('heading', { name: title })).nextElementSibling;
-  const picture = () => screen.getByRole('img', { name: 'A ferry waits.' });
+  const findElementAfterTitle = async () => (await screen.findByRole('heading', { name: title })).nextElementSibling;
+  const getDrawing = () => screen.getByRole('img', { name: 'A ferry waits.' });
 
   history.replaceState(null, '', `/learn/9.1/two-harbours/#${blocks[0]!.id}`);
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices(content));
-  expect((await belowTitle())?.contains(picture())).toBe(true);
+  expect((await findElementAfterTitle())?.contains(getDrawing())).toBe(true);
 
   cleanup();
   render(<PrintedSection content={module} section={section} />);
-  expect((await belowTitle())?.contains(picture())).toBe(true);
+  expect((await findElementAfterTitle())?.contains(getDrawing())).toBe(true);
 });

@@ -34,47 +34,47 @@ const content = fixtureContent((fixture) => {
 });
 const module = (await content.module('9.1'))!;
 const section = module.sections[0]!;
-const first = section.steps[0]!;
+const firstStep = section.steps[0]!;
 const TAKEAWAY = 'A ferry joins two harbours.';
-const wrong = { choice: 'one', isRight: false };
-const right = { choice: 'two', isRight: true };
+const wrongAnswer = { choice: 'one', isRight: false };
+const correctAnswer = { choice: 'two', isRight: true };
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
 
-const events = () => unwrapValue(services.progress.events());
-const logged = async () =>
-  (await events()).flatMap((event) => ('prompt' in event && 'isRight' in event ? event.isRight : []));
+const readEvents = () => unwrapValue(services.progress.events());
+const readLoggedVerdicts = async () =>
+  (await readEvents()).flatMap((event) => ('prompt' in event && 'isRight' in event ? event.isRight : []));
 
-async function loadedModel() {
+async function loadModel() {
   const model = createLessonModel(services, module, section);
   await model.load('');
   return model;
 }
 
-const idea = () => screen.findByRole('heading', { level: 1, name: TAKEAWAY });
-const pathOf = (name: string | RegExp) => screen.getByRole('link', { name }).getAttribute('href');
+const findTakeawayHeading = () => screen.findByRole('heading', { level: 1, name: TAKEAWAY });
+const getLinkPath = (name: string | RegExp) => screen.getByRole('link', { name }).getAttribute('href');
 
-test('the cards lead to one ending, with the whole idea, its offers and the way on, but without marks', async () => {
+test('the cards lead to a single wrap-up, with the summary, further offers and the next action, but no score', async () => {
   await openInNewHistoryEntry(services);
   await press('One', 'Go to step 8', 'Next');
   await screen.findByText('From memory · 1 of 2');
   expect(screen.queryByText(TAKEAWAY)).toBeNull();
   await finishFixtureSection(services);
-  await waitFor(async () => expect(document.activeElement).toBe(await idea()));
+  await waitFor(async () => expect(document.activeElement).toBe(await findTakeawayHeading()));
   expect(location.hash).toBe('#summary');
   const { textContent } = screen.getByRole('article');
   expect(textContent).toMatch(/crosses the sound.*Retry what you missed.*Go deeper.*Undo.*The Harbour Book/s);
   expect(textContent).not.toMatch(/\d of|\bright\b|recalled/);
-  await waitFor(() => expect(pathOf('Take check 9.1')).toBe('/check/9.1/'));
+  await waitFor(() => expect(getLinkPath('Take check 9.1')).toBe('/check/9.1/'));
   expect(expandDetails('Go deeper').textContent).toMatch(/Read as one page.*At work.*Who waits in your harbour\?/s);
   await press('Share');
   expect((await screen.findByRole('dialog')).textContent).toContain('/learn/9.1/two-harbours/summary/');
 });
 
-test('an ending offers its core puzzle by name and goal, and moves it under Go deeper once it’s solved', async () => {
+test('the wrap-up offers its core puzzle by name and goal, and moves it under Go deeper once it’s solved', async () => {
   const { id: puzzle, title, rounds } = (await content.puzzles()).puzzles.find(({ isExtra }) => !isExtra)!;
   await openInNewHistoryEntry(services);
   await finishFixtureSection(services);
@@ -93,11 +93,11 @@ test('Go deeper links to the section’s extra puzzles and outages, and says whi
   await openInNewHistoryEntry(services);
   await finishFixtureSection(services);
   expandDetails('Go deeper');
-  expect(pathOf('Puzzle: Two tides')).toBe('/puzzles/aside/?from=lesson');
-  expect(pathOf('Outage: The night of the fog')).toBe('/outages/fog/');
+  expect(getLinkPath('Puzzle: Two tides')).toBe('/puzzles/aside/?from=lesson');
+  expect(getLinkPath('Outage: The night of the fog')).toBe('/outages/fog/');
 });
 
-test('an ending with a concept card drops the takeaway and the points that repeat it, and the summary page keeps them', async () => {
+test('a wrap-up with a concept card omits the takeaway and the points that repeat the card, but the summary page has them', async () => {
   const points = ['The card says this too.', 'Only the section says this.'];
   services = fakeServices(
     fixtureContent((fixture) => {
@@ -107,42 +107,42 @@ test('an ending with a concept card drops the takeaway and the points that repea
       Object.assign(fixture.concepts[0]!, { summary, endsSection: 'two-harbours' });
     }),
   );
-  const shown = () => [TAKEAWAY, ...points].map((text) => screen.queryByText(text) !== null);
+  const getVisibility = () => [TAKEAWAY, ...points].map((text) => screen.queryByText(text) !== null);
   await openInNewHistoryEntry(services);
   await press('Skip section');
   await screen.findByRole('heading', { level: 1, name: 'Crossing' });
-  expect(shown()).toEqual([false, false, true]);
+  expect(getVisibility()).toEqual([false, false, true]);
   cleanup();
   await renderScreen(summaryScreen, { module: '9.1', section: 'two-harbours' }, services);
-  expect(shown()).toEqual([true, true, true]);
+  expect(getVisibility()).toEqual([true, true, true]);
 });
 
-test('the browser’s Back leads from the one page to the ending again', async () => {
+test('the browser’s Back button returns from the one-page view to the wrap-up', async () => {
   await openInNewHistoryEntry(services);
   await press('Skip section');
   followHashLink('#one-page');
   await screen.findByRole('button', { name: 'Step by step' });
   followHashLink('#summary');
-  await idea();
+  await findTakeawayHeading();
 });
 
-test('the page of a summary is described by the takeaway, stores nothing, and leads into the lesson', async () => {
+test('the summary page uses the takeaway as its description, stores nothing and links to the lesson', async () => {
   expect(summaryScreen.description?.({ content: module, section })).toBe(TAKEAWAY);
   await renderScreen(summaryScreen, { module: '9.1', section: section.id }, services);
-  await idea();
+  await findTakeawayHeading();
   expect(screen.getByRole('article').textContent).toMatch(/crosses the sound.*The Harbour Book/s);
-  expect(pathOf('Open the lesson')).toBe('/learn/9.1/two-harbours/');
-  expect(await events()).toEqual([]);
+  expect(getLinkPath('Open the lesson')).toBe('/learn/9.1/two-harbours/');
+  expect(await readEvents()).toEqual([]);
 });
 
-test('a missed step has a hollow bead, and is offered until it is right at once', async () => {
-  const hollow = () =>
+test('a missed step has a hollow progress dot, and is offered again until it’s answered correctly first time', async () => {
+  const queryMissedDots = () =>
     within(screen.getByRole('navigation', { name: 'Steps in this section' })).queryAllByRole('button', {
       description: 'Missed on the first try',
     });
   await openInNewHistoryEntry(services);
   await press('One', 'Go to step 3', 'Show answer');
-  expect(hollow(), 'asking for the answer is no mistake').toHaveLength(1);
+  expect(queryMissedDots(), 'asking for the answer is no mistake').toHaveLength(1);
   expect(document.querySelectorAll('[data-hollow]')).toHaveLength(1);
   expect(document.querySelector('[data-missed]')).toBeNull();
   await finishFixtureSection(services);
@@ -151,66 +151,66 @@ test('a missed step has a hollow bead, and is offered until it is right at once'
   await press('One', 'Next');
   await findStepIndicator(3);
   await press('South', 'Next');
-  expect(hollow()).toHaveLength(1);
+  expect(queryMissedDots()).toHaveLength(1);
   await press(/^Retry what you missed\s+1 step$/, 'Two', 'Next');
-  await idea();
-  expect(hollow()).toEqual([]);
+  await findTakeawayHeading();
+  expect(queryMissedDots()).toEqual([]);
   expect(screen.queryByRole('button', { name: /^Retry what you missed/ })).toBeNull();
-  expect(await logged()).toEqual([false]);
+  expect(await readLoggedVerdicts()).toEqual([false]);
 });
 
-test('a second try mends nothing, and neither it nor asking again hides a miss from the log', async () => {
-  const model = await loadedModel();
-  model.answerStep(first, wrong, true);
-  model.answerStep(first, right);
+test('a correct second try doesn’t clear a miss, and the log keeps the miss even if the step is asked again', async () => {
+  const model = await loadModel();
+  model.answerStep(firstStep, wrongAnswer, true);
+  model.answerStep(firstStep, correctAnswer);
   expect(listStepsToRepeat(model.state.value)).toEqual([0]);
-  model.askAgain(first);
-  model.answerStep(first, right);
+  model.askAgain(firstStep);
+  model.answerStep(firstStep, correctAnswer);
   await model.retry();
-  expect(await logged()).toEqual([false]);
+  expect(await readLoggedVerdicts()).toEqual([false]);
 });
 
-test('knowing an answer that was shown is not logged as right', async () => {
-  const model = await loadedModel();
-  model.showAnswer(first);
-  model.askAgain(first);
-  model.answerStep(first, right);
+test('repeating an answer that was revealed isn’t logged as correct', async () => {
+  const model = await loadModel();
+  model.showAnswer(firstStep);
+  model.askAgain(firstStep);
+  model.answerStep(firstStep, correctAnswer);
   await model.retry();
-  expect(await logged()).toEqual([]);
+  expect(await readLoggedVerdicts()).toEqual([]);
 });
 
-test('a miss that only the log has is a finished step, and a tap before the log is read does not replace it', async () => {
-  const missed = { kind: 'promptAnswered', prompt: 'two-harbours#step:how-many', ...wrong } as const;
-  await services.progress.append([missed], services.clock.now());
-  expect((await loadedModel()).state.value.records[first.id]?.answer).toEqual(wrong);
+test('a miss that’s only in the log counts as an answered step, and a tap before the log is read doesn’t replace it', async () => {
+  const missEvent = { kind: 'promptAnswered', prompt: 'two-harbours#step:how-many', ...wrongAnswer } as const;
+  await services.progress.append([missEvent], services.clock.now());
+  expect((await loadModel()).state.value.records[firstStep.id]?.answer).toEqual(wrongAnswer);
   const model = createLessonModel(services, module, section);
-  model.answerStep(first, right);
+  model.answerStep(firstStep, correctAnswer);
   await model.load('');
   await model.retry();
-  expect(await logged()).toEqual([false]);
+  expect(await readLoggedVerdicts()).toEqual([false]);
   expect(listStepsToRepeat(model.state.value)).toEqual([0]);
 });
 
 test('a first try before the log is read is logged afterwards', async () => {
   const model = createLessonModel(services, module, section);
-  model.answerStep(first, wrong);
+  model.answerStep(firstStep, wrongAnswer);
   await model.load('');
-  await expect.poll(logged).toEqual([false]);
+  await expect.poll(readLoggedVerdicts).toEqual([false]);
 });
 
-test('the summary heads the one page and the printout, and the search finds it', async () => {
-  const headsTheText = /A ferry joins two harbours\..*crosses the sound.*A ferry leaves the quay/s;
+test('the summary is at the top of the one-page view and the printout, and search finds it', async () => {
+  const summaryFirstPattern = /A ferry joins two harbours\..*crosses the sound.*A ferry leaves the quay/s;
   await openInNewHistoryEntry(services, '#one-page');
-  await waitFor(() => expect(screen.getByRole('article').textContent).toMatch(headsTheText));
+  await waitFor(() => expect(screen.getByRole('article').textContent).toMatch(summaryFirstPattern));
   cleanup();
   render(<PrintedSection content={module} section={section} />);
-  expect(document.body.textContent).toMatch(headsTheText);
+  expect(document.body.textContent).toMatch(summaryFirstPattern);
   const entry = { kind: 'section', title: '', path: '/learn/9.1/two-harbours/', words: '', about: '' } as const;
-  const [found] = buildSearchDocuments([entry], { sections: [section], concepts: [], cards: [] });
-  expect(found?.passages.find(({ id }) => id === 'summary')?.text).toContain('crosses the sound');
+  const [searchDocument] = buildSearchDocuments([entry], { sections: [section], concepts: [], cards: [] });
+  expect(searchDocument?.passages.find(({ id }) => id === 'summary')?.text).toContain('crosses the sound');
 });
 
-test('the revision sheet takes the place of the takeaways, and is offered before the check', async () => {
+test('the revision sheet replaces the takeaways, and is offered before the check', async () => {
   await renderScreen(moduleScreen, { module: '9.1' }, services);
   expect(screen.getByRole('link', { name: /Revision sheet/ }).getAttribute('href')).toBe('/revise/9.1/');
   expect(screen.queryByText('Key takeaways')).toBeNull();
@@ -221,5 +221,5 @@ test('the revision sheet takes the place of the takeaways, and is offered before
   await renderScreen(revisionScreen, { module: '9.1' }, services);
   expect(document.body.textContent).toMatch(/Two harbours.*A ferry joins.*crosses the sound.*The Harbour Book/s);
   expect(screen.getByRole('link', { name: 'Take the check' }).getAttribute('href')).toBe('/check/9.1/');
-  expect(await events()).toEqual([]);
+  expect(await readEvents()).toEqual([]);
 });

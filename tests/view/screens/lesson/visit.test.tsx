@@ -18,26 +18,27 @@ import {
 } from './reader.ts';
 
 const content = fixtureContent(convertToStepsWithSummary);
-const ids = { section: 'two-harbours', module: '9.1' };
+const lessonIds = { section: 'two-harbours', module: '9.1' };
 
 let services: FakeServices;
 beforeEach(() => {
   services = fakeServices(content);
 });
 
-/** Opens the section anew without a screen. */
-async function opened(from = content) {
+/** Opens the section in a new visit, using only the model, without rendering it. */
+async function loadModel(contentService = content) {
   history.replaceState(null, '', '/');
-  const module = (await from.module('9.1'))!;
+  const module = (await contentService.module('9.1'))!;
   const model = createLessonModel(services, module, module.sections[0]!);
   await model.load('');
+  // `retry` flushes the write queue, so this waits for any pending writes.
   await model.retry();
   return { model, state: model.state.value, steps: module.sections[0]!.steps };
 }
 
-/** Misses the first step with a try left, and marks something in the fourth. */
+/** Misses the first step with a try left, and enters a draft answer in the fourth step. */
 async function leaveHalfDone(): Promise<void> {
-  const { model, steps } = await opened();
+  const { model, steps } = await loadModel();
   model.answerStep(steps[0]!, { choice: 'one', isRight: false }, true);
   model.goTo(2);
   model.forward();
@@ -45,9 +46,9 @@ async function leaveHalfDone(): Promise<void> {
   await model.retry();
 }
 
-test('misses and marks come back, and a question with a try left stays open', async () => {
+test('misses and draft answers are restored, and a question with a try left stays open', async () => {
   await leaveHalfDone();
-  const { state } = await opened();
+  const { state } = await loadModel();
   expect(state).toMatchObject({
     at: 3,
     records: { 'how-many': { misses: ['one'] }, 'who-has-a-quay': { draft: 'north' } },
@@ -55,35 +56,35 @@ test('misses and marks come back, and a question with a try left stays open', as
   expect(Object.values(state.records).filter(({ answer }) => answer)).toEqual([]);
 });
 
-test('a visit is dropped when its section has changed, and the log’s place and answers remain', async () => {
+test('a visit is discarded if its section has changed, but the position and answers in the log remain', async () => {
   await leaveHalfDone();
-  const edited = fixtureContent((fixture) => {
+  const editedContent = fixtureContent((fixture) => {
     convertToStepsWithSummary(fixture);
     fixture.section.steps![0]!.text = 'A ferry leaves at noon.';
   });
-  const { state } = await opened(edited);
+  const { state } = await loadModel(editedContent);
   expect(state).toMatchObject({ at: 3, records: { 'how-many': { answer: { isRight: false } } } });
   expect(state.records['who-has-a-quay']?.draft).toBeUndefined();
 });
 
-test('a damaged record is ignored', async () => {
+test('a corrupt visit record is ignored', async () => {
   await leaveHalfDone();
   const key = 'quorum.visit.section two-harbours';
   localStorage.setItem(key, localStorage.getItem(key)!.slice(0, -9));
-  expect((await opened()).state.records['who-has-a-quay']?.draft).toBeUndefined();
+  expect((await loadModel()).state.records['who-has-a-quay']?.draft).toBeUndefined();
 });
 
-test('a later place of another device counts, and its finish drops the visit even on a reload', async () => {
+test('another device’s later position wins, and finishing there discards the visit, even on a reload', async () => {
   await leaveHalfDone();
-  await appendTestEvents(services, { kind: 'sectionReached', ...ids, screen: 3, step: 'how-deep', stepIndex: 4 });
-  expect((await opened()).state).toMatchObject({ at: 4, records: { 'who-has-a-quay': { draft: 'north' } } });
-  await appendTestEvents(services, { kind: 'sectionRead', ...ids });
+  await appendTestEvents(services, { kind: 'sectionReached', ...lessonIds, screen: 3, step: 'how-deep', stepIndex: 4 });
+  expect((await loadModel()).state).toMatchObject({ at: 4, records: { 'who-has-a-quay': { draft: 'north' } } });
+  await appendTestEvents(services, { kind: 'sectionRead', ...lessonIds });
   await reloadSection(services);
   await findStepIndicator(1);
   expect(document.querySelector('[data-hollow]')).toBeNull();
 });
 
-test('the cards go on where they were left, without Undo, and the ending survives a reload', async () => {
+test('the cards resume where they were left, without Undo, and the wrap-up survives a reload', async () => {
   await openInNewHistoryEntry(services);
   await press('Go to wrap-up');
   await gradeCards(services, 'Missed it');
@@ -102,20 +103,20 @@ test('the cards go on where they were left, without Undo, and the ending survive
 test.each([
   ['opened again', () => openInNewHistoryEntry(services)],
   ['still open', async () => void fireEvent(document, new Event('visibilitychange'))],
-])('a card that was turned two weeks ago is asked again in a section that is %s', async (_, comeBack) => {
+])('a card that was revealed two weeks ago is asked again in a section that is %s', async (_, returnToSection) => {
   await openInNewHistoryEntry(services);
   await press('Go to wrap-up');
   await gradeCards(services, 'Got it');
   await press('Show answer');
   services.advanceTime({ days: 14 });
-  await comeBack();
+  await returnToSection();
   await screen.findByText('From memory · 2 of 2');
   await screen.findByRole('button', { name: 'Show answer' });
   expect(screen.queryByRole('button', { name: 'Got it' })).toBeNull();
 });
 
-test('a second reading survives a reload, but not opening the section anew', async () => {
-  await appendTestEvents(services, { kind: 'sectionRead', ...ids });
+test('rereading a section survives a reload, but not opening the section again', async () => {
+  await appendTestEvents(services, { kind: 'sectionRead', ...lessonIds });
   await openInNewHistoryEntry(services);
   await press('Go to step 4');
   await reloadSection(services);
@@ -126,7 +127,7 @@ test('a second reading survives a reload, but not opening the section anew', asy
   await findStepIndicator(1);
 });
 
-test('the missed steps come back, on the ending and in their round', async () => {
+test('missed steps are restored, both in the wrap-up and during their retry round', async () => {
   await openInNewHistoryEntry(services);
   await press('One');
   await finishFixtureSection(services);
@@ -138,7 +139,7 @@ test('the missed steps come back, on the ending and in their round', async () =>
   await waitForSectionSaved();
 });
 
-test('the one page comes back at the step that was at its top', async () => {
+test('the one-page view resumes at the step that was at the top of the viewport', async () => {
   await openInNewHistoryEntry(services);
   await press('Read as one page');
   await screen.findByRole('button', { name: 'Step by step' });
@@ -147,24 +148,24 @@ test('the one page comes back at the step that was at its top', async () => {
   });
   fireEvent.scroll(window);
   vi.restoreAllMocks();
-  for (const comeBack of [reloadSection, openInNewHistoryEntry]) {
-    await comeBack(services);
+  for (const returnToSection of [reloadSection, openInNewHistoryEntry]) {
+    await returnToSection(services);
     await screen.findByRole('button', { name: 'Step by step' });
     await waitFor(() => expect(document.activeElement?.id).toBe('how-deep'));
   }
 });
 
-test('looking up a step neither moves the visit nor answers the step', async () => {
+test('following a link to a step doesn’t change the visit’s position or answer the step', async () => {
   await leaveHalfDone();
   await openInNewHistoryEntry(services, '#how-deep');
   await findStepIndicator(5);
   cleanup();
-  const { state } = await opened();
+  const { state } = await loadModel();
   expect(state).toMatchObject({ at: 3, records: { 'who-has-a-quay': { draft: 'north' } } });
   expect(state.records['how-deep']?.answer).toBeUndefined();
 });
 
-test('the points that were ticked in one’s own words come back', async () => {
+test('the points that were ticked in an "in your own words" question are restored', async () => {
   await openInNewHistoryEntry(services);
   await press('Go to step 7', 'Show answer', 'Next', 'Show a model answer');
   fireEvent.click(await screen.findByRole('checkbox', { name: 'Mind the tide' }));
@@ -172,16 +173,16 @@ test('the points that were ticked in one’s own words come back', async () => {
   await screen.findByRole('checkbox', { name: 'Mind the tide', checked: true });
 });
 
-test('the questions of a deeper section come back with their answer, although the section is read by then', async () => {
+test('a deeper section’s questions are restored with their answer, even though the section is already read', async () => {
   services = fakeServices(fixtureContent(addDeeperSection));
   await openInNewHistoryEntry(services, '', 'in-the-fog');
   await press('Finish with 2 flashcards');
   await gradeCards(services, 'Got it', 'Got it');
   fireEvent.click((await screen.findAllByRole('radio'))[0]!);
-  const question = screen.getByRole('article').textContent;
+  const questionText = screen.getByRole('article').textContent;
   await openInNewHistoryEntry(services, '', 'in-the-fog');
   await screen.findByRole('radio', { checked: true });
-  expect(screen.getByRole('article').textContent).toBe(question);
+  expect(screen.getByRole('article').textContent).toBe(questionText);
   await press('Submit');
   await reloadSection(services, 'in-the-fog');
   await press('Next');

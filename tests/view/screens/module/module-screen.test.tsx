@@ -7,22 +7,23 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-const show = async (services: FakeServices = fakeServices()) => {
+const renderModule = async (services: FakeServices = fakeServices()) => {
   await renderScreen(moduleScreen, { module: '9.1' }, services);
   return services;
 };
-const append = (services: FakeServices, ...bodies: EventBody[]) =>
+const appendEvents = (services: FakeServices, ...bodies: EventBody[]) =>
   act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
 
-test('a module that does not exist has no page', async () => {
+test('there’s no page for an unknown module', async () => {
   expect(await moduleScreen.load({ module: '9.9' }, fixtureContent())).toBeUndefined();
 });
 
-test('the page says what the learner can do afterwards, and has everything besides the sections', async () => {
-  await show();
+test('the page says what the learner will learn, and groups everything but the sections into collapsibles', async () => {
+  await renderModule();
   expect(screen.getByRole('heading', { level: 1, name: '9.1 Crossing' })).toBeTruthy();
-  const headingsIn = (fold: Element) => [...fold.querySelectorAll('h2, h3')].map(({ textContent }) => textContent);
-  expect([...document.querySelectorAll('details')].map(headingsIn)).toEqual([
+  const listHeadings = (details: Element) =>
+    [...details.querySelectorAll('h2, h3')].map(({ textContent }) => textContent);
+  expect([...document.querySelectorAll('details')].map(listHeadings)).toEqual([
     ['Overview', 'What you’ll learn', 'Case study: A ferry in fog'],
     ['What to remember', 'Key takeaways', 'Common misconceptions', 'Did you know?'],
     ['Further reading and sources', 'Sources'],
@@ -40,34 +41,34 @@ test('only sources that this page cites are numbered and listed', async () => {
     block.text += ' So do ships [@locks-2001].';
   });
   expect((await content.module('9.1'))?.sources.map(({ id }) => id)).toContain('locks-2001');
-  await show(fakeServices(content));
-  const list = screen.getByRole('heading', { name: 'Sources' }).closest('details') as HTMLElement;
-  expect(list.textContent).toContain('The Harbour Book!');
-  expect(list.textContent).not.toContain('On Locks');
+  await renderModule(fakeServices(content));
+  const sourceList = screen.getByRole('heading', { name: 'Sources' }).closest('details') as HTMLElement;
+  expect(sourceList.textContent).toContain('The Harbour Book!');
+  expect(sourceList.textContent).not.toContain('On Locks');
 });
 
-test('the main button leads to the first unread section, even if the log cannot be read', async () => {
+test('the main button leads to the first unread section, even if the log can’t be read', async () => {
   const services = fakeServices();
   services.breakStorage({ kind: 'lost' });
-  await show(services);
+  await renderModule(services);
   expect(screen.getByRole('link', { name: 'Start: Two harbours' }).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
 });
 
-test('each section shows whether it is open or read, and the check comes after the last one', async () => {
-  const services = await show();
-  await append(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
+test('each section shows whether it’s in progress or read, and the check comes after the last one', async () => {
+  const services = await renderModule();
+  await appendEvents(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
   expect(await screen.findByText('Next · in progress')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue: Two harbours' })).toBeTruthy();
-  await append(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
+  await appendEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   expect(await screen.findByText('read')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Take the check' }).getAttribute('href')).toBe('/check/9.1/');
 });
 
-test('an outline says that its sections are not written yet, and offers none', async () => {
+test('a module that’s only an outline says that its sections aren’t written yet, and offers none', async () => {
   const content = fixtureContent((fixture) => void (fixture.module.status = 'outline'));
-  await show(fakeServices(content));
+  await renderModule(fakeServices(content));
   expect(screen.getByText(/haven’t been written yet/)).toBeTruthy();
   expect(screen.queryByRole('link', { name: /Start:|Take the check/ })).toBeNull();
 });

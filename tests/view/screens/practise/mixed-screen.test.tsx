@@ -8,99 +8,100 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-/** The learner has read these sections of the fixture. */
-async function whoHasRead(...sections: readonly string[]): Promise<FakeServices> {
+/** Creates services for a learner who has read these sections of the fixture. */
+async function createServicesAfterReading(...sections: readonly string[]): Promise<FakeServices> {
   const services = fakeServices(fixtureContent(addDeeperSection));
-  const read = sections.map((section) => ({ kind: 'sectionRead', section, module: '9.1' }) as const);
-  if (read.length > 0) await unwrapValue(services.progress.append(read, services.clock.now()));
+  const sectionReadEvents = sections.map((section) => ({ kind: 'sectionRead', section, module: '9.1' }) as const);
+  if (sectionReadEvents.length > 0)
+    await unwrapValue(services.progress.append(sectionReadEvents, services.clock.now()));
   return services;
 }
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-const question = () => screen.getByRole('heading', { level: 1 }).textContent;
-function answerRightly() {
+const getQuestionText = () => screen.getByRole('heading', { level: 1 }).textContent;
+function answerCorrectly() {
   fireEvent.click(screen.getByRole('radio', { name: /Engines ahead now/ }));
   press('Submit');
   press('Next');
 }
 
 test('a learner who has read nothing is sent to the sections', async () => {
-  await renderScreen(mixedScreen, {}, await whoHasRead());
+  await renderScreen(mixedScreen, {}, await createServicesAfterReading());
   const link = await screen.findByRole('link', { name: 'Choose a section' });
   expect(link.getAttribute('href')).toBe('/learn/');
 });
 
-test('the questions of a deeper section are asked if it was read, and a missed one brings its card back', async () => {
-  const services = await whoHasRead('in-the-fog');
+test('a deeper section’s questions are asked once it has been read, and a miss brings the question’s card back', async () => {
+  const services = await createServicesAfterReading('in-the-fog');
   await renderScreen(mixedScreen, {}, services);
   await screen.findByText(/^Question 1 of 2 · not scored$/);
-  expect(['Who can hear a horn?', 'What appears on radar?']).toContain(question());
+  expect(['Who can hear a horn?', 'What appears on radar?']).toContain(getQuestionText());
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   press('Submit');
   expect(await screen.findByText(/It comes back tomorrow/)).toBeTruthy();
   press('Next');
-  answerRightly();
+  answerCorrectly();
   expect(screen.getByRole('heading', { name: '1 of 2 right' })).toBeTruthy();
   expect(await screen.findByText(/^1 question will come back tomorrow/)).toBeTruthy();
   expect(screen.getByRole('link', { name: /^In the fog/ }).getAttribute('href')).toBe(
     '/learn/9.1/in-the-fog/#two-are-enough',
   );
-  const answers = async () =>
+  const readGrades = async () =>
     (await unwrapValue(services.progress.events())).flatMap((event) => ('grade' in event ? [event.grade] : []));
-  await waitFor(async () => expect(await answers()).toEqual(['again']));
+  await waitFor(async () => expect(await readGrades()).toEqual(['again']));
 });
 
-test('the next five are other questions, also after a reload', async () => {
+test('the next five questions are different ones, even after a reload', async () => {
   const content = fixtureContent((fixture) => {
     addDeeperSection(fixture);
-    const horn = fixture.items.find(({ prompt }) => prompt === 'Who can hear a horn?')!;
+    const hornItem = fixture.items.find(({ prompt }) => prompt === 'Who can hear a horn?')!;
     for (const name of ['bell', 'gong', 'siren', 'whistle']) {
-      fixture.items.push({ ...horn, id: name, prompt: `A ${name} sounds. What now?` });
+      fixture.items.push({ ...hornItem, id: name, prompt: `A ${name} sounds. What now?` });
     }
   });
-  const services = { ...(await whoHasRead('in-the-fog')), content };
+  const services = { ...(await createServicesAfterReading('in-the-fog')), content };
   await renderScreen(mixedScreen, {}, services);
   await screen.findByText(/^Question 1 of 5/);
-  const asked = Array.from({ length: 5 }, () => {
-    const words = question();
-    answerRightly();
-    return words;
+  const askedQuestions = Array.from({ length: 5 }, () => {
+    const questionText = getQuestionText();
+    answerCorrectly();
+    return questionText;
   });
   expect(screen.getByRole('heading', { name: '5 of 5 right' })).toBeTruthy();
   cleanup();
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('button', { name: 'Five more' }));
-  expect(asked).not.toContain(question());
+  expect(askedQuestions).not.toContain(getQuestionText());
 });
 
-test('the questions of the core are asked even if those of the deeper sections are not on the device', async () => {
-  const services = await whoHasRead('in-the-fog', 'two-harbours');
+test('core questions are asked even if the deeper sections’ questions aren’t on the device', async () => {
+  const services = await createServicesAfterReading('in-the-fog', 'two-harbours');
   const content = { ...services.content, deeper: () => Promise.reject(new ContentUnavailable('deeper-9.1.json')) };
   await renderScreen(mixedScreen, {}, { ...services, content });
   await screen.findByText(/^Question 1 of /);
-  expect(question()).not.toMatch(/horn|radar/);
+  expect(getQuestionText()).not.toMatch(/horn|radar/);
 });
 
 test('a reload keeps the question, its answer and the result', async () => {
-  const services = await whoHasRead('in-the-fog');
+  const services = await createServicesAfterReading('in-the-fog');
   const reload = () => (cleanup(), renderScreen(mixedScreen, {}, services));
   await reload();
   await screen.findByText(/^Question 1 of 2/);
-  const first = question();
+  const firstQuestion = getQuestionText();
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   await reload();
   await screen.findByRole('radio', { name: /Engines astern now/, checked: true });
   press('Submit');
   await reload();
   await screen.findByRole('button', { name: 'Next' });
-  expect(question()).toBe(first);
+  expect(getQuestionText()).toBe(firstQuestion);
   press('Next');
-  answerRightly();
+  answerCorrectly();
   await reload();
   await screen.findByRole('heading', { name: '1 of 2 right' });
 });
 
-test('a round starts anew if an update has changed one of its questions', async () => {
-  const services = await whoHasRead('in-the-fog');
+test('a round restarts if an update has changed one of its questions', async () => {
+  const services = await createServicesAfterReading('in-the-fog');
   await renderScreen(mixedScreen, {}, services);
   fireEvent.click(await screen.findByRole('radio', { name: /Engines astern now/ }));
   press('Submit');
@@ -113,18 +114,18 @@ test('a round starts anew if an update has changed one of its questions', async 
   expect(await screen.findByRole('button', { name: 'Submit' })).toBeTruthy();
 });
 
-test.each([1, 2, 3, 4])('a missed question is asked itself, and not its twin (seed %i)', async (seed) => {
+test.each([1, 2, 3, 4])('a missed question is asked again, rather than its twin (seed %i)', async (seed) => {
   const content = fixtureContent((fixture) => void (fixture.items = [addTwin(fixture)]));
-  const services = { ...(await whoHasRead('two-harbours')), content, newSeed: () => seed };
-  const miss = {
+  const services = { ...(await createServicesAfterReading('two-harbours')), content, newSeed: () => seed };
+  const missEvent = {
     kind: 'questionAnswered',
     item: 'same-in-fog',
     module: '9.1',
     card: 'ferry-needs-two',
     isRight: false,
   } as const;
-  await unwrapValue(services.progress.append([miss], services.clock.now()));
+  await unwrapValue(services.progress.append([missEvent], services.clock.now()));
   await renderScreen(mixedScreen, {}, services);
   await screen.findByText(/^Question 1 of 1/);
-  expect(question()).toContain('There is fog.');
+  expect(getQuestionText()).toContain('There is fog.');
 });

@@ -12,10 +12,15 @@ import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/h
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
-const at = Date.UTC(2026, 2, 1, 12);
-const reworded = (card: string): EventBody => ({ kind: 'cardReworded', card, prompt: 'My question?', answer: 'Mine.' });
+const EVENT_TIME = Date.UTC(2026, 2, 1, 12);
+const buildRewordedEvent = (card: string): EventBody => ({
+  kind: 'cardReworded',
+  card,
+  prompt: 'My question?',
+  answer: 'Mine.',
+});
 
-test('a retired card is named to a learner who has studied it, with the reason and their own wording', async () => {
+test('a learner who has studied a retired card sees it listed, with the reason and their own wording', async () => {
   const content = fixtureContent();
   const tombstones = ['graded', 'edited', 'unseen'].map((id) => ({
     id,
@@ -24,7 +29,7 @@ test('a retired card is named to a learner who has studied it, with the reason a
     reason: `Too ${id}.`,
   }));
   const services = fakeServices({ ...content, deck: async () => ({ ...(await content.deck()), tombstones }) });
-  await appendTestEvents(services, buildGradeEvent([], 'graded', 'good', at), reworded('edited'));
+  await appendTestEvents(services, buildGradeEvent([], 'graded', 'good', EVENT_TIME), buildRewordedEvent('edited'));
   await renderScreen(progressScreen, {}, services);
   const list = (await screen.findByText('An update has removed 2 cards from your reviews')).closest('details');
   expect(list?.textContent).toMatch(
@@ -32,31 +37,33 @@ test('a retired card is named to a learner who has studied it, with the reason a
   );
 });
 
-test('an old wording does not hide the new question of a revised card, and stays beneath it', async () => {
-  const [first] = (await fixtureContent().deck()).cards;
-  if (first === undefined) throw new Error('the deck is empty');
-  const card = { ...first, rev: '1.3' };
-  const revised = { ...first, rev: '2.0', prompt: 'The new question?' };
+test('an outdated wording doesn’t hide a revised card’s new question, and is shown below it', async () => {
+  const [firstCard] = (await fixtureContent().deck()).cards;
+  if (firstCard === undefined) throw new Error('the deck is empty');
+  const card = { ...firstCard, rev: '1.3' };
+  const revisedCard = { ...firstCard, rev: '2.0', prompt: 'The new question?' };
   const log: LogEvent[] = [];
-  const rowAfter = (body: EventBody) => {
-    log.push(buildNextEvent(log, 'a', body, at));
+  const appendAndReplay = (body: EventBody) => {
+    log.push(buildNextEvent(log, 'a', body, EVENT_TIME));
     return replayCardRow(log, card.id);
   };
-  rowAfter(buildGradeEvent(log, card.id, 'good', at));
-  expect(getCardWording(card, rowAfter(reworded(card.id)))).toMatchObject({ prompt: 'My question?' });
-  const row = rowAfter(buildGradeEvent(log, card.id, 'good', at, { major: 2 }));
-  expect(getCardWording(revised, row)).toMatchObject({ prompt: 'The new question?' });
-  expect(render(<OutdatedWording card={revised} row={row} />).container.textContent).toContain('My question? Mine.');
+  appendAndReplay(buildGradeEvent(log, card.id, 'good', EVENT_TIME));
+  expect(getCardWording(card, appendAndReplay(buildRewordedEvent(card.id)))).toMatchObject({ prompt: 'My question?' });
+  const row = appendAndReplay(buildGradeEvent(log, card.id, 'good', EVENT_TIME, { major: 2 }));
+  expect(getCardWording(revisedCard, row)).toMatchObject({ prompt: 'The new question?' });
+  expect(render(<OutdatedWording card={revisedCard} row={row} />).container.textContent).toContain(
+    'My question? Mine.',
+  );
 
   const edits = [buildWritingEdit(card.id, row?.wording, { prompt: 'My new question?', revision: '2' })];
-  const edited = buildTextsWrittenEvents('wording', edits, 'v').map(rowAfter).at(-1);
-  expect(getCardWording(revised, edited)).toMatchObject({ prompt: 'My new question?' });
+  const editedRow = buildTextsWrittenEvents('wording', edits, 'v').map(appendAndReplay).at(-1);
+  expect(getCardWording(revisedCard, editedRow)).toMatchObject({ prompt: 'My new question?' });
 });
 
 test.each([
   ['Keep version 2', 'From the phone'],
   ['Keep both', 'From the phone\n\nFrom the laptop'],
-])('You shows both versions of a text, and “%s” settles it', async (button, text) => {
+])('Progress shows both versions of a conflicting text, and “%s” resolves the conflict', async (buttonName, text) => {
   const services = fakeServices();
   for (const device of ['phone', 'laptop']) {
     const edit = buildWritingEdit('here', undefined, { text: `From the ${device}` });
@@ -67,7 +74,7 @@ test.each([
   await renderScreen(progressScreen, {}, services);
   const versions = await screen.findByRole('group', { name: 'Versions of The text' });
   expect(versions.textContent).toMatch(/From the laptop.*From the phone/);
-  fireEvent.click(screen.getByRole('button', { name: button }));
+  fireEvent.click(screen.getByRole('button', { name: buttonName }));
   await waitFor(() => expect(screen.queryByText(/conflicting edits/)).toBeNull());
   expect((await unwrapValue(services.progress.row('answer', 'here')))?.versions).toMatchObject([{ text }]);
 });

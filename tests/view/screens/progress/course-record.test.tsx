@@ -15,10 +15,10 @@ import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 import { chooseDayOffers } from '#study/planner/offers.ts';
 import { buildStandingFromRows } from '#tests/support/standing.ts';
 
-const pass: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
-const read = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
+const passEvent: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
+const buildReadEvent = (section: string): EventBody => ({ kind: 'sectionRead', section, module: '9.1' });
 
-async function showAfter(
+async function renderRecordAfter(
   events: EventBody[],
   change: (fixture: CourseFixture) => void = addDeeperSection,
 ): Promise<FakeServices> {
@@ -28,27 +28,27 @@ async function showAfter(
   return services;
 }
 
-async function linksUnder(name: string): Promise<readonly (string | null)[]> {
-  const part = (await screen.findByRole('heading', { name })).parentElement!;
-  return within(part)
+async function findLinkPathsUnder(name: string): Promise<readonly (string | null)[]> {
+  const section = (await screen.findByRole('heading', { name })).parentElement!;
+  return within(section)
     .getAllByRole('link')
     .map((link) => link.getAttribute('href'));
 }
 
-test('somebody who passed without reading is credited with neither reading nor a memory', async () => {
-  await showAfter([pass]);
-  expect(await linksUnder('You’ve finished the course')).toEqual(['/check/9.1/#one']);
+test('a learner who passed without reading isn’t credited with reading or remembering anything', async () => {
+  await renderRecordAfter([passEvent]);
+  expect(await findLinkPathsUnder('You’ve finished the course')).toEqual(['/check/9.1/#one']);
   expect(screen.getByText('You’ve passed every check, so the sections are optional for you.')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Crossing Learning' })).toBeTruthy();
-  expect(await linksUnder('New to you')).toEqual(['/learn/9.1/in-the-fog/', '/learn/9.1/two-harbours/']);
+  expect(await findLinkPathsUnder('New to you')).toEqual(['/learn/9.1/in-the-fog/', '/learn/9.1/two-harbours/']);
   expect(screen.getByText('Ships are safe in harbour.')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'sailing' })).toBeTruthy();
   await waitFor(() => expect(screen.getByRole('status').textContent).toMatch(/^You’ve finished.+9 of 10\.$/));
 });
 
-test('the concepts are shown as they stand now, and whoever has read everything is offered practice', async () => {
-  const services = await showAfter([read('two-harbours'), read('in-the-fog'), pass]);
-  expect(await linksUnder('Keep it fresh')).toEqual(['/practise/']);
+test('concepts show their current level, and a learner who has read everything is offered practice', async () => {
+  const services = await renderRecordAfter([buildReadEvent('two-harbours'), buildReadEvent('in-the-fog'), passEvent]);
+  expect(await findLinkPathsUnder('Keep it fresh')).toEqual(['/practise/']);
   expect(screen.getByText('You’ve read every core section and passed every check.')).toBeTruthy();
   for (const days of [0, 2]) {
     services.advanceTime({ days });
@@ -60,124 +60,137 @@ test('the concepts are shown as they stand now, and whoever has read everything 
 test.each([
   ['2026-11-01', 0],
   ['2026-12-01', 1],
-])('of a section that was added on %s, %i tile says that it is newer than the pass', async (added, count) => {
-  await showAfter([pass], (fixture) => {
+])('for a section added on %s, %i tile says that it was added since the pass', async (added, count) => {
+  await renderRecordAfter([passEvent], (fixture) => {
     addDeeperSection(fixture);
     fixture.deeper[0]!.added = added;
   });
-  await linksUnder('New to you');
+  await findLinkPathsUnder('New to you');
   expect(screen.queryAllByText('Added since you finished')).toHaveLength(count);
 });
 
-test('before the last pass, the page lists each attempt with a link to its answers, and congratulates nobody', async () => {
-  await showAfter([
+test('until the last check is passed, the page lists each attempt with a link to its answers, without congratulations', async () => {
+  await renderRecordAfter([
     { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] },
-    { ...pass, right: 5, passed: false },
+    { ...passEvent, right: 5, passed: false },
   ]);
-  const attempt = await screen.findByRole('link', { name: 'Crossing 5 of 10, not passed yet · 22 November 2026' });
-  expect(attempt.getAttribute('href')).toBe('/check/9.1/#one');
+  const attemptLink = await screen.findByRole('link', { name: 'Crossing 5 of 10, not passed yet · 22 November 2026' });
+  expect(attemptLink.getAttribute('href')).toBe('/check/9.1/#one');
   expect(screen.getByRole('button', { name: 'Print or save as PDF' })).toBeTruthy();
   expect(screen.queryByText('You’ve finished the course')).toBeNull();
 });
 
-test('a finished course keeps its date and its days of study, also in another time zone', async () => {
+test('a finished course keeps its date and its days of study, even in another time zone', async () => {
   const services = fakeServices(fixtureContent(addDeeperSection));
   const { at, offset } = services.clock.now();
-  const on = (days: number, shift = 0): FakeServices => ({
+  /** Returns the services with the clock moved by `days`, and the time zone by `offsetMinutes`. */
+  const shiftClock = (days: number, offsetMinutes = 0): FakeServices => ({
     ...services,
-    clock: { ...services.clock, now: () => ({ at: at + days * DAY_MS, offset: offset + shift }) },
+    clock: { ...services.clock, now: () => ({ at: at + days * DAY_MS, offset: offset + offsetMinutes }) },
   });
-  await appendGrade(on(-3), 'ferry-needs-two', 'good');
+  await appendGrade(shiftClock(-3), 'ferry-needs-two', 'good');
   await appendGrade(services, 'reply-is-lost', 'good');
-  await appendTestEvents(services, pass);
-  await appendGrade(on(20), 'ferry-needs-two', 'good');
-  await appendTestEvents(on(20), { ...pass, attempt: 'two' });
-  await renderScreen(courseRecordScreen, {}, on(60, -720));
+  await appendTestEvents(services, passEvent);
+  await appendGrade(shiftClock(20), 'ferry-needs-two', 'good');
+  await appendTestEvents(shiftClock(20), { ...passEvent, attempt: 'two' });
+  await renderScreen(courseRecordScreen, {}, shiftClock(60, -720));
   expect(await screen.findByText('22 November 2026, after 2 days of study since 19 November 2026')).toBeTruthy();
 });
 
-test.each(['/you/record/', '/you/finished/'])('the released address %s opens the record', async (address) => {
-  expect((await routes.find(({ path }) => path === address)?.open())?.View).toBe(courseRecordScreen.View);
+test.each(['/you/record/', '/you/finished/'])('the released URL %s opens the record', async (url) => {
+  expect((await routes.find(({ path }) => path === url)?.open())?.View).toBe(courseRecordScreen.View);
 });
 
-test('the section on the topic of the first visit has to exist, and is marked as familiar', async () => {
-  const plant = ({ track }: CourseFixture) => void (track.hook!.goesDeeperIn = 'in-the-fog');
-  expect(lintFixtureAfter(plant)).toEqual([`${fixturePaths.track}: hook.goesDeeperIn: there is no section in-the-fog`]);
+test('the section on the first-visit question’s topic must exist, and is marked as familiar', async () => {
+  const linkHookToSection = ({ track }: CourseFixture) => void (track.hook!.goesDeeperIn = 'in-the-fog');
+  expect(lintFixtureAfter(linkHookToSection)).toEqual([
+    `${fixturePaths.track}: hook.goesDeeperIn: there is no section in-the-fog`,
+  ]);
   const { modules } = await fixtureContent((fixture) =>
-    [addDeeperSection, plant].forEach((change) => change(fixture)),
+    [addDeeperSection, linkHookToSection].forEach((change) => change(fixture)),
   ).track();
   expect(modules[0]?.deeper).toMatchObject([{ isFamiliar: true }]);
 });
 
-const sectionOf = (id: string, more: Partial<SectionSummary> = {}): SectionSummary => ({
+/** Builds a text section, or a section of steps if `overrides` is the `stepLesson` object itself. */
+const buildSection = (id: string, overrides: Partial<SectionSummary> = {}): SectionSummary => ({
   ...{ id, title: id, minutes: 4, steps: 3, cards: 2, endCards: 0 },
-  ...(more !== inSteps && { isText: true }),
-  ...more,
+  ...(overrides !== stepLesson && { isText: true }),
+  ...overrides,
 });
-const moduleOf = (id: string, sections: SectionSummary[], deeper: SectionSummary[]): ModuleSummary => ({
+const buildModule = (id: string, sections: SectionSummary[], deeper: SectionSummary[]): ModuleSummary => ({
   ...{ id, title: id, hue: 'teal', status: 'complete', topics: [], minutes: 10, keyConcepts: [], items: 20 },
   ...{ sections, deeper },
 });
 const DAY_MS = 86_400_000;
-const inSteps = { steps: 2 };
+const stepLesson = { steps: 2 };
 const modules = [
-  moduleOf(
+  buildModule(
     '1',
-    [sectionOf('core', inSteps)],
+    [buildSection('core', stepLesson)],
     [
-      sectionOf('first-visit', { isFamiliar: true }),
-      sectionOf('text-a'),
-      sectionOf('text-b', { addedAt: 50 * DAY_MS }),
+      buildSection('first-visit', { isFamiliar: true }),
+      buildSection('text-a'),
+      buildSection('text-b', { addedAt: 50 * DAY_MS }),
     ],
   ),
-  moduleOf(
+  buildModule(
     '2',
-    [sectionOf('skipped', inSteps)],
-    [sectionOf('text-c'), sectionOf('steps', inSteps), sectionOf('added', { addedAt: 200 * DAY_MS })],
+    [buildSection('skipped', stepLesson)],
+    [buildSection('text-c'), buildSection('steps', stepLesson), buildSection('added', { addedAt: 200 * DAY_MS })],
   ),
 ];
-const rowOf = (section: string): SectionRow => ({ section, module: '', screen: 0, isRead: true, lastAt: 0 });
-const skipped: SectionRow = { ...rowOf('skipped'), isSkipped: true };
+const buildReadRow = (section: string): SectionRow => ({ section, module: '', screen: 0, isRead: true, lastAt: 0 });
+const skippedRow: SectionRow = { ...buildReadRow('skipped'), isSkipped: true };
 
-test('what was added comes first, then steps, then texts from each module in turn, and last the first visit’s topic', () => {
-  const ids = listUnreadSections(modules, [skipped], 100 * DAY_MS).map(({ section }) => section.id);
+test('unread sections are ordered: newly added, then steps, then texts from each module in turn, then the first-visit topic', () => {
+  const ids = listUnreadSections(modules, [skippedRow], 100 * DAY_MS).map(({ section }) => section.id);
   expect(ids).toEqual(['added', 'steps', 'core', 'text-a', 'text-c', 'text-b', 'first-visit']);
 });
 
-test('added sections come in the order of the course, even for somebody who finished on the day of their release', () => {
-  const added = { addedAt: 200 * DAY_MS };
-  const grown = [
-    moduleOf('1', [], [sectionOf('old', inSteps), sectionOf('a', added), sectionOf('b', added)]),
-    moduleOf('2', [], [sectionOf('c', added)]),
+test('added sections are in course order, even for a learner who finished on the day they were released', () => {
+  const addedOnDay200 = { addedAt: 200 * DAY_MS };
+  const extendedModules = [
+    buildModule(
+      '1',
+      [],
+      [buildSection('old', stepLesson), buildSection('a', addedOnDay200), buildSection('b', addedOnDay200)],
+    ),
+    buildModule('2', [], [buildSection('c', addedOnDay200)]),
   ];
-  const idsAfter = (day: number) => listUnreadSections(grown, [], day * DAY_MS).map(({ section }) => section.id);
-  expect(idsAfter(199)).toEqual(['a', 'b', 'c', 'old']);
-  expect(idsAfter(200.5)).toEqual(['a', 'b', 'c', 'old']);
-  expect(idsAfter(201)[0]).toBe('old');
+  const listUnreadIds = (finishDay: number) =>
+    listUnreadSections(extendedModules, [], finishDay * DAY_MS).map(({ section }) => section.id);
+  expect(listUnreadIds(199)).toEqual(['a', 'b', 'c', 'old']);
+  expect(listUnreadIds(200.5)).toEqual(['a', 'b', 'c', 'old']);
+  expect(listUnreadIds(201)[0]).toBe('old');
 });
 
 test('every added section is offered, even if there are more than three', async () => {
   const content = fixtureContent(addDeeperSection);
-  const index = await content.track();
-  const deeper = ['a', 'b', 'c', 'd'].map((id) => sectionOf(id, { addedAt: Date.UTC(2026, 11, 1) }));
-  const track = async () => ({ ...index, modules: index.modules.map((module) => ({ ...module, deeper })) });
+  const trackIndex = await content.track();
+  const deeper = ['a', 'b', 'c', 'd'].map((id) => buildSection(id, { addedAt: Date.UTC(2026, 11, 1) }));
+  const track = async () => ({ ...trackIndex, modules: trackIndex.modules.map((module) => ({ ...module, deeper })) });
   const services = fakeServices({ ...content, track });
-  await appendTestEvents(services, pass);
+  await appendTestEvents(services, passEvent);
   await renderScreen(courseRecordScreen, {}, services);
-  expect(await linksUnder('New to you')).toEqual(deeper.map(({ id }) => `/learn/9.1/${id}/`));
+  expect(await findLinkPathsUnder('New to you')).toEqual(deeper.map(({ id }) => `/learn/9.1/${id}/`));
 });
 
-test('Today offers the deeper sections by the same rule, and a later pass does not make an added one old', () => {
-  const passOf = (module: string, at: number): CheckRow => ({
+test('Today offers deeper sections in the same order, and a later pass doesn’t make an added section count as old', () => {
+  const buildPassedCheck = (module: string, at: number): CheckRow => ({
     ...{ attempt: `${module}-${at}`, module, items: [], answers: [], startedAt: at },
     result: { right: 9, of: 10, passed: true, at },
   });
-  const checks = [passOf('1', 300 * DAY_MS), passOf('2', 100 * DAY_MS), passOf('1', 90 * DAY_MS)];
+  const checks = [
+    buildPassedCheck('1', 300 * DAY_MS),
+    buildPassedCheck('2', 100 * DAY_MS),
+    buildPassedCheck('1', 90 * DAY_MS),
+  ];
   const plan = { tasks: [], open: [], step: null, laterMinutes: 0, isCourseAsked: true, deadline: null };
-  const offered = (...read: string[]) =>
+  const chooseOffers = (...readSectionIds: string[]) =>
     chooseDayOffers({
       modules,
-      standing: buildStandingFromRows(modules, read.map(rowOf), checks),
+      standing: buildStandingFromRows(modules, readSectionIds.map(buildReadRow), checks),
       plan,
       days: [],
       now: { at: 0, offset: 0 },
@@ -186,12 +199,12 @@ test('Today offers the deeper sections by the same rule, and a later pass does n
       unsolved: [],
       outage: undefined,
     });
-  expect(offered()).toMatchObject([{ step: { section: { id: 'added' } } }]);
-  expect(offered('added', 'steps')).toMatchObject([{ step: { section: { id: 'text-a' } } }]);
+  expect(chooseOffers()).toMatchObject([{ step: { section: { id: 'added' } } }]);
+  expect(chooseOffers('added', 'steps')).toMatchObject([{ step: { section: { id: 'text-a' } } }]);
 });
 
-test('a section that was skipped does not count as read', () => {
-  expect(describeSectionsRead(modules, [rowOf('core'), skipped, rowOf('text-a')])).toBe(
+test('a skipped section doesn’t count as read', () => {
+  expect(describeSectionsRead(modules, [buildReadRow('core'), skippedRow, buildReadRow('text-a')])).toBe(
     'You’ve passed every check, and read 1 of the 2 core sections.',
   );
 });

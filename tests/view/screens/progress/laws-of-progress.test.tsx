@@ -20,14 +20,16 @@ import { createPinnedContent } from '#tests/support/pinned-course.ts';
 const content = createPinnedContent();
 const [track, deck] = await Promise.all([content.track(), content.deck()]);
 const { modules } = track;
-const places = modules.flatMap(({ id, sections }) => sections.map((section) => ({ module: id, section: section.id })));
-const passOf = (module: string): EventBody => ({
+const sectionRefs = modules.flatMap(({ id, sections }) =>
+  sections.map((section) => ({ module: id, section: section.id })),
+);
+const buildPassEvent = (module: string): EventBody => ({
   ...{ kind: 'checkFinished', attempt: module, module },
   ...{ right: 9, of: 10, passed: true },
 });
 
-/** Everything that the page shows as a figure, signed so that more is better. */
-async function figuresOf(services: FakeServices): Promise<readonly number[]> {
+/** Returns the measures of progress that the page shows, negated where necessary so that higher is always better. */
+async function readMetrics(services: FakeServices): Promise<readonly number[]> {
   const model = createProgressModel(services);
   await model.load();
   const { levels } = model.state.value!;
@@ -43,37 +45,39 @@ async function figuresOf(services: FakeServices): Promise<readonly number[]> {
   ];
 }
 
-test('learning more never lowers what is shown', async () => {
-  // The cards of one concept, with optional ones among them, so that the grades of a run meet.
-  const mixed = deck.concepts
+test('learning more never lowers any measure of progress', async () => {
+  // Each run uses the cards of one concept that has both core and optional cards, so that its grades affect the same
+  // level.
+  const mixedCardSets = deck.concepts
     .map(({ id }) => deck.cards.filter(({ concept }) => concept === id))
     .filter((cards) => new Set(cards.map((card) => Boolean(card.isDeeper ?? card.extraStep))).size > 1);
-  const place = fc.constantFrom(...places);
-  const action = fc.oneof(
+  const anySection = fc.constantFrom(...sectionRefs);
+  // A number selects a card to grade and its grade. Any other action is an event to log.
+  const anyAction = fc.oneof(
     { weight: 6, arbitrary: fc.nat() },
-    place.map((each): EventBody => ({ kind: 'sectionRead', ...each })),
-    place.map((each): EventBody => ({ kind: 'sectionMarked', ...each, isKnown: true })),
-    place.map(({ module }) => passOf(module)),
+    anySection.map((sectionRef): EventBody => ({ kind: 'sectionRead', ...sectionRef })),
+    anySection.map((sectionRef): EventBody => ({ kind: 'sectionMarked', ...sectionRef, isKnown: true })),
+    anySection.map(({ module }) => buildPassEvent(module)),
   );
   await fc.assert(
     fc.asyncProperty(
-      fc.constantFrom(...mixed),
-      fc.array(action, { minLength: 20, maxLength: 30 }),
+      fc.constantFrom(...mixedCardSets),
+      fc.array(anyAction, { minLength: 20, maxLength: 30 }),
       async (cards, actions) => {
         const services = fakeServices(content);
-        let before = await figuresOf(services);
-        for (const each of actions) {
+        let before = await readMetrics(services);
+        for (const action of actions) {
           services.advanceTime({ days: 1 });
-          if (typeof each === 'number') {
-            const card = cards[each % cards.length]!;
+          if (typeof action === 'number') {
+            const card = cards[action % cards.length]!;
             const preview = await unwrapValue(previewGrades(services, card.id, getMajorRevision(card)));
             await appendTestEvents(
               services,
-              createCardGradedEvent(preview, each % 3 === 0 ? 'easy' : 'good', 'review', 0),
+              createCardGradedEvent(preview, action % 3 === 0 ? 'easy' : 'good', 'review', 0),
             );
-          } else await appendTestEvents(services, each);
-          const after = await figuresOf(services);
-          expect(before.filter((figure, index) => after[index]! < figure)).toEqual([]);
+          } else await appendTestEvents(services, action);
+          const after = await readMetrics(services);
+          expect(before.filter((metric, index) => after[index]! < metric)).toEqual([]);
           before = after;
         }
       },
@@ -82,39 +86,47 @@ test('learning more never lowers what is shown', async () => {
   );
 });
 
-test('You, Today and Learn agree on what is done, what remains and what comes next', async () => {
-  const [first, second, third] = modules;
-  const [one, two, three] = places.filter(({ module }) => module === second!.id);
+test('Progress, Today and Learn agree on what’s done, what remains and what comes next', async () => {
+  const [firstModule, secondModule, thirdModule] = modules;
+  const [finishedSection, skippedSection, nextSection] = sectionRefs.filter(
+    ({ module }) => module === secondModule!.id,
+  );
   const services = fakeServices(content);
-  await appendTestEvents(services, { kind: 'sectionRead', ...places[0]! }, passOf(first!.id));
-  await appendTestEvents(services, { kind: 'sectionRead', ...one! }, { kind: 'sectionMarked', ...two!, isKnown: true });
-  const left = second!.sections.slice(2).reduce((sum, { minutes }) => sum + minutes, 0);
-  const done = `2 of ${second!.sections.length}`;
+  await appendTestEvents(services, { kind: 'sectionRead', ...sectionRefs[0]! }, buildPassEvent(firstModule!.id));
+  await appendTestEvents(
+    services,
+    { kind: 'sectionRead', ...finishedSection! },
+    { kind: 'sectionMarked', ...skippedSection!, isKnown: true },
+  );
+  const minutesLeft = secondModule!.sections.slice(2).reduce((sum, { minutes }) => sum + minutes, 0);
+  const doneText = `2 of ${secondModule!.sections.length}`;
 
   await renderScreen(progressScreen, {}, services);
-  await screen.findByText(`You’ve completed ${first!.sections.length + 2} of ${places.length} sections.`);
-  screen.getByText(`About ${left + third!.minutes} minutes and 2 checks remain.`);
-  const [passed, begun] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link', {
+  await screen.findByText(`You’ve completed ${firstModule!.sections.length + 2} of ${sectionRefs.length} sections.`);
+  screen.getByText(`About ${minutesLeft + thirdModule!.minutes} minutes and 2 checks remain.`);
+  const [passedLink, startedLink] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link', {
     name: /sections/,
   });
-  expect(passed?.textContent).toContain(`Check passed: 9 of 10 ${first!.sections.length - 1} covered by the check`);
-  expect(begun?.textContent).toMatch(new RegExp(`${done} sections Check not taken yet 1 skipped $`));
-  expect(begun?.getAttribute('href')).toBe(`/learn/${second!.id}/${three!.section}/`);
+  expect(passedLink?.textContent).toContain(
+    `Check passed: 9 of 10 ${firstModule!.sections.length - 1} covered by the check`,
+  );
+  expect(startedLink?.textContent).toMatch(new RegExp(`${doneText} sections Check not taken yet 1 skipped $`));
+  expect(startedLink?.getAttribute('href')).toBe(`/learn/${secondModule!.id}/${nextSection!.section}/`);
   cleanup();
 
   await renderScreen(learnScreen, {}, services);
-  await screen.findByText(`${left} min left`);
-  screen.getAllByText(`${third!.minutes} min`);
+  await screen.findByText(`${minutesLeft} min left`);
+  screen.getAllByText(`${thirdModule!.minutes} min`);
   cleanup();
 
   const day = (await unwrapValue(readToday(services, modules))).dayAt(services.clock.now())!;
-  expect(render(<CoursePath day={day} />).container.textContent).toContain(`${done} done`);
-  expect(day.plan.step).toMatchObject({ section: { id: three!.section } });
+  expect(render(<CoursePath day={day} />).container.textContent).toContain(`${doneText} done`);
+  expect(day.plan.step).toMatchObject({ section: { id: nextSection!.section } });
 });
 
-test('the course isn’t called finished above its final section', async () => {
+test('the course isn’t called finished until its closing section has been read', async () => {
   const services = fakeServices(content);
-  await appendTestEvents(services, ...modules.map(({ id }) => passOf(id)));
+  await appendTestEvents(services, ...modules.map(({ id }) => buildPassEvent(id)));
   await renderScreen(progressScreen, {}, services);
   await screen.findByRole('heading', { name: 'You’ve passed every check.' });
   await appendTestEvents(services, { kind: 'sectionRead', module: '5.3', section: 'six-questions-for-a-checkout' });

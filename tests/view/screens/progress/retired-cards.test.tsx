@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** Every way to a retired card that the learner has reworded leads to their wording on Progress. */
+/** If the learner has reworded a retired card, every link to that card must lead to their wording on Progress. */
 import { cleanup, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
@@ -45,7 +45,7 @@ test('the main search finds the wording', async () => {
   expect(await followToRow(await findPath(/okapi swim/))).toContain('Can the okapi swim?');
 });
 
-test('the search of the cards finds the wording, and no other retired card', async () => {
+test('the card search finds the wording, and no other retired card', async () => {
   goTo('/cards/?q=SWIM+"not+okapilike"');
   await renderScreen(cardsScreen, {}, services);
   const path = await findPath(/okapi swim/);
@@ -61,11 +61,11 @@ test('a link to the card leads to the wording', async () => {
 });
 
 test('an update note links to the retired cards, but only for a learner who has some', async () => {
-  const note = <UpdateNotesPanel notes={[{ id: 'ferry', text: 'The ferry is back.' }]} />;
-  renderWithServices(fakeServices(), note);
+  const notesPanel = <UpdateNotesPanel notes={[{ id: 'ferry', text: 'The ferry is back.' }]} />;
+  renderWithServices(fakeServices(), notesPanel);
   await screen.findByText('The ferry is back.');
   expect(screen.queryByRole('link')).toBeNull();
   cleanup();
-  renderWithServices(services, note);
+  renderWithServices(services, notesPanel);
   expect(await followToRow(await findPath(/2 retired cards/))).toContain('removed 2 cards');
 });

@@ -1,4 +1,4 @@
-/** Reads the board in every position that is at most as many taps from a round's opening as its solution. */
+/** Checks the board's labels in every position within as many taps of a round's opening as its solution takes. */
 import { expect, test } from 'vitest';
 import { buildMessageChips } from '#view/figures/board/chips.ts';
 import { buildStageButtons } from '#view/figures/stage/stage-buttons.ts';
@@ -20,71 +20,78 @@ import { buildRoundOffer } from '#view/screens/puzzles/use-round-board.ts';
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { timelineRounds, stageRounds } from '../../figures/timeline/course-runs.ts';
 
-/** These include the positions of every shortest solution. An impossible round goes as deep as its example attempt. */
-function findPositions(play: RoundInPlay): readonly unknown[] {
-  const { game, round, start } = play;
+/**
+ * Finds the positions by breadth-first search. They include the positions of every shortest solution. An impossible
+ * round is searched to the depth of its example attempt.
+ */
+function findPositions(roundInPlay: RoundInPlay): readonly unknown[] {
+  const { game, round, start } = roundInPlay;
   const { system } = game;
   const solution =
     round.guideProof?.path ?? (round.truth.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round));
-  const depth = groupMovesIntoTaps(play, replayAll(system, solution).replay).filter(
+  const maxTaps = groupMovesIntoTaps(roundInPlay, replayAll(system, solution).replay).filter(
     ({ from }) => from >= start.length,
   ).length;
   const isGoal = compileCondition(round.goal, game);
   const opening = lastState(replayAll(system, start).replay);
   const queue = [{ state: opening, path: start, taps: 0 }];
-  const known = new Set([system.key(opening)]);
+  const visitedKeys = new Set([system.key(opening)]);
   for (const { state, path, taps } of queue) {
-    if (taps === depth) continue;
-    for (const choice of listTapChoices(buildGuidedOffer(play, round.guide, state))) {
-      const { moves, mistake } = resolveTap(play, { states: [state], indexes: path }, choice);
-      const after = moves.reduce((before, index) => system.apply(before, system.moves(before)[index]), state);
-      if (mistake || isGoal(after) || known.has(system.key(after))) continue;
-      known.add(system.key(after));
-      queue.push({ state: after, path: [...path, ...moves], taps: taps + 1 });
+    if (taps === maxTaps) continue;
+    for (const choice of listTapChoices(buildGuidedOffer(roundInPlay, round.guide, state))) {
+      const { moves, mistake } = resolveTap(roundInPlay, { states: [state], indexes: path }, choice);
+      const nextState = moves.reduce(
+        (currentState, index) => system.apply(currentState, system.moves(currentState)[index]),
+        state,
+      );
+      if (mistake || isGoal(nextState) || visitedKeys.has(system.key(nextState))) continue;
+      visitedKeys.add(system.key(nextState));
+      queue.push({ state: nextState, path: [...path, ...moves], taps: taps + 1 });
     }
   }
   return queue.map(({ state }) => state);
 }
 
-const readButton = ({ label, detail }: BoardButton): string => [label, detail ?? []].flat().join(' / ');
+const formatButton = ({ label, detail }: BoardButton): string => [label, detail ?? []].flat().join(' / ');
 
-/** The buttons that are on a timeline together: at first, and after a tap on each fault. */
-function readTimeline(offer: MoveOffer, telling: TimelineOptions): readonly (readonly string[])[] {
+/** Lists the sets of button labels that a timeline shows together: initially, and after each fault is tapped. */
+function listTimelineLabels(offer: MoveOffer, timelineOptions: TimelineOptions): readonly (readonly string[])[] {
   const actions = buildActionButtons(offer, { actions: [], faults: [] });
   return [undefined, ...ALL_BOARD_FAULTS].map((fault) =>
-    [...buildTrayButtons(offer, telling, fault), ...actions].map(readButton),
+    [...buildTrayButtons(offer, timelineOptions, fault), ...actions].map(formatButton),
   );
 }
 
-const readStage = (offer: MoveOffer): readonly string[] => [
-  ...buildStageButtons(offer).map(readButton),
+const listStageLabels = (offer: MoveOffer): readonly string[] => [
+  ...buildStageButtons(offer).map(formatButton),
   ...buildMessageChips(offer.state).map(({ label, route }) => `${label} / ${route}`),
 ];
 
-/** An empty label, a placeholder that wasn't filled in, a missing value, or two phrases that have run into each other. */
-const GARBLED = /^\s*$|\{\w\}|undefined|NaN|\bnull\b|\[object|\b([a-z]{2,}) \1\b|\b(has|is|to|from) (from|to|of)\b/;
+/** Matches an empty label, an unfilled placeholder, a missing value, or two phrases that have run into each other. */
+const GARBLED_PATTERN =
+  /^\s*$|\{\w\}|undefined|NaN|\bnull\b|\[object|\b([a-z]{2,}) \1\b|\b(has|is|to|from) (from|to|of)\b/;
 
 test.each([...timelineRounds, ...stageRounds])(
-  '$id: no two buttons read the same, and no label is garbled',
+  '$id: no two buttons have the same label, and no label is garbled',
   ({ puzzle, round, game }) => {
-    const play = { round, game: withForbiddenMoves(game, round), start: resolveOpeningPath(game, round) };
-    const telling = getRoundTimelineOptions(puzzle, round);
-    const flaws = new Set<string>();
-    for (const state of findPositions(play)) {
-      const offer = buildRoundOffer(play, round.guide, state);
-      const boards = hasTimeline(game) ? readTimeline(offer, telling) : [readStage(offer)];
-      // The keyboard and screen readers have the list of moves instead.
-      const screens = [...boards, offer.moves.map(({ sentence }) => sentence)];
-      const strip = offer.state.nodes.flatMap((node) =>
-        buildStripLines(node, undefined, { telling, showsDisk: false }),
+    const roundInPlay = { round, game: withForbiddenMoves(game, round), start: resolveOpeningPath(game, round) };
+    const timelineOptions = getRoundTimelineOptions(puzzle, round);
+    const issues = new Set<string>();
+    for (const state of findPositions(roundInPlay)) {
+      const offer = buildRoundOffer(roundInPlay, round.guide, state);
+      const boardLabelSets = hasTimeline(game) ? listTimelineLabels(offer, timelineOptions) : [listStageLabels(offer)];
+      // Keyboard and screen reader users get the list of moves instead of the board.
+      const labelSets = [...boardLabelSets, offer.moves.map(({ sentence }) => sentence)];
+      const stripLines = offer.state.nodes.flatMap((node) =>
+        buildStripLines(node, undefined, { telling: timelineOptions, showsDisk: false }),
       );
-      for (const labels of screens) {
-        for (const [index, label] of labels.entries()) if (labels.indexOf(label) < index) flaws.add(`twice: ${label}`);
+      for (const labels of labelSets) {
+        for (const [index, label] of labels.entries()) if (labels.indexOf(label) < index) issues.add(`twice: ${label}`);
       }
-      for (const label of [...screens.flat(), ...strip.map(({ text }) => text)]) {
-        if (GARBLED.test(label)) flaws.add(`garbled: ${label}`);
+      for (const label of [...labelSets.flat(), ...stripLines.map(({ text }) => text)]) {
+        if (GARBLED_PATTERN.test(label)) issues.add(`garbled: ${label}`);
       }
     }
-    expect([...flaws]).toEqual([]);
+    expect([...issues]).toEqual([]);
   },
 );

@@ -10,32 +10,32 @@ import { replayAll } from '#simulation/simulator/replay.ts';
 import { playSentences } from '#tests/simulation/puzzles/shop-game.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
-/** Plays the moves with these sentences, and returns what is said about the last of them. */
-async function wordsAfter(system: PuzzleSystem, sentences: readonly string[]): Promise<string> {
+/** Plays the moves that these sentences describe, and returns the caption of the last move. */
+async function getCaptionAfter(system: PuzzleSystem, sentences: readonly string[]): Promise<string> {
   const game = await loadGameOrThrow(system);
   return describeLastMove(game, playSentences(game, sentences));
 }
 
-test('a move that changes something is told in its own words', async () => {
+test('a move that changes something gets its own caption', async () => {
   const shop: PuzzleSystem = { protocol: 'request-response' };
-  expect(await wordsAfter(shop, [])).toBe('');
-  expect(await wordsAfter(shop, ['Customer pays 20'])).toBe('The customer pays 20');
+  expect(await getCaptionAfter(shop, [])).toBe('');
+  expect(await getCaptionAfter(shop, ['Customer pays 20'])).toBe('The customer pays 20');
 });
 
-test('after a move that changes nothing, the player is told so', async () => {
+test('the caption says so if a move changes nothing', async () => {
   const paxos: PuzzleSystem = { protocol: 'paxos', options: { hasLeader: false }, budget: { crashes: 0, fires: 2 } };
-  expect(await wordsAfter(paxos, ['A proposes x', 'A tries again'])).toBe(
+  expect(await getCaptionAfter(paxos, ['A proposes x', 'A tries again'])).toBe(
     'A tries again. Nothing changes, and what A sent before is still on its way',
   );
-  expect(await wordsAfter({ protocol: 'heartbeats' }, ['A checks for missing heartbeats'])).toBe(
+  expect(await getCaptionAfter({ protocol: 'heartbeats' }, ['A checks for missing heartbeats'])).toBe(
     'A doesn’t suspect B yet, because it has only waited 0 of 5 ticks',
   );
-  expect(await wordsAfter({ protocol: 'last-writer-wins' }, ['A sends its copy to the others'])).toBe(
+  expect(await getCaptionAfter({ protocol: 'last-writer-wins' }, ['A sends its copy to the others'])).toBe(
     'A sends its copy to the others. Nothing changes',
   );
 });
 
-test('a server that refuses a second vote says whom it has voted for', async () => {
+test('a server that refuses a second vote says which server it voted for', async () => {
   const raft: PuzzleSystem = { protocol: 'raft', size: 3, budget: { fires: 2 } };
   const moves = [
     'A’s election timer runs out',
@@ -43,16 +43,16 @@ test('a server that refuses a second vote says whom it has voted for', async () 
     'A’s request for a vote in term 1 reaches B',
     'C’s request for a vote in term 1 reaches B',
   ];
-  expect(await wordsAfter(raft, moves)).toBe('B doesn’t vote for C, because it already voted for A in term 1');
+  expect(await getCaptionAfter(raft, moves)).toBe('B doesn’t vote for C, because it already voted for A in term 1');
 });
 
-const folder = new URL('../../../../content/distributed-systems/puzzles/', import.meta.url);
-const rounds = readdirSync(folder)
-  .map((file) => puzzle.parse(JSON.parse(readFileSync(new URL(file, folder), 'utf8'))))
-  .flatMap(({ id, rounds: own }) => own.map((round) => [`${id} / ${round.id}`, round] as const));
+const puzzlesFolder = new URL('../../../../content/distributed-systems/puzzles/', import.meta.url);
+const rounds = readdirSync(puzzlesFolder)
+  .map((file) => puzzle.parse(JSON.parse(readFileSync(new URL(file, puzzlesFolder), 'utf8'))))
+  .flatMap(({ id, rounds: puzzleRounds }) => puzzleRounds.map((round) => [`${id} / ${round.id}`, round] as const));
 
-/** Checks what is said about the last move of the path. */
-function checkCaption(game: Game, path: readonly number[]): void {
+/** Checks the caption of the last move in `path`. */
+function expectValidCaption(game: Game, path: readonly number[]): void {
   const { replay } = replayAll(game.system, path);
   const caption = describeLastMove(game, replay);
   expect(caption).toMatch(/^(?:[A-Z0-9]|etcd).{7,139}$/);
@@ -65,12 +65,12 @@ function checkCaption(game: Game, path: readonly number[]): void {
 }
 
 test.each(rounds)(
-  '%s: each delivery is told as a decision with its reason, on the stored way and off it',
+  '%s: each delivery is described as a decision with its reason, on and off the stored path',
   async (_, round) => {
     const game = await loadGameOrThrow(round.system);
-    const way = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
-    for (let length = 1; length <= way.length; length++) checkCaption(game, way.slice(0, length));
-    const wander = (choices: readonly number[]): void => {
+    const storedPath = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
+    for (let length = 1; length <= storedPath.length; length++) expectValidCaption(game, storedPath.slice(0, length));
+    const checkRandomWalk = (choices: readonly number[]): void => {
       const path: number[] = [];
       let state = game.system.init();
       for (const choice of choices) {
@@ -78,9 +78,12 @@ test.each(rounds)(
         if (moves.length === 0) return;
         path.push(choice % moves.length);
         state = game.system.apply(state, moves[choice % moves.length]);
-        checkCaption(game, path);
+        expectValidCaption(game, path);
       }
     };
-    fc.assert(fc.property(fc.array(fc.nat(99), { minLength: 20, maxLength: 20 }), wander), { seed: 1, numRuns: 5 });
+    fc.assert(fc.property(fc.array(fc.nat(99), { minLength: 20, maxLength: 20 }), checkRandomWalk), {
+      seed: 1,
+      numRuns: 5,
+    });
   },
 );

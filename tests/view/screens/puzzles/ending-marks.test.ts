@@ -1,4 +1,4 @@
-/** What the ending of a round marks on its board, for every round of the course. */
+/** Checks which facts are marked on the final board of every round in the course. */
 import { describe, expect, test } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { buildClaimBoard } from '#view/figures/play/claim-board.ts';
@@ -14,33 +14,33 @@ import type { BoardState } from '#simulation/simulator/board.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 import { buildRoundGame, coursePuzzles } from '#tests/simulation/puzzles/course-rounds.ts';
 
-const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds: own }) =>
-  own.map((round) => ({ name: `${id}/${round.id}`, round, hides })),
+const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap(({ id, hides, rounds: puzzleRounds }) =>
+  puzzleRounds.map((round) => ({ name: `${id}/${round.id}`, round, hides })),
 );
-const named = (name: string) => rounds.find((each) => each.name === name)!;
+const findRound = (name: string) => rounds.find((entry) => entry.name === name)!;
 
-const markedOn = ({ nodes }: BoardState, marking: BoardMarking): readonly string[] =>
-  nodes.flatMap((node, self) =>
-    buildNodeTags(node, undefined, [], getNodeMarks(self, marking)).flatMap((tag) =>
+const listMarkedFacts = ({ nodes }: BoardState, marking: BoardMarking): readonly string[] =>
+  nodes.flatMap((node, nodeIndex) =>
+    buildNodeTags(node, undefined, [], getNodeMarks(nodeIndex, marking)).flatMap((tag) =>
       tag.isMarked ? (formatTagWithOwner(node.name, tag) ?? []) : [],
     ),
   );
 
-function markedAtEnd(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
+function listFinalMarks(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
   const game = buildRoundGame(round);
   const { replay } = replayAll(
     game.system,
     isRoundImpossible(round) ? resolveNearMissPath(game, round) : getSolutionPath(round),
   );
   const board = buildFinalBoard(game, replay, round.evidence);
-  return markedOn(board.state, getEndingMarks(round, board, hides));
+  return listMarkedFacts(board.state, getEndingMarks(round, board, hides));
 }
 
-function acceptedIn(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
+function listAcceptedFacts(round: ProvenRound, hides: ProvenPuzzle['hides']): readonly string[] {
   const { state, scenery } = buildClaimBoard(buildRoundGame(round), round, hides);
-  const isOnMachine = (words: string): boolean => state.nodes.some(({ name }) => words.startsWith(`${name}: `));
+  const isNodeFact = (label: string): boolean => state.nodes.some(({ name }) => label.startsWith(`${name}: `));
   return listBoardTargets(state, scenery.hides).filter(
-    (words) => isOnMachine(words) && judgeClaimAnswer(round.claim!, words).why === undefined,
+    (label) => isNodeFact(label) && judgeClaimAnswer(round.claim!, label).why === undefined,
   );
 }
 
@@ -48,7 +48,7 @@ describe('an impossible round', () => {
   test.each(rounds.filter(({ round }) => isRoundImpossible(round) && round.claim?.facts))(
     '$name marks exactly the facts that its claim accepts',
     ({ round, hides }) => {
-      expect(markedAtEnd(round, hides).toSorted()).toEqual(acceptedIn(round, hides).toSorted());
+      expect(listFinalMarks(round, hides).toSorted()).toEqual(listAcceptedFacts(round, hides).toSorted());
     },
   );
 
@@ -64,9 +64,9 @@ describe('an impossible round', () => {
     ['three-terms-for-nothing/spread-wide', 'A: voted for A'],
     ['two-values-chosen/by-the-rules', 'A: accepted x at ballot 1'],
     ['told-compacted/compare-the-revision', 'etcd: revision 5'],
-  ])('%s marks “%s”', (name, words) => {
-    const { round, hides } = named(name);
-    expect(markedAtEnd(round, hides)).toContain(words);
+  ])('%s marks “%s”', (name, label) => {
+    const { round, hides } = findRound(name);
+    expect(listFinalMarks(round, hides)).toContain(label);
   });
 });
 
@@ -80,8 +80,8 @@ describe('a round that can be solved', () => {
     'a-write-too-late/not-seen-yet',
     'waking-the-herd/the-herd',
   ])('%s ends in a state that its protocol allows, so nothing is marked as broken', (name) => {
-    const { round, hides } = named(name);
-    expect(markedAtEnd(round, hides)).toEqual([]);
+    const { round, hides } = findRound(name);
+    expect(listFinalMarks(round, hides)).toEqual([]);
   });
 
   test.each([
@@ -94,17 +94,17 @@ describe('a round that can be solved', () => {
     ['a-write-too-late/two-believers', ['Client 1: writing', 'Client 1: lease ends at 1']],
     ['told-compacted/from-now-on', ['Watcher: sees no key', 'Watcher: watches from 4']],
     ['waking-the-herd/past-its-session', ['Client 3: created lock-1']],
-  ])('%s marks the fault, and nothing lawful beside it', (name, fault) => {
-    const { round, hides } = named(name);
-    expect(markedAtEnd(round, hides)).toEqual(fault);
+  ])('%s marks the violation, and nothing that the protocol allows', (name, expectedMarks) => {
+    const { round, hides } = findRound(name);
+    expect(listFinalMarks(round, hides)).toEqual(expectedMarks);
   });
 });
 
-test('a candidate of a split vote shows that it has voted for itself', () => {
-  const { round } = named('three-terms-for-nothing/dice-and-network');
+test('a candidate in a split vote shows that it has voted for itself', () => {
+  const { round } = findRound('three-terms-for-nothing/dice-and-network');
   const game = buildRoundGame(round);
   const { state } = buildFinalBoard(game, replayAll(game.system, getSolutionPath(round)).replay);
-  expect(listBoardTargets(state, []).filter((words) => words.includes('voted for'))).toEqual([
+  expect(listBoardTargets(state, []).filter((label) => label.includes('voted for'))).toEqual([
     'A: voted for A',
     'B: voted for B',
     'C: voted for C',

@@ -4,18 +4,18 @@ import { explainSolutionPaths } from '#view/screens/puzzles/explain-paths.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
-const [silence] = fixturePuzzle.rounds as [ProvenRound];
-const game = await loadGameOrThrow(silence.system);
+const [silenceRound] = fixturePuzzle.rounds as [ProvenRound];
+const game = await loadGameOrThrow(silenceRound.system);
 
-test('the player’s own path is explained alone if everything that was written holds for it', () => {
-  const { own, stored } = explainSolutionPaths(game, silence, [0, 0, 1]);
+test('only the player’s own path is explained if every written explanation applies to it', () => {
+  const { own, stored } = explainSolutionPaths(game, silenceRound, [0, 0, 1]);
   expect(own.map(({ why }) => why)).toEqual([undefined, undefined, 'It stops listening.']);
   expect(own.map(({ reached }) => reached)).toEqual([[], ['charged 1 time'], ['knows nothing']]);
   expect(stored).toEqual([]);
 });
 
-test('another path of the same length shows its own moves, without reasons that belong to other positions', () => {
-  const { own, stored } = explainSolutionPaths(game, silence, [0, 1, 0]);
+test('another path of the same length shows its own moves, without explanations that belong to other positions', () => {
+  const { own, stored } = explainSolutionPaths(game, silenceRound, [0, 1, 0]);
   expect(own.map(({ move }) => move)).toEqual([
     'Customer pays 20',
     'Customer’s request times out',
@@ -27,6 +27,6 @@ test('another path of the same length shows its own moves, without reasons that 
 });
 
 test('if the player took longer or made no moves, only the shortest path is explained', () => {
-  for (const path of [[0, 0, 0, 0], []]) expect(explainSolutionPaths(game, silence, path).own).toEqual([]);
-  expect(explainSolutionPaths(game, silence, []).stored).toHaveLength(3);
+  for (const path of [[0, 0, 0, 0], []]) expect(explainSolutionPaths(game, silenceRound, path).own).toEqual([]);
+  expect(explainSolutionPaths(game, silenceRound, []).stored).toHaveLength(3);
 });

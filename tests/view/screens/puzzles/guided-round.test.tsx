@@ -10,7 +10,7 @@ import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
-const [twice, withKey] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
+const [twiceRound, withKeyRound] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
 const { device } = (window as unknown as HappyWindow).happyDOM.settings;
 
 let services: FakeServices;
@@ -23,58 +23,59 @@ afterEach(() => {
   device.prefersReducedMotion = 'no-preference';
 });
 
-const show = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
-const spoken = () => screen.getByRole('status').textContent;
-const caption = () => document.querySelector('[data-caption]')?.textContent;
-const listed = () =>
+const renderPuzzle = () => renderScreen(puzzleScreen, { puzzle: 'silent-shop' }, services);
+const getAnnouncement = () => screen.getByRole('status').textContent;
+const getCaption = () => document.querySelector('[data-caption]')?.textContent;
+const listMoveLabels = () =>
   within(screen.getByRole('group', { name: 'Possible moves' }))
     .getAllByRole('button')
     .map((button) => button.textContent?.replace(/\d$/, ''));
 
-async function open(round: ProvenRound, path?: number[]) {
+/** Opens a puzzle that has only this round. If `path` is given, it's logged first as an earlier attempt. */
+async function openRound(round: ProvenRound, path?: number[]) {
   services = fakeServices(contentWithPuzzle({ ...guidedPuzzle, rounds: [round] }));
-  const tried = { puzzle: 'silent-shop', round: round.id, rung: 'alone', hints: 0, wrongClaims: 0 } as const;
-  if (path) await appendTestEvents(services, { kind: 'puzzleAttempted', ...tried, path });
-  await show();
+  const attemptFields = { puzzle: 'silent-shop', round: round.id, rung: 'alone', hints: 0, wrongClaims: 0 } as const;
+  if (path) await appendTestEvents(services, { kind: 'puzzleAttempted', ...attemptFields, path });
+  await renderPuzzle();
   await screen.findByRole('button', { name: 'Impossible' });
 }
 
-test('a named action is one move to the player and to Undo, but is stored as single moves', async () => {
-  await open(twice);
-  expect(listed()).toEqual(['Pay', 'Not allowed: Time out. Nobody is waiting.']);
+test('a named action counts as one move for the player and for Undo, but is stored as individual moves', async () => {
+  await openRound(twiceRound);
+  expect(listMoveLabels()).toEqual(['Pay', 'Not allowed: Time out. Nobody is waiting.']);
   await press(/^Pay/);
-  await waitFor(() => expect(spoken()).toBe('The shop has charged.'));
+  await waitFor(() => expect(getAnnouncement()).toBe('The shop has charged.'));
   cleanup();
   await waitFor(async () =>
     expect((await unwrapValue(services.progress.events())).at(-1)).toMatchObject({ path: [0, 0] }),
   );
-  await show();
+  await renderPuzzle();
   await screen.findByText('1 move');
   await press('Undo');
   await screen.findByText('0 moves');
 });
 
-test('a disabled action says why, and stays in its place', async () => {
-  await open(twice);
-  const places = () =>
+test('a disabled action says why, and keeps its position', async () => {
+  await openRound(twiceRound);
+  const getActionStyles = () =>
     [...document.querySelectorAll<HTMLElement>('[data-kind=action]')].map(
-      (each) => each.outerHTML.match(/style="[^"]*"/)?.[0],
+      (button) => button.outerHTML.match(/style="[^"]*"/)?.[0],
     );
-  const before = places();
+  const stylesBefore = getActionStyles();
   await press(/^Pay/);
   await screen.findByText('1 move');
   fireEvent.click(screen.getByText('Pay', { selector: '[data-kind=action]' }));
-  await waitFor(() => expect(caption()).toBe('Already paid.'));
-  expect(places()).toEqual(before);
+  await waitFor(() => expect(getCaption()).toBe('Already paid.'));
+  expect(getActionStyles()).toEqual(stylesBefore);
 });
 
-test('a mistake is explained aloud too, and one button goes back to before it', async () => {
-  await open(twice);
+test('a mistake is also announced to screen readers, and one button goes back to before it', async () => {
+  await openRound(twiceRound);
   await press(/^Pay/);
   await press(/^Shop’s answer/);
-  await waitFor(() => expect(caption()).toBe('Dead end. The response to try 1 came in time.'));
+  await waitFor(() => expect(getCaption()).toBe('Dead end. The response to try 1 came in time.'));
   await waitFor(() =>
-    expect(spoken()).toMatch(/^Dead end\. The response to try 1 came in time\. You can try another way/),
+    expect(getAnnouncement()).toMatch(/^Dead end\. The response to try 1 came in time\. You can try another way/),
   );
   await press('Try another way');
   await press(/^Time out/);
@@ -87,13 +88,13 @@ test.each([
   ['after a dead end', [/^Shop’s answer/, 'Try another way'], 'You took 4 moves.'],
   ['after being shown a move', ['Hint', 'Show me one move'], 'You took 4 moves.'],
 ])('a shortest solution is only praised if it was found unaided: %s', async (_, detour, verdict) => {
-  await open({ ...twice, guide: { mistakes: twice.guide!.mistakes! } }, [0, 0]);
+  await openRound({ ...twiceRound, guide: { mistakes: twiceRound.guide!.mistakes! } }, [0, 0]);
   await press(...detour, /^Customer’s request times out/, /\(try 2\) reaches Shop/);
   expect(await screen.findByText(verdict)).toBeTruthy();
 });
 
 test('a player who keeps playing after a mistake can still undo one move', async () => {
-  await open(withKey);
+  await openRound(withKeyRound);
   await press(/^Customer pays 20/, /^Customer’s request times out/, 'Keep playing');
   fireEvent.click(await screen.findByText(/^pay 20, try 2/, { selector: 'button' }));
   await screen.findByText('3 moves');
@@ -101,25 +102,25 @@ test('a player who keeps playing after a mistake can still undo one move', async
   expect(await screen.findByText('2 moves')).toBeTruthy();
 });
 
-test('More has the single moves, which make no bundle', async () => {
-  await open(twice);
+test('More lists the individual moves, and choosing one makes only that move', async () => {
+  await openRound(twiceRound);
   await press(/^More/);
   fireEvent.click(within(await screen.findByRole('group', { name: 'Single moves' })).getByText('Customer pays 20'));
-  await waitFor(() => expect(caption()).toBe('The customer pays 20.'));
+  await waitFor(() => expect(getCaption()).toBe('The customer pays 20.'));
 });
 
 test('a hint points at the named action that makes the next move', async () => {
-  await open(twice);
+  await openRound(twiceRound);
   await press('Hint');
   await press('Show me one move');
   await waitFor(() => expect(document.querySelector('[data-shown=true]')?.textContent?.trim()).toBe('Pay'));
 });
 
-test('a mistake plays out as a preview, after which the player goes on from their own move, and a claim shows it', async () => {
-  await open(withKey);
+test('a mistake plays out as a preview, the player can then continue from their own move, and a claim shows that attempt', async () => {
+  await openRound(withKeyRound);
   await press(/^Customer pays 20/);
   await press(/^Customer’s request times out/);
-  await waitFor(() => expect(caption()).toBe('Dead end. The shop already knew k1.'));
+  await waitFor(() => expect(getCaption()).toBe('Dead end. The shop already knew k1.'));
   expect(screen.getByText(/^Customer’s request to pay 20 \(try 2\) reaches Shop/, { selector: 'li' })).toBeTruthy();
   expect(document.querySelector('[data-kind=message]')).toBeNull();
   await press('Keep playing');
@@ -137,39 +138,46 @@ test('a mistake plays out as a preview, after which the player goes on from thei
 test('while a mistake plays out, the checklist and the counter describe the same moment as the board', async () => {
   const playsOut = ['Customer’s request to pay 20 (try 1) reaches Shop'];
   const mistakes = [{ after: ['Customer pays 20'], playsOut, why: 'It arrives.' }];
-  await open({ ...twice, guide: { mistakes, counter: '{charges} so far' } });
-  const goal = () => screen.getByRole('region', { name: 'Goal' }).textContent;
+  await openRound({ ...twiceRound, guide: { mistakes, counter: '{charges} so far' } });
+  const getGoalText = () => screen.getByRole('region', { name: 'Goal' }).textContent;
   await press(/^Customer pays 20/);
-  await waitFor(() => expect(caption()).toMatch(/^Dead end/));
-  expect(goal()).toMatch(/charges: 1.*1 so far/);
+  await waitFor(() => expect(getCaption()).toMatch(/^Dead end/));
+  expect(getGoalText()).toMatch(/charges: 1.*1 so far/);
   await press('Keep playing');
-  await waitFor(() => expect(goal()).toMatch(/charges: 0.*0 so far/));
+  await waitFor(() => expect(getGoalText()).toMatch(/charges: 0.*0 so far/));
 });
 
-test('without such an attempt, a claim shows the example', async () => {
-  await open(withKey);
+test('a claim shows the example attempt if the player hasn’t reached a dead end themselves', async () => {
+  await openRound(withKeyRound);
   await press(/^Customer pays 20/);
   await press('Impossible');
   expect(await screen.findByRole('group', { name: 'Example attempt' })).toBeTruthy();
 });
 
-test('an attempt from before the guide keeps its position, and gets its explanation', async () => {
-  await open(withKey, [0, 0, 1]);
-  await waitFor(() => expect(caption()).toBe('Dead end. The shop already knew k1.'));
-  expect(listed()).toContain('Customer’s request to pay 20 (try 2) reaches Shop');
+test('an attempt saved before the round had a guide keeps its position, and gets its explanation', async () => {
+  await openRound(withKeyRound, [0, 0, 1]);
+  await waitFor(() => expect(getCaption()).toBe('Dead end. The shop already knew k1.'));
+  expect(listMoveLabels()).toContain('Customer’s request to pay 20 (try 2) reaches Shop');
 });
 
-test('Undo stops at the opening, and an older attempt that left the opening has single moves', async () => {
-  const opened = { ...twice, start: ['Customer pays 20', 'Customer’s request to pay 20 (try 1) reaches Shop'] };
-  await open(opened);
+test('Undo stops at the opening, and an older attempt that deviates from the opening gets individual moves', async () => {
+  const roundWithOpening = {
+    ...twiceRound,
+    start: ['Customer pays 20', 'Customer’s request to pay 20 (try 1) reaches Shop'],
+  };
+  await openRound(roundWithOpening);
   expect(screen.getByRole('button', { name: 'Undo' }).getAttribute('aria-disabled')).toBe('true');
   cleanup();
-  await open(opened, [0]);
-  expect(listed()).toContain('Customer’s request times out');
+  await openRound(roundWithOpening, [0]);
+  expect(listMoveLabels()).toContain('Customer’s request times out');
 });
 
 test('an ending highlights the events that its round names, below the lesson', async () => {
-  await open({ ...twice, lesson: 'Retries repeat work.', timeline: { highlights: ['Customer: request times out'] } });
+  await openRound({
+    ...twiceRound,
+    lesson: 'Retries repeat work.',
+    timeline: { highlights: ['Customer: request times out'] },
+  });
   await press(/^Pay/, /^Time out/, /\(try 2\) reaches Shop/);
   const cause = await screen.findByText(/this is what went wrong/);
   expect(cause.textContent).toContain('Customer: request times out (this is what went wrong)');

@@ -9,16 +9,18 @@ const puzzles = ['a', 'b', 'c', 'd'].map((id) => ({
   ...('ad'.includes(id) && { isEasy: true as const }),
   rounds: [{ id: 'only', ask: '' }],
 }));
-const solved = (puzzle: string): PuzzleRow => ({
+const buildSolvedRow = (puzzle: string): PuzzleRow => ({
   puzzle,
   rounds: { only: { prediction: null, open: null, solves: [], isSolved: true } },
   cards: [],
   lastAt: 0,
 });
-const after = (last: string, done: string) => findNextPuzzle(puzzles, Array.from(done, solved), last)?.id;
+/** Each character of `solvedIds` is the ID of a solved puzzle. */
+const findNextId = (lastId: string, solvedIds: string) =>
+  findNextPuzzle(puzzles, Array.from(solvedIds, buildSolvedRow), lastId)?.id;
 
-test('the next puzzle is the next one that is not solved, and after the last one the list begins again', () => {
-  expect([after('b', 'b'), after('b', 'bc'), after('c', 'acd'), after('c', 'abcd')]).toEqual([
+test('the next puzzle is the next unsolved one, wrapping around at the end of the list', () => {
+  expect([findNextId('b', 'b'), findNextId('b', 'bc'), findNextId('c', 'acd'), findNextId('c', 'abcd')]).toEqual([
     'c',
     'd',
     'b',
@@ -26,12 +28,12 @@ test('the next puzzle is the next one that is not solved, and after the last one
   ]);
 });
 
-test('a puzzle whose repair is still open is not skipped', () => {
+test('a puzzle whose repair round is still unsolved isn’t skipped', () => {
   const withRepair = puzzles.map((puzzle) => (puzzle.id === 'c' ? { ...puzzle, hasRepair: true as const } : puzzle));
-  expect(findNextPuzzle(withRepair, Array.from('bc', solved), 'b')?.id).toBe('c');
+  expect(findNextPuzzle(withRepair, Array.from('bc', buildSolvedRow), 'b')?.id).toBe('c');
 });
 
 test('an extra puzzle is never the next one', () => {
   const withExtra = puzzles.map((puzzle) => (puzzle.id === 'c' ? { ...puzzle, isExtra: true as const } : puzzle));
-  expect(findNextPuzzle(withExtra, [solved('b')], 'b')?.id).toBe('d');
+  expect(findNextPuzzle(withExtra, [buildSolvedRow('b')], 'b')?.id).toBe('d');
 });

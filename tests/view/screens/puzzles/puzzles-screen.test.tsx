@@ -7,13 +7,13 @@ import { contentWithPuzzle, fixturePuzzle } from '#tests/support/fixture-puzzle.
 import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 
-const row = () => screen.findByRole('link', { name: /The silent shop/ });
-const tried = { puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
-const solved = (round: string) => buildPuzzleSolved('silent-shop', round);
-const read = { kind: 'sectionRead', module: fixturePuzzle.module, section: fixturePuzzle.section } as const;
+const findPuzzleRow = () => screen.findByRole('link', { name: /The silent shop/ });
+const attemptFields = { puzzle: 'silent-shop', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
+const buildSolvedEvent = (round: string) => buildPuzzleSolved('silent-shop', round);
+const sectionReadEvent = { kind: 'sectionRead', module: fixturePuzzle.module, section: fixturePuzzle.section } as const;
 
-const titles = () => [...document.querySelectorAll('li b')].map(({ textContent }) => textContent?.trim());
-const marked = (label: string) => screen.getByText(label).closest('a')?.getAttribute('href');
+const listTitles = () => [...document.querySelectorAll('li b')].map(({ textContent }) => textContent?.trim());
+const getPathByLabel = (label: string) => screen.getByText(label).closest('a')?.getAttribute('href');
 
 function createRankedServices() {
   const puzzles = [
@@ -25,37 +25,46 @@ function createRankedServices() {
   return fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
 }
 
-test('core puzzles come first in rising difficulty, with their goals, and stay in place when one is up next', async () => {
+test('core puzzles come first, easiest first and with their goals, and keep their order when one is up next', async () => {
   const services = createRankedServices();
   await renderScreen(puzzlesScreen, {}, services);
   const order = ['Easy', 'Hard', 'Unranked', 'The silent shop'];
-  expect([titles(), marked('Start here')]).toEqual([order, '/puzzles/easy/']);
+  expect([listTitles(), getPathByLabel('Start here')]).toEqual([order, '/puzzles/easy/']);
   expect(screen.getByRole('link', { name: /Hard/ }).textContent).toContain(fixturePuzzle.rounds[0]!.ask);
-  await appendTestEvents(services, read);
+  await appendTestEvents(services, sectionReadEvent);
   await screen.findByText('Up next');
-  expect([titles(), marked('Up next'), screen.queryByText('Start here')]).toEqual([order, '/puzzles/hard/', null]);
+  expect([listTitles(), getPathByLabel('Up next'), screen.queryByText('Start here')]).toEqual([
+    order,
+    '/puzzles/hard/',
+    null,
+  ]);
 });
 
-test('extras are folded and counted apart, and a solved one is in sight', async () => {
+test('extra puzzles are collapsed and counted separately, and solving one expands them', async () => {
   const services = createRankedServices();
   await renderScreen(puzzlesScreen, {}, services);
-  const fold = screen.getByText('1 optional').closest('details')!;
-  expect(fold.open).toBe(false);
-  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  const details = screen.getByText('1 optional').closest('details')!;
+  expect(details.open).toBe(false);
+  await appendTestEvents(
+    services,
+    buildSolvedEvent('silence'),
+    buildSolvedEvent('twice'),
+    buildSolvedEvent('with-a-key'),
+  );
   await screen.findByText('1 of 1 solved');
-  expect([fold.open, marked('solved')]).toEqual([true, '/puzzles/silent-shop/']);
+  expect([details.open, getPathByLabel('solved')]).toEqual([true, '/puzzles/silent-shop/']);
   screen.getByText(/3 to solve/);
 });
 
 test('puzzles without a difficulty are listed by module, with their concept and how far the learner got', async () => {
   const services = fakeServices(contentWithPuzzle());
   await renderScreen(puzzlesScreen, {}, services);
-  expect((await row()).textContent).toMatch(/Crossing.*3 rounds/);
-  await appendTestEvents(services, { kind: 'puzzleAttempted', ...tried, round: 'silence', path: [] });
+  expect((await findPuzzleRow()).textContent).toMatch(/Crossing.*3 rounds/);
+  await appendTestEvents(services, { kind: 'puzzleAttempted', ...attemptFields, round: 'silence', path: [] });
   expect(await screen.findByText('tried')).toBeTruthy();
-  await appendTestEvents(services, solved('silence'));
+  await appendTestEvents(services, buildSolvedEvent('silence'));
   expect(await screen.findByText('1 of 3 solved')).toBeTruthy();
-  await appendTestEvents(services, solved('twice'), solved('with-a-key'));
+  await appendTestEvents(services, buildSolvedEvent('twice'), buildSolvedEvent('with-a-key'));
   expect(await screen.findByText('solved')).toBeTruthy();
 });
 
@@ -64,17 +73,22 @@ test('the easy puzzles come first until one puzzle is solved', async () => {
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByRole('heading', { name: 'Start with these' })).toBeTruthy();
   expect(screen.getAllByRole('link', { name: /The silent shop/ })).toHaveLength(1);
-  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(
+    services,
+    buildSolvedEvent('silence'),
+    buildSolvedEvent('twice'),
+    buildSolvedEvent('with-a-key'),
+  );
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.queryByRole('heading', { name: 'Start with these' })).toBeNull();
-  expect(await row()).toBeTruthy();
+  expect(await findPuzzleRow()).toBeTruthy();
 });
 
-test('if the log cannot be read, the page says so, and still lists the puzzles', async () => {
+test('if the log can’t be read, the page says so, and still lists the puzzles', async () => {
   const services = fakeServices(contentWithPuzzle());
   services.breakStorage({ kind: 'denied' });
   await renderScreen(puzzlesScreen, {}, services);
-  expect(await row()).toBeTruthy();
+  expect(await findPuzzleRow()).toBeTruthy();
   expect(await screen.findByText(/storage/i)).toBeTruthy();
 });
 
@@ -84,17 +98,22 @@ test('a repair counts as a round, and the next puzzle is offered once that is so
     { ...fixturePuzzle, id: 'other', title: 'Another' },
   ];
   const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
-  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(
+    services,
+    buildSolvedEvent('silence'),
+    buildSolvedEvent('twice'),
+    buildSolvedEvent('with-a-key'),
+  );
   await renderScreen(puzzlesScreen, {}, services);
   expect(await screen.findByText('3 of 4 solved')).toBeTruthy();
-  await appendTestEvents(services, read, solved('repair'));
+  await appendTestEvents(services, sectionReadEvent, buildSolvedEvent('repair'));
   expect(await screen.findByText('solved')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'Up next' }).parentElement?.textContent).toContain('Another');
 });
 
 test.each([
-  read,
-  { kind: 'checkFinished', attempt: 'one', module: read.module, right: 9, of: 10, passed: true } as const,
+  sectionReadEvent,
+  { kind: 'checkFinished', attempt: 'one', module: sectionReadEvent.module, right: 9, of: 10, passed: true } as const,
 ])('a puzzle is only up next once its section is known ($kind)', async (event) => {
   const puzzles = [
     fixturePuzzle,
@@ -102,7 +121,12 @@ test.each([
     { ...fixturePuzzle, id: 'other', title: 'Another' },
   ];
   const services = fakeServices({ ...contentWithPuzzle(), puzzles: async () => ({ puzzles }) });
-  await appendTestEvents(services, solved('silence'), solved('twice'), solved('with-a-key'));
+  await appendTestEvents(
+    services,
+    buildSolvedEvent('silence'),
+    buildSolvedEvent('twice'),
+    buildSolvedEvent('with-a-key'),
+  );
   await renderScreen(puzzlesScreen, {}, services);
   await screen.findByText('solved');
   expect(screen.queryByRole('heading', { name: 'Up next' })).toBeNull();

@@ -5,38 +5,40 @@ import { listRoundsAfter, chooseRoundToOpen } from '#view/screens/puzzles/round-
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 const { rounds } = fixturePuzzle;
-const untried = { prediction: null, open: null, solves: [], isSolved: false } as const;
-const solved = { ...untried, isSolved: true };
-const leftAt = (at: number) => ({
-  ...untried,
-  open: { rung: 'alone', path: [0], hints: 0, wrongClaims: 0, at } as const,
+const untriedRound = { prediction: null, open: null, solves: [], isSolved: false } as const;
+const solvedRound = { ...untriedRound, isSolved: true };
+const buildRoundLeftAt = (time: number) => ({
+  ...untriedRound,
+  open: { rung: 'alone', path: [0], hints: 0, wrongClaims: 0, at: time } as const,
 });
-const opened = (known: PuzzleRow['rounds'], among = rounds) =>
-  chooseRoundToOpen(among, { puzzle: fixturePuzzle.id, rounds: known, cards: [], lastAt: 9 })?.id;
+const chooseRoundId = (roundRows: PuzzleRow['rounds'], candidates = rounds) =>
+  chooseRoundToOpen(candidates, { puzzle: fixturePuzzle.id, rounds: roundRows, cards: [], lastAt: 9 })?.id;
 
-test('a puzzle opens at the round that the player left last', () => {
-  expect(opened({ silence: leftAt(1), twice: leftAt(3), 'with-a-key': leftAt(2) })).toBe('twice');
+test('a puzzle opens at the round that the player left most recently', () => {
+  expect(
+    chooseRoundId({ silence: buildRoundLeftAt(1), twice: buildRoundLeftAt(3), 'with-a-key': buildRoundLeftAt(2) }),
+  ).toBe('twice');
 });
 
-test('if no round was left in the middle, it opens at the first that is not solved, or at the beginning', () => {
+test('if no round was left unfinished, a puzzle opens at the first unsolved round, or at the beginning', () => {
   expect(chooseRoundToOpen(rounds, undefined)?.id).toBe('silence');
-  expect(opened({ silence: solved })).toBe('twice');
-  expect(opened({ silence: solved, twice: solved, 'with-a-key': solved })).toBe('silence');
+  expect(chooseRoundId({ silence: solvedRound })).toBe('twice');
+  expect(chooseRoundId({ silence: solvedRound, twice: solvedRound, 'with-a-key': solvedRound })).toBe('silence');
 });
 
-const [silence, twice, withKey] = rounds as [ProvenRound, ProvenRound, ProvenRound];
+const [silenceRound, twiceRound, withKeyRound] = rounds as [ProvenRound, ProvenRound, ProvenRound];
 
-test('a round with a stand-in counts for it, leads on from its place, and reopens until the stand-in is played', () => {
-  const old: ProvenRound = { ...silence, isExtra: true };
-  const among = [{ ...silence, id: 'new', replaces: old.id }, twice, old];
-  expect(opened({ silence: solved }, among)).toBe('twice');
-  expect(opened({ silence: leftAt(1) }, among)).toBe('silence');
-  expect(opened({ silence: leftAt(1), new: solved }, among)).toBe('twice');
-  expect(listRoundsAfter(among, old)).toEqual([twice]);
+test('a replaced round counts for its replacement, takes its place in the order, and reopens until the replacement is played', () => {
+  const replacedRound: ProvenRound = { ...silenceRound, isExtra: true };
+  const candidates = [{ ...silenceRound, id: 'new', replaces: replacedRound.id }, twiceRound, replacedRound];
+  expect(chooseRoundId({ silence: solvedRound }, candidates)).toBe('twice');
+  expect(chooseRoundId({ silence: buildRoundLeftAt(1) }, candidates)).toBe('silence');
+  expect(chooseRoundId({ silence: buildRoundLeftAt(1), new: solvedRound }, candidates)).toBe('twice');
+  expect(listRoundsAfter(candidates, replacedRound)).toEqual([twiceRound]);
 });
 
 test('an optional round that the player has skipped waits until the others are solved', () => {
-  const among = [{ ...silence, isOptional: true as const }, twice, withKey];
-  expect(opened({}, among)).toBe('silence');
-  expect(opened({ twice: solved }, among)).toBe('with-a-key');
+  const candidates = [{ ...silenceRound, isOptional: true as const }, twiceRound, withKeyRound];
+  expect(chooseRoundId({}, candidates)).toBe('silence');
+  expect(chooseRoundId({ twice: solvedRound }, candidates)).toBe('with-a-key');
 });

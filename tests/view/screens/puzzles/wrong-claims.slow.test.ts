@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** No round of the course counts as solved without help after a wrong claim or a wrong tap, whatever comes in between. */
+/**
+ * After a wrong claim or a wrong tap, no round in the course counts as solved without help, whatever happens in
+ * between.
+ */
 import { describe, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import type { Reason } from '#content/puzzles/puzzle.ts';
@@ -24,87 +27,90 @@ import { contentWithPuzzle } from '#tests/support/fixture-puzzle.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
-/** Everything that the player can choose or tap in the claim of a round. */
-function answersIn({ game, round }: RoundInPlay, { hides }: ProvenPuzzle): readonly Pick<Reason, 'why'>[] {
+/** Lists everything that the player can choose or tap when claiming that the round is impossible. */
+function listClaimAnswers({ game, round }: RoundInPlay, { hides }: ProvenPuzzle): readonly Pick<Reason, 'why'>[] {
   const { claim, reasons = [] } = round;
   if (!claim) return reasons;
   if (!claim.facts) return claim.rules;
   const { state, scenery } = buildClaimBoard(game, round, hides);
-  return [...claim.rules, ...listBoardTargets(state, scenery.hides).map((words) => judgeClaimAnswer(claim, words))];
+  return [...claim.rules, ...listBoardTargets(state, scenery.hides).map((label) => judgeClaimAnswer(claim, label))];
 }
 
 const rounds = (coursePuzzles as readonly ProvenPuzzle[]).flatMap((puzzle) =>
   puzzle.rounds.map((round): [string, ProvenPuzzle, ProvenRound] => [`${puzzle.id} / ${round.id}`, puzzle, round]),
 );
 
-/** The player either plays to the goal or claims that nobody can, and makes the claim on the board or from a list. */
-const kindOf = ([, , round]: (typeof rounds)[number]) =>
+/** Groups rounds by whether they're impossible, and by whether the claim is made on the board or from a list. */
+const getRoundKind = ([, , round]: (typeof rounds)[number]) =>
   `${isRoundImpossible(round)} ${round.claim?.facts !== undefined}`;
-const chosen = [...new Set(rounds.map(kindOf))].flatMap((kind) =>
+const sampledRounds = [...new Set(rounds.map(getRoundKind))].flatMap((kind) =>
   sampleUntilRelease(
-    rounds.filter((each) => kindOf(each) === kind),
+    rounds.filter((entry) => getRoundKind(entry) === kind),
     4,
   ),
 );
 
-describe.each(chosen)('%s', (_, puzzle, round) => {
+describe.each(sampledRounds)('%s', (_, puzzle, round) => {
   const game = buildRoundGame(round);
   const roundInPlay: RoundInPlay = { round, game, start: resolveOpeningPath(game, round) };
-  const answers = answersIn(roundInPlay, puzzle);
-  const opening: readonly AttemptAction[] = round.claim ? [{ kind: 'openClaim' }] : [];
+  const answers = listClaimAnswers(roundInPlay, puzzle);
+  const openClaimActions: readonly AttemptAction[] = round.claim ? [{ kind: 'openClaim' }] : [];
   const solution: readonly AttemptAction[] = isRoundImpossible(round)
-    ? [...opening, { kind: 'claim', reason: answers.find(({ why }) => why === undefined) }]
+    ? [...openClaimActions, { kind: 'claim', reason: answers.find(({ why }) => why === undefined) }]
     : [{ kind: 'follow', path: getSolutionPath(round) }];
   const mistakes: readonly (readonly AttemptAction[])[] = [
-    ...(round.claim && !isRoundImpossible(round) ? [opening] : []),
+    ...(round.claim && !isRoundImpossible(round) ? [openClaimActions] : []),
     ...answers.flatMap((reason): AttemptAction[][] =>
-      reason.why === undefined ? [] : [[...opening, { kind: 'claim', reason }]],
+      reason.why === undefined ? [] : [[...openClaimActions, { kind: 'claim', reason }]],
     ),
   ];
 
-  test('every wrong answer leaves the round open, and makes its solution one with help', () => {
-    const verdictAfter = (actions: readonly AttemptAction[]): string => {
+  test('every wrong answer leaves the round open, and solving it afterwards counts as solved with help', () => {
+    const getVerdictAfter = (actions: readonly AttemptAction[]): string => {
       const attempt = actions.reduce(
-        (now, action) => applyAttemptAction(roundInPlay, now, action),
+        (current, action) => applyAttemptAction(roundInPlay, current, action),
         startRoundAttempt(roundInPlay),
       );
       if (!attempt.isSolved) return 'open';
       return isCleanSolve({ hints: countHelpUsed(attempt), wrongClaims: attempt.wrongClaims }) ? 'alone' : 'with help';
     };
-    expect(verdictAfter(solution)).toBe('alone');
+    expect(getVerdictAfter(solution)).toBe('alone');
     expect(mistakes).not.toEqual([]);
     for (const mistake of mistakes) {
-      expect([verdictAfter(mistake), verdictAfter([...mistake, ...solution])]).toEqual(['open', 'with help']);
+      expect([getVerdictAfter(mistake), getVerdictAfter([...mistake, ...solution])]).toEqual(['open', 'with help']);
     }
   });
 
   test.each(['starting again', 'a reload', 'a link to the round', 'a tab that was open before'])(
-    'a mistake is not undone by %s',
-    async (escape) => {
+    'a mistake isn’t erased by %s',
+    async (recovery) => {
       const services = fakeServices(contentWithPuzzle(puzzle));
-      const events = () => unwrapValue(services.progress.events());
+      const readEvents = () => unwrapValue(services.progress.events());
       const link = encodeSharedRun(
         createSharedRun(game.system, { puzzle: puzzle.id, round: round.id }, replayAll(game.system, []).replay),
       );
-      const visit = async (hash: string): Promise<PuzzleModel> => {
+      const openPuzzle = async (hash: string): Promise<PuzzleModel> => {
         const model = createPuzzleModel(services, puzzle);
         model.watch();
         await model.load(hash);
         return model;
       };
-      const first = await visit(link);
-      const otherTab = await visit(link);
-      for (const action of mistakes[0] ?? []) first.apply(action);
-      const stored = () => otherTab.state.value.rows?.[0]?.rounds[round.id]?.open?.wrongClaims;
-      await vi.waitFor(() => expect(stored()).toBeGreaterThan(0), { interval: 1 });
-      let model = escape === 'starting again' ? first : otherTab;
-      if (escape === 'a reload') model = await visit('');
-      if (escape === 'a link to the round') model = await visit(link);
+      const firstTab = await openPuzzle(link);
+      const otherTab = await openPuzzle(link);
+      for (const action of mistakes[0] ?? []) firstTab.apply(action);
+      const getStoredWrongClaims = () => otherTab.state.value.rows?.[0]?.rounds[round.id]?.open?.wrongClaims;
+      await vi.waitFor(() => expect(getStoredWrongClaims()).toBeGreaterThan(0), { interval: 1 });
+      let model = recovery === 'starting again' ? firstTab : otherTab;
+      if (recovery === 'a reload') model = await openPuzzle('');
+      if (recovery === 'a link to the round') model = await openPuzzle(link);
       for (const action of [{ kind: 'follow', path: roundInPlay.start } as const, ...solution]) model.apply(action);
-      const solves = async () => (await events()).filter(({ kind }) => kind === 'puzzleSolved');
-      await vi.waitFor(async () => expect(await solves()).toMatchObject([{ round: round.id, isClean: false }]), {
-        interval: 1,
-      });
+      const readSolvedEvents = async () => (await readEvents()).filter(({ kind }) => kind === 'puzzleSolved');
+      await vi.waitFor(
+        async () => expect(await readSolvedEvents()).toMatchObject([{ round: round.id, isClean: false }]),
+        {
+          interval: 1,
+        },
+      );
     },
   );
 });

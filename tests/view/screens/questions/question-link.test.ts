@@ -9,11 +9,11 @@ test('a link to a section leads to its first page', () => {
   expect(resolveQuestionLink('two-harbours', modules)).toBe('/learn/9.1/two-harbours/');
 });
 
-test('a link to a paragraph leads to its place in the section', () => {
+test('a link to a paragraph leads to that paragraph in its section', () => {
   expect(resolveQuestionLink('two-harbours#two-are-enough', modules)).toBe('/learn/9.1/two-harbours/#two-are-enough');
 });
 
-test('a link to a concept or to one of its paragraphs leads to the page of the concept', () => {
+test('a link to a concept or one of its paragraphs leads to the concept’s page', () => {
   expect(resolveQuestionLink('crossing', modules)).toBe('/concepts/crossing/');
   expect(resolveQuestionLink('concept/crossing#water-between', modules)).toBe('/concepts/crossing/#water-between');
 });

@@ -21,38 +21,38 @@ const content = fixtureContent(({ records, concepts }) => {
   );
   Object.assign(concepts[0] ?? {}, { records: ['lost-row'] });
 });
-const openList = () => renderScreen(recordsScreen, {}, fakeServices(content));
-const open = (record: string) => renderScreen(recordsScreen, { record }, fakeServices(content));
-const titles = () => screen.queryAllByRole('listitem').map((entry) => entry.querySelector('a')?.textContent);
-const find = (words: string) => fireEvent.input(screen.getByRole('searchbox'), { target: { value: words } });
+const renderList = () => renderScreen(recordsScreen, {}, fakeServices(content));
+const renderRun = (record: string) => renderScreen(recordsScreen, { record }, fakeServices(content));
+const listTitles = () => screen.queryAllByRole('listitem').map((entry) => entry.querySelector('a')?.textContent);
+const searchFor = (query: string) => fireEvent.input(screen.getByRole('searchbox'), { target: { value: query } });
 
 test('the runs are listed by system, with the version that they were seen on', async () => {
-  await openList();
+  await renderList();
   expect(screen.getAllByRole('heading', { level: 2 }).map((heading) => heading.parentElement?.textContent)).toEqual([
     '2 runs etcd 3.4.23',
     '1 run PostgreSQL 15.18',
   ]);
-  expect(titles()).toEqual(['An election', 'The harbour is cut off', 'A row is lost']);
+  expect(listTitles()).toEqual(['An election', 'The harbour is cut off', 'A row is lost']);
 });
 
 test('a run is found by an error message, a command, or a word that people use for the problem', async () => {
-  await openList();
+  await renderList();
   expect(document.querySelectorAll('details[open]')).toHaveLength(0);
-  find('deadline exceeded');
+  searchFor('deadline exceeded');
   expect(document.querySelectorAll('details[open]')).toHaveLength(2);
-  expect(titles()).toHaveLength(3);
-  find('failover');
-  expect(titles()).toEqual(['A row is lost']);
+  expect(listTitles()).toHaveLength(3);
+  searchFor('failover');
+  expect(listTitles()).toEqual(['A row is lost']);
   expect(screen.getByRole('status').textContent).toBe('1 run');
-  find('etcd split put');
-  expect(titles()).toEqual(['An election', 'The harbour is cut off']);
-  find('kafka');
-  expect(titles()).toEqual([]);
+  searchFor('etcd split put');
+  expect(listTitles()).toEqual(['An election', 'The harbour is cut off']);
+  searchFor('kafka');
+  expect(listTitles()).toEqual([]);
   expect(screen.getByRole('link', { name: 'Search the whole course' }).getAttribute('href')).toBe('/search/?q=kafka');
 });
 
-test('the page of a run shows all of it, how long things took, and where the course explains it', async () => {
-  await open('lost-row');
+test('a run’s page shows the whole run, its timings and where the course explains it', async () => {
+  await renderRun('lost-row');
   expect(screen.getByText('Seen on PostgreSQL 15.18 · December 2026')).toBeTruthy();
   expect(screen.getByText('exceeded')).toBeTruthy();
   expect(screen.getByText('The lonely write timed out.')).toBeTruthy();
@@ -61,12 +61,12 @@ test('the page of a run shows all of it, how long things took, and where the cou
 });
 
 test('the messages of a run are drawn', async () => {
-  await open('an-election');
+  await renderRun('an-election');
   expect(
     await screen.findByRole('img', { name: /^Messages between the servers\. Timeline of New leader and Third/ }),
   ).toBeTruthy();
 });
 
-test('a run that does not exist has no page', async () => {
+test('there’s no page for an unknown run', async () => {
   expect(await recordsScreen.load({ record: 'lost' }, content)).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeReviewScore } from '#view/screens/review/describe-score.ts';
 
-test('it says how many cards were known', () => {
+test('the score says how many cards the learner knew', () => {
   expect(describeReviewScore(['good', 'hard', 'again'])).toBe('You knew 2 of 3');
   expect([1, 2, 200].map((count) => describeReviewScore(Array(count).fill('good')))).toEqual([
     'You knew it',

@@ -1,4 +1,4 @@
-/** What holds for missed questions and for Undo, whatever a learner does in a review. */
+/** Property tests for missed questions and Undo, which must hold whatever a learner does in a review. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
@@ -14,18 +14,20 @@ import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 
-type Links = Record<string, string>;
+/** Maps a question's ID to its card's ID. */
+type CardsByQuestion = Record<string, string>;
 
 interface Learner {
   services: Omit<FakeServices, 'content'> & { content: ContentService };
   model: ReviewModel;
-  cardOfQuestion: Links;
+  cardOfQuestion: CardsByQuestion;
+  /** The IDs of the missed questions that haven't been answered correctly in a review yet. */
   openMisses: Set<string | undefined>;
 }
 
-type Action = (learner: Learner) => unknown;
+type LearnerAction = (learner: Learner) => unknown;
 
-const cardsBefore: Links = {
+const cardsBeforeUpdate: CardsByQuestion = {
   a: 'watch-1',
   b: 'watch-1',
   c: 'watch-2',
@@ -34,19 +36,19 @@ const cardsBefore: Links = {
   other: 'watch-2',
 };
 /** The update retires `watch-6`, and links its question to a card that the learner hasn't started. */
-const cardsAfter = { ...cardsBefore, d: 'watch-5' };
+const cardsAfterUpdate = { ...cardsBeforeUpdate, d: 'watch-5' };
 
-const buildCourse = (cardCount: number, cardOfQuestion: Links) =>
+const buildCourse = (cardCount: number, cardOfQuestion: CardsByQuestion) =>
   fixtureContent((fixture) => {
     withManyCards(cardCount)(fixture);
     const teaches = fixture.cards[0]!.paragraph;
     fixture.items = Object.entries(cardOfQuestion).map(([id, card]) => ({ ...fixture.items[0]!, id, card, teaches }));
     fixture.drills.push({ ...validDrillFamily(), cards: ['watch-3'] });
   });
-const courseBefore = buildCourse(6, cardsBefore);
-const courseAfter = buildCourse(5, cardsAfter);
+const courseBeforeUpdate = buildCourse(6, cardsBeforeUpdate);
+const courseAfterUpdate = buildCourse(5, cardsAfterUpdate);
 
-// With their code already loaded, a review's questions arrive within a few turns of the event loop.
+// Preload these modules, so that a review's questions arrive within a few turns of the event loop.
 await Promise.all([
   import('#view/screens/review/load-questions.ts'),
   import('#view/screens/review/question-view.tsx'),
@@ -54,10 +56,14 @@ await Promise.all([
   import('#study/drills/build-drill.ts'),
 ]);
 
+/**
+ * Creates a learner who has passed the check, recalled five cards on `daysKnown` days and then missed the questions in
+ * `misses`.
+ */
 async function createLearner({ misses, daysKnown }: { misses: string[]; daysKnown: number }) {
-  const services = fakeServices(courseBefore);
+  const services = fakeServices(courseBeforeUpdate);
   const model = createReviewModel(services);
-  const learner: Learner = { services, model, cardOfQuestion: cardsBefore, openMisses: new Set(misses) };
+  const learner: Learner = { services, model, cardOfQuestion: cardsBeforeUpdate, openMisses: new Set(misses) };
   await appendTestEvents(
     services,
     { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 },
@@ -69,7 +75,7 @@ async function createLearner({ misses, daysKnown }: { misses: string[]; daysKnow
   }
   for (const item of misses) await answerInCheck(learner, item, false);
   services.advanceTime({ days: 1 });
-  await reopen(learner);
+  await reopenReview(learner);
   return learner;
 }
 
@@ -97,14 +103,14 @@ async function settle({ model }: Learner) {
   await model.retry();
 }
 
-async function reopen(learner: Learner) {
+async function reopenReview(learner: Learner) {
   learner.model = createReviewModel(learner.services);
   learner.model.watchEdits();
   await learner.model.load();
   await settle(learner);
 }
 
-function describeScreen({ model }: Learner) {
+function getScreenState({ model }: Learner) {
   const { question, answers } = model.state.value;
   const card = question?.card ?? model.card.value?.id;
   return {
@@ -115,8 +121,8 @@ function describeScreen({ model }: Learner) {
   };
 }
 
-async function answer(learner: Learner, isRight: boolean) {
-  const { card, kind, question, isAnswered } = describeScreen(learner);
+async function answerCurrent(learner: Learner, isRight: boolean) {
+  const { card, kind, question, isAnswered } = getScreenState(learner);
   if (isAnswered) learner.model.closeQuestion();
   else if (question) await learner.model.answer(isRight);
   else if (card) {
@@ -127,21 +133,22 @@ async function answer(learner: Learner, isRight: boolean) {
   if (kind === 'missed' && !isAnswered && isRight) learner.openMisses.delete(question);
 }
 
-const fromMenu =
-  (act: (learner: Learner, card: string) => unknown): Action =>
+/** Wraps an action from the card menu. It does nothing if no card is open, or if the quiz question is showing. */
+const createMenuAction =
+  (act: (learner: Learner, card: string) => unknown): LearnerAction =>
   (learner) => {
-    const { card, kind } = describeScreen(learner);
+    const { card, kind } = getScreenState(learner);
     return card && kind !== 'quiz' ? act(learner, card) : undefined;
   };
 
-const actionsInReview: Record<string, Action> = {
-  right: (learner) => answer(learner, true),
-  wrong: (learner) => answer(learner, false),
+const actionsInReview: Record<string, LearnerAction> = {
+  right: (learner) => answerCurrent(learner, true),
+  wrong: (learner) => answerCurrent(learner, false),
   skip: ({ model }) => model.skipQuestion(),
   undo: ({ model }) => model.undo(),
-  postpone: fromMenu(({ model }) => model.bury()),
-  suspend: fromMenu(({ model }) => model.suspend()),
-  edit: fromMenu(async (learner, key) => {
+  postpone: createMenuAction(({ model }) => model.bury()),
+  suspend: createMenuAction(({ model }) => model.suspend()),
+  edit: createMenuAction(async (learner, key) => {
     const edit = { key, texts: { prompt: 'Mine?', answer: 'Yes' } };
     await appendTestEvents(
       learner.services,
@@ -152,27 +159,28 @@ const actionsInReview: Record<string, Action> = {
 };
 
 const thenReopen =
-  (act: Action): Action =>
+  (act: LearnerAction): LearnerAction =>
   async (learner) => {
     await act(learner);
-    await reopen(learner);
+    await reopenReview(learner);
   };
 
-const nextDay = thenReopen(({ services }) => services.advanceTime({ days: 1 }));
+const goToNextDay = thenReopen(({ services }) => services.advanceTime({ days: 1 }));
 
-const actions: Record<string, Action> = {
+const actions: Record<string, LearnerAction> = {
   ...actionsInReview,
-  closeApp: reopen,
-  nextDay,
+  closeApp: reopenReview,
+  nextDay: goToNextDay,
   answerAnotherQuestion: thenReopen((learner) => answerInCheck(learner, 'other', true)),
   update: thenReopen((learner) => {
-    learner.services.content = courseAfter;
-    learner.cardOfQuestion = cardsAfter;
+    learner.services.content = courseAfterUpdate;
+    learner.cardOfQuestion = cardsAfterUpdate;
   }),
 };
 
 const anyStart = fc.record({ misses: fc.subarray(['a', 'b', 'c', 'd']), daysKnown: fc.constantFrom(1, 2) });
-const anyActions = (choices: Record<string, Action>) =>
+/** The four most common actions are listed twice, to make them more likely. */
+const anyActionNames = (choices: Record<string, LearnerAction>) =>
   fc.array(fc.constantFrom(...Object.keys(choices), 'right', 'wrong', 'skip', 'undo'), { minLength: 4, maxLength: 20 });
 
 async function readSuspendedCards({ services }: Learner) {
@@ -182,55 +190,57 @@ async function readSuspendedCards({ services }: Learner) {
 
 /** Goes through the rest of the review, and returns the missed questions that it asks. */
 async function finishReview(learner: Learner) {
-  const asked: string[] = [];
-  for (let screen = describeScreen(learner); screen.card; screen = describeScreen(learner)) {
-    if (screen.kind === 'missed' && !screen.isAnswered) asked.push(screen.question!);
-    await answer(learner, true);
+  const askedQuestions: string[] = [];
+  for (let screen = getScreenState(learner); screen.card; screen = getScreenState(learner)) {
+    if (screen.kind === 'missed' && !screen.isAnswered) askedQuestions.push(screen.question!);
+    await answerCurrent(learner, true);
     await settle(learner);
   }
-  return asked.toSorted();
+  return askedQuestions.toSorted();
 }
 
 test('a missed question comes back until it’s answered correctly or its card is suspended', async () => {
-  let returned = 0;
-  const law = fc.asyncProperty(anyStart, anyActions(actions), async (start, names) => {
+  let returnedCount = 0;
+  const property = fc.asyncProperty(anyStart, anyActionNames(actions), async (start, actionNames) => {
     const learner = await createLearner(start);
-    for (const name of names) {
+    for (const name of actionNames) {
       await actions[name]!(learner);
       await settle(learner);
     }
-    await nextDay(learner);
-    const suspended = await readSuspendedCards(learner);
+    await goToNextDay(learner);
+    const suspendedCards = await readSuspendedCards(learner);
     const isSuspended = (id = '') =>
-      [cardsBefore, learner.cardOfQuestion].some((links) => suspended.includes(links[id]!));
-    const expected = [...learner.openMisses].filter((id) => !isSuspended(id));
-    expect(await finishReview(learner)).toEqual(expected);
-    await nextDay(learner);
+      [cardsBeforeUpdate, learner.cardOfQuestion].some((cardsByQuestion) =>
+        suspendedCards.includes(cardsByQuestion[id]!),
+      );
+    const expectedQuestions = [...learner.openMisses].filter((id) => !isSuspended(id));
+    expect(await finishReview(learner)).toEqual(expectedQuestions);
+    await goToNextDay(learner);
     expect(await finishReview(learner)).toEqual([]);
-    returned += expected.length;
+    returnedCount += expectedQuestions.length;
   });
-  await fc.assert(law, { seed: 1, numRuns: chooseSweepSize(60, 1000) });
-  expect(returned).toBeGreaterThan(40);
+  await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(60, 1000) });
+  expect(returnedCount).toBeGreaterThan(40);
 });
 
-/** What's on screen and in the log, leaving out the rows that an undo has emptied again. */
+/** Captures what's on screen and in the log, leaving out card rows that an undo has reset to empty. */
 async function takeSnapshot(learner: Learner) {
   const { progress } = learner.services;
   const rows = await unwrapValue(progress.rows('card'));
   return {
-    screen: describeScreen(learner),
+    screen: getScreenState(learner),
     waiting: learner.model.state.value.session.waiting,
     cards: rows.filter(({ reps, isSuspended, buriedUntil }) => reps > 0 || isSuspended || buriedUntil !== null),
     practice: await unwrapValue(progress.row('practice', 'all')),
   };
 }
 
-test('Undo takes back the last thing that the learner did, or is disabled', async () => {
-  const undone = new Set();
-  const law = fc.asyncProperty(anyStart, anyActions(actionsInReview), async (start, names) => {
+test('Undo reverts the learner’s last action, or is disabled', async () => {
+  const undoneLabels = new Set();
+  const property = fc.asyncProperty(anyStart, anyActionNames(actionsInReview), async (start, actionNames) => {
     const learner = await createLearner(start);
     const history: { before: object; label: string }[] = [];
-    for (const name of names) {
+    for (const name of actionNames) {
       const before = await takeSnapshot(learner);
       const canUndo = learner.model.state.value.undos.length > 0;
       await actions[name]!(learner);
@@ -239,25 +249,25 @@ test('Undo takes back the last thing that the learner did, or is disabled', asyn
       const isAnswer = name === 'right' || name === 'wrong';
       if (name === 'undo' && !canUndo) expect(after).toEqual(before);
       else if (name === 'undo') {
-        const last = history.pop()!;
-        expect(after).toEqual(last.before);
-        undone.add(last.label);
+        const lastEntry = history.pop()!;
+        expect(after).toEqual(lastEntry.before);
+        undoneLabels.add(lastEntry.label);
       } else if (JSON.stringify(after) !== JSON.stringify(before) && !(isAnswer && before.screen.isAnswered)) {
         const { card, kind } = before.screen;
-        // A drill's solution has been shown, so its card takes its place.
+        // The drill's solution has already been shown, so Undo brings back its card instead.
         const screen = isAnswer && kind === 'drill' ? { card, isAnswered: false } : before.screen;
         history.push({ before: { ...before, screen }, label: `${isAnswer ? 'answer' : name} ${kind ?? 'card'}` });
       }
     }
   });
   // Random actions seldom reach the quiz question, which follows the five cards.
-  const toQuiz = Array<string>(5).fill('right');
+  const actionsToQuiz = Array<string>(5).fill('right');
   const examples = ['skip', 'wrong'].map((name): [{ misses: string[]; daysKnown: 1 | 2 }, string[]] => [
     { misses: [], daysKnown: 2 },
-    [...toQuiz, 'undo', 'right', name, 'undo', 'undo'],
+    [...actionsToQuiz, 'undo', 'right', name, 'undo', 'undo'],
   ]);
-  await fc.assert(law, { seed: 1, numRuns: chooseSweepSize(60, 1000), examples });
-  expect([...undone]).toEqual(
+  await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(60, 1000), examples });
+  expect([...undoneLabels]).toEqual(
     expect.arrayContaining(['answer card', 'answer drill', 'skip missed', 'skip quiz', 'suspend missed']),
   );
 });

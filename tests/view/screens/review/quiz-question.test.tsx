@@ -18,23 +18,26 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 const cards = ['watch-1', 'watch-2', 'watch-3'];
 let services: FakeServices;
 
-/** Each of three due cards has the questions `a` and `b`, and one from another step. `watch-1-b` has a twin on `watch-2`. */
-async function study({ daysKnown = 3, passed = true } = {}) {
+/**
+ * Sets up three due cards. Each has questions `a` and `b` from its own step, and `other` from a different step.
+ * `watch-1-b` has a twin on `watch-2`.
+ */
+async function setUpDueCards({ daysKnown = 3, passed = true } = {}) {
   const content = fixtureContent(withManyCards(3));
   const bank = (await fixtureContent().check('9.1'))!;
-  const single = bank.items.find(({ kind }) => kind === 'single')!;
+  const singleChoiceItem = bank.items.find(({ kind }) => kind === 'single')!;
   const items = (await content.deck()).cards.flatMap(({ id, paragraph }) =>
     ['other', 'a', 'b'].map((name) => ({
-      ...single,
+      ...singleChoiceItem,
       id: `${id}-${name}`,
       card: id,
       teaches: name === 'other' ? 'other#step' : paragraph,
     })),
   );
-  const withTwin = items.map((item) =>
+  const itemsWithTwin = items.map((item) =>
     item.id === 'watch-1-b' ? { ...item, twin: { id: 'watch-2-b', answer: 'Other' } } : item,
   );
-  const check = async () => ({ ...bank, items: withTwin });
+  const check = async () => ({ ...bank, items: itemsWithTwin });
   services = fakeServices({ ...content, check });
   await appendTestEvents(services, { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 8, of: 10, passed });
   for (let day = 0; day < daysKnown; day++) {
@@ -48,15 +51,16 @@ async function study({ daysKnown = 3, passed = true } = {}) {
   }
 }
 
-const asked = async () => (await loadNewQuestion(services, await readReview(services))).map(({ item }) => item.id);
-const miss = (card: string): EventBody => ({
+const loadQuestionIds = async () =>
+  (await loadNewQuestion(services, await readReview(services))).map(({ item }) => item.id);
+const buildMissEvent = (card: string): EventBody => ({
   kind: 'questionAnswered',
   item: `${card}-b`,
   module: '9.1',
   card,
   isRight: false,
 });
-const leaveAttempt = (items: string[]): EventBody[] => [
+const buildOpenAttempt = (items: string[]): EventBody[] => [
   { kind: 'checkStarted', attempt: 'two', module: '9.1', items: ['one', ...items] },
   {
     ...{ kind: 'checkAnswered', attempt: 'two', module: '9.1', item: 'one', objective: 'one', card: 'one', major: 1 },
@@ -70,41 +74,41 @@ test.each([
   [2, ['watch-1-a']],
   [3, ['watch-1-b']],
   [4, ['watch-1-a']],
-])('after %d known days, the review ends with %j', async (daysKnown, ids) => {
-  await study({ daysKnown });
-  expect(await asked()).toEqual(ids);
+])('after the cards were recalled on %d days, the review ends with %j', async (daysKnown, expectedIds) => {
+  await setUpDueCards({ daysKnown });
+  expect(await loadQuestionIds()).toEqual(expectedIds);
 });
 
 test.each<[string, EventBody[], number, string[]]>([
-  ['a miss today holds back its card’s questions', [miss('watch-1')], 0, ['watch-2-b']],
-  ['a miss today holds back its twin', [miss('watch-2')], 0, ['watch-1-a']],
-  ['a review with a missed question gets no other', [miss('watch-3')], 1, []],
-  ['an attempt that was left today holds back its module', leaveAttempt([]), 0, []],
-  ['an older attempt doesn’t hold back its module', leaveAttempt([]), 1, ['watch-1-b']],
-  ['an older attempt holds back its questions', leaveAttempt(['watch-1-b']), 1, ['watch-1-a']],
-  ['an older attempt holds back their twins', leaveAttempt(['watch-2-b']), 1, ['watch-1-a']],
-])('%s', async (_title, events, daysLater, ids) => {
-  await study();
+  ['a miss today holds back its card’s questions', [buildMissEvent('watch-1')], 0, ['watch-2-b']],
+  ['a miss today holds back its twin', [buildMissEvent('watch-2')], 0, ['watch-1-a']],
+  ['a review with a missed question gets no other', [buildMissEvent('watch-3')], 1, []],
+  ['an attempt that was left today holds back its module', buildOpenAttempt([]), 0, []],
+  ['an older attempt doesn’t hold back its module', buildOpenAttempt([]), 1, ['watch-1-b']],
+  ['an older attempt holds back its questions', buildOpenAttempt(['watch-1-b']), 1, ['watch-1-a']],
+  ['an older attempt holds back their twins', buildOpenAttempt(['watch-2-b']), 1, ['watch-1-a']],
+])('%s', async (_title, events, daysLater, expectedIds) => {
+  await setUpDueCards();
   await appendTestEvents(services, ...events);
   services.advanceTime({ days: daysLater });
-  expect(await asked()).toEqual(ids);
+  expect(await loadQuestionIds()).toEqual(expectedIds);
 });
 
-test('only the day’s first sitting gets a question', async () => {
-  await study();
+test('only the day’s first review session gets a question', async () => {
+  await setUpDueCards();
   await appendGrade(services, 'watch-3');
-  expect(await asked()).toEqual([]);
+  expect(await loadQuestionIds()).toEqual([]);
 });
 
-test('there is no question before a pass, or without the bank', async () => {
-  await study({ passed: false });
-  expect(await asked()).toEqual([]);
-  await study();
+test('there’s no question until the check is passed, or if the question bank is unavailable', async () => {
+  await setUpDueCards({ passed: false });
+  expect(await loadQuestionIds()).toEqual([]);
+  await setUpDueCards();
   services = {
     ...services,
     content: { ...services.content, check: () => Promise.reject(new ContentUnavailable('check')) },
   };
-  expect(await asked()).toEqual([]);
+  expect(await loadQuestionIds()).toEqual([]);
 });
 
 async function press(name: string | RegExp) {
@@ -115,7 +119,7 @@ async function press(name: string | RegExp) {
 }
 
 const readLog = () => unwrapValue(services.progress.events());
-const findUndo = () => screen.getByRole('button', { name: 'Undo' });
+const getUndoButton = () => screen.getByRole('button', { name: 'Undo' });
 
 async function reviewCards(count = cards.length) {
   await renderScreen(reviewScreen, {}, services);
@@ -129,7 +133,7 @@ async function reviewCards(count = cards.length) {
 test.each([/Engines ahead/, /Engines astern/])(
   'the question follows the finished review, and the answer %s is neither stored nor undone',
   async (name) => {
-    await study();
+    await setUpDueCards();
     const { length } = await readLog();
     await reviewCards();
     const option = await screen.findByRole('radio', { name });
@@ -138,7 +142,7 @@ test.each([/Engines ahead/, /Engines astern/])(
     expect(log.slice(length)).toMatchObject(cards.map((card) => ({ kind: 'cardGraded', card })));
     fireEvent.click(option);
     await press('Submit');
-    expect(findUndo().getAttribute('aria-disabled')).toBe('true');
+    expect(getUndoButton().getAttribute('aria-disabled')).toBe('true');
     await press('Next');
     await screen.findByRole('heading', { name: 'You knew all 3' });
     expect(await readLog()).toEqual(log);
@@ -146,7 +150,7 @@ test.each([/Engines ahead/, /Engines astern/])(
 );
 
 test('the question can be skipped, and doesn’t return that day', async () => {
-  await study();
+  await setUpDueCards();
   await reviewCards();
   await press('Skip');
   expect(await screen.findByRole('heading', { name: 'You knew all 3' })).toBe(document.activeElement);
@@ -155,8 +159,8 @@ test('the question can be skipped, and doesn’t return that day', async () => {
   await screen.findByRole('link', { name: /^Cram/ });
 });
 
-test('no question follows a part of the review', async () => {
-  await study();
+test('no question follows a partial review', async () => {
+  await setUpDueCards();
   services = { ...services, navigation: { ...services.navigation, currentUrl: () => ({ query: '', fragment: '2' }) } };
   await reviewCards(2);
   await screen.findByRole('heading', { name: 'You knew both' });

@@ -16,19 +16,19 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const sectionRead: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-/** Waits until all reads and writes that have begun are done. */
+/** Waits for all pending reads and writes to finish. */
 const settle = async () => {
-  for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
+  for (let tick = 0; tick < 5; tick++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-async function reviewOf(cards: number) {
-  const services = fakeServices(fixtureContent(withManyCards(cards)));
+async function setUpReview(cardCount: number) {
+  const services = fakeServices(fixtureContent(withManyCards(cardCount)));
   await services.progress.append([sectionRead], services.clock.now());
-  return { services, model: await opened(services) };
+  return { services, model: await openReview(services) };
 }
 
-/** A review by somebody who takes the time to read each answer. */
-async function opened(services: Services & Pick<FakeServices, 'advanceTime'>): Promise<ReviewModel> {
+/** Loads a review whose `show` also advances the clock, as if the learner took the time to read each answer. */
+async function openReview(services: Services & Pick<FakeServices, 'advanceTime'>): Promise<ReviewModel> {
   const model = createReviewModel(services);
   await model.load();
   await settle();
@@ -39,54 +39,54 @@ async function opened(services: Services & Pick<FakeServices, 'advanceTime'>): P
   return { ...model, show };
 }
 
-const answer = async (model: ReviewModel, grade: (typeof grades)[number]) => {
+const revealAndGrade = async (model: ReviewModel, grade: (typeof grades)[number]) => {
   model.show();
   await model.grade(grade);
   await settle();
 };
-const open = (model: ReviewModel) => model.card.value?.id;
-const waiting = (model: ReviewModel) => model.state.value.session.waiting.map(({ card }) => card);
-const rows = async (services: FakeServices) =>
+const getOpenCardId = (model: ReviewModel) => model.card.value?.id;
+const listWaitingCards = (model: ReviewModel) => model.state.value.session.waiting.map(({ card }) => card);
+const readCardRows = async (services: FakeServices) =>
   new Map((await unwrapValue(services.progress.rows('card'))).map((row) => [row.card, row]));
-const kinds = async (services: FakeServices) =>
+const readEventKinds = async (services: FakeServices) =>
   (await unwrapValue(services.progress.events())).map(({ kind }) => kind).filter((kind) => kind !== 'sectionRead');
 
 test('if the learner leaves before a card that was graded Again returns, it is due the next study day', async () => {
-  const { services, model } = await reviewOf(6);
-  const first = open(model) ?? '';
-  await answer(model, 'again');
-  expect((await rows(services)).get(first)?.dueDay).toBe(toStudyDay(services.clock.now()) + 1);
+  const { services, model } = await setUpReview(6);
+  const firstCard = getOpenCardId(model) ?? '';
+  await revealAndGrade(model, 'again');
+  expect((await readCardRows(services)).get(firstCard)?.dueDay).toBe(toStudyDay(services.clock.now()) + 1);
   services.advanceTime({ days: 1 });
-  expect(waiting(await opened(services))[0]).toBe(first);
+  expect(listWaitingCards(await openReview(services))[0]).toBe(firstCard);
 });
 
 test('each undo restores the rows and the session exactly as they were before the step, back to the start', async () => {
-  const step = fc.constantFrom(...grades, 'bury' as const, 'suspend' as const);
+  const anyStep = fc.constantFrom(...grades, 'bury' as const, 'suspend' as const);
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 8 }), fc.nat(2), async (steps, daysBefore) => {
-      const { services, model: before } = await reviewOf(4);
-      for (let day = 0; day < daysBefore; day++) {
-        for (const grade of grades) await answer(before, grade);
+    fc.asyncProperty(fc.array(anyStep, { minLength: 1, maxLength: 8 }), fc.nat(2), async (steps, earlierDayCount) => {
+      const { services, model: earlierReview } = await setUpReview(4);
+      for (let day = 0; day < earlierDayCount; day++) {
+        for (const grade of grades) await revealAndGrade(earlierReview, grade);
         services.advanceTime({ days: 1 });
       }
-      const model = await opened(services);
-      const states = [{ rows: await rows(services), session: model.state.value.session }];
-      for (const taken of steps) {
-        if (!open(model)) break;
-        if (taken === 'bury' || taken === 'suspend') await model[taken]();
-        else await answer(model, taken);
+      const model = await openReview(services);
+      const snapshots = [{ rows: await readCardRows(services), session: model.state.value.session }];
+      for (const step of steps) {
+        if (!getOpenCardId(model)) break;
+        if (step === 'bury' || step === 'suspend') await model[step]();
+        else await revealAndGrade(model, step);
         await settle();
-        states.push({ rows: await rows(services), session: model.state.value.session });
+        snapshots.push({ rows: await readCardRows(services), session: model.state.value.session });
       }
-      for (const state of states.toReversed().slice(1)) {
+      for (const snapshot of snapshots.toReversed().slice(1)) {
         services.advanceTime({ ms: 60_000 });
         await model.undo();
         await settle();
-        expect(model.state.value.session).toEqual(state.session);
+        expect(model.state.value.session).toEqual(snapshot.session);
         // A card that was buried once keeps an empty row, which means the same as no row.
-        for (const [card, row] of await rows(services)) {
+        for (const [card, row] of await readCardRows(services)) {
           expect(row).toEqual(
-            state.rows.get(card) ?? {
+            snapshot.rows.get(card) ?? {
               ...row,
               memory: null,
               dueDay: null,
@@ -96,79 +96,79 @@ test('each undo restores the rows and the session exactly as they were before th
             },
           );
         }
-        expect(model.state.value.preview?.card).toBe(open(model));
+        expect(model.state.value.preview?.card).toBe(getOpenCardId(model));
       }
     }),
     { numRuns: 25 },
   );
 });
 
-test('undo never takes back an answer from an earlier review', async () => {
-  const { services, model } = await reviewOf(2);
-  const [first, second] = waiting(model);
-  await answer(model, 'good');
-  const later = await opened(services);
-  await later.undo();
+test('undo never reverts an answer from an earlier review', async () => {
+  const { services, model } = await setUpReview(2);
+  const [firstCard, secondCard] = listWaitingCards(model);
+  await revealAndGrade(model, 'good');
+  const laterReview = await openReview(services);
+  await laterReview.undo();
   await settle();
-  expect(waiting(later)).toEqual([second]);
-  expect(later.state.value.counts).toEqual({ at: 1, of: 1, retry: 0 });
-  await answer(later, 'easy');
-  await later.undo();
+  expect(listWaitingCards(laterReview)).toEqual([secondCard]);
+  expect(laterReview.state.value.counts).toEqual({ at: 1, of: 1, retry: 0 });
+  await revealAndGrade(laterReview, 'easy');
+  await laterReview.undo();
   await settle();
-  await later.undo();
+  await laterReview.undo();
   await settle();
-  expect(waiting(later)).toEqual([second]);
-  expect((await rows(services)).get(first ?? '')?.reps).toBe(1);
+  expect(listWaitingCards(laterReview)).toEqual([secondCard]);
+  expect((await readCardRows(services)).get(firstCard ?? '')?.reps).toBe(1);
 });
 
 test('an undo after the study day has ended still removes the grade from the day on which it was given', async () => {
-  const { services, model } = await reviewOf(1);
+  const { services, model } = await setUpReview(1);
   // The clock starts at noon in Berlin, and the study day ends sixteen hours later.
   services.advanceTime({ ms: 16 * 3_600_000 - 1000 });
-  const late = await opened(services);
-  await answer(late, 'good');
+  const lateReview = await openReview(services);
+  await revealAndGrade(lateReview, 'good');
   services.advanceTime({ ms: 2000 });
-  await late.undo();
+  await lateReview.undo();
   await settle();
-  expect((await rows(services)).get('watch-1')?.memory ?? null).toBeNull();
+  expect((await readCardRows(services)).get('watch-1')?.memory ?? null).toBeNull();
   expect((await unwrapValue(services.progress.rows('day'))).every(({ graded }) => graded === 0)).toBe(true);
   expect(model.state.value.error).toBeNull();
 });
 
 test('two quick taps on Undo never undo the same grade twice', async () => {
-  const { services, model } = await reviewOf(2);
-  await answer(model, 'good');
+  const { services, model } = await setUpReview(2);
+  await revealAndGrade(model, 'good');
   void model.undo();
   void model.undo();
   await settle();
-  expect((await kinds(services)).filter((kind) => kind === 'gradeUndone')).toHaveLength(1);
+  expect((await readEventKinds(services)).filter((kind) => kind === 'gradeUndone')).toHaveLength(1);
 });
 
-test('until an answer is saved, the counter does not move and further answers are ignored', async () => {
-  const { services: inner } = await reviewOf(3);
-  const held = holdWrites(inner);
-  const model = await opened(held.services);
-  const [first, second] = waiting(model);
-  held.hold();
+test('until an answer is saved, the counter doesn’t move and further answers are ignored', async () => {
+  const { services } = await setUpReview(3);
+  const writeGate = holdWrites(services);
+  const model = await openReview(writeGate.services);
+  const [firstCard, secondCard] = listWaitingCards(model);
+  writeGate.hold();
   model.show();
   void model.grade('good');
   await settle();
-  expect(open(model)).toBe(second);
+  expect(getOpenCardId(model)).toBe(secondCard);
   expect(model.state.value.counts.at).toBe(1);
   model.show();
   await model.grade('good');
   await model.bury();
   await model.undo();
-  expect(open(model)).toBe(second);
-  held.letThrough();
+  expect(getOpenCardId(model)).toBe(secondCard);
+  writeGate.letThrough();
   await settle();
   expect(model.state.value.counts.at).toBe(2);
-  expect([...(await rows(inner)).keys()]).toEqual([first]);
+  expect([...(await readCardRows(services)).keys()]).toEqual([firstCard]);
 });
 
-test('an answer that could not be saved is reported, and is saved exactly once when the learner tries again', async () => {
-  const { services, model } = await reviewOf(3);
-  const [first, second] = waiting(model);
+test('an answer that couldn’t be saved is reported, and is saved exactly once when the learner tries again', async () => {
+  const { services, model } = await setUpReview(3);
+  const [firstCard, secondCard] = listWaitingCards(model);
   model.show();
   const { at } = services.clock.now();
   services.breakStorage({ kind: 'quota' });
@@ -176,7 +176,7 @@ test('an answer that could not be saved is reported, and is saved exactly once w
   await settle();
   expect(model.state.value.error).toEqual({ kind: 'quota' });
   expect(model.state.value.counts.at).toBe(1);
-  expect(open(model)).toBe(second);
+  expect(getOpenCardId(model)).toBe(secondCard);
   services.advanceTime({ ms: 5000 });
   await model.retry();
   expect(model.state.value.error).toEqual({ kind: 'quota' });
@@ -185,107 +185,114 @@ test('an answer that could not be saved is reported, and is saved exactly once w
   void model.retry();
   await settle();
   expect(model.state.value).toMatchObject({ error: null, isWriting: false, counts: { at: 2 } });
-  const graded = (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'cardGraded');
-  expect(graded).toMatchObject([{ card: first, at }]);
-  expect(model.state.value.preview?.card).toBe(second);
+  const gradeEvents = (await unwrapValue(services.progress.events())).filter(({ kind }) => kind === 'cardGraded');
+  expect(gradeEvents).toMatchObject([{ card: firstCard, at }]);
+  expect(model.state.value.preview?.card).toBe(secondCard);
 });
 
-test('if the due days for the buttons cannot be read, the learner can try again, and the error disappears', async () => {
-  const { services, model } = await reviewOf(2);
-  const failing = { on: false };
-  const dueCounts: typeof services.progress.dueCounts = async (...span) =>
-    failing.on ? { ok: false, error: { kind: 'lost' } } : services.progress.dueCounts(...span);
-  const shaky = await opened({ ...services, progress: { ...services.progress, dueCounts } });
-  failing.on = true;
-  await answer(shaky, 'good');
-  expect(shaky.state.value).toMatchObject({ preview: null, error: { kind: 'lost' }, counts: { at: 2 } });
-  failing.on = false;
-  await shaky.retry();
+test('if the buttons’ due days can’t be read, the learner can try again, and the error disappears', async () => {
+  const { services, model } = await setUpReview(2);
+  const fault = { on: false };
+  const dueCounts: typeof services.progress.dueCounts = async (...dayRange) =>
+    fault.on ? { ok: false, error: { kind: 'lost' } } : services.progress.dueCounts(...dayRange);
+  const flakyReview = await openReview({ ...services, progress: { ...services.progress, dueCounts } });
+  fault.on = true;
+  await revealAndGrade(flakyReview, 'good');
+  expect(flakyReview.state.value).toMatchObject({ preview: null, error: { kind: 'lost' }, counts: { at: 2 } });
+  fault.on = false;
+  await flakyReview.retry();
   await settle();
-  expect(shaky.state.value.error).toBeNull();
-  await answer(shaky, 'good');
-  expect(open(shaky)).toBeUndefined();
+  expect(flakyReview.state.value.error).toBeNull();
+  await revealAndGrade(flakyReview, 'good');
+  expect(getOpenCardId(flakyReview)).toBeUndefined();
   expect(model.state.value.error).toBeNull();
 });
 
 test.each([1, 3])('a card that stayed open for %i days counts its interval from the tap', async (days) => {
-  const { services, model } = await reviewOf(1);
-  const promised = model.state.value.preview?.dueDays.good ?? NaN;
+  const { services, model } = await setUpReview(1);
+  const promisedDueDay = model.state.value.preview?.dueDays.good ?? NaN;
   services.advanceTime({ days });
-  await answer(model, 'good');
-  expect((await rows(services)).get('watch-1')?.dueDay).toBe(promised + days);
+  await revealAndGrade(model, 'good');
+  expect((await readCardRows(services)).get('watch-1')?.dueDay).toBe(promisedDueDay + days);
 });
 
 test('on a new day, the open card stays and its buttons count from that day', async () => {
-  const { services, model } = await reviewOf(2);
-  const card = open(model);
+  const { services, model } = await setUpReview(2);
+  const card = getOpenCardId(model);
   model.show();
   services.advanceTime({ days: 3 });
   await model.catchUp();
-  expect(open(model)).toBe(card);
+  expect(getOpenCardId(model)).toBe(card);
   expect(model.state.value).toMatchObject({ isShown: true, preview: { today: toStudyDay(services.clock.now()) } });
 });
 
-test('a finished review stays for its day, and then makes way for the cards that have become due', async () => {
-  const { services, model } = await reviewOf(1);
-  await answer(model, 'hard');
+test('a finished review stays until its day ends, and is then replaced by the cards that have become due', async () => {
+  const { services, model } = await setUpReview(1);
+  await revealAndGrade(model, 'hard');
   await model.catchUp();
-  expect(open(model)).toBeUndefined();
+  expect(getOpenCardId(model)).toBeUndefined();
   services.advanceTime({ days: 3 });
   await model.catchUp();
-  expect(open(model)).toBe('watch-1');
+  expect(getOpenCardId(model)).toBe('watch-1');
   expect(model.state.value.undos).toEqual([]);
 });
 
 test('a retry stays when the learner returns, unless it was done in another tab', async () => {
-  const { services, model } = await reviewOf(2);
-  const [missed, other] = waiting(model);
-  await answer(model, 'again');
+  const { services, model } = await setUpReview(2);
+  const [missedCard, otherCard] = listWaitingCards(model);
+  await revealAndGrade(model, 'again');
   await model.catchUp();
-  expect(waiting(model)).toEqual([other, missed]);
-  const otherTab = await opened(services);
-  expect(waiting(otherTab)).toEqual([other, missed]);
-  const idleTab = await opened(services);
-  for (const _ of [other, missed]) await answer(otherTab, 'good');
+  expect(listWaitingCards(model)).toEqual([otherCard, missedCard]);
+  const otherTab = await openReview(services);
+  expect(listWaitingCards(otherTab)).toEqual([otherCard, missedCard]);
+  const idleTab = await openReview(services);
+  for (const _ of [otherCard, missedCard]) await revealAndGrade(otherTab, 'good');
   for (const tab of [model, idleTab]) {
     await tab.catchUp();
-    expect(waiting(tab)).toEqual([]);
+    expect(listWaitingCards(tab)).toEqual([]);
   }
 });
 
-/** A device with five own cards, on which `read` stands between the review and the text of each. */
-async function withOwnCards(read: (key: string, row: () => Promise<unknown>) => Promise<unknown>) {
+/** Creates services with five own cards. Every read of a card's text goes through `interceptRead`. */
+async function createOwnCardServices(interceptRead: (key: string, row: () => Promise<unknown>) => Promise<unknown>) {
   const services = fakeServices(fixtureContent(withManyCards(0)));
   const edits = [...'abcde'].map((key) => ({ key, texts: { prompt: `Question ${key}`, answer: 'Answer' } }));
   await services.progress.append(buildTextsWrittenEvents('ownCard', edits, 'first'), services.clock.now());
   const row = (kind: 'ownCard', key: string) =>
-    kind === 'ownCard' ? read(key, () => services.progress.row(kind, key)) : services.progress.row(kind, key);
+    kind === 'ownCard' ? interceptRead(key, () => services.progress.row(kind, key)) : services.progress.row(kind, key);
   return { ...services, progress: { ...services.progress, row } as Services['progress'] };
 }
 
-test('the first own card does not wait for the texts of the later ones, and no card is ever open without its text', async () => {
+test('the first own card doesn’t wait for the later cards’ text, and no card is ever open without its text', async () => {
   let release = () => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  let reads = 0;
-  const services = await withOwnCards((_key, row) => (++reads > 2 ? released.then(row) : row()));
+  const releasePromise = new Promise<void>((resolve) => (release = resolve));
+  let readCount = 0;
+  const services = await createOwnCardServices((_key, readRow) =>
+    ++readCount > 2 ? releasePromise.then(readRow) : readRow(),
+  );
   const model = createReviewModel(services);
   void model.load();
   await settle();
-  const order = waiting(model);
+  const order = listWaitingCards(model);
   expect(order).toHaveLength(5);
-  expect(open(model)).toBe(order[0]);
+  expect(getOpenCardId(model)).toBe(order[0]);
   void model.bury();
   void model.bury();
-  expect(open(model)).toBe(order[1]);
+  expect(getOpenCardId(model)).toBe(order[1]);
   release();
   await settle();
   await model.bury();
-  expect(open(model)).toBe(order[2]);
+  expect(getOpenCardId(model)).toBe(order[2]);
 });
 
-test.each(['a', 'e'])('an own card whose text is gone by the time it is read leaves the review: %s', async (gone) => {
-  const model = await opened(await withOwnCards(async (key, row) => (key === gone ? ok(undefined) : row())));
-  expect(model.state.value.counts).toEqual({ at: 1, of: 4, retry: 0 });
-  expect(waiting(model).map(getOwnCardKey)).not.toContain(gone);
-  expect(model.state.value.preview?.card).toBe(waiting(model)[0]);
-});
+test.each(['a', 'e'])(
+  'an own card whose text has been deleted by the time it’s read leaves the review: %s',
+  async (deletedKey) => {
+    const model = await openReview(
+      await createOwnCardServices(async (key, readRow) => (key === deletedKey ? ok(undefined) : readRow())),
+    );
+    expect(model.state.value.counts).toEqual({ at: 1, of: 4, retry: 0 });
+    expect(listWaitingCards(model).map(getOwnCardKey)).not.toContain(deletedKey);
+    expect(model.state.value.preview?.card).toBe(listWaitingCards(model)[0]);
+  },
+);

@@ -13,48 +13,49 @@ import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 let services: FakeServices;
 
-const begin = async (change: (fixture: CourseFixture) => void = withManyCards(5)) => {
+/** Creates services for a learner who read the section yesterday, so that its cards are ready to review. */
+const setUpLearner = async (change: (fixture: CourseFixture) => void = withManyCards(5)) => {
   services = fakeServices(fixtureContent(change));
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
   services.advanceTime({ days: 1 });
 };
-const show = () => renderScreen(reviewScreen, {}, services);
+const renderReview = () => renderScreen(reviewScreen, {}, services);
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
-const option = async (name: string) => {
+const chooseCardOption = async (name: string) => {
   press('Card options');
   fireEvent.click(await screen.findByRole('button', { name }));
 };
-const key = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
-const card = () => screen.findByRole('group', { name: 'Card' });
-const question = async () => /Question of (watch-\d)/.exec((await card()).textContent ?? '')?.[1];
-const ready = () =>
+const pressKey = (name: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key: name });
+const findCard = () => screen.findByRole('group', { name: 'Card' });
+const findOpenCardId = async () => /Question of (watch-\d)/.exec((await findCard()).textContent ?? '')?.[1];
+const waitUntilGradable = () =>
   waitFor(() => expect(screen.getByRole('button', { name: /^Good/ }).getAttribute('aria-disabled')).toBeNull());
 /** Waits until the card can be graded, and lets enough time pass to read the answer. */
-const read = async () => {
-  await ready();
+const readAnswer = async () => {
+  await waitUntilGradable();
   services.advanceTime({ ms: MIN_READING_MS });
 };
-const kinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
-const answer = async (name: RegExp) => {
+const readEventKinds = async () => (await unwrapValue(services.progress.events())).map(({ kind }) => kind);
+const revealAndGrade = async (name: RegExp) => {
   press('Show answer');
-  await read();
+  await readAnswer();
   press(name);
 };
 
 test.for([0, 8])(
-  'reloading "just five" asks only the rest of them, after a break of %d days',
+  'reloading "Just five cards" asks only the remaining ones, after a break of %d days',
   async (days, { onTestFinished }) => {
     history.pushState(null, '', '#5');
     onTestFinished(() => history.replaceState(null, '', '/'));
-    await begin(withManyCards(30));
+    await setUpLearner(withManyCards(30));
     services.advanceTime({ days });
     const reload = async (text: string | RegExp) => {
       cleanup();
-      await show();
+      await renderReview();
       await screen.findByText(text);
     };
     await reload('1 of 5');
-    for (const number of [1, 2, 3, 4]) await appendGrade(services, `watch-${number}`);
+    for (const cardNumber of [1, 2, 3, 4]) await appendGrade(services, `watch-${cardNumber}`);
     await reload('1 of 1');
     await appendGrade(services, 'watch-5');
     await reload('Done for now');
@@ -63,358 +64,360 @@ test.for([0, 8])(
   },
 );
 
-test('the link to the retries asks no other card', async ({ onTestFinished }) => {
+test('the retry link asks only the cards to retry', async ({ onTestFinished }) => {
   history.pushState(null, '', '#retry');
   onTestFinished(() => history.replaceState(null, '', '/'));
-  await begin();
+  await setUpLearner();
   await appendGrade(services, 'watch-3', 'again');
-  await show();
+  await renderReview();
   await screen.findByText('1 of 1');
-  expect(await question()).toBe('watch-3');
+  expect(await findOpenCardId()).toBe('watch-3');
 });
 
-test('"just five" ends after five cards, and does not claim that the day is done', async ({ onTestFinished }) => {
+test('"Just five cards" ends after five cards, and doesn’t claim that the day is done', async ({ onTestFinished }) => {
   location.hash = '5';
   onTestFinished(() => void (location.hash = ''));
-  await begin(withManyCards(8));
-  await show();
-  for (let at = 1; at <= 5; at++) {
-    await screen.findByText(`${at} of 5`);
-    await answer(/^Good/);
+  await setUpLearner(withManyCards(8));
+  await renderReview();
+  for (let position = 1; position <= 5; position++) {
+    await screen.findByText(`${position} of 5`);
+    await revealAndGrade(/^Good/);
   }
   expect(await screen.findByText('Done for now')).toBeTruthy();
 });
 
 test('the answer is hidden until the learner asks for it, and then each grade button says when the card returns', async () => {
-  await begin();
-  await show();
+  await setUpLearner();
+  await renderReview();
   expect(screen.getByRole('heading', { level: 1, name: 'Review' })).toBeTruthy();
   expect(await screen.findByText('1 of 5')).toBeTruthy();
-  expect(await question()).toBe('watch-1');
+  expect(await findOpenCardId()).toBe('watch-1');
   expect(screen.queryByText('Answer of watch-1.')).toBeNull();
   // Not even the concept is named, because it could be the answer.
-  expect((await card()).firstChild?.textContent).toBe('Question');
+  expect((await findCard()).firstChild?.textContent).toBe('Question');
   expect(screen.queryByRole('button', { name: /^Good/ })).toBeNull();
   press('Show answer');
   expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
-  await read();
+  await readAnswer();
   expect(screen.getByRole('button', { name: /^Again soon/ })).toBeTruthy();
-  for (const word of ['Hard', 'Good', 'Easy']) {
-    expect(screen.getByRole('button', { name: new RegExp(`^${word} (tomorrow|in \\d+ (days|weeks))`) })).toBeTruthy();
+  for (const gradeLabel of ['Hard', 'Good', 'Easy']) {
+    expect(
+      screen.getByRole('button', { name: new RegExp(`^${gradeLabel} (tomorrow|in \\d+ (days|weeks))`) }),
+    ).toBeTruthy();
   }
   expect((await screen.findByRole('link', { name: 'See the lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/#two-are-enough',
   );
 });
 
-test('the focus carries the question itself, then its answer, and after a grade the next question', async () => {
-  await begin();
-  await show();
-  const first = await question();
-  expect(document.activeElement?.textContent).toBe(`Question of ${first}?`);
+test('the focus moves to the question, then to its answer, and after a grade to the next question', async () => {
+  await setUpLearner();
+  await renderReview();
+  const firstCard = await findOpenCardId();
+  expect(document.activeElement?.textContent).toBe(`Question of ${firstCard}?`);
   press('Show answer');
-  expect(document.activeElement?.textContent).toBe(`Answer of ${first}.`);
-  await read();
+  expect(document.activeElement?.textContent).toBe(`Answer of ${firstCard}.`);
+  await readAnswer();
   press(/^Good/);
   await screen.findByText('2 of 5');
-  expect(await question()).not.toBe(first);
-  expect(document.activeElement?.textContent).toBe(`Question of ${await question()}?`);
+  expect(await findOpenCardId()).not.toBe(firstCard);
+  expect(document.activeElement?.textContent).toBe(`Question of ${await findOpenCardId()}?`);
 });
 
 test('Space shows the answer and then grades it Good, the digits grade it, and U undoes', async () => {
-  await begin();
-  await show();
-  const first = await question();
+  await setUpLearner();
+  await renderReview();
+  const firstCard = await findOpenCardId();
   expect(screen.getByRole('button', { name: 'Undo' }).getAttribute('aria-disabled')).toBe('true');
-  key(' ');
-  await read();
-  key(' ');
+  pressKey(' ');
+  await readAnswer();
+  pressKey(' ');
   await screen.findByText('2 of 5');
-  key('1');
-  expect(await kinds()).toEqual(['sectionRead', 'cardGraded']);
-  key(' ');
-  await read();
-  key('4');
+  pressKey('1');
+  expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded']);
+  pressKey(' ');
+  await readAnswer();
+  pressKey('4');
   await screen.findByText('3 of 5');
-  key('u');
+  pressKey('u');
   await screen.findByText('2 of 5');
-  key('U');
+  pressKey('U');
   await screen.findByText('1 of 5');
-  expect(document.activeElement?.textContent).toBe(`Question of ${first}?`);
-  expect(await kinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded', 'gradeUndone', 'gradeUndone']);
+  expect(document.activeElement?.textContent).toBe(`Question of ${firstCard}?`);
+  expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded', 'gradeUndone', 'gradeUndone']);
 });
 
 test('a double tap on "Show answer", or Space pressed twice, grades nothing', async () => {
-  await begin();
-  await show();
-  await card();
+  await setUpLearner();
+  await renderReview();
+  await findCard();
   press('Show answer');
-  await ready();
+  await waitUntilGradable();
   services.advanceTime({ ms: 200 });
   press(/^Good/);
-  key(' ');
-  key('1');
+  pressKey(' ');
+  pressKey('1');
   expect(screen.getByText('Answer of watch-1.')).toBeTruthy();
   services.advanceTime({ ms: 200 });
   press(/^Good/);
   await screen.findByText('2 of 5');
-  expect(await kinds()).toEqual(['sectionRead', 'cardGraded']);
+  expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded']);
 });
 
-test('no update is offered while a card is open or an answer is not saved yet', async () => {
-  await begin(withManyCards(1));
-  await show();
-  await card();
+test('no app update is offered while a card is open or an answer is unsaved', async () => {
+  await setUpLearner(withManyCards(1));
+  await renderReview();
+  await findCard();
   await waitFor(() => expect(services.countUpdateHolds()).toBe(1));
   press('Show answer');
-  await read();
+  await readAnswer();
   services.breakStorage({ kind: 'quota' });
   press(/^Good/);
-  const retry = await screen.findByRole('button', { name: 'Try again' });
+  const retryButton = await screen.findByRole('button', { name: 'Try again' });
   expect(services.countUpdateHolds()).toBe(1);
   expect(screen.queryByText('You knew it')).toBeNull();
   services.breakStorage(null);
-  fireEvent.click(retry);
+  fireEvent.click(retryButton);
   expect(await screen.findByText('You knew it')).toBeTruthy();
   await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
 });
 
 test('the end of the review gets the focus, and says how many cards were known and when the next card comes', async () => {
-  await begin(withManyCards(1));
-  await show();
-  await card();
-  await answer(/^Hard/);
-  const end = await screen.findByRole('heading', { name: 'You knew it' });
+  await setUpLearner(withManyCards(1));
+  await renderReview();
+  await findCard();
+  await revealAndGrade(/^Hard/);
+  const endHeading = await screen.findByRole('heading', { name: 'You knew it' });
   const row = await unwrapValue(services.progress.row('card', 'watch-1'));
   expect(row?.dueDay).toBeTruthy();
   expect(screen.getByText(/^(Tomorrow: 1 card so far|So far, your next review is in \d+ days)\.$/)).toBeTruthy();
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
-  expect(document.activeElement?.contains(end)).toBe(true);
+  expect(document.activeElement?.contains(endHeading)).toBe(true);
 });
 
-test('the end of the review also gets the focus if the learner has put away the only card', async () => {
-  await begin(withManyCards(1));
-  await show();
-  await card();
-  await option('Suspend');
-  const end = await screen.findByRole('heading', { name: 'Nothing is due' });
+test('the end of the review also gets the focus if the learner has suspended the only card', async () => {
+  await setUpLearner(withManyCards(1));
+  await renderReview();
+  await findCard();
+  await chooseCardOption('Suspend');
+  const endHeading = await screen.findByRole('heading', { name: 'Nothing is due' });
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
-  expect(document.activeElement?.contains(end)).toBe(true);
+  expect(document.activeElement?.contains(endHeading)).toBe(true);
 });
 
 test('a learner who has not read any section is told that nothing is due', async () => {
   services = fakeServices();
-  await show();
+  await renderReview();
   expect(await screen.findByRole('heading', { name: 'Nothing is due' })).toBeTruthy();
   expect(screen.getByText('Read a section to add cards to your reviews.')).toBeTruthy();
   expect(screen.queryByRole('link', { name: /^Cram/ })).toBeNull();
 });
 
 test('a learner who comes back after today’s review gets the card that they missed, and is then told that it is done', async () => {
-  await begin(withManyCards(1));
+  await setUpLearner(withManyCards(1));
   await appendGrade(services, 'watch-1', 'again');
-  await show();
-  expect(await question()).toBe('watch-1');
-  await answer(/^Good/);
+  await renderReview();
+  expect(await findOpenCardId()).toBe('watch-1');
+  await revealAndGrade(/^Good/);
   await screen.findByText('You practised 1 card');
   cleanup();
-  await show();
+  await renderReview();
   expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
   expect(screen.getByText('Tomorrow: 1 card so far.')).toBeTruthy();
 });
 
 test('after the review, the learner can cram the cards that are not due yet', async () => {
-  await begin(withManyCards(1));
+  await setUpLearner(withManyCards(1));
   await appendGrade(services, 'watch-1', 'easy');
-  await show();
+  await renderReview();
   const link = await screen.findByRole('link', { name: /^Cram/ });
   expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
 });
 
-test('own words that could not be saved are saved when the learner tries again, and the card then shows them', async () => {
-  await begin();
-  await show();
-  await card();
-  await option('Edit');
+test('a rewording that couldn’t be saved is saved when the learner tries again, and the card then shows it', async () => {
+  await setUpLearner();
+  await renderReview();
+  await findCard();
+  await chooseCardOption('Edit');
   fireEvent.input(await screen.findByRole('textbox', { name: 'Question' }), { target: { value: 'In my words?' } });
   services.breakStorage({ kind: 'quota' });
   press('Save');
   await screen.findByRole('button', { name: 'Try again' });
   services.breakStorage(null);
   press('Try again');
-  await waitFor(async () => expect((await card()).textContent).toContain('In my words?'));
-  expect(await kinds()).toEqual(['sectionRead', 'textsWritten']);
+  await waitFor(async () => expect((await findCard()).textContent).toContain('In my words?'));
+  expect(await readEventKinds()).toEqual(['sectionRead', 'textsWritten']);
 });
 
-test('a notice says that a card was put off or put away, and its Undo button brings the card back', async () => {
-  await begin();
-  await show();
-  const first = await question();
-  const said = (words: string) => screen.findByText(words, { selector: 'main *' });
-  await option('Not today');
-  await said('Postponed. It comes back tomorrow.');
+test('a notice says that a card was postponed or suspended, and its Undo button brings the card back', async () => {
+  await setUpLearner();
+  await renderReview();
+  const firstCard = await findOpenCardId();
+  const findNotice = (text: string) => screen.findByText(text, { selector: 'main *' });
+  await chooseCardOption('Not today');
+  await findNotice('Postponed. It comes back tomorrow.');
   expect(screen.getByRole('status').textContent).toBe('Postponed. It comes back tomorrow.');
-  const second = await question();
-  expect(second).not.toBe(first);
-  await option('Suspend');
-  const notice = (await said('Suspended. You can unsuspend it in Flashcards.')).parentElement;
-  expect(await kinds()).toEqual(['sectionRead', 'cardBuried', 'cardSuspended']);
+  const secondCard = await findOpenCardId();
+  expect(secondCard).not.toBe(firstCard);
+  await chooseCardOption('Suspend');
+  const notice = (await findNotice('Suspended. You can unsuspend it in Flashcards.')).parentElement;
+  expect(await readEventKinds()).toEqual(['sectionRead', 'cardBuried', 'cardSuspended']);
   fireEvent.click(within(notice ?? document.body).getByRole('button', { name: 'Undo' }));
-  await waitFor(async () => expect(await kinds()).toContain('cardResumed'));
-  expect(await question()).toBe(second);
+  await waitFor(async () => expect(await readEventKinds()).toContain('cardResumed'));
+  expect(await findOpenCardId()).toBe(secondCard);
   expect(screen.queryByText(/^(Postponed|Suspended)\./, { selector: 'main *' })).toBeNull();
-  await option('Suspend');
-  await said('Suspended. You can unsuspend it in Flashcards.');
-  await answer(/^Good/);
+  await chooseCardOption('Suspend');
+  await findNotice('Suspended. You can unsuspend it in Flashcards.');
+  await revealAndGrade(/^Good/);
   await screen.findByText('2 of 3');
   expect(screen.queryByText(/^(Postponed|Suspended)\./, { selector: 'main *' })).toBeNull();
 });
 
-test('a reworded card shows the learner’s own words until they restore those of the course', async () => {
-  await begin();
-  await show();
-  await card();
-  await option('Edit');
-  const question = await screen.findByRole('textbox', { name: 'Question' });
-  expect(document.activeElement).toBe(question);
-  fireEvent.input(question, { target: { value: '  Who waits? ' } });
+test('a reworded card shows the learner’s wording until they restore the original', async () => {
+  await setUpLearner();
+  await renderReview();
+  await findCard();
+  await chooseCardOption('Edit');
+  const questionField = await screen.findByRole('textbox', { name: 'Question' });
+  expect(document.activeElement).toBe(questionField);
+  fireEvent.input(questionField, { target: { value: '  Who waits? ' } });
   fireEvent.input(screen.getByRole('textbox', { name: 'Answer' }), { target: { value: 'I do.' } });
   press('Save');
   expect(await screen.findByText('Who waits?')).toBeTruthy();
   press('Show answer');
   expect(screen.getByText('I do.')).toBeTruthy();
   await screen.findByText(/You’ve edited this card/);
-  await option('Edit');
+  await chooseCardOption('Edit');
   await screen.findByRole('textbox', { name: 'Question' });
   press('Restore original');
   expect(await screen.findByText('Question of watch-1?')).toBeTruthy();
 });
 
 test('a card with a new major revision starts again, and the page says why', async () => {
-  await begin((fixture) => {
+  await setUpLearner((fixture) => {
     withManyCards(2)(fixture);
-    fixture.cards = fixture.cards.map((each) =>
-      each.id === 'watch-2' ? { ...each, rev: '2.0', revReason: 'The watch was longer.' } : each,
+    fixture.cards = fixture.cards.map((card) =>
+      card.id === 'watch-2' ? { ...card, rev: '2.0', revReason: 'The watch was longer.' } : card,
     );
   });
   await appendGrade(services, 'watch-2', 'easy');
-  await show();
-  expect(await question()).toBe('watch-1');
+  await renderReview();
+  expect(await findOpenCardId()).toBe('watch-1');
   expect(screen.queryByText(/starts over/)).toBeNull();
-  await answer(/^Easy/);
+  await revealAndGrade(/^Easy/);
   await screen.findByText('2 of 2');
   // The reason could give the answer away, so it comes with the answer.
   await waitFor(() => expect(screen.queryByText(/starts over/)).toBeNull());
   press('Show answer');
   expect(await screen.findByText('This card has changed, so it starts over: The watch was longer.')).toBeTruthy();
-  await read();
+  await readAnswer();
   press(/^Good/);
   await screen.findByText('Today’s cards are done');
   expect(await unwrapValue(services.progress.row('card', 'watch-2'))).toMatchObject({ major: 2, reps: 1 });
 });
 
-test('if the log cannot be read, the page says so, and the learner can try again', async () => {
-  await begin();
+test('if the log can’t be read, the page says so, and the learner can try again', async () => {
+  await setUpLearner();
   services.breakStorage({ kind: 'blocked' });
-  await show();
-  const retry = await screen.findByRole('button', { name: 'Try again' });
+  await renderReview();
+  const retryButton = await screen.findByRole('button', { name: 'Try again' });
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
   services.breakStorage(null);
-  fireEvent.click(retry);
-  expect(await question()).toBe('watch-1');
+  fireEvent.click(retryButton);
+  expect(await findOpenCardId()).toBe('watch-1');
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull());
 });
 
-test('the review does not open if the deck cannot be loaded', async () => {
+test('the review doesn’t open if the deck can’t be loaded', async () => {
   const content = fixtureContent();
   const deck = () => Promise.reject(new Error('no deck'));
   await expect(reviewScreen.load({}, { ...content, deck })).rejects.toThrow('no deck');
 });
 
-test('own words that were not saved yet are still there after a reload, unless the learner has discarded them', async () => {
-  await begin();
-  const reopen = async () => {
+test('an unsaved rewording survives a reload, unless the learner has discarded it', async () => {
+  await setUpLearner();
+  const reopenEditor = async () => {
     cleanup();
-    await show();
-    await card();
-    await option('Edit');
+    await renderReview();
+    await findCard();
+    await chooseCardOption('Edit');
     return screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'Question' });
   };
-  fireEvent.input(await reopen(), { target: { value: 'Why two watches?' } });
-  expect((await reopen()).value).toBe('Why two watches?');
+  fireEvent.input(await reopenEditor(), { target: { value: 'Why two watches?' } });
+  expect((await reopenEditor()).value).toBe('Why two watches?');
   press('Save');
-  await waitFor(async () => expect(await kinds()).toContain('textsWritten'));
-  fireEvent.input(await reopen(), { target: { value: 'Something else' } });
+  await waitFor(async () => expect(await readEventKinds()).toContain('textsWritten'));
+  fireEvent.input(await reopenEditor(), { target: { value: 'Something else' } });
   fireEvent.click(await screen.findByRole('button', { name: 'Restore original' }));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-  expect((await reopen()).value).toBe('Question of watch-1?');
+  expect((await reopenEditor()).value).toBe('Question of watch-1?');
 });
 
-test.each(['to my calendar', 'no answer'])('after "%s", a review does not offer the reminder again', async (name) => {
-  const finish = async () => {
+test.each(['to my calendar', 'no answer'])('after "%s", a review doesn’t offer the reminder again', async (name) => {
+  const finishReview = async () => {
     cleanup();
-    await begin(withManyCards(1));
-    await show();
-    await card();
-    await answer(/^Good/);
+    await setUpLearner(withManyCards(1));
+    await renderReview();
+    await findCard();
+    await revealAndGrade(/^Good/);
     await screen.findByRole('link', { name: 'Stop here' });
   };
   localStorage.clear();
-  await finish();
+  await finishReview();
   const offer = screen.getByText(/daily reminder/).textContent;
   await waitFor(() => expect(offer).toContain(formatHour(readReminderHour() ?? -1)));
   if (name !== 'no answer') {
     press(new RegExp(name));
     await waitFor(() => expect(screen.queryByText(/daily reminder/)).toBeNull());
   }
-  await finish();
+  await finishReview();
   expect(screen.queryByText(/daily reminder/)).toBeNull();
 });
 
 test('a screen reader hears the position after the question, and the note after the answer', async () => {
-  await begin((fixture) => {
+  await setUpLearner((fixture) => {
     withManyCards(2)(fixture);
-    fixture.cards = fixture.cards.map((each) => ({ ...each, note: 'Keep the log.' }));
+    fixture.cards = fixture.cards.map((card) => ({ ...card, note: 'Keep the log.' }));
   });
-  const description = () => document.getElementById(document.activeElement?.getAttribute('aria-describedby') ?? '');
-  await show();
-  await card();
-  expect(description()?.textContent).toBe('Card 1 of 2');
+  const getDescription = () => document.getElementById(document.activeElement?.getAttribute('aria-describedby') ?? '');
+  await renderReview();
+  await findCard();
+  expect(getDescription()?.textContent).toBe('Card 1 of 2');
   press('Show answer');
-  expect(description()?.textContent).toBe('Keep the log.');
-  await read();
+  expect(getDescription()?.textContent).toBe('Keep the log.');
+  await readAnswer();
   press(/^Good/);
-  await waitFor(() => expect(description()?.textContent).toBe('Card 2 of 2'));
+  await waitFor(() => expect(getDescription()?.textContent).toBe('Card 2 of 2'));
 });
 
-test('a card that was missed before the review was left does not count as known at its end', async () => {
-  await begin(withManyCards(3));
-  await show();
+test('a card that was missed before the learner left the review doesn’t count as known at the end', async () => {
+  await setUpLearner(withManyCards(3));
+  await renderReview();
   await screen.findByText('1 of 3');
-  await answer(/^Again/);
-  await waitFor(async () => expect(await kinds()).toContain('cardGraded'));
+  await revealAndGrade(/^Again/);
+  await waitFor(async () => expect(await readEventKinds()).toContain('cardGraded'));
   cleanup();
   history.replaceState(null, '', '/');
-  await show();
-  for (const at of [1, 2, 3]) {
-    await screen.findByText(`${at} of 3`);
-    await answer(/^Good/);
+  await renderReview();
+  for (const position of [1, 2, 3]) {
+    await screen.findByText(`${position} of 3`);
+    await revealAndGrade(/^Good/);
   }
   await screen.findByRole('heading', { name: 'You knew 2 of 3' });
 });
 
-test('the end has one node for each card, lights those that were known at once, and leads to the day’s next step', async () => {
-  await begin(withManyCards(3));
-  const { container } = await show();
-  for (const [counter, given] of [
+test('the end of the review has one node per card, lights those known on the first try, and leads to the day’s next step', async () => {
+  await setUpLearner(withManyCards(3));
+  const { container } = await renderReview();
+  for (const [counter, gradeButton] of [
     ['1 of 3', /^Again/],
     ['2 of 3', /^Good/],
     ['3 of 3', /^Good/],
     [/retry 1/, /^Good/],
   ] as const) {
     await screen.findByText(counter);
-    await answer(given);
+    await revealAndGrade(gradeButton);
   }
   await screen.findByRole('heading', { name: 'You knew 2 of 3' });
   expect(container.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(3);
@@ -427,56 +430,56 @@ test('the end has one node for each card, lights those that were known at once, 
   ).toEqual(['Stop here', 'Take check 9.1 5 min']);
 });
 
-test('new cards that take the place of those put away are offered before the cards are called done', async () => {
-  await begin();
+test('new cards that replace suspended ones are offered before the review is called done', async () => {
+  await setUpLearner();
   await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 1 });
-  await show();
-  await card();
-  await option('Suspend');
+  await renderReview();
+  await findCard();
+  await chooseCardOption('Suspend');
   await screen.findByRole('heading', { name: 'Done for now' });
   press(/^Review 1 card/);
-  expect(await question()).toBe('watch-2');
+  expect(await findOpenCardId()).toBe('watch-2');
 });
 
-test('after a break, the main button of the ending asks the rest of the five cards, as that of Today does', async ({
+test('after a break, the main button at the end of a review asks the rest of the five cards, as Today’s does', async ({
   onTestFinished,
 }) => {
   location.hash = '1';
   onTestFinished(() => void (location.hash = ''));
-  await begin(withManyCards(8));
+  await setUpLearner(withManyCards(8));
   for (const id of ['watch-1', 'watch-2']) await appendGrade(services, id);
   services.advanceTime({ days: 20 });
-  await show();
-  await card();
-  await answer(/^Good/);
+  await renderReview();
+  await findCard();
+  await revealAndGrade(/^Good/);
   fireEvent.click(await screen.findByRole('button', { name: /^Review 4 cards/ }));
   await screen.findByText('1 of 4');
-  expect((await card()).contains(document.activeElement)).toBe(true);
+  expect((await findCard()).contains(document.activeElement)).toBe(true);
 });
 
 test('the notice on a course card that keeps being missed offers its lesson', async () => {
-  await begin(withManyCards(1));
+  await setUpLearner(withManyCards(1));
   for (let day = 0; day < 5; day++) {
     await appendGrade(services, 'watch-1', 'again');
     services.advanceTime({ days: 1 });
   }
-  await show();
-  await card();
+  await renderReview();
+  await findCard();
   press('Show answer');
   expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
 });
 
 test('a review that runs out of time says that it has reached the limit', async () => {
-  await begin();
+  await setUpLearner();
   await appendTestEvents(services, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
-  await show();
-  await card();
-  await answer(/^Good/);
+  await renderReview();
+  await findCard();
+  await revealAndGrade(/^Good/);
   await screen.findByText(/^You’ve reached your 1-minute limit\./);
 });
 
 test('the day’s last review offers a section again if its concept’s cards keep being missed', async () => {
-  await begin(withManyCards(2));
+  await setUpLearner(withManyCards(2));
   await appendTestEvents(services, {
     kind: 'checkFinished',
     attempt: 'one',
@@ -488,10 +491,10 @@ test('the day’s last review offers a section again if its concept’s cards ke
   for (const days of [0, 1]) {
     services.advanceTime({ days });
     for (const id of ['watch-1', 'watch-2']) {
-      for (const given of ['again', 'good'] as const) await appendGrade(services, id, given);
+      for (const grade of ['again', 'good'] as const) await appendGrade(services, id, grade);
     }
   }
-  await show();
+  await renderReview();
   const link = await screen.findByRole('link', { name: /Crossing: you’ve missed 2 of its cards twice in a row\.$/ });
   expect(link.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
 });

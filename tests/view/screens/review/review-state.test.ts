@@ -22,37 +22,38 @@ const services = fakeServices(fixtureContent(withManyCards(3)));
 const now = services.clock.now();
 await services.progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], now);
 const review = await readReview(services);
-const [first, second] = review.entries.map(({ card }) => card) as [string, string];
-const preview = await unwrapValue(previewGrades(services, first, 1));
+const [firstCard, secondCard] = review.entries.map(({ card }) => card) as [string, string];
+const preview = await unwrapValue(previewGrades(services, firstCard, 1));
 
-const begun = (change = {}) => ({
-  ...startReview(initialReviewState, { review, own: new Map(), questions: [], ...change }, 0),
+const startTestReview = (overrides = {}) => ({
+  ...startReview(initialReviewState, { review, own: new Map(), questions: [], ...overrides }, 0),
   preview,
 });
-const saved = (step: PendingReviewStep | null) => markStepSaved(step!.state, step!, []);
+const saveStep = (step: PendingReviewStep | null) => markStepSaved(step!.state, step!, []);
 
 test('a card is graded only after its answer has been shown long enough to be read', () => {
-  const shown = revealCardAnswer(begun(), 1000);
-  expect(gradeOpenCard(begun(), 'good', 5000, now)).toBeNull();
-  expect(gradeOpenCard(shown, 'good', 999 + MIN_READING_MS, now)).toBeNull();
-  expect(gradeOpenCard(shown, 'good', 3000, now)?.events).toMatchObject([
-    { kind: 'cardGraded', card: first, grade: 'good', elapsedMs: 3000, dueDay: preview.dueDays.good },
+  const revealedState = revealCardAnswer(startTestReview(), 1000);
+  expect(gradeOpenCard(startTestReview(), 'good', 5000, now)).toBeNull();
+  expect(gradeOpenCard(revealedState, 'good', 999 + MIN_READING_MS, now)).toBeNull();
+  expect(gradeOpenCard(revealedState, 'good', 3000, now)?.events).toMatchObject([
+    { kind: 'cardGraded', card: firstCard, grade: 'good', elapsedMs: 3000, dueDay: preview.dueDays.good },
   ]);
 });
 
-test('after the last card, the review goes on waiting for the next due day', () => {
+test('after the last card, the review stays busy until the next due day is known', () => {
   expect(
-    saved(suspendOrBuryCard(begun({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0)).isWriting,
+    saveStep(suspendOrBuryCard(startTestReview({ review: { ...review, entries: review.entries.slice(0, 1) } }), 0))
+      .isWriting,
   ).toBe(true);
 });
 
 test('the counter stays with an answered drill until it is closed and its grade is saved, in either order', () => {
-  const questions = [first, second].map((card) => ({ card, item: { id: card }, module: '9.1', kind: 'drill' }));
-  const step = answerQuestion(begun({ questions }), true, 0, now)!;
-  expect([saved(step).counts.at, getDisplayedSession(saved(step)).waiting[0]?.card]).toEqual([1, first]);
-  expect(closeQuestion(saved(step), 0)).toMatchObject({ counts: { at: 2 }, question: { card: second } });
+  const questions = [firstCard, secondCard].map((card) => ({ card, item: { id: card }, module: '9.1', kind: 'drill' }));
+  const step = answerQuestion(startTestReview({ questions }), true, 0, now)!;
+  expect([saveStep(step).counts.at, getDisplayedSession(saveStep(step)).waiting[0]?.card]).toEqual([1, firstCard]);
+  expect(closeQuestion(saveStep(step), 0)).toMatchObject({ counts: { at: 2 }, question: { card: secondCard } });
   const closedEarly = closeQuestion(step.state, 0);
   expect(closedEarly.counts.at).toBe(1);
   expect(markStepSaved(closedEarly, step, []).counts.at).toBe(2);
-  expect(skipQuestion(begun({ questions }), 0).counts.at).toBe(1);
+  expect(skipQuestion(startTestReview({ questions }), 0).counts.at).toBe(1);
 });

@@ -1,4 +1,4 @@
-/** Searches the real course in the way that people type. */
+/** Searches the real course with the kinds of queries that people type. */
 import { expect, test } from 'vitest';
 import { findBestPassage } from '#study/text-search/best-passage.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
@@ -6,7 +6,7 @@ import { buildPinnedCourseIndex } from '#tests/support/course-index.ts';
 import { isAnsweredInTopThree, readPublicQuestions } from '#tests/support/public-questions.ts';
 
 const index = buildPinnedCourseIndex();
-const firstFor = (query: string) => searchCourse(index, query).found[0]?.path.split('/').at(-2);
+const findFirstResultId = (query: string) => searchCourse(index, query).found[0]?.path.split('/').at(-2);
 
 test.each([
   ['paxso', 'paxos'],
@@ -16,7 +16,7 @@ test.each([
   ['linearisabilty', 'linearizability'],
   ['fencing tokken', 'fencing-token'],
   ['what is a quorum?', 'quorum'],
-])('“%s” finds the concept %s first', (query, concept) => expect(firstFor(query)).toBe(concept));
+])('“%s” finds the concept %s first', (query, concept) => expect(findFirstResultId(query)).toBe(concept));
 
 test.each([
   ['how do I avoid double charging', 'doing-it-twice-safely'],
@@ -37,7 +37,7 @@ test.each([
   ['why did we lose data in a failover', 'leaders-and-their-followers'],
   ['how does collaborative editing work', 'a-text-for-two'],
   ['which consistency level do I need', 'choosing-a-promise'],
-])('“%s” finds the section %s first', (query, section) => expect(firstFor(query)).toBe(section));
+])('“%s” finds the section %s first', (query, section) => expect(findFirstResultId(query)).toBe(section));
 
 test.each(['CloudNativePG', 'failoverQuorum', 'dataDurability'])('“%s” finds the design model first', (query) =>
   expect(searchCourse(index, query).found[0]?.path).toBe('/design/postgresql/'),
@@ -63,12 +63,12 @@ test.each([
   ['You', '/you/'],
   ['Seen on real servers', '/learn/records/'],
 ])('the former name “%s”, whose words are common in the course, finds %s among others', (query, path) =>
-  expect(searchCourse(index, query).found.map((each) => each.path)).toContain(path),
+  expect(searchCourse(index, query).found.map((result) => result.path)).toContain(path),
 );
 
-function previewsFor(query: string) {
+function findSectionPreviews(query: string) {
   const { found, terms } = searchCourse(index, query);
-  return found.filter(({ kind }) => kind === 'section').map((findable) => findBestPassage(findable, terms)?.text);
+  return found.filter(({ kind }) => kind === 'section').map((result) => findBestPassage(result, terms)?.text);
 }
 
 test.each([
@@ -76,16 +76,16 @@ test.each([
   ['kafak', /Kafka/],
   ['split brain', /split.brain/i],
   ['liveness probe', /liveness probe/i],
-])('the first section for “%s” shows the match near the start of its passage', (query, match) =>
-  expect(previewsFor(query)[0]?.slice(0, 100)).toMatch(match),
+])('the first section for “%s” shows the match near the start of its passage', (query, pattern) =>
+  expect(findSectionPreviews(query)[0]?.slice(0, 100)).toMatch(pattern),
 );
 
-test.each(['N+1', 'n + 1'])('“%s” finds only the section that has it', (query) =>
-  expect(previewsFor(query)).toEqual([expect.stringContaining('N+1')]),
+test.each(['N+1', 'n + 1'])('“%s” finds only the section that contains it', (query) =>
+  expect(findSectionPreviews(query)).toEqual([expect.stringContaining('N+1')]),
 );
 
 // The other 30 questions are held out: `npm run bench -- search` reports on them, and nothing is tuned to them.
-test('for nine of ten public questions, a page that answers is among the first three results', () => {
+test('for nine in ten public questions, a page with the answer is among the top three results', () => {
   const questions = readPublicQuestions('tuning');
   expect(
     questions.filter((question) => isAnsweredInTopThree(index, question)).length / questions.length,
@@ -103,6 +103,6 @@ test.each([
   ['Twilio', '/outages/', 'outage'],
   ['check 5.1', '/check/', 'check'],
   ['revision sheet', '/revise/', 'sheet'],
-])('“%s” finds a result under %s whose kind is %s', (query, folder, kind) =>
-  expect(searchCourse(index, query).found.find(({ path }) => path.startsWith(folder))?.kind).toBe(kind),
+])('“%s” finds a result under %s whose kind is %s', (query, pathPrefix, kind) =>
+  expect(searchCourse(index, query).found.find(({ path }) => path.startsWith(pathPrefix))?.kind).toBe(kind),
 );

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatBytes } from '#view/screens/settings/format-bytes.ts';
 import { formatMistakeReport } from '#view/features/cards/mistake-report.ts';
 
-test('a number of bytes has at most three digits and a unit', () => {
+test('a byte count is formatted with at most three digits and a unit', () => {
   expect([0, 640, 999, 1000, 1_234_567, 9_960_000, 999_600, 48_000_000_000].map(formatBytes)).toEqual([
     '0 bytes',
     '640 bytes',
@@ -15,7 +15,7 @@ test('a number of bytes has at most three digits and a unit', () => {
   ]);
 });
 
-test('the report of a mistake contains the place and the version', () => {
+test('a mistake report contains the location and the version', () => {
   const text = formatMistakeReport({
     place: ' Slow or dead ',
     words: 'A word is missing.\n',

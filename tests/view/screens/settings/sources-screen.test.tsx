@@ -17,9 +17,9 @@ const paper = {
   note: 'Its text could not be opened.',
 } as const;
 
-test('sources are listed by kind, each with its origin, the day of the last check and a note', async () => {
+test('sources are listed by kind, each with its provenance, the date it was last checked and a note', async () => {
   await renderScreen(sourcesScreen, {}, fakeServices(fixtureContent((fixture) => void fixture.sources.push(paper))));
-  expect(screen.getAllByRole('heading', { level: 2 }).map((each) => each.textContent)).toEqual([
+  expect(screen.getAllByRole('heading', { level: 2 }).map((heading) => heading.textContent)).toEqual([
     'Papers',
     'Books',
     'Licence',
@@ -30,7 +30,7 @@ test('sources are listed by kind, each with its origin, the day of the last chec
   entry.getByText(/Checked 20 November 2026\. Its text could not be opened\./);
 });
 
-test('the page names its own licence, and links to those of its packages', async () => {
+test('the page names the app’s licence, and links to its packages’ licences', async () => {
   await renderScreen(sourcesScreen, {}, fakeServices());
   screen.getByText(/MIT licence/);
   expect(screen.getByRole('link', { name: /licence texts/ }).getAttribute('href')).toBe('/licences.txt');

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The dialogs that make a device forget its code. */
+/** Tests the dialogs that make a device forget its sync code. */
 import { fireEvent, screen, within } from '@testing-library/preact';
 import { expect, test, vi } from 'vitest';
 import { failed } from '#base/result.ts';
@@ -18,37 +18,37 @@ vi.stubGlobal('isSecureContext', true);
 const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
 const pairing = { key: buildSyncKey(1), access };
 
-/** It has sent two entries, and then failed to send three more. */
-async function deviceWithUnsent() {
-  const base = fakeServices();
+/** Creates a device that has synced two events, and then failed to send three more. */
+async function createDeviceWithUnsent() {
+  const baseServices = fakeServices();
   const remote = createMemoryRemote();
   const storage = { isDown: false };
-  const write: typeof remote.write = async (...file) =>
-    storage.isDown ? failed({ kind: 'unreachable' }) : remote.write(...file);
-  const sync = fakeSync(base, () => ({ ...remote, write }));
-  const keep = (...concepts: string[]) =>
+  const write: typeof remote.write = async (...args) =>
+    storage.isDown ? failed({ kind: 'unreachable' }) : remote.write(...args);
+  const sync = fakeSync(baseServices, () => ({ ...remote, write }));
+  const keepConcepts = (...concepts: string[]) =>
     unwrapValue(
-      base.progress.append(
+      baseServices.progress.append(
         concepts.map((concept) => ({ kind: 'conceptKept', concept })),
-        base.clock.now(),
+        baseServices.clock.now(),
       ),
     );
-  await keep('a', 'b');
+  await keepConcepts('a', 'b');
   await unwrapValue(sync.service.connect(pairing, false));
   await sync.service.syncChanges();
   storage.isDown = true;
-  await keep('c', 'd', 'e');
+  await keepConcepts('c', 'd', 'e');
   await sync.service.syncNow();
-  return { services: { ...base, sync }, storage, remote };
+  return { services: { ...baseServices, sync }, storage, remote };
 }
 
 test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
-  '"%s" counts what is unsent, and offers to sync and to keep the code first',
-  async (button) => {
-    const { services, storage } = await deviceWithUnsent();
-    if (button.startsWith('Delete')) await renderScreen(settingsScreen, {}, services);
+  '"%s" counts the unsent changes, and offers to sync and to save the code first',
+  async (buttonName) => {
+    const { services, storage } = await createDeviceWithUnsent();
+    if (buttonName.startsWith('Delete')) await renderScreen(settingsScreen, {}, services);
     else await renderScreen(syncScreen, {}, services);
-    await press(button);
+    await press(buttonName);
     const dialog = within(await screen.findByRole('dialog'));
     await dialog.findByText('3 answers and changes on this device haven’t reached your storage.');
     dialog.getByText(/^Save your sync code first/);
@@ -63,8 +63,8 @@ test.each(['Delete everything…', 'Turn off sync…', 'Enter another code'])(
   },
 );
 
-test('what an emptied storage has lost counts as unsent again', async () => {
-  const { services, remote } = await deviceWithUnsent();
+test('if the remote storage is emptied, the events it lost count as unsent again', async () => {
+  const { services, remote } = await createDeviceWithUnsent();
   remote.files.clear();
   await services.sync.service.syncNow();
   expect(await unwrapValue(services.sync.service.countUnsent())).toBe(5);

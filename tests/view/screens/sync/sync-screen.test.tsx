@@ -23,42 +23,45 @@ vi.stubGlobal('isSecureContext', true);
 const access = { kind: 'github', api: 'https://api.github.com', repository: 'you/progress', token: 'good' } as const;
 const pairing: Pairing = { key: buildSyncKey(1), access };
 
-/** A device whose storage is in memory and accepts only the token "good". */
-function device(remote = createMemoryRemote()) {
-  const base = fakeServices();
+/** Creates a device whose remote storage is in memory and only accepts the token "good". */
+function createDevice(remote = createMemoryRemote()) {
+  const baseServices = fakeServices();
+  /** Set `error` to make listing the remote fail. `lists` counts the list requests. */
   const storage: { error: RemoteError | null; lists: number } = { error: null, lists: 0 };
-  const sync = fakeSync(base, (at): Remote => ({
+  const sync = fakeSync(baseServices, (remoteAccess): Remote => ({
     ...remote,
     list: async () => {
       storage.lists++;
-      if (at.kind !== 's3' && at.token !== 'good') return failed({ kind: 'bad-token' });
+      if (remoteAccess.kind !== 's3' && remoteAccess.token !== 'good') return failed({ kind: 'bad-token' });
       return storage.error ? failed(storage.error) : remote.list();
     },
   }));
+  /** Logs a `conceptKept` event, so that there's something to sync. */
   const keep = (concept: string) =>
-    unwrapValue(base.progress.append([{ kind: 'conceptKept', concept }], base.clock.now()));
+    unwrapValue(baseServices.progress.append([{ kind: 'conceptKept', concept }], baseServices.clock.now()));
   const connect = async () => {
     await unwrapValue(sync.service.connect(pairing, true));
     await sync.service.syncChanges();
   };
-  const show = () => renderScreen(syncScreen, {}, { ...base, sync });
-  return { ...base, sync, remote, storage, keep, connect, show };
+  const show = () => renderScreen(syncScreen, {}, { ...baseServices, sync });
+  return { ...baseServices, sync, remote, storage, keep, connect, show };
 }
 
-const type = async (label: string, value: string) =>
+const typeInto = async (label: string, value: string) =>
   fireEvent.input(await screen.findByLabelText(label), { target: { value } });
-const heard = (words: RegExp) => waitFor(() => expect(screen.getByRole('status').textContent).toMatch(words));
+const waitForAnnouncement = (pattern: RegExp) =>
+  waitFor(() => expect(screen.getByRole('status').textContent).toMatch(pattern));
 
-test('the first device is asked to keep its code until it says so, and the saved file joins', async () => {
-  const { show, keep, savedFiles, sync } = device();
+test('the first device asks the learner to save its code until they confirm, and the saved file contains the pairing', async () => {
+  const { show, keep, savedFiles, sync } = createDevice();
   await keep('lease');
   await show();
   await press('Test and enable');
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Repository')));
-  await type('Repository', 'you/progress');
-  await type('Token', 'good');
+  await typeInto('Repository', 'you/progress');
+  await typeInto('Token', 'good');
   await press('Test and enable');
-  await heard(/^Synced today at 12:00. Sent 1 answer or change.$/);
+  await waitForAnnouncement(/^Synced today at 12:00. Sent 1 answer or change.$/);
   expect(document.body.innerHTML).not.toContain('QUORUM1');
   screen.getByText('Save the code in your password manager.');
   await press('Show code');
@@ -68,63 +71,63 @@ test('the first device is asked to keep its code until it says so, and the saved
   await waitFor(() => expect(screen.queryByText('Save the code in your password manager.')).toBeNull());
 });
 
-test('an old code whose token has expired still brings the progress back', async () => {
-  const lost = device();
-  await lost.keep('lease');
-  await lost.connect();
-  await device(lost.remote).show();
-  await type('Or paste the code', encodeSyncCode({ ...pairing, access: { ...access, token: 'expired' } }));
+test('an old code whose token has expired can still restore the progress', async () => {
+  const lostDevice = createDevice();
+  await lostDevice.keep('lease');
+  await lostDevice.connect();
+  await createDevice(lostDevice.remote).show();
+  await typeInto('Or paste the code', encodeSyncCode({ ...pairing, access: { ...access, token: 'expired' } }));
   await press('Join');
-  await heard(/rejected the token/);
+  await waitForAnnouncement(/rejected the token/);
   fireEvent.input(screen.getAllByLabelText('Token')[0] as Element, { target: { value: 'good' } });
   await press('Test and save');
-  await heard(/Received 1 answer or change/);
+  await waitForAnnouncement(/Received 1 answer or change/);
 });
 
-test('setting up a storage a second time is refused, and leaves sync off', async () => {
-  const first = device();
-  await first.connect();
-  const second = device(first.remote);
-  await second.show();
-  await type('Repository', 'you/progress');
-  await type('Token', 'good');
+test('setting up the same storage a second time is rejected, and leaves sync off', async () => {
+  const firstDevice = createDevice();
+  await firstDevice.connect();
+  const secondDevice = createDevice(firstDevice.remote);
+  await secondDevice.show();
+  await typeInto('Repository', 'you/progress');
+  await typeInto('Token', 'good');
   await press('Test and enable');
-  await heard(/encrypted with another key. Join with the code/);
-  expect([second.sync.isOn(), first.remote.files.size]).toEqual([false, 1]);
+  await waitForAnnouncement(/encrypted with another key. Join with the code/);
+  expect([secondDevice.sync.isOn(), firstDevice.remote.files.size]).toEqual([false, 1]);
 });
 
-test('a damaged file is named with its remedy', async () => {
-  const { connect, remote, show } = device();
+test('a corrupt file is reported by name, and everything else is synced', async () => {
+  const { connect, remote, show } = createDevice();
   await connect();
   const name = [...remote.files.keys()][0]?.replace(/-\w+-/, '-other-') ?? '';
   remote.put(name, Uint8Array.of(1, 2, 3));
   await show();
   await press('Sync now');
-  await heard(/A file in the storage is damaged, but everything else was synced/);
+  await waitForAnnouncement(/A file in the storage is damaged, but everything else was synced/);
   screen.getByText(`quorum/${name}`);
 });
 
-test('during a rate limit nothing is sent, even on request, and sync goes on afterwards', async () => {
-  const { connect, storage, sync, show, advanceTime } = device();
+test('during a rate limit nothing is sent, even on request, and sync resumes afterwards', async () => {
+  const { connect, storage, sync, show, advanceTime } = createDevice();
   await connect();
   storage.error = { kind: 'rate-limit', waitMs: 600_000 };
   await show();
   await press('Sync now');
-  await heard(/asks for a pause of 10 minutes/);
+  await waitForAnnouncement(/asks for a pause of 10 minutes/);
   Object.assign(storage, { error: null, lists: 0 });
   await sync.service.syncNow();
   expect([storage.lists, ...sync.timers.values()]).toEqual([0, 600_000]);
   advanceTime({ ms: 600_000 });
-  for (const run of [...sync.timers.keys()]) run();
+  for (const fireTimer of [...sync.timers.keys()]) fireTimer();
   await screen.findByText(/^Synced today at 12:10/);
 });
 
-test('answers are sent together after a pause, and a server that is down is asked less and less often', async () => {
-  const { connect, keep, storage, sync } = device();
+test('answers are debounced and sent together, and a server that’s down is retried with exponential backoff', async () => {
+  const { connect, keep, storage, sync } = createDevice();
   await connect();
   for (const concept of ['a', 'b', 'c']) await keep(concept);
   expect([...sync.timers.values()]).toEqual([45_000]);
-  for (const run of [...sync.timers.keys()]) run();
+  for (const fireTimer of [...sync.timers.keys()]) fireTimer();
   sync.timers.clear();
   await waitFor(() => expect(sync.service.state.value.worked?.sent).toBe(3));
   storage.lists = 0;
@@ -137,7 +140,7 @@ test('answers are sent together after a pause, and a server that is down is aske
   }
 });
 
-const refusals: readonly RemoteError[] = [
+const rejections: readonly RemoteError[] = [
   ...(['bad-token', 'forbidden', 'protected-branch', 'archived', 'not-found', 'moved'] as const).map((kind) => ({
     kind,
   })),
@@ -148,59 +151,63 @@ const refusals: readonly RemoteError[] = [
   { kind: 'unexpected', status: 200 },
 ];
 
-test.each(refusals)('%j is tried once more before the learner is needed, and then daily', async (refusal) => {
-  const { connect, storage, sync, advanceTime } = device();
+test.each(rejections)('%j is retried once before the learner is alerted, and then daily', async (rejection) => {
+  const { connect, storage, sync, advanceTime } = createDevice();
   const { service, timers } = sync;
-  const waitFully = async (ms: number) => {
+  /** Checks that exactly one timer is set, for `ms`, then fires it and waits for the sync to finish. */
+  const runOnlyTimer = async (ms: number) => {
     expect([...timers.values()]).toEqual([ms]);
     advanceTime({ ms });
-    for (const run of [...timers.keys()]) run();
+    for (const fireTimer of [...timers.keys()]) fireTimer();
     await waitFor(() => expect(service.state.value.isRunning).toBe(false));
   };
   await connect();
-  storage.error = refusal;
+  storage.error = rejection;
   await service.syncAutomatically();
   expect(syncNeedsAttention(service.state.value)).toBe(false);
   for (const ms of [30_000, DAY_MS]) {
-    await waitFully(ms);
+    await runOnlyTimer(ms);
     expect(syncNeedsAttention(service.state.value)).toBe(true);
   }
   storage.error = null;
-  await waitFully(DAY_MS);
+  await runOnlyTimer(DAY_MS);
   expect(service.state.value.failed).toBeUndefined();
 });
 
-test.each(refusals)('%j is not confirmed by a sync that starts by itself a moment later', async (refusal) => {
-  const { connect, storage, sync, advanceTime, keep } = device();
-  const { service } = sync;
-  await connect();
-  await keep('lease');
-  storage.error = refusal;
-  await service.syncAutomatically();
-  advanceTime({ ms: 1000 });
-  for (const run of [service.syncChanges, service.syncAutomatically]) await run();
-  expect(syncNeedsAttention(service.state.value)).toBe(false);
-  storage.error = null;
-  await service.syncAutomatically();
-  expect(service.state.value.failed).toBeUndefined();
-});
+test.each(rejections)(
+  '%j doesn’t alert the learner just because an automatic sync follows a moment later',
+  async (rejection) => {
+    const { connect, storage, sync, advanceTime, keep } = createDevice();
+    const { service } = sync;
+    await connect();
+    await keep('lease');
+    storage.error = rejection;
+    await service.syncAutomatically();
+    advanceTime({ ms: 1000 });
+    for (const runSync of [service.syncChanges, service.syncAutomatically]) await runSync();
+    expect(syncNeedsAttention(service.state.value)).toBe(false);
+    storage.error = null;
+    await service.syncAutomatically();
+    expect(service.state.value.failed).toBeUndefined();
+  },
+);
 
-test('a token that was refused twice is tried again only after a day, or when the learner asks', async () => {
-  const { connect, storage, sync, advanceTime } = device();
+test('a token that was rejected twice is only retried after a day, or when the learner asks', async () => {
+  const { connect, storage, sync, advanceTime } = createDevice();
   const { syncAutomatically, syncNow } = sync.service;
   await connect();
   Object.assign(storage, { error: { kind: 'bad-token' }, lists: 0 });
   await syncAutomatically();
   advanceTime({ ms: 30_000 });
-  for (const run of [syncAutomatically, syncAutomatically, syncNow]) await run();
+  for (const runSync of [syncAutomatically, syncAutomatically, syncNow]) await runSync();
   expect(storage.lists).toBe(3);
   advanceTime({ ms: DAY_MS });
-  for (const run of [syncAutomatically, syncAutomatically]) await run();
+  for (const runSync of [syncAutomatically, syncAutomatically]) await runSync();
   expect(storage.lists).toBe(4);
 });
 
-test('a refused token that an earlier release has noted is tried again at once', async () => {
-  const { connect, sync, clock } = device();
+test('a token rejection that an earlier release recorded is retried immediately', async () => {
+  const { connect, sync, clock } = createDevice();
   await connect();
   const { at } = clock.now();
   sync.savedValues.set('syncStatus', JSON.stringify({ failed: { problem: { kind: 'bad-token' }, at, since: at } }));
@@ -209,14 +216,14 @@ test('a refused token that an earlier release has noted is tried again at once',
   expect(sync.service.state.value.failed).toBeUndefined();
 });
 
-test('one refusal does not keep a device from joining', async () => {
+test('a single rejection doesn’t stop a device from joining', async () => {
   const remote = createMemoryRemote();
   vi.spyOn(remote, 'list').mockResolvedValueOnce(failed({ kind: 'bad-token' }));
-  expect(await device(remote).sync.service.connect(pairing, true)).toMatchObject({ ok: true });
+  expect(await createDevice(remote).sync.service.connect(pairing, true)).toMatchObject({ ok: true });
 });
 
-test('switching off forgets the secrets, keeps the progress, and says so', async () => {
-  const { connect, keep, sync, show, progress } = device();
+test('turning sync off forgets the secrets, keeps the progress, and says so', async () => {
+  const { connect, keep, sync, show, progress } = createDevice();
   await keep('lease');
   await connect();
   await show();
@@ -226,27 +233,27 @@ test('switching off forgets the secrets, keeps the progress, and says so', async
   expect([sync.savedValues.size, (await unwrapValue(progress.summary())).events]).toEqual([0, 1]);
 });
 
-test('the link for a token on GitHub asks for one that does not expire', async () => {
-  await device().show();
+test('the link to create a GitHub token asks for one that doesn’t expire', async () => {
+  await createDevice().show();
   const link = await screen.findByRole<HTMLAnchorElement>('link', { name: 'Create a fine-grained token' });
   expect(new URL(link.href).searchParams.get('expires_in')).toBe('none');
   screen.getByText('No expiration');
 });
 
-test('a renamed repository needs only its new address', async () => {
-  const { connect, show, sync } = device();
+test('a renamed repository only needs its new URL', async () => {
+  const { connect, show, sync } = createDevice();
   await connect();
   await show();
   await press('Change token or URL');
-  await type('Repository', 'https://github.com/you/renamed/settings');
+  await typeInto('Repository', 'https://github.com/you/renamed/settings');
   await press('Test and save');
   await waitFor(() =>
     expect(sync.service.state.value.pairing?.access).toEqual({ ...access, repository: 'you/renamed' }),
   );
 });
 
-test('an unreadable answer is an outage if the storage has worked, and counts from its first day', async () => {
-  const { connect, storage, show, sync, advanceTime, clock } = device();
+test('an unreadable response counts as an outage if the storage has worked before, dated from the first failure', async () => {
+  const { connect, storage, show, sync, advanceTime, clock } = createDevice();
   await connect();
   storage.error = { kind: 'no-cors' };
   const since = clock.now().at;
@@ -254,56 +261,57 @@ test('an unreadable answer is an outage if the storage has worked, and counts fr
   advanceTime({ ms: 60_000 });
   await show();
   await press('Sync now');
-  await heard(/^github.com may be down/);
+  await waitForAnnouncement(/^github.com may be down/);
   expect(sync.service.state.value.failed).toMatchObject({ since, at: since + 60_000 });
 });
 
-test('another host under GitHub is questioned, and the words of a server are shown as text', async () => {
-  const { storage, show } = device();
+test('choosing GitHub with another host shows a warning, and a server’s message is rendered as plain text', async () => {
+  const { storage, show } = createDevice();
   storage.error = { kind: 'not-found', serverMessage: '<img src=x> is missing' };
   await show();
-  await type('Repository', 'https://git.example/you/progress');
-  await type('Token', 'good');
+  await typeInto('Repository', 'https://git.example/you/progress');
+  await typeInto('Token', 'good');
   await press('Test and enable');
-  await heard(/^git.example isn’t github.com. If it runs Gitea or Forgejo/);
+  await waitForAnnouncement(/^git.example isn’t github.com. If it runs Gitea or Forgejo/);
   expect(screen.getByText('<img src=x> is missing').children).toHaveLength(0);
 });
 
-test('a stalled upload of pictures gives way to new answers, and is tried again', async () => {
+test('a stalled image upload gives way to new answers, and is retried', async () => {
   const remote = createMemoryRemote();
-  let stalls = 0;
+  let stallCount = 0;
   let isStalling = true;
-  const laptop = device({
+  const laptop = createDevice({
     ...remote,
     write: (name, ...rest) =>
-      isStalling && name.endsWith('.img') ? new Promise(() => void stalls++) : remote.write(name, ...rest),
+      isStalling && name.endsWith('.img') ? new Promise(() => void stallCount++) : remote.write(name, ...rest),
   });
   const { service, timers } = laptop.sync;
   const image = await testImage(1);
   await laptop.images.add([image]);
   await importCards(laptop, [incomingCard({ markup: 'markdown', answer: imageMarkdown(image.id) })]);
   await laptop.connect();
-  await waitFor(() => expect(stalls).toBe(1));
+  await waitFor(() => expect(stallCount).toBe(1));
+  // The 10-second timer is `IMAGE_GRACE_PERIOD_MS`, which only starts once another sync is queued.
   expect([...timers.values()]).not.toContain(10_000);
 
   await laptop.keep('lease');
   void service.syncChanges();
   await waitFor(() => expect([...timers.values()]).toContain(10_000));
-  for (const [run, ms] of [...timers]) if (ms === 10_000) run();
-  await waitFor(() => expect(stalls).toBe(2));
+  for (const [fireTimer, ms] of [...timers]) if (ms === 10_000) fireTimer();
+  await waitFor(() => expect(stallCount).toBe(2));
   expect(await unwrapValue(service.countUnsent())).toBe(1);
   expect(service.state.value.failed).toBeUndefined();
 
   isStalling = false;
   timers.clear();
-  const synced = service.syncNow();
-  for (const run of [...timers.keys()]) run();
-  await synced;
+  const pendingSync = service.syncNow();
+  for (const fireTimer of [...timers.keys()]) fireTimer();
+  await pendingSync;
   expect(service.state.value.worked?.images).toMatchObject({ sent: 1, unsent: 0 });
 });
 
-test('somebody without a storage is led to the backup', async () => {
-  await device().show();
+test('a learner without remote storage is pointed to backups', async () => {
+  await createDevice().show();
   expect((await screen.findByRole('link', { name: 'use a backup' })).getAttribute('href')).toBe(
     '/you/settings/#backup',
   );

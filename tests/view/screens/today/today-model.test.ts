@@ -6,28 +6,31 @@ import { unwrapValue } from '#tests/support/stores.ts';
 
 test.each([365, -365])(
   'Today offers the section that was opened last, even if the clock was wrong by %d days in between',
-  async (wrongDays) => {
+  async (clockErrorDays) => {
     const services = fakeServices();
     const { modules, ...track } = await services.content.track();
     const sections = modules[0]?.sections.flatMap((section) => [
       { ...section, id: 'first' },
       { ...section, id: 'second' },
     ]);
-    const index = {
+    const trackIndex = {
       ...track,
       modules: modules.slice(0, 1).map((module) => ({ ...module, sections: sections ?? [] })),
     };
-    const model = createTodayModel({ ...services, content: { ...services.content, track: async () => index } }, index);
-    const reach = async (section: string) => {
-      const reached: EventBody = { kind: 'sectionReached', section, module: '9.1', screen: 1 };
-      await unwrapValue(services.progress.append([reached], services.clock.now()));
+    const model = createTodayModel(
+      { ...services, content: { ...services.content, track: async () => trackIndex } },
+      trackIndex,
+    );
+    const reachAndExpectNext = async (section: string) => {
+      const reachedEvent: EventBody = { kind: 'sectionReached', section, module: '9.1', screen: 1 };
+      await unwrapValue(services.progress.append([reachedEvent], services.clock.now()));
       await model.load();
       expect(model.state.value?.day?.plan.step).toMatchObject({ kind: 'section', section: { id: section } });
     };
-    await reach('first');
-    services.advanceTime({ days: wrongDays });
-    await reach('second');
-    services.advanceTime({ days: -wrongDays });
-    await reach('first');
+    await reachAndExpectNext('first');
+    services.advanceTime({ days: clockErrorDays });
+    await reachAndExpectNext('second');
+    services.advanceTime({ days: -clockErrorDays });
+    await reachAndExpectNext('first');
   },
 );

@@ -23,35 +23,37 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-const show = (shown: Services = services) => renderScreen(todayScreen, {}, shown);
-const append = (...bodies: EventBody[]) =>
+const renderToday = (todayServices: Services = services) => renderScreen(todayScreen, {}, todayServices);
+const appendEvents = (...bodies: EventBody[]) =>
   act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
-const question = () => screen.queryByRole('heading', { name: 'Did the ferry arrive?' });
+const queryFirstQuestion = () => screen.queryByRole('heading', { name: 'Did the ferry arrive?' });
 const tap = (name: string) =>
   fireEvent.click(screen.getByRole('button', { name: new RegExp(`^${name.replace(' ', ' ?')}$`) }));
-const focused = () => document.activeElement?.textContent;
-const reached: EventBody = { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 2 };
-const read: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-const finished = (passed: boolean): EventBody[] => [
+const getFocusedText = () => document.activeElement?.textContent;
+const reachedEvent: EventBody = { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 2 };
+const sectionReadEvent: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
+const buildCheckEvents = (passed: boolean): EventBody[] => [
   { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] },
   { kind: 'checkFinished', attempt: 'one', module: '9.1', right: passed ? 9 : 3, of: 10, passed },
 ];
 
 test('a new learner misses the first question, tries again, sees what happened, and gets to the first section', async () => {
-  const { container } = await show(services);
+  const { container } = await renderToday(services);
   expect(screen.getByRole('heading', { level: 1, name: 'Today' })).toBeTruthy();
   await waitFor(() => expect(container.querySelector('[data-visitor=first]')).toBeTruthy());
   tap('No');
-  await waitFor(() => expect(focused()).toBe('Not quite. You did not see that either. Try again, or show the answer.'));
+  await waitFor(() =>
+    expect(getFocusedText()).toBe('Not quite. You did not see that either. Try again, or show the answer.'),
+  );
   expect(screen.queryByText(/There was fog/)).toBeNull();
   expect(screen.queryByRole('link', { name: 'Start the first lesson' })).toBeNull();
   await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());
   tap('Yes');
-  expect(focused()).toContain('You did not see it.');
+  expect(getFocusedText()).toContain('You did not see it.');
   tap('Wrong: No');
-  expect(focused()).toContain('You did not see that either.');
+  expect(getFocusedText()).toContain('You did not see that either.');
   tap('Nobody knows');
-  expect(focused()).toBe('Correct. There was fog.');
+  expect(getFocusedText()).toBe('Correct. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Start the first lesson' })).toBeTruthy();
   for (let step = 0; step < 3; step++) fireEvent.click(screen.getByRole('button', { name: 'Next step' }));
@@ -64,17 +66,17 @@ test('a new learner misses the first question, tries again, sees what happened, 
     choice: 'no',
     isRight: false,
   });
-  expect(question()).toBeTruthy();
+  expect(queryFirstQuestion()).toBeTruthy();
 });
 
-test('the first question keeps its tries over a reload, until it is closed', async () => {
+test('the first question’s tries survive a reload, until it’s closed', async () => {
   const reload = async (): Promise<void> => {
     await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());
     cleanup();
-    const { container } = await show(services.reloaded());
+    const { container } = await renderToday(services.reloaded());
     await waitFor(() => expect(container.querySelector('[data-visitor=first]')).toBeTruthy());
   };
-  await show();
+  await renderToday();
   tap('No');
   await reload();
   expect(screen.getByText('You did not see that either.', { exact: false })).toBeTruthy();
@@ -84,106 +86,107 @@ test('the first question keeps its tries over a reload, until it is closed', asy
   expect(screen.getByText('Your first answer: No')).toBeTruthy();
 });
 
-test('until the learner begins the course, Today shows the first question with its answer and the way on', async () => {
-  await append({ kind: 'promptAnswered', prompt: 'hook', choice: 'no', isRight: false });
-  await show();
+test('until the learner starts the course, Today shows the first question with its answer and a link to the first lesson', async () => {
+  await appendEvents({ kind: 'promptAnswered', prompt: 'hook', choice: 'no', isRight: false });
+  await renderToday();
   expect((await screen.findByRole('link', { name: 'Start the first lesson' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
-  expect(question()).toBeTruthy();
+  expect(queryFirstQuestion()).toBeTruthy();
   expect(screen.getByText('There was fog.', { selector: 'p' })).toBeTruthy();
   expect(screen.queryByRole('group', { name: 'Your answer' })).toBeNull();
   expect(screen.getByText('Your first answer: No')).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Replay' }));
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
-  await append(reached);
-  await waitFor(() => expect(question()).toBeNull());
+  await appendEvents(reachedEvent);
+  await waitFor(() => expect(queryFirstQuestion()).toBeNull());
 });
 
-test('if the log cannot be read, a learner who answers the first question still sees what happened', async () => {
+test('if the log can’t be read, a learner who answers the first question still sees what happened', async () => {
   services.breakStorage({ kind: 'denied' });
-  const { container } = await show();
+  const { container } = await renderToday();
   tap('Yes');
   tap('Show answer');
-  expect(focused()).toBe('The answer is “Nobody knows”. There was fog.');
+  expect(getFocusedText()).toBe('The answer is “Nobody knows”. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
   expect(container.querySelector('[data-visitor=first]')).toBeTruthy();
 });
 
 test('a learner who comes back sees the section that they left, and not the first question', async () => {
-  await append(reached);
-  await show();
+  await appendEvents(reachedEvent);
+  await renderToday();
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   expect(screen.getByText('Part 2 of 2')).toBeTruthy();
   expect(screen.queryByText('Today’s review')).toBeNull();
-  await waitFor(() => expect(question()).toBeNull());
+  await waitFor(() => expect(queryFirstQuestion()).toBeNull());
 });
 
 test.each([
   [{ screen: 3, stepIndex: 1 }, 'Step 2 of 8'],
   [{ screen: 1, stepIndex: 5 }, 'Step 6 of 8'],
   [{ screen: 3, stepIndex: 11 }, 'Wrap-up'],
-])('the task counts the steps, whatever numbers their screens have: %o', async (saved, place) => {
+])('the task counts steps, regardless of their screen numbers: %o', async (savedPosition, expectedText) => {
   services = fakeServices(fixtureContent(convertToSteps));
-  await append({ ...reached, ...saved });
-  await show();
-  expect(await screen.findByText(place)).toBeTruthy();
+  await appendEvents({ ...reachedEvent, ...savedPosition });
+  await renderToday();
+  expect(await screen.findByText(expectedText)).toBeTruthy();
 });
 
-test('Today lists the day with its minutes, the button takes the first open task, and then the day is done', async () => {
-  const pathOf = async (name: string | RegExp) => (await screen.findByRole('link', { name })).getAttribute('href');
-  await append(read);
+test('Today lists the tasks with their minutes, the button opens the first unfinished one, and then the day is done', async () => {
+  const findLinkPath = async (name: string | RegExp) =>
+    (await screen.findByRole('link', { name })).getAttribute('href');
+  await appendEvents(sectionReadEvent);
   services.advanceTime({ days: 1 });
-  await show();
+  await renderToday();
   await screen.findByRole('heading', { name: 'About 6 minutes' });
-  expect(await pathOf('Today’s review 3 cards 1 min')).toBe('/review/');
-  expect(await pathOf('Take check 9.1 10 questions 5 min')).toBe('/check/9.1/');
-  expect(await pathOf('Review 3 cards')).toBe('/review/');
+  expect(await findLinkPath('Today’s review 3 cards 1 min')).toBe('/review/');
+  expect(await findLinkPath('Take check 9.1 10 questions 5 min')).toBe('/check/9.1/');
+  expect(await findLinkPath('Review 3 cards')).toBe('/review/');
   for (const { id } of (await services.content.deck()).cards) {
     await appendGrade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
   }
   await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
   screen.getByRole('heading', { name: '5 minutes left' });
-  expect(await pathOf('Start check')).toBe('/check/9.1/');
-  await append(...finished(true));
+  expect(await findLinkPath('Start check')).toBe('/check/9.1/');
+  await appendEvents(...buildCheckEvents(true));
   await screen.findByRole('heading', { name: 'Done for today' });
   screen.getByText('Tomorrow: 1 card.');
-  expect(await pathOf('See where you stand')).toBe('/you/finished/');
+  expect(await findLinkPath('See where you stand')).toBe('/you/finished/');
 });
 
-test('a learner who has kept a concept is not new any more, and can review its cards', async () => {
-  await append({ kind: 'conceptKept', concept: 'crossing' });
-  await show();
+test('a learner who has kept a concept no longer counts as new, and can review its cards', async () => {
+  await appendEvents({ kind: 'conceptKept', concept: 'crossing' });
+  await renderToday();
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(await screen.findByRole('link', { name: 'Review 3 cards' })).toBeTruthy();
 });
 
-test('the days since the first one show when the learner studied, and which day is today', async () => {
-  await append(read);
+test('the row of days since the first one shows when the learner studied, and which day is today', async () => {
+  await appendEvents(sectionReadEvent);
   services.advanceTime({ days: 2 });
-  await append(read);
-  await show();
+  await appendEvents(sectionReadEvent);
+  await renderToday();
   const week = (await screen.findByText('2 days of study')).parentElement;
   const days = [...(week?.querySelectorAll('i') ?? [])];
   expect(days.map((day) => day.hasAttribute('data-lit'))).toEqual([true, false, true, false, false, false, false]);
   expect(days.findIndex((day) => day.hasAttribute('data-at'))).toBe(2);
 });
 
-test('the count of days goes on beyond a week, and a break takes nothing from it', async () => {
+test('the count of study days continues beyond a week, and a break doesn’t reduce it', async () => {
   for (let day = 0; day < 9; day++) {
-    await append(read);
+    await appendEvents(sectionReadEvent);
     services.advanceTime({ days: 1 });
   }
   services.advanceTime({ days: 60 });
-  await show();
+  await renderToday();
   expect(await screen.findByText('9 days of study')).toBeTruthy();
 });
 
-test('if the log cannot be read, Today says so, and the learner can try again', async () => {
-  await append(reached);
+test('if the log can’t be read, Today says so, and the learner can try again', async () => {
+  await appendEvents(reachedEvent);
   services.breakStorage({ kind: 'blocked' });
-  await show();
+  await renderToday();
   expect(await screen.findByText(/Close the other Quorum tabs/, { selector: 'main *' })).toBeTruthy();
   services.breakStorage(null);
   fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
@@ -191,32 +194,32 @@ test('if the log cannot be read, Today says so, and the learner can try again', 
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
 });
 
-test('the next step is also shown if the cards cannot be loaded', async () => {
-  await append(reached);
+test('the next step is shown even if the cards can’t be loaded', async () => {
+  await appendEvents(reachedEvent);
   const { ContentUnavailable } = await import('#device/services/content/content-service.ts');
   const content = { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) };
-  await show({ ...services, content });
+  await renderToday({ ...services, content });
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
 });
 
 test('a page stops listening to the log when the learner leaves it', async () => {
-  let listeners = 0;
+  let listenerCount = 0;
   const subscribe: typeof services.progress.subscribe = (listener) => {
-    listeners++;
-    const stop = services.progress.subscribe(listener);
+    listenerCount++;
+    const unsubscribe = services.progress.subscribe(listener);
     return () => {
-      listeners--;
-      stop();
+      listenerCount--;
+      unsubscribe();
     };
   };
-  const { unmount } = await show({ ...services, progress: { ...services.progress, subscribe } });
-  await waitFor(() => expect(listeners).toBeGreaterThan(0));
+  const { unmount } = await renderToday({ ...services, progress: { ...services.progress, subscribe } });
+  await waitFor(() => expect(listenerCount).toBeGreaterThan(0));
   unmount();
-  await waitFor(() => expect(listeners).toBe(0));
+  await waitFor(() => expect(listenerCount).toBe(0));
 });
 
-test('if the answer to the first question cannot be saved, it is saved later', async () => {
-  await show();
+test('if the answer to the first question can’t be saved, it’s saved later', async () => {
+  await renderToday();
   services.breakStorage({ kind: 'lost' });
   tap('No');
   tap('Nobody knows');
@@ -226,115 +229,122 @@ test('if the answer to the first question cannot be saved, it is saved later', a
   expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toMatchObject({ choice: 'no' });
 });
 
-test('a day is never called done or empty while the cards cannot be loaded', async () => {
-  await append(read);
+test('a day is never called done or empty while the cards can’t be loaded', async () => {
+  await appendEvents(sectionReadEvent);
   const { ContentUnavailable } = await import('#device/services/content/content-service.ts');
-  await show({
+  await renderToday({
     ...services,
     content: { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) },
   });
   await screen.findByRole('heading', { name: 'Cards not downloaded yet' });
 });
 
-test('a check that is still to be passed shows its last score', async () => {
-  await append(read, ...finished(false));
+test('a check that hasn’t been passed yet shows its last score', async () => {
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(false));
   services.advanceTime({ days: 1 });
-  await show();
+  await renderToday();
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
   for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'good');
   expect((await screen.findByText('of 10')).previousSibling?.textContent).toBe('3');
 });
 
 test.each([
-  ['a section', [read], /^Two harbours\sFinished\s\(done\)/, 'true'],
-  ['the first of two steps', [read, ...finished(true)], /^Two harbours\sFinished · plus 1 check\s/, 'true'],
-  ['a passed check', finished(true), /^Check 9.1\sPassed · 9 of 10\s\(done\)/, 'true'],
+  ['a section', [sectionReadEvent], /^Two harbours\sFinished\s\(done\)/, 'true'],
+  [
+    'the first of two steps',
+    [sectionReadEvent, ...buildCheckEvents(true)],
+    /^Two harbours\sFinished · plus 1 check\s/,
+    'true',
+  ],
+  ['a passed check', buildCheckEvents(true), /^Check 9.1\sPassed · 9 of 10\s\(done\)/, 'true'],
   [
     'a failed check',
-    finished(false),
+    buildCheckEvents(false),
     /^Check 9.1\sNot passed · 3 of 10\. The check comes back .*\.\s\(done\)/,
     'false',
   ],
 ])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {
-  await append(...events);
-  await show();
+  await appendEvents(...events);
+  await renderToday();
   const row = (await screen.findByRole('link', { name })).closest('li');
   expect([row?.dataset['done'], String(row?.querySelector('svg') !== null)]).toEqual([isTicked, isTicked]);
 });
 
-test('after a long pause, Today welcomes the learner and offers five cards, without counting the others', async () => {
+test('after a long break, Today welcomes the learner back and offers five cards, without counting the rest', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
-  await append(read);
+  await appendEvents(sectionReadEvent);
   services.advanceTime({ days: 20 });
-  await show();
+  await renderToday();
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#5');
   expect(screen.getByRole('heading', { name: 'Welcome back' })).toBeTruthy();
   expect(screen.getByText(/\d+ cards/).textContent).toBe('5 cards ');
 });
 
-test('a long review has five cards beside it', async () => {
+test('a long review offers "Just five cards" as an alternative', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
-  await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
+  await appendEvents(sectionReadEvent, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
   services.advanceTime({ days: 1 });
-  await show();
+  await renderToday();
   await screen.findByRole('link', { name: 'Review up to 40 cards' });
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
 });
 
-test('a card to retry counts as one of those five', async () => {
+test('a card to retry counts as one of the "Just five cards"', async () => {
   services = fakeServices(fixtureContent(withManyCards(40)));
-  await append(read, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
+  await appendEvents(sectionReadEvent, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
   services.advanceTime({ days: 1 });
   await appendGrade(services, 'watch-1', 'again');
-  await show();
+  await renderToday();
   expect((await screen.findByRole('link', { name: 'Just five cards' })).getAttribute('href')).toBe('/review/#4');
 });
 
 test('a finished review with nothing to retry isn’t a link', async () => {
   await appendGrade(services, 'ferry-needs-two');
-  await show();
+  await renderToday();
   expect((await screen.findByText('Today’s review')).closest('a')).toBeNull();
 });
 
 test('the ring has a node for each card of the day, and lights those that are done', async () => {
   services = fakeServices(fixtureContent(withManyCards(6)));
-  await append(read);
-  await append(createCardGradedEvent(await unwrapValue(previewGrades(services, 'watch-1', 1)), 'good', 'review', 3000));
-  await show();
+  await appendEvents(sectionReadEvent);
+  await appendEvents(
+    createCardGradedEvent(await unwrapValue(previewGrades(services, 'watch-1', 1)), 'good', 'review', 3000),
+  );
+  await renderToday();
   const ring = (await screen.findByRole('link', { name: /5 new cards/ })).querySelector('svg');
   expect(ring?.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(6);
   expect(ring?.querySelectorAll('circle[data-step]')).toHaveLength(1);
   expect(ring?.textContent).toBe('5');
 });
 
-const readyIn = (days: number): EventBody[] => [
+const buildDeadlineEvents = (days: number): EventBody[] => [
   { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + days },
   { kind: 'settingChanged', name: 'readyByModule', value: '9.1' },
 ];
 
 test('with a deadline, Today names the date, says what is left, and leads to what is unread', async () => {
-  await append(...readyIn(4));
-  await show();
-  const line = await screen.findByRole('link', { name: /^Module 9.1 deadline: 26 November/ });
-  expect(line.getAttribute('href')).toBe('/you/settings/#deadline');
-  await within(line).findByText('1 section and 1 check left: about 1 a day.');
+  await appendEvents(...buildDeadlineEvents(4));
+  await renderToday();
+  const deadlineLink = await screen.findByRole('link', { name: /^Module 9.1 deadline: 26 November/ });
+  expect(deadlineLink.getAttribute('href')).toBe('/you/settings/#deadline');
+  await within(deadlineLink).findByText('1 section and 1 check left: about 1 a day.');
   expect(screen.getByRole('link', { name: 'Start section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  await append(read, ...finished(true));
-  await within(line).findByText('You’ve finished the module.');
-  await within(line).findByText('3 cards not started yet.');
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(true));
+  await within(deadlineLink).findByText('You’ve finished the module.');
+  await within(deadlineLink).findByText('3 cards not started yet.');
 });
 
 test('a review that has no cards until a section is read says so, and isn’t a link', async () => {
   services = fakeServices(fixtureContent(withManyCards(60)));
-  await append(...readyIn(2));
-  await show();
+  await appendEvents(...buildDeadlineEvents(2));
+  await renderToday();
   expect((await screen.findByText(/Opens after the next section/)).closest('a')).toBeNull();
 });
 
 test('after midnight, Today names a deadline’s date instead of saying “today”', async () => {
-  await append(...readyIn(0));
+  await appendEvents(...buildDeadlineEvents(0));
   services.advanceTime({ ms: 13 * 3_600_000 });
-  await show();
+  await renderToday();
   await screen.findByRole('link', { name: /^Module 9.1 deadline: 22 November/ });
 });
 
@@ -348,29 +358,33 @@ test('a puzzle is offered with the goal of its first required round that’s sti
     ...contentWithPuzzle(),
     puzzles: async () => ({ puzzles: [{ ...fixturePuzzle, rounds }] }),
   });
-  await append(read);
-  await show();
+  await appendEvents(sectionReadEvent);
+  await renderToday();
   await screen.findByRole('link', { name: /^Puzzle The silent shop Sink the ferry/ });
-  await append(buildPuzzleSolved(fixturePuzzle.id, 'first'));
+  await appendEvents(buildPuzzleSolved(fixturePuzzle.id, 'first'));
   await screen.findByRole('link', { name: /^Puzzle The silent shop Sink the bridge/ });
 });
 
 test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {
-  const place = { module: '9.1', section: 'two-harbours' };
+  const lessonIds = { module: '9.1', section: 'two-harbours' };
   const deck = {
     ...(await services.content.deck()),
-    incidents: ['fog', 'ice'].map((id) => ({ id, title: id, summary: '', ...place })),
+    incidents: ['fog', 'ice'].map((id) => ({ id, title: id, summary: '', ...lessonIds })),
   };
-  await append(read, ...finished(true), { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(true), {
+    kind: 'settingChanged',
+    name: 'newCardsPerDay',
+    value: 0,
+  });
   services.advanceTime({ days: 3 });
-  await show({ ...services, content: { ...services.content, deck: async () => deck } });
+  await renderToday({ ...services, content: { ...services.content, deck: async () => deck } });
   await screen.findByRole('heading', { name: 'Nothing is due' });
   expect(
     within(screen.getByRole('list', { name: 'If you have time' }))
       .getByRole('link')
       .getAttribute('href'),
   ).toMatch(/^\/outages\//);
-  await append(...buildOutageFinishEvents('fog', toStudyDay(services.clock.now())));
+  await appendEvents(...buildOutageFinishEvents('fog', toStudyDay(services.clock.now())));
   await waitFor(() => expect(screen.queryByText('If you have time')).toBeNull());
   expect((await screen.findByRole('list', { name: 'Done so far' })).textContent).toBe('1 section1 outage');
 });

@@ -17,7 +17,7 @@ test.each([
     { writeText: () => Promise.reject(new Error('denied')) },
   ],
   ['Couldn’t copy', 'This browser doesn’t allow copying. Save it.', undefined],
-])('the button shows "%s" and says "%s"', async (shown, said, clipboard) => {
+])('the button shows "%s" and announces "%s"', async (label, announcement, clipboard) => {
   vi.stubGlobal('navigator', { clipboard });
   render(
     <>
@@ -28,8 +28,8 @@ test.each([
     </>,
   );
   fireEvent.click(screen.getByRole('button'));
-  expect((await screen.findByText(shown)).closest('button')).toBe(
+  expect((await screen.findByText(label)).closest('button')).toBe(
     screen.getByRole('button', { name: 'Copy the code' }),
   );
-  expect(screen.getByRole('status').textContent.trim()).toBe(said);
+  expect(screen.getByRole('status').textContent.trim()).toBe(announcement);
 });

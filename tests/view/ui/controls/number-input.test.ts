@@ -13,12 +13,12 @@ test.each([
   ['12,345.5', 12345.5],
   ['1 000 000', 1_000_000],
   ['2e3', 2000],
-])('%j is read as the number %d', (typed, value) => {
-  expect(parseNumberInput(typed, { locale: 'en' })).toBe(value);
+])('%j is read as the number %d', (input, value) => {
+  expect(parseNumberInput(input, { locale: 'en' })).toBe(value);
 });
 
-test.each(['', 'three', '1.2.3', '--1', '5 ms', '1,2,3', 'Infinity'])('%j is not a number', (typed) => {
-  expect(parseNumberInput(typed)).toBeUndefined();
+test.each(['', 'three', '1.2.3', '--1', '5 ms', '1,2,3', 'Infinity'])('%j is not a number', (input) => {
+  expect(parseNumberInput(input)).toBeUndefined();
 });
 
 test.each([
@@ -37,8 +37,8 @@ test.each([
   '1800 ms',
   '1800MS',
   '1800 milliseconds',
-])('%j is 1800 ms in every locale', (typed) => {
-  for (const locale of ['en', 'de', 'fr', 'ar-EG']) expect(parseNumberInput(typed, { unit: 'ms', locale })).toBe(1800);
+])('%j is 1800 ms in every locale', (input) => {
+  for (const locale of ['en', 'de', 'fr', 'ar-EG']) expect(parseNumberInput(input, { unit: 'ms', locale })).toBe(1800);
 });
 
 test.each([
@@ -54,8 +54,8 @@ test.each([
   ['12,34,567', '', 1_234_567],
   ['0.125', '', 0.125],
   ['1e999', '', undefined],
-])('%j with the unit %j is %j', (typed, unit, value) => {
-  for (const locale of ['en', 'de']) expect(parseNumberInput(typed, { unit, locale })).toBe(value);
+])('%j with the unit %j is %j', (input, unit, value) => {
+  for (const locale of ['en', 'de']) expect(parseNumberInput(input, { unit, locale })).toBe(value);
 });
 
 test.each([
@@ -64,12 +64,12 @@ test.each([
   ['2.000', 'en', 2, 'Read as 2 with decimals. If you mean 2000, leave out the point.'],
   ['2,000', 'en', 2000, 'Read as 2000. If you mean 2 with decimals, write 2.000.'],
   ['2,5', 'en', 2.5, undefined],
-])('%j in the locale %s is %d, and the field says %j', (typed, locale, value, words) => {
-  expect(parseNumberInput(typed, { locale })).toBe(value);
-  expect(describeAmbiguousNumber(typed, { locale })).toBe(words);
+])('%j in the locale %s is %d, and the field says %j', (input, locale, value, message) => {
+  expect(parseNumberInput(input, { locale })).toBe(value);
+  expect(describeAmbiguousNumber(input, { locale })).toBe(message);
 });
 
-test('a number is read back from the way that any of these locales writes it, and from its own text', () => {
+test('a number survives a round trip through any of these locales’ formats, and through the field’s own format', () => {
   const locales = fc.constantFrom(
     'en',
     'de',
@@ -89,7 +89,7 @@ test('a number is read back from the way that any of these locales writes it, an
   const thousandths = fc.oneof(
     fc.integer({ min: -9999, max: 9999 }),
     fc.integer(),
-    fc.nat(99_999).map((whole) => whole * 1000),
+    fc.nat(99_999).map((integer) => integer * 1000),
   );
   fc.assert(
     fc.property(locales, thousandths, (locale, count) => {

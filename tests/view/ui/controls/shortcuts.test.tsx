@@ -6,20 +6,20 @@ import { enterKeyProps } from '#view/ui/controls/enter-key.ts';
 import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import { useShortcuts } from '#view/ui/controls/shortcuts.ts';
 
-const pressed: string[] = [];
+const handledKeys: string[] = [];
 beforeEach(() => {
-  pressed.length = 0;
+  handledKeys.length = 0;
   shortcutsEnabled.value = true;
 });
 
-function Keys({ prefix = '' }: { readonly prefix?: string }) {
-  const press = (name: string) => () => void pressed.push(prefix + name);
+function ShortcutPage({ prefix = '' }: { readonly prefix?: string }) {
+  const recordKey = (name: string) => () => void handledKeys.push(prefix + name);
   useShortcuts({
-    ' ': press('space'),
-    u: press('u'),
-    '1': press('1'),
-    ArrowRight: press('right'),
-    Enter: press('enter'),
+    ' ': recordKey('space'),
+    u: recordKey('u'),
+    '1': recordKey('1'),
+    ArrowRight: recordKey('right'),
+    Enter: recordKey('enter'),
   });
   return (
     <main>
@@ -35,115 +35,118 @@ function Keys({ prefix = '' }: { readonly prefix?: string }) {
   );
 }
 
-const key = (on: Element, name: string, more: object = {}) => fireEvent.keyDown(on, { key: name, ...more });
+/** Returns false if a handler called `preventDefault`, as `fireEvent` does. */
+const pressKey = (target: Element, name: string, eventInit: object = {}) =>
+  fireEvent.keyDown(target, { key: name, ...eventInit });
 
 test('a shortcut works in upper and lower case, and nothing else reacts to its key', () => {
-  render(<Keys />);
-  for (const name of [' ', 'u', 'U', '1', 'ArrowRight']) expect(key(document.body, name)).toBe(false);
-  expect(pressed).toEqual(['space', 'u', 'u', '1', 'right']);
-  expect(key(document.body, 'x')).toBe(true);
+  render(<ShortcutPage />);
+  for (const name of [' ', 'u', 'U', '1', 'ArrowRight']) expect(pressKey(document.body, name)).toBe(false);
+  expect(handledKeys).toEqual(['space', 'u', 'u', '1', 'right']);
+  expect(pressKey(document.body, 'x')).toBe(true);
 });
 
-test('an arrow with Shift extends a selection, so it is no shortcut', () => {
-  render(<Keys />);
-  for (const name of ['ArrowRight', 'U']) key(document.body, name, { shiftKey: true });
-  expect(pressed).toEqual(['u']);
+test('Shift with an arrow key extends a selection, so it isn’t a shortcut', () => {
+  render(<ShortcutPage />);
+  for (const name of ['ArrowRight', 'U']) pressKey(document.body, name, { shiftKey: true });
+  expect(handledKeys).toEqual(['u']);
 });
 
 test('keys that are typed into a text field are not shortcuts', () => {
-  render(<Keys />);
+  render(<ShortcutPage />);
   for (const name of ['Text', 'Long text']) {
-    for (const typed of ['u', '1', ' ']) key(screen.getByRole('textbox', { name }), typed);
+    for (const typedKey of ['u', '1', ' ']) pressKey(screen.getByRole('textbox', { name }), typedKey);
   }
-  expect(pressed).toEqual([]);
+  expect(handledKeys).toEqual([]);
 });
 
 test('Space and Enter work as usual on a focused button, link or radio button, but letters are still shortcuts', () => {
-  render(<Keys />);
+  render(<ShortcutPage />);
   const controls = [screen.getByRole('button'), screen.getByRole('link'), screen.getByRole('radio')];
-  for (const control of controls) for (const name of [' ', 'Enter']) key(control, name);
-  expect(pressed).toEqual([]);
-  for (const control of controls) key(control, 'u');
-  expect(pressed).toEqual(['u', 'u', 'u']);
-  key(screen.getByRole('heading'), ' ');
-  expect(pressed.at(-1)).toBe('space');
+  for (const control of controls) for (const name of [' ', 'Enter']) pressKey(control, name);
+  expect(handledKeys).toEqual([]);
+  for (const control of controls) pressKey(control, 'u');
+  expect(handledKeys).toEqual(['u', 'u', 'u']);
+  pressKey(screen.getByRole('heading'), ' ');
+  expect(handledKeys.at(-1)).toBe('space');
 });
 
-test('a clicked button gets its keys back once a screen reader presses it or moves to it', () => {
+test('a clicked button handles Enter itself again once a screen reader presses it or moves to it', () => {
   onTestFinished(trackClickedButton());
   render(
     <div data-frame>
-      <Keys />
+      <ShortcutPage />
     </div>,
   );
   const button = screen.getByRole('button');
-  const keepsEnterAfter = (detail: number, ...focused: readonly HTMLElement[]) => {
+  /** `detail` is the click count, which is 0 for a screen reader's simulated click. */
+  const handlesEnterAfter = (detail: number, ...elementsToFocus: readonly HTMLElement[]) => {
     fireEvent.mouseDown(button, { detail });
-    for (const element of focused) element.focus();
-    return key(button, 'Enter');
+    for (const element of elementsToFocus) element.focus();
+    return pressKey(button, 'Enter');
   };
-  expect(keepsEnterAfter(1, button)).toBe(false);
-  expect(keepsEnterAfter(1, screen.getByRole('link'), button)).toBe(true);
-  expect(keepsEnterAfter(0, button)).toBe(true);
+  expect(handlesEnterAfter(1, button)).toBe(false);
+  expect(handlesEnterAfter(1, screen.getByRole('link'), button)).toBe(true);
+  expect(handlesEnterAfter(0, button)).toBe(true);
 });
 
-test('Enter doesn’t submit a field while it confirms a composed word, or while it’s held', () => {
-  render(<input {...enterKeyProps('go', () => pressed.push('submit'))} />);
-  for (const more of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}]) {
-    key(screen.getByRole('textbox'), 'Enter', more);
+test('Enter doesn’t submit a field while it’s confirming IME composition, or while it’s held down', () => {
+  render(<input {...enterKeyProps('go', () => handledKeys.push('submit'))} />);
+  for (const eventInit of [{ isComposing: true }, { keyCode: 229 }, { repeat: true }, {}]) {
+    pressKey(screen.getByRole('textbox'), 'Enter', eventInit);
   }
-  expect(pressed).toEqual(['submit']);
+  expect(handledKeys).toEqual(['submit']);
 });
 
 test('the arrow keys work as usual on a radio button, on a slider and in a table that scrolls', () => {
-  render(<Keys />);
+  render(<ShortcutPage />);
   for (const control of [screen.getByRole('radio'), screen.getByRole('slider'), screen.getByRole('region')]) {
-    key(control, 'ArrowRight');
+    pressKey(control, 'ArrowRight');
   }
-  expect(pressed).toEqual([]);
+  expect(handledKeys).toEqual([]);
 });
 
 test('a key is not a shortcut if it is held down, pressed with a modifier, or already handled', () => {
-  render(<Keys />);
-  for (const more of [{ ctrlKey: true }, { metaKey: true }, { altKey: true }, { repeat: true }]) {
-    key(document.body, 'u', more);
+  render(<ShortcutPage />);
+  for (const eventInit of [{ ctrlKey: true }, { metaKey: true }, { altKey: true }, { repeat: true }]) {
+    pressKey(document.body, 'u', eventInit);
   }
-  const use = (event: Event) => event.preventDefault();
-  screen.getByRole('heading').addEventListener('keydown', use);
-  key(screen.getByRole('heading'), 'u');
-  expect(pressed).toEqual([]);
+  const preventDefault = (event: Event) => event.preventDefault();
+  screen.getByRole('heading').addEventListener('keydown', preventDefault);
+  pressKey(screen.getByRole('heading'), 'u');
+  expect(handledKeys).toEqual([]);
 });
 
-test('while a dialog is open, there are no shortcuts behind it', () => {
+test('while a dialog is open, the shortcuts behind it are disabled', () => {
   render(
     <>
-      <Keys />
+      <ShortcutPage />
       <dialog open>Words</dialog>
     </>,
   );
-  key(document.body, 'u');
-  expect(pressed).toEqual([]);
+  pressKey(document.body, 'u');
+  expect(handledKeys).toEqual([]);
 });
 
 test('shortcuts can be switched off and on again', () => {
-  render(<Keys />);
+  render(<ShortcutPage />);
   shortcutsEnabled.value = false;
-  expect(key(document.body, 'u')).toBe(true);
+  expect(pressKey(document.body, 'u')).toBe(true);
   shortcutsEnabled.value = true;
-  key(document.body, 'u');
-  expect(pressed).toEqual(['u']);
+  pressKey(document.body, 'u');
+  expect(handledKeys).toEqual(['u']);
 });
 
-test('after a change, a key does only what it means now, and does nothing once its screen is closed', async () => {
-  const { rerender, unmount } = render(<Keys />);
-  rerender(<Keys prefix="new " />);
-  key(document.body, 'u');
-  expect(pressed).toEqual(['new u']);
+test('after a re-render a key runs only its new handler, and after unmounting it does nothing', async () => {
+  const { rerender, unmount } = render(<ShortcutPage />);
+  rerender(<ShortcutPage prefix="new " />);
+  pressKey(document.body, 'u');
+  expect(handledKeys).toEqual(['new u']);
   unmount();
-  await waitFor(() => expect(key(document.body, 'u')).toBe(true));
-  pressed.length = 0;
-  key(document.body, 'u');
-  expect(pressed).toEqual([]);
+  await waitFor(() => expect(pressKey(document.body, 'u')).toBe(true));
+  handledKeys.length = 0;
+  pressKey(document.body, 'u');
+  expect(handledKeys).toEqual([]);
 });
 
 test.each([
@@ -157,8 +160,8 @@ test.each([
   ['Dvorak', 'g', 'KeyU', {}, []],
   ['American', '!', 'Digit1', { shiftKey: true }, []],
   ['American', 'End', 'Numpad1', {}, []],
-])('on a %s layout, %s on the key %s with %j means %j', (_layout, name, code, more, meant) => {
-  render(<Keys />);
-  key(document.body, name, { code, ...more });
-  expect(pressed).toEqual(meant);
+])('on a %s layout, %s on the key %s with %j means %j', (_layout, name, code, eventInit, expectedKeys) => {
+  render(<ShortcutPage />);
+  pressKey(document.body, name, { code, ...eventInit });
+  expect(handledKeys).toEqual(expectedKeys);
 });

@@ -7,57 +7,60 @@ import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { moveFocus, useFocus } from '#view/ui/layout/focus.ts';
 import { announce, LiveRegion } from '#view/ui/layout/live-region.tsx';
 
-const page = (content: ComponentChildren) => (
+const withLiveRegion = (content: ComponentChildren) => (
   <>
     {content}
     <LiveRegion />
   </>
 );
-const dialog = (isOpen: boolean) =>
-  page(
+const buildDialogPage = (isOpen: boolean) =>
+  withLiveRegion(
     <Dialog title="Delete?" isOpen={isOpen} onClose={() => {}}>
       <p>This cannot be undone.</p>
     </Dialog>,
   );
-const spoken = () => screen.getByRole('status').textContent?.trim();
+const getAnnouncement = () => screen.getByRole('status').textContent?.trim();
 
-test('a dialog starts with the focus on its words, and announces in its own region without repeating the page', async () => {
+test('a dialog opens with the focus on its text, and has its own live region that doesn’t repeat the page’s', async () => {
   announce('An old sentence.');
-  render(dialog(true));
+  render(buildDialogPage(true));
   expect(document.activeElement?.textContent).toBe('This cannot be undone.');
-  expect(spoken()).toBe('');
+  expect(getAnnouncement()).toBe('');
   await act(() => announce('A hint.'));
   expect(within(screen.getByRole('dialog')).getByRole('status').textContent).toBe('A hint.');
 });
 
-test('what is announced while a dialog closes is said in the page', async () => {
-  const { rerender } = render(dialog(true));
+test('an announcement made while a dialog closes goes to the page’s live region', async () => {
+  const { rerender } = render(buildDialogPage(true));
   announce('Deleted.');
-  rerender(dialog(false));
-  await waitFor(() => expect(spoken()).toBe('Deleted.'));
+  rerender(buildDialogPage(false));
+  await waitFor(() => expect(getAnnouncement()).toBe('Deleted.'));
 });
 
 test.each([
   ['Escape', () => fireEvent(screen.getByRole('dialog'), new Event('cancel'))],
   ['Close', () => fireEvent.click(screen.getByRole('button', { name: 'Close' }))],
-])('a listener is told that %s has closed a dialog', async (_, dismiss) => {
-  const { rerender } = render(dialog(true));
+])('screen readers are told when %s has closed a dialog', async (_, dismiss) => {
+  const { rerender } = render(buildDialogPage(true));
   dismiss();
-  rerender(dialog(false));
-  await waitFor(() => expect(spoken()).toBe('Dialog closed.'));
+  rerender(buildDialogPage(false));
+  await waitFor(() => expect(getAnnouncement()).toBe('Dialog closed.'));
 });
 
-test('a focused heading is one piece of text, whatever is marked up in it', () => {
+test('a focused heading is read as one piece of text, whatever markup it contains', () => {
   render(
     <h1>
       What does <code>get</code> <em>not</em> return?
     </h1>,
   );
   moveFocus(screen.getByRole('heading'));
-  expect([...screen.getByRole('heading').children].map((part) => part.getAttribute('role'))).toEqual(['none', 'none']);
+  expect([...screen.getByRole('heading').children].map((child) => child.getAttribute('role'))).toEqual([
+    'none',
+    'none',
+  ]);
 });
 
-test('the words of a row do not run into those at its end', () => {
+test('a row’s text doesn’t run into the text at its end', () => {
   render(
     <LinkRow href="/" end="puzzle">
       Play it
@@ -66,16 +69,16 @@ test('the words of a row do not run into those at its end', () => {
   expect(screen.getByRole('link').textContent).toBe('Play it\u00A0puzzle');
 });
 
-function Words({ text }: { readonly text: string | null }) {
+function FocusedText({ text }: { readonly text: string | null }) {
   return <p ref={useFocus<HTMLParagraphElement>(text)}>{text}</p>;
 }
 
-test('new words take the focus, and are announced only if their element has the focus already', () => {
+test('new text takes the focus, and is only announced if its element already has the focus', () => {
   announce('');
-  const { rerender } = render(page(<Words text={null} />));
+  const { rerender } = render(withLiveRegion(<FocusedText text={null} />));
   expect(document.activeElement).toBe(document.body);
-  rerender(page(<Words text="The question" />));
-  expect([document.activeElement?.textContent, spoken()]).toEqual(['The question', '']);
-  rerender(page(<Words text="The answer" />));
-  expect(spoken()).toBe('The answer');
+  rerender(withLiveRegion(<FocusedText text="The question" />));
+  expect([document.activeElement?.textContent, getAnnouncement()]).toEqual(['The question', '']);
+  rerender(withLiveRegion(<FocusedText text="The answer" />));
+  expect(getAnnouncement()).toBe('The answer');
 });

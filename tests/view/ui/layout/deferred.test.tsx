@@ -4,33 +4,37 @@ import type { ComponentType } from 'preact';
 import { expect, test } from 'vitest';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 
-interface Words {
+interface MessageProps {
   readonly words: string;
 }
-const Said = ({ words }: Words) => <p>{words}</p>;
+const Message = ({ words }: MessageProps) => <p>{words}</p>;
 
-function deferring() {
-  let resolve: (component: ComponentType<Words>) => void = () => {};
+/**
+ * Returns a view whose component loads on demand. `come` finishes the load, `fail` rejects it and `loads` counts the
+ * calls to `load`.
+ */
+function setUpDeferred() {
+  let resolve: (component: ComponentType<MessageProps>) => void = () => {};
   let reject: (error: Error) => void = () => {};
-  const coming = new Promise<ComponentType<Words>>((yes, no) => {
-    resolve = yes;
-    reject = no;
+  const pendingComponent = new Promise<ComponentType<MessageProps>>((onResolve, onReject) => {
+    resolve = onResolve;
+    reject = onReject;
   });
-  let loads = 0;
+  let loadCount = 0;
   const load = () => {
-    loads++;
-    return coming;
+    loadCount++;
+    return pendingComponent;
   };
   const view = (words: string) => (
     <Deferred load={load} props={{ words }}>
       <p>Not yet</p>
     </Deferred>
   );
-  return { view, come: () => resolve(Said), fail: () => reject(new Error('no such chunk')), loads: () => loads };
+  return { view, come: () => resolve(Message), fail: () => reject(new Error('no such chunk')), loads: () => loadCount };
 }
 
-test('a placeholder is shown until the component is loaded, which then follows its props', async () => {
-  const { view, come, loads } = deferring();
+test('a placeholder is shown until the component loads, and the component then follows its props', async () => {
+  const { view, come, loads } = setUpDeferred();
   const { rerender } = render(view('One'));
   expect(screen.getByText('Not yet')).toBeTruthy();
   rerender(view('Two'));
@@ -42,16 +46,16 @@ test('a placeholder is shown until the component is loaded, which then follows i
   expect(loads()).toBe(1);
 });
 
-test('if the component cannot be loaded, the placeholder stays', async () => {
-  const { view, fail } = deferring();
+test('if the component can’t be loaded, the placeholder stays', async () => {
+  const { view, fail } = setUpDeferred();
   render(view('One'));
   fail();
   await new Promise((resolve) => setImmediate(resolve));
   expect(screen.getByText('Not yet')).toBeTruthy();
 });
 
-test('nothing happens if the component is loaded after its place was removed', async () => {
-  const { view, come } = deferring();
+test('nothing happens if the component loads after it was unmounted', async () => {
+  const { view, come } = setUpDeferred();
   render(view('One')).unmount();
   come();
   await new Promise((resolve) => setImmediate(resolve));

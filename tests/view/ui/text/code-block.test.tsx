@@ -3,7 +3,7 @@ import { fireEvent, render, screen } from '@testing-library/preact';
 import { describe, expect, test, vi } from 'vitest';
 import { CodeBlock, findTrailingComment } from '#view/ui/text/code-block.tsx';
 
-describe('a comment', () => {
+describe('the trailing comment', () => {
   test.each([
     ['-- Read the report.', '--', '-- Read the report.'],
     ['UPDATE report; -- and commit', '--', '-- and commit'],
@@ -13,20 +13,20 @@ describe('a comment', () => {
     ['etcdctl lock report#7', '#', ''],
     ["# Don't wait.", '#', "# Don't wait."],
     ['{ "size": 3 }', undefined, ''],
-  ])('in `%s`, where %s begins one, is “%s”', (line, marker, expected) => {
+  ])('in `%s`, with the comment marker %s, is “%s”', (line, marker, expected) => {
     expect(findTrailingComment(line, marker)).toBe(expected);
   });
 });
 
-test('code shows its language and each of its lines, and copies them as they were written', () => {
+test('a code block shows its language and each line, and copies the lines exactly as written', () => {
   const writeText = vi.fn(() => Promise.resolve());
   vi.stubGlobal('navigator', { clipboard: { writeText } });
   const lines = ['if ok {', '    commit() // done', '', '}'];
   render(<CodeBlock language="go" lines={lines} caption="Commit it" />);
   const block = screen.getByRole('figure');
   expect(block.querySelector('figcaption')?.textContent).toMatch(/^Go\u00A0Commit it/);
-  const shown = [...block.querySelectorAll('code > span')].map((line) => line.textContent);
-  expect(shown).toEqual(['if ok {', '    commit() // done', '\n', '}']);
+  const renderedLines = [...block.querySelectorAll('code > span')].map((line) => line.textContent);
+  expect(renderedLines).toEqual(['if ok {', '    commit() // done', '\n', '}']);
   fireEvent.click(screen.getByRole('button', { name: 'Copy this code' }));
   expect(writeText).toHaveBeenCalledWith(lines.join('\n'));
   vi.unstubAllGlobals();

@@ -6,6 +6,6 @@ test.each([
   ['ما هو Raft leader election?', 'rtl'],
   ['What does שלום mean?', 'ltr'],
   ['3*5*7', 'ltr'],
-])('%s runs %s', (text, direction) => {
+])('the text direction of %s is %s', (text, direction) => {
   expect(detectTextDirection(text)).toBe(direction);
 });

@@ -8,18 +8,18 @@ import { SourceList } from '#view/ui/text/source-list.tsx';
 import { Term } from '#view/ui/text/term.tsx';
 
 const references: MarkupReferences = {
-  concept: (id, words) =>
+  concept: (id, children) =>
     id === 'lease' ? (
       <Term meaning="A lock that runs out." href="/concepts/lease/">
-        {words}
+        {children}
       </Term>
     ) : (
-      <a href={`/concepts/${id}/`}>{words}</a>
+      <a href={`/concepts/${id}/`}>{children}</a>
     ),
   numberOf: (source) => (source === 'raft' ? 2 : undefined),
 };
 
-function show(...nodes: MarkupNode[]) {
+function renderMarkup(...nodes: MarkupNode[]) {
   return render(
     <MarkupContext.Provider value={references}>
       <p>
@@ -29,19 +29,19 @@ function show(...nodes: MarkupNode[]) {
   );
 }
 
-const words = (text: string): readonly MarkupNode[] => [{ kind: 'text', text }];
+const toTextNodes = (text: string): readonly MarkupNode[] => [{ kind: 'text', text }];
 
-test('the page decides how a concept is shown, and otherwise it is plain text', () => {
-  const concept: MarkupNode = { kind: 'concept', concept: 'quorum', children: words('a quorum') };
-  show(concept);
+test('the page decides how a concept is rendered, and by default it’s plain text', () => {
+  const concept: MarkupNode = { kind: 'concept', concept: 'quorum', children: toTextNodes('a quorum') };
+  renderMarkup(concept);
   expect(screen.getByRole('link', { name: 'a quorum' }).getAttribute('href')).toBe('/concepts/quorum/');
   cleanup();
   const { container } = render(<Markup nodes={[concept]} />);
   expect(container.innerHTML).toBe('a quorum');
 });
 
-test('a key term shows its meaning in place, with a link to more', () => {
-  show({ kind: 'concept', concept: 'lease', children: words('lease') });
+test('a key term shows its definition inline, with a link to learn more', () => {
+  renderMarkup({ kind: 'concept', concept: 'lease', children: toTextNodes('lease') });
   const term = screen.getByRole('button', { name: 'lease' });
   expect(term.getAttribute('aria-expanded')).toBe('false');
   expect(screen.queryByRole('note')).toBeNull();
@@ -51,28 +51,28 @@ test('a key term shows its meaning in place, with a link to more', () => {
   expect(document.activeElement).not.toBe(screen.getByRole('link'));
 });
 
-test('Escape closes the meaning, and the focus returns to the term', () => {
-  show({ kind: 'concept', concept: 'lease', children: words('lease') });
+test('Escape closes the definition, and the focus returns to the term', () => {
+  renderMarkup({ kind: 'concept', concept: 'lease', children: toTextNodes('lease') });
   const term = screen.getByRole('button', { name: 'lease' });
   fireEvent.click(term);
-  const more = screen.getByRole('link', { name: 'Learn more' });
-  more.focus();
-  fireEvent.keyDown(more, { key: 'Enter' });
+  const moreLink = screen.getByRole('link', { name: 'Learn more' });
+  moreLink.focus();
+  fireEvent.keyDown(moreLink, { key: 'Enter' });
   expect(screen.getByRole('note')).toBeTruthy();
-  fireEvent.keyDown(more, { key: 'Escape' });
+  fireEvent.keyDown(moreLink, { key: 'Escape' });
   expect(screen.queryByRole('note')).toBeNull();
   expect(document.activeElement).toBe(term);
 });
 
 test('a citation is a number that links to its source, and is left out if the source is not listed', () => {
-  const { container } = show({ kind: 'citation', source: 'raft' }, { kind: 'citation', source: 'other' });
+  const { container } = renderMarkup({ kind: 'citation', source: 'raft' }, { kind: 'citation', source: 'other' });
   expect(screen.getByRole('link', { name: 'Source 2' }).getAttribute('href')).toBe('#source-raft');
   expect(container.textContent).toBe('2');
 });
 
 test('there is no space between a word and its citation, but there is one between two citations', () => {
   const citation = { kind: 'citation', source: 'raft' } as const;
-  const { container } = show(
+  const { container } = renderMarkup(
     { kind: 'text', text: 'A majority ' },
     citation,
     { kind: 'text', text: ' ' },
@@ -83,7 +83,7 @@ test('there is no space between a word and its citation, but there is one betwee
   expect(container.textContent).toBe('A majority2\u00a02 agrees2');
 });
 
-test('the list of sources has the anchors for citations, but not the notes of the authors', () => {
+test('the source list has anchors for citations, but not the authors’ notes', () => {
   const source = {
     id: 'raft',
     title: 'Raft',
