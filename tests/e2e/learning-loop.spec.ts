@@ -1,5 +1,5 @@
 /**
- * Follows one learner for three days through everything that the course is for, and checks that it all works offline.
+ * Follows one learner through three days of the course's main activities, and checks that it all still works offline.
  */
 import type { BrowserContext, Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
@@ -25,8 +25,8 @@ import { fixCheckSeed } from './support/fixed-seed.ts';
 import { createProfile } from './support/profile.ts';
 import { dumpDatabase } from './support/database.ts';
 
-const section = 'learn/5.1/two-machines-is-enough/';
-const nextSection = 'learn/5.1/how-far-is-a-network-call/';
+const firstSectionPath = 'learn/5.1/two-machines-is-enough/';
+const secondSectionPath = 'learn/5.1/how-far-is-a-network-call/';
 
 test('a learner guesses, reads, reviews and takes a check, and finds everything again offline', async ({
   contextOptions,
@@ -37,23 +37,24 @@ test('a learner guesses, reads, reviews and takes a check, and finds everything 
   let context = await profile.start(firstMorning);
   await fixCheckSeed(context);
   try {
-    let page = await firstPage(context);
-    await test.step('day 1: the learner answers the first question and reads the first section', () => firstDay(page));
-    await test.step('day 2: the cards come back for review', () => secondDay(context, page));
-    const missedCard = await test.step('day 2: the learner takes the check', () => check(page));
-    await test.step('day 3: the card of a sure mistake comes first', () => thirdDay(context, page, missedCard));
+    let page = await getFirstPage(context);
+    await test.step('day 1: the learner answers the first question and reads the first section', () =>
+      studyOnFirstDay(page));
+    await test.step('day 2: the cards come back for review', () => studyOnSecondDay(context, page));
+    const missedCard = await test.step('day 2: the learner takes the check', () => takeFirstCheck(page));
+    await test.step('day 3: the card for a confident mistake comes first', () =>
+      studyOnThirdDay(context, page, missedCard));
 
-    const before = await dumpDatabase(page);
+    const databaseBefore = await dumpDatabase(page);
     await waitForInstall(page);
     await context.close();
     await site.close();
     context = await profile.start(morningAfter(2));
     await context.setOffline(true);
-    page = await firstPage(context);
-    await test.step('without the server and after a restart of the browser, nothing is lost', () =>
-      everythingIsThere(page));
-    expect((await dumpDatabase(page)).events).toEqual(before.events);
-    await test.step('the learner can continue offline', () => goOnOffline(page));
+    page = await getFirstPage(context);
+    await test.step('nothing is lost after the server stops and the browser restarts', () => expectProgressKept(page));
+    expect((await dumpDatabase(page)).events).toEqual(databaseBefore.events);
+    await test.step('the learner can continue offline', () => continueOffline(page));
   } finally {
     await context.close();
     await site.close();
@@ -61,72 +62,74 @@ test('a learner guesses, reads, reviews and takes a check, and finds everything 
   }
 });
 
-const firstPage = async (context: BrowserContext): Promise<Page> => context.pages()[0] ?? context.newPage();
+const getFirstPage = async (context: BrowserContext): Promise<Page> => context.pages()[0] ?? context.newPage();
 
-async function firstDay(page: Page): Promise<void> {
+async function studyOnFirstDay(page: Page): Promise<void> {
   await open(page, '');
   await expect(page.getByText('Were you charged?')).toBeVisible();
   await answerOpeningQuestion(page, true);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
-  await expect(page).toHaveURL(new RegExp(`${section}$`));
-  await readSection(page, section);
+  await expect(page).toHaveURL(new RegExp(`${firstSectionPath}$`));
+  await readSection(page, firstSectionPath);
   await page.getByRole('link', { name: 'Done for today' }).click();
   await expect(page.getByRole('link', { name: readModuleContent('5.1').sections[1]!.title })).toBeVisible();
   await expect(page.getByText('Your first day', { exact: true })).toBeVisible();
 }
 
-async function secondDay(context: BrowserContext, page: Page): Promise<void> {
-  // At half past three in the night, it is still the previous study day, so its cards are not due again.
+async function studyOnSecondDay(context: BrowserContext, page: Page): Promise<void> {
+  // At 03:30 it's still the previous study day, so that day's cards aren't due again yet.
   await context.clock.setFixedTime(new Date('2026-03-03T03:30:00+01:00'));
   await open(page, '');
   await expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
-  const byNight = await cardsOffered(page);
+  const countBeforeRollover = await countOfferedCards(page);
   await context.clock.setFixedTime(new Date('2026-03-03T04:30:00+01:00'));
   await open(page, '');
-  await expect.poll(() => cardsOffered(page)).toBeGreaterThanOrEqual(byNight);
-  const offered = await cardsOffered(page);
+  await expect.poll(() => countOfferedCards(page)).toBeGreaterThanOrEqual(countBeforeRollover);
+  const offeredCount = await countOfferedCards(page);
   await page.locator('main a[href*="review/"]').first().click();
   await expect(currentReviewCard(page)).toBeVisible();
-  expect(await reviewAll(page, 'Good')).toBe(offered);
+  expect(await reviewAll(page, 'Good')).toBe(offeredCount);
   await page.getByRole('link', { name: 'Stop here', exact: true }).click();
   await expect(page.getByText('2 days of study', { exact: true })).toBeVisible();
 }
 
 /** Reads the number of cards from "Review 7 cards" or "7 new cards" on Today. */
-async function cardsOffered(page: Page): Promise<number> {
-  const words = await page.getByText(/^(Review \d+|\d+ new) cards? ?$/).textContent();
-  return Number.parseInt(words?.replace('Review ', '') ?? '', 10);
+async function countOfferedCards(page: Page): Promise<number> {
+  const label = await page.getByText(/^(Review \d+|\d+ new) cards? ?$/).textContent();
+  return Number.parseInt(label?.replace('Review ', '') ?? '', 10);
 }
 
-async function check(page: Page): Promise<string> {
+/** Takes check 5.1 with one mistake, and returns the ID of the missed question's card. */
+async function takeFirstCheck(page: Page): Promise<string> {
   await open(page, 'check/5.1/');
-  const missed = await takeCheckMissingOne(page, '5.1');
+  const missedItem = await takeCheckMissingOne(page, '5.1');
   await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeFocused();
   await expect(page.getByRole('list', { name: 'What to remember' }).getByRole('link')).toContainText(
-    getQuestionLabel(missed),
+    getQuestionLabel(missedItem),
   );
-  return missed.card;
+  return missedItem.card;
 }
 
-async function thirdDay(context: BrowserContext, page: Page, missedCard: string): Promise<void> {
+async function studyOnThirdDay(context: BrowserContext, page: Page, missedCard: string): Promise<void> {
   await context.clock.setFixedTime(morningAfter(2));
   await open(page, 'review/');
   await expect(page.getByText('A question you missed')).toBeVisible();
   await page.getByRole('button', { name: 'Show the card instead' }).click();
   const { events } = await dumpDatabase(page);
   await gradeCard(page, 'Good');
-  const grade = (await dumpDatabase(page)).events.find(({ id }) => !events.some((event) => event.id === id));
-  expect(grade).toMatchObject({ kind: 'cardGraded', card: missedCard });
+  const gradeEvent = (await dumpDatabase(page)).events.find(({ id }) => !events.some((event) => event.id === id));
+  expect(gradeEvent).toMatchObject({ kind: 'cardGraded', card: missedCard });
   expect(readShippedDeck().cards.map(({ id }) => id)).toContain(missedCard);
   // The app also remembers how far the learner got in the next section.
-  await open(page, nextSection);
+  await open(page, secondSectionPath);
   await waitForSection(page);
   await advanceStep(page);
   await waitForStep(page, 2);
   await advanceStep(page);
   await waitForStep(page, 3);
-  const { id: step, screen } = readModuleContent('5.1').sections.find(({ id }) => nextSection.endsWith(`/${id}/`))!
-    .steps[2]!;
+  const { id: step, screen } = readModuleContent('5.1').sections.find(({ id }) =>
+    secondSectionPath.endsWith(`/${id}/`),
+  )!.steps[2]!;
   await expect
     .poll(async () => (await dumpDatabase(page)).events)
     .toContainEqual(
@@ -135,7 +138,7 @@ async function thirdDay(context: BrowserContext, page: Page, missedCard: string)
   expect((await dumpDatabase(page)).events.filter(({ kind }) => kind === 'sectionReached').length).toBeGreaterThan(5);
 }
 
-async function everythingIsThere(page: Page): Promise<void> {
+async function expectProgressKept(page: Page): Promise<void> {
   await open(page, '');
   await expect(page.getByText('3 days of study', { exact: true })).toBeVisible();
   await page.getByRole('link', { name: 'Continue' }).click();
@@ -146,13 +149,13 @@ async function everythingIsThere(page: Page): Promise<void> {
   await expect(page.getByRole('link', { name: /Consensus and Coordination/ }).first()).toBeVisible();
 }
 
-async function goOnOffline(page: Page): Promise<void> {
+async function continueOffline(page: Page): Promise<void> {
   await openReview(page);
-  const before = await reviewCounter(page).textContent();
+  const counterBefore = await reviewCounter(page).textContent();
   await gradeCard(page, 'Good');
   await page.reload();
   await started(page);
-  await expect(reviewCounter(page)).not.toHaveText(before ?? '');
-  await open(page, nextSection);
+  await expect(reviewCounter(page)).not.toHaveText(counterBefore ?? '');
+  await open(page, secondSectionPath);
   await expect(stepIndicator(page)).toHaveAccessibleName(/^Step 3 of /);
 }

@@ -1,31 +1,34 @@
-/** `tests/long/accessibility.spec.ts` checks every screen for learners who use a screen reader or large text. */
+/**
+ * The text size and theme settings. `tests/long/accessibility.spec.ts` checks every screen with a screen reader and
+ * with large text.
+ */
 import { expect, open, test } from '../support/app-test.ts';
 import { readStoredRow } from '#tests/e2e/support/database.ts';
 
 test('when the learner changes the text size, the setting stays at the same place on the screen', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await open(page, 'you/settings/');
-  const sizes = page.getByRole('group', { name: 'Text size' });
-  const top = async () => (await sizes.boundingBox())?.y ?? Number.NaN;
+  const sizeGroup = page.getByRole('group', { name: 'Text size' });
+  const getGroupTop = async () => (await sizeGroup.boundingBox())?.y ?? Number.NaN;
   for (const size of ['Larger', 'Normal']) {
-    const choice = sizes.getByRole('radio', { name: size, exact: true });
-    await choice.scrollIntoViewIfNeeded();
-    const before = await top();
-    await choice.check();
+    const radio = sizeGroup.getByRole('radio', { name: size, exact: true });
+    await radio.scrollIntoViewIfNeeded();
+    const topBefore = await getGroupTop();
+    await radio.check();
     await expect.poll(async () => (await readStoredRow(page, 'settings', 'all'))?.textSize).toBe(size.toLowerCase());
-    expect(Math.abs((await top()) - before)).toBeLessThan(2);
+    expect(Math.abs((await getGroupTop()) - topBefore)).toBeLessThan(2);
   }
 });
 
-test('a theme that the learner has chosen wins over that of the device', async ({ page }) => {
+test('the learner’s chosen theme overrides the device’s theme', async ({ page }) => {
   await open(page, 'you/settings/');
-  const scheme = () => page.evaluate(() => getComputedStyle(document.documentElement).colorScheme);
-  for (const [name, device, shown] of [
+  const getColourScheme = () => page.evaluate(() => getComputedStyle(document.documentElement).colorScheme);
+  for (const [name, deviceScheme, expectedScheme] of [
     ['Light', 'dark', 'light'],
     ['Dark', 'light', 'dark'],
   ] as const) {
-    await page.emulateMedia({ colorScheme: device });
+    await page.emulateMedia({ colorScheme: deviceScheme });
     await page.getByRole('radio', { name, exact: true }).check();
-    await expect.poll(scheme).toBe(shown);
+    await expect.poll(getColourScheme).toBe(expectedScheme);
   }
 });

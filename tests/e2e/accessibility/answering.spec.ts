@@ -1,4 +1,6 @@
-/** Each kind of control answers by keyboard, and by a click followed by Enter, wherever it appears. */
+/**
+ * Every kind of answer control works by keyboard alone, and by a click followed by Enter, on each screen that uses it.
+ */
 import type { Locator, Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { listAskOptions } from '#tests/support/step-options.ts';
@@ -25,60 +27,68 @@ test.use({
   serviceWorkers: 'block',
 });
 
-interface Control {
+interface AnswerControl {
+  /** Navigates to a screen that shows the control, unanswered. */
   readonly open: (page: Page) => Promise<unknown>;
+  /** The keys to press to give an answer, in order. */
   readonly keys: readonly string[];
-  /** What to click for the same answer. */
+  /** The elements to click to give the same answer. */
   readonly clicks: (page: Page) => readonly Locator[];
+  /** Asserts that the answer was accepted. */
   readonly answered: (page: Page) => Promise<void>;
-  /** If the click already answers: what the following Enter leads to. */
+  /** Asserts the result of the Enter that follows. Only set if the clicks alone submit the answer. */
   readonly afterEnter?: (page: Page) => Promise<void>;
 }
 
-const row = (page: Page, number: number) => page.locator('[data-option]').nth(number - 1);
-const primary = (page: Page) => page.locator('[data-frame] [data-primary]');
-const hasVerdict = (page: Page) => expect(stepVerdict(page)).toBeFocused();
-const isJudged = (page: Page) => expect(page.locator('[data-answered=true]')).toBeVisible();
+/** `position` is one-based, so it matches the option's number key. */
+const optionRow = (page: Page, position: number) => page.locator('[data-option]').nth(position - 1);
+const primaryButton = (page: Page) => page.locator('[data-frame] [data-primary]');
+const expectVerdict = (page: Page) => expect(stepVerdict(page)).toBeFocused();
+const expectMarked = (page: Page) => expect(page.locator('[data-answered=true]')).toBeVisible();
 
-async function ask(page: Page, kind: Item['kind']): Promise<Item> {
+/** Starts a check whose only question is of the given kind, and returns that question. */
+async function startCheckOfKind(page: Page, kind: Item['kind']): Promise<Item> {
   const bank = readCheckBank('5.1');
-  const item = bank.items.find((each) => each.kind === kind)!;
+  const item = bank.items.find((candidate) => candidate.kind === kind)!;
   await startSingleItemCheck(page, bank, item);
   return item;
 }
 
-async function asksHowSure(page: Page): Promise<void> {
+/**
+ * Asserts that the check asks for the learner's confidence and that Enter doesn't skip this, then answers "Think so".
+ */
+async function expectConfidencePrompt(page: Page): Promise<void> {
   await expect(page.locator('#how-sure')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-answered=false]')).toBeVisible();
   await page.keyboard.press('t');
-  await isJudged(page);
+  await expectMarked(page);
 }
 
-async function hasOneMiss(page: Page): Promise<void> {
-  await expect(row(page, 2).locator('[data-verdict=false]')).toBeFocused();
+async function expectOneMiss(page: Page): Promise<void> {
+  await expect(optionRow(page, 2).locator('[data-verdict=false]')).toBeFocused();
   await expect(page.locator('[data-option][data-right]')).toHaveCount(1);
 }
 
-const isGuessSaved = (page: Page) =>
+const expectGuessSaved = (page: Page) =>
   expect(page.getByRole('dialog').or(buttonNamed(page, /^Guess first/))).toHaveCount(0);
 
-const controls: Record<string, Control> = {
+const controls: Record<string, AnswerControl> = {
   'a lesson’s option': {
     open: (page) => openStep(page, (step) => hasThreeOptions(step) && !listAskOptions(step.ask!)[1]?.isRight),
-    // Neither Enter nor Space gives up the open question.
+    // Enter and Space must not reveal the answer to an unanswered question.
     keys: ['Enter', 'Space', '2'],
-    clicks: (page) => [row(page, 2)],
-    answered: hasOneMiss,
-    afterEnter: hasOneMiss,
+    clicks: (page) => [optionRow(page, 2)],
+    answered: expectOneMiss,
+    afterEnter: expectOneMiss,
   },
   'a lesson’s checkboxes': {
     open: (page) =>
-      openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.filter((each) => each.isRight).length > 2),
+      openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.filter((option) => option.isRight).length > 2),
     keys: ['1', '3', 'Space', 'Enter'],
-    clicks: (page) => [row(page, 1), row(page, 3)],
+    clicks: (page) => [optionRow(page, 1), optionRow(page, 3)],
     answered: async (page) => {
-      await hasVerdict(page);
+      await expectVerdict(page);
       await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(2);
     },
   },
@@ -86,7 +96,7 @@ const controls: Record<string, Control> = {
     open: (page) => openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true),
     keys: ['1', 'Enter'],
     clicks: (page) => [page.locator('[data-scene] button').first()],
-    answered: hasVerdict,
+    answered: expectVerdict,
   },
   'a dial': {
     open: (page) => openStep(page, ({ ask }, _, { id }) => ask?.kind === 'dial' && id === 'slow-or-dead'),
@@ -102,29 +112,29 @@ const controls: Record<string, Control> = {
       await buttonNamed(page, 'Show a model answer').click();
     },
     keys: ['2', 'Enter'],
-    clicks: (page) => [row(page, 2)],
+    clicks: (page) => [optionRow(page, 2)],
     answered: async (page) => {
       await expect(page.getByText(/^You covered 1 of/)).toBeVisible();
-      await expect(primary(page)).toHaveAccessibleName('Next');
+      await expect(primaryButton(page)).toHaveAccessibleName('Next');
     },
   },
   'a check’s option': {
-    open: (page) => ask(page, 'single'),
+    open: (page) => startCheckOfKind(page, 'single'),
     keys: ['2', 'Enter'],
-    clicks: (page) => [row(page, 2)],
-    answered: asksHowSure,
+    clicks: (page) => [optionRow(page, 2)],
+    answered: expectConfidencePrompt,
   },
   'an unscored question': {
     open: async (page) => {
-      await enterResponse(page, await ask(page, 'single'), false);
+      await enterResponse(page, await startCheckOfKind(page, 'single'), false);
       await buttonNamed(page, 'Guess').click();
       await buttonNamed(page, 'See results').click();
       await page.getByRole('link', { name: 'Retry this one' }).click();
       await buttonNamed(page, 'Submit').waitFor();
     },
     keys: ['2', 'Enter'],
-    clicks: (page) => [row(page, 2)],
-    answered: isJudged,
+    clicks: (page) => [optionRow(page, 2)],
+    answered: expectMarked,
   },
   'an outage’s option': {
     open: async (page) => {
@@ -132,8 +142,8 @@ const controls: Record<string, Control> = {
       await buttonNamed(page, 'Look around').click();
     },
     keys: ['Space', '2'],
-    clicks: (page) => [row(page, 2)],
-    answered: hasVerdict,
+    clicks: (page) => [optionRow(page, 2)],
+    answered: expectVerdict,
     afterEnter: (page) => expect(page.locator('[data-answered=false]')).toBeVisible(),
   },
   'a puzzle’s guess': {
@@ -142,8 +152,8 @@ const controls: Record<string, Control> = {
       await buttonNamed(page, /^Guess first/).click();
     },
     keys: ['2'],
-    clicks: (page) => [row(page, 2)],
-    answered: isGuessSaved,
+    clicks: (page) => [optionRow(page, 2)],
+    answered: expectGuessSaved,
     afterEnter: (page) => expectMoves(page, 0),
   },
   'a board': {
@@ -169,13 +179,13 @@ const controls: Record<string, Control> = {
       await page.emulateMedia({ reducedMotion: 'no-preference' });
       await open(page, 'lab/');
       await page.locator('section', { hasText: 'What if?' }).last().getByRole('button').first().click();
-      await row(page, 2).waitFor();
+      await optionRow(page, 2).waitFor();
       await page.keyboard.press('Space');
-      await expect(primary(page)).toHaveCount(0);
+      await expect(primaryButton(page)).toHaveCount(0);
       await page.emulateMedia({ reducedMotion: 'reduce' });
     },
     keys: ['Enter', '2'],
-    clicks: (page) => [row(page, 2)],
+    clicks: (page) => [optionRow(page, 2)],
     answered: (page) => expect(page.locator('[data-right] p')).toBeFocused(),
     afterEnter: (page) => expect(page.locator('[data-option]')).toHaveCount(0),
   },
@@ -187,7 +197,7 @@ const controls: Record<string, Control> = {
     keys: ['3'],
     clicks: (page) => [buttonNamed(page, 'Got it')],
     answered: (page) => expect(page.getByText(/^1 of \d+ known$/)).toBeVisible(),
-    afterEnter: (page) => expect(primary(page)).toHaveAccessibleName('Got it'),
+    afterEnter: (page) => expect(primaryButton(page)).toHaveAccessibleName('Got it'),
   },
 };
 
@@ -207,7 +217,7 @@ for (const [name, control] of Object.entries(controls)) {
   });
 }
 
-test('a held Enter makes one move', async ({ page }) => {
+test('holding Enter down makes only one move', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-vote-each/');
   await tabTo(page, page.locator('[data-moves] button').first());
   for (let repeats = 0; repeats < 4; repeats++) await page.keyboard.down('Enter');
@@ -215,7 +225,10 @@ test('a held Enter makes one move', async ({ page }) => {
   await expectMoves(page, 1);
 });
 
-test('a menu that was only clicked doesn’t keep Space when its dialog closes', async ({ page, site }) => {
+test('a menu button that was clicked, not tabbed to, doesn’t capture Space after its dialog closes', async ({
+  page,
+  site,
+}) => {
   await seedStudiedWeeks(page, site.url);
   await openReview(page);
   await showAnswer(page);
@@ -233,14 +246,14 @@ test('a button only shows the focus ring if Enter would press it', async ({ page
   await seedStudiedWeeks(page, site.url);
   await openReview(page);
   await showAnswer(page);
-  const menu = buttonNamed(page, 'Card options');
-  await menu.click();
+  const menuButton = buttonNamed(page, 'Card options');
+  await menuButton.click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(menu).toBeFocused();
-  await expect(menu).toHaveCSS('outline-style', 'none');
+  await expect(menuButton).toBeFocused();
+  await expect(menuButton).toHaveCSS('outline-style', 'none');
   for (const key of ['Tab', 'Shift+Tab']) await page.keyboard.press(key);
-  await expect(menu).toHaveCSS('outline-style', 'solid');
+  await expect(menuButton).toHaveCSS('outline-style', 'solid');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toBeVisible();
 });

@@ -1,4 +1,4 @@
-/** People leave the app open, have it translated, type in their own way, use contrast themes, and print. */
+/** The app works with browser translation, other locales' number formats, contrast themes and printing. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { readCheckBank } from '../support/course.ts';
@@ -16,80 +16,85 @@ import { firstQuestionOption } from '../support/first-question.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-async function keepConcept(page: Page): Promise<void> {
+async function addConceptToReviews(page: Page): Promise<void> {
   await open(page, 'concepts/quorum/#your-memory');
-  const add = page.getByRole('button', { name: /^Add .* reviews?$/ });
-  await add.click();
-  await expect(add).toBeHidden();
+  const addButton = page.getByRole('button', { name: /^Add .* reviews?$/ });
+  await addButton.click();
+  await expect(addButton).toBeHidden();
 }
 
 /**
- * Imitates a browser's translator, which joins neighbouring texts, replaces each by a node of its own, and does the same
- * with whatever appears later. Chrome's nodes are `font` elements. The "translation" is upper case.
+ * Imitates a browser's translator, which merges adjacent text nodes, replaces each one with a new node, and does the
+ * same to any text that appears later. Chrome wraps its new nodes in `font` elements. The "translation" is the text in
+ * upper case.
  */
-function translate(page: Page, into: 'font' | 'text'): Promise<void> {
-  return page.evaluate((into) => {
-    const translated = new WeakSet<Node>();
+function startTranslating(page: Page, nodeKind: 'font' | 'text'): Promise<void> {
+  return page.evaluate((targetKind) => {
+    const translatedNodes = new WeakSet<Node>();
     const translateAll = () => {
       document.body.normalize();
       const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-      const texts: Node[] = [];
-      while (walker.nextNode()) texts.push(walker.currentNode);
-      for (const text of texts.filter((each) => !translated.has(each) && !each.parentElement?.closest('svg'))) {
-        const words = new Text(text.textContent?.toUpperCase());
+      const textNodes: Node[] = [];
+      while (walker.nextNode()) textNodes.push(walker.currentNode);
+      for (const textNode of textNodes.filter(
+        (node) => !translatedNodes.has(node) && !node.parentElement?.closest('svg'),
+      )) {
+        const translatedNode = new Text(textNode.textContent?.toUpperCase());
         const font = document.createElement('font');
-        font.append(words);
-        translated.add(words);
-        text.parentNode?.replaceChild(into === 'font' ? font : words, text);
+        font.append(translatedNode);
+        translatedNodes.add(translatedNode);
+        textNode.parentNode?.replaceChild(targetKind === 'font' ? font : translatedNode, textNode);
       }
       requestAnimationFrame(translateAll);
     };
     translateAll();
-  }, into);
+  }, nodeKind);
 }
 
-const upperCase = async (part: Locator) => ((await part.textContent()) ?? '').toUpperCase();
+const readUpperCaseText = async (locator: Locator) => ((await locator.textContent()) ?? '').toUpperCase();
 
-for (const into of ['font', 'text'] as const) {
-  test(`a figure that is translated into ${into} nodes says at each step what the original says`, async ({ page }) => {
+for (const nodeKind of ['font', 'text'] as const) {
+  test(`a figure that is translated into ${nodeKind} nodes says at each step what the original says`, async ({
+    page,
+  }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, '');
     await firstQuestionOption(page, true).click();
     const figure = page.getByRole('figure', { name: 'What happened' });
     const slider = figure.getByRole('slider');
     await slider.press('End');
-    const originals: string[] = [];
+    const originalTexts: string[] = [];
     const keys = ['Home', 'ArrowRight', 'End', 'ArrowLeft'];
     for (const key of keys) {
       await slider.press(key);
-      originals.push(await upperCase(figure));
+      originalTexts.push(await readUpperCaseText(figure));
     }
-    expect(new Set(originals).size).toBe(keys.length);
-    await translate(page, into);
+    expect(new Set(originalTexts).size).toBe(keys.length);
+    await startTranslating(page, nodeKind);
     for (const [index, key] of keys.entries()) {
       await page.keyboard.press(key);
-      await expect.poll(() => upperCase(page.locator('figure').first())).toBe(originals[index]);
+      await expect.poll(() => readUpperCaseText(page.locator('figure').first())).toBe(originalTexts[index]);
     }
   });
 }
 
-test('a translated review keeps counting, and what has not changed keeps its translation', async ({ page }) => {
-  await keepConcept(page);
+test('a translated review still updates its counter, and unchanged text keeps its translation', async ({ page }) => {
+  await addConceptToReviews(page);
   await openReview(page);
-  await translate(page, 'font');
-  const tab = await page.locator('nav font').first().elementHandle();
+  await startTranslating(page, 'font');
+  const translatedTab = await page.locator('nav font').first().elementHandle();
   await showAnswer(page);
   await page.keyboard.press('3');
   await expect(reviewCounter(page)).toHaveText(/^2 OF \d+$/);
   await expect(page.getByRole('button', { name: 'SHOW ANSWER', exact: true })).toBeVisible();
   await expect(currentReviewCard(page).locator('p:visible').last()).toBeFocused();
-  expect(await tab?.evaluate((font) => font.isConnected)).toBe(true);
+  expect(await translatedTab?.evaluate((font) => font.isConnected)).toBe(true);
 });
 
 test.describe('in a German browser', () => {
   test.use({ locale: 'de-DE' });
 
-  test('2.000 is two thousand, and the field says so before the answer is marked', async ({ page }) => {
+  test('2.000 is read as two thousand, and the field says so before the answer is marked', async ({ page }) => {
     const bank = readCheckBank('5.1');
     const item = bank.items.find(({ id }) => id === 'least-round-trip-in-fibre');
     if (!item) throw new Error('the question is gone');
@@ -101,57 +106,60 @@ test.describe('in a German browser', () => {
   });
 });
 
-const styleOf = (part: Locator, name: string) =>
-  part.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), name);
+const readStyle = (locator: Locator, propertyName: string) =>
+  locator.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), propertyName);
 
-test('a dark contrast theme shows progress, arrows and the foot, even with the light theme', async ({ page }) => {
+test('progress, arrows and the footer are visible in a dark contrast theme, even with the app’s light theme', async ({
+  page,
+}) => {
   await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark', reducedMotion: 'reduce' });
   await open(page, '');
   await page.evaluate(() => (document.documentElement.dataset['theme'] = 'light'));
-  const ink = 'rgb(255, 255, 255)';
-  const paper = 'rgb(0, 0, 0)';
+  const foreground = 'rgb(255, 255, 255)';
+  const background = 'rgb(0, 0, 0)';
   await firstQuestionOption(page, true).click();
   await page.getByRole('slider').press('End');
   const strokes = await page
     .locator('figure svg :is(path, line)')
     .evaluateAll((lines) => lines.map((line) => getComputedStyle(line).stroke));
-  expect(strokes).toContain(ink);
+  expect(strokes).toContain(foreground);
+  // This is the light theme's text colour, `--ink`.
   expect(strokes).not.toContain('rgb(29, 27, 23)');
 
   await open(page, 'learn/5.1/two-machines-is-enough/');
-  const beads = page.getByRole('img', { name: /^Step 1 of/ }).locator('i');
-  expect(await styleOf(beads.first(), 'background-color')).toBe(ink);
-  expect(await styleOf(beads.last(), 'background-color')).not.toBe(ink);
+  const progressDots = page.getByRole('img', { name: /^Step 1 of/ }).locator('i');
+  expect(await readStyle(progressDots.first(), 'background-color')).toBe(foreground);
+  expect(await readStyle(progressDots.last(), 'background-color')).not.toBe(foreground);
 
-  await keepConcept(page);
+  await addConceptToReviews(page);
   await openReview(page);
-  expect(await styleOf(page.locator('[data-foot]'), 'background-color')).toBe(paper);
+  expect(await readStyle(page.locator('[data-foot]'), 'background-color')).toBe(background);
   await gradeCard(page, 'Good');
   await expect(gradeButton(page, 'Good')).toBeHidden();
   await open(page, '');
-  await expect(page.locator('header i[data-lit]')).toHaveCSS('background-color', ink);
+  await expect(page.locator('header i[data-lit]')).toHaveCSS('background-color', foreground);
 });
 
-test('a bar of progress has an outline in a contrast theme', async ({ page }) => {
+test('a progress bar has an outline in a contrast theme', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, 'cards/');
   await fillNewCard(page, 'Which port does DNS use?', '53');
   await saveCard(page);
   await open(page, 'you/');
-  const ink = await page.evaluate(() => getComputedStyle(document.body).color);
-  await expect(page.locator('progress')).toHaveCSS('border-top-color', ink);
+  const textColour = await page.evaluate(() => getComputedStyle(document.body).color);
+  await expect(page.locator('progress')).toHaveCSS('border-top-color', textColour);
 });
 
-test('folded parts are open on paper, and folded again afterwards', async ({ page }) => {
+test('collapsed sections expand for printing, and collapse again afterwards', async ({ page }) => {
   await open(page, 'concepts/quorum/');
-  const folded = page.locator('details:not([open])');
-  await expect(folded.first()).toBeVisible();
-  const whilePrinting = await page.evaluate(() => {
+  const collapsedSections = page.locator('details:not([open])');
+  await expect(collapsedSections.first()).toBeVisible();
+  const collapsedCountWhilePrinting = await page.evaluate(() => {
     dispatchEvent(new Event('beforeprint'));
     const count = document.querySelectorAll('details:not([open])').length;
     dispatchEvent(new Event('afterprint'));
     return count;
   });
-  expect(whilePrinting).toBe(0);
-  await expect(folded.first()).toBeVisible();
+  expect(collapsedCountWhilePrinting).toBe(0);
+  await expect(collapsedSections.first()).toBeVisible();
 });

@@ -1,4 +1,6 @@
-/** A learner writes cards with formatting, formulas and pictures, studies them offline, and takes them along. */
+/**
+ * A learner writes cards with formatting, formulas and images, studies them offline, and moves them to another device.
+ */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
@@ -21,7 +23,7 @@ import {
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const ANSWER = `1. Ask the cache.
+const MARKDOWN_ANSWER = `1. Ask the cache.
 2. On a **miss**:
    - read the database
 \`\`\`
@@ -33,24 +35,28 @@ row = database.read(key, consistency="strong", timeout_seconds=30)
 
 ![](https://example.org/cache.png) <img src=x> [run](javascript:alert(1))`;
 
-const keptOnDemand = (page: Page) =>
+/** Lists the files in the on-demand cache, each by the part of its name before the first hyphen. */
+const listOnDemandFiles = (page: Page) =>
   page.evaluate(async () => {
-    const name = (await caches.keys()).find((key) => key.includes('on-demand'));
-    return name ? (await (await caches.open(name)).keys()).map(({ url }) => url.replace(/.*\/|-.*/g, '')) : [];
+    const cacheName = (await caches.keys()).find((key) => key.includes('on-demand'));
+    return cacheName
+      ? (await (await caches.open(cacheName)).keys()).map(({ url }) => url.replace(/.*\/|-.*/g, ''))
+      : [];
   });
 
-test('a formatted card with a formula and a picture is previewed, and reviewed offline', async ({
+test('a formatted card with a formula and an image can be previewed, and reviewed offline', async ({
   page,
   context,
   site,
 }) => {
-  const trouble: string[] = [];
-  page.on('console', (message) => message.type() === 'error' && trouble.push(message.text()));
-  page.on('request', (request) => request.url().includes(new URL(site.url).origin) || trouble.push(request.url()));
+  // Collects console errors and requests to other origins.
+  const problems: string[] = [];
+  page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
+  page.on('request', (request) => request.url().includes(new URL(site.url).origin) || problems.push(request.url()));
   await open(page, '');
   await waitForInstall(page);
-  expect(await keptOnDemand(page)).toEqual([]);
-  await fillNewCard(page, 'How does **cache-aside** read?', ANSWER);
+  expect(await listOnDemandFiles(page)).toEqual([]);
+  await fillNewCard(page, 'How does **cache-aside** read?', MARKDOWN_ANSWER);
   await enableMarkdown(page);
   await chooseImage(page, createImageFile(1));
   const preview = page.getByRole('list', { name: 'Preview' });
@@ -58,7 +64,7 @@ test('a formatted card with a formula and a picture is previewed, and reviewed o
   await expectImage(preview, 1);
   await saveCard(page);
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText('How does cache-aside read?');
-  await expect.poll(async () => (await keptOnDemand(page)).sort()).toEqual(['formulas', 'stix']);
+  await expect.poll(async () => (await listOnDemandFiles(page)).sort()).toEqual(['formulas', 'stix']);
 
   await context.setOffline(true);
   await open(page, 'review/');
@@ -77,12 +83,14 @@ test('a formatted card with a formula and a picture is previewed, and reviewed o
   await expectImage(page.getByRole('dialog', { name: 'Image' }), 1);
   await buttonNamed(page.getByRole('dialog'), 'Close').tap();
   await expect(buttonNamed(page, 'Enlarge image')).toBeFocused();
-  expect(trouble).toEqual([]);
+  expect(problems).toEqual([]);
 });
 
-test('a file that an earlier version has fetched on demand is fetched anew, and no other', async ({ page }) => {
+test('after an update, only the files that the previous version fetched on demand are fetched again', async ({
+  page,
+}) => {
   await open(page, '');
-  // As after a real update, the old file is there before the worker starts looking for missing ones.
+  // As after a real update, the old file is cached before the service worker starts looking for missing files.
   await page.evaluate(async () => {
     const scope = location.href;
     const cache = await caches.open(`quorum-on-demand ${scope}`);
@@ -90,12 +98,12 @@ test('a file that an earlier version has fetched on demand is fetched anew, and 
   });
   await waitForInstall(page);
   await open(page, '');
-  const kept = () =>
+  const listNewlyCachedUrls = () =>
     page.evaluate(async () => {
       const cache = await caches.open(`quorum-on-demand ${(await navigator.serviceWorker.ready).scope}`);
       return (await cache.keys()).map(({ url }) => url).filter((url) => !url.includes('AAAAAAAA'));
     });
-  await expect.poll(kept).toEqual([expect.stringContaining('formulas-')]);
+  await expect.poll(listNewlyCachedUrls).toEqual([expect.stringContaining('formulas-')]);
 });
 
 test('a long answer leaves its question in view, and a card that keeps being missed can be edited', async ({
@@ -121,21 +129,23 @@ test('a long answer leaves its question in view, and a card that keeps being mis
   await expect(page.getByRole('group', { name: 'Card' })).toContainText('Prepare, then accept.');
 });
 
-test('a learner with plain cards loads neither the parser nor the pictures', async ({ page }) => {
+test('a learner with only plain cards loads neither the Markdown parser nor the image code', async ({ page }) => {
   await fillNewCard(page, 'Lease?', 'A lock that expires');
   await saveCard(page);
-  const scripts: string[] = [];
-  page.on('request', (request) => scripts.push(request.url()));
+  const requestedUrls: string[] = [];
+  page.on('request', (request) => requestedUrls.push(request.url()));
   await open(page, 'review/');
   await page.getByRole('button', { name: 'Show answer' }).tap();
   await expect(page.getByText('A lock that expires')).toBeVisible();
-  expect(scripts.filter((url) => /formatted|markdown|formulas|image/.test(url))).toEqual([]);
+  expect(requestedUrls.filter((url) => /formatted|markdown|formulas|image/.test(url))).toEqual([]);
   expect(await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name))).not.toContain(
     'quorum-images',
   );
 });
 
-test('pictures come from the clipboard and the camera, and whatever is no picture is refused', async ({ page }) => {
+test('images can come from the clipboard or the camera, and a file that isn’t a valid image is rejected', async ({
+  page,
+}) => {
   await fillNewCard(page, 'What is this?', '');
   await cardSideField(page, 'Question').evaluate(
     (field, bytes) => {
@@ -152,12 +162,12 @@ test('pictures come from the clipboard and the camera, and whatever is no pictur
   await expect(page.getByRole('dialog')).toContainText('“log.png” is damaged, or isn’t an image');
   await expect(cardSideField(page, 'Answer')).toHaveValue('');
 
-  const photo = await page.evaluate(() => {
+  const photoBase64 = await page.evaluate(() => {
     const canvas = Object.assign(document.createElement('canvas'), { width: 3000, height: 1500 });
     return canvas.toDataURL('image/jpeg').split(',')[1] ?? '';
   });
-  const jpeg = Buffer.from(photo, 'base64');
-  // A camera notes that the photo is to be turned by a quarter.
+  const jpeg = Buffer.from(photoBase64, 'base64');
+  // An EXIF segment like a camera's, with orientation 6: rotate the photo by 90°.
   const exif = Buffer.from('ffe100224578696600004d4d002a00000008000101120003000000010006000000000000', 'hex');
   await chooseImage(
     page,
@@ -170,7 +180,7 @@ test('pictures come from the clipboard and the camera, and whatever is no pictur
   );
 });
 
-test('a card of 40,000 characters is saved, one more is refused, and a long word wraps in the search', async ({
+test('a card of 40,000 characters is saved, one of 40,001 is rejected, and a long word wraps in search results', async ({
   page,
 }) => {
   const word = 'Identifier'.repeat(11);
@@ -186,45 +196,45 @@ test('a card of 40,000 characters is saved, one more is refused, and a long word
   expect(await findHorizontalOverflow(page)).toEqual([]);
 });
 
-test('a backup brings the pictures to another device, and undoing the restore takes them away', async ({
-  page,
-  newDevice,
-}) => {
+test('a backup brings images to another device, and undoing the restore removes them', async ({ page, newDevice }) => {
   await writeCardWithImage(page, 'Which log?', 'This one:', 4);
   await open(page, 'you/settings/#backup');
   const [download] = await Promise.all([page.waitForEvent('download'), buttonNamed(page, 'Save a backup').tap()]);
   expect(download.suggestedFilename()).toBe('quorum-distributed-systems-2026-03-02.zip');
-  const there = await newDevice();
+  const otherDevice = await newDevice();
   const restore = async () => {
-    await open(there, 'you/settings/#backup');
+    await open(otherDevice, 'you/settings/#backup');
     const [chooser] = await Promise.all([
-      there.waitForEvent('filechooser'),
-      buttonNamed(there, 'Restore a backup').tap(),
+      otherDevice.waitForEvent('filechooser'),
+      buttonNamed(otherDevice, 'Restore a backup').tap(),
     ]);
     await chooser.setFiles({
       name: 'backup.zip',
       mimeType: 'application/zip',
       buffer: readFileSync(await download.path()),
     });
-    await expect(there.getByRole('dialog')).toContainText('with all your own cards and 1 image.');
-    await buttonNamed(there, 'Restore progress').tap();
-    await expect(there.locator('main')).toContainText('Added 1 image.');
+    await expect(otherDevice.getByRole('dialog')).toContainText('with all your own cards and 1 image.');
+    await buttonNamed(otherDevice, 'Restore progress').tap();
+    await expect(otherDevice.locator('main')).toContainText('Added 1 image.');
   };
   await restore();
-  await expect(there.locator('main')).toContainText('This device stores 1 image');
-  await buttonNamed(there, 'Undo this restore').tap();
-  await expect(there.locator('main')).toContainText('Restore undone.');
-  await expect(there.locator('main')).not.toContainText('This device stores');
+  await expect(otherDevice.locator('main')).toContainText('This device stores 1 image');
+  await buttonNamed(otherDevice, 'Undo this restore').tap();
+  await expect(otherDevice.locator('main')).toContainText('Restore undone.');
+  await expect(otherDevice.locator('main')).not.toContainText('This device stores');
   await restore();
-  await expectImage(await openOwnCard(there, 'Which log?'), 4);
+  await expectImage(await openOwnCard(otherDevice, 'Which log?'), 4);
 });
 
-test('somebody who has only written a card finds its review in the first paint, and no welcome', async ({ page }) => {
+test('a learner who has only written a card sees its review in the first paint, instead of the welcome', async ({
+  page,
+}) => {
   await fillNewCard(page, 'What is a **lease**?', 'A lock that expires.');
   await enableMarkdown(page);
   await saveCard(page);
   await open(page, '');
   await waitForRememberedDays(page);
+  // Never respond to requests for assets, so that the page stays at its first paint.
   await page.route(/\/assets\//, () => {});
   await page.goto('', { waitUntil: 'commit' });
   await expect(page.getByRole('link', { name: 'Review 1 card' })).toBeVisible();

@@ -1,4 +1,7 @@
-/** Two learners who leave the guided path: one skips what they know, and one fails a check and works through it. */
+/**
+ * Two learners leave the guided path: one skips what they already know, and the other fails a check and works through
+ * the mistakes.
+ */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
@@ -23,40 +26,49 @@ const tap = (page: Page, name: string | RegExp) =>
     .or(page.getByRole('button', { name, exact: true }))
     .tap();
 const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
-const misses = (page: Page) => page.getByRole('list', { name: 'What to remember' }).getByRole('link');
+const missedQuestionLinks = (page: Page) => page.getByRole('list', { name: 'What to remember' }).getByRole('link');
 
-/** Takes a check from its first page to its result, and returns the questions that were missed on purpose. */
-async function takeCheck(page: Page, module: string, mistakes = 0, isLast = false): Promise<readonly Item[]> {
-  // The clock stands still, but the order of two checks matters.
+/**
+ * Takes a check from its first page to its results, and returns the questions that it got wrong on purpose. Set
+ * `isLastCheck` if passing this check finishes the course.
+ */
+async function takeCheck(
+  page: Page,
+  moduleId: string,
+  mistakeCount = 0,
+  isLastCheck = false,
+): Promise<readonly Item[]> {
+  // The clock is frozen, so advance it by a minute to keep the checks in order.
   await page.context().clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
   await tap(page, /^(Start|New attempt)$/);
-  await expect.poll(async () => (await readRemainingItems(page, module)).length).toBe(10);
-  const items = await readRemainingItems(page, module);
-  const missed = items
+  await expect.poll(async () => (await readRemainingItems(page, moduleId)).length).toBe(10);
+  const items = await readRemainingItems(page, moduleId);
+  // Prefer to miss questions that have a twin.
+  const missedItems = items
     .filter(canBeMissed)
-    .toSorted((one, other) => Number(!one.twin) - Number(!other.twin))
-    .slice(0, mistakes);
+    .toSorted((a, b) => Number(!a.twin) - Number(!b.twin))
+    .slice(0, mistakeCount);
   for (const item of items) {
-    await answerItem(page, item, !missed.includes(item), 'Think so');
+    await answerItem(page, item, !missedItems.includes(item), 'Think so');
     const changedFact = page.getByText('With one fact changed').locator('..');
-    if (item.twin && missed.includes(item)) {
+    if (item.twin && missedItems.includes(item)) {
       await expect(changedFact).toContainText(markupToPlainText(item.twin.answer));
       await expectFocusOn(page, /Your answer: .+ The correct answer is: /);
     } else await expect(changedFact).toBeHidden();
     await expect(page.getByRole('img', { name: `${items.indexOf(item) + 1} answered` })).toBeVisible();
     await tap(page, /^(Next|See results)$/);
   }
-  if (isLast) await expectAnnounced(page, 'You’ve finished the course');
-  else await expect(heading(page, `: ${10 - mistakes} of 10`)).toBeFocused();
-  return items.filter((item) => missed.includes(item));
+  if (isLastCheck) await expectAnnounced(page, 'You’ve finished the course');
+  else await expect(heading(page, `: ${10 - mistakeCount} of 10`)).toBeFocused();
+  return items.filter((item) => missedItems.includes(item));
 }
 
-const lettersOf = (text: string) => text.replaceAll(/\P{L}/gu, '');
-/** Enough of a question to recognize it on the screen. */
-const beginningOf = ({ prompt, text = prompt }: Item) => lettersOf(markupToPlainText(text)).slice(0, 20);
+const keepOnlyLetters = (text: string) => text.replaceAll(/\P{L}/gu, '');
+/** Returns the first letters of a question, which are enough to recognise it on screen. */
+const getQuestionPrefix = ({ prompt, text = prompt }: Item) => keepOnlyLetters(markupToPlainText(text)).slice(0, 20);
 
-/** Also looks the answer up, which must neither lose it nor ask the question again. */
-async function answerRight(page: Page, item: Item): Promise<void> {
+/** Answers correctly, then visits the lesson and returns, which mustn't lose the answer or ask the question again. */
+async function answerCorrectly(page: Page, item: Item): Promise<void> {
   await enterResponse(page, item, true);
   await tap(page, 'Submit');
   await tap(page, 'See the lesson');
@@ -65,7 +77,7 @@ async function answerRight(page: Page, item: Item): Promise<void> {
   await tap(page, 'Next');
 }
 
-test('a senior tests out of two modules, skips a section, takes a note, finishes the course and prints the record', async ({
+test('an expert tests out of two modules, skips a section, takes a note, finishes the course and puts their name on the record', async ({
   page,
 }) => {
   await waitForInstall(page);
@@ -117,12 +129,14 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
     readConceptPages().concepts.filter(({ isKey }) => isKey).length,
   );
   const { hook, quote, leadsTo } = readTrackFront().track;
-  const offers = heading(page, 'New to you').locator('..');
-  const added = await offers.getByText('Added since you finished').count();
-  await expect(offers.locator('a[href*="/learn/"]')).toHaveCount(Math.max(3, added));
-  await expect(offers.locator(`a[href*="/${hook!.startsAt}/"], a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(0);
-  for (const words of [quote!.text, ...leadsTo.map(({ name }) => name)]) {
-    await expect(page.getByText(words)).toBeVisible();
+  const suggestions = heading(page, 'New to you').locator('..');
+  const addedCount = await suggestions.getByText('Added since you finished').count();
+  await expect(suggestions.locator('a[href*="/learn/"]')).toHaveCount(Math.max(3, addedCount));
+  await expect(suggestions.locator(`a[href*="/${hook!.startsAt}/"], a[href*="/${hook!.goesDeeperIn}/"]`)).toHaveCount(
+    0,
+  );
+  for (const text of [quote!.text, ...leadsTo.map(({ name }) => name)]) {
+    await expect(page.getByText(text)).toBeVisible();
   }
   await tap(page, '9 of 10 in check 5.3: see your answers');
   await expect(heading(page, 'Passed: 9 of 10')).toBeVisible();
@@ -135,14 +149,14 @@ test('a senior tests out of two modules, skips a section, takes a note, finishes
   await expect(page.getByText(/^This record is self-assessed/)).toBeVisible();
 });
 
-test('somebody fails a check, works through the mistakes, meets them again next day and passes', async ({
+test('a learner fails a check, works through the mistakes, reviews them the next day and passes', async ({
   context,
   page,
 }) => {
   await open(page, 'learn/5.1/');
   await expect(page.getByText(/^Know this already/)).toBeVisible();
   await tap(page, 'Take the check first');
-  const missed = await takeCheck(page, '5.1', 3);
+  const missedItems = await takeCheck(page, '5.1', 3);
   await expect(page.getByText('Your reading list')).toBeVisible();
   await tap(page, /^Read \d sections?$/);
   await waitForSection(page);
@@ -153,16 +167,16 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await tap(page, 'Course record');
   await page.locator('summary', { hasText: 'Checks' }).click();
   await tap(page, /of 10, not passed yet/);
-  await misses(page).first().tap();
-  for (const next of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
+  await missedQuestionLinks(page).first().tap();
+  for (const nextLabel of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
     await expect(page.locator('main h1')).toBeFocused();
     await expect(page.getByText('Not quite.', { exact: true })).toBeVisible();
     await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport();
-    const number = await page.getByText(/^Question \d+ of 10$/).innerText();
-    await tap(page, next);
-    await expect(page.getByText(number)).toBeHidden();
+    const counterText = await page.getByText(/^Question \d+ of 10$/).innerText();
+    await tap(page, nextLabel);
+    await expect(page.getByText(counterText)).toBeHidden();
   }
-  for (const item of missed) await answerRight(page, item);
+  for (const item of missedItems) await answerCorrectly(page, item);
   await expect(heading(page, '3 of 3 right this time')).toBeFocused();
   await tap(page, 'Done for today');
   await expect(heading(page, 'Today').first()).toBeVisible();
@@ -170,14 +184,14 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await context.clock.setFixedTime(morningAfter(1));
   await open(page, '');
   await tap(page, /^Review \d+ cards/);
-  const left = new Map(missed.map((item) => [beginningOf(item), item]));
-  while (left.size > 0) {
+  const remainingItems = new Map(missedItems.map((item) => [getQuestionPrefix(item), item]));
+  while (remainingItems.size > 0) {
     await expect(page.getByText('A question you missed')).toBeVisible();
-    const shown = lettersOf(await page.locator('main article').innerText());
-    const [beginning, item] = [...left].find(([letters]) => shown.includes(letters)) ?? [];
-    if (beginning === undefined || item === undefined) throw new Error(`This question was not missed: ${shown}`);
-    left.delete(beginning);
-    await answerRight(page, item);
+    const visibleLetters = keepOnlyLetters(await page.locator('main article').innerText());
+    const [prefix, item] = [...remainingItems].find(([letters]) => visibleLetters.includes(letters)) ?? [];
+    if (prefix === undefined || item === undefined) throw new Error(`This question was not missed: ${visibleLetters}`);
+    remainingItems.delete(prefix);
+    await answerCorrectly(page, item);
   }
   await open(page, 'check/5.1/');
   await takeCheck(page, '5.1');
@@ -186,26 +200,29 @@ test('somebody fails a check, works through the mistakes, meets them again next 
   await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', /learn\/5\.2\//);
 });
 
-test('the list of misses keeps its place, names the idea of a twin, and leads to the step that teaches it', async ({
+test('the list of missed questions keeps its scroll position, names a twin’s idea, and links to the step that teaches it', async ({
   page,
 }) => {
   await open(page, 'check/5.2/');
-  const missed = await takeCheck(page, '5.2', 8);
-  const link = misses(page).last();
+  const missedItems = await takeCheck(page, '5.2', 8);
+  const link = missedQuestionLinks(page).last();
   await expect(link).not.toBeInViewport();
   await link.tap();
   await tap(page, 'Back to results');
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();
 
-  const { idea, teaches } = missed.find(({ twin }) => twin)!;
+  const { idea, teaches } = missedItems.find(({ twin }) => twin)!;
   await expect(page.getByText(`${idea}.`)).toBeVisible();
-  await misses(page)
+  await missedQuestionLinks(page)
     .filter({ hasText: `${idea}.` })
     .tap();
   await tap(page, 'See the lesson');
-  const [section, id] = teaches.split('#');
-  const step = findStepById(readModuleContent('5.2').sections.find((each) => each.id === section)?.steps, id!);
+  const [sectionId, stepId] = teaches.split('#');
+  const step = findStepById(
+    readModuleContent('5.2').sections.find((section) => section.id === sectionId)?.steps,
+    stepId!,
+  );
   await expect(page.locator(`[data-step][data-state] #${step?.id}`)).toBeVisible();
   await tap(page, 'Back to the check');
   await expect(page.getByText('Not quite.')).toBeVisible();

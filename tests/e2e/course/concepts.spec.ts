@@ -1,4 +1,4 @@
-/** The cards of the key concepts and the questions to ask, on a small phone. */
+/** The key concept cards and the "questions to ask", on a small phone. */
 import type { Page } from '@playwright/test';
 import { passAllChecks } from '#tools/screenshots/tab-scenes.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
@@ -9,36 +9,36 @@ import { restoreFinishedCourse } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const title = (page: Page) => page.getByRole('heading', { level: 1 });
+const pageTitle = (page: Page) => page.getByRole('heading', { level: 1 });
 const mainButton = (page: Page) =>
   page
     .locator('[data-foot] a')
     .filter({ hasNotText: /Stop here|Done for today/ })
     .last();
-const question = (page: Page) => page.getByRole('link', { name: /^A question to ask/ });
+const questionLink = (page: Page) => page.getByRole('link', { name: /^A question to ask/ });
 
 async function expectQuestionInView(page: Page) {
-  const foot = await mainButton(page).boundingBox();
-  const box = await question(page).boundingBox();
-  expect(box!.y + box!.height, page.url()).toBeLessThanOrEqual(foot!.y);
+  const buttonBox = await mainButton(page).boundingBox();
+  const questionBox = await questionLink(page).boundingBox();
+  expect(questionBox!.y + questionBox!.height, page.url()).toBeLessThanOrEqual(buttonBox!.y);
 }
 
-async function swipe(page: Page, across: number, down = 0) {
+async function swipe(page: Page, deltaX: number, deltaY = 0) {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 180, y: 300 }] });
   await devTools.send('Input.dispatchTouchEvent', {
     type: 'touchMove',
-    touchPoints: [{ x: 180 + across, y: 300 + down }],
+    touchPoints: [{ x: 180 + deltaX, y: 300 + deltaY }],
   });
   await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
-test('each card fits the first screen, and the arrow key turns to the next', async ({ page }) => {
+test('each card fits the screen without scrolling, and the right arrow key goes to the next card', async ({ page }) => {
   await open(page, 'concepts/');
   await page.getByRole('link', { name: /Latency/ }).tap();
   for (const { id, name, drawing } of readConceptPages().concepts.filter(({ isKey }) => isKey)) {
-    await expect(title(page)).toHaveText(name);
-    await expect(title(page)).toBeFocused();
+    await expect(pageTitle(page)).toHaveText(name);
+    await expect(pageTitle(page)).toBeFocused();
     if (isPinned(id)) {
       await expect(page.getByRole('img', { name: drawing!.meaning })).toBeInViewport({ ratio: 1 });
       await expectQuestionInView(page);
@@ -47,16 +47,16 @@ test('each card fits the first screen, and the arrow key turns to the next', asy
   }
 });
 
-test('a button and a swipe turn the card, which keeps its way back to the check', async ({ page }) => {
+test('a button or a swipe changes the card, which keeps its link back to the check', async ({ page }) => {
   await open(page, 'check/5.1/');
   await page.getByRole('link', { name: /^Latency/ }).tap();
   await page.getByRole('button', { name: 'Next: Partial Failure' }).tap();
-  await expect(title(page)).toHaveText('Partial Failure');
+  await expect(pageTitle(page)).toHaveText('Partial Failure');
   await swipe(page, -60, 150);
   await swipe(page, 100);
-  await expect(title(page)).toHaveText('Latency');
+  await expect(pageTitle(page)).toHaveText('Latency');
   await page.getByRole('button', { name: 'Back to the check' }).tap();
-  await expect(title(page)).toHaveText('Check 5.1');
+  await expect(pageTitle(page)).toHaveText('Check 5.1');
 });
 
 test('a section, a review and a cram that the main button opens all lead back to the card', async ({ page }) => {
@@ -66,18 +66,20 @@ test('a section, a review and a cram that the main button opens all lead back to
   await expect(page.getByRole('button', { name: 'Undo and read it' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeFocused();
   await page.getByRole('button', { name: 'Back to the concept' }).click();
-  const review = page.getByRole('link', { name: /^Review \d+ cards/ });
-  const cardCount = Number(/\d+/.exec(await review.innerText())?.[0]);
-  await review.click();
-  for (let card = 0; card < cardCount; card++) await gradeCard(page, 'Good');
+  const reviewLink = page.getByRole('link', { name: /^Review \d+ cards/ });
+  const cardCount = Number(/\d+/.exec(await reviewLink.innerText())?.[0]);
+  await reviewLink.click();
+  for (let i = 0; i < cardCount; i++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await mainButton(page).click();
   await page.getByRole('link', { name: `Cram ${cardCount} cards` }).click();
   await page.getByRole('link', { name: 'The concept' }).click();
-  await expect(title(page)).toHaveText('Latency');
+  await expect(pageTitle(page)).toHaveText('Latency');
 });
 
-test('each question is in view at the ending of its section, and leads to its row', async ({ page }) => {
+test('each question is in view at the end of its section, and links to its row in the list of questions', async ({
+  page,
+}) => {
   for (const { id, text } of readConceptPages().questions.filter(({ section }) => section)) {
     await open(page, `questions/#${id}`);
     await page
@@ -86,20 +88,20 @@ test('each question is in view at the ending of its section, and leads to its ro
       .click();
     await page.getByRole('button', { name: 'Skip section' }).click();
     await expectQuestionInView(page);
-    await question(page).click();
+    await questionLink(page).click();
     await expect(page.getByRole('heading', { name: text })).toBeFocused();
     await expect(page.locator('details[open]')).toHaveCount(1);
   }
 });
 
-test('released addresses open what is now folded or has moved', async ({ page }) => {
+test('URLs from earlier releases still open content that has been collapsed or moved', async ({ page }) => {
   await open(page, 'concepts/raft/#what-commits');
   await expect(page.locator('#what-commits')).toBeInViewport();
   await open(page, 'questions/#models');
-  await expect(title(page)).toHaveText('Test your design');
+  await expect(pageTitle(page)).toHaveText('Test your design');
 });
 
-test('after the last check, the record offers the closing section once, and that ends with the table', async ({
+test('after the last check, the record offers the closing section once, and that section ends with the table of questions', async ({
   page,
   site,
 }) => {
@@ -107,7 +109,7 @@ test('after the last check, the record offers the closing section once, and that
   await open(page, 'you/finished/');
   await expect(page.locator('[data-foot] [data-primary]')).toHaveText('Done for today');
   await page.locator('[data-foot] a[href$="/six-questions-for-a-checkout/"]').tap();
-  await expect(question(page)).toContainText('What if this call fails?');
+  await expect(questionLink(page)).toContainText('What if this call fails?');
   await page.getByRole('button', { name: 'Skip section' }).click();
   await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(readConceptPages().questions.length);
   await open(page, 'you/finished/');

@@ -1,4 +1,4 @@
-/** The question of the first visit behaves like a step. */
+/** The question shown on a learner's first visit behaves like a lesson step. */
 import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { readTrackFront } from '../support/course.ts';
@@ -8,10 +8,12 @@ import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-test('each wrong answer plays out beside its reason, and only the first try is logged', async ({ page }) => {
+test('each wrong answer shows its diagram next to its explanation, and only the first attempt is logged', async ({
+  page,
+}) => {
   const { options } = readTrackFront().track.hook!;
-  const files: string[] = [];
-  page.on('request', (request) => files.push(request.url()));
+  const requestedUrls: string[] = [];
+  page.on('request', (request) => requestedUrls.push(request.url()));
   await open(page, '');
   for (const [index, { isRight, why, drawing }] of options.entries()) {
     if (isRight) continue;
@@ -22,7 +24,7 @@ test('each wrong answer plays out beside its reason, and only the first try is l
     await expect(page.getByRole('button', { name: 'Show answer' })).toBeInViewport({ ratio: 1 });
     await expect(page.locator('[data-right=true], figure')).toHaveCount(0);
   }
-  expect(files.filter((file) => /assets\/(lesson|pictures)/.test(file))).toEqual([]);
+  expect(requestedUrls.filter((url) => /assets\/(lesson|pictures)/.test(url))).toEqual([]);
   await firstQuestionOption(page, true).click();
   await expectFocusOn(page, `Correct. ${markupToPlainText(options.find(({ isRight }) => isRight)!.why)}`);
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();

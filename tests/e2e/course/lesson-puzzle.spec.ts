@@ -7,7 +7,7 @@ import { stepVerdict } from '../support/steps.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-test('a learner gets the first board wrong, undoes that, and goes from the ending to its puzzle and back', async ({
+test('a learner makes a wrong move on the first board, undoes it, and goes from the section’s ending to its puzzle and back', async ({
   page,
 }) => {
   await openStep(page, 'move');
@@ -24,44 +24,44 @@ test('a learner gets the first board wrong, undoes that, and goes from the endin
   await buttonNamed(page, 'Go to wrap-up').click();
   await recallAll(page);
   await page.getByText('Go deeper').click();
-  const puzzle = page.locator('a[href*="/puzzles/charged-or-not/"]');
-  await puzzle.click();
+  const puzzleLink = page.locator('a[href*="/puzzles/charged-or-not/"]');
+  await puzzleLink.click();
   await expect(page.getByText(/The lesson already covered round 1/).first()).toBeVisible();
   await page.getByRole('link', { name: /Lesson/ }).click();
-  await expect(puzzle).toBeVisible();
+  await expect(puzzleLink).toBeVisible();
 });
 
-test('an ending shows its core puzzle without scrolling, and no button covers it', async ({ page }) => {
+test('a section’s ending shows its core puzzle without scrolling, and no button covers it', async ({ page }) => {
   await open(page, 'learn/5.1/slow-or-dead/');
   await buttonNamed(page, 'Skip section').click();
   await expect(sectionSavedIndicator(page)).toBeVisible();
-  const puzzle = page.locator('a[href*="/puzzles/accuse-the-living/"]');
+  const puzzleLink = page.locator('a[href*="/puzzles/accuse-the-living/"]');
   for (const [width, height] of [
     [820, 1180],
     [1366, 650],
     [360, 740],
   ] as const) {
     await page.setViewportSize({ width, height });
-    await expect(puzzle).toBeInViewport({ ratio: 1 });
-    const findGap = async (): Promise<number> => {
-      const tile = await puzzle.boundingBox();
-      const main = await sectionSavedIndicator(page).boundingBox();
-      return tile && main ? main.y - tile.y - tile.height : -1;
+    await expect(puzzleLink).toBeInViewport({ ratio: 1 });
+    const measureGap = async (): Promise<number> => {
+      const puzzleBox = await puzzleLink.boundingBox();
+      const buttonBox = await sectionSavedIndicator(page).boundingBox();
+      return puzzleBox && buttonBox ? buttonBox.y - puzzleBox.y - puzzleBox.height : -1;
     };
-    await expect.poll(findGap).toBeGreaterThan(0);
+    await expect.poll(measureGap).toBeGreaterThan(0);
   }
 });
 
-test('a waiting message keeps its place while the past grows, and the won board stays below its words', async ({
+test('a pending message stays in place as the history grows, and the solved board stays below the step’s text', async ({
   page,
 }) => {
   await openStep(page, ({ id }) => id === 'number-each-lock');
-  const message = (words: string) => page.locator('[data-makes]', { hasText: words });
-  const place = await message('token 1').boundingBox();
+  const message = (label: string) => page.locator('[data-makes]', { hasText: label });
+  const boxBefore = await message('token 1').boundingBox();
   expect(await findBoardLayoutIssues(page)).toEqual([]);
   await message('token 2').tap();
   await expect(message('token 2')).toHaveCount(0);
-  expect(await message('token 1').boundingBox()).toEqual(place);
+  expect(await message('token 1').boundingBox()).toEqual(boxBefore);
   await message('token 1').click();
   await expect(stepVerdict(page)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('[data-board]')).toBeInViewport({ ratio: 0.99 });
@@ -75,7 +75,7 @@ test('a waiting message keeps its place while the past grows, and the won board 
   expect(gap).toBeGreaterThan(0);
 });
 
-test('Undo stays in view when the words about a move make the step taller than the phone', async ({ page }) => {
+test('Undo stays in view when a move’s description makes the step taller than the screen', async ({ page }) => {
   await open(page, 'learn/5.2/raft-elects-a-leader/');
   await buttonNamed(page, 'Go to step 3').click();
   await page.locator('[data-makes]').first().click();

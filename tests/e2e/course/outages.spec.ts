@@ -1,4 +1,7 @@
-/** A reader is on call in a real outage, from its alert to its card. After the course, Today offers one a week. */
+/**
+ * A reader plays the on-call engineer in a real outage, from the alert to the closing card. After the course, Today
+ * offers one outage a week.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
@@ -12,46 +15,50 @@ import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements
 import { currentReviewCard, waitForReadingTime } from '../support/learner.ts';
 import { findOutageLayoutIssues, playOutage } from '../support/outage.ts';
 import { listContentKeys, tagWalkCases } from '../support/walk.ts';
-import { test as lookingTest } from '#tests/e2e/support/shared-tab-test.ts';
+import { test as sharedTabTest } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const folder = `${repositoryRoot}/content/distributed-systems/outages`;
-const outages = readdirSync(folder).map((name): { id: string } =>
-  JSON.parse(readFileSync(`${folder}/${name}`, 'utf8')),
+const outagesFolder = `${repositoryRoot}/content/distributed-systems/outages`;
+const outages = readdirSync(outagesFolder).map((name): { id: string } =>
+  JSON.parse(readFileSync(`${outagesFolder}/${name}`, 'utf8')),
 );
 
-for (const [{ id }, details] of tagWalkCases(outages, listContentKeys)) {
-  lookingTest(`every moment of ${id} fits a phone, and nothing in it overlaps`, details, async ({ page }) => {
-    const faults: string[] = [];
+for (const [{ id }, testDetails] of tagWalkCases(outages, listContentKeys)) {
+  sharedTabTest(`every moment of ${id} fits a phone, and nothing in it overlaps`, testDetails, async ({ page }) => {
+    const allIssues: string[] = [];
     for (const width of [360, 320]) {
       await page.setViewportSize({ width, height: 740 });
       await open(page, `outages/${id}/?width=${width}`);
       await playOutage(page, async (state) => {
-        const found = await findOutageLayoutIssues(page, { mayScroll: width < 360 });
-        faults.push(...found.map((fault) => `${width} px, ${state}: ${fault}`));
+        const issues = await findOutageLayoutIssues(page, { mayScroll: width < 360 });
+        allIssues.push(...issues.map((issue) => `${width} px, ${state}: ${issue}`));
       });
     }
-    expect(faults).toEqual([]);
+    expect(allIssues).toEqual([]);
     await page.getByRole('link', { name: 'All outages' }).click();
     await expect(page.getByRole('link', { name: /✓ finished/ })).toHaveAttribute('href', new RegExp(`/${id}/$`));
   });
 }
 
-const offer = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
+const weeklyOutageLink = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
 
-async function openWeek(page: Page, week: number): Promise<string> {
+/** Opens Today, `week` weeks after the scene's time, and returns the URL of the outage that it offers. */
+async function openTodayInWeek(page: Page, week: number): Promise<string> {
   await page.context().clock.setFixedTime(sceneTime.at + week * 7 * DAY_MS);
   await open(page, '');
-  return (await offer(page).getAttribute('href')) ?? '';
+  return (await weeklyOutageLink(page).getAttribute('href')) ?? '';
 }
 
-test('after the course, Today offers an outage, and the next one only in the next week', async ({ page, baseURL }) => {
+test('after the course, Today offers an outage, and doesn’t offer another until the next week', async ({
+  page,
+  baseURL,
+}) => {
   const { backup } = await simulateSceneStudy(await readSceneCourse(repositoryRoot), finishCourse);
   await page.context().clock.setFixedTime(sceneTime.at);
   await restoreBackup(page, baseURL ?? '', backup);
-  const seen = await openWeek(page, 0);
-  await offer(page).click();
+  const firstOutageUrl = await openTodayInWeek(page, 0);
+  await weeklyOutageLink(page).click();
   await playOutage(page);
   await expect(page.getByRole('link', { name: /^Review \d+ cards/ })).toBeVisible();
   await page.getByRole('link', { name: 'All outages' }).click();
@@ -60,11 +67,11 @@ test('after the course, Today offers an outage, and the next one only in the nex
   await expect(page.getByText('1 of 12 finished')).toBeVisible();
   await page.getByRole('link', { name: 'Today', exact: true }).click();
   await expect(page.getByRole('list', { name: 'If you have time' })).toBeVisible();
-  await expect(offer(page)).toHaveCount(0);
-  expect(await openWeek(page, 1)).not.toBe(seen);
+  await expect(weeklyOutageLink(page)).toHaveCount(0);
+  expect(await openTodayInWeek(page, 1)).not.toBe(firstOutageUrl);
 });
 
-test('an outage is heard step by step, and its card returns in the next review', async ({ page }) => {
+test('an outage is announced step by step, and its card comes back in the next review', async ({ page }) => {
   await page.context().clock.setFixedTime(sceneTime.at);
   await open(page, 'design/incidents/');
   await page.getByRole('link', { name: /^Zalando, 2019/ }).click();
@@ -85,12 +92,12 @@ test('an outage is heard step by step, and its card returns in the next review',
   await page.getByRole('button', { name: /more memory/ }).click();
   await expectFocusOn(page, 'Correct.');
   await expect(page.getByRole('img', { name: /CoreDNS: responds/ })).toBeVisible();
-  for (const words of ['returned a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
+  for (const text of ['returned a 404', 'ran out of memory', '2,000', 'Retries multiply', 'no alerts fire']) {
     await clickButton(page, 'Next');
-    await expectFocusOn(page, words);
+    await expectFocusOn(page, text);
   }
   await clickButton(page, 'Show answer');
-  // A card that was turned on another day is asked again.
+  // If the answer was revealed on an earlier day, the card is asked again.
   await page.context().clock.setFixedTime(sceneTime.at + DAY_MS);
   await page.reload();
   await started(page);
@@ -114,7 +121,7 @@ test('an outage is heard step by step, and its card returns in the next review',
   await expect(page.getByText(/^Retries multiply the load/)).toBeInViewport();
 });
 
-test('a released address of a replay leads to its source, its model, and a link for a first visit', async ({
+test('a replay URL from an earlier release leads to the outage’s source, its design model and a link that works on a first visit', async ({
   page,
   browser,
 }) => {
@@ -137,18 +144,18 @@ test('a released address of a replay leads to its source, its model, and a link 
   await expect(page.getByRole('link', { name: /^Twilio, 2013/ })).toBeVisible();
 });
 
-test('the search and a printout have the evidence and the answers', async ({ page }) => {
+test('search and the printed page include an outage’s evidence and answers', async ({ page }) => {
   await open(page, 'search/');
   await page.getByRole('searchbox').fill('undeleting files');
   await page.getByRole('link', { name: /Matrix.org, 2025/ }).click();
   await expect(page.getByText('You are on call')).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  for (const words of [
+  for (const pattern of [
     /the log began to fail/,
     /would stop at the first missing file/,
     /^Two numbers matter for a backup/,
   ]) {
-    await expect(page.getByText(words)).toBeVisible();
+    await expect(page.getByText(pattern)).toBeVisible();
   }
 });

@@ -1,4 +1,4 @@
-/** Runs that were recorded on real servers reach the device after the core course, and can then be read offline. */
+/** Runs that were recorded on real servers are downloaded after the core course, and can then be read offline. */
 import type { Locator } from '@playwright/test';
 import { measureSiteBytes } from '#build/site-bytes.ts';
 import { thisVersion } from '../support/builds.ts';
@@ -6,19 +6,21 @@ import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { listCachedOptionalFiles } from '../support/optional-files.ts';
 
 test('the recorded runs are downloaded after the core course, and open offline', async ({ page, context }) => {
-  const expected = measureSiteBytes(thisVersion.outDir)
+  const optionalFiles = measureSiteBytes(thisVersion.outDir)
     .optional.map(({ file }) => file)
     .filter((file) => file !== 'fallbacks.js');
-  const asked: string[] = [];
-  context.on('request', (request) => asked.push(new URL(request.url()).pathname.slice(1)));
+  const requestedPaths: string[] = [];
+  context.on('request', (request) => requestedPaths.push(new URL(request.url()).pathname.slice(1)));
   await open(page, '');
   await waitForInstall(page);
-  await expect.poll(() => listCachedOptionalFiles(page)).toEqual(expected);
-  const optional = asked.filter((path) => expected.includes(path));
-  expect(optional.toSorted()).toEqual(expected.toSorted());
-  const lastOfCore = asked.findLastIndex((path) => /^(assets|content)\//.test(path) && !expected.includes(path));
-  expect(lastOfCore).toBeLessThan(asked.findIndex((path) => expected.includes(path)));
-  expect(asked, 'a current browser never downloads the fallbacks').not.toContain('fallbacks.js');
+  await expect.poll(() => listCachedOptionalFiles(page)).toEqual(optionalFiles);
+  const requestedOptionalFiles = requestedPaths.filter((path) => optionalFiles.includes(path));
+  expect(requestedOptionalFiles.toSorted()).toEqual(optionalFiles.toSorted());
+  const lastCoreIndex = requestedPaths.findLastIndex(
+    (path) => /^(assets|content)\//.test(path) && !optionalFiles.includes(path),
+  );
+  expect(lastCoreIndex).toBeLessThan(requestedPaths.findIndex((path) => optionalFiles.includes(path)));
+  expect(requestedPaths, 'a current browser never downloads the fallbacks').not.toContain('fallbacks.js');
 
   await context.setOffline(true);
   await open(page, 'learn/');
@@ -40,20 +42,20 @@ test('the recorded runs are downloaded after the core course, and open offline',
 });
 
 test.describe('a run that changes its servers', () => {
-  const scratch = 'This was recorded on scratch servers.';
+  const warningText = 'This was recorded on scratch servers.';
 
-  /** The warning is visible, and ends above the first line of the run. */
+  /** Asserts that the warning is visible, describes the danger, and ends above the first line of the run. */
   async function expectWarning(run: Locator, firstLine: Locator, danger: RegExp): Promise<void> {
-    const warning = run.getByRole('note').filter({ hasText: scratch });
+    const warning = run.getByRole('note').filter({ hasText: warningText });
     await expect(warning).toBeVisible();
     await expect(warning).toContainText(danger);
     await expect(firstLine).toBeVisible();
-    const above = await warning.boundingBox();
-    const below = await firstLine.boundingBox();
-    expect((above?.y ?? Infinity) + (above?.height ?? 0)).toBeLessThanOrEqual(below?.y ?? 0);
+    const warningBox = await warning.boundingBox();
+    const firstLineBox = await firstLine.boundingBox();
+    expect((warningBox?.y ?? Infinity) + (warningBox?.height ?? 0)).toBeLessThanOrEqual(firstLineBox?.y ?? 0);
   }
 
-  test('warns on its own page, and on paper', async ({ page }) => {
+  test('shows a warning on its own page, and in print', async ({ page }) => {
     await open(page, 'learn/records/file-size/');
     const main = page.getByRole('main');
     await expectWarning(main, main.getByRole('listitem').first(), /erases the history/);
@@ -61,19 +63,19 @@ test.describe('a run that changes its servers', () => {
     await expectWarning(main, main.getByRole('listitem').first(), /erases the history/);
   });
 
-  test('warns in a lesson, also before its question is answered', async ({ page }) => {
+  test('shows a warning in a lesson, even before its question is answered', async ({ page }) => {
     await open(page, 'learn/5.2/changing-the-members/#mistyped-member');
     const run = page.getByRole('figure', { name: 'A new member that nobody can reach' });
     await expectWarning(run, run.getByRole('listitem').first(), /a removal cannot be undone/);
   });
 
-  test('warns under “At work”, also above a diagram of its messages', async ({ page }) => {
+  test('shows a warning under “At work”, even above a diagram of its messages', async ({ page }) => {
     await open(page, 'learn/5.2/raft-elects-a-leader/#election');
     const run = page.locator('#election');
     await expectWarning(run, run.locator('svg').first(), /Killing members/);
   });
 
-  test('warns when the design tool leads to it', async ({ page }) => {
+  test('shows a warning when opened from the design tool', async ({ page }) => {
     await open(page, 'design/postgresql/');
     await page.getByRole('button', { name: 'Show the answers' }).click();
     await page.locator('#risk-lostWrite').click();

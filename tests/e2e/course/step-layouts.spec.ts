@@ -1,4 +1,4 @@
-/** Going to the next step leaves its layout to the browser's frame, and still puts the focus on its words. */
+/** Going to another step must move the focus to its text without forcing a synchronous layout. */
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { Step } from '#content/lessons/step.ts';
@@ -15,13 +15,16 @@ interface TraceEvent {
   args?: { beginData?: { stackTrace?: { functionName: string; url: string }[] } };
 }
 
-/** The functions of the app that force a layout during `act`. In a trace, only such a layout has a stack. */
-async function forcingLayout(page: Page, act: () => Promise<void>): Promise<string[]> {
+/**
+ * Returns the app's functions that force a layout during `action`. In a trace, only forced layouts have a stack trace.
+ */
+async function findForcedLayouts(page: Page, action: () => Promise<void>): Promise<string[]> {
   const browser = page.context().browser()!;
   await browser.startTracing(page, {
     categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline.stack'],
   });
-  await act();
+  await action();
+  // Force one layout on purpose, as a control that proves the trace detects it.
   await page.evaluate(async function control() {
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const box = document.body.appendChild(document.createElement('div'));
@@ -36,24 +39,24 @@ async function forcingLayout(page: Page, act: () => Promise<void>): Promise<stri
   return callers.filter(({ url }) => url.includes('/assets/')).map(({ functionName, url }) => `${functionName} ${url}`);
 }
 
-const kindOf = ({ ask }: Step) => ask?.kind ?? 'read';
+const getStepKind = ({ ask }: Step) => ask?.kind ?? 'read';
 
-async function goTo(page: Page, section: Lesson, at: number): Promise<void> {
-  await goToStep(page, section, at);
-  await waitForStepReady(page, section.steps[at]!);
+async function showStep(page: Page, section: Lesson, index: number): Promise<void> {
+  await goToStep(page, section, index);
+  await waitForStepReady(page, section.steps[index]!);
   await expect(page.locator('[data-opens-step]')).toBeVisible();
 }
 
 for (const kind of ['read', ...listUsedActions()]) {
   test(`a step of the kind “${kind}” forces no layout`, async ({ page }) => {
-    const { path, section, at } = findStep((step, index) => index > 0 && kindOf(step) === kind);
+    const { path, section, at: stepIndex } = findStep((step, index) => index > 0 && getStepKind(step) === kind);
     await open(page, path);
     await waitForSection(page);
-    // A reader finds the code of a step prepared, but this first jump may have to load it.
-    await goTo(page, section, at);
+    // For a real reader the step's code is preloaded, but this first jump may have to load it, so it isn't traced.
+    await showStep(page, section, stepIndex);
     await expect(page.locator('main :focus')).toBeAttached();
-    for (const index of [0, at]) {
-      expect(await forcingLayout(page, () => goTo(page, section, index))).toEqual([]);
+    for (const index of [0, stepIndex]) {
+      expect(await findForcedLayouts(page, () => showStep(page, section, index))).toEqual([]);
       await expect(page.locator('[data-opens-step]')).toBeFocused();
     }
   });

@@ -1,4 +1,6 @@
-/** Walks through every step of the course on a small phone, and looks at each on a tablet and a small laptop too. */
+/**
+ * Walks through every step of the course on a small phone, and also checks its layout on a tablet and a small laptop.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { getActionAuthoring } from '#authoring/actions.ts';
 import { getActionRules } from '#content/actions/actions.ts';
@@ -26,103 +28,115 @@ import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-const picture = (page: Page) => page.locator('[data-step] :is([data-scene], [data-board])');
-const position = (page: Page, label: string) => page.locator('[data-position]').filter({ hasText: label }).first();
-const hasTimeouts = ({ ask }: Step) => ask?.kind === 'dial' && ask.positions.some(({ label }) => /^11\ss$/.test(label));
+const stepDiagram = (page: Page) => page.locator('[data-step] :is([data-scene], [data-board])');
+const dialPosition = (page: Page, label: string) => page.locator('[data-position]').filter({ hasText: label }).first();
+const hasTimeoutDial = ({ ask }: Step) =>
+  ask?.kind === 'dial' && ask.positions.some(({ label }) => /^11\ss$/.test(label));
 
-/** Whether the whole of a verdict is in the window, with neither the picture nor the buttons over it. */
+/** Whether the whole verdict is in the viewport, and isn't covered by the diagram or the buttons. */
 const isUncovered = (verdict: Locator): Promise<boolean> =>
   verdict.evaluate((element) => {
     const { left, top, bottom } = element.getBoundingClientRect();
     return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 20, y)));
   });
 
-const lettersOf = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '');
+const keepAlphanumerics = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '');
 
-async function expectVerdict(page: Page, text: string, name: string): Promise<void> {
+async function expectVerdict(page: Page, expectedText: string, description: string): Promise<void> {
   const verdict = stepVerdict(page);
-  // The inner text leaves out the folded meaning of a term.
+  // `innerText` leaves out a term's collapsed definition.
   await expect
-    .poll(async () => lettersOf(await verdict.innerText()), name)
-    .toContain(lettersOf(markupToPlainText(text)));
-  await expect(verdict, name).toBeFocused();
-  await expect.poll(() => isUncovered(verdict), `${name}: the reason is in view`).toBe(true);
-  await expect(page.locator('[data-opens-step]'), `${name}: the story stays`).toBeVisible();
-  if ((await picture(page).count()) > 0) await expect.soft(picture(page), name).toBeInViewport({ ratio: 0.99 });
-  expect.soft(await flawsButHeight(page), name).toEqual([]);
+    .poll(async () => keepAlphanumerics(await verdict.innerText()), description)
+    .toContain(keepAlphanumerics(markupToPlainText(expectedText)));
+  await expect(verdict, description).toBeFocused();
+  await expect.poll(() => isUncovered(verdict), `${description}: the reason is in view`).toBe(true);
+  await expect(page.locator('[data-opens-step]'), `${description}: the story stays`).toBeVisible();
+  if ((await stepDiagram(page).count()) > 0)
+    await expect.soft(stepDiagram(page), description).toBeInViewport({ ratio: 0.99 });
+  expect.soft(await findIssuesExceptHeight(page), description).toEqual([]);
 }
 
-const flawsButHeight = async (page: Page) =>
-  (await findStepLayoutIssues(page)).filter((flaw) => !flaw.endsWith('too tall'));
+const findIssuesExceptHeight = async (page: Page) =>
+  (await findStepLayoutIssues(page)).filter((issue) => !issue.endsWith('too tall'));
 
-async function expectToFitLargeScreens(page: Page, name: string): Promise<void> {
+async function expectToFitLargeScreens(page: Page, description: string): Promise<void> {
   for (const { width, height } of [TABLET_VIEWPORT, LAPTOP_VIEWPORT]) {
     await resizeViewport(page, width, height);
     expect
-      .soft([...(await flawsButHeight(page)), ...(await findWideLayoutIssues(page))], `${name}, at ${width} px`)
+      .soft(
+        [...(await findIssuesExceptHeight(page)), ...(await findWideLayoutIssues(page))],
+        `${description}, at ${width} px`,
+      )
       .toEqual([]);
   }
   await resizeViewport(page, 360, 740);
 }
 
-async function expectToFitNarrowest(page: Page, name: string): Promise<void> {
+async function expectToFitNarrowestPhone(page: Page, description: string): Promise<void> {
   await resizeViewport(page, 320, 568);
-  expect.soft(await findHorizontalOverflow(page), `${name}, at 320 px`).toEqual([]);
+  expect.soft(await findHorizontalOverflow(page), `${description}, at 320 px`).toEqual([]);
   await resizeViewport(page, 360, 740);
 }
 
-async function walkThrough(page: Page, steps: readonly Step[]): Promise<void> {
+async function walkThroughSteps(page: Page, steps: readonly Step[]): Promise<void> {
   for (const step of steps) {
     const { id, ask, why = '' } = step;
     await waitForStepReady(page, step);
     expect.soft(await findStepLayoutIssues(page), `${id}, before its answer`).toEqual([]);
-    const awaited = findAwaitedElement(page, step);
-    if (awaited) await expect(awaited).toBeInViewport({ ratio: 1 });
-    await expectToFitNarrowest(page, `${id}, before its answer`);
+    const awaitedElement = findAwaitedElement(page, step);
+    if (awaitedElement) await expect(awaitedElement).toBeInViewport({ ratio: 1 });
+    await expectToFitNarrowestPhone(page, `${id}, before its answer`);
     const marking = ask && getActionRules(ask).marking;
     const wrongAnswers = (ask && getActionAuthoring(ask).wrongAnswers?.(ask)) ?? [];
-    for (const wrong of wrongAnswers) {
-      await enterAnswer(page, ask!, wrong);
-      await expectVerdict(page, marking!.mistake(ask!, wrong).why!, `${id}, after ${marking!.toLog(wrong)}`);
-      if (wrong === wrongAnswers[0]) await expectToFitNarrowest(page, `${id}, after a miss`);
+    for (const wrongAnswer of wrongAnswers) {
+      await enterAnswer(page, ask!, wrongAnswer);
+      await expectVerdict(
+        page,
+        marking!.mistake(ask!, wrongAnswer).why!,
+        `${id}, after ${marking!.toLog(wrongAnswer)}`,
+      );
+      if (wrongAnswer === wrongAnswers[0]) await expectToFitNarrowestPhone(page, `${id}, after a miss`);
       await retryStep(page, ask!);
     }
     await answerStep(page, step, true);
     if (marking) await expectVerdict(page, why, `${id}, after the right answer`);
-    await expectToFitNarrowest(page, `${id}, after the right answer`);
+    await expectToFitNarrowestPhone(page, `${id}, after the right answer`);
     await expectToFitLargeScreens(page, id);
     await buttonNamed(page, 'Next').click();
   }
 }
 
-/** These may scroll, because they would only fit a phone without a condition that makes their recipe safe. */
+/**
+ * These summaries may scroll, because fitting them on a phone would mean dropping a condition that makes their advice
+ * safe.
+ */
 const longSummaries = new Set(['locks-that-expire', 'six-questions-for-a-checkout']);
 
 async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   const { module, id, steps, mainSteps } = section;
   await open(page, `learn/${module}/${id}/`);
-  await walkThrough(page, steps.slice(0, mainSteps));
+  await walkThroughSteps(page, steps.slice(0, mainSteps));
   await buttonNamed(page, 'Show answer').click();
-  await expectToFitNarrowest(page, 'the first card');
+  await expectToFitNarrowestPhone(page, 'the first card');
   if (steps.length > mainSteps) await goToStep(page, section, mainSteps);
-  await walkThrough(page, steps.slice(mainSteps));
+  await walkThroughSteps(page, steps.slice(mainSteps));
   await open(page, `learn/${module}/${id}/summary/`);
-  const flawsOfSummary = longSummaries.has(id) ? flawsButHeight : findStepLayoutIssues;
-  expect.soft(await flawsOfSummary(page), 'the summary').toEqual([]);
-  await expectToFitNarrowest(page, 'the summary');
+  const findSummaryIssues = longSummaries.has(id) ? findIssuesExceptHeight : findStepLayoutIssues;
+  expect.soft(await findSummaryIssues(page), 'the summary').toEqual([]);
+  await expectToFitNarrowestPhone(page, 'the summary');
   await expectToFitLargeScreens(page, 'the summary');
 }
 
-/** What a step asks, and how its picture is drawn. */
-const kindsOf = ({ ask, picture }: Step): readonly string[] => [
+/** Returns the step's kind of action and kind of diagram. The sample of sections has to cover every kind. */
+const listStepKinds = ({ ask, picture }: Step): readonly string[] => [
   ask && 'isSeveral' in ask && ask.isSeveral ? `${ask.kind} several` : (ask?.kind ?? 'read'),
   picture?.kind ?? 'no picture of its own',
 ];
 
-for (const [section, details] of tagWalkCases(readStepSections(), ({ steps }) => steps.flatMap(kindsOf))) {
+for (const [section, testDetails] of tagWalkCases(readStepSections(), ({ steps }) => steps.flatMap(listStepKinds))) {
   test(
     `every step of ${section.id} fits, and shows the reason for each wrong answer and for the right one`,
-    details,
+    testDetails,
     async ({ page }) => {
       test.slow();
       await walkThroughSection(page, section);
@@ -130,21 +144,23 @@ for (const [section, details] of tagWalkCases(readStepSections(), ({ steps }) =>
   );
 }
 
-test('the parts of a picture stay where they are while a mistake and the answer play out', async ({ page }) => {
+test('the parts of a diagram stay in place while it shows a wrong answer and then the correct one', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 1000 });
   await open(page, 'learn/5.2/paxos-in-two-phases/');
-  const parts = [picture(page), page.getByRole('columnheader', { name: 'B' }), page.getByRole('rowheader').first()];
-  const boxes = () => Promise.all(parts.map((part) => part.boundingBox()));
-  const before = await boxes();
+  const parts = [stepDiagram(page), page.getByRole('columnheader', { name: 'B' }), page.getByRole('rowheader').first()];
+  const getBoxes = () => Promise.all(parts.map((part) => part.boundingBox()));
+  const boxesBefore = await getBoxes();
   await page.getByRole('button', { name: /^db3/ }).click();
   await expect(page.getByRole('table')).toHaveAccessibleName(/two values have won/);
-  expect(await boxes()).toEqual(before);
+  expect(await getBoxes()).toEqual(boxesBefore);
   await page.getByRole('button', { name: /^db2/ }).click();
   await expect(stepVerdict(page)).toContainText('Correct.');
-  expect(await boxes()).toEqual(before);
+  expect(await getBoxes()).toEqual(boxesBefore);
 });
 
-test('a double tap on a wrong option chooses no second one, although the options move', async ({ page }) => {
+test('a double tap on a wrong option doesn’t choose a second one, even though the options move', async ({ page }) => {
   const { ask } = await openStep(page, hasThreeOptions);
   const options = page.locator('[data-option]');
   await options.nth(listAskOptions(ask!).findIndex(({ isRight }) => !isRight)).dblclick();
@@ -152,7 +168,7 @@ test('a double tap on a wrong option chooses no second one, although the options
   await expect(options.and(page.locator('[data-right]'))).toHaveCount(1);
 });
 
-test('an answer that makes the step a little too tall scrolls the header away as a whole', async ({ page }) => {
+test('an answer that makes the step slightly too tall scrolls the header completely out of view', async ({ page }) => {
   const step = await openStep(page, hasThreeOptions);
   await page.setViewportSize({ width: 360, height: 400 });
   await answerStep(page, step, true);
@@ -166,13 +182,13 @@ test('an answer that makes the step a little too tall scrolls the header away as
 
 test('a tap on the note beside a node chooses that node', async ({ page }) => {
   await openStep(page, ({ ask }, _, { id }) => id === 'two-machines-is-enough' && ask?.kind === 'point');
-  const { x, y, width, height } = (await picture(page).getByText('“out of stock”').boundingBox())!;
+  const { x, y, width, height } = (await stepDiagram(page).getByText('“out of stock”').boundingBox())!;
   // The node's own button is narrower than its note.
   await page.touchscreen.tap(x + width * 0.1, y + height / 2);
   await expect(stepVerdict(page)).toContainText('Correct.');
 });
 
-test('on the smallest phone with the largest text, a tall picture stays in view with the verdict on a miss', async ({
+test('on the smallest phone with the largest text, a tall diagram stays in view with the verdict on a wrong answer', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 320, height: 568 });
@@ -181,16 +197,16 @@ test('on the smallest phone with the largest text, a tall picture stays in view 
   await expect(page.locator('[data-step] > [data-scrolls]'), 'the picture is too tall to be pinned').toBeAttached();
   await answerStep(page, step, false);
   await expect(stepVerdict(page)).toBeInViewport();
-  await expect(picture(page)).toBeInViewport({ ratio: 0.3 });
+  await expect(stepDiagram(page)).toBeInViewport({ ratio: 0.3 });
 });
 
-/** The height of the smallest letters in the picture, as they are on the screen. */
-const smallestLetters = (page: Page): Promise<number> =>
-  picture(page).evaluate((frame) =>
+/** Returns the smallest font size in the diagram, in pixels on screen (after any SVG scaling). */
+const measureMinFontSize = (page: Page): Promise<number> =>
+  stepDiagram(page).evaluate((frame) =>
     Math.min(
-      ...[...frame.querySelectorAll('text, th, td')].map((each) => {
-        const scale = each instanceof SVGTextElement ? each.getScreenCTM()!.a : 1;
-        return scale * Number.parseFloat(getComputedStyle(each).fontSize);
+      ...[...frame.querySelectorAll('text, th, td')].map((element) => {
+        const scale = element instanceof SVGTextElement ? element.getScreenCTM()!.a : 1;
+        return scale * Number.parseFloat(getComputedStyle(element).fontSize);
       }),
     ),
   );
@@ -200,23 +216,23 @@ for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-cou
     const section = readCoreSection(path.slice(4));
     await open(page, `learn/${path}/`);
     await waitForSection(page);
-    for (const [width, text, leastPx] of [
+    for (const [width, textSize, minFontSizePx] of [
       [360, 'usual', 13],
       [320, 'usual', 13],
       [360, 'larger', 14.8],
     ] as const) {
       await page.setViewportSize({ width, height: 740 });
-      await page.evaluate((size) => (document.documentElement.dataset['text'] = size), text);
+      await page.evaluate((size) => (document.documentElement.dataset['text'] = size), textSize);
       for (const [index, step] of section.steps.entries()) {
         if (!step.picture) continue;
         await goToStep(page, section, index);
         await waitForStepReady(page, step);
-        const name = `${step.id} at ${width} px with ${text} text`;
-        await expect.poll(() => smallestLetters(page), name).toBeGreaterThanOrEqual(leastPx);
+        const description = `${step.id} at ${width} px with ${textSize} text`;
+        await expect.poll(() => measureMinFontSize(page), description).toBeGreaterThanOrEqual(minFontSizePx);
         expect
           .soft(
-            (await findStepLayoutIssues(page)).filter((flaw) => !flaw.endsWith('too tall')),
-            name,
+            (await findStepLayoutIssues(page)).filter((issue) => !issue.endsWith('too tall')),
+            description,
           )
           .toEqual([]);
       }
@@ -224,73 +240,74 @@ for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-cou
   });
 }
 
-async function swipe(page: Page, from: { x: number; y: number }, across: number, down: number): Promise<void> {
+async function swipe(page: Page, from: { x: number; y: number }, deltaX: number, deltaY: number): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
-  for (let part = 1; part <= 10; part++) {
-    const touchPoints = [{ x: from.x + (across * part) / 10, y: from.y + (down * part) / 10 }];
+  for (let tenths = 1; tenths <= 10; tenths++) {
+    const touchPoints = [{ x: from.x + (deltaX * tenths) / 10, y: from.y + (deltaY * tenths) / 10 }];
     await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints });
   }
   await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
-async function centreOf(part: Locator): Promise<{ x: number; y: number }> {
-  const { x, y, width, height } = (await part.boundingBox())!;
+async function getCentre(locator: Locator): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = (await locator.boundingBox())!;
   return { x: x + width / 2, y: y + height / 2 };
 }
 
 test('a dial can be tapped and dragged, but a swipe that scrolls never turns it', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 520 });
-  await openStep(page, hasTimeouts);
-  const chosen = page.getByRole('radio', { checked: true });
-  await position(page, '5 s').tap();
-  await expect(chosen).toHaveAccessibleName(/^5\ss/);
-  const five = await centreOf(position(page, '5 s'));
-  const eleven = await centreOf(position(page, '11 s'));
-  await swipe(page, five, eleven.x - five.x, 6);
-  await expect(chosen).toHaveAccessibleName(/^11\ss/);
-  const scrolled = await page.evaluate(() => scrollY);
-  await swipe(page, await centreOf(position(page, '3 s')), 15, 90);
-  await expect.poll(() => page.evaluate(() => scrollY)).toBeLessThan(scrolled);
-  await expect(chosen).toHaveAccessibleName(/^11\ss/);
+  await openStep(page, hasTimeoutDial);
+  const checkedRadio = page.getByRole('radio', { checked: true });
+  await dialPosition(page, '5 s').tap();
+  await expect(checkedRadio).toHaveAccessibleName(/^5\ss/);
+  const fiveSecondsPoint = await getCentre(dialPosition(page, '5 s'));
+  const elevenSecondsPoint = await getCentre(dialPosition(page, '11 s'));
+  await swipe(page, fiveSecondsPoint, elevenSecondsPoint.x - fiveSecondsPoint.x, 6);
+  await expect(checkedRadio).toHaveAccessibleName(/^11\ss/);
+  const scrollYBefore = await page.evaluate(() => scrollY);
+  await swipe(page, await getCentre(dialPosition(page, '3 s')), 15, 90);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeLessThan(scrollYBefore);
+  await expect(checkedRadio).toHaveAccessibleName(/^11\ss/);
 });
 
-for (const [width, height, text] of [
+for (const [width, height, textSize] of [
   [320, 568, 'usual'],
   [320, 568, 'larger'],
   [360, 740, 'larger'],
   [740, 360, 'usual'],
 ] as const) {
-  test(`at ${width} × ${height} with ${text} text, a dial is in view with its picture, and Check only with the dial`, async ({
+  test(`at ${width} × ${height} with ${textSize} text, a dial is in view with its picture, and Check only with the dial`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await openStep(page, hasTimeouts);
-    await page.evaluate((size) => (document.documentElement.dataset['text'] = size), text);
+    await openStep(page, hasTimeoutDial);
+    await page.evaluate((size) => (document.documentElement.dataset['text'] = size), textSize);
     const dial = page.getByRole('radiogroup');
-    const check = buttonNamed(page, 'Submit');
+    const submitButton = buttonNamed(page, 'Submit');
     const dialBox = (await dial.boundingBox())!;
-    const checkBox = (await check.boundingBox())!;
-    expect(checkBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
+    const submitBox = (await submitButton.boundingBox())!;
+    expect(submitBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-    for (const part of [picture(page), dial, check]) await expect(part).toBeInViewport({ ratio: 0.99 });
+    for (const element of [stepDiagram(page), dial, submitButton])
+      await expect(element).toBeInViewport({ ratio: 0.99 });
   });
 }
 
 test('on a step that has to scroll, no button covers the options', async ({ page }) => {
   await page.setViewportSize({ width: 740, height: 360 });
   await openStep(page, hasThreeOptions);
-  const options = await page.getByRole('group', { name: 'Your answer' }).boundingBox();
-  const aside = await buttonNamed(page, 'Show answer').boundingBox();
-  expect(aside!.y).toBeGreaterThanOrEqual(options!.y + options!.height);
+  const optionsBox = await page.getByRole('group', { name: 'Your answer' }).boundingBox();
+  const buttonBox = await buttonNamed(page, 'Show answer').boundingBox();
+  expect(buttonBox!.y).toBeGreaterThanOrEqual(optionsBox!.y + optionsBox!.height);
 });
 
-test('moves are made on the stage by touch, and a miss is told where it went wrong', async ({ page }) => {
+test('moves can be made on the board by touch, and a failed attempt is told where it went wrong', async ({ page }) => {
   await openStep(page, ({ id }) => id === 'split-then-won');
   const timers = page.locator('[data-board] [data-makes]').filter({ hasText: 'Times out' });
-  for (const left of ['3 moves', '2 moves']) {
+  for (const movesLeft of ['3 moves', '2 moves']) {
     await timers.first().click();
-    await expect(page.getByText(`${left} left.`)).toBeVisible();
+    await expect(page.getByText(`${movesLeft} left.`)).toBeVisible();
   }
   await timers.first().tap();
   await expect(stepVerdict(page)).toContainText('Your last move left you too few moves');
@@ -301,17 +318,19 @@ test('moves are made on the stage by touch, and a miss is told where it went wro
   await expect(page.getByText(/becomes leader in term 2/).first()).toBeVisible();
 });
 
-test('on a laptop, the picture stands beside the words', async ({ page }) => {
+test('on a laptop, the diagram is beside the text', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openStep(page, (step) => hasThreeOptions(step) && step.picture !== undefined);
-  const [picture, words] = await Promise.all(
-    ['[data-diagram]:has([data-scene])', '[data-opens-step]'].map((part) => page.locator(part).boundingBox()),
+  const [diagramBox, textBox] = await Promise.all(
+    ['[data-diagram]:has([data-scene])', '[data-opens-step]'].map((selector) => page.locator(selector).boundingBox()),
   );
-  expect(picture!.x + picture!.width).toBeLessThan(words!.x);
-  expect(picture!.y).toBeCloseTo(words!.y, -1);
+  expect(diagramBox!.x + diagramBox!.width).toBeLessThan(textBox!.x);
+  expect(diagramBox!.y).toBeCloseTo(textBox!.y, -1);
 });
 
-test('a step on retries leads to the storm once it is answered, and Back returns to it', async ({ page }) => {
+test('once answered, a step on retries links to the section on retry storms, and Back returns to the step', async ({
+  page,
+}) => {
   await openStep(page, ({ id }) => id === 'budget-must-fit');
   await buttonNamed(page, 'Show answer').click();
   await page.getByRole('link', { name: 'The storm that feeds itself' }).last().click();
@@ -321,7 +340,7 @@ test('a step on retries leads to the storm once it is answered, and Back returns
   await expect(page.locator('#answer-to-budget-must-fit')).toBeVisible();
 });
 
-test('a link to a paragraph on overload opens the step that has taken it over', async ({ page }) => {
+test('a link to a removed paragraph on overload opens the step that replaced it', async ({ page }) => {
   await open(page, 'learn/5.1/work-nobody-waits-for/#reject-what-comes-too-late');
   await expect(page).toHaveURL(/the-storm-that-feeds-itself\//);
   await expect(page.locator('#a-limit-on-the-queue')).toBeVisible();
@@ -331,9 +350,9 @@ test('on a laptop, a step that fits does not make the page scroll', async ({ pag
   await page.setViewportSize({ width: 1280, height: 800 });
   await open(page, 'learn/5.1/two-machines-is-enough/');
   await waitForStep(page, 1);
-  const height = () => page.evaluate(() => document.documentElement.scrollHeight);
-  expect(await height()).toBe(800);
+  const getPageHeight = () => page.evaluate(() => document.documentElement.scrollHeight);
+  expect(await getPageHeight()).toBe(800);
   await buttonNamed(page, 'Show answer').click();
   await expect(buttonNamed(page, 'Next')).toBeVisible();
-  expect(await height()).toBe(800);
+  expect(await getPageHeight()).toBe(800);
 });

@@ -1,4 +1,4 @@
-/** The ending of a section, and its summary for somebody who has never opened the app. */
+/** The ending of a section, and its shared summary as seen by someone who has never opened the app. */
 import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { readModuleContent } from '../support/course.ts';
@@ -8,10 +8,7 @@ import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-test('a shared summary is there before the app, stores nothing, and leads into the lesson', async ({
-  page,
-  browser,
-}) => {
+test('a shared summary is prerendered, stores nothing, and links to the lesson', async ({ page, browser }) => {
   const { id, takeaway = '' } = readModuleContent('5.1').sections.find(({ summary }) => summary)!;
   await open(page, `learn/5.1/${id}/`);
   await buttonNamed(page, 'Skip section').click();
@@ -19,12 +16,12 @@ test('a shared summary is there before the app, stores nothing, and leads into t
   const link = (await page.getByRole('dialog').getByText(/^http/).textContent()) ?? '';
   const colleague = await browser.newPage();
   const html = await (await colleague.request.get(link)).text();
-  const prerendered = await colleague.evaluate((text) => {
-    const { head, body } = new DOMParser().parseFromString(text, 'text/html');
+  const prerenderedTexts = await colleague.evaluate((source) => {
+    const { head, body } = new DOMParser().parseFromString(source, 'text/html');
     return [head.querySelector('[name=description]')?.getAttribute('content'), body.querySelector('h1')?.textContent];
   }, html);
-  expect(prerendered).toEqual([markupToPlainText(takeaway), markupToPlainText(takeaway)]);
-  // Earlier releases have shared this address.
+  expect(prerenderedTexts).toEqual([markupToPlainText(takeaway), markupToPlainText(takeaway)]);
+  // Earlier releases shared this form of the URL.
   await open(colleague, link.replace('summary/', '#summary'));
   await expect(colleague).toHaveURL(link);
   await expect(colleague.getByRole('heading', { level: 1, name: markupToPlainText(takeaway) })).toBeVisible();

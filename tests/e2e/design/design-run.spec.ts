@@ -25,28 +25,28 @@ test('a run links to the runs with other faults, which start from their first st
 test('with seven members or two data centres, the zones, the last step and every node’s state are in view', async ({
   page,
 }) => {
-  for (const [link, zone, state] of [
+  for (const [path, zone, stateText] of [
     ['etcd/run/?question=lostWrite&with=zone#members=7&zones=3%2B2%2B2&v=1', 'Zone 3', /G follower/],
     ['cassandra/run/?question=lostWrite#remote=3&replicas=3&v=1', 'dc2', /F replica/],
   ] as const) {
-    await open(page, `design/${link}`);
+    await open(page, `design/${path}`);
     await stepThroughFinding(page);
-    const now = page.getByRole('group', { name: 'Now' });
-    await expect(now).toContainText(state);
+    const currentState = page.getByRole('group', { name: 'Now' });
+    await expect(currentState).toContainText(stateText);
     const harm = page.getByRole('img', { name: /^A timeline/ }).getByText('an acknowledged write is lost');
-    for (const part of [page.getByText(zone, { exact: true }), harm, now]) {
-      await expect(part).toBeInViewport({ ratio: 0.99 });
+    for (const element of [page.getByText(zone, { exact: true }), harm, currentState]) {
+      await expect(element).toBeInViewport({ ratio: 0.99 });
     }
   }
 });
 
-test('picking the last step closes the list, announces the outcome and moves no button', async ({ page }) => {
+test('picking the last step closes the list, announces the outcome and doesn’t move the buttons', async ({ page }) => {
   await open(page, 'design/retry/run/?question=doneTwice');
-  const back = page.getByRole('button', { name: 'Back' });
-  const box = await back.boundingBox();
+  const backButton = page.getByRole('button', { name: 'Back' });
+  const boxBefore = await backButton.boundingBox();
   await clickButton(page, 'All steps');
   await page.getByRole('dialog').getByRole('listitem').last().click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expectAnnounced(page, /has paid twice/);
-  expect(await back.boundingBox()).toEqual(box);
+  expect(await backButton.boundingBox()).toEqual(boxBefore);
 });

@@ -1,4 +1,4 @@
-/** An engineer enters a set-up, watches it go wrong, repairs it and shares it. */
+/** An engineer enters a configuration, watches it go wrong, fixes it and shares it. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { measureSiteBytes } from '#build/site-bytes.ts';
@@ -10,35 +10,35 @@ import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements
 import { readSection } from '../support/learner.ts';
 import { tagWalkCases } from '../support/walk.ts';
 
-const twice = (page: Page) => page.locator('#risk-doneTwice');
-const DONE_TWICE = 'One lost message can cause the work to be done twice.';
+const doneTwiceRisk = (page: Page) => page.locator('#risk-doneTwice');
+const DONE_TWICE_VERDICT = 'One lost message can cause the work to be done twice.';
 const verdict = (page: Page) => page.getByRole('heading', { level: 2 }).first();
-const withoutKey = 'design/retry/#work=own&retries=3&key=none&v=1';
+const noIdempotencyKeyPath = 'design/retry/#work=own&retries=3&key=none&v=1';
 const isDesignCode = (path: string): boolean => /design-(engine|search|patterns|databases)|designs-/.test(path);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('offline, an engineer gets from Practise to the run, tries the change and takes it back', async ({
+test('offline, an engineer goes from Practise to a run, tries the suggested change and undoes it', async ({
   page,
   context,
 }) => {
   await open(page, 'practise/');
   await waitForInstall(page);
-  const optional = measureSiteBytes(thisVersion.outDir).optional.filter(({ file }) => isDesignCode(file));
-  expect(optional.length).toBeGreaterThan(2);
-  for (const { file } of optional) {
+  const designFiles = measureSiteBytes(thisVersion.outDir).optional.filter(({ file }) => isDesignCode(file));
+  expect(designFiles.length).toBeGreaterThan(2);
+  for (const { file } of designFiles) {
     await expect.poll(() => page.evaluate(async (path) => (await caches.match(`/${path}`))?.ok, file)).toBe(true);
   }
   await context.setOffline(true);
   await open(page, 'practise/');
   await page.getByRole('link', { name: 'Test your design' }).click();
-  const worker = page.waitForEvent('worker');
+  const workerPromise = page.waitForEvent('worker');
   await page.getByRole('link', { name: 'A retried call' }).click();
-  expect((await worker).url()).toContain('design-search');
+  expect((await workerPromise).url()).toContain('design-search');
   await clickButton(page, 'Show the answers');
-  await expect(verdict(page)).toHaveText(DONE_TWICE);
+  await expect(verdict(page)).toHaveText(DONE_TWICE_VERDICT);
   await expect(verdict(page)).toBeFocused();
-  await twice(page).click();
+  await doneTwiceRisk(page).click();
   await clickButton(page, 'Next');
   await expectAnnounced(page, /^Step 1 of \d+: Customer pays/);
   await stepThroughFinding(page);
@@ -47,34 +47,36 @@ test('offline, an engineer gets from Practise to the run, tries the change and t
   await clickButton(page, 'Compare');
   const alternative = page.getByRole('dialog').getByRole('group', { name: /^An idempotency key/ });
   await expect(alternative).toBeVisible();
-  // What is known when the dialog opens has the focus, and is not announced as well.
+  // A result that's ready when the dialog opens gets the focus, so it mustn't be announced as well.
   await page.keyboard.press('Escape');
   await clickButton(page, 'Compare');
   await expectFocusOn(page, 'In the model, 1 other configuration does better');
   await expect(page.getByRole('dialog').getByRole('status')).not.toContainText('better');
   await clickButton(page, 'Test this configuration');
   await expectAnnounced(page, /^With the change.*no single fault.*only as long as.*not every kind of fault/);
-  await expect(twice(page)).toContainText('Not found');
+  await expect(doneTwiceRisk(page)).toContainText('Not found');
   await expect(page).toHaveURL(/key=same/);
   await clickButton(page, 'Undo the change');
-  await expectFocusOn(page, DONE_TWICE);
-  await expect(page).toHaveURL(new RegExp(`${withoutKey}$`));
+  await expectFocusOn(page, DONE_TWICE_VERDICT);
+  await expect(page).toHaveURL(new RegExp(`${noIdempotencyKeyPath}$`));
 });
 
-test('nothing is given away before the guess, which then leads to the verdict', async ({ page }) => {
-  const searched = page.waitForEvent('worker').then((worker) => worker.waitForEvent('close'));
+test('no answer is shown before the guess, and guessing reveals the verdict', async ({ page }) => {
+  const searchPromise = page.waitForEvent('worker').then((worker) => worker.waitForEvent('close'));
   await open(page, 'design/retry/');
-  await searched;
+  await searchPromise;
   await expect(page.locator('[data-verdict], [data-found]')).toHaveCount(0);
   await clickButton(page, 'Two faults');
-  await expectFocusOn(page, DONE_TWICE);
+  await expectFocusOn(page, DONE_TWICE_VERDICT);
   await expectAnnounced(page, 'Wrong: You guessed two faults. In the model, it takes one fault');
   await expect(page.locator('[data-right=false]')).toContainText('You guessed two faults.');
   await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
 });
 
-test('a new set-up ends the old search, and shows no answer until its own has come', async ({ page }) => {
-  // Every worker gets its request only when the test says so.
+test('changing the configuration cancels the old search, and shows no answer until the new search finishes', async ({
+  page,
+}) => {
+  // Queue every message to a worker until the test releases it.
   await page.addInitScript(() => {
     const waiting: (() => void)[] = [];
     Object.assign(globalThis, { waiting });
@@ -84,37 +86,38 @@ test('a new set-up ends the old search, and shows no answer until its own has co
       }
     };
   });
-  const release = async (count: number): Promise<void> => {
-    await page.waitForFunction((wanted) => Reflect.get(globalThis, 'waiting').length === wanted, count);
+  /** Waits until `count` requests have been queued in total, then sends them all. */
+  const releaseRequests = async (count: number): Promise<void> => {
+    await page.waitForFunction((expectedCount) => Reflect.get(globalThis, 'waiting').length === expectedCount, count);
     await page.evaluate(() => (Reflect.get(globalThis, 'waiting') as (() => void)[]).forEach((send) => send()));
   };
-  await open(page, withoutKey);
-  await release(1);
-  await expect(twice(page)).toContainText('1 fault');
+  await open(page, noIdempotencyKeyPath);
+  await releaseRequests(1);
+  await expect(doneTwiceRisk(page)).toContainText('1 fault');
   await expect.poll(() => page.workers().length).toBe(0);
 
   await clickButton(page, 'Change settings');
   await page.getByLabel('Retries', { exact: true }).selectOption('2');
   await expect(page.locator('[data-verdict]')).toHaveText('Searching…');
   await expect.poll(() => page.workers().length).toBe(1);
-  const ended = page.workers()[0]?.waitForEvent('close');
+  const workerClosePromise = page.workers()[0]?.waitForEvent('close');
   await page.getByLabel('Retries', { exact: true }).selectOption('0');
-  await ended;
-  await release(3);
+  await workerClosePromise;
+  await releaseRequests(3);
   await expectAnnounced(page, /^The search found no single fault.*Outside the model, one fault/);
   await clickButton(page, 'Show the answers');
   await expectFocusOn(page, 'The search found no single fault');
   await expectAnnounced(page, /^That holds only as long as/);
-  await expect(twice(page)).toContainText('Not found');
+  await expect(doneTwiceRisk(page)).toContainText('Not found');
 });
 
-test('without a worker, the page searches by itself', async ({ page }) => {
+test('without workers, the search runs on the main thread', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'Worker'));
-  await open(page, withoutKey);
+  await open(page, noIdempotencyKeyPath);
   await expect(page.getByRole('button', { name: 'Test this configuration' })).toBeVisible();
 });
 
-test('a shared link opens the same set-up, also with a fault that was ruled out', async ({ page, context }) => {
+test('a shared link opens the same configuration, including a fault that was excluded', async ({ page, context }) => {
   await open(page, 'design/retry/');
   await page.getByLabel('Retries', { exact: true }).selectOption('1');
   await page.getByText(/^Faults: /).click();
@@ -128,30 +131,30 @@ test('a shared link opens the same set-up, also with a fault that was ruled out'
     .click();
   await expect(page).toHaveURL(/#work=own&retries=1&key=none&without=pause&v=1$/);
   await clickButton(page, 'Share');
-  const other = await context.newPage();
-  await open(other, await page.getByRole('dialog').getByText(/^http/).innerText());
-  await expect(twice(other)).toContainText('1 fault');
-  await expect(twice(other)).not.toContainText('long pause');
-  await expect(other.getByText('You excluded a long pause from the search.').first()).toBeVisible();
-  await clickButton(other, 'Change settings');
-  await expect(other.getByLabel('Retries', { exact: true })).toHaveValue('1');
+  const otherTab = await context.newPage();
+  await open(otherTab, await page.getByRole('dialog').getByText(/^http/).innerText());
+  await expect(doneTwiceRisk(otherTab)).toContainText('1 fault');
+  await expect(doneTwiceRisk(otherTab)).not.toContainText('long pause');
+  await expect(otherTab.getByText('You excluded a long pause from the search.').first()).toBeVisible();
+  await clickButton(otherTab, 'Change settings');
+  await expect(otherTab.getByLabel('Retries', { exact: true })).toHaveValue('1');
 });
 
-test('a link to a run that does not exist is refused aloud, and gets no answers', async ({ page }) => {
+test('a link to a run that doesn’t exist announces an error, and shows no results', async ({ page }) => {
   await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=0&key=none&v=1');
   await expectAnnounced(page, 'no such run');
   await expect(page.locator('main')).toContainText('no such run');
   await expect(page.locator('[data-found]')).toHaveCount(0);
 });
 
-test('going back keeps the step of the run and the place among the answers', async ({ page }) => {
+test('going back restores the step of the run and the scroll position in the answers', async ({ page }) => {
   await open(page, 'design/lock/');
   await clickButton(page, 'Show the answers');
-  const watch = twice(page).getByRole('link');
-  await watch.scrollIntoViewIfNeeded();
-  const top = (await watch.boundingBox())?.y;
+  const watchLink = doneTwiceRisk(page).getByRole('link');
+  await watchLink.scrollIntoViewIfNeeded();
+  const top = (await watchLink.boundingBox())?.y;
   for (const goBack of [() => page.goBack(), () => page.getByRole('link', { name: 'Back to the verdict' }).click()]) {
-    await watch.click();
+    await watchLink.click();
     await clickButton(page, 'Next');
     await clickButton(page, 'Next');
     await page.getByRole('link', { name: /^See the lesson:/ }).click();
@@ -160,22 +163,22 @@ test('going back keeps the step of the run and the place among the answers', asy
     await expect(page.locator('main').getByText(/^Step 2 of/)).toBeVisible();
     await goBack();
     await expect(page).toHaveTitle(/^A lock/);
-    await expect(watch).toBeFocused();
-    await expect.poll(async () => (await watch.boundingBox())?.y).toBe(top);
+    await expect(watchLink).toBeFocused();
+    await expect.poll(async () => (await watchLink.boundingBox())?.y).toBe(top);
   }
 });
 
-const kafka = 'replicas=3&acks=all&minInSync=2&controllers=separate';
+const kafkaSettings = 'replicas=3&acks=all&minInSync=2&controllers=separate';
 
-test('changes that only help together are named on the page and in the export, and cure the finding', async ({
+test('changes that only help together are listed on the page and in the export, and fix the finding', async ({
   page,
 }) => {
-  await open(page, `design/kafka/run/?question=writesStop&with=zone#${kafka}&zones=3&v=1`);
+  await open(page, `design/kafka/run/?question=writesStop&with=zone#${kafkaSettings}&zones=3&v=1`);
   await stepThroughFinding(page);
   await clickButton(page, 'Compare');
-  const together = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
-  await expect(together).toContainText('not even a lost zone, that can stop writes');
-  await together.getByRole('button', { name: 'Test this configuration' }).click();
+  const combinedAlternative = page.getByRole('dialog').getByRole('group', { name: /zones \+ Three controllers/ });
+  await expect(combinedAlternative).toContainText('not even a lost zone, that can stop writes');
+  await combinedAlternative.getByRole('button', { name: 'Test this configuration' }).click();
   await expect(page.locator('#risk-writesStop')).toContainText('takes two faults');
 
   await clickButton(page, 'Undo the change');
@@ -183,12 +186,14 @@ test('changes that only help together are named on the page and in the export, a
   await clickButton(page, 'A new review');
   await page.getByRole('link', { name: 'Open the review' }).click();
   const [download] = await Promise.all([page.waitForEvent('download'), clickButton(page, 'Export as Markdown')]);
-  const text = await readFile(await download.path(), 'utf8');
-  expect(text).toMatch(/question=writesStop&with=zone.* \| ([A-Z])\b[A-Z, ]*\| \*\*Open[^]*### Option \1: .* \+ /);
+  const markdown = await readFile(await download.path(), 'utf8');
+  expect(markdown).toMatch(/question=writesStop&with=zone.* \| ([A-Z])\b[A-Z, ]*\| \*\*Open[^]*### Option \1: .* \+ /);
 });
 
-test('a textbook Kafka cluster gets good news with a warning, which leads to its explanation', async ({ page }) => {
-  await open(page, `design/kafka/#${kafka}&zones=1%2B1%2B1&controllerZones=spread&offsets=3&v=1`);
+test('a textbook Kafka cluster gets a good verdict with a warning, which links to its explanation', async ({
+  page,
+}) => {
+  await open(page, `design/kafka/#${kafkaSettings}&zones=1%2B1%2B1&controllerZones=spread&offsets=3&v=1`);
   await expect(page.locator('[data-verdict=amber]')).toHaveText(
     /^The search found no single fault.*only as long as.*one fault can be enough.*One network partition can stop writes/,
   );
@@ -200,7 +205,7 @@ test('a textbook Kafka cluster gets good news with a warning, which leads to its
   await expect(page).toHaveURL(url);
 });
 
-test('a finding becomes a card that names its set-up', async ({ page }) => {
+test('a finding can be saved as a card that names its configuration', async ({ page }) => {
   await open(page, 'design/retry/run/?question=doneTwice#work=own&retries=3&key=none&v=1');
   await stepThroughFinding(page);
   await clickButton(page, 'Make a card');
@@ -216,13 +221,14 @@ test.describe('on a phone of 360 × 740', () => {
   test.use({ viewport: { width: 360, height: 740 } });
 
   const models = ['postgresql', 'redis', 'etcd', 'kafka', 'cassandra', 'lock', 'retry', 'outbox'];
-  // The databases and the patterns each come with code of their own.
-  const kindsOf = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
-  for (const [model, details] of tagWalkCases(models, kindsOf)) {
+  // Database models and pattern models load separate code, so the sample needs one of each.
+  const listModelKinds = (model: string) => [['lock', 'retry', 'outbox'].includes(model) ? 'pattern' : 'database'];
+  for (const [model, testDetails] of tagWalkCases(models, listModelKinds)) {
     test(
       `the verdict on the defaults of ${model} starts on screen, and late results don’t move it`,
-      details,
+      testDetails,
       async ({ page }) => {
+        // Record every vertical position that the first risk row ever has.
         await page.addInitScript(() => {
           const tops = new Set<number>();
           Object.assign(globalThis, { tops });
@@ -235,9 +241,9 @@ test.describe('on a phone of 360 × 740', () => {
         await expect(page.locator('#compare')).toBeVisible();
         await expect(page.getByText('Comparing other configurations…')).toHaveCount(0);
         expect(await page.evaluate(() => Reflect.get(globalThis, 'tops').size)).toBe(1);
-        const foot = await page.locator('[data-foot]').boundingBox();
-        const row = await page.locator('[id^=risk-]').first().boundingBox();
-        expect((row?.y ?? Infinity) + (row?.height ?? 0)).toBeLessThanOrEqual(foot?.y ?? 0);
+        const footerBox = await page.locator('[data-foot]').boundingBox();
+        const rowBox = await page.locator('[id^=risk-]').first().boundingBox();
+        expect((rowBox?.y ?? Infinity) + (rowBox?.height ?? 0)).toBeLessThanOrEqual(footerBox?.y ?? 0);
       },
     );
   }
@@ -246,28 +252,28 @@ test.describe('on a phone of 360 × 740', () => {
 test.describe('without the service worker', () => {
   test.use({ serviceWorkers: 'block' });
 
-  test('a setting that is chosen before the app has started is kept', async ({ page }) => {
-    let start = (): void => {};
-    const mayStart = new Promise<void>((resolve) => (start = resolve));
-    await page.route('**/assets/*.js', (route) => mayStart.then(() => route.continue()));
+  test('a setting chosen before the app has started is kept', async ({ page }) => {
+    let releaseScripts = (): void => {};
+    const scriptsGate = new Promise<void>((resolve) => (releaseScripts = resolve));
+    await page.route('**/assets/*.js', (route) => scriptsGate.then(() => route.continue()));
     await page.goto('design/retry/', { waitUntil: 'domcontentloaded' });
     await page.getByLabel('Idempotency key').selectOption('same');
-    start();
+    releaseScripts();
     await started(page);
     await expect(page.getByLabel('Keys are kept for')).toBeVisible();
   });
 
   test('a lesson links to its model, and no page loads the models before that link is followed', async ({ page }) => {
-    const asked: string[] = [];
-    page.on('request', (request) => asked.push(request.url()));
+    const requestedUrls: string[] = [];
+    page.on('request', (request) => requestedUrls.push(request.url()));
     for (const path of ['', 'practise/', 'lab/', 'questions/', 'questions/review/']) await open(page, path);
     await readSection(page, 'learn/5.2/locks-that-expire/');
     await page.locator('[data-summary] summary', { hasText: 'Go deeper' }).click();
     const link = page.getByRole('link', { name: /^Try it: A lock / });
     await expect(link).toBeVisible();
-    expect(asked.filter(isDesignCode)).toEqual([]);
+    expect(requestedUrls.filter(isDesignCode)).toEqual([]);
     await link.click();
     await expect(page.getByLabel('The lock is kept in')).toBeVisible();
-    expect(asked.filter((url) => url.includes('design-databases'))).toEqual([]);
+    expect(requestedUrls.filter((url) => url.includes('design-databases'))).toEqual([]);
   });
 });

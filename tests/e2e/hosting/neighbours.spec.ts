@@ -6,7 +6,7 @@ import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { readStartScriptUrl, thisVersion, thisVersionInSubfolder } from '../support/builds.ts';
 import { releaseServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
 
-test('Quorum does not affect other projects on the same host, and two deployments of Quorum have separate logs', async ({
+test('Quorum doesn’t affect other projects on the same host, and two deployments of Quorum have separate logs', async ({
   page,
 }, testInfo) => {
   const root = testInfo.outputPath('host');
@@ -23,9 +23,9 @@ test('Quorum does not affect other projects on the same host, and two deployment
 
     await open(page, `${host.url}quorum/you/settings/`);
     await expect(page.getByText('Saved answers and changes')).toBeAttached();
-    const names = () => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+    const listDatabaseNames = () => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
     await expect
-      .poll(async () => new Set(await names()))
+      .poll(async () => new Set(await listDatabaseNames()))
       .toEqual(new Set(['quorum', 'quorum/quorum/', 'quorum-images/quorum/']));
 
     await page.context().setOffline(true);
@@ -36,7 +36,7 @@ test('Quorum does not affect other projects on the same host, and two deployment
   }
 });
 
-test('a first visit that has to repair itself leaves the service worker of the site above it alone', async ({
+test('a first visit that has to repair itself doesn’t touch the parent site’s service worker', async ({
   page,
 }, testInfo) => {
   const root = testInfo.outputPath('host');

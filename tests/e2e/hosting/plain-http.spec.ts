@@ -1,4 +1,6 @@
-/** A phone that reaches `npm start -- --host` gets the app over plain HTTP, where browsers withhold many features. */
+/**
+ * A phone that connects to `npm start -- --host` gets the app over plain HTTP, where browsers disable many features.
+ */
 import { openPuzzle } from '../support/puzzle-player.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
 import { takeCheckMissingOne } from '../support/check-taker.ts';
@@ -6,7 +8,7 @@ import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { answerOpeningQuestion, gradeCard, openReview, readSection } from '../support/learner.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
-// Browsers trust localhost, so the same server gets another name.
+// Browsers treat localhost as a secure context, so reach the same server under another host name.
 test.use({
   launchOptions: [
     async ({ launchOptions }, use) =>
@@ -27,12 +29,12 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   page.on('pageerror', (error) => errors.push(error));
   await fixCheckSeed(context);
   await open(page, '');
-  const features = await page.evaluate(() => [
+  const secureOnlyFeatures = await page.evaluate(() => [
     ...['subtle', 'randomUUID'].filter((name) => name in crypto),
     ...['locks', 'clipboard', 'serviceWorker', 'storage'].filter((name) => name in navigator),
     ...['caches'].filter((name) => name in globalThis),
   ]);
-  expect(features).toEqual([]);
+  expect(secureOnlyFeatures).toEqual([]);
 
   const notice = page.getByText(/^This site doesn’t use HTTPS\..* can’t install the app, use it offline/);
   await page.getByRole('button', { name: 'See why' }).click();
@@ -44,9 +46,9 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
 
   await context.clock.setFixedTime(morningAfter(1));
   await openReview(page);
-  const before = (await dumpDatabase(page)).events.length;
+  const eventCountBefore = (await dumpDatabase(page)).events.length;
   await gradeCard(page, 'Good');
-  expect((await dumpDatabase(page)).events.length).toBeGreaterThan(before);
+  expect((await dumpDatabase(page)).events.length).toBeGreaterThan(eventCountBefore);
 
   await open(page, 'check/5.1/');
   await takeCheckMissingOne(page, '5.1');
@@ -56,9 +58,9 @@ test('without HTTPS, a learner reads, reviews and takes a check, and is told wha
   await page.getByText('Install Quorum').click();
   await expect(notice).toBeVisible();
   await expect(page.getByText('Without HTTPS, the browser can’t promise')).toBeVisible();
-  const download = page.waitForEvent('download');
+  const downloadPromise = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save a backup', exact: true }).click();
-  expect(await (await download).failure()).toBeNull();
+  expect(await (await downloadPromise).failure()).toBeNull();
 
   await openPuzzle(page, 'puzzles/charged-or-not/');
   await page.getByRole('group', { name: 'Possible moves' }).getByRole('button').first().press('Enter');

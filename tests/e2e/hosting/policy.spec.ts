@@ -1,6 +1,6 @@
 /**
- * Visits every route. Pages respect the security policy, load nothing from other hosts and no code that they do not
- * need, fit the narrowest phone, and keep still for a learner who prefers reduced motion.
+ * Visits every route, and checks that pages respect the content security policy, load nothing from other hosts and no
+ * code that they don't need, fit the narrowest phone, and don't animate if the learner prefers reduced motion.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,10 +17,8 @@ import { collectPageErrors } from '#tests/e2e/support/page-errors.ts';
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 
-/**
- * Collects the names of all scripts that the page requests from now on, but not those that the service worker requests.
- */
-function scriptsAskedBy(page: Page): Set<string> {
+/** Collects the file names of all scripts that the page requests from now on, but not the service worker's requests. */
+function collectRequestedScripts(page: Page): Set<string> {
   const names = new Set<string>();
   page.on('request', (request) => {
     if (request.resourceType() === 'script') names.add(request.url().replace(/.*\//, ''));
@@ -28,14 +26,17 @@ function scriptsAskedBy(page: Page): Set<string> {
   return names;
 }
 
-/** The chunks that contain zod. They are recognized by a word that appears nowhere else. */
-function chunksWithZod(): readonly string[] {
+/** Returns the chunks that contain zod, which are recognised by a string that appears nowhere else. */
+function findZodChunks(): readonly string[] {
   const folder = join(thisVersion.outDir, 'assets');
   const chunks = readdirSync(folder).filter((name) => name.endsWith('.js'));
   return chunks.filter((name) => readFileSync(join(folder, name), 'utf8').includes('unrecognized_keys'));
 }
 
-/** Records every animation and transition that starts, because a look from time to time could miss a short one. */
+/**
+ * Records every animation and transition that starts, because polling could miss a short one. Returns a function that
+ * lists the elements that have been animated.
+ */
 async function watchMotion(page: Page): Promise<() => Promise<readonly string[]>> {
   await page.addInitScript(() => {
     const moved: Element[] = [];
@@ -46,31 +47,38 @@ async function watchMotion(page: Page): Promise<() => Promise<readonly string[]>
   });
   return () =>
     page.evaluate(() => {
-      const moving = document.getAnimations().map(({ effect }) => (effect as KeyframeEffect | null)?.target);
-      return [...Reflect.get(window, 'moved'), ...moving].map((element) => String(element?.outerHTML.slice(0, 80)));
+      const animatingElements = document.getAnimations().map(({ effect }) => (effect as KeyframeEffect | null)?.target);
+      return [...Reflect.get(window, 'moved'), ...animatingElements].map((element) =>
+        String(element?.outerHTML.slice(0, 80)),
+      );
     });
 }
 
 test('the end-to-end tests visit every route of the app', () => {
-  const walked = routePaths.map((address) => matchRoute(`/${address.replace(/\?.*/, '')}`)?.route.path);
-  expect(new Set(walked)).toEqual(new Set([...routes.map(({ path }) => path), undefined]));
+  const visitedRoutes = routePaths.map((url) => matchRoute(`/${url.replace(/\?.*/, '')}`)?.route.path);
+  // `undefined` is for the URL that matches no route.
+  expect(new Set(visitedRoutes)).toEqual(new Set([...routes.map(({ path }) => path), undefined]));
 });
 
-async function visitEveryRoute(page: Page, site: string, look?: (address: string) => Promise<void>): Promise<void> {
+async function visitEveryRoute(
+  page: Page,
+  siteUrl: string,
+  checkPage?: (path: string) => Promise<void>,
+): Promise<void> {
   await page.setViewportSize({ width: 320, height: 568 });
-  const trouble = await collectPageErrors(page, site);
-  const scripts = scriptsAskedBy(page);
-  for (const address of routePaths) {
-    await open(page, address);
+  const errors = await collectPageErrors(page, siteUrl);
+  const scripts = collectRequestedScripts(page);
+  for (const path of routePaths) {
+    await open(page, path);
     await expect(page.locator('main h1')).toBeVisible();
     await page.waitForLoadState('networkidle');
-    expect.soft(await findHorizontalOverflow(page), address).toEqual([]);
-    await look?.(address);
+    expect.soft(await findHorizontalOverflow(page), path).toEqual([]);
+    await checkPage?.(path);
   }
-  // The list contains an address that does not exist, and browsers report its status 404 on the console.
-  expect(trouble.filter((words) => !words.includes('status of 404'))).toEqual([]);
+  // `routePaths` includes a URL that doesn't exist, and browsers log its 404 status to the console.
+  expect(errors.filter((message) => !message.includes('status of 404'))).toEqual([]);
   expect(scripts.size).toBeGreaterThan(routePaths.length / 2);
-  expect(chunksWithZod().filter((name) => scripts.has(name))).toEqual([]);
+  expect(findZodChunks().filter((name) => scripts.has(name))).toEqual([]);
 }
 
 test('on a first visit, no page violates the policy, logs an error, contacts another host or is too wide', ({
@@ -78,26 +86,26 @@ test('on a first visit, no page violates the policy, logs an error, contacts ano
   site,
 }) => visitEveryRoute(page, site.url));
 
-test('nor does one after three weeks of study, and nothing moves if the learner prefers that', async ({
+test('after three weeks of study, every page passes the same checks, and nothing animates with reduced motion', async ({
   page,
   site,
 }) => {
   await seedStudiedWeeks(page, site.url);
   const tab = await page.context().newPage();
   await tab.emulateMedia({ reducedMotion: 'reduce' });
-  const moved = await watchMotion(tab);
-  await visitEveryRoute(tab, site.url, async (address) => expect.soft(await moved(), address).toEqual([]));
+  const listAnimatedElements = await watchMotion(tab);
+  await visitEveryRoute(tab, site.url, async (path) => expect.soft(await listAnimatedElements(), path).toEqual([]));
 
   await openReview(tab);
   await gradeCard(tab, 'Good');
   await tab.getByRole('button', { name: 'Card options' }).click();
   await tab.getByRole('button', { name: 'Edit' }).click();
   await expect(tab.getByRole('dialog')).toBeVisible();
-  expect(await moved()).toEqual([]);
+  expect(await listAnimatedElements()).toEqual([]);
 });
 
-test('the code that checks a backup is loaded when a backup is restored', async ({ page, site }) => {
-  const scripts = scriptsAskedBy(page);
+test('the code that validates a backup is loaded when a backup is restored', async ({ page, site }) => {
+  const scripts = collectRequestedScripts(page);
   await restoreStudiedWeeks(page, site.url);
-  expect(chunksWithZod().some((name) => scripts.has(name))).toBe(true);
+  expect(findZodChunks().some((name) => scripts.has(name))).toBe(true);
 });

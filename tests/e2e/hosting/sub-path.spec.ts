@@ -1,4 +1,4 @@
-/** The app in a folder of a host that it shares with other projects, as on GitHub Pages. */
+/** The app deployed in a subfolder of a host that it shares with other projects, as on GitHub Pages. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve, type ServedSite } from '#build/serve.mjs';
@@ -27,7 +27,7 @@ test('a learner gets from the first question to a review, within the folder and 
   page,
   site,
 }) => {
-  const trouble = await collectPageErrors(page, site.url);
+  const errors = await collectPageErrors(page, site.url);
   await open(page, '');
   await answerOpeningQuestion(page, false);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
@@ -41,7 +41,7 @@ test('a learner gets from the first question to a review, within the folder and 
   await gradeCard(page, 'Good');
   await waitForInstall(page);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(site.url);
-  expect(trouble).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
 test('every link and every file of a page is inside the folder', async ({ page, site }) => {
@@ -58,7 +58,7 @@ test('every link and every file of a page is inside the folder', async ({ page, 
   ]) {
     await open(page, path);
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    const addresses = await page
+    const urls = await page
       .locator('[href], [src]')
       .evaluateAll((elements) =>
         elements.map(
@@ -66,9 +66,9 @@ test('every link and every file of a page is inside the folder', async ({ page, 
             new URL(element.getAttribute('href') ?? element.getAttribute('src') ?? '', document.baseURI).href,
         ),
       );
-    const ours = addresses.filter((address) => address.startsWith(new URL(site.url).origin));
-    expect(ours.length).toBeGreaterThan(5);
-    expect(ours.filter((address) => !address.startsWith(site.url))).toEqual([]);
+    const sameOriginUrls = urls.filter((url) => url.startsWith(new URL(site.url).origin));
+    expect(sameOriginUrls.length).toBeGreaterThan(5);
+    expect(sameOriginUrls.filter((url) => !url.startsWith(site.url))).toEqual([]);
   }
 });
 
@@ -77,17 +77,17 @@ test('the manifest is limited to the folder', async ({ page, site, request }) =>
   const manifestUrl = await page.locator('link[rel=manifest]').evaluate((link: HTMLLinkElement) => link.href);
   expect(manifestUrl.startsWith(site.url)).toBe(true);
   const manifest = await (await request.get(manifestUrl)).json();
-  for (const address of [
+  for (const url of [
     manifest.start_url,
     manifest.scope,
     manifest.id,
     ...manifest.icons.map(({ src }: { src: string }) => src),
   ]) {
-    expect(new URL(address, manifestUrl).href.startsWith(site.url)).toBe(true);
+    expect(new URL(url, manifestUrl).href.startsWith(site.url)).toBe(true);
   }
 });
 
-test('an address that does not exist shows an error page, both online and offline', async ({ page, site, request }) => {
+test('a URL that doesn’t exist shows an error page, both online and offline', async ({ page, site, request }) => {
   expect((await request.get(`${site.url}no-such-page/`)).status()).toBe(404);
   expect(await (await request.get(`${site.url}no-such-page/`)).text()).toBe(
     readFileSync(join(thisVersionInSubfolder.outDir, '404.html'), 'utf8'),
@@ -109,22 +109,23 @@ test('an address that does not exist shows an error page, both online and offlin
   }
 });
 
-test('the search works in the folder, and without a network', async ({ page, site }) => {
+test('the simulator’s search worker runs from the folder, and offline', async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '');
   await waitForInstall(page);
-  // The figure has moved to a deeper section, which a device downloads last. Its old link has to find it there.
+  // The figure is in a deeper section, which a device downloads last. The link below is its old one, and must still
+  // find it.
   await expect.poll(async () => (await listCachedFiles(page)).join(), { timeout: 30_000 }).toContain('deeper-5.1');
   await page.context().setOffline(true);
   await open(page, 'learn/5.1/kubernetes-as-an-example/#controller-with-an-old-cache');
   const figure = page.locator('#controller-with-an-old-cache');
   for (const name of ['Show answer', 'Replay']) await figure.getByRole('button', { name }).click();
-  const started = page.waitForEvent('worker');
+  const workerPromise = page.waitForEvent('worker');
   await figure.getByRole('button', { name: 'Can there be one pod too many?' }).tap();
-  const address = (await started).url();
-  expect(address.startsWith(site.url)).toBe(true);
-  // The page falls back to searching without a worker, so this test asks the worker directly.
-  const answer = await page.evaluate(
+  const workerUrl = (await workerPromise).url();
+  expect(workerUrl.startsWith(site.url)).toBe(true);
+  // The page would hide a broken worker by searching on the main thread, so send a request to the worker directly.
+  const answerKind = await page.evaluate(
     (url) =>
       new Promise((resolve, reject) => {
         const worker = new Worker(url, { type: 'module' });
@@ -132,7 +133,7 @@ test('the search works in the folder, and without a network', async ({ page, sit
         worker.addEventListener('message', ({ data }) => data.kind === 'answer' && resolve(data.answer.kind));
         worker.postMessage({ protocol: 'two-phase-commit', limit: 50_000 });
       }),
-    address,
+    workerUrl,
   );
-  expect(answer).toBe('holds');
+  expect(answerKind).toBe('holds');
 });

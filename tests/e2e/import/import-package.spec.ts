@@ -1,4 +1,7 @@
-/** Somebody moves in from Anki with a package, beside a phone that still runs the real build of 3c1a735d. */
+/**
+ * A learner moves from Anki by importing a package. The last test syncs with a phone that still runs the real build of
+ * 3c1a735d.
+ */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
@@ -15,11 +18,12 @@ import { olderReleasesTag } from '../support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const result = (page: Page) => page.locator('main p:focus');
-const listed = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+const importSummary = (page: Page) => page.locator('main p:focus');
+const cardRows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
+/** 40 days after the first morning. Anki counts due dates in days since the collection was created. */
 const due = Math.floor(Number(firstMorning) / DAY_MS) + 40 - ANKI_CREATION_DAY;
-const deck = buildAnkiPackage(
+const ankiPackage = buildAnkiPackage(
   [
     { fields: ['Lease?', 'A <b>lock</b><img src=lock.png>'], cards: [{ deck: 'Ops', type: 2, due, ivl: 50 }] },
     { fields: ['Hund', 'dog'], cards: [{ deck: 'German' }] },
@@ -28,7 +32,7 @@ const deck = buildAnkiPackage(
   { 'lock.png': createNoisePng(1) },
 );
 
-async function choose(page: Page, files: Readonly<Record<string, Buffer>>): Promise<void> {
+async function chooseImportFiles(page: Page, files: Readonly<Record<string, Buffer>>): Promise<void> {
   await open(page, 'cards/import/');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles(
@@ -36,54 +40,56 @@ async function choose(page: Page, files: Readonly<Record<string, Buffer>>): Prom
   );
 }
 
-test('a package brings the chosen decks with their pictures and history, and a damaged one changes nothing', async ({
+test('a package imports the chosen decks with their images and history, and a damaged package changes nothing', async ({
   page,
 }) => {
-  await choose(page, { 'half.apkg': deck.subarray(0, 2000) });
-  await expect(result(page)).toContainText('This package is damaged or incomplete');
+  await chooseImportFiles(page, { 'half.apkg': ankiPackage.subarray(0, 2000) });
+  await expect(importSummary(page)).toContainText('This package is damaged or incomplete');
   expect((await dumpDatabase(page)).events).toEqual([]);
 
-  await choose(page, { 'mine.apkg': deck });
-  await expect(result(page)).toHaveText('Found 2 new cards.');
+  await chooseImportFiles(page, { 'mine.apkg': ankiPackage });
+  await expect(importSummary(page)).toHaveText('Found 2 new cards.');
   await expect(page.getByRole('list', { name: 'Preview' }).locator('img')).toHaveJSProperty('naturalWidth', 40);
   await page.getByLabel('German (1)').tap();
   await expect(buttonNamed(page, 'Import 1 card')).toBeVisible();
   await page.getByRole('radio', { name: /^Yes, continue/ }).check();
   expect(await findHorizontalOverflow(page)).toEqual([]);
   await buttonNamed(page, 'Import 1 card').tap();
-  await expect(result(page)).toHaveText('Added 1 card to your reviews. Imported the history of 1 card.');
+  await expect(importSummary(page)).toHaveText('Added 1 card to your reviews. Imported the history of 1 card.');
   await open(page, 'cards/?q=tag:ops');
-  await expect(listed(page)).toContainText([/Lease\?.*in 6 weeks/s]);
+  await expect(cardRows(page)).toContainText([/Lease\?.*in 6 weeks/s]);
 });
 
-test('a large sheet that is dropped on a full device changes nothing, and comes whole once there is room', async ({
+test('dropping a large sheet on a device that’s out of space changes nothing, and it imports completely once there’s space', async ({
   page,
   site,
 }) => {
-  const devtools = await page.context().newCDPSession(page);
+  const devTools = await page.context().newCDPSession(page);
   const { origin } = new URL(site.url);
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 200_000 });
+  await devTools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 200_000 });
   await open(page, 'cards/import/');
   await page.locator('main').evaluate((main, text) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], 'team.csv'));
     main.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
   }, buildLargeSheet(2500));
-  await expect(result(page)).toHaveText('Found 2500 new cards.');
+  await expect(importSummary(page)).toHaveText('Found 2500 new cards.');
   const [worker] = await Promise.all([page.waitForEvent('worker'), buttonNamed(page, 'Import 2500 cards').tap()]);
   expect(worker.url()).toContain('log-worker');
-  await expect(result(page)).toContainText('Nothing was changed, because this device is out of space.');
+  await expect(importSummary(page)).toContainText('Nothing was changed, because this device is out of space.');
   expect((await dumpDatabase(page)).events).toEqual([]);
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin });
+  await devTools.send('Storage.overrideQuotaForOrigin', { origin });
   await buttonNamed(page, 'Import 2500 cards').tap();
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(page.getByRole('list', { name: 'Counts' })).toContainText('2500 cards');
 });
 
-test('several Markdown files come with their picture, and a single line of prose is refused', async ({ page }) => {
-  await choose(page, { 'notes.md': Buffer.from('A majority, so two sets overlap.') });
-  await expect(result(page)).toContainText('No cards were found in this Markdown');
-  await choose(page, {
+test('several Markdown files are imported with their image, and a single line of prose is rejected', async ({
+  page,
+}) => {
+  await chooseImportFiles(page, { 'notes.md': Buffer.from('A majority, so two sets overlap.') });
+  await expect(importSummary(page)).toContainText('No cards were found in this Markdown');
+  await chooseImportFiles(page, {
     'a.md': Buffer.from('## Lease?\n\n![](img/lock.png)'),
     'b.md': Buffer.from('Q: Shard?\nA: A slice'),
     'lock.png': createNoisePng(1),
@@ -91,32 +97,32 @@ test('several Markdown files come with their picture, and a single line of prose
   await expect(page.getByText('1 image is included.')).toBeVisible();
   await buttonNamed(page, 'Import 2 cards').tap();
   await buttonNamed(page, 'Undo import').tap();
-  await expect(result(page)).toContainText('Import undone');
+  await expect(importSummary(page)).toContainText('Import undone');
 });
 
 test(
-  'a card that 3c1a735d has imported as text is the same card in its package',
+  'a card that 3c1a735d imported from a text file is recognised as the same card in a package',
   olderReleasesTag,
   async ({ page, newDevice, code }) => {
-    const old = await newDevice(PLAIN_TEXT_RELEASE);
-    await old.clock.setFixedTime(firstMorning);
-    await choose(old, {
+    const oldPhone = await newDevice(PLAIN_TEXT_RELEASE);
+    await oldPhone.clock.setFixedTime(firstMorning);
+    await chooseImportFiles(oldPhone, {
       'ops.txt': Buffer.from('#separator:tab\n#html:true\nLease?\tA <b>lock</b><img src=lock.png>'),
     });
-    await buttonNamed(old, 'Import 1 card').tap();
-    await buttonNamed(old, 'Undo the import').waitFor();
-    for (const device of [old, page]) await joinSync(device, code);
-    await syncBothDevices(old, page);
+    await buttonNamed(oldPhone, 'Import 1 card').tap();
+    await buttonNamed(oldPhone, 'Undo the import').waitFor();
+    for (const device of [oldPhone, page]) await joinSync(device, code);
+    await syncBothDevices(oldPhone, page);
 
-    await choose(page, { 'collection.colpkg': deck });
-    await expect(result(page)).toHaveText('Found 2 cards: 1 new and 1 changed.');
+    await chooseImportFiles(page, { 'collection.colpkg': ankiPackage });
+    await expect(importSummary(page)).toHaveText('Found 2 cards: 1 new and 1 changed.');
     await buttonNamed(page, 'Import 2 cards').tap();
-    await expect(result(page)).toContainText('Imported the history of 1 card.');
-    // The old phone keeps the event that it does not know, and shows the Markdown as it is written.
-    await syncBothDevices(page, old);
-    await open(old, 'cards/?from=mine');
-    await expect(listed(old)).toHaveCount(2);
-    await listed(old).getByRole('button', { name: 'Lease?' }).tap();
-    await expect(old.getByRole('dialog')).toContainText('A **lock**');
+    await expect(importSummary(page)).toContainText('Imported the history of 1 card.');
+    // The old phone keeps the event that it doesn't recognise, and shows the raw Markdown.
+    await syncBothDevices(page, oldPhone);
+    await open(oldPhone, 'cards/?from=mine');
+    await expect(cardRows(oldPhone)).toHaveCount(2);
+    await cardRows(oldPhone).getByRole('button', { name: 'Lease?' }).tap();
+    await expect(oldPhone.getByRole('dialog')).toContainText('A **lock**');
   },
 );

@@ -1,4 +1,4 @@
-/** A phone that runs the real build of a release shares its imports with an updated laptop through sync. */
+/** A phone that runs the real build of an earlier release syncs its imports with an updated laptop. */
 import type { Locator, Page } from '@playwright/test';
 import { hasWritingContent, getFieldTexts } from '#study/progress/writing/writing.ts';
 import {
@@ -20,11 +20,19 @@ import { syncBothDevices, joinSync } from '../support/syncing.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const headline = (page: Page) => page.locator('main').getByText(/^Found/);
-const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+const importSummary = (page: Page) => page.locator('main').getByText(/^Found/);
+const cardRows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
-/** Each release misreads or misdraws the first cards of its file. `added` counts those that it takes for a part of another, and `newRows`. */
-const files = [
+/**
+ * One file for each release, which parses or renders the file's first cards wrongly.
+ *
+ * - `answers`: every card's answer after this version has re-imported the file, sorted.
+ * - `newRows`: text that's appended to the file before the re-import.
+ * - `added`: how many cards the re-import adds, from `newRows` or because the release had merged them into another
+ * card.
+ * - `hasDecks`: whether the release shows each import as a deck.
+ */
+const importCases = [
   {
     release: LAST_RELEASE,
     name: 'units.md',
@@ -33,14 +41,14 @@ const files = [
     newRows: '\n\nQ: Name a protocol\nA: Raft',
     added: 1,
     hasDecks: true,
-    // The cards were only drawn wrongly, so the import recognises them without asking.
+    // The cards were only rendered wrongly, so the import recognises them without asking.
     isStoredCorrectly: true,
   },
   {
     release: LEVELS_RELEASE,
     name: 'sides.csv',
     text: 'FRONTSIDE;BACKSIDE\nLease?;Lock\nName a quorum;Majority\nWhat is a WAL?;A log',
-    // The header's card stays, because a new parser never removes a stored card.
+    // The card made from the header row stays, because a new parser never removes a stored card.
     answers: ['BACKSIDE', 'Lock', 'Majority', 'My log', 'Raft'],
     newRows: '\nName a protocol;Raft',
     added: 1,
@@ -100,17 +108,18 @@ const files = [
   },
 ];
 
-async function importFile(page: Page, name: string, text: string, answer?: RegExp): Promise<void> {
+/** If the import asks whether to update existing cards, `updateChoice` is the radio button to pick. */
+async function importFile(page: Page, name: string, text: string, updateChoice?: RegExp): Promise<void> {
   await open(page, 'cards/import/');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await headline(page).waitFor();
-  if (answer) await page.getByRole('radio', { name: answer }).check();
+  await importSummary(page).waitFor();
+  if (updateChoice) await page.getByRole('radio', { name: updateChoice }).check();
   await buttonNamed(page, /^Import( \d|$)/).tap();
   await buttonNamed(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
-/** A release without decks lists its imports above the learner's cards. */
+/** Opens the list of imports and returns its entries. A release without decks lists them above the learner's cards. */
 async function openImports(page: Page, hasDecks: boolean): Promise<Locator> {
   await open(page, hasDecks ? 'cards/' : 'cards/?from=mine');
   return hasDecks
@@ -118,13 +127,13 @@ async function openImports(page: Page, hasDecks: boolean): Promise<Locator> {
     : page.getByRole('list', { name: 'Imports' }).getByRole('listitem');
 }
 
-async function reviewFirstOf(page: Page, name: string, hasDecks: boolean): Promise<void> {
-  await page.getByRole('link', { name: hasDecks ? /^(Review|Study) \d/ : `Review ${name}` }).tap();
+async function reviewFirstCard(page: Page, fileName: string, hasDecks: boolean): Promise<void> {
+  await page.getByRole('link', { name: hasDecks ? /^(Review|Study) \d/ : `Review ${fileName}` }).tap();
   await page.getByRole('button', { name: 'Show answer' }).waitFor();
   await gradeCard(page, 'Good');
 }
 
-const textsByKey = async (page: Page) =>
+const readCardTextsByKey = async (page: Page) =>
   new Map(
     (await readStoredRows(page, 'ownCard')).filter(hasWritingContent).map((row) => [row.key, getFieldTexts(row)]),
   );
@@ -138,52 +147,54 @@ for (const {
   added = 0,
   hasDecks = false,
   isStoredCorrectly = false,
-} of files) {
+} of importCases) {
   test(
     `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
     release === LAST_RELEASE ? {} : olderReleasesTag,
     async ({ page, newDevice, code }) => {
-      const old = await newDevice(release);
-      await old.clock.setFixedTime(firstMorning);
+      const oldPhone = await newDevice(release);
+      await oldPhone.clock.setFixedTime(firstMorning);
 
       await test.step('the phone imports a file, reviews one card and edits another', async () => {
-        await importFile(old, name, text);
-        await old.getByRole('link', { name: 'See your cards' }).tap();
-        await reviewFirstOf(old, name, hasDecks);
-        await openOwnCard(old, 'What is a WAL?');
-        await buttonNamed(old, 'Edit').tap();
-        await cardSideField(old, 'Answer').fill('My log');
-        await saveCard(old);
-        for (const device of [old, page]) await joinSync(device, code);
+        await importFile(oldPhone, name, text);
+        await oldPhone.getByRole('link', { name: 'See your cards' }).tap();
+        await reviewFirstCard(oldPhone, name, hasDecks);
+        await openOwnCard(oldPhone, 'What is a WAL?');
+        await buttonNamed(oldPhone, 'Edit').tap();
+        await cardSideField(oldPhone, 'Answer').fill('My log');
+        await saveCard(oldPhone);
+        for (const device of [oldPhone, page]) await joinSync(device, code);
       });
 
-      await test.step('the same file on the laptop mends the same cards', async () => {
-        const before = await textsByKey(old);
-        const schedules = await readStoredRows(old, 'card');
+      await test.step('importing the same file on the laptop fixes the same cards', async () => {
+        const textsBefore = await readCardTextsByKey(oldPhone);
+        const schedules = await readStoredRows(oldPhone, 'card');
         await importFile(page, name, text + newRows, isStoredCorrectly ? undefined : /^Yes/);
-        const after = await textsByKey(page);
-        expect([...after.keys()]).toEqual(expect.arrayContaining([...before.keys()]));
-        expect(after.size).toBe(before.size + added);
-        expect(Array.from(after.values(), ({ answer = '' }) => answer).toSorted()).toEqual(answers);
+        const textsAfter = await readCardTextsByKey(page);
+        expect([...textsAfter.keys()]).toEqual(expect.arrayContaining([...textsBefore.keys()]));
+        expect(textsAfter.size).toBe(textsBefore.size + added);
+        expect(Array.from(textsAfter.values(), ({ answer = '' }) => answer).toSorted()).toEqual(answers);
         expect(schedules).toMatchObject([{ reps: 1 }]);
         expect(await readStoredRows(page, 'card')).toMatchObject(schedules.map(({ card, reps }) => ({ card, reps })));
       });
 
-      await test.step('the phone gets both decks, and its review of one comes back', async () => {
+      await test.step('the phone gets both decks, and its review of one deck syncs back to the laptop', async () => {
         await importFile(page, 'french.csv', 'guid,Question,Answer\n1,dog,le chien');
         await importFile(page, 'german.csv', 'guid,Question,Answer\n1,dog,der Hund', /^No/);
-        await syncBothDevices(page, old);
-        expect(await textsByKey(old)).toEqual(await textsByKey(page));
-        await open(old, 'cards/?from=mine');
-        await expect(cards(old).filter({ hasText: 'dog' })).toHaveCount(2);
-        const imports = await openImports(old, hasDecks);
+        await syncBothDevices(page, oldPhone);
+        expect(await readCardTextsByKey(oldPhone)).toEqual(await readCardTextsByKey(page));
+        await open(oldPhone, 'cards/?from=mine');
+        await expect(cardRows(oldPhone).filter({ hasText: 'dog' })).toHaveCount(2);
+        const imports = await openImports(oldPhone, hasDecks);
         await expect(imports).toHaveCount(3);
         if (hasDecks) await imports.filter({ hasText: 'German' }).tap();
-        await reviewFirstOf(old, 'german.csv', hasDecks);
-        await syncBothDevices(old, page);
-        const texts = await textsByKey(page);
-        const reviewed = (await readStoredRows(page, 'card')).map(({ card }) => texts.get(card.split('.')[1] ?? ''));
-        expect(reviewed.filter((text) => text?.['prompt'] === 'dog')).toMatchObject([{ answer: 'der Hund' }]);
+        await reviewFirstCard(oldPhone, 'german.csv', hasDecks);
+        await syncBothDevices(oldPhone, page);
+        const texts = await readCardTextsByKey(page);
+        const reviewedTexts = (await readStoredRows(page, 'card')).map(({ card }) =>
+          texts.get(card.split('.')[1] ?? ''),
+        );
+        expect(reviewedTexts.filter((fields) => fields?.['prompt'] === 'dog')).toMatchObject([{ answer: 'der Hund' }]);
       });
     },
   );

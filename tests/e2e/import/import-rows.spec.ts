@@ -1,4 +1,4 @@
-/** An import is a deck, from whose page it is reviewed, updated and removed. */
+/** Each import becomes a deck, which can be reviewed, updated and removed from its page. */
 import type { Page } from '@playwright/test';
 import { STEPS_RELEASE } from '#tests/support/other-commits.ts';
 import { expect, firstMorning, open } from '../support/app-test.ts';
@@ -11,32 +11,34 @@ import { olderReleasesTag } from '../support/release-tags.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const headline = (page: Page) => page.locator('main').getByText(/^Found/);
-const decks = (page: Page) => page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ });
-const cards = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
+const importSummary = (page: Page) => page.locator('main').getByText(/^Found/);
+const importedDeckLinks = (page: Page) =>
+  page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ });
+const cardRows = (page: Page) => page.getByRole('list', { name: 'Cards' }).getByRole('listitem');
 
-const locks = (lock: string) =>
-  `# Ops\n## Why does a ${lock} need a token?\nAn old holder may still write.\n## What is a lease?\nA lock that ends.`;
+/** The first question uses `lockWord`, so that a test can import it with a typo and then fix it. */
+const buildLocksFile = (lockWord: string) =>
+  `# Ops\n## Why does a ${lockWord} need a token?\nAn old holder may still write.\n## What is a lease?\nA lock that ends.`;
 
-async function choose(page: Page, name: string, text: string): Promise<void> {
+async function chooseImportFile(page: Page, name: string, text: string): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await headline(page).waitFor();
+  await importSummary(page).waitFor();
 }
 
-async function apply(page: Page): Promise<void> {
+async function applyImport(page: Page): Promise<void> {
   await buttonNamed(page, /^Import \d|^Update$/).tap();
   await buttonNamed(page, /^Undo (the )?(import|update)$/).waitFor();
 }
 
 async function importFile(page: Page, name: string, text: string): Promise<void> {
   await open(page, 'cards/import/');
-  await choose(page, name, text);
-  await apply(page);
+  await chooseImportFile(page, name, text);
+  await applyImport(page);
 }
 
 test('a deck is reviewed, updated with a reworded card that keeps its schedule, and removed', async ({ page }) => {
-  await importFile(page, 'locks.md', locks('lok'));
+  await importFile(page, 'locks.md', buildLocksFile('lok'));
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(page.getByRole('list', { name: 'Counts' }).getByRole('listitem')).toHaveText([
     '2 today',
@@ -49,90 +51,90 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await gradeCard(page, 'Good');
 
   await open(page, 'cards/');
-  await decks(page).tap();
+  await importedDeckLinks(page).tap();
   await expect(page.getByRole('heading', { level: 1, name: 'Ops' })).toBeFocused();
   await page.getByRole('link', { name: /^Update from a file locks.md/ }).tap();
-  await choose(page, 'locks-2.md', locks('lock'));
-  await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
+  await chooseImportFile(page, 'locks-2.md', buildLocksFile('lock'));
+  await expect(importSummary(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
   await expect(page.getByText('This updates your deck “Ops”.')).toBeVisible();
   await expect(page.getByRole('list', { name: 'Reworded cards' }).locator('mark')).toHaveText(['lok', 'lock']);
   expect(await findHorizontalOverflow(page)).toEqual([]);
   await page.getByLabel('This is the same card').uncheck();
-  await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
+  await expect(importSummary(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
   await page.getByLabel('This is the same card').check();
-  await apply(page);
+  await applyImport(page);
 
   await page.getByRole('link', { name: 'See your cards' }).tap();
-  await expect(cards(page)).toHaveCount(2);
-  await expect(cards(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
+  await expect(cardRows(page)).toHaveCount(2);
+  await expect(cardRows(page).filter({ hasText: 'Why does a lock' })).toContainText(/tomorrow|in \d/i);
   await buttonNamed(page, 'Deck options').tap();
   await buttonNamed(page, 'Remove deck').tap();
   await expect(page.getByRole('dialog')).toContainText('deletes 2 cards, of which you’ve reviewed 1 and edited none');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).tap();
   await expect(page.getByText('Removed “Ops” and 2 cards.')).toBeFocused();
-  await expect(decks(page)).toHaveCount(0);
+  await expect(importedDeckLinks(page)).toHaveCount(0);
   await buttonNamed(page, 'Undo').tap();
-  await expect(decks(page)).toContainText(['Ops Imported · 2 cards']);
+  await expect(importedDeckLinks(page)).toContainText(['Ops Imported · 2 cards']);
 });
 
-test('Update asks again about another deck with the same questions, which then gets a deck of its own', async ({
+test('updating a deck from an unrelated file with the same questions asks first, and the file can become its own deck', async ({
   page,
 }) => {
   await importFile(page, 'french.csv', 'Question,Answer\ndog,le chien\ncat,le chat');
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await page.getByRole('link', { name: 'Update from a file' }).tap();
   await page.getByText('Choose the newer version').waitFor();
-  await choose(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
+  await chooseImportFile(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
   await expect(page.getByRole('group', { name: /No card matches.*“French”/ })).toBeVisible();
   await expect(buttonNamed(page, 'Import 2 cards')).toBeDisabled();
   await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
-  await apply(page);
+  await applyImport(page);
   await page.getByRole('link', { name: 'See your cards' }).tap();
-  await expect(cards(page)).toHaveCount(2);
+  await expect(cardRows(page)).toHaveCount(2);
   await page.getByRole('link', { name: 'Flashcards' }).tap();
-  await expect(decks(page)).toContainText(['German Imported · 2 cards', 'French Imported · 2 cards']);
+  await expect(importedDeckLinks(page)).toContainText(['German Imported · 2 cards', 'French Imported · 2 cards']);
 });
 
-test('the preview says that pictures on a website are only linked to', async ({ page }) => {
+test('the preview says that images on a website are only linked to', async ({ page }) => {
   await open(page, 'cards/import/');
-  await choose(page, 'ring.txt', '#html:true\nRing?\t<img src="https://example.org/ring.png">\nWhy?\tSo');
+  await chooseImportFile(page, 'ring.txt', '#html:true\nRing?\t<img src="https://example.org/ring.png">\nWhy?\tSo');
   await expect(page.locator('main')).toContainText('1 row has images on a website');
 });
 
 test(
-  'ac334263 syncs pairs and rows, and what it imports is found again',
+  'a device on ac334263 syncs reworded cards and decks, and the cards that it imported are matched on re-import',
   olderReleasesTag,
   async ({ page, newDevice, code }) => {
-    const old = await newDevice(STEPS_RELEASE);
-    await old.clock.setFixedTime(firstMorning);
-    const labelled = '# Raft\n## Terms\n- Q: What is\n  a term?\n  A: An epoch\n- Q: Who votes?\n  A: Every server';
-    await importFile(old, 'locks.md', locks('lok'));
-    await importFile(old, 'raft.md', labelled);
-    for (const device of [old, page]) await joinSync(device, code);
-    await syncBothDevices(old, page);
+    const oldDevice = await newDevice(STEPS_RELEASE);
+    await oldDevice.clock.setFixedTime(firstMorning);
+    const raftMarkdown = '# Raft\n## Terms\n- Q: What is\n  a term?\n  A: An epoch\n- Q: Who votes?\n  A: Every server';
+    await importFile(oldDevice, 'locks.md', buildLocksFile('lok'));
+    await importFile(oldDevice, 'raft.md', raftMarkdown);
+    for (const device of [oldDevice, page]) await joinSync(device, code);
+    await syncBothDevices(oldDevice, page);
 
     await open(page, 'cards/import/');
-    await choose(page, 'raft.md', labelled);
+    await chooseImportFile(page, 'raft.md', raftMarkdown);
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
-    await expect(headline(page)).toHaveText('Found 2 cards: 2 changed.');
-    await apply(page);
+    await expect(importSummary(page)).toHaveText('Found 2 cards: 2 changed.');
+    await applyImport(page);
     await open(page, 'cards/import/');
-    await choose(page, 'locks.md', locks('lock'));
-    await expect(headline(page)).toHaveText('Found 2 cards: 1 new or changed and 1 unchanged.');
+    await chooseImportFile(page, 'locks.md', buildLocksFile('lock'));
+    await expect(importSummary(page)).toHaveText('Found 2 cards: 1 new or changed and 1 unchanged.');
     await expect(buttonNamed(page, 'Import 1 card')).toBeDisabled();
     await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
-    await expect(headline(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
+    await expect(importSummary(page)).toHaveText('Found 2 cards: 1 new and 1 unchanged.');
     await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
-    await expect(headline(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
-    await apply(page);
+    await expect(importSummary(page)).toHaveText('Found 2 cards: 1 changed and 1 unchanged.');
+    await applyImport(page);
 
-    await syncBothDevices(page, old);
-    for (const device of [old, page]) {
+    await syncBothDevices(page, oldDevice);
+    for (const device of [oldDevice, page]) {
       await open(device, 'cards/?from=mine');
-      await expect(cards(device)).toHaveCount(4);
-      await expect(cards(device).filter({ hasText: 'Why does a lock' })).toHaveCount(1);
+      await expect(cardRows(device)).toHaveCount(4);
+      await expect(cardRows(device).filter({ hasText: 'Why does a lock' })).toHaveCount(1);
     }
     await open(page, 'cards/');
-    await expect(decks(page)).toHaveCount(2);
+    await expect(importedDeckLinks(page)).toHaveCount(2);
   },
 );

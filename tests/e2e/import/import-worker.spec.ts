@@ -1,29 +1,29 @@
-/** A worker makes the preview of an import. The page can do that too, so these tests look at who has done it. */
+/** A worker builds an import's preview. The main thread can do it too, so these tests check which of them did. */
 import type { Page } from '@playwright/test';
 import { buildLargeSheet } from '#tests/support/card-files.ts';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 
-const result = (page: Page) => page.locator('main p:focus');
+const importSummary = (page: Page) => page.locator('main p:focus');
 
-/** The rows without an answer are more than the worker sends in one message. */
+/** 600 cards, followed by more rows without an answer than the worker sends in one message. */
 const sheet = `${buildLargeSheet(600)}\n${Array.from({ length: 600 }, (_, index) => `Open ${index}?,,`).join('\n')}`;
 
-/** Imports the sheet and previews it again. Resolves with whether the page has loaded the readers for itself. */
+/** Imports the sheet, then previews it again. Resolves to true if the main thread loaded the parsers itself. */
 async function importTwice(page: Page): Promise<boolean> {
-  const requested: string[] = [];
-  page.on('request', (request) => requested.push(request.url()));
+  const requestedUrls: string[] = [];
+  page.on('request', (request) => requestedUrls.push(request.url()));
   const file = { name: 'team.csv', mimeType: 'text/csv', buffer: Buffer.from(sheet) };
   await page.locator('[type=file]').setInputFiles(file);
-  await expect(result(page)).toHaveText('Found 600 new cards. 600 rows are skipped.');
+  await expect(importSummary(page)).toHaveText('Found 600 new cards. 600 rows are skipped.');
   await page.getByRole('button', { name: 'Import 600 cards' }).tap();
-  await expect(result(page)).toHaveText('Added 600 cards to your reviews.');
+  await expect(importSummary(page)).toHaveText('Added 600 cards to your reviews.');
   await page.getByRole('button', { name: 'Import other cards' }).tap();
   await page.locator('[type=file]').setInputFiles(file);
-  await expect(result(page)).toContainText(/600 cards.*(unchanged|already)/);
-  return requested.some((url) => url.includes('text-preview-'));
+  await expect(importSummary(page)).toContainText(/600 cards.*(unchanged|already)/);
+  return requestedUrls.some((url) => url.includes('text-preview-'));
 }
 
-test('offline, the worker reads a sheet and compares it with the learner’s cards', async ({ page, context }) => {
+test('offline, the worker parses a sheet and compares it with the learner’s cards', async ({ page, context }) => {
   await open(page, 'cards/');
   await waitForInstall(page);
   await context.setOffline(true);

@@ -1,20 +1,21 @@
-/** A run of the lab, played again with one change. */
+/** The lab replays a run with one change, and compares the two runs. */
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { labNode } from '../support/lab.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 
-const phone = { width: 360, height: 740 };
-test.use({ viewport: phone });
+const phoneViewport = { width: 360, height: 740 };
+test.use({ viewport: phoneViewport });
 
-const raft = 'lab/#protocol=raft&seed=1&rounds=50&loss=0&copies=0';
+const raftLabPath = 'lab/#protocol=raft&seed=1&rounds=50&loss=0&copies=0';
 
-test('a learner says which side new servers join, taps a moment, and sends the comparison to a colleague', async ({
+test('a learner chooses which side of a partition new servers join, taps a moment, and sends the comparison to a colleague', async ({
   page,
   browser,
 }) => {
-  const split = [0, 1, 4].flatMap((one) => [2, 3].map((other) => `600~cut~${one}~${other}`)).join('_');
-  await open(page, `${raft}&size=4&faults=${split}&time=700`);
+  // At 600 ms, cut every link between nodes 0, 1 and 4 (A, B and the client) and nodes 2 and 3 (C and D).
+  const partitionFaults = [0, 1, 4].flatMap((from) => [2, 3].map((to) => `600~cut~${from}~${to}`)).join('_');
+  await open(page, `${raftLabPath}&size=4&faults=${partitionFaults}&time=700`);
   await buttonNamed(page, 'Compare').tap();
   await page.getByText('Change a number').tap();
   await expect(buttonNamed(page, 'Servers: 5 instead of 4')).toBeVisible();
@@ -31,8 +32,8 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await buttonNamed(page, 'Copy a link to this comparison').tap();
   const link = (await page.getByRole('dialog').locator('output').textContent()) ?? '';
 
-  const changed = page.locator('[data-timeline]').last();
-  await changed.tap({ position: { x: 70, y: 30 } });
+  const changedTimeline = page.locator('[data-timeline]').last();
+  await changedTimeline.tap({ position: { x: 70, y: 30 } });
   await expectAnnounced(page, 'Changed run, at 600 ms.');
   await expect(labNode(page, 'F')).toContainText('cut off from C, D');
   await buttonNamed(page, 'Comparison').tap();
@@ -40,17 +41,17 @@ test('a learner says which side new servers join, taps a moment, and sends the c
   await expect(labNode(page, 'F')).toHaveCount(0);
   await expect(page.locator('[data-narration]')).toContainText('cannot commit');
 
-  const context = await browser.newContext({ viewport: phone });
-  const other = await context.newPage();
-  await open(other, link);
-  await expectFocusOn(other, finding);
-  await other.keyboard.press('Escape');
-  await expect(buttonNamed(other, 'Compare')).toBeVisible();
+  const context = await browser.newContext({ viewport: phoneViewport });
+  const colleague = await context.newPage();
+  await open(colleague, link);
+  await expectFocusOn(colleague, finding);
+  await colleague.keyboard.press('Escape');
+  await expect(buttonNamed(colleague, 'Compare')).toBeVisible();
   await context.close();
 });
 
 test('every moment of the timelines can be opened with the keyboard', async ({ page }) => {
-  await open(page, `${raft}&size=5&faults=900~cut~3_2000~heal~3&change=preVote~true`);
+  await open(page, `${raftLabPath}&size=5&faults=900~cut~3_2000~heal~3&change=preVote~true`);
   await expectFocusOn(page, 'Turn on Pre-Vote.');
   await page.getByText('The timelines, as text').press('Enter');
   await expectFocusOn(page, 'Your run');
@@ -62,12 +63,12 @@ test('every moment of the timelines can be opened with the keyboard', async ({ p
   await expect(labNode(page, 'D')).toHaveText(/cut off$/);
 });
 
-const register = 'lab/#protocol=quorum-register&seed=1&loss=0&copies=0';
+const registerLabPath = 'lab/#protocol=quorum-register&seed=1&loss=0&copies=0';
 
-test('an unsafe change says so first, shows the run that breaks it, and leads back to the comparison', async ({
+test('an unsafe change is flagged first, shows the run that breaks it, and links back to the comparison', async ({
   page,
 }) => {
-  await open(page, register);
+  await open(page, registerLabPath);
   await buttonNamed(page, 'Compare').tap();
   await buttonNamed(page, 'Turn off “A read writes its value back before it returns”').tap();
   await expectFocusOn(page, 'Unsafe: Reads do not write back');
@@ -83,7 +84,9 @@ test('an unsafe change says so first, shows the run that breaks it, and leads ba
   await expect(buttonNamed(page, 'Turn off “A read writes its value back before it returns”')).toBeVisible();
 });
 
-test('a broken rule that did no harm in this run is unsafe too, and a search finds its run', async ({ page }) => {
+test('breaking a rule is unsafe even if it did no harm in this run, and a search finds a run where it does', async ({
+  page,
+}) => {
   await open(page, 'lab/#protocol=lease-lock&seed=1&loss=0&copies=0&change=without~noFencingToken');
   await expectFocusOn(page, 'Unsafe: With the rule broken');
   await buttonNamed(page, 'Watch it').tap();

@@ -1,4 +1,7 @@
-/** The dialogs of a node and of the messages are not modal. Apart from the count of restyled elements, all of this also holds for modal ones. */
+/**
+ * The lab's node dialog and messages dialog aren't native modal dialogs, but must behave like them. Every test here
+ * would also pass for a native modal, except the one that counts restyled elements.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
@@ -7,38 +10,45 @@ import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const dialogOf = (page: Page): Locator => page.locator('dialog[open]');
+const currentDialog = (page: Page): Locator => page.locator('dialog[open]');
 const messagesButton = (page: Page): Locator => page.locator('button', { hasText: /^Messages \(/ });
-const moment = (page: Page): Promise<string | null> => page.locator('[data-moment]').textContent();
+const readMoment = (page: Page): Promise<string | null> => page.locator('[data-moment]').textContent();
 
-/** Opens the fullest board, at a moment when messages are on their way. */
+/** Opens the most crowded board, at a moment when messages are in flight. */
 async function openLab(page: Page): Promise<void> {
   await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
   do await buttonNamed(page, 'Next step').press('s');
   while (await buttonNamed(page, 'Messages (0)').isVisible());
 }
 
-const kinds = [
+/**
+ * `words` is the text that gets the focus when the dialog opens, `move` is one of its buttons, and `told` is the
+ * announcement after that button is pressed.
+ */
+const dialogCases = [
   { name: 'a node', opener: (page: Page) => labNode(page, 'A'), words: 'On disk', move: 'Crash', told: 'A crashes' },
   { name: 'the messages', opener: messagesButton, words: 'Messages in flight', move: 'Lose', told: 'is lost' },
 ] as const;
 
-/** The names of what Chromium gives to a screen reader in this role. Playwright's own roles ignore that a page is inert. */
-async function exposed(page: Page, role: string): Promise<string[]> {
+/**
+ * Returns the names of the nodes with this role in Chromium's accessibility tree. Playwright's own role locators can't
+ * be used, because they ignore `inert`.
+ */
+async function readAccessibleNames(page: Page, role: string): Promise<string[]> {
   const devTools = await page.context().newCDPSession(page);
   const { nodes } = await devTools.send('Accessibility.getFullAXTree');
   await devTools.detach();
   return nodes.filter((node) => !node.ignored && node.role?.value === role).map((node) => String(node.name?.value));
 }
 
-/** The name of the focused control, which is empty while the focus is in the browser's own bars. */
-const focusedName = (page: Page): Promise<string> =>
+/** Returns the name of the focused control, or an empty string while the focus is in the browser's own UI. */
+const readFocusedName = (page: Page): Promise<string> =>
   page.evaluate(() => {
-    const focused = document.activeElement!;
-    return focused === document.body ? '' : (focused.ariaLabel ?? focused.textContent);
+    const focusedElement = document.activeElement!;
+    return focusedElement === document.body ? '' : (focusedElement.ariaLabel ?? focusedElement.textContent);
   });
 
-/** Like Android's Back, this reaches the browser as a close request, and the page sees no key. */
+/** Imitates Android's Back button: the browser gets a close request, but the page sees no key event. */
 async function requestClose(page: Page): Promise<void> {
   await page.evaluate(() => {
     for (const type of ['keydown', 'keyup']) {
@@ -48,62 +58,62 @@ async function requestClose(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-for (const { name, opener, words, move, told } of kinds) {
+for (const { name, opener, words, move, told } of dialogCases) {
   test(`the dialog of ${name} takes the focus, and gives it back however it is closed`, async ({ page }) => {
     await openLab(page);
-    const before = [page.url(), await page.evaluate(() => history.length), await moment(page)];
-    const ways = [
+    const stateBefore = [page.url(), await page.evaluate(() => history.length), await readMoment(page)];
+    const closeActions = [
       () => buttonNamed(page, 'Close').press('Enter'),
       () => page.keyboard.press('Escape'),
       () => requestClose(page),
       () => page.touchscreen.tap(4, 400),
       () => page.mouse.click(4, 200),
     ];
-    for (const close of ways) {
+    for (const close of closeActions) {
       for (const hasTabbed of [false, true]) {
         await opener(page).press('Enter');
         await expectFocusOn(page, words);
         if (hasTabbed) await page.keyboard.press('Tab');
         await close();
-        await expect(dialogOf(page)).toHaveCount(0);
+        await expect(currentDialog(page)).toHaveCount(0);
         await expect(opener(page)).toBeFocused();
         await expectAnnounced(page, 'Dialog closed.');
       }
     }
-    expect([page.url(), await page.evaluate(() => history.length), await moment(page)]).toEqual(before);
+    expect([page.url(), await page.evaluate(() => history.length), await readMoment(page)]).toEqual(stateBefore);
   });
 
   test(`a screen reader finds only the dialog of ${name}, and then hears the move`, async ({ page }) => {
     await openLab(page);
     await opener(page).tap();
     await expectFocusOn(page, words);
-    expect(await exposed(page, 'dialog')).toHaveLength(1);
-    expect(await exposed(page, 'button')).toHaveLength(await dialogOf(page).locator('button').count());
-    expect(await exposed(page, 'link')).toEqual([]);
-    await expect(dialogOf(page).locator('[role=status][aria-live]')).toHaveCount(1);
+    expect(await readAccessibleNames(page, 'dialog')).toHaveLength(1);
+    expect(await readAccessibleNames(page, 'button')).toHaveLength(await currentDialog(page).locator('button').count());
+    expect(await readAccessibleNames(page, 'link')).toEqual([]);
+    await expect(currentDialog(page).locator('[role=status][aria-live]')).toHaveCount(1);
     await buttonNamed(page, move).first().press('Enter');
     await expectAnnounced(page, told);
     await expect(opener(page)).toBeFocused();
-    expect(await exposed(page, 'button')).toContain('Next step');
-    expect(await exposed(page, 'status')).toHaveLength(1);
+    expect(await readAccessibleNames(page, 'button')).toContain('Next step');
+    expect(await readAccessibleNames(page, 'status')).toHaveLength(1);
   });
 }
 
-test('Tab and Shift+Tab go round the controls of the dialog, and nothing behind it takes the focus', async ({
+test('Tab and Shift+Tab cycle through the dialog’s controls, and nothing behind it can take the focus', async ({
   page,
 }) => {
   await openLab(page);
   for (const key of ['Tab', 'Shift+Tab']) {
     await labNode(page, 'A').press('Enter');
     await expectFocusOn(page, 'On disk');
-    const moves = (await dialogOf(page).locator('button').allTextContents()).slice(1);
-    const round = key === 'Tab' ? [...moves, 'Close'] : ['Close', ...moves.toReversed()];
-    const visited: string[] = [];
-    while (visited.length < 2 * round.length) {
+    const moves = (await currentDialog(page).locator('button').allTextContents()).slice(1);
+    const expectedCycle = key === 'Tab' ? [...moves, 'Close'] : ['Close', ...moves.toReversed()];
+    const visitedNames: string[] = [];
+    while (visitedNames.length < 2 * expectedCycle.length) {
       await page.keyboard.press(key);
-      visited.push(...[await focusedName(page)].filter(Boolean));
+      visitedNames.push(...[await readFocusedName(page)].filter(Boolean));
     }
-    expect(visited).toEqual([...round, ...round]);
+    expect(visitedNames).toEqual([...expectedCycle, ...expectedCycle]);
     await page.keyboard.press('Escape');
   }
   await labNode(page, 'A').press('Enter');
@@ -112,25 +122,27 @@ test('Tab and Shift+Tab go round the controls of the dialog, and nothing behind 
   await expectFocusOn(page, 'On disk');
 });
 
-test('a tap beside the dialog does not reach the control under it', async ({ page }) => {
+test('a tap outside the dialog doesn’t reach the control underneath', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openLab(page);
   const { x, y, width, height } = (await buttonNamed(page, 'Next step').boundingBox())!;
-  const before = await moment(page);
+  const momentBefore = await readMoment(page);
   await labNode(page, 'A').press('Enter');
   await expectFocusOn(page, 'On disk');
   await page.touchscreen.tap(x + width / 2, y + height / 2);
   await expect(labNode(page, 'A')).toBeFocused();
-  expect(await moment(page)).toBe(before);
+  expect(await readMoment(page)).toBe(momentBefore);
 });
 
-test('after a tap on a drawn message, which cannot take the focus, the focus goes to the title', async ({ page }) => {
+test('if a message on the board opened the dialog, closing it focuses the title, because the message isn’t focusable', async ({
+  page,
+}) => {
   await openLab(page);
   await buttonNamed(page, 'Next step').blur();
   await page.locator('[data-message]:not([data-state=cause], [data-state=lost])').first().dispatchEvent('click');
   await expectFocusOn(page, 'Messages in flight');
   await page.keyboard.press('Escape');
-  await expect(dialogOf(page)).toHaveCount(0);
+  await expect(currentDialog(page)).toHaveCount(0);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
 });
 
@@ -144,27 +156,29 @@ test('Escape also closes the dialog in a browser that has no CloseWatcher', asyn
   await expectAnnounced(page, 'Dialog closed.');
 });
 
-test('the browser’s Back leaves the lab with its dialog, and the page before it works', async ({ page }) => {
+test('the browser’s Back button leaves the lab while a dialog is open, and the previous page still works', async ({
+  page,
+}) => {
   await open(page, 'practise/');
   await page.locator('main a[href$="/lab/"]').first().click();
   await labNode(page, 'A').press('Enter');
-  await expect(dialogOf(page)).toBeVisible();
+  await expect(currentDialog(page)).toBeVisible();
   await page.keyboard.press('Tab');
   await page.goBack();
   await expect(page.locator('main a[href$="/lab/"]:focus')).toBeVisible();
-  expect(await exposed(page, 'link')).toContain('Today');
+  expect(await readAccessibleNames(page, 'link')).toContain('Today');
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await expect(page).toHaveURL(/learn\/$/);
 });
 
-test('what appears behind the dialog while it is open is out of reach too', async ({ page }) => {
+test('an element that appears behind the open dialog is unreachable too', async ({ page }) => {
   await openLab(page);
   await labNode(page, 'A').press('Enter');
   await expectFocusOn(page, 'On disk');
   await page.locator('main').evaluate((main) => main.insertAdjacentHTML('afterend', '<button>Update now</button>'));
-  expect(await exposed(page, 'button')).not.toContain('Update now');
+  expect(await readAccessibleNames(page, 'button')).not.toContain('Update now');
   await page.keyboard.press('Escape');
-  await expect.poll(() => exposed(page, 'button')).toContain('Update now');
+  await expect.poll(() => readAccessibleNames(page, 'button')).toContain('Update now');
 });
 
 test('in a short window, the dialog scrolls by itself and the page stays still', async ({ page }) => {
@@ -172,24 +186,24 @@ test('in a short window, the dialog scrolls by itself and the page stays still',
   await openLab(page);
   await labNode(page, 'A').press('Enter');
   await expectFocusOn(page, 'On disk');
-  const scrolled = () => page.evaluate(() => scrollY);
-  const box = await dialogOf(page).boundingBox();
-  const before = await scrolled();
-  expect(box).toEqual({ x: 19, y: 12, width: 322, height: 256 });
+  const getScrollY = () => page.evaluate(() => scrollY);
+  const dialogBox = await currentDialog(page).boundingBox();
+  const initialScrollY = await getScrollY();
+  expect(dialogBox).toEqual({ x: 19, y: 12, width: 322, height: 256 });
   await page.mouse.move(4, 140);
   await page.mouse.wheel(0, 60);
   await page.mouse.move(180, 140);
   await page.mouse.wheel(0, 10);
-  await expect.poll(() => dialogOf(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  expect(await scrolled()).toBe(before);
-  expect(await dialogOf(page).boundingBox()).toEqual(box);
+  await expect.poll(() => currentDialog(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  expect(await getScrollY()).toBe(initialScrollY);
+  expect(await currentDialog(page).boundingBox()).toEqual(dialogBox);
   await buttonNamed(page, 'Split the network').focus();
   await expect(buttonNamed(page, 'Split the network')).toBeInViewport();
-  expect(await dialogOf(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  const last = await scrolled();
+  expect(await currentDialog(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  const scrollYBeforeClosing = await getScrollY();
   await page.keyboard.press('Escape');
   await expect(labNode(page, 'A')).toBeFocused();
-  expect(await scrolled()).toBe(last);
+  expect(await getScrollY()).toBe(scrollYBeforeClosing);
 });
 
 interface TraceEvent {
@@ -197,8 +211,8 @@ interface TraceEvent {
   args?: { elementCount?: number };
 }
 
-/** How many elements the browser styles between a click on this control and the frame that shows its effect. */
-async function restyledBy(page: Page, control: Locator): Promise<number> {
+/** Counts the elements that the browser restyles between a click on the control and the frame that shows its effect. */
+async function countRestyledElements(page: Page, control: Locator): Promise<number> {
   const browser = page.context().browser()!;
   await control.focus();
   await browser.startTracing(page, { categories: ['devtools.timeline'] });
@@ -216,13 +230,13 @@ async function restyledBy(page: Page, control: Locator): Promise<number> {
 test('opening and closing a dialog does not restyle the page behind it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page);
-  const behind = await page.locator('main *').count();
-  for (const { opener } of kinds) {
-    const opening = await restyledBy(page, opener(page));
-    const inside = await dialogOf(page).locator('*').count();
-    const closing = await restyledBy(page, buttonNamed(page, 'Close'));
-    expect.soft(opening).toBeGreaterThanOrEqual(inside);
-    expect.soft(opening - inside).toBeLessThan(behind / 4);
-    expect.soft(closing).toBeLessThan(behind / 4);
+  const pageElementCount = await page.locator('main *').count();
+  for (const { opener } of dialogCases) {
+    const openingRestyleCount = await countRestyledElements(page, opener(page));
+    const dialogElementCount = await currentDialog(page).locator('*').count();
+    const closingRestyleCount = await countRestyledElements(page, buttonNamed(page, 'Close'));
+    expect.soft(openingRestyleCount).toBeGreaterThanOrEqual(dialogElementCount);
+    expect.soft(openingRestyleCount - dialogElementCount).toBeLessThan(pageElementCount / 4);
+    expect.soft(closingRestyleCount).toBeLessThan(pageElementCount / 4);
   }
 });

@@ -1,4 +1,4 @@
-/** Whoever comes back to the lab finds the run as they left it, but a link always gives its own run. */
+/** Returning to the lab restores the run as the learner left it, but a link always opens the run that it describes. */
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { labNode, tapNode } from '../support/lab.ts';
@@ -6,29 +6,29 @@ import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-const moment = (page: Page) => page.locator('[data-moment]');
+const momentLabel = (page: Page) => page.locator('[data-moment]');
 const labLink = (page: Page) => page.locator('main a[href$="/lab/"]').first();
 
-/** Crashes B and plays on. Returns a check that the lab shows just that moment. */
-async function play(page: Page): Promise<() => Promise<void>> {
+/** Crashes B and takes one more step. Returns a function that asserts that the lab still shows exactly that moment. */
+async function crashNodeAndStep(page: Page): Promise<() => Promise<void>> {
   await tapNode(page, 'B', 'Crash');
   await page.getByRole('button', { name: 'Next step' }).click();
-  await expect(moment(page)).not.toHaveText(/move [01]$/);
-  const time = await moment(page).textContent();
-  const node = await labNode(page, 'B').ariaSnapshot();
-  expect(node).toMatch(/down|crashed/);
+  await expect(momentLabel(page)).not.toHaveText(/move [01]$/);
+  const momentText = await momentLabel(page).textContent();
+  const nodeSnapshot = await labNode(page, 'B').ariaSnapshot();
+  expect(nodeSnapshot).toMatch(/down|crashed/);
   return async () => {
-    await expect(moment(page)).toHaveText(time ?? '');
-    expect(await labNode(page, 'B').ariaSnapshot()).toBe(node);
+    await expect(momentLabel(page)).toHaveText(momentText ?? '');
+    expect(await labNode(page, 'B').ariaSnapshot()).toBe(nodeSnapshot);
   };
 }
 
-test('the run outlasts Back and Forward, a reload and a visit to the search, but the lab opens anew with a fresh one', async ({
+test('the run survives Back and Forward, a reload and a visit to search, but opening the lab again starts a fresh one', async ({
   page,
 }) => {
   await open(page, 'practise/');
   await labLink(page).click();
-  const expectSameRun = await play(page);
+  const expectSameRun = await crashNodeAndStep(page);
   await page.goBack();
   await expect(labLink(page)).toBeVisible();
   await page.goForward();
@@ -45,18 +45,18 @@ test('the run outlasts Back and Forward, a reload and a visit to the search, but
   await expect(labNode(page, 'B')).not.toContainText('down');
 });
 
-test('a link to the same set-up starts at its own moment', async ({ page }) => {
+test('a link to the same configuration starts at the link’s moment', async ({ page }) => {
   await open(page, 'lab/#protocol=raft&size=5&seed=3');
-  await play(page);
+  await crashNodeAndStep(page);
   const link = page.url();
   await open(page, 'practise/');
   await page.goto(link);
-  await expect(moment(page)).toHaveText(/move 0$/);
+  await expect(momentLabel(page)).toHaveText(/move 0$/);
 });
 
-test('a link that changes only the fragment starts at its own moment too', async ({ page }) => {
+test('a link that changes only the fragment also starts at the link’s moment', async ({ page }) => {
   await open(page, 'lab/#protocol=raft&size=5&seed=3');
-  await play(page);
+  await crashNodeAndStep(page);
   const link = page.url();
   await page.reload();
   await expect(labNode(page, 'E')).toBeVisible();
@@ -64,13 +64,13 @@ test('a link that changes only the fragment starts at its own moment too', async
   await expect(labNode(page, 'E')).toBeHidden();
   await page.goto(link);
   await expect(labNode(page, 'E')).toBeVisible();
-  await expect(moment(page)).toHaveText(/move 0$/);
+  await expect(momentLabel(page)).toHaveText(/move 0$/);
 });
 
-test('a reload keeps the moment that a link has led to', async ({ page }) => {
+test('a reload keeps the moment that a link opened', async ({ page }) => {
   await open(page, 'lab/#protocol=raft&size=5&seed=3&time=900');
-  await expect(moment(page)).toHaveText(/900/);
-  const time = await moment(page).textContent();
+  await expect(momentLabel(page)).toHaveText(/900/);
+  const momentText = await momentLabel(page).textContent();
   await page.reload();
-  await expect(moment(page)).toHaveText(time ?? '');
+  await expect(momentLabel(page)).toHaveText(momentText ?? '');
 });

@@ -1,4 +1,4 @@
-/** A dialog on a laptop whose scrollbars take up room. */
+/** A dialog on a laptop whose scrollbars take up space. */
 import { expect, test } from '../support/app-test.ts';
 import { waitForNextFrame, openArticle } from '../support/article.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
@@ -10,10 +10,10 @@ test.use({
   launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, ignoreDefaultArgs: ['--hide-scrollbars'] }),
 });
 
-test('the page keeps its place and width behind a dialog, and scrolls again afterwards', async ({ page }) => {
+test('the page keeps its scroll position and width behind a dialog, and scrolls again afterwards', async ({ page }) => {
   await openArticle(page, 'learn/5.3/kafka-acknowledgements/#minimum-is-no-quorum');
-  const place = () => page.locator('main').boundingBox();
-  const before = await place();
+  const getMainBox = () => page.locator('main').boundingBox();
+  const boxBefore = await getMainBox();
   await page.locator('#minimum-is-no-quorum sup a').first().click();
   await expect(page.getByRole('dialog')).toBeVisible();
   for (const x of [20, LAPTOP_VIEWPORT.width / 2]) {
@@ -22,11 +22,11 @@ test('the page keeps its place and width behind a dialog, and scrolls again afte
     await page.keyboard.press('PageDown');
     await waitForNextFrame(page);
   }
-  expect(await place()).toEqual(before);
+  expect(await getMainBox()).toEqual(boxBefore);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
-  expect(await place()).toEqual(before);
+  expect(await getMainBox()).toEqual(boxBefore);
   await waitForNextFrame(page);
   await page.keyboard.press('PageDown');
-  await expect.poll(place).not.toEqual(before);
+  await expect.poll(getMainBox).not.toEqual(boxBefore);
 });

@@ -21,32 +21,36 @@ test.use({
   serviceWorkers: 'block',
 });
 
-const primary = (page: Page) => page.locator('[data-foot] [data-primary]');
+const primaryButton = (page: Page) => page.locator('[data-foot] [data-primary]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
-/** Presses Enter, and notes where the button was that it pressed. */
-function enterKey(page: Page) {
+/**
+ * Returns `enter`, which checks the primary button's name and presses Enter, and `places`, which collects the distinct
+ * positions that the button had.
+ */
+function trackPrimaryButton(page: Page) {
   const places = new Set<string>();
   const enter = async (name: string | RegExp): Promise<void> => {
-    await expect(primary(page)).toHaveAccessibleName(name);
-    await expect(primary(page)).toBeEnabled();
+    await expect(primaryButton(page)).toHaveAccessibleName(name);
+    await expect(primaryButton(page)).toBeEnabled();
     expect(await findWideLayoutIssues(page)).toEqual([]);
-    const { x, y, width, height } = (await primary(page).boundingBox())!;
+    const { x, y, width, height } = (await primaryButton(page).boundingBox())!;
     places.add([x, width, y + height].map(Math.round).join());
     await page.keyboard.press('Enter');
   };
   return { enter, places };
 }
 
-test('a section takes only the keyboard, and its button never moves', async ({ page }) => {
-  const { enter, places } = enterKey(page);
+test('a section can be completed with the keyboard alone, and its primary button never moves', async ({ page }) => {
+  const { enter, places } = trackPrimaryButton(page);
   const section = readStepSections().find(({ id }) => id === 'slow-or-dead')!;
   await open(page, `learn/${section.module}/${section.id}/`);
   for (const [index, step] of section.steps.slice(0, section.mainSteps).entries()) {
     await waitForStep(page, index + 1);
     await waitForStepReady(page, step);
-    const right = step.ask?.kind === 'choose' ? listAskOptions(step.ask).findIndex(({ isRight }) => isRight) : -1;
-    if (right >= 0) await page.keyboard.press(String(right + 1));
+    const correctIndex =
+      step.ask?.kind === 'choose' ? listAskOptions(step.ask).findIndex(({ isRight }) => isRight) : -1;
+    if (correctIndex >= 0) await page.keyboard.press(String(correctIndex + 1));
     else if (step.ask) await pressWithKeyboard(page, button(page, 'Show answer'));
     await enter('Next');
   }
@@ -69,8 +73,8 @@ test('a long page uses the whole height of a large laptop', async ({ page }) => 
   }
 });
 
-const edgesOf = (part: Locator) =>
-  part.evaluate((element) => {
+const getEdges = (locator: Locator) =>
+  locator.evaluate((element) => {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     return { left, right, top, bottom, middle: (left + right) / 2 };
   });
@@ -78,19 +82,25 @@ const edgesOf = (part: Locator) =>
 test('a check’s first page fits above its footer, whose hint is centred under Start', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, 'check/5.2/');
-  const lastRow = await edgesOf(page.locator('summary', { hasText: 'unread section' }));
-  expect.soft(lastRow.bottom).toBeLessThan((await edgesOf(page.locator('[data-foot]'))).top);
-  expect((await edgesOf(page.locator('[data-hint] p'))).middle).toBeCloseTo((await edgesOf(primary(page))).middle, 0);
+  const lastRowEdges = await getEdges(page.locator('summary', { hasText: 'unread section' }));
+  expect.soft(lastRowEdges.bottom).toBeLessThan((await getEdges(page.locator('[data-foot]'))).top);
+  expect((await getEdges(page.locator('[data-hint] p'))).middle).toBeCloseTo(
+    (await getEdges(primaryButton(page))).middle,
+    0,
+  );
 });
 
-test('Show answer and the progress line up with the card, in a review and in cram', async ({ page, site }) => {
+test('Show answer and the progress bar line up with the card, in a review and when cramming', async ({
+  page,
+  site,
+}) => {
   await seedStudiedWeeks(page, site.url);
   for (const path of ['review/', 'cards/cram/']) {
     await open(page, path);
-    const show = await edgesOf(button(page, 'Show answer'));
-    const column = await edgesOf(page.locator('[data-frame]'));
-    expect.soft(show.left, path).toBeCloseTo(column.left, 0);
-    expect.soft((await edgesOf(page.locator('[data-progress]'))).right, path).toBeCloseTo(column.right, 0);
+    const buttonEdges = await getEdges(button(page, 'Show answer'));
+    const columnEdges = await getEdges(page.locator('[data-frame]'));
+    expect.soft(buttonEdges.left, path).toBeCloseTo(columnEdges.left, 0);
+    expect.soft((await getEdges(page.locator('[data-progress]'))).right, path).toBeCloseTo(columnEdges.right, 0);
   }
 });
 
@@ -101,23 +111,23 @@ test('a deck’s count for today doesn’t cover its drawing', async ({ page, si
     .getByRole('listitem')
     .filter({ hasText: /\d today/ })
     .first();
-  const count = await edgesOf(tile.getByText(/\d today/));
-  expect(count.top).toBeGreaterThan((await edgesOf(tile.locator('svg').first())).bottom);
+  const countEdges = await getEdges(tile.getByText(/\d today/));
+  expect(countEdges.top).toBeGreaterThan((await getEdges(tile.locator('svg').first())).bottom);
 });
 
-test('the primary button only shows Enter while shortcuts are on', async ({ page }) => {
-  const hint = () => primary(page).evaluate((each) => getComputedStyle(each, '::after').content);
+test('the primary button only shows its Enter hint while shortcuts are on', async ({ page }) => {
+  const readKeyHint = () => primaryButton(page).evaluate((element) => getComputedStyle(element, '::after').content);
   await open(page, 'check/5.1/');
-  await expect.poll(hint).toContain('Enter');
+  await expect.poll(readKeyHint).toContain('Enter');
   await open(page, 'you/settings/');
   await page.locator('summary', { hasText: 'Keyboard' }).click();
   await page.getByRole('switch', { name: 'Single-key shortcuts' }).uncheck();
   await expect(page.locator('html')).toHaveAttribute('data-shortcuts', 'false');
   await open(page, 'check/5.1/');
-  await expect.poll(hint).toBe('none');
+  await expect.poll(readKeyHint).toBe('none');
 });
 
-test('Enter leads from Today through the whole review, and undo is only offered once it works', async ({
+test('Enter goes from Today through the whole review, and undo is only offered once there’s something to undo', async ({
   page,
   site,
 }) => {
@@ -127,9 +137,9 @@ test('Enter leads from Today through the whole review, and undo is only offered 
   await page.keyboard.press('Enter');
   await expect(reviewCounter(page)).toHaveText(/^1 of /);
   await expect(page.getByText('Z: undo')).toHaveCount(0);
-  const cards = Number(/of (\d+)/.exec((await reviewCounter(page).textContent()) ?? '')?.[1]);
-  for (let card = 1; card <= cards; card++) {
-    await expect(reviewCounter(page)).toHaveText(new RegExp(`^${card} of `));
+  const cardCount = Number(/of (\d+)/.exec((await reviewCounter(page).textContent()) ?? '')?.[1]);
+  for (let cardNumber = 1; cardNumber <= cardCount; cardNumber++) {
+    await expect(reviewCounter(page)).toHaveText(new RegExp(`^${cardNumber} of `));
     await expect(currentReviewCard(page).or(button(page, 'Show the card instead'))).toBeVisible();
     if (!(await currentReviewCard(page).isVisible()))
       await pressWithKeyboard(page, button(page, 'Show the card instead'));
@@ -137,29 +147,31 @@ test('Enter leads from Today through the whole review, and undo is only offered 
     await page.keyboard.press('Enter');
     await expect(gradeButton(page, 'Good')).toBeEnabled();
     expect(await findWideLayoutIssues(page)).toEqual([]);
-    if (card > 1) await expect(page.getByText('Z: undo')).toBeVisible();
+    if (cardNumber > 1) await expect(page.getByText('Z: undo')).toBeVisible();
     await waitForReadingTime(page);
     await page.keyboard.press('Enter');
   }
   await expect(page.getByRole('heading', { name: /^You knew all/ })).toBeFocused();
 });
 
-test('a check takes only the keyboard, with its confidence buttons right below the answer', async ({
+test('a check can be completed with the keyboard alone, and its confidence buttons are right below the answer', async ({
   page,
   context,
 }) => {
-  const { enter, places } = enterKey(page);
+  const { enter, places } = trackPrimaryButton(page);
   await fixCheckSeed(context);
   await open(page, 'check/5.1/');
   await enter('Start');
-  const sure = page.getByRole('group', { name: /how sure/i });
-  for (let number = 1; number <= 10; number++) {
-    await expect(page.getByRole('img', { name: `Question ${number} of 10, ${number - 1} answered` })).toBeVisible();
+  const confidenceButtons = page.getByRole('group', { name: /how sure/i });
+  for (let questionNumber = 1; questionNumber <= 10; questionNumber++) {
+    await expect(
+      page.getByRole('img', { name: `Question ${questionNumber} of 10, ${questionNumber - 1} answered` }),
+    ).toBeVisible();
     await expect(page.locator('main h1')).toBeFocused();
-    const question = await page.locator('[data-answered]').boundingBox();
-    const buttons = await sure.boundingBox();
-    expect(buttons!.y - question!.y - question!.height).toBeLessThan(40);
-    await expect(sure.locator('kbd').first()).toBeHidden();
+    const questionBox = await page.locator('[data-answered]').boundingBox();
+    const buttonsBox = await confidenceButtons.boundingBox();
+    expect(buttonsBox!.y - questionBox!.y - questionBox!.height).toBeLessThan(40);
+    await expect(confidenceButtons.locator('kbd').first()).toBeHidden();
     await page.keyboard.press('Enter');
     await expect.poll(() => readCurrentItem(page, '5.1').then(Boolean, () => false)).toBe(true);
     const answer = buildItemResponse(await readCurrentItem(page, '5.1'), true);
@@ -170,18 +182,18 @@ test('a check takes only the keyboard, with its confidence buttons right below t
     if ('value' in answer) {
       await page.keyboard.type(String(answer.value));
       await expect(page.getByRole('textbox')).toHaveValue(String(answer.value));
-      await expect(sure.locator('kbd').first()).toBeHidden();
+      await expect(confidenceButtons.locator('kbd').first()).toBeHidden();
       await page.keyboard.press('Enter');
     }
-    await expect(sure.locator('kbd').first()).toBeVisible();
+    await expect(confidenceButtons.locator('kbd').first()).toBeVisible();
     await page.keyboard.press('s');
-    await enter(number < 10 ? 'Next' : 'See results');
+    await enter(questionNumber < 10 ? 'Next' : 'See results');
   }
   await expect(page.getByRole('heading', { name: /of 10$/ })).toBeFocused();
   expect(places.size).toBe(1);
 });
 
-test('the slash opens the search unless the page has its own field', async ({ page }) => {
+test('the slash key opens search, unless the page has its own search field', async ({ page }) => {
   await open(page, 'outages/zalando-2019/');
   await page.keyboard.press('/');
   await expect(page).toHaveURL(/\/search\/$/);
@@ -208,34 +220,38 @@ test('a module’s card on the first screen opens the module', async ({ page }) 
   await expect(page).toHaveURL(/learn\/5\.2\/$/);
 });
 
-test('a puzzle’s goal is already in its place before the app has loaded', async ({ page, context, site }) => {
-  const goalOf = (shown: Page) => shown.getByRole('region', { name: 'Goal' }).boundingBox();
-  const bare = await context.newPage();
-  await bare.route('**/assets/*.js', (route) => route.abort());
-  await bare.goto(`${site.url}puzzles/charged-twice/`);
+test('a puzzle’s goal is already in its final position before the app has loaded', async ({ page, context, site }) => {
+  const getGoalBox = (tab: Page) => tab.getByRole('region', { name: 'Goal' }).boundingBox();
+  const tabWithoutScripts = await context.newPage();
+  await tabWithoutScripts.route('**/assets/*.js', (route) => route.abort());
+  await tabWithoutScripts.goto(`${site.url}puzzles/charged-twice/`);
   await open(page, 'puzzles/charged-twice/');
   await expect(page.locator('[data-table]')).toBeVisible();
-  const before = await goalOf(bare);
-  const after = await goalOf(page);
-  expect([before?.x, before?.y, before?.width]).toEqual([after?.x, after?.y, after?.width]);
+  const prerenderedBox = await getGoalBox(tabWithoutScripts);
+  const finalBox = await getGoalBox(page);
+  expect([prerenderedBox?.x, prerenderedBox?.y, prerenderedBox?.width]).toEqual([
+    finalBox?.x,
+    finalBox?.y,
+    finalBox?.width,
+  ]);
 });
 
-test('the offer to install doesn’t cover a button in a low window', async ({ page, site }) => {
+test('the offer to install doesn’t cover a button in a short window', async ({ page, site }) => {
   await seedStudiedWeeks(page, site.url);
   await open(page, '');
-  const line = page.locator('[data-install-line]');
-  const review = page.locator('main a[data-primary]');
-  await expect(line).toBeAttached();
-  const overlaps = async () => {
-    const bar = (await line.boundingBox())!;
-    const box = (await review.boundingBox())!;
-    return bar.y < box.y + box.height && box.y < bar.y + bar.height;
+  const installBanner = page.locator('[data-install-line]');
+  const reviewLink = page.locator('main a[data-primary]');
+  await expect(installBanner).toBeAttached();
+  const isOverlapping = async () => {
+    const bannerBox = (await installBanner.boundingBox())!;
+    const linkBox = (await reviewLink.boundingBox())!;
+    return bannerBox.y < linkBox.y + linkBox.height && linkBox.y < bannerBox.y + bannerBox.height;
   };
   for (const size of [
     { width: 740, height: 360 },
     { width: 360, height: 560 },
   ]) {
     await page.setViewportSize(size);
-    await expect.poll(overlaps).toBe(false);
+    await expect.poll(isOverlapping).toBe(false);
   }
 });

@@ -1,4 +1,6 @@
-/** What a printed page contains. The browser builds it while it prints, so only a real browser can show it. */
+/**
+ * The contents of printed pages. The app only builds them while the browser is printing, so this needs a real browser.
+ */
 import type { Page } from '@playwright/test';
 import { drawCheckItems } from '#study/assessment/check-draw.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
@@ -11,19 +13,19 @@ import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { readModuleContent } from '../support/course.ts';
 
-/** Prints the page, and returns the text that was on paper. */
-async function printed(page: Page): Promise<string> {
+/** Prints the page, and returns the printed text. */
+async function printPage(page: Page): Promise<string> {
   await expect(async () => {
     await page.pdf();
-    expect(await onPaper(page)).not.toBe('');
+    expect(await readPrintedText(page)).not.toBe('');
   }).toPass();
-  return onPaper(page);
+  return readPrintedText(page);
 }
 
-const onPaper = (page: Page) => page.evaluate(() => sessionStorage.getItem('on-paper') ?? '');
+const readPrintedText = (page: Page) => page.evaluate(() => sessionStorage.getItem('on-paper') ?? '');
 
 test.beforeEach(async ({ page }) => {
-  // This listener must run before that of the app, which removes the content for the printer again.
+  // This listener must run before the app's own, which removes the print-only content.
   await page.addInitScript(() =>
     addEventListener('afterprint', () => {
       sessionStorage.setItem(
@@ -34,17 +36,18 @@ test.beforeEach(async ({ page }) => {
   );
 });
 
-test('a printed section contains all its steps with their answers, although only the first one is open', async ({
+test('a printed section contains all its steps with their answers, even though only the first step is open', async ({
   page,
 }) => {
   const id = 'two-machines-is-enough';
   await open(page, `learn/5.1/${id}/`);
-  const text = await printed(page);
+  const text = await printPage(page);
   const steps = readModuleContent('5.1').sections.find((section) => section.id === id)?.steps ?? [];
   expect(steps.length).toBeGreaterThan(1);
-  const letters = (words: string) => words.replaceAll(/\P{L}/gu, '');
-  for (const words of steps.flatMap(getStepTexts)) expect(letters(text)).toContain(letters(markupToPlainText(words)));
-  // What is folded on the screen is printed too.
+  const keepOnlyLetters = (source: string) => source.replaceAll(/\P{L}/gu, '');
+  for (const stepText of steps.flatMap(getStepTexts))
+    expect(keepOnlyLetters(text)).toContain(keepOnlyLetters(markupToPlainText(stepText)));
+  // Content that's collapsed on screen is printed too.
   expect(text).toMatch(/At work.*sudo ss -tnp state established.*Tested as shown on iproute2/s);
   await expect(page.locator('[data-print="only"]')).toHaveCount(0);
 });
@@ -54,13 +57,15 @@ test('a printed module contains all its sections, and is black on white even if 
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await open(page, 'learn/5.1/');
-  const text = await printed(page);
+  const text = await printPage(page);
   expect(text).toMatch(/Section 1 of (\d+).*Section \1 of \1/s);
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
   expect(await page.evaluate(() => getComputedStyle(document.body).color)).toBe('rgb(29, 27, 23)');
 });
 
-test('a fill that says something is printed, although browsers leave out backgrounds', async ({ page }) => {
+test('a background colour that carries meaning is printed, even though browsers omit backgrounds by default', async ({
+  page,
+}) => {
   await open(page, 'revise/5.2/');
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('[data-committed]').first()).toHaveCSS('print-color-adjust', 'exact');
@@ -74,18 +79,18 @@ test('the list of cards prints its cards without its controls, and says how many
   await expect(page.getByRole('combobox').or(page.getByRole('link', { name: /^Cram/ }))).toHaveCount(0);
 });
 
-test('a term that opens its meaning is printed as a plain word', async ({ page }) => {
+test('a term that expands to its definition is printed as a plain word', async ({ page }) => {
   await open(page, 'questions/review/#kubernetes-controller');
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button', { name: 'Raft' }).first()).toBeVisible();
   await expect(page.getByRole('button', { name: 'New review' })).toBeHidden();
 });
 
-test('a printed section names a recorded run, but leaves its commands to the page that has their warning', async ({
+test('a printed section mentions a recorded run but omits its commands, which need the warning on the run’s own page', async ({
   page,
 }) => {
   await open(page, 'learn/5.2/operating-etcd/');
-  const text = await printed(page);
+  const text = await printPage(page);
   expect(text).toContain('Seen on etcd');
   expect(text).not.toMatch(/etcdctl (compact|defrag)|kill -/);
 });
@@ -96,7 +101,7 @@ test('the ten cards and the table of questions take at most three sheets, even w
   test.skip(hasAdditions(), 'This budget is for the course without added content.');
   await open(page, 'concepts/');
   await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
-  const text = await printed(page);
+  const text = await printPage(page);
   expect(text.match(/The catch/g)).toHaveLength(10);
   expect(text).toContain('Understand blast radius.');
   for (const format of ['A4', 'Letter']) {
@@ -104,11 +109,12 @@ test('the ten cards and the table of questions take at most three sheets, even w
   }
 });
 
-test('the table of questions prints with room for the answers', async ({ page }) => {
+test('the table of questions prints with space for the answers', async ({ page }) => {
   await open(page, 'questions/');
-  expect(await printed(page)).toMatch(/Answer(.+\?){6}/);
+  expect(await printPage(page)).toMatch(/Answer(.+\?){6}/);
 });
 
+// `listed` is how many of the attempts the printed record lists.
 for (const { attempts, listed } of [
   { attempts: 5, listed: 5 },
   { attempts: 30, listed: 3 },
@@ -120,7 +126,7 @@ for (const { attempts, listed } of [
     test.skip(hasAdditions(), 'This budget is for the course without added content.');
     const { backup } = await simulateSceneStudy(await readSceneCourse(repositoryRoot), async (learner, course) => {
       await passAllChecks(learner, course);
-      // The learner has failed once and passed three times so far.
+      // That makes four attempts so far: one failed and three passed.
       for (let seed = 4; seed < attempts; seed++) {
         await learner.takeCheck(course.bank, {
           items: drawCheckItems(course.bank, seed),

@@ -1,72 +1,74 @@
-/** Resizing or rotating keeps the learner's place, and whatever is open. */
+/** Resizing or rotating keeps the learner's reading position, and anything that's open stays open. */
 import type { Locator, Page, ViewportSize } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { LAPTOP_VIEWPORT, TABLET_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 import { openStep } from '../support/open-step.ts';
 import { stepVerdict } from '../support/steps.ts';
 
-const UPRIGHT = { width: 360, height: 740 };
-const SIDEWAYS = { width: 740, height: 360 };
+const PORTRAIT_VIEWPORT = { width: 360, height: 740 };
+const LANDSCAPE_VIEWPORT = { width: 740, height: 360 };
 
-test.use({ viewport: UPRIGHT, serviceWorkers: 'block', reducedMotion: 'reduce' });
+test.use({ viewport: PORTRAIT_VIEWPORT, serviceWorkers: 'block', reducedMotion: 'reduce' });
 
 /** Runs the app's pending timers, and the frames before and after them. */
 async function settle(page: Page): Promise<void> {
-  const frame = () =>
-    page.evaluate(() => new Promise((done) => new ResizeObserver(done).observe(document.body)).then(() => {}));
-  for (let count = 0; count < 4; count++) await frame();
+  const waitForFrame = () =>
+    page.evaluate(() => new Promise((resolve) => new ResizeObserver(resolve).observe(document.body)).then(() => {}));
+  for (let count = 0; count < 4; count++) await waitForFrame();
   await page.clock.runFor(1000);
-  await frame();
+  await waitForFrame();
 }
 
-/** Waits until the app watches scrolling, and switches off scroll anchoring, which Safari lacks. */
-async function placeIsKept(page: Page): Promise<void> {
+/** Waits until the app is listening for scrolling, and turns off scroll anchoring, which Safari doesn't have. */
+async function prepareForResizing(page: Page): Promise<void> {
   const devTools = await page.context().newCDPSession(page);
   const query = { expression: "'scroll' in getEventListeners(document)", includeCommandLineAPI: true };
   await expect.poll(async () => (await devTools.send('Runtime.evaluate', query)).result.value).toBe(true);
   await page.evaluate(() => (document.body.style.overflowAnchor = 'none'));
 }
 
-async function expectToStay(text: Locator, sizes: readonly ViewportSize[]): Promise<void> {
-  await settle(text.page());
+async function expectToStayInView(locator: Locator, sizes: readonly ViewportSize[]): Promise<void> {
+  await settle(locator.page());
   for (const size of sizes) {
-    await text.page().setViewportSize(size);
-    await settle(text.page());
-    await expect(text, `at ${size.width} px`).toBeInViewport({ ratio: 0.3 });
+    await locator.page().setViewportSize(size);
+    await settle(locator.page());
+    await expect(locator, `at ${size.width} px`).toBeInViewport({ ratio: 0.3 });
   }
 }
 
 for (const path of ['learn/5.1/slow-or-dead/#one-page', 'revise/5.1/']) {
   test(`the text being read stays on screen in ${path}`, async ({ page }) => {
     await open(page, path);
-    await placeIsKept(page);
+    await prepareForResizing(page);
     const text = page.locator('main :is(p, li):visible').nth(20);
     await text.evaluate((element) => element.scrollIntoView());
-    const scrollTop = () => page.evaluate(() => scrollY);
-    const before = await scrollTop();
-    await expectToStay(text, [{ ...UPRIGHT, height: 500 }]);
-    expect(await scrollTop()).toBe(before);
-    await expectToStay(text, [SIDEWAYS, LAPTOP_VIEWPORT, TABLET_VIEWPORT, UPRIGHT]);
-    expect(await scrollTop()).toBeCloseTo(before, -1);
+    const getScrollY = () => page.evaluate(() => scrollY);
+    const initialScrollY = await getScrollY();
+    await expectToStayInView(text, [{ ...PORTRAIT_VIEWPORT, height: 500 }]);
+    expect(await getScrollY()).toBe(initialScrollY);
+    await expectToStayInView(text, [LANDSCAPE_VIEWPORT, LAPTOP_VIEWPORT, TABLET_VIEWPORT, PORTRAIT_VIEWPORT]);
+    expect(await getScrollY()).toBeCloseTo(initialScrollY, -1);
   });
 }
 
 test('a step’s verdict stays on screen', async ({ page }) => {
   await openStep(page, 'dial');
-  await placeIsKept(page);
+  await prepareForResizing(page);
   await page.getByRole('button', { name: 'Show answer' }).click();
-  await expectToStay(stepVerdict(page), [SIDEWAYS, LAPTOP_VIEWPORT, UPRIGHT]);
+  await expectToStayInView(stepVerdict(page), [LANDSCAPE_VIEWPORT, LAPTOP_VIEWPORT, PORTRAIT_VIEWPORT]);
 });
 
-test('folds stay open, and the place is kept when a column stops scrolling by itself', async ({ page }) => {
+test('disclosures stay open, and the reading position is kept when a column stops scrolling independently', async ({
+  page,
+}) => {
   await open(page, 'design/postgresql/');
-  await placeIsKept(page);
+  await prepareForResizing(page);
   for (const name of ['Show the answers', 'Change settings']) await page.getByRole('button', { name }).press('Enter');
   for (const title of [/^Rules and sources/, /^Faults: /]) await page.getByText(title).click();
   await page.setViewportSize({ width: 1000, height: 600 });
-  const folds = page.locator('details[open] > summary');
+  const openDisclosures = page.locator('details[open] > summary');
   await expect(page.getByRole('button', { name: 'Show the answers' })).toHaveCount(0);
-  await expect(folds).toHaveText([/Aimed at/, /^Faults/, /^Rules/]);
+  await expect(openDisclosures).toHaveText([/Aimed at/, /^Faults/, /^Rules/]);
   await settle(page);
   const setting = page.getByRole('combobox').nth(2);
   await setting.evaluate((element) => {
@@ -74,13 +76,13 @@ test('folds stay open, and the place is kept when a column stops scrolling by it
     while (getComputedStyle(column).overflowY !== 'auto') column = column.parentElement!;
     column.scrollBy(0, element.getBoundingClientRect().top - 100);
   });
-  await expectToStay(setting, [UPRIGHT, LAPTOP_VIEWPORT]);
-  await expect(folds).toHaveCount(3);
+  await expectToStayInView(setting, [PORTRAIT_VIEWPORT, LAPTOP_VIEWPORT]);
+  await expect(openDisclosures).toHaveCount(3);
 });
 
 test('a puzzle’s dialog stays open when the story no longer fits beside the board', async ({ page }) => {
   await page.setViewportSize(LAPTOP_VIEWPORT);
   await open(page, 'puzzles/charged-twice/');
   await page.getByRole('button', { name: 'Hint' }).click();
-  await expectToStay(page.getByRole('dialog'), [UPRIGHT]);
+  await expectToStayInView(page.getByRole('dialog'), [PORTRAIT_VIEWPORT]);
 });

@@ -1,4 +1,4 @@
-/** The app fills the whole screen of an iPhone, so it has to keep clear of the camera and the rounded corners itself. */
+/** The app fills an iPhone's whole screen, so it has to keep clear of the camera and the rounded corners itself. */
 import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
@@ -7,22 +7,22 @@ import { findHorizontalOverflow } from '../support/overflow.ts';
 
 const INSET_PX = 59;
 
-/** The words that can be seen in the insets at the sides. */
-const coveredWords = (page: Page): Promise<readonly string[]> =>
+/** Returns any text that's visible inside the left or right safe-area inset. */
+const findTextInInsets = (page: Page): Promise<readonly string[]> =>
   page.evaluate((inset) => {
-    const texts = document.createTreeWalker(document.querySelector('#app')!, NodeFilter.SHOW_TEXT);
-    const covered: string[] = [];
+    const walker = document.createTreeWalker(document.querySelector('#app')!, NodeFilter.SHOW_TEXT);
+    const coveredTexts: string[] = [];
     const range = document.createRange();
-    while (texts.nextNode()) {
-      range.selectNode(texts.currentNode);
+    while (walker.nextNode()) {
+      range.selectNode(walker.currentNode);
       const { left, right, top, height } = range.getBoundingClientRect();
-      const isSeenAt = (x: number): boolean =>
-        document.elementFromPoint(x, top + height / 2) === texts.currentNode.parentElement;
-      if ((left < inset && isSeenAt(left + 1)) || (right > innerWidth - inset && isSeenAt(right - 1))) {
-        covered.push(texts.currentNode.textContent ?? '');
+      const isVisibleAt = (x: number): boolean =>
+        document.elementFromPoint(x, top + height / 2) === walker.currentNode.parentElement;
+      if ((left < inset && isVisibleAt(left + 1)) || (right > innerWidth - inset && isVisibleAt(right - 1))) {
+        coveredTexts.push(walker.currentNode.textContent ?? '');
       }
     }
-    return covered;
+    return coveredTexts;
   }, INSET_PX);
 
 for (const [width, height] of [
@@ -35,18 +35,18 @@ for (const [width, height] of [
     await devTools.send('Emulation.setSafeAreaInsetsOverride', {
       insets: { left: INSET_PX, right: INSET_PX, bottom: 21 },
     });
-    const expectClear = async (name: string): Promise<void> => {
-      expect.soft(await coveredWords(page), name).toEqual([]);
-      expect.soft(await findHorizontalOverflow(page), name).toEqual([]);
+    const expectNothingCovered = async (description: string): Promise<void> => {
+      expect.soft(await findTextInInsets(page), description).toEqual([]);
+      expect.soft(await findHorizontalOverflow(page), description).toEqual([]);
     };
     await open(page, 'puzzles/all-eight/');
     await page.getByRole('button', { name: 'Start', exact: true }).waitFor();
-    await expectClear('the situation before a board');
+    await expectNothingCovered('the situation before a board');
     await openPuzzle(page, 'puzzles/one-vote-each/');
-    await expectClear('a puzzle');
+    await expectNothingCovered('a puzzle');
     for (const path of ['', 'learn/', findStep(() => true).path, 'lab/', 'outages/', 'you/']) {
       await open(page, path);
-      await expectClear(`/${path}`);
+      await expectNothingCovered(`/${path}`);
     }
   });
 }

@@ -1,4 +1,7 @@
-/** No browser here has an on-screen keyboard, so these tests do to the page what Chrome and Safari do when it opens. */
+/**
+ * The test browsers have no on-screen keyboard, so these tests imitate what Chrome and Safari do to the page when it
+ * opens.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { readCheckBank } from '../support/course.ts';
@@ -9,37 +12,39 @@ import { fillNewCard, buttonNamed } from '../support/own-cards.ts';
 test.use({ serviceWorkers: 'block', viewport: { width: 360, height: 740 } });
 
 const bank = readCheckBank('5.1');
-const numeric = bank.items
+const longestNumericItem = bank.items
   .filter(({ kind }) => kind === 'numeric')
   .toSorted((a, b) => b.prompt.length - a.prompt.length)[0]!;
-const VISIBLE_PX = 420;
+/** The height that's left above the keyboard. */
+const VISIBLE_HEIGHT_PX = 420;
 
+/** Functions that imitate opening the keyboard: first as in Chrome, then as in Safari. */
 const keyboards = {
   'shrinks the page': async (page: Page) => {
     await expect(page.locator('meta[name=viewport]')).toHaveAttribute('content', /interactive-widget=resizes-content/);
-    await page.setViewportSize({ width: 360, height: VISIBLE_PX });
+    await page.setViewportSize({ width: 360, height: VISIBLE_HEIGHT_PX });
   },
   'covers the page': (page: Page) =>
     expect(async () => {
       await page.evaluate((height) => {
         Object.defineProperty(visualViewport, 'height', { value: height, configurable: true });
         visualViewport?.dispatchEvent(new Event('resize'));
-      }, VISIBLE_PX);
+      }, VISIBLE_HEIGHT_PX);
       expect(await page.locator('html').getAttribute('style')).toContain('--keyboard');
     }).toPass(),
 };
 
 async function expectAboveKeyboard(control: Locator): Promise<void> {
-  const isFree = (element: Element, visiblePx: number) => {
+  const isUncovered = (element: Element, visiblePx: number) => {
     const { x, y, width, bottom } = element.getBoundingClientRect();
     return y >= 0 && bottom <= visiblePx && element.contains(document.elementFromPoint(x + width / 2, bottom - 3));
   };
-  await expect.poll(() => control.evaluate(isFree, VISIBLE_PX)).toBe(true);
+  await expect.poll(() => control.evaluate(isUncovered, VISIBLE_HEIGHT_PX)).toBe(true);
 }
 
 for (const [name, openKeyboard] of Object.entries(keyboards)) {
   test(`a keyboard that ${name} hides neither a number nor the buttons that submit it`, async ({ page }) => {
-    await startSingleItemCheck(page, bank, numeric);
+    await startSingleItemCheck(page, bank, longestNumericItem);
     await page.getByRole('textbox').fill('7');
     await openKeyboard(page);
     await expectAboveKeyboard(buttonNamed(page, 'Think so'));
@@ -53,8 +58,10 @@ for (const [name, openKeyboard] of Object.entries(keyboards)) {
   });
 }
 
-test('Enter leads from a number to how sure one is, and gives the answer outside a check', async ({ page }) => {
-  await startSingleItemCheck(page, bank, numeric);
+test('Enter in a number field moves to the confidence buttons in a check, and submits the answer outside a check', async ({
+  page,
+}) => {
+  await startSingleItemCheck(page, bank, longestNumericItem);
   await page.getByRole('textbox').press('Enter');
   await expect(page.getByRole('textbox')).toBeFocused();
   await page.getByRole('textbox').fill('-7');
@@ -68,7 +75,7 @@ test('Enter leads from a number to how sure one is, and gives the answer outside
   await expectFocusOn(page, /^Not quite\./);
 });
 
-test('Enter leads from the name of a system to the first question about it', async ({ page }) => {
+test('Enter in a design review’s system name moves to the first question', async ({ page }) => {
   await open(page, 'questions/review/');
   await page.getByLabel('Which system?').fill('Checkout');
   await page.keyboard.press('Enter');

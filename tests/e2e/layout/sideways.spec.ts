@@ -1,4 +1,4 @@
-/** A phone that is held sideways has little height, and the way on must still be in view. */
+/** A phone in landscape has little height, but the button to continue must still be in view. */
 import { boardAction } from '../support/board.ts';
 import { expectMoves, openPuzzle } from '../support/puzzle-player.ts';
 import { expect, open } from '../support/app-test.ts';
@@ -21,15 +21,18 @@ test('a lesson and the start of a check show their main button without scrolling
   await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeInViewport({ ratio: 1 });
 });
 
-test('the marks of several sources stay on one line', async ({ page }) => {
+test('adjacent citation marks stay on one line', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 740 });
-  const [cited] = readConceptPages().concepts.flatMap(({ id, explanation }) =>
-    explanation.flatMap((each) => (/^[^@]*\[@[\w-]+\] \[@[\w-]+\][^@]*$/.test(each.text) ? { page: id, ...each } : [])),
+  // Find a paragraph with exactly two citations, next to each other.
+  const [citingParagraph] = readConceptPages().concepts.flatMap(({ id, explanation }) =>
+    explanation.flatMap((paragraph) =>
+      /^[^@]*\[@[\w-]+\] \[@[\w-]+\][^@]*$/.test(paragraph.text) ? { page: id, ...paragraph } : [],
+    ),
   );
-  await open(page, `concepts/${cited!.page}/#${cited!.id}`);
-  const marks = page.locator(`#${cited!.id} sup`);
+  await open(page, `concepts/${citingParagraph!.page}/#${citingParagraph!.id}`);
+  const marks = page.locator(`#${citingParagraph!.id} sup`);
   await expect(marks).toHaveCount(2);
-  const tops = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().top));
+  const tops = await marks.evaluateAll((elements) => elements.map((mark) => mark.getBoundingClientRect().top));
   expect(new Set(tops).size).toBe(1);
 });
 
@@ -37,18 +40,18 @@ test('a puzzle shows its goal, all its machines and its buttons at once', async 
   await openPuzzle(page, 'puzzles/one-vote-each/');
   const timers = boardAction(page, 'times out');
   await expect(timers).toHaveCount(3);
-  for (const part of [
+  for (const element of [
     ...(await timers.all()),
     page.locator('[data-goal]'),
     page.getByRole('button', { name: 'Hint' }),
   ]) {
-    await expect(part).toBeInViewport({ ratio: 1 });
+    await expect(element).toBeInViewport({ ratio: 1 });
   }
   await timers.last().tap();
   await expectMoves(page, 1);
 });
 
-test('on an upright phone, the lab keeps its buttons in view below a broken rule', async ({ page }) => {
+test('on a phone in portrait, the lab keeps its buttons in view below a broken rule', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await open(page, 'lab/#protocol=quorum-register&without=versionIsNotAsked&seed=1&rounds=3&time=500');
   await expect(page.getByText('What the clients saw')).toBeVisible();

@@ -1,10 +1,10 @@
-/** The installed app opens on Today, and the way from there to the first card must stay short. */
+/** The installed app opens on Today, and getting from there to the first card must stay fast. */
 import type { Page } from '@playwright/test';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
 import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
 
-test('the installed app has the learner’s settings at once, and requests its way to the first card in one wave', async ({
+test('the installed app has the learner’s settings immediately, and loads everything up to the first card in one round of requests', async ({
   page,
   context,
   site,
@@ -12,13 +12,13 @@ test('the installed app has the learner’s settings at once, and requests its w
   await restoreStudiedWeeks(page, site.url);
   await waitForInstall(page);
   await context.setOffline(true);
-  // Only what Today itself names stays on the device, so a second wave of requests would fail.
+  // Keep only the files that Today's HTML refers to in the cache, so that a second round of requests would fail.
   await page.evaluate(async (base) => {
-    const today = await (await caches.match(`${base}index.html`, { ignoreSearch: true }))?.text();
+    const todayHtml = await (await caches.match(`${base}index.html`, { ignoreSearch: true }))?.text();
     const cache = await caches.open(`workbox-precache-v2-${base}`);
     for (const { url } of await cache.keys()) {
       const file = url.slice(base.length);
-      if (/^(assets|content)\//.test(file) && !today?.includes(file)) await cache.delete(url);
+      if (/^(assets|content)\//.test(file) && !todayHtml?.includes(file)) await cache.delete(url);
     }
   }, site.url);
   await page.goto('');
@@ -29,17 +29,25 @@ test('the installed app has the learner’s settings at once, and requests its w
   await expect(page.getByRole('button', { name: /^Good/ })).toBeEnabled();
 });
 
-const WHOLE = 'link[href*="/style-"]';
+const FULL_STYLESHEET_SELECTOR = 'link[href*="/style-"]';
 
-/** The whole stylesheet is in the page but switched off, so the app does not wait for it. */
+/**
+ * Asserts that the elements look the same without the full stylesheet. It's disabled rather than left out of the page,
+ * so that the app doesn't wait for it.
+ */
 async function expectSameWithAllStyles(page: Page, selector: string): Promise<void> {
-  const switchOff = (isOff: boolean) =>
-    page.locator(WHOLE).evaluate(({ sheet }: HTMLLinkElement, value) => void (sheet!.disabled = value), isOff);
-  await page.waitForFunction((link) => document.querySelector<HTMLLinkElement>(link)?.sheet, WHOLE);
-  const whole = await captureElementStyles(page, selector);
-  await switchOff(true);
-  expect(await captureElementStyles(page, selector)).toEqual(whole);
-  await switchOff(false);
+  const setFullStylesheetDisabled = (isDisabled: boolean) =>
+    page
+      .locator(FULL_STYLESHEET_SELECTOR)
+      .evaluate(({ sheet }: HTMLLinkElement, value) => void (sheet!.disabled = value), isDisabled);
+  await page.waitForFunction(
+    (linkSelector) => document.querySelector<HTMLLinkElement>(linkSelector)?.sheet,
+    FULL_STYLESHEET_SELECTOR,
+  );
+  const fullStyles = await captureElementStyles(page, selector);
+  await setFullStylesheetDisabled(true);
+  expect(await captureElementStyles(page, selector)).toEqual(fullStyles);
+  await setFullStylesheetDisabled(false);
 }
 
 for (const viewport of [
@@ -61,27 +69,29 @@ for (const viewport of [
   });
 }
 
-test('a page beyond the daily path waits for the whole stylesheet, and the first card does not', async ({
+test('a page outside the daily path waits for the full stylesheet, but the first card doesn’t', async ({
   page,
   site,
 }) => {
   await seedStudiedWeeks(page, site.url);
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/assets/style-*.css', (route) => released.then(() => route.continue()));
-  // The app would go on without the styles after a while.
+  let releaseStylesheet = (): void => {};
+  const stylesheetGate = new Promise<void>((resolve) => (releaseStylesheet = resolve));
+  await page.route('**/assets/style-*.css', (route) => stylesheetGate.then(() => route.continue()));
+  // Disable long timers, because the app would eventually time out and continue without the styles.
   await page.addInitScript(() => {
-    const { setTimeout: later } = window;
-    Object.assign(window, { setTimeout: (run: () => void, ms = 0) => (ms >= 3000 ? 0 : later(run, ms)) });
+    const { setTimeout: realSetTimeout } = window;
+    Object.assign(window, {
+      setTimeout: (callback: () => void, ms = 0) => (ms >= 3000 ? 0 : realSetTimeout(callback, ms)),
+    });
   });
   await page.goto('', { waitUntil: 'domcontentloaded' });
   await page.locator('main a[href*="review/"]').first().click();
   await expect(page.getByRole('button', { name: 'Show answer' })).toBeEnabled();
   await page.goBack({ waitUntil: 'commit' });
-  const loadedCode = page.waitForResponse('**/assets/learn-screen-*.js');
+  const codeResponsePromise = page.waitForResponse('**/assets/learn-screen-*.js');
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
-  await loadedCode;
+  await codeResponsePromise;
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Today');
-  release();
+  releaseStylesheet();
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText('Today');
 });

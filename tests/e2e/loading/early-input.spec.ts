@@ -1,4 +1,4 @@
-/** On a slow network, a page is there long before its app. What the learner does in between must count. */
+/** On a slow network, the prerendered page appears long before the app starts. Input in between mustn't be lost. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
@@ -14,20 +14,20 @@ import { enterAnswer } from '../support/steps.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-/** Holds these files back until the returned function is called. */
-async function holdBack(page: Page, files: string): Promise<() => void> {
+/** Delays requests that match the pattern until the returned function is called. */
+async function holdRequests(page: Page, urlPattern: string): Promise<() => void> {
   let release = () => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(files, (route) => released.then(() => route.continue()));
+  const gate = new Promise<void>((resolve) => (release = resolve));
+  await page.route(urlPattern, (route) => gate.then(() => route.continue()));
   return release;
 }
 
-/** Opens a page with its scripts held back, and lets them load once `act` is done. */
-async function beforeTheApp(page: Page, address: string, act: () => Promise<unknown>): Promise<void> {
-  const release = await holdBack(page, '**/assets/*.js');
-  await page.goto(address, { waitUntil: 'domcontentloaded' });
+/** Opens a page with its scripts held back, runs `action`, and then lets the app start. */
+async function actBeforeAppStarts(page: Page, path: string, action: () => Promise<unknown>): Promise<void> {
+  const release = await holdRequests(page, '**/assets/*.js');
+  await page.goto(path, { waitUntil: 'domcontentloaded' });
   await expect(page.locator('html')).toHaveAttribute('data-keeps-taps');
-  await act();
+  await action();
   await expect(page.locator('html')).not.toHaveAttribute('data-started');
   release();
   await started(page);
@@ -35,7 +35,7 @@ async function beforeTheApp(page: Page, address: string, act: () => Promise<unkn
 
 for (const isRight of [true, false]) {
   test(`the first question keeps a ${isRight ? 'right' : 'wrong'} answer`, async ({ page }) => {
-    await beforeTheApp(page, '', async () => {
+    await actBeforeAppStarts(page, '', async () => {
       await firstQuestionOption(page, isRight).click();
       await expect(firstQuestionOption(page, isRight)).toHaveAttribute('aria-busy', 'true');
     });
@@ -44,9 +44,11 @@ for (const isRight of [true, false]) {
   });
 }
 
-test('a search that was typed and sent early finds its results, and typing goes on at the caret', async ({ page }) => {
+test('a search that was typed and submitted early gets its results, and typing continues at the caret', async ({
+  page,
+}) => {
   const field = page.getByRole('searchbox');
-  await beforeTheApp(page, 'search/', async () => {
+  await actBeforeAppStarts(page, 'search/', async () => {
     await field.fill('clock');
     await field.press('Enter');
     await field.press('Home');
@@ -57,14 +59,14 @@ test('a search that was typed and sent early finds its results, and typing goes 
 });
 
 test('the first step of a lesson keeps its answer', async ({ page }) => {
-  const { path, step } = findStep(({ ask }, at) => at === 0 && ask?.kind === 'choose' && !ask.isSeveral);
-  await beforeTheApp(page, path, () => enterAnswer(page, step.ask!, buildStepAnswer(step.ask!, true)));
+  const { path, step } = findStep(({ ask }, index) => index === 0 && ask?.kind === 'choose' && !ask.isSeveral);
+  await actBeforeAppStarts(page, path, () => enterAnswer(page, step.ask!, buildStepAnswer(step.ask!, true)));
   await expect(page.locator('[data-verdict]')).toContainText('Correct.');
   await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);
 });
 
 test('an article keeps an early prediction, and stays where the learner has scrolled to', async ({ page }) => {
-  await beforeTheApp(page, 'learn/5.1/what-a-design-assumes/', () =>
+  await actBeforeAppStarts(page, 'learn/5.1/what-a-design-assumes/', () =>
     articleOptionButtons(page, 'retry-meets-a-restart').first().click(),
   );
   await expect
@@ -73,9 +75,9 @@ test('an article keeps an early prediction, and stays where the learner has scro
   await expect(page.locator('[data-verdict]')).toBeInViewport();
 });
 
-test('an impatient learner who taps three times only has the answer shown', async ({ page }) => {
+test('three early taps on Show answer only show the answer, and don’t advance the step', async ({ page }) => {
   const steps = page.getByRole('navigation', { name: 'Steps in this section' }).getByRole('button');
-  await beforeTheApp(page, 'learn/5.1/two-machines-is-enough/', () =>
+  await actBeforeAppStarts(page, 'learn/5.1/two-machines-is-enough/', () =>
     page.getByRole('button', { name: 'Show answer' }).click({ clickCount: 3 }),
   );
   await expect(page.locator('[data-verdict=shown]')).toBeVisible();
@@ -83,14 +85,16 @@ test('an impatient learner who taps three times only has the answer shown', asyn
   await expect(page.locator('button[aria-busy]')).toHaveCount(0);
 });
 
-test('a button that cannot keep its tap looks off until the app has started', async ({ page }) => {
-  const choose = page.locator('button:has(+ input[type=file])');
-  await beforeTheApp(page, 'cards/import/', () => expect(choose).toHaveAttribute('aria-disabled', 'true'));
-  await expect(choose).toBeEnabled();
+test('a button that can’t queue an early tap looks disabled until the app has started', async ({ page }) => {
+  const chooseFileButton = page.locator('button:has(+ input[type=file])');
+  await actBeforeAppStarts(page, 'cards/import/', () =>
+    expect(chooseFileButton).toHaveAttribute('aria-disabled', 'true'),
+  );
+  await expect(chooseFileButton).toBeEnabled();
 });
 
-test('before even the first script has arrived, a page is painted, and dims its buttons', async ({ page }) => {
-  const release = await holdBack(page, '**/boot.js');
+test('a page is painted before even the first script has arrived, with its buttons dimmed', async ({ page }) => {
+  const release = await holdRequests(page, '**/boot.js');
   await page.goto('', { waitUntil: 'domcontentloaded' });
   const answer = firstQuestionOption(page, true);
   await expect(answer).toHaveCSS('opacity', '0.5');
@@ -101,21 +105,21 @@ test('before even the first script has arrived, a page is painted, and dims its 
   await expect.poll(async () => (await readStoredRows(page, 'prompt')).length).toBe(1);
 });
 
-test('before even the first script has arrived, a field keeps what is entered', async ({ page }) => {
-  const release = await holdBack(page, '**/boot.js');
+test('a field keeps input from before even the first script has arrived', async ({ page }) => {
+  const release = await holdRequests(page, '**/boot.js');
   await page.goto('search/', { waitUntil: 'domcontentloaded' });
   await page.getByRole('searchbox').fill('clock');
   release();
   await expect(page.getByRole('main')).toContainText(/\d+ results/);
 });
 
-function hasFields(address: string): boolean {
-  const file = join(thisVersion.outDir, address, 'index.html');
+function hasFields(path: string): boolean {
+  const file = join(thisVersion.outDir, path, 'index.html');
   return existsSync(file) && /<(input|select|textarea|details)\b/.test(readFileSync(file, 'utf8'));
 }
 
-/** Enters something, and returns a check that it is still there. */
-async function enter(field: Locator): Promise<() => Promise<void>> {
+/** Enters a value in the field, and returns a function that asserts that it's still there. */
+async function fillField(field: Locator): Promise<() => Promise<void>> {
   const [tag, type] = await field.evaluate((element) => [element.localName, element.getAttribute('type')]);
   if (tag === 'select') {
     const [value = ''] = await field.selectOption({ index: (await field.locator('option').count()) - 1 });
@@ -129,19 +133,23 @@ async function enter(field: Locator): Promise<() => Promise<void>> {
   return () => expect(field).toHaveValue('12');
 }
 
-test('every prerendered page keeps its open folds and what was entered in each kind of field', async ({ context }) => {
-  for (const address of routePaths.filter(hasFields)) {
-    await test.step(`/${address}`, async () => {
+test('every prerendered page keeps its open disclosures and the early input in each kind of field', async ({
+  context,
+}) => {
+  for (const path of routePaths.filter(hasFields)) {
+    await test.step(`/${path}`, async () => {
       const page = await context.newPage();
-      const checks: (() => Promise<void>)[] = [];
-      await beforeTheApp(page, address, async () => {
-        const fold = page.locator('details:not([open]) > summary:visible').first();
-        if ((await fold.count()) > 0) {
-          const summary = await fold.elementHandle();
-          await fold.click();
-          checks.push(async () => expect(await summary?.evaluate((it) => it.matches('[open] > *'))).toBe(true));
+      const assertions: (() => Promise<void>)[] = [];
+      await actBeforeAppStarts(page, path, async () => {
+        const disclosure = page.locator('details:not([open]) > summary:visible').first();
+        if ((await disclosure.count()) > 0) {
+          const summary = await disclosure.elementHandle();
+          await disclosure.click();
+          assertions.push(async () =>
+            expect(await summary?.evaluate((element) => element.matches('[open] > *'))).toBe(true),
+          );
         }
-        for (const kind of [
+        for (const selector of [
           'input[type=radio]',
           'input[type=checkbox]',
           'input[type=search]',
@@ -149,15 +157,15 @@ test('every prerendered page keeps its open folds and what was entered in each k
           'textarea',
           'select',
         ]) {
-          const field = page.locator(`${kind}:visible`).first();
-          if ((await field.count()) > 0) checks.push(await enter(field));
+          const field = page.locator(`${selector}:visible`).first();
+          if ((await field.count()) > 0) assertions.push(await fillField(field));
         }
       });
       // The app sets this attribute when it has read the settings. The screen reads the log at the same time.
       await expect(page.locator('html')).toHaveAttribute('data-text');
       await readStoredRows(page, 'settings');
       await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
-      for (const check of checks) await check();
+      for (const assertion of assertions) await assertion();
       await page.evaluate(() => localStorage.removeItem('quorum.first'));
       await page.close();
     });
@@ -165,7 +173,7 @@ test('every prerendered page keeps its open folds and what was entered in each k
 });
 
 test('a worked example that was opened early isn’t replaced by a new review', async ({ page }) => {
-  await beforeTheApp(page, 'questions/review/', () => page.locator('#kubernetes-controller summary').click());
+  await actBeforeAppStarts(page, 'questions/review/', () => page.locator('#kubernetes-controller summary').click());
   await expect(page.getByText('No reviews yet')).toBeVisible();
   await expect(page.locator('#kubernetes-controller h3').first()).toBeVisible();
 });

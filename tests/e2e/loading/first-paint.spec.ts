@@ -1,4 +1,4 @@
-/** Before the app starts, a page has only the styles that it contains itself, and it must already look right. */
+/** Before the app starts, a page only has its inline styles, and it must already look right. */
 import { expect, open, test } from '../support/app-test.ts';
 import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
 import { routePaths } from '../support/routes.ts';
@@ -9,30 +9,30 @@ test.use({ serviceWorkers: 'block' });
 test('no page changes when the complete stylesheet is loaded', async ({ page }) => {
   // Without its scripts, a page stays as the server sent it.
   await page.route('**/assets/*.js', (route) => route.abort());
-  for (const address of routePaths) {
-    await page.goto(address);
+  for (const path of routePaths) {
+    await page.goto(path);
     await expect(page.locator('html')).toHaveAttribute('data-keeps-taps');
     const link = page.locator('link[href*="/style-"]');
     await link.evaluate((element: HTMLLinkElement) => void (element.rel ||= 'stylesheet'));
     await expect.poll(() => link.evaluate((element) => (element as HTMLLinkElement).sheet !== null)).toBe(true);
-    const whole = await captureElementStyles(page);
+    const fullStyles = await captureElementStyles(page);
     await link.evaluate((element) => element.remove());
-    expect.soft(await captureElementStyles(page), address).toEqual(whole);
+    expect.soft(await captureElementStyles(page), path).toEqual(fullStyles);
   }
 });
 
-test('the way to the first lesson stays where it is while the opening run plays', async ({ page }) => {
+test('the link to the first lesson stays in place while the opening run plays', async ({ page }) => {
   await open(page, '');
   await firstQuestionOption(page, true).click();
-  const onward = page.getByRole('link', { name: 'Start the first lesson' });
-  const tops = await onward.evaluate(async (link) => {
-    const seen = new Set<number>();
+  const lessonLink = page.getByRole('link', { name: 'Start the first lesson' });
+  const tops = await lessonLink.evaluate(async (link) => {
+    const seenTops = new Set<number>();
     while (!document.querySelector('main')?.textContent?.includes('You were charged')) {
-      seen.add(Math.round(link.getBoundingClientRect().top));
+      seenTops.add(Math.round(link.getBoundingClientRect().top));
       await new Promise((resolve) => requestAnimationFrame(resolve));
     }
-    return [...seen.add(Math.round(link.getBoundingClientRect().top))];
+    return [...seenTops.add(Math.round(link.getBoundingClientRect().top))];
   });
   expect(tops).toHaveLength(1);
-  await expect(onward).toBeInViewport({ ratio: 1 });
+  await expect(lessonLink).toBeInViewport({ ratio: 1 });
 });

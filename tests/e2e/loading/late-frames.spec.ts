@@ -1,4 +1,4 @@
-/** On a busy phone, a screen or the learner can be faster than the next frame. The result must be the same. */
+/** On a busy phone, a screen can load or the learner can act before the next frame. The result must be the same. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
@@ -7,7 +7,7 @@ import { blockLogWrites, dumpDatabase } from '#tests/e2e/support/database.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 
-/** Stops frames and timers. Files and the database go on answering. */
+/** Pauses animation frames and timers. Network and database requests still complete. */
 const stopFrames = async (page: Page) => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000);
 
 async function followWithoutFrames(link: Locator): Promise<void> {
@@ -17,7 +17,9 @@ async function followWithoutFrames(link: Locator): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** Lets the frames run again, and waits for the title, which the router sets when it decides about the focus. */
+/**
+ * Resumes frames and waits for the title, which the router sets at the same time as it decides where the focus goes.
+ */
 async function resumeFrames(page: Page, title: string): Promise<void> {
   await page.clock.resume();
   await expect(page).toHaveTitle(`${title} · Quorum`);
@@ -46,7 +48,7 @@ test('an empty search keeps the focus in its field', async ({ page }) => {
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
 
-test('a new page is at its top before its first frame', async ({ page }) => {
+test('a new page is scrolled to the top before its first frame', async ({ page }) => {
   await open(page, 'you/sources/');
   await page.evaluate(() => scrollTo(0, 300));
   await followWithoutFrames(page.getByRole('link', { name: 'Learn', exact: true }));
@@ -54,7 +56,7 @@ test('a new page is at its top before its first frame', async ({ page }) => {
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
-test('a shortcut works as soon as its screen is there', async ({ page }) => {
+test('a shortcut works as soon as its screen appears', async ({ page }) => {
   await open(page, 'learn/');
   await page.getByText('About this course').click();
   await followWithoutFrames(page.getByRole('link', { name: /^Recorded on real servers/ }));
@@ -65,9 +67,7 @@ test('a shortcut works as soon as its screen is there', async ({ page }) => {
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
 
-test('a search in Flashcards is in the address before the next frame, so that going back restores it', async ({
-  page,
-}) => {
+test('a search in Flashcards is in the URL before the next frame, so that going back restores it', async ({ page }) => {
   await open(page, 'cards/?all');
   await expect(page.getByRole('list', { name: 'Cards' })).toBeVisible();
   await stopFrames(page);
@@ -75,7 +75,9 @@ test('a search in Flashcards is in the address before the next frame, so that go
   await expect(page).toHaveURL(/\/cards\/\?q=quorum$/);
 });
 
-test('the first step of a finding is not drowned out by the opening words', async ({ page }) => {
+test('the announcement of a finding’s first step isn’t overwritten by the page’s opening announcement', async ({
+  page,
+}) => {
   await open(page, 'design/retry/');
   await page.getByRole('button', { name: 'Show the answers' }).click();
   await followWithoutFrames(page.locator('#risk-doneTwice a'));
@@ -85,7 +87,7 @@ test('the first step of a finding is not drowned out by the opening words', asyn
   await expectAnnounced(page, /^Step 1 of/);
 });
 
-test('a tap right after a step of a lesson is not taken back', async ({ page }) => {
+test('a tap straight after moving to a lesson step isn’t undone', async ({ page }) => {
   await open(page, 'learn/5.1/two-machines-is-enough/');
   await waitForSection(page);
   await stopFrames(page);
@@ -95,12 +97,12 @@ test('a tap right after a step of a lesson is not taken back', async ({ page }) 
   await expect(page.getByRole('dialog').getByLabel('Your note')).toBeVisible();
 });
 
-test('a run that the learner moves to its end at once stays there', async ({ page }) => {
+test('a run that the learner immediately moves to its end stays there', async ({ page }) => {
   await open(page, '');
-  // Without frames, only a run that a miss has loaded ahead can appear.
-  const loading = page.waitForResponse(/run-replay/);
+  // A wrong answer preloads the run's code, without which the run can't appear while frames are paused.
+  const codeResponsePromise = page.waitForResponse(/run-replay/);
   await firstQuestionOption(page, false).click();
-  await page.evaluate(`import('${(await loading).url()}').then(() => {})`);
+  await page.evaluate(`import('${(await codeResponsePromise).url()}').then(() => {})`);
   await stopFrames(page);
   await firstQuestionOption(page, true).press('Enter');
   const slider = page.getByRole('slider', { name: 'Step' });
@@ -109,7 +111,7 @@ test('a run that the learner moves to its end at once stays there', async ({ pag
   await expect(page.getByRole('button', { name: 'Replay' })).toBeVisible();
 });
 
-test('the first run’s explanation is read out although the answer is saved just as it ends', async ({ page }) => {
+test('the first run’s explanation is announced even if the answer is saved just as the run ends', async ({ page }) => {
   await open(page, '');
   const releaseLog = await blockLogWrites(page);
   await firstQuestionOption(page, true).click();
@@ -122,7 +124,7 @@ test('the first run’s explanation is read out although the answer is saved jus
   await expectAnnounced(page, await page.locator('figure .read').innerText());
 });
 
-test('words that are selected right after a step of a lesson can become a card', async ({ page }) => {
+test('text selected straight after moving to a lesson step can become a card', async ({ page }) => {
   await open(page, 'learn/5.2/agreeing-on-one-value/');
   await waitForSection(page);
   await stopFrames(page);
@@ -137,8 +139,8 @@ test('words that are selected right after a step of a lesson can become a card',
 test('going back to an open card also restores the scroll position of the list behind it', async ({ page }) => {
   await open(page, 'cards/?all');
   await page.getByRole('list', { name: 'Cards' }).getByRole('button').last().click();
-  const scrolled = await page.evaluate(() => scrollY);
-  expect(scrolled).toBeGreaterThan(0);
+  const scrollYBefore = await page.evaluate(() => scrollY);
+  expect(scrollYBefore).toBeGreaterThan(0);
   await page.getByRole('dialog').getByText('Related lessons').click();
   await page.getByRole('dialog').locator('a[href*="/learn/"]').first().click();
   await expect(page).not.toHaveTitle(/^All cards/);
@@ -146,5 +148,5 @@ test('going back to an open card also restores the scroll position of the list b
   await page.goBack();
   await expect(page.getByRole('dialog')).toBeVisible();
   await resumeFrames(page, 'All cards');
-  await expect.poll(() => page.evaluate(() => scrollY)).toBe(scrolled);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(scrollYBefore);
 });

@@ -1,30 +1,35 @@
-/** A screen shows nothing half-finished while its data or its code is slow. */
+/** A screen shows nothing half-finished while its data or code is still loading. */
 import { expect, open, test } from '../support/app-test.ts';
 import { enableMarkdown, fillNewCard, buttonNamed, saveCard } from '../support/own-cards.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-/** Notes every position at which each control of the page is ever seen. It runs in the page. */
+/**
+ * Runs in the page, and records every position at which each control is visible. Defines `window.movedControls()`,
+ * which lists the controls that had more than one position.
+ */
 function watchControls(): void {
-  const tops = new Map<Element, Set<number>>();
-  const note = (): void => {
+  const topsByControl = new Map<Element, Set<number>>();
+  const recordPositions = (): void => {
     for (const control of document.querySelectorAll('main section :is(button, summary)')) {
       if (control.checkVisibility()) {
-        tops.set(
+        topsByControl.set(
           control,
-          (tops.get(control) ?? new Set<number>()).add(Math.round(control.getBoundingClientRect().top + scrollY)),
+          (topsByControl.get(control) ?? new Set<number>()).add(
+            Math.round(control.getBoundingClientRect().top + scrollY),
+          ),
         );
       }
     }
   };
-  new MutationObserver(note).observe(document.body, { childList: true, subtree: true });
+  new MutationObserver(recordPositions).observe(document.body, { childList: true, subtree: true });
   Reflect.set(window, 'movedControls', () =>
-    [...tops].flatMap(([control, { size }]) => (size > 1 ? control.textContent : [])),
+    [...topsByControl].flatMap(([control, { size }]) => (size > 1 ? control.textContent : [])),
   );
 }
 
-test('no control of Settings moves while the page loads', async ({ page, site }) => {
+test('no control in Settings moves while the page loads', async ({ page, site }) => {
   await seedStudiedWeeks(page, site.url);
   await open(page, 'you/');
   const link = page.getByRole('main').getByRole('link', { name: 'Settings' });
@@ -35,8 +40,8 @@ test('no control of Settings moves while the page loads', async ({ page, site })
   expect(await page.evaluate('movedControls()')).toEqual([]);
 });
 
-for (const address of ['cards/cram/?from=mine', 'review/']) {
-  test(`${address} asks a formatted card only once it can be read`, async ({ page }) => {
+for (const path of ['cards/cram/?from=mine', 'review/']) {
+  test(`${path} asks a formatted card only once it can be read`, async ({ page }) => {
     await fillNewCard(page, 'What is a **lease**?', 'A lock that expires');
     await enableMarkdown(page);
     await saveCard(page);
@@ -46,7 +51,7 @@ for (const address of ['cards/cram/?from=mine', 'review/']) {
         if (text.includes('Show answer') && !text.includes('What is a lease?')) Reflect.set(window, 'wasBlank', true);
       }).observe(document, { childList: true, subtree: true }),
     );
-    await open(page, address);
+    await open(page, path);
     await expect(buttonNamed(page, 'Show answer')).toBeVisible();
     await expect(page.locator('main strong')).toHaveText('lease');
     expect(await page.evaluate('window.wasBlank')).toBeUndefined();

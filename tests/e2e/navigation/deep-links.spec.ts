@@ -5,27 +5,27 @@ import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { readModuleContent } from '../support/course.ts';
 
-const section = 'learn/5.1/two-machines-is-enough';
+const sectionPath = 'learn/5.1/two-machines-is-enough';
 
-test('a link opens its page with or without a slash, a query and a hash, and one to a paragraph opens its step', async ({
+test('a link opens its page with or without a trailing slash, query or hash, and a link to a paragraph opens its step', async ({
   page,
   context,
 }) => {
   await open(page, '');
   await waitForInstall(page);
   await context.setOffline(true);
-  for (const end of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
-    await open(page, section + end);
+  for (const suffix of ['/', '', '/?from=mail', '?from=mail', '/#main', '#main']) {
+    await open(page, sectionPath + suffix);
     await expect(page.getByRole('heading', { level: 1, name: 'The second machine' })).toBeVisible();
   }
 
   const { id } = findStepById(readModuleContent('5.1').sections[0]?.steps, 'two-is-enough')!;
-  await open(page, `${section}/#two-is-enough`);
+  await open(page, `${sectionPath}/#two-is-enough`);
   await expect(page.locator(`#${id}`)).toBeFocused();
   await expect(page.locator(`#${id}`)).toBeInViewport();
 });
 
-test('an unknown address gets our own page when the host cannot be reached', async ({ page }) => {
+test('an unknown URL shows the app’s own error page when the host is unreachable', async ({ page }) => {
   const host = await serve({ root: thisVersion.outDir, noStore: true });
   try {
     await open(page, host.url);

@@ -3,45 +3,47 @@ import { expect, open } from '../support/app-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
-const scrolled = (page: Page) => page.evaluate(() => Math.round(scrollY));
+const getScrollY = (page: Page) => page.evaluate(() => Math.round(scrollY));
 
-test('each entry of the history keeps its own folds, scroll position and focus, backwards and forwards', async ({
+test('each history entry keeps its own open disclosures, scroll position and focus, going back and forward', async ({
   page,
 }) => {
-  const concepts = page.locator('main a[href*="/concepts/"]');
-  const follow = async (index: number) => {
+  const conceptLinks = page.locator('main a[href*="/concepts/"]');
+  /** Opens the glossary and follows one of its links. Returns the scroll position at which the list was left. */
+  const followConceptLink = async (index: number) => {
     await page.locator('summary', { hasText: 'Glossary' }).click();
-    await concepts.nth(index).scrollIntoViewIfNeeded();
-    const top = await scrolled(page);
-    await concepts.nth(index).click();
-    await expect(page).not.toHaveTitle(title);
+    await conceptLinks.nth(index).scrollIntoViewIfNeeded();
+    const scrollTop = await getScrollY(page);
+    await conceptLinks.nth(index).click();
+    await expect(page).not.toHaveTitle(listTitle);
     await expect(page.locator('main h1')).toBeFocused();
-    return top;
+    return scrollTop;
   };
   await open(page, 'concepts/');
-  const title = await page.title();
-  const first = await follow(20);
-  // As an ordinary link, the arrow opens the list afresh.
-  const arrow = page.locator('main a[href$="/concepts/"]').first();
-  await arrow.evaluate((link) => link.removeAttribute('data-returns'));
-  await arrow.click();
-  await expect(page).toHaveTitle(title);
-  await expect.poll(() => scrolled(page)).toBe(0);
-  const second = await follow(60);
-  expect(second).toBeGreaterThan(first);
+  const listTitle = await page.title();
+  const firstScrollY = await followConceptLink(20);
+  // Turn the header's back arrow into an ordinary link, so that it opens the list in a new history entry.
+  const backArrow = page.locator('main a[href$="/concepts/"]').first();
+  await backArrow.evaluate((link) => link.removeAttribute('data-returns'));
+  await backArrow.click();
+  await expect(page).toHaveTitle(listTitle);
+  await expect.poll(() => getScrollY(page)).toBe(0);
+  const secondScrollY = await followConceptLink(60);
+  expect(secondScrollY).toBeGreaterThan(firstScrollY);
 
-  for (const [steps, index, top] of [
-    [-1, 60, second],
-    [-2, 20, first],
-    [2, 60, second],
+  // Each row has the history steps to take, then the link that should have the focus, and the expected scroll position.
+  for (const [steps, index, scrollTop] of [
+    [-1, 60, secondScrollY],
+    [-2, 20, firstScrollY],
+    [2, 60, secondScrollY],
   ] as const) {
     if (Math.abs(steps) === 2) {
       await page.evaluate((step) => history.go(step), steps / 2);
-      await expect(page).not.toHaveTitle(title);
+      await expect(page).not.toHaveTitle(listTitle);
     }
     await page.evaluate((step) => history.go(step), Math.sign(steps));
-    await expect(concepts.nth(index)).toBeFocused();
-    await expect.poll(() => scrolled(page)).toBe(top);
-    await expectAnnounced(page, title);
+    await expect(conceptLinks.nth(index)).toBeFocused();
+    await expect.poll(() => getScrollY(page)).toBe(scrollTop);
+    await expectAnnounced(page, listTitle);
   }
 });

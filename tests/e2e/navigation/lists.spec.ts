@@ -1,4 +1,4 @@
-/** Every list comes back as it was left, by the header's arrow as by the browser's Back. */
+/** Returning to a list restores it as it was left, whether by the header's back arrow or the browser's Back button. */
 import type { JSHandle, Locator, Page } from '@playwright/test';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -7,21 +7,26 @@ import { test } from '#tests/e2e/support/shared-tab-test.ts';
 
 test.use({ viewport: { width: 360, height: 500 }, reducedMotion: 'reduce' });
 
-interface List {
+interface ListCase {
   readonly path: string;
-  /** A part of the address of the link to follow. It is empty if the entries are buttons. */
+  /** Part of the URL of the link to follow. Empty if the list's entries are buttons. */
   readonly to: string;
+  /** Text to type into the list's search field first. */
   readonly words?: string;
+  /** The names of buttons to press before leaving the list. */
   readonly buttons?: readonly string[];
-  /** Selectors of the parts to wait for, if the link is on the page before they have loaded. */
+  /** Selectors of elements to wait for, because they load after the link is already on the page. */
   readonly lateParts?: readonly string[];
-  /** Set if the arrow of the opened page leads to another page above it. */
+  /**
+   * Set if the opened page's back arrow leads to a different parent page, so only the browser's Back returns to the
+   * list.
+   */
   readonly isBackOnly?: true;
   /** Set if the list is empty until the learner has written something. */
   readonly isWritten?: true;
 }
 
-const lists: readonly List[] = [
+const listCases: readonly ListCase[] = [
   { path: 'learn/', to: '/learn/records/' },
   { path: 'learn/5.1/', to: '/learn/5.1/' },
   { path: 'learn/records/', to: '/learn/records/' },
@@ -47,47 +52,52 @@ const lists: readonly List[] = [
   { path: 'questions/review/', to: '', isWritten: true },
 ];
 
-/** Makes a function within the page that describes what the page shows. */
-const viewReaderOf = (page: Page) =>
+/** Returns a handle to an in-page function that takes a snapshot of the view. */
+const createViewReader = (page: Page) =>
   page.evaluateHandle(() => () => ({
     address: location.href,
     scrollTop: Math.round(scrollY),
     words: document.querySelector<HTMLInputElement>('main [type=search]')?.value,
-    counts: ['li', 'details[open]', 'input:checked'].map((part) => document.querySelectorAll(`main ${part}`).length),
+    counts: ['li', 'details[open]', 'input:checked'].map(
+      (selector) => document.querySelectorAll(`main ${selector}`).length,
+    ),
   }));
 
-/** Returns the view at the moment of the click, because the browser scrolls by itself if a part above the link loads late. */
-async function follow(link: Locator, viewReader: JSHandle<() => object>): Promise<object> {
+/**
+ * Follows the link, and returns the view at the moment of the click. An earlier snapshot could be stale, because the
+ * browser scrolls by itself if something above the link loads late.
+ */
+async function followLink(link: Locator, viewReader: JSHandle<() => object>): Promise<object> {
   await link.focus();
-  const followed = await link.elementHandle();
-  const left = await viewReader.evaluateHandle((read) => {
+  const linkHandle = await link.elementHandle();
+  const viewHandle = await viewReader.evaluateHandle((readView) => {
     const view = {};
-    addEventListener('click', () => Object.assign(view, read()), { capture: true, once: true });
+    addEventListener('click', () => Object.assign(view, readView()), { capture: true, once: true });
     return view;
   });
   await link.page().keyboard.press('Enter');
-  await followed?.waitForElementState('hidden');
-  return left.jsonValue();
+  await linkHandle?.waitForElementState('hidden');
+  return viewHandle.jsonValue();
 }
 
-for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritten } of lists) {
-  test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab: site }) => {
-    if (isWritten) await restoreBackup(page, site.url, sample('backup-ac334263.jsonl'));
+for (const { path, to, words, buttons = [], lateParts = [], isBackOnly, isWritten } of listCases) {
+  test(`${path}${words ? ` with “${words}”` : ''} comes back as it was left`, async ({ page, sharedTab }) => {
+    if (isWritten) await restoreBackup(page, sharedTab.url, sample('backup-ac334263.jsonl'));
     await open(page, path);
-    for (const part of lateParts) await expect(page.locator('main').locator(part).first()).toBeAttached();
+    for (const selector of lateParts) await expect(page.locator('main').locator(selector).first()).toBeAttached();
     if (words) await page.getByRole('searchbox').fill(words);
     for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();
     const link = (to ? page.locator(`main a[href*="${to}"]`) : page.getByRole('button', { name: /answered/ })).last();
-    await link.evaluate((inner) => {
-      for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(inner);
+    await link.evaluate((linkElement) => {
+      for (const details of document.querySelectorAll('details')) details.open ||= details.contains(linkElement);
     });
-    const arrow = page.locator('main header [data-returns]');
-    const viewReader = await viewReaderOf(page);
-    for (const way of isBackOnly ? ['Back'] : ['arrow', 'Back']) {
-      const left = await follow(link, viewReader);
-      await (way === 'arrow' ? arrow.click() : page.goBack());
-      await expect(link, way).toBeFocused();
-      await expect.poll(() => viewReader.evaluate((read) => read()), way).toEqual(left);
+    const backArrow = page.locator('main header [data-returns]');
+    const viewReader = await createViewReader(page);
+    for (const backMethod of isBackOnly ? ['Back'] : ['arrow', 'Back']) {
+      const viewBefore = await followLink(link, viewReader);
+      await (backMethod === 'arrow' ? backArrow.click() : page.goBack());
+      await expect(link, backMethod).toBeFocused();
+      await expect.poll(() => viewReader.evaluate((readView) => readView()), backMethod).toEqual(viewBefore);
     }
   });
 }

@@ -1,4 +1,4 @@
-/** A learner looks for words that the course does not have. */
+/** A learner searches for words that aren't in the course. */
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { findHorizontalOverflow } from '../support/overflow.ts';
@@ -6,7 +6,7 @@ import { fillNewCard, saveCard } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-test('the search says that a word occurs nowhere, until the learner writes it on a card', async ({ page }) => {
+test('search says that a word wasn’t found anywhere, until the learner writes it on a card', async ({ page }) => {
   const field = page.getByRole('searchbox');
   await open(page, 'search/');
   await field.fill('planet');

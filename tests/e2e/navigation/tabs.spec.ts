@@ -1,4 +1,4 @@
-/** The tabs are short, and yet everything stays close and keeps its address. */
+/** The tabs are short, but all their content is still close at hand and keeps its URL. */
 import type { Page } from '@playwright/test';
 import { hasAdditions, isPinned } from '#tests/support/pinned-course.ts';
 import { expect, morningAfter, open, test } from '../support/app-test.ts';
@@ -9,17 +9,21 @@ import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
 const main = (page: Page) => page.getByRole('main');
-const shown = (page: Page, text: string | RegExp) => main(page).getByText(text).filter({ visible: true }).first();
+const visibleText = (page: Page, text: string | RegExp) => main(page).getByText(text).filter({ visible: true }).first();
 
-/** Numbers count as words, and so do the labels in drawings. The calendar’s dates do not. */
-async function wordsOn(page: Page): Promise<number> {
-  const count = (text: string): number => text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
+/** Counts the page's visible words. Numbers and the labels in drawings count, but the calendar's dates don't. */
+async function countPageWords(page: Page): Promise<number> {
+  const countWords = (text: string): number => text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
   const dates = await page.getByRole('img', { name: /^You studied on/ }).allInnerTexts();
-  return count(await main(page).innerText()) - count(dates.join(' '));
+  return countWords(await main(page).innerText()) - countWords(dates.join(' '));
 }
 
-const budgets = [
-  // A laptop lists every section there.
+/**
+ * `most` is the maximum number of words, `onLaptop` overrides it on a laptop, and `ready` is text that shows that the
+ * page has loaded.
+ */
+const wordBudgets = [
+  // On a laptop, this page lists every section.
   { path: 'learn/', most: 200, onLaptop: 220, ready: 'min left' },
   { path: 'practise/', most: 90, ready: ' total' },
   { path: 'learn/5.1/', most: 400, ready: 'min left' },
@@ -28,22 +32,25 @@ const budgets = [
   { path: 'you/', most: 140, onLaptop: 155, ready: 'Your reviews' },
 ];
 
-test('with folds closed, each tab stays within its words, on a phone and on a laptop', async ({ page, site }) => {
+test('with disclosures closed, each tab stays within its word budget, on a phone and on a laptop', async ({
+  page,
+  site,
+}) => {
   test.skip(hasAdditions(), 'This budget is for the course without added content.');
   await seedStudiedWeeks(page, site.url);
-  for (const { path, most, onLaptop = most, ready } of budgets) {
+  for (const { path, most, onLaptop = most, ready } of wordBudgets) {
     await open(page, path);
-    await expect(shown(page, ready)).toBeVisible();
+    await expect(visibleText(page, ready)).toBeVisible();
     for (const width of [1280, 360]) {
       await page.setViewportSize({ width, height: 800 });
-      const words = await wordsOn(page);
-      test.info().annotations.push({ type: 'words', description: `${path} at ${width} px: ${words}` });
-      expect.soft(words, `${path} at ${width} px`).toBeLessThanOrEqual(width === 360 ? most : onLaptop);
+      const wordCount = await countPageWords(page);
+      test.info().annotations.push({ type: 'words', description: `${path} at ${width} px: ${wordCount}` });
+      expect.soft(wordCount, `${path} at ${width} px`).toBeLessThanOrEqual(width === 360 ? most : onLaptop);
     }
   }
 });
 
-test('what the course has besides its lessons is one tap away from a tab', async ({ page }) => {
+test('everything in the course besides its lessons is one tap away from a tab', async ({ page }) => {
   await open(page, 'learn/');
   const texts = [
     'START HERE',
@@ -55,9 +62,9 @@ test('what the course has besides its lessons is one tap away from a tab', async
     'Observability Theory',
     'you didn’t even know existed',
   ];
-  for (const text of texts) await expect(shown(page, text)).toBeHidden();
+  for (const text of texts) await expect(visibleText(page, text)).toBeHidden();
   await page.locator('summary').tap();
-  for (const text of texts) await expect(shown(page, text)).toBeVisible();
+  for (const text of texts) await expect(visibleText(page, text)).toBeVisible();
   await open(page, 'practise/');
   await page.getByRole('link', { name: /^Key concepts/ }).tap();
   for (const { name } of readConceptPages().concepts.filter(({ isKey }) => isKey)) {
@@ -70,17 +77,17 @@ test('what the course has besides its lessons is one tap away from a tab', async
   }
 });
 
-test('an address unfolds what it points at, and a citation shows its folded source', async ({ page }) => {
-  const source = /\[@([\w-]+)/.exec(JSON.stringify(readModuleContent('5.1').module.didYouKnow))?.[1];
-  for (const address of [
+test('a URL fragment expands its target, and a citation shows its collapsed source', async ({ page }) => {
+  const sourceId = /\[@([\w-]+)/.exec(JSON.stringify(readModuleContent('5.1').module.didYouKnow))?.[1];
+  for (const path of [
     'learn/#books',
     'learn/#papers',
     'questions/#what-if-it-is-slow',
     'design/#models',
-    `learn/5.1/#source-${source}`,
+    `learn/5.1/#source-${sourceId}`,
   ]) {
-    await open(page, address);
-    await expect(page.locator(`[id="${address.split('#')[1]}"]`), address).toBeInViewport();
+    await open(page, path);
+    await expect(page.locator(`[id="${path.split('#')[1]}"]`), path).toBeInViewport();
   }
   await open(page, 'learn/5.2/');
   await page.locator('summary', { hasText: 'Myths and surprises' }).tap();
@@ -91,24 +98,24 @@ test('an address unfolds what it points at, and a citation shows its folded sour
   await expect(page.getByRole('dialog', { name: /^Source \d/ })).toBeInViewport();
 });
 
-for (const who of ['new cards', 'due cards']) {
-  test(`Today, Practise, Progress and Flashcards give one count for a day with ${who}`, async ({ page, site }) => {
-    const countOn = async (path: string, words: RegExp): Promise<number> => {
+for (const dayKind of ['new cards', 'due cards']) {
+  test(`Today, Practise, Progress and Flashcards give one count for a day with ${dayKind}`, async ({ page, site }) => {
+    const readCount = async (path: string, countPattern: RegExp): Promise<number> => {
       await open(page, path);
-      await expect(main(page)).toContainText(words, { useInnerText: true });
-      return Number(words.exec(await main(page).innerText())?.[1]);
+      await expect(main(page)).toContainText(countPattern, { useInnerText: true });
+      return Number(countPattern.exec(await main(page).innerText())?.[1]);
     };
-    if (who === 'new cards') {
+    if (dayKind === 'new cards') {
       await readSection(page, 'learn/5.1/two-machines-is-enough/');
       await page.context().clock.setFixedTime(morningAfter(1));
     } else await seedStudiedWeeks(page, site.url);
-    const today = await countOn('', /(\d+)\s+cards/);
-    expect(today).toBeGreaterThan(0);
+    const todayCount = await readCount('', /(\d+)\s+cards/);
+    expect(todayCount).toBeGreaterThan(0);
     expect({
-      practise: await countOn('practise/', /(\d+) today/),
-      you: await countOn('you/', /(\d+) today/),
-      cards: await countOn('cards/?show=due', /Cram\s+(\d+) cards/),
-    }).toEqual({ practise: today, you: today, cards: today });
+      practise: await readCount('practise/', /(\d+) today/),
+      you: await readCount('you/', /(\d+) today/),
+      cards: await readCount('cards/?show=due', /Cram\s+(\d+) cards/),
+    }).toEqual({ practise: todayCount, you: todayCount, cards: todayCount });
   });
 }
 
@@ -118,46 +125,49 @@ test('on the narrowest phone nothing in a module’s card is cut off, even with 
 }) => {
   await seedStudiedWeeks(page, site.url);
   await open(page, 'you/');
-  await expect(shown(page, 'Your reviews')).toBeVisible();
+  await expect(visibleText(page, 'Your reviews')).toBeVisible();
   await page.setViewportSize({ width: 320, height: 568 });
-  const concepts = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
-  // The modules that aren't started only name their concepts.
-  await expect(concepts).toHaveCount(
+  const conceptLinks = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
+  // Modules that haven't been started list their concepts without links.
+  await expect(conceptLinks).toHaveCount(
     readConceptPages().concepts.filter(({ isKey, module }) => isKey && module === '5.1').length,
   );
-  for (const text of ['', 'larger']) {
-    await page.evaluate((size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }), text);
-    const cutOff = await page
+  for (const textSize of ['', 'larger']) {
+    await page.evaluate(
+      (size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }),
+      textSize,
+    );
+    const clippedTexts = await page
       .getByRole('list', { name: 'Modules' })
       .locator('li, a')
-      .evaluateAll((parts) =>
-        parts.filter((part) => part.scrollWidth > part.clientWidth).map((part) => part.textContent),
+      .evaluateAll((elements) =>
+        elements.filter((element) => element.scrollWidth > element.clientWidth).map((element) => element.textContent),
       );
-    expect(cutOff).toEqual([]);
+    expect(clippedTexts).toEqual([]);
   }
-  await concepts.filter({ hasText: /^Latency.*(Familiar|Strong)$/ }).tap();
+  await conceptLinks.filter({ hasText: /^Latency.*(Familiar|Strong)$/ }).tap();
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeVisible();
-  // The app has followed the link itself, without loading a new document.
+  // The marker is still set, so the app handled the link itself, without loading a new document.
   await expect(page.locator('html')).toHaveAttribute('data-visit', 'same');
 });
 
-test('with the largest text, Practise shows its five ways as rows on one screen', async ({ page }) => {
+test('with the largest text, Practise shows its five activities as rows on one screen', async ({ page }) => {
   await open(page, 'practise/');
-  await expect(shown(page, ' total')).toBeVisible();
-  const ways = main(page).getByRole('listitem');
-  const columns = async () =>
-    new Set(await ways.evaluateAll((items) => items.map((item) => item.getBoundingClientRect().left))).size;
-  expect(await columns()).toBe(2);
+  await expect(visibleText(page, ' total')).toBeVisible();
+  const activities = main(page).getByRole('listitem');
+  const countColumns = async () =>
+    new Set(await activities.evaluateAll((items) => items.map((item) => item.getBoundingClientRect().left))).size;
+  expect(await countColumns()).toBe(2);
   await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
-  await expect(ways).toHaveCount(5);
+  await expect(activities).toHaveCount(5);
   for (const width of [360, 412]) {
     await page.setViewportSize({ width, height: 740 });
-    expect(await columns()).toBe(1);
-    for (const way of await ways.all()) await expect(way.locator('b')).toBeInViewport({ ratio: 1 });
+    expect(await countColumns()).toBe(1);
+    for (const activity of await activities.all()) await expect(activity.locator('b')).toBeInViewport({ ratio: 1 });
   }
 });
 
-test('covers are described in words, and drawings take the colours of a contrast theme', async ({ page }) => {
+test('module covers have text descriptions, and drawings use the colours of a contrast theme', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, 'learn/');
   for (const id of ['5.1', '5.2', '5.3']) {
@@ -167,19 +177,23 @@ test('covers are described in words, and drawings take the colours of a contrast
   }
   for (const path of ['learn/', 'practise/', 'you/']) {
     await open(page, path);
-    const foreign = await page.evaluate(() => {
+    const nonThemeColours = await page.evaluate(() => {
       const probe = document.body.appendChild(document.createElement('i'));
       probe.style.forcedColorAdjust = 'none';
-      const theme = ['Canvas', 'CanvasText', 'GrayText', 'Highlight', 'HighlightText', 'LinkText'].map((name) => {
-        probe.style.color = name;
-        return getComputedStyle(probe).color;
-      });
-      const colours = [...document.querySelectorAll('main svg :is(path, rect, circle, line, text)')].flatMap((part) => {
-        const { fill, stroke } = getComputedStyle(part);
-        return [fill, stroke];
-      });
-      return [...new Set(colours)].filter((colour) => colour !== 'none' && !theme.includes(colour));
+      const themeColours = ['Canvas', 'CanvasText', 'GrayText', 'Highlight', 'HighlightText', 'LinkText'].map(
+        (name) => {
+          probe.style.color = name;
+          return getComputedStyle(probe).color;
+        },
+      );
+      const colours = [...document.querySelectorAll('main svg :is(path, rect, circle, line, text)')].flatMap(
+        (shape) => {
+          const { fill, stroke } = getComputedStyle(shape);
+          return [fill, stroke];
+        },
+      );
+      return [...new Set(colours)].filter((colour) => colour !== 'none' && !themeColours.includes(colour));
     });
-    expect.soft(foreign, path).toEqual([]);
+    expect.soft(nonThemeColours, path).toEqual([]);
   }
 });

@@ -1,4 +1,4 @@
-/** Saying that a round is impossible, on a phone. */
+/** Claiming that a round is impossible, on a phone. */
 import type { Page } from '@playwright/test';
 import { expect } from '../support/app-test.ts';
 import { findAxeViolations } from '../support/axe.ts';
@@ -18,17 +18,17 @@ import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-const PUZZLE = 'puzzles/one-vote-each/';
-const question = (page: Page) => page.locator('p', { hasText: 'Which rule stands in the way?' });
+const PUZZLE_PATH = 'puzzles/one-vote-each/';
+const ruleQuestion = (page: Page) => page.locator('p', { hasText: 'Which rule stands in the way?' });
 const verdict = (page: Page) => page.locator('[data-verdict] p');
 
-test('a wrong tap leads back to the own position, and after a reload the right one counts as solved with help', async ({
+test('picking the wrong rule leads back to the player’s position, and after a reload the correct rule counts as solved with help', async ({
   page,
 }) => {
-  await openPuzzle(page, PUZZLE);
+  await openPuzzle(page, PUZZLE_PATH);
   await boardAction(page, 'B times out').click();
   await buttonNamed(page, 'Impossible').click();
-  await expect(question(page)).toBeFocused();
+  await expect(ruleQuestion(page)).toBeFocused();
   expect(await findBoardLayoutIssues(page)).toEqual([]);
   for (const target of await page.locator('[data-option]').all())
     expect((await measureTapTarget(target)).isInView).toBe(true);
@@ -40,36 +40,38 @@ test('a wrong tap leads back to the own position, and after a reload the right o
   await buttonNamed(page, 'Back to the board').click();
   await expect(boardMachine(page, 'B')).toContainText('voted for B');
 
-  await openPuzzle(page, PUZZLE);
+  await openPuzzle(page, PUZZLE_PATH);
   await expectMoves(page, 1);
   await buttonNamed(page, 'Impossible').click();
   await buttonNamed(page, 'A voter sticks with its first choice').tap();
   await expect(page.getByRole('heading', { name: 'Correct (with help): it’s impossible' })).toBeFocused();
 });
 
-test('with the keyboard, a learner watches the try, backs out, and then names the rule', async ({ page }) => {
-  await openPuzzle(page, PUZZLE);
+test('with the keyboard, a learner watches the example attempt, backs out, and then picks the rule', async ({
+  page,
+}) => {
+  await openPuzzle(page, PUZZLE_PATH);
   await pressWithKeyboard(page, buttonNamed(page, 'Impossible'));
-  await expect(question(page)).toBeFocused();
+  await expect(ruleQuestion(page)).toBeFocused();
   await pressWithKeyboard(page, buttonNamed(page, 'Watch the attempt'));
   await expect(page.getByRole('group', { name: 'Moves in this attempt' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(question(page)).toBeFocused();
+  await expect(ruleQuestion(page)).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(buttonNamed(page, 'Impossible')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(question(page)).toBeFocused();
+  await expect(ruleQuestion(page)).toBeFocused();
   await tabTo(page, buttonNamed(page, 'A voter sticks with its first choice'));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });
 
-test('in a possible round every rule is wrong, the player tries on, and no button suggests the crash', async ({
+test('in a solvable round every rule is a wrong answer, the player keeps trying, and no button hints at the crash', async ({
   page,
 }) => {
-  await openRound(page, PUZZLE, 1);
+  await openRound(page, PUZZLE_PATH, 1);
   await buttonNamed(page, 'Impossible').dblclick();
-  await expect(question(page)).toBeFocused();
+  await expect(ruleQuestion(page)).toBeFocused();
   await buttonNamed(page, 'A voter sticks with its first choice').tap();
   await expect(verdict(page)).toBeFocused();
   await expect(verdict(page)).toHaveText(/^No, it can be done\. /);
@@ -85,14 +87,16 @@ test('in a possible round every rule is wrong, the player tries on, and no butto
   await expect(boardMachine(page, 'B')).toHaveAttribute('data-status', 'down');
 });
 
-test('the first claim plays the good try and then asks, while a later one asks at once', async ({ page }) => {
+test('the first claim plays the example attempt before asking for the rule, while a later claim asks immediately', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await openPuzzle(page, PUZZLE);
+  await openPuzzle(page, PUZZLE_PATH);
   await buttonNamed(page, 'Impossible').click();
   await expect(page.getByRole('group', { name: /^Example attempt/ })).toBeFocused();
   await expect(page.getByText(/^Move \d of 8:$/)).toBeVisible();
   await expect(buttonNamed(page, 'Go to the question')).toBeInViewport({ ratio: 1 });
-  await expect(question(page)).toBeFocused();
+  await expect(ruleQuestion(page)).toBeFocused();
   await buttonNamed(page, 'Keep trying').click();
   await buttonNamed(page, 'Impossible').click();
   await expect(buttonNamed(page, 'Watch the attempt')).toBeVisible();

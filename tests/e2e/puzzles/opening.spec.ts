@@ -1,4 +1,4 @@
-/** How a round opens on a phone. */
+/** The opening screen of a puzzle round, on a phone. */
 import type { Locator, Page } from '@playwright/test';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { expect, open, test } from '../support/app-test.ts';
@@ -11,37 +11,39 @@ test.use({ viewport: { width: 360, height: 740 } });
 
 const situation = (page: Page): Locator => page.getByRole('note', { name: 'Situation' });
 
-const placesOf = (parts: Locator): Promise<readonly string[]> =>
-  parts.evaluateAll((all) => all.map((each) => JSON.stringify(each.getBoundingClientRect())));
+const readBoxes = (locator: Locator): Promise<readonly string[]> =>
+  locator.evaluateAll((elements) => elements.map((element) => JSON.stringify(element.getBoundingClientRect())));
 
-test('most puzzles open on a live board, and all with their situation, a guess and the same warning', async ({
+test('most puzzles open on a live board, and all of them show their situation, a guess and the same warning', async ({
   page,
 }) => {
-  const live = { core: 0, all: 0 };
+  const liveCounts = { core: 0, all: 0 };
   for (const { id, isExtra } of ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles)) {
     await test.step(id, async () => {
       await open(page, `puzzles/${id}/`);
       const isLive = await isBoardLive(page);
-      if (isLive) live.all++;
-      if (isLive && !isExtra) live.core++;
+      if (isLive) liveCounts.all++;
+      if (isLive && !isExtra) liveCounts.core++;
       await expect(situation(page)).toBeInViewport({ ratio: 1 });
       const controls = isLive ? await page.locator('[data-board] [data-makes]').all() : [buttonNamed(page, 'Start')];
-      for (const part of [page.locator('[data-goal]'), buttonNamed(page, /^Guess first/), ...controls]) {
-        expect((await measureTapTarget(part)).isInView).toBe(true);
+      for (const element of [page.locator('[data-goal]'), buttonNamed(page, /^Guess first/), ...controls]) {
+        expect((await measureTapTarget(element)).isInView).toBe(true);
       }
       await startRound(page);
       await expect(page.locator('[data-caption]')).toContainText('Some goals are impossible.');
     });
   }
-  expect(live.core).toBeGreaterThanOrEqual(7);
-  expect(live.all).toBeGreaterThanOrEqual(21);
+  expect(liveCounts.core).toBeGreaterThanOrEqual(7);
+  expect(liveCounts.all).toBeGreaterThanOrEqual(21);
 });
 
-test('the situation folds at a dead end without moving a button, and returns with the opening', async ({ page }) => {
+test('the situation collapses at a dead end without moving any button, and reappears at the opening position', async ({
+  page,
+}) => {
   await open(page, 'puzzles/charged-or-not/');
   expect(await isBoardLive(page)).toBe(true);
-  const fixed = page.locator('[data-kind=action]:not([data-fault]), [data-machine], [data-foot] button');
-  const opening = await placesOf(fixed);
+  const fixedElements = page.locator('[data-kind=action]:not([data-fault]), [data-machine], [data-foot] button');
+  const initialBoxes = await readBoxes(fixedElements);
   await boardAction(page, 'pays 20').click();
   await expectMoves(page, 1);
   await expect(situation(page)).toBeVisible();
@@ -50,29 +52,33 @@ test('the situation folds at a dead end without moving a button, and returns wit
   await buttonNamed(page, 'Try another way').click();
   await expectMoves(page, 1);
   await expect(situation(page)).toHaveCount(0);
-  expect(await placesOf(fixed)).toEqual(opening);
+  expect(await readBoxes(fixedElements)).toEqual(initialBoxes);
   await buttonNamed(page, 'Undo').click();
   await expect(situation(page)).toBeVisible();
-  expect(await placesOf(fixed)).toEqual(opening);
+  expect(await readBoxes(fixedElements)).toEqual(initialBoxes);
 });
 
-test('the situation folds when another message needs its room, and the other buttons stay', async ({ page }) => {
+test('the situation collapses when a new message needs the space, and the other buttons stay in place', async ({
+  page,
+}) => {
   await open(page, 'puzzles/accuse-the-living/');
   expect(await isBoardLive(page)).toBe(true);
   const buttons = page.locator('[data-kind=message], [data-kind=action], [data-foot] button');
-  const opening = await placesOf(buttons);
+  const initialBoxes = await readBoxes(buttons);
   await boardAction(page, 'Let one tick pass').click();
   await expect(situation(page)).toHaveCount(0);
-  await expect(buttons).toHaveCount(opening.length + 1);
-  expect(await placesOf(buttons)).toEqual(expect.arrayContaining([...opening]));
+  await expect(buttons).toHaveCount(initialBoxes.length + 1);
+  expect(await readBoxes(buttons)).toEqual(expect.arrayContaining([...initialBoxes]));
 });
 
-test('in a window that gets too short, the situation comes first, unless the player has begun', async ({ page }) => {
+test('in a window that’s too short for both, the situation is shown before the board, unless the player has started', async ({
+  page,
+}) => {
   const question = markupToPlainText(readPuzzleRound('charged-or-not', 'one-silence').prediction.prompt);
-  const short = { width: 360, height: 480 };
+  const shortViewport = { width: 360, height: 480 };
   await open(page, 'puzzles/charged-or-not/');
   await buttonNamed(page, 'Guess first').click();
-  await page.setViewportSize(short);
+  await page.setViewportSize(shortViewport);
   await expect(page.locator('[data-situation]')).toHaveCount(0);
   await expect(page.getByRole('dialog')).toContainText(question);
 

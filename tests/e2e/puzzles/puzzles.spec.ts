@@ -1,4 +1,4 @@
-/** A puzzle on a phone by touch, and with the keyboard alone. The long tests play all of them. */
+/** Playing puzzles on a phone by touch, and with the keyboard alone. The long tests play every puzzle. */
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import {
@@ -46,33 +46,33 @@ test('a learner solves a round by touch, and proves that another one is impossib
   ).toBeVisible();
 });
 
-test('in a short window, the goal folds to what is still missing, opens with a tap, and unfolds when there is room', async ({
+test('in a short window, the goal collapses to its unmet parts, opens with a tap, and expands when there’s space again', async ({
   page,
 }) => {
   // In a shorter window, the whole page scrolls instead.
   await page.setViewportSize({ width: 320, height: 640 });
   await openPuzzle(page, 'puzzles/where-to-lead/');
   const goal = page.getByRole('region', { name: 'Goal' });
-  const whole = goal.locator('p', { hasText: readPuzzleRound('where-to-lead', 'two-targets').ask });
+  const fullGoal = goal.locator('p', { hasText: readPuzzleRound('where-to-lead', 'two-targets').ask });
   for (const site of ['Virginia', 'Ireland', 'California']) await boardNode(page, site).click();
-  const opener = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
-  // The folded sentence is clipped instead of removed, so that it can keep the focus.
-  await expect(whole).toHaveCSS('clip-path', 'inset(50%)');
-  await opener.tap();
-  await expect(whole).toBeInViewport({ ratio: 1 });
-  await expect(whole).toHaveCSS('clip-path', 'none');
+  const expandButton = goal.getByRole('button', { name: /^Remaining goals: ○ reads .*○ writes/ });
+  // The collapsed sentence is clipped rather than removed, so that it can keep the focus.
+  await expect(fullGoal).toHaveCSS('clip-path', 'inset(50%)');
+  await expandButton.tap();
+  await expect(fullGoal).toBeInViewport({ ratio: 1 });
+  await expect(fullGoal).toHaveCSS('clip-path', 'none');
   await buttonNamed(page, 'Undo').tap();
   await buttonNamed(page, 'Undo').tap();
   await expect(goal.getByRole('button')).toHaveCount(0);
-  await expect(whole).toBeInViewport({ ratio: 1 });
-  await expect(whole).toHaveCSS('clip-path', 'none');
+  await expect(fullGoal).toBeInViewport({ ratio: 1 });
+  await expect(fullGoal).toHaveCSS('clip-path', 'none');
 });
 
-test('a message that is delivered is seen to travel to its receiver on the stage, unless the learner prefers reduced motion', async ({
+test('a delivered message visibly travels to its receiver on the stage, unless the learner prefers reduced motion', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  // Animations stand still, so that the test can look at any moment of them.
+  // This session pauses animations below, so that the test can inspect them at any point in time.
   const devTools = await page.context().newCDPSession(page);
   await openPuzzle(page, 'puzzles/three-terms-for-nothing/');
   await boardAction(page, 'A’s election timer').click();
@@ -81,16 +81,16 @@ test('a message that is delivered is seen to travel to its receiver on the stage
   await devTools.send('Animation.setPlaybackRate', { playbackRate: 0 });
   await inbox.dispatchEvent('click');
   const flight = page.locator('[data-flight=arrives]');
-  const middleAt = (ms: number) =>
+  const getCentreYAt = (ms: number) =>
     flight.evaluate((element, time) => {
       for (const animation of element.getAnimations()) animation.currentTime = time;
       const { top, bottom } = element.getBoundingClientRect();
       return (top + bottom) / 2;
     }, ms);
-  const receiver = (await measureTapTarget(boardNode(page, 'C'))).y;
-  expect(receiver - (await middleAt(0))).toBeGreaterThan(44);
+  const receiverY = (await measureTapTarget(boardNode(page, 'C'))).y;
+  expect(receiverY - (await getCentreYAt(0))).toBeGreaterThan(44);
   await expect(flight).toHaveCSS('opacity', '1');
-  expect(Math.abs(receiver - (await middleAt(199)))).toBeLessThan(10);
+  expect(Math.abs(receiverY - (await getCentreYAt(199)))).toBeLessThan(10);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(flight).toHaveCSS('opacity', '0');
 });
@@ -103,12 +103,14 @@ test('a double tap on a message delivers only that one, while each tap on an act
   await expectMoves(page, 3);
 });
 
-test('the past says that there is more above, until its beginning is in view', async ({ page }) => {
+test('the history says that there are earlier moves above, until its start is in view', async ({ page }) => {
   await openPuzzle(page, 'puzzles/new-then-old/');
-  const more = page.getByText('scroll for earlier moves');
-  await expect(more).toBeVisible();
-  await page.getByRole('group', { name: 'The run so far' }).evaluate((past) => past.scrollBy(0, -past.scrollHeight));
-  await expect(more).toHaveCount(0);
+  const scrollHint = page.getByText('scroll for earlier moves');
+  await expect(scrollHint).toBeVisible();
+  await page
+    .getByRole('group', { name: 'The run so far' })
+    .evaluate((moveHistory) => moveHistory.scrollBy(0, -moveHistory.scrollHeight));
+  await expect(scrollHint).toHaveCount(0);
 });
 
 test('once the replicas are placed, the targets and the choices of W and R are in view', async ({ page }) => {
@@ -134,8 +136,8 @@ test('all logs and the selected server’s moves stay in view, and a forbidden m
   for (const label of ['S3: win term 2 with S2’s', 'S3: append', 'S1: win term 3 with S2’s', 'S1: copy entry to S2']) {
     await boardNode(page, label.slice(0, 2)).click();
     await boardAction(page, label).click();
-    for (const part of await page.locator('[data-logs], [data-opens], [data-makes]').all()) {
-      expect((await measureTapTarget(part)).isInView).toBe(true);
+    for (const element of await page.locator('[data-logs], [data-opens], [data-makes]').all()) {
+      expect((await measureTapTarget(element)).isInView).toBe(true);
     }
   }
   await boardAction(page, /S1: .*commit/).click();
@@ -155,7 +157,7 @@ test('on a laptop, the history beside the stage follows the latest move', async 
   await expect(labels.first()).not.toBeInViewport();
 });
 
-test('of two envelopes that were sent together, a tap delivers the one that it touches', async ({ page }) => {
+test('when two messages were sent together, a tap delivers the envelope that it touches', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-vote-each/');
   await boardAction(page, 'B times out').click();
   await page.locator('[data-drawn="2"]').click({ position: { x: 30, y: 25 } });
@@ -181,20 +183,20 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await openPuzzle(page, 'puzzles/charged-or-not/');
-    const measure = () =>
-      page.locator('[data-foot] button').evaluateAll((all: HTMLElement[]) =>
-        all.map((each) => {
-          // A word that would have been broken sticks out instead.
-          each.style.overflowWrap = 'normal';
-          return { left: each.offsetLeft, width: each.offsetWidth, fits: each.scrollWidth <= each.clientWidth };
+    const measureButtons = () =>
+      page.locator('[data-foot] button').evaluateAll((buttons: HTMLElement[]) =>
+        buttons.map((button) => {
+          // With word breaking off, a word that doesn't fit overflows, which can be measured.
+          button.style.overflowWrap = 'normal';
+          return { left: button.offsetLeft, width: button.offsetWidth, fits: button.scrollWidth <= button.clientWidth };
         }),
       );
-    const before = await measure();
-    expect(before.map(({ fits }) => fits)).toEqual([true, true, true, true]);
+    const buttonsBefore = await measureButtons();
+    expect(buttonsBefore.map(({ fits }) => fits)).toEqual([true, true, true, true]);
     await boardAction(page, 'pays 20').click();
     await tapMessage(page, 'Drop');
     await buttonNamed(page, 'Try another way').waitFor();
-    expect(await measure()).toEqual(before);
+    expect(await measureButtons()).toEqual(buttonsBefore);
   });
 }
 
@@ -208,11 +210,11 @@ test('the winning board of figure 8 shows each log once, so that none looks empt
   await expect(page.locator('[data-logs] > li')).toHaveCount(3);
 });
 
-test('the words for screen readers stay hidden while a finger rests on a machine', async ({ page }) => {
+test('screen-reader text stays hidden while a machine is being pressed', async ({ page }) => {
   await open(page, 'puzzles/charged-or-not/');
-  const words = boardMachine(page, 'Customer').locator('.hidden-text');
+  const screenReaderText = boardMachine(page, 'Customer').locator('.hidden-text');
   const devTools = await page.context().newCDPSession(page);
-  await words.waitFor({ state: 'attached' });
+  await screenReaderText.waitFor({ state: 'attached' });
   await devTools.send('DOM.enable');
   await devTools.send('CSS.enable');
   const { root } = await devTools.send('DOM.getDocument');
@@ -221,5 +223,5 @@ test('the words for screen readers stay hidden while a finger rests on a machine
     selector: '[data-machine] .hidden-text',
   });
   await devTools.send('CSS.forcePseudoState', { nodeId, forcedPseudoClasses: ['active'] });
-  await expect(words).toHaveCSS('clip-path', 'inset(50%)');
+  await expect(screenReaderText).toHaveCSS('clip-path', 'inset(50%)');
 });

@@ -1,4 +1,4 @@
-/** The end of a puzzle, and a dead end, on a phone. */
+/** A puzzle's final "Fix" round, and a dead end, on a phone. */
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { brokenFacts } from '../support/board.ts';
@@ -9,17 +9,17 @@ import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-async function openAt(page: Page, puzzle: string, round: string): Promise<void> {
-  await open(page, `puzzles/${puzzle}/`);
+async function openRoundByName(page: Page, puzzleId: string, roundName: string): Promise<void> {
+  await open(page, `puzzles/${puzzleId}/`);
   await expect(buttonNamed(page, /^Guess first/)).toBeInViewport();
   await buttonNamed(page, 'Story').tap();
-  await page.getByRole('dialog').getByRole('button', { name: round }).tap();
+  await page.getByRole('dialog').getByRole('button', { name: roundName }).tap();
 }
 
-test('a learner sees one repair broken, finds one that holds, and is led to no puzzle of an unread section', async ({
+test('a learner sees one fix broken, finds one that works, and isn’t sent on to a puzzle from an unread section', async ({
   page,
 }) => {
-  await openAt(page, 'charged-twice', 'Fix');
+  await openRoundByName(page, 'charged-twice', 'Fix');
   await page.getByRole('switch', { name: /order number/ }).check();
   await buttonNamed(page, 'Test my fix').tap();
   await expect(page.getByRole('heading', { name: 'The solver breaks it in 5 moves' })).toBeFocused();
@@ -38,6 +38,7 @@ test('a learner sees one repair broken, finds one that holds, and is led to no p
   await expect(page).toHaveURL(/puzzles\/$/);
 });
 
+// `dear` and `cheap` match the switches that make up the obvious, expensive fix and the cheapest one.
 for (const { puzzle, dear, cheap } of [
   { puzzle: 'reading-the-past', dear: [/R = 3/, /W = 3/, /replicas first/], cheap: [/W = 3/, /replicas first/] },
   { puzzle: 'the-stand-in', dear: [/^Reads wait/], cheap: [/^Writes wait/, /^E stands in/] },
@@ -62,15 +63,17 @@ for (const { puzzle, dear, cheap } of [
   });
 }
 
-test('the attack on a second writer shows the versions that the rounds hide', async ({ page }) => {
+test('in the Fix round, which has a second writer, the attack shows the version numbers that the other rounds hide', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openAt(page, 'reading-the-past', 'Fix');
+  await openRoundByName(page, 'reading-the-past', 'Fix');
   await page.getByRole('switch', { name: /W = 3/ }).check();
   await buttonNamed(page, 'Test my fix').tap();
   await expect(page.locator('[data-timeline] text', { hasText: 'version' }).first()).toBeVisible();
 });
 
-test('the last round of gossip can be played to its end, and then one may say that it is impossible', async ({
+test('the last round of the gossip puzzle can be played to its end, and then claimed to be impossible', async ({
   page,
 }) => {
   await openRound(page, 'puzzles/all-eight/', 1);
@@ -81,21 +84,23 @@ test('the last round of gossip can be played to its end, and then one may say th
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });
 
-test('the line above the past names what a crash has erased only once that has scrolled away', async ({ page }) => {
+test('the hint above the history only says what a crash erased once that has scrolled off the top', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openAt(page, 'a-write-too-late', 'Fix');
+  await openRoundByName(page, 'a-write-too-late', 'Fix');
   await page.getByRole('switch', { name: /^The store rejects a token/ }).check();
   await buttonNamed(page, 'Test my fix').tap();
-  const past = page.getByRole('group', { name: 'The moves so far' });
-  const erasure = past.locator('text', { hasText: 'forgets' });
-  const line = page.getByText(/^↑/);
-  await past.scrollIntoViewIfNeeded();
+  const moveHistory = page.getByRole('group', { name: 'The moves so far' });
+  const erasure = moveHistory.locator('text', { hasText: 'forgets' });
+  const scrollHint = page.getByText(/^↑/);
+  await moveHistory.scrollIntoViewIfNeeded();
   await expect(erasure).toBeInViewport();
-  await expect(line).toHaveText('↑ scroll for earlier moves');
-  await past.evaluate((element) => element.style.setProperty('flex', '0 0 5.5rem'));
-  await expect(line).toHaveText(/^↑ Store: forgets/);
+  await expect(scrollHint).toHaveText('↑ scroll for earlier moves');
+  await moveHistory.evaluate((element) => element.style.setProperty('flex', '0 0 5.5rem'));
+  await expect(scrollHint).toHaveText(/^↑ Store: forgets/);
   // The erasure is out of view again, but this time below the visible part.
-  await past.evaluate((element) => element.scrollBy(0, -element.scrollHeight / 2));
+  await moveHistory.evaluate((element) => element.scrollBy(0, -element.scrollHeight / 2));
   await expect(erasure).not.toBeInViewport();
-  await expect(line).toHaveText('↑ scroll for earlier moves');
+  await expect(scrollHint).toHaveText('↑ scroll for earlier moves');
 });

@@ -1,4 +1,4 @@
-/** The board with large text, on short screens and by ear, in a puzzle and in a lesson. */
+/** The board with large text, on short screens and with a screen reader, in a puzzle and in a lesson. */
 import { expectMoves, openPuzzle, startRound } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import type { Step } from '#content/lessons/step.ts';
@@ -13,23 +13,24 @@ import { buttonNamed } from '../support/own-cards.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-const ON_STAGE = 'puzzles/three-terms-for-nothing/';
+/** A puzzle whose board is a stage rather than a timeline. */
+const STAGE_PUZZLE_PATH = 'puzzles/three-terms-for-nothing/';
 
-const moves = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
-const useLargestText = (page: Page) => page.evaluate(() => (document.documentElement.dataset['text'] = 'larger'));
+const moveList = (page: Page) => page.getByRole('group', { name: 'Possible moves' });
+const setLargestText = (page: Page) => page.evaluate(() => (document.documentElement.dataset['text'] = 'larger'));
 
-test('the table of facts stays in its place from move to move, and its words grow with the text', async ({ page }) => {
-  await openPuzzle(page, ON_STAGE);
+test('the table of facts stays in place from move to move, and its text grows with the text size', async ({ page }) => {
+  await openPuzzle(page, STAGE_PUZZLE_PATH);
   const table = page.getByRole('table', { name: 'Server state' });
-  const place = async () => [await table.boundingBox(), await measureFactsTable(page)];
-  const before = await place();
+  const measureTable = async () => [await table.boundingBox(), await measureFactsTable(page)];
+  const layoutBefore = await measureTable();
   await boardAction(page, 'A’s election timer').click();
   await page.locator('[data-inbox=B]').click();
   const vote = table.locator('[data-cell="voted for of B"] [data-tag]');
   await expect(vote).toContainText('A');
-  expect(await place()).toEqual(before);
+  expect(await measureTable()).toEqual(layoutBefore);
   await expect(vote).toHaveCSS('font-size', '13px');
-  await useLargestText(page);
+  await setLargestText(page);
   await page.setViewportSize({ width: 320, height: 568 });
   await expect(vote).toHaveCSS('font-size', '17.0625px');
   await expect.poll(() => findBoardLayoutIssues(page)).toEqual([]);
@@ -44,11 +45,11 @@ for (const viewport of [
   }) => {
     await page.setViewportSize(viewport);
     await open(page, 'puzzles/reading-the-past/');
-    await useLargestText(page);
+    await setLargestText(page);
     await page.locator('[data-board]').waitFor();
     expect((await measureTapTarget(page.locator('[data-goal] > p'))).isInView).toBe(true);
-    for (const part of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })]) {
-      expect(await part.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
+    for (const element of [page.locator('[data-table]'), page.getByRole('note', { name: 'Situation' })]) {
+      expect(await element.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
     }
     await startRound(page);
     await boardAction(page, /writes/i).click();
@@ -66,38 +67,39 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await openPuzzle(page, 'puzzles/one-vote-each/');
-    await useLargestText(page);
+    await setLargestText(page);
     await startRound(page);
     const buttons = height > width ? [buttonNamed(page, 'Impossible')] : [];
-    for (const part of [
+    for (const element of [
       ...['A', 'B', 'C'].map((name) => page.locator('[data-timeline] > :first-child').getByText(name)),
       ...buttons,
     ]) {
-      await expect.poll(async () => (await measureTapTarget(part)).isInView).toBe(true);
+      await expect.poll(async () => (await measureTapTarget(element)).isInView).toBe(true);
     }
   });
 }
 
-test('with the largest text, four facts about one machine leave room for the timeline', async ({ page }) => {
+test('with the largest text, four facts about one machine leave space for the timeline', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-pod-twice/');
-  await useLargestText(page);
+  await setLargestText(page);
   await startRound(page);
-  // The strip's letters only grow once the timeline has measured its room again.
+  // The text in the "Now" strip only grows once the timeline has measured its available space again.
   await expect(page.getByRole('group', { name: 'Now' })).toHaveCSS('font-size', /^15/);
   expect((await page.getByRole('group', { name: 'The run so far' }).boundingBox())!.height).toBeGreaterThan(110);
   expect((await measureTapTarget(page.locator('[data-caption]'))).isInView).toBe(true);
 });
 
 async function expectMovesBesideBoard(page: Page): Promise<void> {
-  await tabTo(page, moves(page).getByRole('button').first());
-  await expect(moves(page)).toBeInViewport({ ratio: 1 });
-  expect((await measureTapTarget(moves(page).locator(':focus'))).isInView).toBe(true);
-  const list = (await moves(page).boundingBox())!;
-  for (const part of await page.locator('[data-board] > :is([data-stage], [data-timeline], table)').all()) {
-    const { x, y, width, height } = (await part.boundingBox())!;
-    expect(list.x >= x + width || list.x + list.width <= x || list.y >= y + height, 'the list is beside or below').toBe(
-      true,
-    );
+  await tabTo(page, moveList(page).getByRole('button').first());
+  await expect(moveList(page)).toBeInViewport({ ratio: 1 });
+  expect((await measureTapTarget(moveList(page).locator(':focus'))).isInView).toBe(true);
+  const listBox = (await moveList(page).boundingBox())!;
+  for (const element of await page.locator('[data-board] > :is([data-stage], [data-timeline], table)').all()) {
+    const { x, y, width, height } = (await element.boundingBox())!;
+    expect(
+      listBox.x >= x + width || listBox.x + listBox.width <= x || listBox.y >= y + height,
+      'the list is beside or below',
+    ).toBe(true);
   }
 }
 
@@ -109,54 +111,54 @@ test('on a laptop, the list of moves leaves the board in view in a lesson and in
   await expectMovesBesideBoard(page);
   await openPuzzle(page, 'puzzles/one-vote-each/');
   await expectMovesBesideBoard(page);
-  await openPuzzle(page, ON_STAGE);
+  await openPuzzle(page, STAGE_PUZZLE_PATH);
   await expectMovesBesideBoard(page);
 });
 
-test('the list of moves has no bullets, on which Orca would lose the focus', async ({ page }) => {
+test('the list of moves has no bullets, which would make the Orca screen reader lose the focus', async ({ page }) => {
   await openPuzzle(page, 'puzzles/one-vote-each/');
-  await expect(moves(page).getByRole('listitem').first()).toHaveCSS('list-style-type', 'none');
+  await expect(moveList(page).getByRole('listitem').first()).toHaveCSS('list-style-type', 'none');
 });
 
-test('a move that a hint shows has the focus, and the list covers the board only for the keyboard', async ({
+test('a move suggested by a hint gets the focus, and the list of moves only covers the board for keyboard users', async ({
   page,
 }) => {
   await openPuzzle(page, 'puzzles/reading-the-past/');
-  const focused = moves(page).locator('button:focus');
+  const focusedMove = moveList(page).locator('button:focus');
   await buttonNamed(page, 'Hint').tap();
   await buttonNamed(page, 'Show me one move').tap();
-  await expect(focused).toHaveCount(1);
+  await expect(focusedMove).toHaveCount(1);
   expect((await measureTapTarget(page.locator('[data-shown=true]'))).isInView).toBe(true);
   await pressWithKeyboard(page, buttonNamed(page, 'Hint'));
   await expect(page.getByRole('heading', { name: 'Hints' })).toBeFocused();
   await pressWithKeyboard(page, buttonNamed(page, 'Show me one move'));
-  await expect(focused).toHaveCount(1);
-  expect((await measureTapTarget(focused)).isInView).toBe(true);
+  await expect(focusedMove).toHaveCount(1);
+  expect((await measureTapTarget(focusedMove)).isInView).toBe(true);
   await expectAnnounced(
     page,
-    `A good next move: ${await focused.evaluate(({ firstChild }) => firstChild?.textContent)}.`,
+    `A good next move: ${await focusedMove.evaluate(({ firstChild }) => firstChild?.textContent)}.`,
   );
   await page.keyboard.press('Enter');
   await expectMoves(page, 1);
 });
 
-test('a lesson says what each move did and which move is selected then, and tells no listener to tap', async ({
+test('a lesson announces what each move did and which move is selected next, and never tells a screen reader user to tap', async ({
   page,
 }) => {
-  const solutionOf = ({ ask }: Step) => (ask?.kind === 'move' ? (ask.solution ?? []) : []);
-  const solution = solutionOf(await openStep(page, (step) => solutionOf(step).length > 1));
+  const getSolution = ({ ask }: Step) => (ask?.kind === 'move' ? (ask.solution ?? []) : []);
+  const solution = getSolution(await openStep(page, (step) => getSolution(step).length > 1));
   expect(await page.locator('[data-step]').ariaSnapshot()).not.toMatch(/\btap\b/i);
   const status = page.locator('[role=status][aria-live]');
-  for (const [made, { sentence }] of solution.entries()) {
-    const saidBefore = (await status.textContent()) ?? '';
-    await tabTo(page, moves(page).getByRole('button', { name: sentence }).first());
+  for (const [index, { sentence }] of solution.entries()) {
+    const previousAnnouncement = (await status.textContent()) ?? '';
+    await tabTo(page, moveList(page).getByRole('button', { name: sentence }).first());
     await page.keyboard.press('Enter');
-    await expect(status).not.toHaveText(saidBefore);
-    if (made === solution.length - 1) break;
-    const selected = await moves(page)
+    await expect(status).not.toHaveText(previousAnnouncement);
+    if (index === solution.length - 1) break;
+    const selectedMove = await moveList(page)
       .locator(':focus')
       .evaluate(({ firstChild }) => firstChild?.textContent);
-    await expectAnnounced(page, `. Now selected: ${selected}.`);
+    await expectAnnounced(page, `. Now selected: ${selectedMove}.`);
   }
   await expect(stepVerdict(page)).toBeFocused();
   await expect(status).not.toContainText('Now selected');

@@ -1,4 +1,4 @@
-/** Typed text stays until it is saved or deliberately discarded. */
+/** Typed text is kept until it's saved or deliberately discarded. */
 import type { BrowserContext, Page } from '@playwright/test';
 import { computeChecksum } from '#base/checksum.ts';
 import { expect, open, test } from '../support/app-test.ts';
@@ -16,14 +16,14 @@ import {
 test.use({ serviceWorkers: 'block' });
 
 const QUESTION = 'What is a witness?';
-const TYPED = 'A member that votes but holds no data.';
+const TYPED_ANSWER = 'A member that votes but holds no data.';
 
 async function closeAndReopen(page: Page, context: BrowserContext): Promise<Page> {
   await page.close();
   return context.newPage();
 }
 
-async function newCard(page: Page): Promise<void> {
+async function openNewCardForm(page: Page): Promise<void> {
   await open(page, 'cards/?from=mine');
   await buttonNamed(page, 'New card').first().tap();
 }
@@ -43,52 +43,52 @@ async function rewordFirstCard(page: Page): Promise<void> {
     .tap();
 }
 
-const forms = { 'a new card': newCard, 'an edit': editOwnCard, 'a rewording': rewordFirstCard };
+const formOpeners = { 'a new card': openNewCardForm, 'an edit': editOwnCard, 'a rewording': rewordFirstCard };
 
-for (const [name, openForm] of Object.entries(forms)) {
+for (const [name, openForm] of Object.entries(formOpeners)) {
   test(`${name} outlasts Escape and closing the app, until it is discarded`, async ({ page, context }) => {
     await fillNewCard(page, QUESTION, 'A server.');
     await saveCard(page);
     await openForm(page);
-    const saved = await cardSideField(page, 'Answer').inputValue();
-    await cardSideField(page, 'Answer').fill(TYPED);
+    const savedAnswer = await cardSideField(page, 'Answer').inputValue();
+    await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
     await page.keyboard.press('Escape');
     await expect(cardSideField(page, 'Answer')).toBeHidden();
 
-    const later = await closeAndReopen(page, context);
-    await openForm(later);
-    if (openForm === newCard) await continueDraft(later);
-    await expect(cardSideField(later, 'Answer')).toHaveValue(TYPED);
-    await expect(later.getByText('This is your unsaved draft from earlier.')).toBeVisible();
-    await buttonNamed(later, 'Discard').tap();
-    await expect(cardSideField(later, 'Answer')).toHaveValue(saved);
-    await buttonNamed(later, 'Undo').tap();
-    await expect(cardSideField(later, 'Answer')).toHaveValue(TYPED);
-    await buttonNamed(later, 'Discard').tap();
-    await openForm(later);
-    await expect(cardSideField(later, 'Answer')).toHaveValue(saved);
-    await expect(later.getByText(/^Unsaved draft/)).toHaveCount(0);
+    const reopenedTab = await closeAndReopen(page, context);
+    await openForm(reopenedTab);
+    if (openForm === openNewCardForm) await continueDraft(reopenedTab);
+    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(TYPED_ANSWER);
+    await expect(reopenedTab.getByText('This is your unsaved draft from earlier.')).toBeVisible();
+    await buttonNamed(reopenedTab, 'Discard').tap();
+    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(savedAnswer);
+    await buttonNamed(reopenedTab, 'Undo').tap();
+    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(TYPED_ANSWER);
+    await buttonNamed(reopenedTab, 'Discard').tap();
+    await openForm(reopenedTab);
+    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(savedAnswer);
+    await expect(reopenedTab.getByText(/^Unsaved draft/)).toHaveCount(0);
   });
 }
 
-test('a blank card offers a draft with its tags, and takes nothing from it unasked', async ({ page }) => {
-  const newCardWith = async (tag: string) => {
+test('a blank card form offers a draft with its tags, but copies nothing from it unless asked', async ({ page }) => {
+  const openNewCardFormWithTag = async (tag: string) => {
     await open(page, `cards/?tag=${tag}`);
     await buttonNamed(page, 'New card').first().tap();
   };
-  await newCardWith('networks');
+  await openNewCardFormWithTag('networks');
   await cardSideField(page, 'Question').fill('What is a subnet?');
   await page.keyboard.press('Escape');
 
-  await newCardWith('databases');
+  await openNewCardFormWithTag('databases');
   await expect(cardSideField(page, 'Question')).toHaveValue('');
   await expect(page.getByText('Unsaved draft: “What is a subnet?”, tagged networks')).toBeVisible();
   await cardSideField(page, 'Question').fill(QUESTION);
-  await cardSideField(page, 'Answer').fill(TYPED);
+  await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
   await saveCard(page);
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText(QUESTION);
 
-  await newCardWith('databases');
+  await openNewCardFormWithTag('databases');
   await cardSideField(page, 'Question').fill('What is an index?');
   await continueDraft(page);
   await expect(cardSideField(page, 'Question')).toHaveValue('What is a subnet?');
@@ -97,19 +97,19 @@ test('a blank card offers a draft with its tags, and takes nothing from it unask
   await saveCard(page);
   await open(page, 'cards/?tag=networks');
   await expect(page.getByRole('list', { name: 'Cards' })).toContainText('What is a subnet?');
-  await newCard(page);
+  await openNewCardForm(page);
   await expect(page.getByText(/^Unsaved draft/)).toHaveText('Unsaved draft: “What is an index?”, tagged databases');
 });
 
 test('closing the file chooser leaves the editor open', async ({ page }) => {
-  await fillNewCard(page, QUESTION, TYPED);
+  await fillNewCard(page, QUESTION, TYPED_ANSWER);
   await page.getByRole('dialog').locator('input[type=file]').first().dispatchEvent('cancel');
   await cardSideField(page, 'Question').fill('What does a witness hold?');
-  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED);
+  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED_ANSWER);
 });
 
-test('the picture of a draft is not unused, and the draft is gone once it is saved', async ({ page }) => {
-  await fillNewCard(page, QUESTION, TYPED);
+test('a draft’s image doesn’t count as unused, and the draft is removed once the card is saved', async ({ page }) => {
+  await fillNewCard(page, QUESTION, TYPED_ANSWER);
   await chooseImage(page, createImageFile(1));
   await expect(cardSideField(page, 'Answer')).toHaveValue(/\(image:/);
   await page.keyboard.press('Escape');
@@ -117,83 +117,83 @@ test('the picture of a draft is not unused, and the draft is gone once it is sav
   await page.locator('details:has(button:text("Remove unused images")) > summary').first().tap();
   await buttonNamed(page, 'Remove unused images').tap();
   await expect(page.getByText('Every image is on a card.').first()).toBeVisible();
-  await newCard(page);
+  await openNewCardForm(page);
   await continueDraft(page);
   await saveCard(page);
   await expectImage(await openOwnCard(page, QUESTION), 1);
-  await newCard(page);
+  await openNewCardForm(page);
   await expect(cardSideField(page, 'Question')).toHaveValue('');
   await expect(page.getByText(/^Unsaved draft/)).toHaveCount(0);
 });
 
 test('two tabs that each write a new card keep both drafts', async ({ page, context }) => {
-  const other = await context.newPage();
-  await newCard(other);
+  const otherTab = await context.newPage();
+  await openNewCardForm(otherTab);
   await fillNewCard(page, 'The first question?', 'One.');
-  await cardSideField(other, 'Question').fill('The second question?');
-  await cardSideField(other, 'Answer').fill('Two.');
-  await other.close();
-  const later = await closeAndReopen(page, context);
+  await cardSideField(otherTab, 'Question').fill('The second question?');
+  await cardSideField(otherTab, 'Answer').fill('Two.');
+  await otherTab.close();
+  const reopenedTab = await closeAndReopen(page, context);
   for (const question of ['The second question?', 'The first question?']) {
-    await newCard(later);
-    await continueDraft(later);
-    await expect(cardSideField(later, 'Question')).toHaveValue(question);
-    await saveCard(later);
+    await openNewCardForm(reopenedTab);
+    await continueDraft(reopenedTab);
+    await expect(cardSideField(reopenedTab, 'Question')).toHaveValue(question);
+    await saveCard(reopenedTab);
   }
 });
 
-test('an edit in a forgotten tab does not replace what another tab has saved, and both wait for a choice', async ({
+test('an edit in a forgotten tab doesn’t overwrite what another tab saved, and both versions are kept for the learner to choose', async ({
   page,
   context,
 }) => {
   await fillNewCard(page, QUESTION, 'A server.');
   await saveCard(page);
   await editOwnCard(page);
-  const other = await context.newPage();
-  await editOwnCard(other);
-  await cardSideField(other, 'Answer').fill('A tiebreaker.');
-  await saveCard(other);
-  await cardSideField(page, 'Answer').fill(TYPED);
+  const otherTab = await context.newPage();
+  await editOwnCard(otherTab);
+  await cardSideField(otherTab, 'Answer').fill('A tiebreaker.');
+  await saveCard(otherTab);
+  await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
 
-  const later = await closeAndReopen(page, context);
-  await editOwnCard(later);
-  await saveCard(later);
-  const details = await openOwnCard(later, QUESTION);
-  await expect(details).toContainText(TYPED);
-  await expect(details).toContainText('A tiebreaker.');
+  const reopenedTab = await closeAndReopen(page, context);
+  await editOwnCard(reopenedTab);
+  await saveCard(reopenedTab);
+  const cardDialog = await openOwnCard(reopenedTab, QUESTION);
+  await expect(cardDialog).toContainText(TYPED_ANSWER);
+  await expect(cardDialog).toContainText('A tiebreaker.');
 });
 
-test('a review keeps what was typed when the app closes, even an answer that is too long to save', async ({
+test('a design review keeps typed text when the app closes, even an answer that’s too long to save', async ({
   page,
   context,
 }) => {
-  const tooLong = 'The queue fills up. '.repeat(2100);
+  const oversizedAnswer = 'The queue fills up. '.repeat(2100);
   await open(page, 'questions/review/');
   await page.getByLabel('Which system?').fill('Checkout');
-  await page.locator('textarea').nth(0).fill(tooLong);
+  await page.locator('textarea').nth(0).fill(oversizedAnswer);
   await page.locator('summary', { hasText: /^2\./ }).click();
-  await page.locator('textarea').nth(1).fill(TYPED);
-  const address = page.url();
+  await page.locator('textarea').nth(1).fill(TYPED_ANSWER);
+  const reviewUrl = page.url();
 
-  const later = await closeAndReopen(page, context);
-  await open(later, address);
-  await expect(later.locator('textarea').nth(1)).toHaveValue(TYPED);
-  await expect(later.locator('textarea').nth(0)).toHaveValue(tooLong);
+  const reopenedTab = await closeAndReopen(page, context);
+  await open(reopenedTab, reviewUrl);
+  await expect(reopenedTab.locator('textarea').nth(1)).toHaveValue(TYPED_ANSWER);
+  await expect(reopenedTab.locator('textarea').nth(0)).toHaveValue(oversizedAnswer);
 });
 
-test('a card that an earlier release kept for this tab becomes a draft', async ({ page }) => {
+test('an unsaved card that an earlier release kept in session storage becomes a draft', async ({ page }) => {
   await open(page, 'cards/?from=mine');
-  const typed = { card: `new ${computeChecksum('')}`, prompt: QUESTION, answer: TYPED, tags: 'raft' };
-  await page.evaluate((json) => sessionStorage.setItem('quorum.typed', json), JSON.stringify(typed));
-  await newCard(page);
+  const legacyDraft = { card: `new ${computeChecksum('')}`, prompt: QUESTION, answer: TYPED_ANSWER, tags: 'raft' };
+  await page.evaluate((json) => sessionStorage.setItem('quorum.typed', json), JSON.stringify(legacyDraft));
+  await openNewCardForm(page);
   await continueDraft(page);
-  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED);
-  await newCard(page);
+  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED_ANSWER);
+  await openNewCardForm(page);
   await continueDraft(page);
   await expect(cardSideField(page, 'Question')).toHaveValue(QUESTION);
 });
 
-test('pasted rows survive Back and a reload until they are imported, and return if that is undone', async ({
+test('pasted rows survive Back and a reload until they’re imported, and come back if the import is undone', async ({
   page,
 }) => {
   const rows = 'Lease?\tA timed lock\nQuorum?\tA majority';

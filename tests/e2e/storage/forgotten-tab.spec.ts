@@ -1,4 +1,4 @@
-/** A tab is left open, the learner goes on in another one, and then comes back to the first. */
+/** A learner leaves a tab open, continues in another one, and then comes back to the first. */
 import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
@@ -11,79 +11,80 @@ import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-/** Headless tabs are never hidden, so they do not hear by themselves that the learner is back. */
-const returnTo = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-const questionOf = (page: Page) => currentReviewCard(page).locator('p:not(.kicker)').first();
+/** Imitates returning to a tab. Headless tabs are never hidden, so they don't get `visibilitychange` by themselves. */
+const returnToTab = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+const cardQuestion = (page: Page) => currentReviewCard(page).locator('p:not(.kicker)').first();
 
-async function answerNext(page: Page, number: number): Promise<void> {
+async function answerNextQuestion(page: Page, questionNumber: number): Promise<void> {
   const item = await readCurrentItem(page, '5.3');
   await answerItem(page, item, true, 'Think so');
-  await expect(page.getByRole('img', { name: `${number} answered` })).toBeVisible();
+  await expect(page.getByRole('img', { name: `${questionNumber} answered` })).toBeVisible();
   await page.getByRole('button', { name: /^(Next|See results)$/ }).click();
 }
 
-test('a check that was passed elsewhere shows that result', async ({ page, context }) => {
+test('a check that was passed in another tab shows that result', async ({ page, context }) => {
   await open(page, 'check/5.3/');
   await buttonNamed(page, 'Start').click();
   await expect.poll(() => readStoredRows(page, 'check')).toHaveLength(1);
-  await answerNext(page, 1);
-  const other = await context.newPage();
-  await open(other, 'check/5.3/#continue');
-  await answerNext(other, 2);
+  await answerNextQuestion(page, 1);
+  const otherTab = await context.newPage();
+  await open(otherTab, 'check/5.3/#continue');
+  await answerNextQuestion(otherTab, 2);
   await expect(page.getByRole('img', { name: 'Question 3 of 10, 2 answered' })).toBeVisible();
-  for (let number = 3; number <= 10; number++) await answerNext(other, number);
-  const result = other.getByRole('heading', { name: 'A perfect score: 10 of 10' });
+  for (let questionNumber = 3; questionNumber <= 10; questionNumber++)
+    await answerNextQuestion(otherTab, questionNumber);
+  const resultHeading = otherTab.getByRole('heading', { name: 'A perfect score: 10 of 10' });
 
-  await expect(page.getByRole('heading', { name: await result.innerText() })).toBeVisible();
+  await expect(page.getByRole('heading', { name: await resultHeading.innerText() })).toBeVisible();
   await expect(page.locator('main').getByText('You finished this check in another tab')).toBeVisible();
-  const kinds = (await dumpDatabase(page)).events.map(({ kind }) => kind);
-  expect(kinds.filter((kind) => kind === 'checkAnswered')).toHaveLength(10);
-  expect(kinds.filter((kind) => kind === 'checkFinished')).toHaveLength(1);
+  const eventKinds = (await dumpDatabase(page)).events.map(({ kind }) => kind);
+  expect(eventKinds.filter((kind) => kind === 'checkAnswered')).toHaveLength(10);
+  expect(eventKinds.filter((kind) => kind === 'checkFinished')).toHaveLength(1);
 });
 
-test('a review does not ask the cards again that were graded elsewhere', async ({ page, context, site }) => {
+test('a review skips the cards that were graded in another tab', async ({ page, context, site }) => {
   await seedStudiedWeeks(page, site.url);
   await openReview(page);
   const total = Number(/of (\d+)/.exec(await reviewCounter(page).innerText())?.[1]);
-  const other = await context.newPage();
-  await openReview(other);
-  await gradeCard(other, 'Good');
-  await gradeCard(other, 'Good');
-  await returnTo(page);
+  const otherTab = await context.newPage();
+  await openReview(otherTab);
+  await gradeCard(otherTab, 'Good');
+  await gradeCard(otherTab, 'Good');
+  await returnToTab(page);
   await expect(reviewCounter(page)).toHaveText(`1 of ${total - 2}`);
 });
 
-test('a cram goes on at the place that the other tab has reached', async ({ page, context }) => {
-  const answer = async (tab: Page) => {
+test('a cram session continues from the card that the other tab has reached', async ({ page, context }) => {
+  const answerCard = async (tab: Page) => {
     await showAnswer(tab);
     await buttonNamed(tab, 'Got it').click();
     await expect(buttonNamed(tab, 'Show answer')).toBeVisible();
   };
   await open(page, 'cards/cram/?module=5.1');
-  await answer(page);
-  const other = await context.newPage();
-  await open(other, 'cards/cram/?module=5.1');
-  await answer(other);
-  await answer(other);
-  const reached = await questionOf(other).innerText();
-  await returnTo(page);
-  await expect(questionOf(page)).toHaveText(reached);
-  await other.reload();
-  await expect(questionOf(other)).toHaveText(reached);
+  await answerCard(page);
+  const otherTab = await context.newPage();
+  await open(otherTab, 'cards/cram/?module=5.1');
+  await answerCard(otherTab);
+  await answerCard(otherTab);
+  const latestQuestion = await cardQuestion(otherTab).innerText();
+  await returnToTab(page);
+  await expect(cardQuestion(page)).toHaveText(latestQuestion);
+  await otherTab.reload();
+  await expect(cardQuestion(otherTab)).toHaveText(latestQuestion);
 });
 
-test('a round of a puzzle that was solved elsewhere stays solved', async ({ page, context }) => {
+test('a puzzle round that was solved in another tab stays solved', async ({ page, context }) => {
   await openPuzzle(page, 'puzzles/charged-or-not/');
-  const other = await context.newPage();
-  await openPuzzle(other, 'puzzles/charged-or-not/');
-  await boardAction(other, 'pays 20').click();
-  await tapMessage(other, 'Deliver');
-  await boardAction(other, 'times out').click();
-  const rounds = async () => Object.values((await readStoredRows(page, 'puzzle'))[0]?.rounds ?? {});
-  await expect.poll(rounds).toMatchObject([{ isSolved: true, open: null }]);
-  await returnTo(page);
+  const otherTab = await context.newPage();
+  await openPuzzle(otherTab, 'puzzles/charged-or-not/');
+  await boardAction(otherTab, 'pays 20').click();
+  await tapMessage(otherTab, 'Deliver');
+  await boardAction(otherTab, 'times out').click();
+  const readRounds = async () => Object.values((await readStoredRows(page, 'puzzle'))[0]?.rounds ?? {});
+  await expect.poll(readRounds).toMatchObject([{ isSolved: true, open: null }]);
+  await returnToTab(page);
   await boardAction(page, 'pays 20').click();
-  await returnTo(page);
+  await returnToTab(page);
   await open(page, '');
-  await expect.poll(rounds).toMatchObject([{ isSolved: true, open: { path: [expect.anything()] } }]);
+  await expect.poll(readRounds).toMatchObject([{ isSolved: true, open: { path: [expect.anything()] } }]);
 });

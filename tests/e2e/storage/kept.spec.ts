@@ -1,4 +1,4 @@
-/** Answers survive when the learner leaves the page, or updates in another tab. */
+/** Answers survive when the learner leaves the page, or updates the app in another tab. */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { expect, waitForInstall, open, started, test } from '../support/app-test.ts';
@@ -9,26 +9,28 @@ import { showAnswer } from '../support/learner.ts';
 import { checkForNewVersion, runningScript, serveReplaceable, updatePrompt } from '../support/replaceable-site.ts';
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 
-const kinds = async (page: Page) => (await dumpDatabase(page)).events.map(({ kind }) => kind);
+const readEventKinds = async (page: Page) => (await dumpDatabase(page)).events.map(({ kind }) => kind);
 
-test('a section counts as read, and its last prompt as graded, even if the learner leaves the page at that very moment', async ({
+test('a section counts as read, and its last card as graded, even if the learner leaves the page at that very moment', async ({
   page,
 }) => {
   await open(page, 'learn/5.1/two-machines-is-enough/');
   await page.getByRole('button', { name: 'Go to wrap-up' }).click();
-  const count = Number(/of (\d+)$/.exec((await page.getByText(/^From memory/).textContent()) ?? '')?.[1]);
-  for (let number = 1; number <= count; number++) {
-    await expect(page.getByText(`From memory · ${number} of ${count}`)).toBeVisible();
+  const cardCount = Number(/of (\d+)$/.exec((await page.getByText(/^From memory/).textContent()) ?? '')?.[1]);
+  for (let cardNumber = 1; cardNumber <= cardCount; cardNumber++) {
+    await expect(page.getByText(`From memory · ${cardNumber} of ${cardCount}`)).toBeVisible();
     await showAnswer(page);
     await page.getByRole('button', { name: 'Got it' }).evaluate((button: HTMLElement, isLast) => {
       button.click();
       if (isLast) location.assign('/version.json');
-    }, number === count);
+    }, cardNumber === cardCount);
   }
   await page.waitForURL('**/version.json');
   await open(page, '');
-  await expect.poll(async () => (await kinds(page)).filter((kind) => kind === 'cardGraded')).toHaveLength(count);
-  expect(await kinds(page)).toContain('sectionRead');
+  await expect
+    .poll(async () => (await readEventKinds(page)).filter((kind) => kind === 'cardGraded'))
+    .toHaveLength(cardCount);
+  expect(await readEventKinds(page)).toContain('sectionRead');
 });
 
 test('a check can continue in an old tab while another tab upgrades the database, and a reload keeps every answer', async ({
@@ -42,30 +44,30 @@ test('a check can continue in an old tab while another tab upgrades the database
     await waitForInstall(page);
     await page.getByRole('button', { name: 'Start' }).click();
     await expect.poll(() => readRemainingItems(page, '5.1')).toHaveLength(10);
-    const [first, ...others] = (await readRemainingItems(page, '5.1')).slice(0, 4);
-    const answer = async (item: Item | undefined) => {
+    const [firstItem, ...laterItems] = (await readRemainingItems(page, '5.1')).slice(0, 4);
+    const answerAndContinue = async (item: Item | undefined) => {
       if (item) await answerItem(page, item, true, 'Think so');
       await page.getByRole('button', { name: 'Next', exact: true }).click();
     };
-    await answer(first);
+    await answerAndContinue(firstItem);
     await expect.poll(() => readRemainingItems(page, '5.1')).toHaveLength(9);
 
     const { version } = await dumpDatabase(page);
-    const other = await context.newPage();
-    await open(other, site.url);
+    const otherTab = await context.newPage();
+    await open(otherTab, site.url);
     await site.replace(newerDatabaseVersion);
-    await checkForNewVersion(other);
-    await updatePrompt(other).click();
-    await expect(runningScript(other)).toHaveAttribute('href', readStartScriptUrl(newerDatabaseVersion));
-    await started(other);
-    await expect.poll(async () => (await dumpDatabase(other)).version).toBeGreaterThan(version);
+    await checkForNewVersion(otherTab);
+    await updatePrompt(otherTab).click();
+    await expect(runningScript(otherTab)).toHaveAttribute('href', readStartScriptUrl(newerDatabaseVersion));
+    await started(otherTab);
+    await expect.poll(async () => (await dumpDatabase(otherTab)).version).toBeGreaterThan(version);
 
-    for (const item of others) await answer(item);
+    for (const item of laterItems) await answerAndContinue(item);
     await expect(page.getByText('Any unsaved answers will then be saved.').first()).toBeVisible();
     await page.getByRole('button', { name: 'Reload' }).click();
     await expect(runningScript(page)).toHaveAttribute('href', readStartScriptUrl(newerDatabaseVersion));
     await expect(page.getByRole('img', { name: 'Question 5 of 10, 4 answered' })).toBeVisible();
-    expect((await kinds(page)).filter((kind) => kind === 'checkAnswered')).toHaveLength(4);
+    expect((await readEventKinds(page)).filter((kind) => kind === 'checkAnswered')).toHaveLength(4);
   } finally {
     await site.close();
   }

@@ -1,4 +1,4 @@
-/** Whenever pictures do not arrive, the learner is told how many, why, and what to do. */
+/** Whenever images go missing in an import, restore or sync, the learner is told how many, why, and what to do. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
@@ -12,9 +12,9 @@ import { submitSyncAccess, joinSync, syncStatusRegion, syncNow } from '../suppor
 
 test.use({ serviceWorkers: 'block' });
 
-async function choose(page: Page, files: Readonly<Record<string, Buffer>>): Promise<void> {
-  const chosen = Object.entries(files).map(([name, buffer]) => ({ name, buffer, mimeType: '' }));
-  await page.locator('input[type=file]').setInputFiles(chosen);
+async function chooseFiles(page: Page, files: Readonly<Record<string, Buffer>>): Promise<void> {
+  const filePayloads = Object.entries(files).map(([name, buffer]) => ({ name, buffer, mimeType: '' }));
+  await page.locator('input[type=file]').setInputFiles(filePayloads);
 }
 
 async function saveBackup(page: Page): Promise<Buffer> {
@@ -23,88 +23,92 @@ async function saveBackup(page: Page): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-const deckWith = (...pictures: Buffer[]): Record<string, Buffer> => ({
-  'raft.md': Buffer.from(pictures.map((_, index) => `Q: Which log ${index}?\nA: ![](${index}.png)\n`).join('\n')),
-  ...Object.fromEntries(pictures.map((picture, index) => [`${index}.png`, picture])),
+/** Returns the files of a Markdown deck that has one card for each image. */
+const buildDeckFiles = (...images: Buffer[]): Record<string, Buffer> => ({
+  'raft.md': Buffer.from(images.map((_, index) => `Q: Which log ${index}?\nA: ![](${index}.png)\n`).join('\n')),
+  ...Object.fromEntries(images.map((image, index) => [`${index}.png`, image])),
 });
 
-/** Keeps a transaction on the pictures open, so that whatever stores a picture now waits. */
-const holdPictures = (page: Page): Promise<void> =>
+/** Keeps a transaction open on the image store, so that any attempt to store an image blocks. */
+const blockImageStore = (page: Page): Promise<void> =>
   page.evaluate(async () => {
-    const opening = indexedDB.open('quorum-images');
-    await new Promise((resolve) => opening.addEventListener('success', resolve));
-    const store = opening.result.transaction('images', 'readwrite').objectStore('images');
+    const openRequest = indexedDB.open('quorum-images');
+    await new Promise((resolve) => openRequest.addEventListener('success', resolve));
+    const store = openRequest.result.transaction('images', 'readwrite').objectStore('images');
     const readAgain = (): void => store.count().addEventListener('success', readAgain);
     readAgain();
   });
 
-/** Waits until the import or restore has begun, which is when it has written its note. */
-const workNoted = (page: Page): Promise<void> =>
+/** Waits until the import or restore has started, which is when it writes its unfinished-work record. */
+const waitForUnfinishedWork = (page: Page): Promise<void> =>
   expect
     .poll(() =>
       page.evaluate(async () => {
         if (!(await indexedDB.databases()).some(({ name }) => name === 'quorum-unfinished-work')) return 0;
-        const opening = indexedDB.open('quorum-unfinished-work');
-        await new Promise((resolve) => opening.addEventListener('success', resolve));
-        const counting = opening.result.transaction('work').objectStore('work').count();
-        await new Promise((resolve) => counting.addEventListener('success', resolve));
-        opening.result.close();
-        return counting.result;
+        const openRequest = indexedDB.open('quorum-unfinished-work');
+        await new Promise((resolve) => openRequest.addEventListener('success', resolve));
+        const countRequest = openRequest.result.transaction('work').objectStore('work').count();
+        await new Promise((resolve) => countRequest.addEventListener('success', resolve));
+        openRequest.result.close();
+        return countRequest.result;
       }),
     )
     .toBe(1);
 
-test('an unpacked backup and an interrupted restore each say what is missing, and the ZIP file brings it', async ({
+test('an unzipped backup and an interrupted restore each say what’s missing, and restoring the ZIP file adds it', async ({
   page,
   newDevice,
 }) => {
   await writeCardWithImage(page, 'Which log?', 'This one:', 4);
   const zip = await saveBackup(page);
-  const [, text = []] = Object.entries(unzipSync(zip)).find(([name]) => name.endsWith('.jsonl')) ?? [];
+  const [, logBytes = []] = Object.entries(unzipSync(zip)).find(([name]) => name.endsWith('.jsonl')) ?? [];
   const phone = await newDevice();
   const main = phone.locator('main');
   await open(phone, 'you/settings/');
-  await choose(phone, { 'quorum.jsonl': Buffer.from(text) });
-  const missing = '1 image is missing, because this file contains only text. Choose the backup’s ZIP file instead.';
-  await expect(phone.getByRole('dialog')).toContainText(missing);
+  await chooseFiles(phone, { 'quorum.jsonl': Buffer.from(logBytes) });
+  const missingImageMessage =
+    '1 image is missing, because this file contains only text. Choose the backup’s ZIP file instead.';
+  await expect(phone.getByRole('dialog')).toContainText(missingImageMessage);
   await buttonNamed(phone, 'Restore progress').tap();
-  await expect(main).toContainText(`Progress restored (1 answer or change). ${missing}`);
+  await expect(main).toContainText(`Progress restored (1 answer or change). ${missingImageMessage}`);
   await saveBackup(phone);
   await expect(main).toContainText('The backup is missing 1 image');
   await expect(main).toContainText('1 image on your cards isn’t on this device.');
 
-  await choose(phone, { 'quorum.zip': zip });
+  await chooseFiles(phone, { 'quorum.zip': zip });
   await buttonNamed(phone, 'Restore progress').waitFor();
-  await holdPictures(phone);
+  await blockImageStore(phone);
   await buttonNamed(phone, 'Restore progress').tap();
-  await workNoted(phone);
+  await waitForUnfinishedWork(phone);
   await open(phone, '');
   await expect(main).toContainText('The restore of quorum.zip was interrupted, and 1 image is still missing');
   await phone.getByRole('link', { name: 'Restore again' }).tap();
-  await choose(phone, { 'quorum.zip': zip });
+  await chooseFiles(phone, { 'quorum.zip': zip });
   await buttonNamed(phone, 'Restore progress').tap();
   await expect(main).toContainText('Your progress was already here. Added 1 image.');
   await expect(main).not.toContainText(/interrupted|(not|n’t) on this device/);
   await expectImage(await openOwnCard(phone, 'Which log?'), 4);
 });
 
-test('the start after a killed import says so, until the learner dismisses it', async ({ site }) => {
+test('after the browser is killed during an import, the app says so until the learner dismisses the notice', async ({
+  site,
+}) => {
   test.skip(process.platform === 'win32', 'there are no process groups to kill');
   const folder = await createProfileFolder();
   let browser = await startKillableBrowser(folder);
   try {
     let page = await browser.context.newPage();
-    const databases = () => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+    const listDatabaseNames = () => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
     await open(page, `${site.url}you/settings/`);
-    await expect.poll(databases).toContain('quorum-images');
+    await expect.poll(listDatabaseNames).toContain('quorum-images');
     await open(page, `${site.url}cards/import/`);
-    await choose(page, { 'deck.apkg': Buffer.from('Too many downloads, so try again tomorrow.') });
+    await chooseFiles(page, { 'deck.apkg': Buffer.from('Too many downloads, so try again tomorrow.') });
     await expect(page.locator('main')).toContainText('is named like a package but contains only text');
-    await choose(page, deckWith(createNoisePng(1), createNoisePng(2)));
+    await chooseFiles(page, buildDeckFiles(createNoisePng(1), createNoisePng(2)));
     await buttonNamed(page, 'Import 2 cards').waitFor();
-    await holdPictures(page);
+    await blockImageStore(page);
     await buttonNamed(page, 'Import 2 cards').click();
-    await workNoted(page);
+    await waitForUnfinishedWork(page);
     await browser.kill();
 
     browser = await startKillableBrowser(folder);
@@ -115,24 +119,24 @@ test('the start after a killed import says so, until the learner dismisses it', 
     );
     await buttonNamed(page, 'Dismiss').click();
     await expect(page.locator('main')).not.toContainText('interrupted');
-    await expect.poll(databases).not.toContain('quorum-unfinished-work');
+    await expect.poll(listDatabaseNames).not.toContain('quorum-unfinished-work');
   } finally {
     await browser.kill();
     await removeProfiles(folder);
   }
 });
 
-test('behind a proxy with a limit, the picture that is too large is named and the other one is sent', async ({
+test('behind a proxy with a size limit, the image that’s too large is identified and the other one is sent', async ({
   page,
   github,
 }) => {
-  // Like nginx, the proxy sends its refusal without the CORS headers of the server behind it.
+  // Like nginx, the proxy sends its 413 response without the CORS headers of the server behind it.
   github.intercept = ({ headers }) =>
     Number(headers['content-length']) > 1_000_000
       ? { status: 413, headers: { 'access-control-allow-origin': '' } }
       : undefined;
   await open(page, 'cards/import/');
-  await choose(page, deckWith(createNoisePng(1, 950, 950), createNoisePng(2, 200, 200)));
+  await chooseFiles(page, buildDeckFiles(createNoisePng(1, 950, 950), createNoisePng(2, 200, 200)));
   await buttonNamed(page, 'Import 2 cards').tap();
   await buttonNamed(page, 'Undo import').waitFor();
   await submitSyncAccess(page, (await github.newStorage()).access);
@@ -143,7 +147,7 @@ test('behind a proxy with a limit, the picture that is too large is named and th
   await expect(syncStatusRegion(page)).toContainText('An image of 0.9 MB on the card “Which log 0?”');
 });
 
-test('a picture whose upload is dropped twice is not blamed, and goes with the next sync', async ({
+test('an image whose upload is dropped twice isn’t reported as too large, and is sent by the next sync', async ({
   page,
   github,
   code,
@@ -152,7 +156,7 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
     method === 'PUT' && url?.endsWith('.img') ? new Promise(() => void socket.destroy()) : undefined;
   await joinSync(page, code);
   await open(page, 'cards/import/');
-  await choose(page, deckWith(createNoisePng(1, 400, 400), createNoisePng(2, 420, 420)));
+  await chooseFiles(page, buildDeckFiles(createNoisePng(1, 400, 400), createNoisePng(2, 420, 420)));
   await buttonNamed(page, 'Import 2 cards').tap();
   await buttonNamed(page, 'Undo import').waitFor();
   await open(page, 'you/sync/');
@@ -163,24 +167,25 @@ test('a picture whose upload is dropped twice is not blamed, and goes with the n
   await expect(syncStatusRegion(page)).toContainText('Sent 2 images.');
 });
 
-test('a new answer is sent while the upload of a picture stalls', async ({ page, github, code }) => {
-  const logWrites = () => github.requests.filter(({ method, url }) => method === 'PUT' && url.endsWith('.bin')).length;
-  let stalls = 0;
-  github.intercept = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalls++) : undefined);
+test('a new answer is sent while an image upload is stalled', async ({ page, github, code }) => {
+  const countLogWrites = () =>
+    github.requests.filter(({ method, url }) => method === 'PUT' && url.endsWith('.bin')).length;
+  let stalledUploadCount = 0;
+  github.intercept = ({ url }) => (url?.endsWith('.img') ? new Promise(() => void stalledUploadCount++) : undefined);
   await open(page, 'cards/import/');
-  await choose(page, deckWith(createNoisePng(1, 900, 900), createNoisePng(2)));
+  await chooseFiles(page, buildDeckFiles(createNoisePng(1, 900, 900), createNoisePng(2)));
   await buttonNamed(page, 'Import 2 cards').tap();
   await buttonNamed(page, 'Undo import').waitFor();
   await open(page, 'you/sync/');
   await page.getByLabel('Or paste the code').fill(code);
   await buttonNamed(page, 'Join').tap();
-  await expect.poll(() => stalls).toBe(1);
-  const before = logWrites();
+  await expect.poll(() => stalledUploadCount).toBe(1);
+  const logWritesBefore = countLogWrites();
   const tabs = page.getByRole('navigation', { name: 'Main' });
   await tabs.getByRole('link', { name: 'Progress' }).tap();
   await page.getByRole('link', { name: /^Settings/ }).tap();
   await page.getByRole('radio', { name: 'Dark' }).check();
   await tabs.getByRole('link', { name: 'Today', exact: true }).tap();
-  await expect.poll(logWrites).toBe(before + 1);
-  await expect.poll(() => stalls).toBe(2);
+  await expect.poll(countLogWrites).toBe(logWritesBefore + 1);
+  await expect.poll(() => stalledUploadCount).toBe(2);
 });

@@ -1,4 +1,4 @@
-/** The app asks the browser to protect its storage whenever the log holds something, and shows no number on its icon. */
+/** The app asks the browser for persistent storage whenever the log isn't empty, and shows no badge on its icon. */
 import type { Page } from '@playwright/test';
 import { expect, morningAfter, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
@@ -8,77 +8,80 @@ import { joinSync } from '../support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-/** Stands in for the browser's decision, and returns how often it has been asked. A prompt that is ignored never answers. */
-async function answerWith(page: Page, answer: 'yes' | 'no' | 'prompt'): Promise<() => number> {
-  let requests = 0;
-  await page.exposeFunction('countRequest', () => void requests++);
-  await page.addInitScript((answer) => {
+/**
+ * Stubs `navigator.storage.persist()`, and returns a function that says how often it has been called. `prompt` imitates
+ * a permission prompt that's ignored, so the call never resolves.
+ */
+async function stubPersist(page: Page, decision: 'yes' | 'no' | 'prompt'): Promise<() => number> {
+  let requestCount = 0;
+  await page.exposeFunction('countRequest', () => void requestCount++);
+  await page.addInitScript((stubbedDecision) => {
     navigator.storage.persist = () => {
       Reflect.get(globalThis, 'countRequest')();
-      return answer === 'prompt' ? new Promise(() => {}) : Promise.resolve(answer === 'yes');
+      return stubbedDecision === 'prompt' ? new Promise(() => {}) : Promise.resolve(stubbedDecision === 'yes');
     };
-  }, answer);
-  return () => requests;
+  }, decision);
+  return () => requestCount;
 }
 
-/** Opens the settings, and waits until the app has had the time for its chores. */
-async function rest(page: Page): Promise<void> {
-  // Clearing the badge is the chore that follows the one that asks.
+/** Opens Settings, and waits until the app has had time to run its idle tasks. */
+async function waitForIdleTasks(page: Page): Promise<void> {
+  // The app clears the badge after its task that requests persistence, so use that call as the signal.
   await page.addInitScript(
     () => (navigator.clearAppBadge = async () => void Reflect.set(globalThis, 'hasChoresRun', true)),
   );
   await open(page, 'you/settings/');
   await buttonNamed(page, 'Ask the browser to keep it').waitFor();
   await expect.poll(() => page.evaluate(() => 'hasChoresRun' in globalThis)).toBe(true);
-  for (let turn = 0; turn < 10; turn++) {
+  for (let i = 0; i < 10; i++) {
     await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   }
 }
 
-test('an import asks for protection, and an empty log does not', async ({ page }) => {
-  const requests = await answerWith(page, 'no');
-  await rest(page);
-  expect(requests()).toBe(0);
+test('an import requests persistent storage, but an empty log doesn’t', async ({ page }) => {
+  const getRequestCount = await stubPersist(page, 'no');
+  await waitForIdleTasks(page);
+  expect(getRequestCount()).toBe(0);
   await open(page, 'cards/import/');
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill('Lease?\tA lock\nWAL?\tA log');
   await buttonNamed(page, 'Preview rows').tap();
   await buttonNamed(page, 'Import 2 cards').tap();
-  await expect.poll(requests).toBe(1);
+  await expect.poll(getRequestCount).toBe(1);
 });
 
-test('a restore asks for protection, and the settings say that it was granted', async ({ page, site }) => {
-  await answerWith(page, 'yes');
+test('a restore requests persistent storage, and Settings says that it was granted', async ({ page, site }) => {
+  await stubPersist(page, 'yes');
   await restoreStudiedWeeks(page, site.url);
   await expect(page.getByText('The browser keeps your progress until you delete it.')).toBeVisible();
 });
 
-test('a device that joins asks for protection', async ({ page, newDevice, code }) => {
+test('a device that joins sync requests persistent storage', async ({ page, newDevice, code }) => {
   const phone = await newDevice();
   await fillNewCard(page, 'Lease?', 'A lock');
   await saveCard(page);
   await joinSync(page, code);
-  const requests = await answerWith(phone, 'no');
+  const getRequestCount = await stubPersist(phone, 'no');
   await joinSync(phone, code);
-  await expect.poll(requests).toBe(1);
+  await expect.poll(getRequestCount).toBe(1);
 });
 
-test('a prompt that was ignored returns only after a month', async ({ page }) => {
-  const requests = await answerWith(page, 'prompt');
+test('an ignored permission prompt is only shown again after a month', async ({ page }) => {
+  const getRequestCount = await stubPersist(page, 'prompt');
   await fillNewCard(page, 'Lease?', 'A lock');
   await saveCard(page);
-  await expect.poll(requests).toBe(1);
+  await expect.poll(getRequestCount).toBe(1);
   await page.clock.setFixedTime(morningAfter(2));
-  await rest(page);
-  expect(requests()).toBe(1);
-  // A page that saw the new date could ask while it unloads, and that request wouldn't be counted.
+  await waitForIdleTasks(page);
+  expect(getRequestCount()).toBe(1);
+  // Leave first. A page that saw the new date could make the request while unloading, which wouldn't be counted.
   await page.goto('about:blank');
   await page.clock.setFixedTime(morningAfter(30));
   await open(page, '');
-  await expect.poll(requests).toBe(2);
+  await expect.poll(getRequestCount).toBe(2);
 });
 
-test('the number that an earlier release put on the icon is removed, and an iPhone is offered no new one', async ({
+test('the badge that an earlier release put on the icon is removed, and an iPhone isn’t offered a new one', async ({
   page,
   site,
 }) => {

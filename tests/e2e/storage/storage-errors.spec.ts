@@ -1,4 +1,4 @@
-/** If the storage is blocked, too new or full, the app says so and loses nothing. */
+/** If the database is blocked or too new, or the device is out of space, the app says so and loses nothing. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, open, started, test } from '../support/app-test.ts';
@@ -15,15 +15,15 @@ import { restoreStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts
 import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 
-/** Opens a version of the database on a page without the app, and keeps it open as a frozen tab would. */
-async function holdDatabase(page: Page, site: string, version: number): Promise<void> {
-  await page.goto(`${site}version.json`);
+/** Opens the database at `version` from a page without the app, and keeps it open as a frozen tab would. */
+async function holdDatabase(page: Page, siteUrl: string, version: number): Promise<void> {
+  await page.goto(`${siteUrl}version.json`);
   await page.evaluate(
-    (wanted) =>
+    (targetVersion) =>
       new Promise<void>((resolve, reject) => {
-        const request = indexedDB.open('quorum', wanted);
+        const request = indexedDB.open('quorum', targetVersion);
         request.addEventListener('upgradeneeded', () =>
-          request.result.createObjectStore(`kept-${wanted}`).put('kept', 1),
+          request.result.createObjectStore(`kept-${targetVersion}`).put('kept', 1),
         );
         request.addEventListener('error', () => reject(request.error));
         request.addEventListener('success', () => {
@@ -40,56 +40,56 @@ test('if an older tab blocks the database, the app says so, and works once that 
   context,
   site,
 }) => {
-  const older = await context.newPage();
-  await holdDatabase(older, site.url, 1);
+  const olderTab = await context.newPage();
+  await holdDatabase(olderTab, site.url, 1);
   await open(page, '');
-  const words = page.locator('main').getByText('An older version of Quorum is open in another tab.');
+  const blockedNotice = page.locator('main').getByText('An older version of Quorum is open in another tab.');
   // The app waits five seconds for the other tab, so the test moves its clock forward.
   await expect(async () => {
     await page.clock.runFor(2000);
-    await expect(words).toBeVisible({ timeout: 500 });
+    await expect(blockedNotice).toBeVisible({ timeout: 500 });
   }).toPass();
-  await older.close();
+  await olderTab.close();
   await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(words).toBeHidden();
+  await expect(blockedNotice).toBeHidden();
   await firstQuestionOption(page, true).click();
   await expect.poll(async () => (await dumpDatabase(page)).events.length).toBe(1);
 });
 
-test('a database of a newer version is left as it is, and the app says so', async ({ page, context, site }) => {
-  const newer = await context.newPage();
-  await holdDatabase(newer, site.url, 1_000_000);
-  await newer.close();
+test('a database from a newer version is left untouched, and the app says so', async ({ page, context, site }) => {
+  const newerTab = await context.newPage();
+  await holdDatabase(newerTab, site.url, 1_000_000);
+  await newerTab.close();
   for (const path of ['', 'review/', 'learn/5.1/two-machines-is-enough/', 'you/', 'you/settings/']) {
     await open(page, path);
     await expect(
       page.locator('main').getByText('Your progress was written by a newer version of Quorum.'),
     ).toBeVisible();
   }
-  const found = await page.evaluate(
+  const versionAndValue = await page.evaluate(
     () =>
       new Promise((resolve) => {
         const request = indexedDB.open('quorum');
         request.addEventListener('success', () => {
-          const read = request.result.transaction('kept-1000000').objectStore('kept-1000000').get(1);
-          read.addEventListener('success', () => resolve([request.result.version, read.result]));
+          const readRequest = request.result.transaction('kept-1000000').objectStore('kept-1000000').get(1);
+          readRequest.addEventListener('success', () => resolve([request.result.version, readRequest.result]));
         });
       }),
   );
-  expect(found).toEqual([1_000_000, 'kept']);
+  expect(versionAndValue).toEqual([1_000_000, 'kept']);
 });
 
-test('on a full device, an answer stays on the screen and is saved once there is room', async ({
+test('when the device is out of space, an answer stays on screen and is saved once there’s space', async ({
   contextOptions,
   launchOptions,
   site,
 }) => {
   const profile = await createProfile({ ...launchOptions, ...contextOptions, baseURL: site.url });
   try {
-    const first = await profile.start(studiedMorning);
-    await restoreStudiedWeeks(await first.newPage(), site.url);
-    await first.close();
-    // Chromium applies the limit to a new browser process, from its first write on, but never to a private context.
+    const setupContext = await profile.start(studiedMorning);
+    await restoreStudiedWeeks(await setupContext.newPage(), site.url);
+    await setupContext.close();
+    // Chromium applies the quota to a new browser process from its first write, but never to an incognito context.
     const context = await profile.start(studiedMorning);
     await gradeWhileFull(await context.newPage(), new URL(site.url).origin);
     await context.close();
@@ -99,36 +99,37 @@ test('on a full device, an answer stays on the screen and is saved once there is
 });
 
 async function gradeWhileFull(page: Page, origin: string): Promise<void> {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
   await openReview(page);
-  const before = (await dumpDatabase(page)).events.length;
+  const eventCountBefore = (await dumpDatabase(page)).events.length;
   await expect(reviewCounter(page)).toHaveText(/^1 of /);
-  const words = page
+  const outOfSpaceNotice = page
     .locator('main')
     .getByText('This device is out of space, so your last answer hasn’t been saved yet.');
   await showAnswer(page);
   await gradeButton(page, 'Good').click();
-  await expect(words).toBeVisible();
+  await expect(outOfSpaceNotice).toBeVisible();
   await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(words).toBeVisible();
+  await expect(outOfSpaceNotice).toBeVisible();
   await expect(reviewCounter(page)).toHaveText(/^1 of /);
-  expect((await dumpDatabase(page)).events).toHaveLength(before);
+  expect((await dumpDatabase(page)).events).toHaveLength(eventCountBefore);
 
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin });
+  await devTools.send('Storage.overrideQuotaForOrigin', { origin });
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(reviewCounter(page)).toHaveText(/^2 of /);
-  await expect(words).toHaveCount(0);
-  expect((await dumpDatabase(page)).events).toHaveLength(before + 1);
+  await expect(outOfSpaceNotice).toHaveCount(0);
+  expect((await dumpDatabase(page)).events).toHaveLength(eventCountBefore + 1);
   await gradeCard(page, 'Good');
 }
 
-/** Chooses a file, as a learner does in the system's file dialog. */
-const choose = (page: Page, text: string) =>
+/** Chooses a backup file, as a learner would in the system's file dialog. */
+const chooseBackupFile = (page: Page, text: string) =>
   page
     .locator('input[type=file]')
     .setInputFiles({ name: 'quorum.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
-const add = (page: Page) => page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
+const confirmRestore = (page: Page) =>
+  page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
 
 async function saveBackup(page: Page): Promise<string> {
   const [download] = await Promise.all([
@@ -148,26 +149,26 @@ async function deleteEverything(page: Page): Promise<void> {
 test('a backup restores everything after the learner has deleted it', async ({ page, site }) => {
   await restoreStudiedWeeks(page, site.url);
   await open(page, 'you/settings/');
-  const before = await dumpDatabase(page);
+  const originalDatabase = await dumpDatabase(page);
   const backup = await saveBackup(page);
   await deleteEverything(page);
-  const empty = await dumpDatabase(page);
-  expect(empty.events).toEqual([]);
-  expect(empty.rows).toEqual([]);
+  const emptyDatabase = await dumpDatabase(page);
+  expect(emptyDatabase.events).toEqual([]);
+  expect(emptyDatabase.rows).toEqual([]);
 
-  await choose(page, backup);
-  await add(page);
+  await chooseBackupFile(page, backup);
+  await confirmRestore(page);
   await expect(
-    page.getByText(`Progress restored (${before.events.length} answers and changes).`).first(),
+    page.getByText(`Progress restored (${originalDatabase.events.length} answers and changes).`).first(),
   ).toBeVisible();
-  const after = await dumpDatabase(page);
-  expect(after.events).toEqual(before.events);
-  expect(after.rows).toEqual(before.rows);
+  const restoredDatabase = await dumpDatabase(page);
+  expect(restoredDatabase.events).toEqual(originalDatabase.events);
+  expect(restoredDatabase.rows).toEqual(originalDatabase.rows);
 
-  await choose(page, backup);
-  await add(page);
+  await chooseBackupFile(page, backup);
+  await confirmRestore(page);
   await expect(page.getByText('Nothing was added, because everything').first()).toBeVisible();
-  expect(await dumpDatabase(page)).toEqual(after);
+  expect(await dumpDatabase(page)).toEqual(restoredDatabase);
   await page.reload();
   await started(page);
   await openReview(page);
