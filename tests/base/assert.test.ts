@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { assert, unreachable } from '#base/assert.ts';
 import { failed, ok } from '#base/result.ts';
 
-test('an assertion that fails says which one it was', () => {
+test('a failed assertion includes its message in the error', () => {
   expect(() => assert(0, 'one is none')).toThrow('Assertion failed: one is none');
   expect(() => assert('x', 'never')).not.toThrow();
 });
 
-test('code that should be unreachable says which value reached it', () => {
+test('reaching unreachable code reports the unexpected value', () => {
   expect(() => unreachable({ kind: 'new' } as never)).toThrow('Unreachable: {"kind":"new"}');
 });
 

@@ -2,14 +2,14 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hashText, createRandom, shuffle } from '#base/random.ts';
 
-test('the same seed gives the same numbers, each at least 0 and below 1', () => {
+test('the same seed produces the same numbers, all at least 0 and below 1', () => {
   fc.assert(
     fc.property(fc.integer(), (seed) => {
-      const one = createRandom(seed);
-      const other = createRandom(seed);
+      const random = createRandom(seed);
+      const sameSeedRandom = createRandom(seed);
       for (let draw = 0; draw < 20; draw++) {
-        const number = one();
-        expect(number).toBe(other());
+        const number = random();
+        expect(number).toBe(sameSeedRandom());
         expect(number).toBeGreaterThanOrEqual(0);
         expect(number).toBeLessThan(1);
       }
@@ -20,16 +20,16 @@ test('the same seed gives the same numbers, each at least 0 and below 1', () => 
 test('shuffling keeps every value once, and does not change the original list', () => {
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (values, seed) => {
-      const before = [...values];
-      const after = shuffle(values, createRandom(seed));
-      expect(values).toEqual(before);
-      expect(after.toSorted((one, other) => one - other)).toEqual(before.toSorted((one, other) => one - other));
-      expect(shuffle(values, createRandom(seed))).toEqual(after);
+      const original = [...values];
+      const shuffled = shuffle(values, createRandom(seed));
+      expect(values).toEqual(original);
+      expect(shuffled.toSorted((a, b) => a - b)).toEqual(original.toSorted((a, b) => a - b));
+      expect(shuffle(values, createRandom(seed))).toEqual(shuffled);
     }),
   );
 });
 
-test('a shuffle gives every order about equally often', () => {
+test('a shuffle produces every permutation about equally often', () => {
   const random = createRandom(7);
   const counts = new Map<string, number>();
   for (let draw = 0; draw < 6000; draw++) {
@@ -40,7 +40,7 @@ test('a shuffle gives every order about equally often', () => {
   for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(120);
 });
 
-test('the hash of a text is the FNV-1a hash, as published', () => {
+test('hashText matches the published FNV-1a test vectors', () => {
   expect(hashText('')).toBe(0x811c9dc5);
   expect(hashText('a')).toBe(0xe40c292c);
   expect(hashText('foobar')).toBe(0xbf9cf968);

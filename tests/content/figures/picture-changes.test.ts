@@ -14,17 +14,17 @@ const table: Picture = {
   rows: [{ id: 'term', label: 'term', cells: [{ label: '1', tone: 'bad' }] }],
 };
 
-const after = (change: Omit<PictureChange, 'meaning'>, picture: Picture = table) =>
+const applyChange = (change: Omit<PictureChange, 'meaning'>, picture: Picture = table) =>
   applyPictureChange(picture, { meaning: 'After', ...change });
 
-test('a change leaves alone what it does not name, and the picture that it starts from', () => {
-  const untouched = structuredClone(table);
-  expect(after({ set: { 'b.state': 'down' } })).toEqual({
+test('a change only affects the parts it names, and doesn’t mutate the original picture', () => {
+  const original = structuredClone(table);
+  expect(applyChange({ set: { 'b.state': 'down' } })).toEqual({
     ...table,
     meaning: 'After',
     columns: [table.columns[0], { id: 'b', label: 'B', state: 'down' }],
   });
-  expect(table).toEqual(untouched);
+  expect(table).toEqual(original);
 });
 
 test.each([
@@ -35,7 +35,7 @@ test.each([
   [{ 'term.b': { tone: 'faint' } }, 'rows.0.cells.1', { label: '', tone: 'faint' }],
   [{ 'term.cells': ['4', '5'] }, 'rows.0.cells', ['4', '5']],
 ])('setting %j changes %s', (set, path, value) => {
-  expect(after({ set })).toHaveProperty(path, value);
+  expect(applyChange({ set })).toHaveProperty(path, value);
 });
 
 test('a part can be added and set in one change, and the caption stays until it is replaced', () => {
@@ -44,21 +44,21 @@ test('a part can be added and set in one change, and the caption stays until it 
     set: { 'vote.b': 'A' },
     without: ['term'],
   };
-  expect(after(change)).toMatchObject({ caption: 'Open', rows: [{ id: 'vote', cells: ['', 'A'] }] });
-  expect(after({ caption: '' })).toHaveProperty('caption', '');
+  expect(applyChange(change)).toMatchObject({ caption: 'Open', rows: [{ id: 'vote', cells: ['', 'A'] }] });
+  expect(applyChange({ caption: '' })).toHaveProperty('caption', '');
 });
 
-test('a wire is named after its ends, and goes with its node', () => {
+test('a wire is named after the nodes it connects, and is removed with either of them', () => {
   const nodes = ['a', 'b', 'c'].map((id) => ({ id, label: id }));
   const wires = ['b', 'c'].map((to) => ({ from: 'a', to }));
   const network: Picture = { kind: 'network', meaning: '', places: ['a', 'b c'], nodes, wires };
-  expect(after({ set: { 'a-b.state': 'cut' }, without: ['c'] }, network)).toMatchObject({
+  expect(applyChange({ set: { 'a-b.state': 'cut' }, without: ['c'] }, network)).toMatchObject({
     places: ['a', 'b c'],
     wires: [{ to: 'b', state: 'cut' }],
   });
 });
 
-test('a dial gives its value to the key that it varies, and each wrong side its reason', () => {
+test('a dial position sets the key that the dial varies, and a wrong position says whether it’s too low or too high', () => {
   const positions = [1, 2, 3].map((value) => ({
     id: `at-${value}`,
     label: `${value}`,
@@ -66,7 +66,10 @@ test('a dial gives its value to the key that it varies, and each wrong side its 
     isRight: value === 2,
   }));
   const dial = { kind: 'dial', prompt: '?', name: 'Term', varies: 'term.a', tooLow: 'Low', tooHigh: 'High' } as const;
-  const [low, , high] = dialPositionsToOptions({ ...dial, positions });
-  expect([low?.why, high?.why]).toEqual(['Low', 'High']);
-  expect(applyPictureChange(table, high?.picture)).toMatchObject({ meaning: 'Term: 3.', rows: [{ cells: ['3'] }] });
+  const [tooLowOption, , tooHighOption] = dialPositionsToOptions({ ...dial, positions });
+  expect([tooLowOption?.why, tooHighOption?.why]).toEqual(['Low', 'High']);
+  expect(applyPictureChange(table, tooHighOption?.picture)).toMatchObject({
+    meaning: 'Term: 3.',
+    rows: [{ cells: ['3'] }],
+  });
 });

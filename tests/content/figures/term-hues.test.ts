@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { assignTermHues } from '#content/figures/term-hues.ts';
 
-test('terms have the colours that the lessons give them', () => {
+test('terms get the same colours as in the lessons', () => {
   expect(assignTermHues([4, 3, 2, 1, 1])).toEqual({ 1: 'teal', 2: 'amber', 3: 'indigo', 4: 'plum' });
   expect(assignTermHues([1, 2, 5])).toEqual({ 1: 'teal', 2: 'amber', 5: 'indigo' });
 });

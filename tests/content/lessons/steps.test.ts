@@ -10,15 +10,15 @@ import { getFixtureAsk, getFixtureStep, stepsFixture } from '#tests/authoring/st
 
 const fixture = stepsFixture();
 const { steps = [] } = fixture.section;
-const nodesOf = (scene: StepPicture | undefined) => (scene as Scene).nodes?.map(({ id }) => id);
-const answered = (step: Step) => buildAnsweredPicture(buildOpeningPicture(steps, step)!, step);
+const listNodeIds = (scene: StepPicture | undefined) => (scene as Scene).nodes?.map(({ id }) => id);
+const getAnsweredPicture = (step: Step) => buildAnsweredPicture(buildOpeningPicture(steps, step)!, step);
 
-describe('a change of a picture in pixels', () => {
+describe('a change to a picture with pixel coordinates', () => {
   test.each(['nodes', 'wires', 'notes', 'bars', 'charts', 'logs', 'crosses'])(
     'replaces, removes and adds %s',
     (kind) => {
       const before = { meaning: 'Before', height: 90, [kind]: [{ id: 'a', was: 1 }, { id: 'b' }, { id: 'c' }, {}] };
-      const untouched = structuredClone(before);
+      const original = structuredClone(before);
       const after = applyPictureChange(before, {
         meaning: 'After',
         without: ['b'],
@@ -26,24 +26,24 @@ describe('a change of a picture in pixels', () => {
       });
       expect(after).toMatchObject({ meaning: 'After', height: 90 });
       expect(after).toHaveProperty(kind, [{ id: 'c' }, {}, { id: 'a' }, {}, { id: 'd' }]);
-      expect(before).toEqual(untouched);
+      expect(before).toEqual(original);
     },
   );
 
-  test('builds on how earlier steps open, and not on what their answers change', () => {
+  test('builds on an earlier step’s opening picture, and ignores the changes made by that step’s answer', () => {
     const scene = buildOpeningPicture(steps, getFixtureStep(fixture, 'where-it-lands'));
     expect(scene).toMatchObject({ meaning: 'The ferry heads south.', height: 120, notes: [] });
-    expect(nodesOf(scene)).toEqual(['north', 'south', 'island']);
+    expect(listNodeIds(scene)).toEqual(['north', 'south', 'island']);
   });
 
-  test('cannot build on itself', () => {
+  test('cannot be based on itself', () => {
     const step = { id: 'loop', picture: { meaning: 'A loop', basedOn: 'loop' } };
     expect(buildOpeningPicture([step], step)).toBe(step.picture);
   });
 
-  test('after the answer has the dial at its first right position', () => {
-    expect(nodesOf(answered(getFixtureStep(fixture, 'where-it-lands')))).toEqual(['north', 'south']);
-    expect(answered(getFixtureStep(fixture, 'how-deep'))).toMatchObject({
+  test('shows the dial at its first correct position once the step is answered', () => {
+    expect(listNodeIds(getAnsweredPicture(getFixtureStep(fixture, 'where-it-lands')))).toEqual(['north', 'south']);
+    expect(getAnsweredPicture(getFixtureStep(fixture, 'how-deep'))).toMatchObject({
       meaning: 'The ferry floats.',
       bars: [{ size: [320, 4] }],
       nodes: [{ id: 'ferry' }],
@@ -62,18 +62,18 @@ test.each([
   ['how-deep', ['depth-3'], false],
   ['how-deep', ['depth-4'], true],
   ['how-deep', ['depth-5'], true],
-])('in the step %s, the choice %j is right: %s', (id, chosen, isRight) => {
+])('in step %s, the choice %j is marked with isRight = %s', (id, chosenIds, isRight) => {
   const ask = getFixtureStep(fixture, id).ask!;
-  expect(getActionRules(ask).marking?.isRight(ask, chosen)).toBe(isRight);
+  expect(getActionRules(ask).marking?.isRight(ask, chosenIds)).toBe(isRight);
 });
 
-test('the right answer is told with one full stop, and says whether all of its parts are needed', () => {
-  const told = ['how-many', 'who-has-a-quay', 'how-deep'].map((id) =>
+test('the correct answer is described with one full stop, using “and” if every part is needed and “or” if any will do', () => {
+  const descriptions = ['how-many', 'who-has-a-quay', 'how-deep'].map((id) =>
     describeStepAnswer(getFixtureStep(fixture, id).ask!),
   );
-  expect(told).toEqual(['Two.', 'North and South.', '4 m or 5 m.']);
-  const phrases = ['The tide turns', 'Fog'].map((text) => ({ id: 'any', text, isRight: true }));
-  expect(describeStepAnswer({ ...getFixtureAsk(fixture, 'choose'), options: phrases })).toBe(
+  expect(descriptions).toEqual(['Two.', 'North and South.', '4 m or 5 m.']);
+  const phraseOptions = ['The tide turns', 'Fog'].map((text) => ({ id: 'any', text, isRight: true }));
+  expect(describeStepAnswer({ ...getFixtureAsk(fixture, 'choose'), options: phraseOptions })).toBe(
     '“The tide turns” and “Fog”.',
   );
   const options = [{ id: 'quoted', text: '“Land ahoy.”', isRight: true }];

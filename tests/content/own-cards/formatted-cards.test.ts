@@ -9,25 +9,30 @@ import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
 
-const ID = '0123456789abcdef0123456789abcdef';
+const IMAGE_ID = '0123456789abcdef0123456789abcdef';
 
-function shown(prompt: string, part: CardVariant = 'front', isShown = true, markup: CardText['markup'] = 'markdown') {
-  const card = { id: ownCardId('key', part), text: { ...emptyCardText, markup, prompt } };
-  return renderSideHtml(buildCardSides(card, isShown).prompt, isShown, new Map([[ID, 'a.png']]));
+function renderPrompt(
+  prompt: string,
+  variant: CardVariant = 'front',
+  isRevealed = true,
+  markup: CardText['markup'] = 'markdown',
+) {
+  const card = { id: ownCardId('key', variant), text: { ...emptyCardText, markup, prompt } };
+  return renderSideHtml(buildCardSides(card, isRevealed).prompt, isRevealed, new Map([[IMAGE_ID, 'a.png']]));
 }
-const nodesOf = (text: string) => parseCardMarkdown([{ text, isCloze: false }], true);
-const flat = (nodes: readonly CardNode[]): CardNode[] =>
-  nodes.flatMap((node) => (node.kind === 'element' ? [node, ...flat(node.children)] : node));
-/** What a person reads, with any amount of space as one space. */
-const read = (text: string): string => {
-  const wordsOf = (node: CardNode): string => {
+const parseNodes = (text: string) => parseCardMarkdown([{ text, isCloze: false }], true);
+const flattenNodes = (nodes: readonly CardNode[]): CardNode[] =>
+  nodes.flatMap((node) => (node.kind === 'element' ? [node, ...flattenNodes(node.children)] : node));
+/** Returns the displayed text, with whitespace collapsed. Formatting appears as just an opening tag, like `<a>`. */
+const getVisibleText = (text: string): string => {
+  const nodeToText = (node: CardNode): string => {
     if (node.kind !== 'element') return node.kind === 'words' ? node.text : `<${node.kind}>`;
-    const words = node.children.map(wordsOf).join('');
-    return ['p', 'br'].includes(node.tag) ? `${words} ` : `<${node.tag}>${words}`;
+    const childText = node.children.map(nodeToText).join('');
+    return ['p', 'br'].includes(node.tag) ? `${childText} ` : `<${node.tag}>${childText}`;
   };
-  return spaced(nodesOf(text).map(wordsOf).join(''));
+  return collapseWhitespace(parseNodes(text).map(nodeToText).join(''));
 };
-const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 test.each([
   ['**a** *b* ~~c~~ `d`\ne', '<p><strong>a</strong> <em>b</em> <s>c</s> <code>d</code><br>e</p>'],
@@ -45,21 +50,21 @@ test.each([
   ['[a](https://example.org/?b&c)', '<p><a href="https://example.org/?b&amp;c">a</a></p>'],
   ['[a](javascript:void(0)) [b](/you/) [c](mailto:d@example.org)', '<p>a b c</p>'],
   ['<img src=x onerror=y><script>', '<p>&lt;img src=x onerror=y&gt;&lt;script&gt;</p>'],
-  [`[![a log](image:${ID})](https://example.org)`, '<p><img src="a.png" alt="a log"></p>'],
+  [`[![a log](image:${IMAGE_ID})](https://example.org)`, '<p><img src="a.png" alt="a log"></p>'],
   [
     '![a](https://example.org/a.png)',
     '<p><a href="https://example.org/a.png"><em>Picture at example.org: a</em></a></p>',
   ],
   ['![](my%20log.png)', '<p><em>Picture not included: my log.png</em></p>'],
-])('%j is formatted', (markdown, html) => {
-  expect(shown(markdown)).toBe(html);
+])('%j is rendered as the expected HTML', (markdown, html) => {
+  expect(renderPrompt(markdown)).toBe(html);
 });
 
 test.each(['1000000.', '1)', '-', '*', '+', '- -', '1. 2.', '1990.\n1991.', '>', '>>', '#'])(
-  '%j is shown as text instead of an empty block, and listed as it was typed',
-  (typed) => {
-    expect(shown(typed)).toBe(`<p>${escapeCardHtml(typed).replace('\n', '<br>')}</p>`);
-    expect(cardSideToPlainText(typed, 'markdown')).toBe(spaced(typed));
+  '%j is displayed as text instead of an empty block, and appears in card lists as typed',
+  (markdown) => {
+    expect(renderPrompt(markdown)).toBe(`<p>${escapeCardHtml(markdown).replace('\n', '<br>')}</p>`);
+    expect(cardSideToPlainText(markdown, 'markdown')).toBe(collapseWhitespace(markdown));
   },
 );
 
@@ -68,28 +73,42 @@ test.each([
   ['**So:**\r\n\r\n86400. <br>', '<p><strong>So:</strong></p><p>86400. <br></p>'],
   ['1.\n2. b', '<ol><li></li><li>b</li></ol>'],
   ['1.\n   a', '<ol><li>a</li></ol>'],
-  [`- ![](image:${ID})`, '<ul><li><img src="a.png" alt=""></li></ul>'],
+  [`- ![](image:${IMAGE_ID})`, '<ul><li><img src="a.png" alt=""></li></ul>'],
   ['- A.&nbsp;', `<ul><li style="list-style-type:'A. '"></li></ul>`],
-])('in %j, a list is only a list if one of its items shows something', (markdown, html) => {
-  expect(shown(markdown)).toBe(html);
+])('in %j, a list is only rendered as a list if one of its items has content', (markdown, html) => {
+  expect(renderPrompt(markdown)).toBe(html);
 });
 
-test('an address is shown, listed and searched exactly as it was typed', () => {
-  const piece = fc.constantFrom('a', '/', '_b_', '%20', '%C3%A9', 'é', '?c=1', '&d', '#e', '/' + 'f'.repeat(50), '~g');
-  const address = fc
-    .tuple(fc.constantFrom('http://', 'https://', 'https://www.'), fc.array(piece))
-    .map(([scheme, pieces]) => `${scheme}example.com/${pieces.join('')}z`);
+test('a URL is displayed, listed and searched exactly as typed', () => {
+  const urlSegment = fc.constantFrom(
+    'a',
+    '/',
+    '_b_',
+    '%20',
+    '%C3%A9',
+    'é',
+    '?c=1',
+    '&d',
+    '#e',
+    '/' + 'f'.repeat(50),
+    '~g',
+  );
+  const arbitraryUrl = fc
+    .tuple(fc.constantFrom('http://', 'https://', 'https://www.'), fc.array(urlSegment))
+    .map(([scheme, segments]) => `${scheme}example.com/${segments.join('')}z`);
   fc.assert(
-    fc.property(address, (typed) => {
-      expect(read(`See ${typed} or`)).toBe(`See <a>${typed} or`);
-      expect(cardSideToPlainText(`See ${typed} or`, 'markdown')).toBe(`See ${typed} or`);
+    fc.property(arbitraryUrl, (url) => {
+      expect(getVisibleText(`See ${url} or`)).toBe(`See <a>${url} or`);
+      expect(cardSideToPlainText(`See ${url} or`, 'markdown')).toBe(`See ${url} or`);
     }),
     { seed: 1, numRuns: 300 },
   );
 });
 
-test('a stored plain card reads as it always did', () => {
-  expect(shown('# of nodes: a*b*c <br> $5 or $6', 'front', true, '')).toBe('# of nodes: a*b*c &lt;br&gt; $5 or $6');
+test('a plain-text card isn’t parsed as Markdown', () => {
+  expect(renderPrompt('# of nodes: a*b*c <br> $5 or $6', 'front', true, '')).toBe(
+    '# of nodes: a*b*c &lt;br&gt; $5 or $6',
+  );
 });
 
 test.each([
@@ -102,12 +121,12 @@ test.each([
   ['{{c1::```sh\nls\n```}}\nb', '<p>[…]<br>b</p>', '<pre><b>ls</b></pre><p>b</p>'],
   ['`ls {{c1::-l}}`', '<p><code>ls […]</code></p>', '<p><code>ls <b>-l</b></code></p>'],
   ['$x={{c1::2^{n}{{c0::}}}}$', '<p>\\(x=[…]\\)</p>', '<p>\\(x=2^{n}\\)</p>'],
-  [`{{c1::![](image:${ID})}}`, '<p>[…]</p>', '<p><img src="a.png" alt=""></p>'],
-])('the gap of %j is hidden and then shown', (markdown, hidden, filled) => {
-  expect([shown(markdown, 1, false), shown(markdown, 1, true)]).toEqual([hidden, filled]);
+  [`{{c1::![](image:${IMAGE_ID})}}`, '<p>[…]</p>', '<p><img src="a.png" alt=""></p>'],
+])('the cloze in %j is hidden and then revealed', (markdown, hiddenHtml, revealedHtml) => {
+  expect([renderPrompt(markdown, 1, false), renderPrompt(markdown, 1, true)]).toEqual([hiddenHtml, revealedHtml]);
 });
 
-const signs = [
+const syntaxFragments = [
   ...'\\`*_[]()|$~<>&#-+=:!.;1a \n\t'.split(''),
   '\n\n',
   '    ',
@@ -119,59 +138,82 @@ const signs = [
   '---',
   'é',
 ];
-const texts = (...more: string[]) =>
-  fc.array(fc.constantFrom(...signs, ...more), { maxLength: 24, size: 'max' }).map((parts) => parts.join(''));
-const laws = { seed: 1, numRuns: 500 };
+const arbitraryText = (...extraFragments: string[]) =>
+  fc
+    .array(fc.constantFrom(...syntaxFragments, ...extraFragments), { maxLength: 24, size: 'max' })
+    .map((fragments) => fragments.join(''));
+const propertyOptions = { seed: 1, numRuns: 500 };
 
-test('escaped words show as they were typed', () => {
+test('escaped text is displayed as typed', () => {
   fc.assert(
-    fc.property(texts(), (text) => void expect(read(escapeMarkdown(text))).toBe(spaced(text))),
-    { ...laws, examples: [['---\t']] },
+    fc.property(
+      arbitraryText(),
+      (text) => void expect(getVisibleText(escapeMarkdown(text))).toBe(collapseWhitespace(text)),
+    ),
+    { ...propertyOptions, examples: [['---\t']] },
   );
 });
 
-test('a text that is shown without the parser would look the same with it', () => {
-  const short = fc.array(fc.constantFrom(...signs, 'a', 'a ', 'a\n'), { maxLength: 6 }).map((parts) => parts.join(''));
+test('text that skips the Markdown parser would look the same if it were parsed', () => {
+  const shortText = fc
+    .array(fc.constantFrom(...syntaxFragments, 'a', 'a ', 'a\n'), { maxLength: 6 })
+    .map((fragments) => fragments.join(''));
   fc.assert(
-    fc.property(short, (text) => void (hasMarkdownSyntax(text) || expect(read(text)).toBe(spaced(text)))),
-    { ...laws, numRuns: 5000 },
+    fc.property(
+      shortText,
+      (text) => void (hasMarkdownSyntax(text) || expect(getVisibleText(text)).toBe(collapseWhitespace(text))),
+    ),
+    { ...propertyOptions, numRuns: 5000 },
   );
 });
 
-test('a plain card keeps its gaps and its code when it becomes Markdown', () => {
+test('a plain-text card keeps its clozes and code when it’s converted to Markdown', () => {
   expect(plainTextToMarkdown('a*b `c*d`\n```sh\ne*f\n```\n# g')).toBe('a\\*b `c*d`\n```sh\ne*f\n```\n\\# g');
   fc.assert(
-    fc.property(texts('{{c1::', '{{c2::', '}}', '::', '```\n'), (text) => {
+    fc.property(arbitraryText('{{c1::', '{{c2::', '}}', '::', '```\n'), (text) => {
       expect(findClozeNumbers(plainTextToMarkdown(text))).toEqual(findClozeNumbers(text));
     }),
-    laws,
+    propertyOptions,
   );
 });
 
-test('no text shows a hidden word, leaves a mark of a gap, or links to anything but the web', () => {
-  const around = texts('```\n', '$$', '](', '![', 'https://a.b/', 'javascript:', '|-|\n', '\u2e20', '<a:b>');
+test('no input reveals a hidden cloze, leaks a cloze marker or produces a link that isn’t HTTP or HTTPS', () => {
+  const fuzzedText = arbitraryText(
+    '```\n',
+    '$$',
+    '](',
+    '![',
+    'https://a.b/',
+    'javascript:',
+    '|-|\n',
+    '\u2e20',
+    '<a:b>',
+  );
   fc.assert(
-    fc.property(around, around, around, fc.boolean(), (before, inside, after, isShown) => {
-      const runs = [before, isShown ? `secret${inside}` : ' ', after].map((text, index) => ({
+    fc.property(fuzzedText, fuzzedText, fuzzedText, fc.boolean(), (before, inside, after, isRevealed) => {
+      const runs = [before, isRevealed ? `secret${inside}` : ' ', after].map((text, index) => ({
         text,
         isCloze: index === 1,
       }));
-      const nodes = parseCardMarkdown(runs, isShown);
+      const nodes = parseCardMarkdown(runs, isRevealed);
+      // The parser uses these two characters internally, to mark the start and end of a cloze.
       expect(JSON.stringify(nodes)).not.toMatch(/[\u2e20\u2e21]/);
-      for (const node of flat(nodes)) if ('href' in node) expect(node.href).toMatch(/^https?:\/\//);
-      expect(shown(`${before}{{c1::secret${inside.replaceAll(':', '')}}}${after}`, 1, false)).not.toContain('secret');
+      for (const node of flattenNodes(nodes)) if ('href' in node) expect(node.href).toMatch(/^https?:\/\//);
+      expect(renderPrompt(`${before}{{c1::secret${inside.replaceAll(':', '')}}}${after}`, 1, false)).not.toContain(
+        'secret',
+      );
     }),
-    laws,
+    propertyOptions,
   );
 });
 
 test.each([
   ['How does **cache-aside** read `a*b_`?', 'How does cache-aside read a*b_?'],
-  [`# Title\n- [a *b*](https://example.org/(c))\n> ![](image:${ID})`, 'Title a b [picture]'],
+  [`# Title\n- [a *b*](https://example.org/(c))\n> ![](image:${IMAGE_ID})`, 'Title a b [picture]'],
   ['| a | b |\n|---|:-:|\n| snake_case | 2*3 \\* &lt; |', 'a b snake_case 2*3 * <'],
   ['```sh\nrm *\n```\n$x_1$ or $5 <b>c</b>', 'rm * x_1 or $5 c'],
-])('lists and the search see plain words in %j', (markdown, words) => {
-  expect(cardSideToPlainText(markdown, 'markdown')).toBe(words);
+])('card lists and search use the plain text of %j', (markdown, plainText) => {
+  expect(cardSideToPlainText(markdown, 'markdown')).toBe(plainText);
   expect(cardSideToPlainText(markdown, '')).toBe(markdown);
 });
 
@@ -180,20 +222,20 @@ test.each([
   ['nested emphasis', `${'*a '.repeat(6000)}b${' a*'.repeat(6000)}`],
   ['nested tags', `${'<b>'.repeat(5000)}a${'</b>'.repeat(5000)}`],
   ['nested quotations', `${'>'.repeat(40_000)}a`],
-])('%s give no more nodes than the text has characters, and no deep tree', (_, text) => {
-  const depthOf = (nodes: readonly CardNode[]): number =>
-    nodes.reduce((most, node) => Math.max(most, node.kind === 'element' ? 1 + depthOf(node.children) : 0), 0);
-  expect(flat(nodesOf(text)).length).toBeLessThan(text.length);
-  expect(depthOf(nodesOf(text))).toBeLessThan(100);
+])('%s produce fewer nodes than the text has characters, and a shallow tree', (_, text) => {
+  const getDepth = (nodes: readonly CardNode[]): number =>
+    nodes.reduce((maxDepth, node) => Math.max(maxDepth, node.kind === 'element' ? 1 + getDepth(node.children) : 0), 0);
+  expect(flattenNodes(parseNodes(text)).length).toBeLessThan(text.length);
+  expect(getDepth(parseNodes(text))).toBeLessThan(100);
 });
 
-test('showing a card reads each of its pieces only a few times, however many gaps and bits of code it has', () => {
+test('building a card’s sides takes a linear number of slices, even with thousands of clozes and code spans', () => {
   const prompt = Array.from({ length: 3000 }, (_, index) => `{{c${(index % 20) + 1}::x}} \`a\` `).join('');
   const { slice } = String.prototype;
-  let slices = 0;
+  let sliceCount = 0;
   // oxlint-disable-next-line no-extend-native -- counts steps, because no test asserts a time
   String.prototype.slice = function (this: string, ...range) {
-    slices++;
+    sliceCount++;
     return slice.apply(this, range);
   };
   try {
@@ -202,5 +244,5 @@ test('showing a card reads each of its pieces only a few times, however many gap
     // oxlint-disable-next-line no-extend-native -- puts the original back
     String.prototype.slice = slice;
   }
-  expect(slices).toBeLessThan(prompt.length);
+  expect(sliceCount).toBeLessThan(prompt.length);
 });

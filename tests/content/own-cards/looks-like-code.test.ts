@@ -16,4 +16,4 @@ test.each([
   'Set max_connections in postgresql.conf before you start the server again.',
   'What does os.path.join(a, b) return?',
   '',
-])('%j does not', (text) => expect(looksLikeCode(text)).toBe(false));
+])('%j does not look like code', (text) => expect(looksLikeCode(text)).toBe(false));

@@ -4,10 +4,12 @@ import { renderSideHtml } from '#study/card-files/side-html.ts';
 import { diffCardSides } from '#content/own-cards/own-card-diff.ts';
 import type { TextRun } from '#content/own-cards/own-card-sides.ts';
 
-const inMarkdown = (text: string) => ({ text, markup: 'markdown' as const });
-const compare = (text: string, other: string) => diffCardSides(inMarkdown(text), inMarkdown(other));
-const htmlOf = (runs: readonly TextRun[]) => renderSideHtml([{ kind: 'markdown', runs }], true, new Map());
-const marksOf = (runs: readonly TextRun[] = []) => runs.filter(({ isCloze }) => isCloze).map(({ text }) => text);
+const toMarkdownSide = (text: string) => ({ text, markup: 'markdown' as const });
+const diffMarkdown = (text: string, otherText: string) =>
+  diffCardSides(toMarkdownSide(text), toMarkdownSide(otherText));
+const renderRuns = (runs: readonly TextRun[]) => renderSideHtml([{ kind: 'markdown', runs }], true, new Map());
+/** In a diff, `isCloze` marks the runs that differ. */
+const listHighlights = (runs: readonly TextRun[] = []) => runs.filter(({ isCloze }) => isCloze).map(({ text }) => text);
 
 test.each([
   [
@@ -23,32 +25,36 @@ test.each([
     '<p><a href="https://a.example"><b>the</b> paper</a></p>',
   ],
   ['{{c1::多数派}}接受', '{{c1::少数派}}接受', '<p><b>多</b>数派接受</p>'],
-])('%j is marked where it differs from %j, and keeps its look', (text, other, html) => {
-  expect(htmlOf(compare(text, other).shown)).toBe(html);
+])('%j is highlighted where it differs from %j, and keeps its formatting', (text, otherText, html) => {
+  expect(renderRuns(diffMarkdown(text, otherText).shown)).toBe(html);
 });
 
-test('a plain side and a formatted one are compared by what they show', () => {
-  expect(marksOf(diffCardSides({ text: '3*5 or 7', markup: '' }, inMarkdown('3\\*5 **or** 8')).shown)).toEqual(['7']);
+test('a plain side and a Markdown side are compared by their displayed text', () => {
+  expect(
+    listHighlights(diffCardSides({ text: '3*5 or 7', markup: '' }, toMarkdownSide('3\\*5 **or** 8')).shown),
+  ).toEqual(['7']);
 });
 
-test('two versions that differ always have a mark, and no sign of either is lost', () => {
-  const side = fc
+test('a diff has a highlight exactly when the two versions differ, and never loses a character', () => {
+  const arbitrarySide = fc
     .array(fc.constantFrom('a', 'b', ' ', '\n', '**', '- ', '|', '$', '`', '\\', '](x)', '![', '脑', '😀', '_'))
-    .map((pieces) => pieces.join(''));
+    .map((fragments) => fragments.join(''));
   fc.assert(
-    fc.property(side, side, (one, other) => {
-      const both = [compare(one, other), compare(other, one)];
-      expect(both.map(({ shown }) => shown.map(({ text }) => text).join(''))).toEqual([one, other]);
-      expect(both.flatMap(({ shown, typed }) => [...marksOf(shown), ...marksOf(typed)]).length > 0).toBe(one !== other);
+    fc.property(arbitrarySide, arbitrarySide, (textA, textB) => {
+      const diffs = [diffMarkdown(textA, textB), diffMarkdown(textB, textA)];
+      expect(diffs.map(({ shown }) => shown.map(({ text }) => text).join(''))).toEqual([textA, textB]);
+      expect(diffs.flatMap(({ shown, typed }) => [...listHighlights(shown), ...listHighlights(typed)]).length > 0).toBe(
+        textA !== textB,
+      );
     }),
     { seed: 1, numRuns: 1000 },
   );
 });
 
-test('of two long texts that are too costly to compare, the common beginning and end stay unmarked', () => {
-  const [one = '', other = ''] = ['a', 'b'].map((word) => `Start ${`${word} `.repeat(15_000)}end`);
+test('if two texts are too long to diff, their common prefix and suffix still aren’t highlighted', () => {
+  const [textA = '', textB = ''] = ['a', 'b'].map((word) => `Start ${`${word} `.repeat(15_000)}end`);
   expect(
-    compare(one, other)
+    diffMarkdown(textA, textB)
       .shown.filter(({ isCloze }) => !isCloze)
       .map(({ text }) => text),
   ).toEqual(['Start ', ' end']);

@@ -5,13 +5,13 @@ import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { emptyCardText } from '#content/own-cards/own-card.ts';
 
-/** The question of a card, with its gap in square brackets and its code in angle brackets. */
-function asked(prompt: string, part: CardVariant, isShown = false, answer = ''): string {
-  const card = { id: ownCardId('key', part), text: { ...emptyCardText, prompt, answer } };
-  return buildCardSides(card, isShown)
+/** Formats a card's prompt, with its cloze in square brackets and its code in angle brackets. */
+function formatPrompt(prompt: string, variant: CardVariant, isRevealed = false, answer = ''): string {
+  const card = { id: ownCardId('key', variant), text: { ...emptyCardText, prompt, answer } };
+  return buildCardSides(card, isRevealed)
     .prompt.map(({ kind, runs }) => {
-      const words = runs.map(({ text, isCloze }) => (isCloze ? `[${text}]` : text)).join('');
-      return kind === 'text' ? words : `<${kind} ${words}>`;
+      const content = runs.map(({ text, isCloze }) => (isCloze ? `[${text}]` : text)).join('');
+      return kind === 'text' ? content : `<${kind} ${content}>`;
     })
     .join('');
 }
@@ -24,35 +24,35 @@ test.each([
   ['{{c1::a {{c2::b}}\nc}}', [1, 2]],
   ['{{c1::never closed', []],
   ['{{ .Values.name }}', []],
-])('%j gives the cards %j', (text, numbers) => {
-  expect(findClozeNumbers(text)).toEqual(numbers);
+])('%j has the cloze numbers %j', (text, clozeNumbers) => {
+  expect(findClozeNumbers(text)).toEqual(clozeNumbers);
 });
 
-test('a card hides only the gaps of its number, and shows a hint in place of the words', () => {
+test('a card hides only the clozes with its number, and shows the hint in their place', () => {
   const text = '{{c1::Oslo::a city}} is in {{c2::Norway, {{c3::Europe}}}}';
-  expect(asked(text, 1)).toBe('[a city] is in Norway, Europe');
-  expect(asked(text, 2)).toBe('Oslo is in [ ]');
-  expect(asked(text, 3)).toBe('Oslo is in Norway, [ ]');
-  expect(asked(text, 2, true)).toBe('Oslo is in [Norway, Europe]');
+  expect(formatPrompt(text, 1)).toBe('[a city] is in Norway, Europe');
+  expect(formatPrompt(text, 2)).toBe('Oslo is in [ ]');
+  expect(formatPrompt(text, 3)).toBe('Oslo is in Norway, [ ]');
+  expect(formatPrompt(text, 2, true)).toBe('Oslo is in [Norway, Europe]');
 });
 
-test('a reversed card asks the answer', () => {
-  expect(asked('Hund', 'back', false, 'dog')).toBe('dog');
+test('a reversed card uses the answer as its prompt', () => {
+  expect(formatPrompt('Hund', 'back', false, 'dog')).toBe('dog');
 });
 
-test('code can hold a gap, and nothing else in a text has a meaning', () => {
-  expect(asked('Run `ls {{c1::-la}}` or\n```sh\n  {{c1::dir}}\n```\nthen', 1, true)).toBe(
+test('plain text supports code and clozes, including a cloze inside code, but no other syntax', () => {
+  expect(formatPrompt('Run `ls {{c1::-la}}` or\n```sh\n  {{c1::dir}}\n```\nthen', 1, true)).toBe(
     'Run <code ls [-la]> or<block   [dir]>then',
   );
-  const plain = 'a * b * c <b>&amp;</b> [x](https://example.org) {{name}}';
-  expect(asked(plain, 'front')).toBe(plain);
+  const plainText = 'a * b * c <b>&amp;</b> [x](https://example.org) {{name}}';
+  expect(formatPrompt(plainText, 'front')).toBe(plainText);
 });
 
-test('a text without a closed gap keeps every character', () => {
-  const pieces = fc.array(fc.constantFrom('{{c1::', '{{', '::', '}', 'a', ' ', '\n'), { maxLength: 30 });
+test('text without a complete cloze keeps every character', () => {
+  const arbitraryFragments = fc.array(fc.constantFrom('{{c1::', '{{', '::', '}', 'a', ' ', '\n'), { maxLength: 30 });
   fc.assert(
-    fc.property(pieces, (parts) => {
-      const text = parts.join('').replaceAll(/\}+/g, '}');
+    fc.property(arbitraryFragments, (fragments) => {
+      const text = fragments.join('').replaceAll(/\}+/g, '}');
       expect(fillClozes(parseClozes(text))).toBe(text);
     }),
     { seed: 1 },

@@ -20,18 +20,18 @@ test.each([
   ['A writes to B.', 'Where did John F. Kennedy speak?'],
   [undefined, 'Who says “Stop. Go” first?'],
   [undefined, '**B is down. Who** leads?'],
-])('the facts “%s” are set apart from “%s”', (text, prompt) => {
+])('the facts “%s” are split from the question “%s”', (text, prompt) => {
   expect(splitFactsAndQuestion(`${text ?? ''} ${prompt}`.trim(), QUESTION_BOUNDARY_PATTERN)).toEqual({ text, prompt });
 });
 
-test('the app gets twins that were written as one paragraph and a grid with a picture, facts and a prompt', async () => {
+test('twins in the legacy format (one paragraph and a grid) reach the app as a picture, facts and a prompt', async () => {
   const grid: Grid = {
     caption: 'Boats',
     columns: ['Speed'],
     rows: [{ name: 'Ferry', cells: [{ text: '7', mark: 'removed' }] }],
   };
-  const old = { prompt: 'The day is clear. Who sails?', grid, solution: { text: 'See.', grid } };
-  const bank = await fixtureContent((fixture) => void Object.assign(addTwin(fixture), old)).check('9.1');
+  const legacyFields = { prompt: 'The day is clear. Who sails?', grid, solution: { text: 'See.', grid } };
+  const bank = await fixtureContent((fixture) => void Object.assign(addTwin(fixture), legacyFields)).check('9.1');
   const picture = {
     kind: 'table',
     caption: 'Boats',
@@ -48,8 +48,8 @@ test.each([
   ['Lease', ['15 seconds'], 'table'],
   ['S1', ['x'], 'logs'],
   ['Cart', ['oil', 'ham'], 'logs'],
-])('a grid whose row %s holds %j is drawn as %s', async (name, texts, kind) => {
-  const grid = { caption: 'The facts', rows: [{ name, cells: texts.map((text) => ({ text })) }] };
+])('a grid whose row %s contains %j is drawn as %s', async (name, cellTexts, kind) => {
+  const grid = { caption: 'The facts', rows: [{ name, cells: cellTexts.map((text) => ({ text })) }] };
   const bank = await fixtureContent((fixture) => void Object.assign(addTwin(fixture), { grid })).check('9.1');
   expect(bank?.items.find(({ twin }) => twin)?.picture?.kind).toBe(kind);
 });

@@ -10,25 +10,25 @@ import {
   type MarkupNode,
 } from '#content/text/markup.ts';
 
-const text = (words: string): MarkupNode => ({ kind: 'text', text: words });
+const textNode = (text: string): MarkupNode => ({ kind: 'text', text });
 
-describe('the markup that the app understands:', () => {
+describe('supported markup is parsed:', () => {
   const cases: readonly (readonly [string, readonly MarkupNode[]])[] = [
-    ['plain words', [text('plain words')]],
-    ['a **bold** word', [text('a '), { kind: 'strong', children: [text('bold')] }, text(' word')]],
-    ['*all of it*', [{ kind: 'emphasis', children: [text('all of it')] }]],
+    ['plain words', [textNode('plain words')]],
+    ['a **bold** word', [textNode('a '), { kind: 'strong', children: [textNode('bold')] }, textNode(' word')]],
+    ['*all of it*', [{ kind: 'emphasis', children: [textNode('all of it')] }]],
     [
       '**bold with *italic* inside**',
       [
         {
           kind: 'strong',
-          children: [text('bold with '), { kind: 'emphasis', children: [text('italic')] }, text(' inside')],
+          children: [textNode('bold with '), { kind: 'emphasis', children: [textNode('italic')] }, textNode(' inside')],
         },
       ],
     ],
-    ['run `a * b * c`', [text('run '), { kind: 'code', text: 'a * b * c' }]],
-    ['[locks](section:5.2/locks)', [{ kind: 'section', section: '5.2/locks', children: [text('locks')] }]],
-    ['[a lease](concept:lease)', [{ kind: 'concept', concept: 'lease', children: [text('a lease')] }]],
+    ['run `a * b * c`', [textNode('run '), { kind: 'code', text: 'a * b * c' }]],
+    ['[locks](section:5.2/locks)', [{ kind: 'section', section: '5.2/locks', children: [textNode('locks')] }]],
+    ['[a lease](concept:lease)', [{ kind: 'concept', concept: 'lease', children: [textNode('a lease')] }]],
     [
       '[`raft`](https://raft.github.io)',
       [{ kind: 'link', url: 'https://raft.github.io', children: [{ kind: 'code', text: 'raft' }] }],
@@ -36,15 +36,15 @@ describe('the markup that the app understands:', () => {
     [
       'said so [@flp-1985][@dwork-1988].',
       [
-        text('said so '),
+        textNode('said so '),
         { kind: 'citation', source: 'flp-1985' },
         { kind: 'citation', source: 'dwork-1988' },
-        text('.'),
+        textNode('.'),
       ],
     ],
-    ['it is {{hidden here}}', [text('it is '), { kind: 'blank', text: 'hidden here' }]],
+    ['it is {{hidden here}}', [textNode('it is '), { kind: 'blank', text: 'hidden here' }]],
   ];
-  test.each(cases)('%s', (written, nodes) => expect(parseMarkup(written)).toEqual(nodes));
+  test.each(cases)('%s', (source, nodes) => expect(parseMarkup(source)).toEqual(nodes));
 });
 
 describe('anything else stays plain text, and is reported:', () => {
@@ -64,9 +64,9 @@ describe('anything else stays plain text, and is reported:', () => {
     ['{{never closed', 'a gap is written {{words}}'],
     ['<b>bold</b>', 'HTML is not understood'],
     ['# A heading', 'headings, dashes and line breaks are not understood'],
-  ])('%s', (written, reason) => {
-    expect(parseMarkup(written)).toEqual([text(written)]);
-    expect(findMarkupErrors(written)).toEqual([reason]);
+  ])('%s', (source, error) => {
+    expect(parseMarkup(source)).toEqual([textNode(source)]);
+    expect(findMarkupErrors(source)).toEqual([error]);
   });
 
   test('brackets, arrows and asterisks are allowed in code', () => {
@@ -75,7 +75,7 @@ describe('anything else stays plain text, and is reported:', () => {
 });
 
 test('the parser accepts any text, and never loses a word', () => {
-  const pieces = fc.array(
+  const arbitraryFragments = fc.array(
     fc.constantFrom(
       '**',
       '*',
@@ -100,29 +100,28 @@ test('the parser accepts any text, and never loses a word', () => {
     fc.property(
       fc.oneof(
         fc.string(),
-        pieces.map((each) => each.join('')),
+        arbitraryFragments.map((fragments) => fragments.join('')),
       ),
-      (written) => {
-        for (const word of written.match(/word/g) ?? [])
-          expect(JSON.stringify(listMarkupNodes(written))).toContain(word);
+      (source) => {
+        for (const word of source.match(/word/g) ?? []) expect(JSON.stringify(listMarkupNodes(source))).toContain(word);
       },
     ),
   );
 });
 
 test.each(['**a ', '**', '*a ', '{{', '[', '[@a', '[a](https://x', '[a](concept:a', '`'])(
-  'a text of nothing but %j is read as quickly as any other, because readers can write anything on their cards',
-  (piece) => {
-    // If each opening marker searched the rest of the text for its end, this would take hours.
-    const written = piece.repeat(400_000 / piece.length);
-    const length = listMarkupNodes(written).reduce((sum, node) => sum + ('text' in node ? node.text.length : 0), 0);
-    expect(length).toBeLessThanOrEqual(written.length);
+  'a long text of nothing but %j is parsed quickly, because learners can write anything on their cards',
+  (fragment) => {
+    // If the parser scanned the rest of the text for each opening marker's closing marker, this would take hours.
+    const source = fragment.repeat(400_000 / fragment.length);
+    const textLength = listMarkupNodes(source).reduce((sum, node) => sum + ('text' in node ? node.text.length : 0), 0);
+    expect(textLength).toBeLessThanOrEqual(source.length);
   },
 );
 
 test('deeply nested markers can be parsed too', () => {
-  const written = `${'**'.repeat(50_000)}x${'**'.repeat(50_000)}`;
-  expect(markupToPlainText(written)).toContain('x');
+  const source = `${'**'.repeat(50_000)}x${'**'.repeat(50_000)}`;
+  expect(markupToPlainText(source)).toContain('x');
 });
 
 test('plain text has no markers or citations, and no space where a citation was', () => {

@@ -17,6 +17,6 @@ test.each([
   expect(parseParagraphs(text).map((nodes) => nodes.map(({ kind }) => kind))).toEqual(kinds);
 });
 
-test('a paragraph break leaves a quotation of the text unchanged', () => {
+test('a paragraph break doesn’t change the plain text', () => {
   expect(markupToPlainText('One [@raft].\n\nTwo.')).toBe(markupToPlainText('One [@raft]. Two.'));
 });

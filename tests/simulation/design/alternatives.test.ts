@@ -7,28 +7,30 @@ import { rankAnswers } from '#simulation/design/risks.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 import { faultListModel } from './fault-list-model.ts';
 
-const setUpOf = (settings: SettingValues, ruledOut: FaultKind[] = []) => ({
+const buildConfig = (settings: SettingValues, ruledOut: FaultKind[] = []) => ({
   model: faultListModel.id,
   settings: completeSettings(faultListModel, settings),
   ruledOut,
 });
-const answersOf = (settings: SettingValues) => computeDesignAnswers(faultListModel, setUpOf(settings)).answers;
+const computeAnswers = (settings: SettingValues) => computeDesignAnswers(faultListModel, buildConfig(settings)).answers;
 
-function helpOf(settings: SettingValues, changes: SettingValues[], ruledOut: FaultKind[] = []) {
-  const setUp = setUpOf(settings, ruledOut);
+/** Turns each change into a rule, whose ID is the change's index, and returns the resulting alternatives. */
+function findAlternativesFor(settings: SettingValues, changes: SettingValues[], ruledOut: FaultKind[] = []) {
+  const config = buildConfig(settings, ruledOut);
   const rules = changes.map((set, index) => ({
     id: `${index}`,
     against: ['loss', 'outage'],
     cases: [{ when: {}, set }],
   }));
-  return findAlternatives(faultListModel, setUp, computeDesignAnswers(faultListModel, setUp).answers, rules);
+  return findAlternatives(faultListModel, config, computeDesignAnswers(faultListModel, config).answers, rules);
 }
-const offered = (...asked: Parameters<typeof helpOf>) => helpOf(...asked).map(({ changes }) => changes.join());
+const listOfferedIds = (...args: Parameters<typeof findAlternativesFor>) =>
+  findAlternativesFor(...args).map(({ changes }) => changes.join());
 
-test('only a written change that helps is compared, in the order of the list whatever its risk', () => {
+test('only listed changes that help are offered, in list order regardless of the risk', () => {
   const changes = [{ outage: 'never' }, { passing: 'never' }, { loss: 'crash A' }, { loss: 'never' }];
-  expect(offered({ loss: 'crash A', outage: 'cut', passing: 'cut' }, changes)).toEqual(['0', '3']);
-  expect(offered({ loss: 'crash A' }, [])).toEqual([]);
+  expect(listOfferedIds({ loss: 'crash A', outage: 'cut', passing: 'cut' }, changes)).toEqual(['0', '3']);
+  expect(listOfferedIds({ loss: 'crash A' }, [])).toEqual([]);
 });
 
 test.each([
@@ -37,45 +39,47 @@ test.each([
   ['follows from a further kind of fault', 'crash A', 'crash A,cut'],
   ['follows from a lost zone', 'crash A', 'crash A,lostZone'],
   ['takes fewer faults beside a lost zone', 'cut+cut+cut', 'cut+cut+cut,lostZone+cut'],
-])('a cure for an outage is withheld if the loss of data then %s', (_, before, after) => {
-  expect(offered({ loss: before, outage: 'cut' }, [{ outage: 'never', loss: after }, { outage: 'never' }])).toEqual([
-    '1',
-  ]);
+])('a fix for an outage isn’t offered if data loss then %s', (_, before, after) => {
+  expect(
+    listOfferedIds({ loss: before, outage: 'cut' }, [{ outage: 'never', loss: after }, { outage: 'never' }]),
+  ).toEqual(['1']);
 });
 
-test('ruling out a kind of fault hides nothing that a change does to the data', () => {
-  expect(offered({ outage: 'crash A' }, [{ outage: 'never', loss: 'cut' }], ['cut'])).toEqual([]);
+test('a change that endangers data isn’t offered, even if the fault involved is ruled out', () => {
+  expect(listOfferedIds({ outage: 'crash A' }, [{ outage: 'never', loss: 'cut' }], ['cut'])).toEqual([]);
 });
 
-test('a risk that takes many faults is compared too', () => {
-  const cures = [{ loss: 'never' }, { outage: 'never' }];
-  expect(offered({ loss: 'cut+cut', outage: 'cut+cut' }, cures)).toEqual(['0', '1']);
-  expect(offered({ loss: 'cut+cut+cut', outage: 'cut' }, cures)).toEqual(['0', '1']);
+test('a change is offered even for a risk that takes several faults', () => {
+  const fixes = [{ loss: 'never' }, { outage: 'never' }];
+  expect(listOfferedIds({ loss: 'cut+cut', outage: 'cut+cut' }, fixes)).toEqual(['0', '1']);
+  expect(listOfferedIds({ loss: 'cut+cut+cut', outage: 'cut' }, fixes)).toEqual(['0', '1']);
 });
 
-test('a change helps if it takes away one of the faults that are enough, or the lost zone', () => {
-  const scopes = (before: string, after: string) =>
-    helpOf({ loss: before }, [{ loss: after }]).flatMap(({ gains }) => gains.map(({ scope }) => scope));
-  expect(scopes('crash A,cut', 'crash A')).toEqual(['servers']);
-  expect(scopes('crash A,lostZone', 'crash A')).toEqual(['zone']);
+test('a change helps if it removes one of the single faults that cause a harm, including a lost zone', () => {
+  const listGainScopes = (before: string, after: string) =>
+    findAlternativesFor({ loss: before }, [{ loss: after }]).flatMap(({ gains }) => gains.map(({ scope }) => scope));
+  expect(listGainScopes('crash A,cut', 'crash A')).toEqual(['servers']);
+  expect(listGainScopes('crash A,lostZone', 'crash A')).toEqual(['zone']);
 });
 
-test('where a loss takes two faults, every pair is known, and a change helps if it takes one away', () => {
-  const both = 'cut+cut,crash A+cut';
-  expect(rankAnswers(answersOf({ loss: both }))[0]?.pairs).toEqual([
+test('if a loss takes two faults, every pair is listed, and a change helps if it removes a pair', () => {
+  const twoPairs = 'cut+cut,crash A+cut';
+  expect(rankAnswers(computeAnswers({ loss: twoPairs }))[0]?.pairs).toEqual([
     ['crash', 'cut'],
     ['cut', 'cut'],
   ]);
-  expect(offered({ loss: both }, [{ loss: 'cut+cut' }])).toEqual(['0']);
-  expect(offered({ loss: 'cut+cut' }, [{ loss: both }])).toEqual([]);
+  expect(listOfferedIds({ loss: twoPairs }, [{ loss: 'cut+cut' }])).toEqual(['0']);
+  expect(listOfferedIds({ loss: 'cut+cut' }, [{ loss: twoPairs }])).toEqual([]);
 });
 
-test('the price names a server that becomes critical, although one crash was enough before', () => {
-  const [help] = helpOf({ loss: 'cut', outage: 'crash A' }, [{ loss: 'never', outage: 'crash A,crash B' }]);
-  expect(help?.setbacks).toMatchObject([{ criticalServers: ['B'] }]);
+test('a setback names a server that becomes critical, even if one crash was already enough', () => {
+  const [alternative] = findAlternativesFor({ loss: 'cut', outage: 'crash A' }, [
+    { loss: 'never', outage: 'crash A,crash B' },
+  ]);
+  expect(alternative?.setbacks).toMatchObject([{ criticalServers: ['B'] }]);
 });
 
-test('loss ranks before outages and passing effects, even if it takes more faults', () => {
-  const answers = answersOf({ loss: 'cut+cut+cut', outage: 'cut', passing: 'cut' });
+test('data loss ranks above outages and temporary effects, even if it takes more faults', () => {
+  const answers = computeAnswers({ loss: 'cut+cut+cut', outage: 'cut', passing: 'cut' });
   expect(rankAnswers(answers).map(({ question }) => question.id)).toEqual(['loss', 'outage', 'passing']);
 });

@@ -4,21 +4,22 @@ import { toConfigFragment, parseConfigFragment } from '#simulation/design/config
 
 const link = 'service=consensus&lease=60&work=1&renewal=never&fencing=checked&without=pause,cut&v=1';
 
-const refusalOf = (fragment: string) => {
-  const read = parseConfigFragment(lockModel, fragment);
-  return read.ok ? null : read.error;
+const getParseError = (fragment: string) => {
+  const result = parseConfigFragment(lockModel, fragment);
+  return result.ok ? null : result.error;
 };
 
-test('a link of version 1 opens, and is written the same way again', () => {
-  const read = parseConfigFragment(lockModel, link);
-  expect(read).toMatchObject({
+test('a version 1 link is parsed, and serialises back to the same link', () => {
+  const result = parseConfigFragment(lockModel, link);
+  expect(result).toMatchObject({
     value: { settings: { service: 'consensus', lease: '60' }, ruledOut: ['pause', 'cut'] },
   });
-  expect(read.ok && toConfigFragment(lockModel, read.value)).toBe(link);
+  expect(result.ok && toConfigFragment(lockModel, result.value)).toBe(link);
 });
 
-test('a link that is cut short anywhere is refused', () => {
-  for (let length = 0; length < link.length; length++) expect(refusalOf(link.slice(0, length))).toMatch(/incomplete/);
+test('a truncated link is rejected, wherever it’s cut', () => {
+  for (let length = 0; length < link.length; length++)
+    expect(getParseError(link.slice(0, length))).toMatch(/incomplete/);
 });
 
 test.each([
@@ -30,6 +31,6 @@ test.each([
   ['lease=1&lease=60&v=1', /damaged/],
   ['without=bugs&v=1', /damaged/],
   ['service=redlock&fencing=checked&v=1', /no fencing token/],
-])('%s is refused with its reason', (fragment, reason) => {
-  expect(refusalOf(fragment)).toMatch(reason);
+])('%s is rejected with an explanation', (fragment, errorPattern) => {
+  expect(getParseError(fragment)).toMatch(errorPattern);
 });

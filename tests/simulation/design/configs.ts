@@ -6,25 +6,27 @@ import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 
 export const allDesignModels = await Promise.all(Object.values(designModels).map((load) => load()));
 
-const prose = new Map<string, DesignText>();
+const designTextCache = new Map<string, DesignText>();
 
 export function readDesignText({ id }: DesignModel): DesignText {
   const file = `content/distributed-systems/designs/${id}.json`;
-  const text = prose.get(id) ?? designText.parse(JSON.parse(readFileSync(file, 'utf8')));
-  prose.set(id, text);
+  const text = designTextCache.get(id) ?? designText.parse(JSON.parse(readFileSync(file, 'utf8')));
+  designTextCache.set(id, text);
   return text;
 }
 
-/** Every combination that the form offers and the model does not refuse. */
+/** Lists every combination of settings that the form offers and the model doesn't reject. */
 export function listOfferedSettings(model: DesignModel): SettingValues[] {
-  let all: SettingValues[] = [{}];
+  let combinations: SettingValues[] = [{}];
   for (const { id, choices } of model.settings) {
-    all = all.flatMap((earlier) => {
-      const offered = choices(earlier);
-      return offered.length === 0 ? [earlier] : offered.map(({ value }) => ({ ...earlier, [id]: value }));
+    combinations = combinations.flatMap((precedingSettings) => {
+      const offeredChoices = choices(precedingSettings);
+      return offeredChoices.length === 0
+        ? [precedingSettings]
+        : offeredChoices.map(({ value }) => ({ ...precedingSettings, [id]: value }));
     });
   }
-  return all.filter((settings) => !model.refusal?.(settings));
+  return combinations.filter((settings) => !model.refusal?.(settings));
 }
 
 export const sampleOfferedSettings = (model: DesignModel, count: number, seed = 1): SettingValues[] =>

@@ -2,6 +2,7 @@ import type { FaultKind } from '#simulation/design/faults.ts';
 import type { DesignModel, DesignSystem, Harm, Severity } from '#simulation/design/model.ts';
 import { fixedSetting } from '#simulation/design/model-settings.ts';
 
+/** Each severity is also the ID of a setting and of a question. */
 const harms: [Severity, Harm][] = [
   ['passing', 'staleRead'],
   ['outage', 'writesStop'],
@@ -20,20 +21,21 @@ const causes = [
   'crash A,lostZone',
 ];
 
+/** The state is the sorted list of faults that have happened so far. */
 const system: DesignSystem<string[], string> = {
   init: () => [],
   moves: () => ['crash A', 'crash B', 'cut', 'lostZone'],
-  apply: (struck, move) => [...struck, move].toSorted(),
-  key: (struck) => struck.join(),
+  apply: (faults, move) => [...faults, move].toSorted(),
+  key: (faults) => faults.join(),
   faultOf: (move) => move.split(' ')[0] as FaultKind,
   isRepair: () => false,
   hasSucceeded: () => true,
   sentence: (move) => move,
   events: () => [],
-  board: (struck) => ({
+  board: (faults) => ({
     nodes: ['A', 'B'].map((name) => ({
       name,
-      status: struck.includes(`crash ${name}`) ? 'down' : 'up',
+      status: faults.includes(`crash ${name}`) ? 'down' : 'up',
       role: null,
       troubles: [],
       summary: {},
@@ -42,7 +44,10 @@ const system: DesignSystem<string[], string> = {
   }),
 };
 
-/** A model whose settings simply list the faults that do each harm: `cut+cut,crash A` means two cuts, or a crash of A. */
+/**
+ * A fake model whose settings list the faults that cause each harm. For example, `cut+cut,crash A` means either two
+ * cuts or a crash of A.
+ */
 export const faultListModel: DesignModel = {
   id: 'listed',
   settings: harms.map(([id]) =>
@@ -57,8 +62,8 @@ export const faultListModel: DesignModel = {
   searches: (settings) =>
     Object.fromEntries(
       harms.map(([id]) => {
-        const ways = (settings[id] ?? '').split(',').map((way) => way.split('+').toSorted().join());
-        return [id, { system, isHarmed: (struck: string[]) => ways.includes(struck.join()), outcome: () => '' }];
+        const faultLists = (settings[id] ?? '').split(',').map((faultList) => faultList.split('+').toSorted().join());
+        return [id, { system, isHarmed: (faults: string[]) => faultLists.includes(faults.join()), outcome: () => '' }];
       }),
     ),
 };

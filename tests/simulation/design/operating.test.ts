@@ -1,4 +1,4 @@
-/** How a team operates is a question of the form, and never a comparison. */
+/** The form asks how a team operates its servers, but a comparison never changes those settings. */
 import { expect, test } from 'vitest';
 import { applySettingChanges, applyChangeRule } from '#simulation/design/change-rules.ts';
 import { redisModel } from '#simulation/design/models/redis/model.ts';
@@ -6,12 +6,12 @@ import { completeSettings } from '#simulation/design/model-settings.ts';
 import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
 import { allDesignModels, listOfferedSettings, readDesignText } from './configs.ts';
 
-const operating = allDesignModels.flatMap((model) =>
+const operatingSettings = allDesignModels.flatMap((model) =>
   model.settings.filter((setting) => setting.operating).map((setting) => ({ model, setting })),
 );
 
-test('every field about restarting, promoting, fencing or repairing a server is marked', () => {
-  expect(operating.map(({ model, setting }) => `${model.id}/${setting.id}`)).toEqual([
+test('every field about restarting, promoting, fencing or repairing a server is marked as operating', () => {
+  expect(operatingSettings.map(({ model, setting }) => `${model.id}/${setting.id}`)).toEqual([
     'postgresql/failover',
     'postgresql/fencing',
     'postgresql/emptyVolume',
@@ -22,21 +22,21 @@ test('every field about restarting, promoting, fencing or repairing a server is 
   ]);
 });
 
-test.each(operating)('no change in our course sets $setting.id of $model.id', ({ model, setting }) => {
-  const named = (readDesignText(model).advice ?? []).flatMap(({ cases }) =>
+test.each(operatingSettings)('no advice in our course sets $setting.id of $model.id', ({ model, setting }) => {
+  const changedSettingIds = (readDesignText(model).advice ?? []).flatMap(({ cases }) =>
     cases.flatMap(({ set }) => Object.keys(set)),
   );
-  expect(named).not.toContain(setting.id);
+  expect(changedSettingIds).not.toContain(setting.id);
 });
 
-test('a change from an earlier course that holds a master back does not apply, even beside a real setting', () => {
+test('an older course’s change that delays a master’s restart doesn’t apply, even if it also changes an ordinary setting', () => {
   const cases = [{ when: {}, set: { persistence: 'always', restart: 'held' } }];
   expect(applyChangeRule(redisModel, completeSettings(redisModel), { id: 'a', against: [], cases })).toBeNull();
 });
 
-test('a first replica comes without a failover that nobody has arranged', () => {
-  const single = completeSettings(redisModel, { replicas: '0' });
-  expect(applySettingChanges(redisModel, single, { replicas: '1' })).toMatchObject({
+test('adding the first replica doesn’t assume that a failover has been arranged', () => {
+  const singleServer = completeSettings(redisModel, { replicas: '0' });
+  expect(applySettingChanges(redisModel, singleServer, { replicas: '1' })).toMatchObject({
     failover: 'none',
     'empty-start': 'automatic',
   });
@@ -64,8 +64,8 @@ test.each([
   ['postgresql', { standbys: '2', failover: 'hand' }, /arbitrary standby.*only some of the standbys/],
   ['redis', { restart: 'automatic' }, /restarts automatically.*replicas then resync from it/],
   ['etcd', { repair: 'force' }, /a different survivor.*second cluster/],
-])('%s with %o names the losses that the model does not see', (id, answer, words) => {
-  expect(listUnseenLosses(id, answer).join(' ')).toMatch(words);
-  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
-  expect(listOfferedSettings(model)).toContainEqual(expect.objectContaining(answer));
+])('%s with %o warns about data loss outside the model', (id, settings, pattern) => {
+  expect(listUnseenLosses(id, settings).join(' ')).toMatch(pattern);
+  const model = allDesignModels.find((candidate) => candidate.id === id) ?? expect.fail(`There is no model ${id}.`);
+  expect(listOfferedSettings(model)).toContainEqual(expect.objectContaining(settings));
 });

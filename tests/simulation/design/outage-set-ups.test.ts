@@ -5,7 +5,10 @@ import { computeDesignAnswers } from '#simulation/design/answers.ts';
 import { designModels } from '#simulation/design/catalog.ts';
 import { completeSettings } from '#simulation/design/model-settings.ts';
 
-/** The model's question about the harm of each report, the kind of fault that struck, and a step that it describes. */
+/**
+ * For each incident report: the model's question about the harm, the kind of fault that occurred, and a pattern for one
+ * step that the report describes.
+ */
 const reports = {
   'github-2018': { question: 'lostWrite', fault: 'cut', step: /promotes B/ },
   'gitlab-2017': { question: 'lostWrite', fault: 'lostDisk', step: /primary A loses its disk/ },
@@ -16,25 +19,28 @@ const reports = {
 };
 
 const folder = 'content/distributed-systems/outages';
-const linked = readdirSync(folder).flatMap((name) => {
-  const { id, model } = outage.parse(JSON.parse(readFileSync(`${folder}/${name}`, 'utf8')));
+const linkedOutages = readdirSync(folder).flatMap((fileName) => {
+  const { id, model } = outage.parse(JSON.parse(readFileSync(`${folder}/${fileName}`, 'utf8')));
   return model ? [{ id, wanted: model }] : [];
 });
 
-test('every outage that links to a design model is held to its report here', () => {
-  expect(linked.map(({ id }) => id).sort()).toEqual(Object.keys(reports).sort());
+test('every outage that links to a design model is checked against its report here', () => {
+  expect(linkedOutages.map(({ id }) => id).sort()).toEqual(Object.keys(reports).sort());
 });
 
-test.each(linked)('the set-up that $id links to suffers the harm of its report', async ({ id, wanted }) => {
-  const model = await designModels[wanted.id as keyof typeof designModels]!();
-  const { question, fault, step } = reports[id as keyof typeof reports];
-  const ruledOut = model.faults.filter((kind) => kind !== fault);
-  const { answers } = computeDesignAnswers(model, {
-    model: model.id,
-    settings: completeSettings(model, wanted.settings),
-    ruledOut,
-  });
-  const finding = answers.find((answer) => answer.question.id === question)?.servers;
-  expect(new Set(finding?.faults)).toEqual(new Set([fault]));
-  expect(finding?.steps.map(({ sentence }) => sentence).join('. ')).toMatch(step);
-});
+test.each(linkedOutages)(
+  'the configuration that $id links to suffers the harm in its report',
+  async ({ id, wanted: linkedConfig }) => {
+    const model = await designModels[linkedConfig.id as keyof typeof designModels]!();
+    const { question, fault, step } = reports[id as keyof typeof reports];
+    const ruledOut = model.faults.filter((kind) => kind !== fault);
+    const { answers } = computeDesignAnswers(model, {
+      model: model.id,
+      settings: completeSettings(model, linkedConfig.settings),
+      ruledOut,
+    });
+    const finding = answers.find((answer) => answer.question.id === question)?.servers;
+    expect(new Set(finding?.faults)).toEqual(new Set([fault]));
+    expect(finding?.steps.map(({ sentence }) => sentence).join('. ')).toMatch(step);
+  },
+);

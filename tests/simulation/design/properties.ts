@@ -14,147 +14,159 @@ import { toConfigFragment, parseConfigFragment } from '#simulation/design/config
 import { createStateGraph } from '#simulation/design/state-graph.ts';
 import { readDesignText } from './configs.ts';
 
-/** Checks the laws for one set-up. `turn` chooses the kind of fault that is ruled out for the comparison. */
-export function expectDesignProperties(model: DesignModel, settings: SettingValues, turn: number): void {
-  const setUp: DesignConfig = { model: model.id, settings, ruledOut: [] };
-  const name = `${model.id}#${toConfigFragment(model, setUp)}`;
-  expect(parseConfigFragment(model, toConfigFragment(model, setUp)), name).toEqual({ ok: true, value: setUp });
+/**
+ * Checks the properties that every configuration must satisfy. One is that ruling out a kind of fault never makes a
+ * harm easier to cause. `faultIndex` picks that kind, wrapping around the model's list.
+ */
+export function expectDesignProperties(model: DesignModel, settings: SettingValues, faultIndex: number): void {
+  const config: DesignConfig = { model: model.id, settings, ruledOut: [] };
+  const label = `${model.id}#${toConfigFragment(model, config)}`;
+  expect(parseConfigFragment(model, toConfigFragment(model, config)), label).toEqual({ ok: true, value: config });
   const searches = model.searches(settings);
-  for (const system of new Set(Object.values(searches).map((one) => one.system))) {
+  for (const system of new Set(Object.values(searches).map((search) => search.system))) {
     const graph = createStateGraph(system);
-    expect(graph.canReach(graph.start, system.hasSucceeded), `${name} can succeed without a fault`).toBe(true);
+    expect(graph.canReach(graph.start, system.hasSucceeded), `${label} can succeed without a fault`).toBe(true);
   }
-  const { answers } = computeDesignAnswers(model, setUp);
+  const { answers } = computeDesignAnswers(model, config);
   for (const { question, servers, others, zone } of answers) {
     for (const finding of [servers, ...others, zone]) {
-      if (finding) checkReplay(model, searches[question.id] as AnyHarmSearch, finding, `${name} ${question.id}`);
+      if (finding) checkReplay(model, searches[question.id] as AnyHarmSearch, finding, `${label} ${question.id}`);
     }
   }
-  checkImplications(answers, name);
-  for (const { question, servers, pairs } of answers.filter((one) => one.question.severity === 'loss')) {
+  checkImplications(answers, label);
+  for (const { question, servers, pairs } of answers.filter((answer) => answer.question.severity === 'loss')) {
     if (servers?.faults.length === 2) {
       expect(
         pairs.map((pair) => pair.toSorted()),
-        `${name} ${question.id}`,
+        `${label} ${question.id}`,
       ).toContainEqual(servers.faults.toSorted());
     }
   }
   for (const { question } of answers) {
-    const fitting = readDesignText(model).assumes?.[question.id]?.find(({ when = {} }) =>
+    const assumption = readDesignText(model).assumes?.[question.id]?.find(({ when = {} }) =>
       matchesCondition(when, settings),
     );
-    expect(fitting, `${name} says what could lower the count of ${question.id}`).toBeDefined();
+    expect(assumption, `${label} says what could lower the count of ${question.id}`).toBeDefined();
   }
-  checkAlternatives(model, setUp, answers, name);
-  const ruledOut = model.faults.filter((_, index) => index === turn % model.faults.length);
-  const withFewerKinds = computeDesignAnswers(model, { ...setUp, ruledOut }).answers;
-  checkImplications(withFewerKinds, `${name} without ${ruledOut.join()}`);
-  withFewerKinds.forEach((fewer, index) => {
+  checkAlternatives(model, config, answers, label);
+  const ruledOut = model.faults.filter((_, index) => index === faultIndex % model.faults.length);
+  const restrictedAnswers = computeDesignAnswers(model, { ...config, ruledOut }).answers;
+  checkImplications(restrictedAnswers, `${label} without ${ruledOut.join()}`);
+  restrictedAnswers.forEach((restrictedAnswer, index) => {
     for (const scope of ['servers', 'zone'] as const) {
-      const withAll = countFaultsNeeded(answers[index] as typeof fewer, scope);
-      expect(countFaultsNeeded(fewer, scope), `${name} without ${ruledOut.join()}`).toBeGreaterThanOrEqual(withAll);
+      const unrestrictedCount = countFaultsNeeded(answers[index] as typeof restrictedAnswer, scope);
+      expect(countFaultsNeeded(restrictedAnswer, scope), `${label} without ${ruledOut.join()}`).toBeGreaterThanOrEqual(
+        unrestrictedCount,
+      );
     }
   });
 }
 
-function checkImplications(answers: readonly DesignAnswer[], name: string): void {
+/** A harm that follows from another harm must not take more faults than that one. */
+function checkImplications(answers: readonly DesignAnswer[], label: string): void {
   for (const answer of answers) {
-    for (const implied of answers.filter(({ question }) => answer.question.implies?.includes(question.id))) {
-      const which = `${name}: ${answer.question.id} implies ${implied.question.id}`;
-      expect(countFindingFaults(implied.servers), which).toBeLessThanOrEqual(countFindingFaults(answer.servers));
-      expect(countFindingFaults(getEasiestFinding(implied)), which).toBeLessThanOrEqual(
+    for (const impliedAnswer of answers.filter(({ question }) => answer.question.implies?.includes(question.id))) {
+      const message = `${label}: ${answer.question.id} implies ${impliedAnswer.question.id}`;
+      expect(countFindingFaults(impliedAnswer.servers), message).toBeLessThanOrEqual(
+        countFindingFaults(answer.servers),
+      );
+      expect(countFindingFaults(getEasiestFinding(impliedAnswer)), message).toBeLessThanOrEqual(
         countFindingFaults(getEasiestFinding(answer)),
       );
     }
   }
 }
 
-/** Holds each alternative to its complete answers, of which `alternativesFor` only searches a part. */
+/** Checks each alternative against a full search, because `findAlternatives` only runs a partial one. */
 function checkAlternatives(
   model: DesignModel,
-  setUp: DesignConfig,
+  config: DesignConfig,
   answers: readonly DesignAnswer[],
-  name: string,
+  label: string,
 ): void {
   for (const { changes, settings, gains } of findAlternatives(
     model,
-    setUp,
+    config,
     answers,
     readDesignText(model).advice ?? [],
   )) {
     for (const { id, operating } of model.settings) {
       if (operating && id in settings) {
-        expect(settings[id], `${name}: ${changes.join()} leaves ${id} alone`).toBe(
-          setUp.settings[id] ?? operating.unarranged,
+        expect(settings[id], `${label}: ${changes.join()} leaves ${id} alone`).toBe(
+          config.settings[id] ?? operating.unarranged,
         );
       }
     }
-    const changed = computeDesignAnswers(model, { ...setUp, settings }).answers;
-    for (const after of changed.filter(({ question }) => question.severity === 'loss')) {
+    const changedAnswers = computeDesignAnswers(model, { ...config, settings }).answers;
+    for (const after of changedAnswers.filter(({ question }) => question.severity === 'loss')) {
       const before = answers.find(({ question }) => question === after.question);
-      const which = `${name}: ${changes.join()} makes ${after.question.id} no easier`;
-      expect(countFindingFaults(after.servers), which).toBeGreaterThanOrEqual(
+      const message = `${label}: ${changes.join()} makes ${after.question.id} no easier`;
+      expect(countFindingFaults(after.servers), message).toBeGreaterThanOrEqual(
         countFindingFaults(before?.servers ?? null),
       );
-      expect(countFindingFaults(getEasiestFinding(after)), which).toBeGreaterThanOrEqual(
+      expect(countFindingFaults(getEasiestFinding(after)), message).toBeGreaterThanOrEqual(
         countFindingFaults(before ? getEasiestFinding(before) : null),
       );
     }
     for (const { before, scope, question } of gains) {
-      const which = `${name}: ${changes.join()} helps against ${question} (${scope})`;
-      expect(before[scope], which).not.toBeNull();
-      const after = changed.find((answer) => answer.question.id === question);
+      const message = `${label}: ${changes.join()} helps against ${question} (${scope})`;
+      expect(before[scope], message).not.toBeNull();
+      const after = changedAnswers.find((answer) => answer.question.id === question);
       if (after === undefined) continue;
-      const isCauseGone =
+      const isCauseRemoved =
         listSingleFaults(before).some((kind) => !listSingleFaults(after).includes(kind)) ||
         after.pairs.length < before.pairs.length;
       expect(
-        countFindingFaults(after[scope]) > countFindingFaults(before[scope]) || (scope === 'servers' && isCauseGone),
-        which,
+        countFindingFaults(after[scope]) > countFindingFaults(before[scope]) || (scope === 'servers' && isCauseRemoved),
+        message,
       ).toBe(true);
     }
   }
 }
 
-/** A model that leaves out moves to save time must give the same counts and causes as it does with all of them. */
+/** A model that prunes moves to save time must give the same fault counts and causes as it does without pruning. */
 export function expectLosslessPruning(
   model: DesignModel,
   settings: SettingValues,
   ruledOut: DesignConfig['ruledOut'],
 ): void {
-  const searches = (wanted: SettingValues) => {
-    const systems = new Map();
-    const entries = Object.entries(model.searches(wanted)).map(([id, { system, ...rest }]) => {
-      if (!systems.has(system)) systems.set(system, { ...system, moves: system.allMoves ?? system.moves });
-      return [id, { ...rest, system: systems.get(system) }];
+  const getUnprunedSearches = (searchSettings: SettingValues) => {
+    const unprunedSystems = new Map();
+    const entries = Object.entries(model.searches(searchSettings)).map(([id, { system, ...rest }]) => {
+      if (!unprunedSystems.has(system))
+        unprunedSystems.set(system, { ...system, moves: system.allMoves ?? system.moves });
+      return [id, { ...rest, system: unprunedSystems.get(system) }];
     });
     return Object.fromEntries(entries);
   };
-  const setUp = { model: model.id, settings, ruledOut };
-  const countsOf = (searched: DesignModel) =>
-    computeDesignAnswers(searched, setUp).answers.map((answer) => ({
+  const config = { model: model.id, settings, ruledOut };
+  const computeFaultCounts = (searchedModel: DesignModel) =>
+    computeDesignAnswers(searchedModel, config).answers.map((answer) => ({
       question: answer.question.id,
       servers: countFindingFaults(answer.servers),
       zone: countFindingFaults(answer.zone),
       causes: listSingleFaults(answer).toSorted(),
     }));
-  expect(countsOf(model), `${model.id}#${toConfigFragment(model, setUp)}`).toEqual(countsOf({ ...model, searches }));
+  expect(computeFaultCounts(model), `${model.id}#${toConfigFragment(model, config)}`).toEqual(
+    computeFaultCounts({ ...model, searches: getUnprunedSearches }),
+  );
 }
 
-function checkReplay(model: DesignModel, { system, isHarmed }: AnyHarmSearch, finding: Finding, name: string): void {
+/** Checks that a finding's moves can be replayed, end in the harm and are narrated without glitches. */
+function checkReplay(model: DesignModel, { system, isHarmed }: AnyHarmSearch, finding: Finding, label: string): void {
   let state = system.init();
   for (const { move } of finding.steps) {
-    const text = JSON.stringify(move);
-    const isOffered = system.moves(state).some((one) => JSON.stringify(one) === text);
-    if (!isOffered) expect.fail(`${name} cannot replay ${text}`);
+    const moveJson = JSON.stringify(move);
+    const isOffered = system.moves(state).some((candidate) => JSON.stringify(candidate) === moveJson);
+    if (!isOffered) expect.fail(`${label} cannot replay ${moveJson}`);
     state = system.apply(state, move);
   }
   const graph = createStateGraph({ ...system, init: () => state });
   expect(
     isHarmed(state, (goal) => graph.canReach(graph.start, goal)),
-    `${name} ends in its harm`,
+    `${label} ends in its harm`,
   ).toBe(true);
-  expect(model.faults, name).toEqual(expect.arrayContaining([...finding.faults]));
-  const told = [...finding.steps.map(({ sentence }) => `${sentence}.`), finding.outcome].join(' ');
-  expect(told, name).not.toMatch(/undefined|NaN|\.\./);
+  expect(model.faults, label).toEqual(expect.arrayContaining([...finding.faults]));
+  const narration = [...finding.steps.map(({ sentence }) => `${sentence}.`), finding.outcome].join(' ');
+  expect(narration, label).not.toMatch(/undefined|NaN|\.\./);
 }

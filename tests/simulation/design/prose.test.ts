@@ -13,43 +13,50 @@ test.each(allDesignModels)('every field of $id says how to read its value from a
   );
 });
 
-test.each(allDesignModels)('what could lower a count of $id is one sentence that fits under it', (model) => {
-  const texts = Object.values(readDesignText(model).assumes ?? {}).flatMap((list) =>
-    list.map(({ text }) => markupToPlainText(text)),
-  );
-  expect(texts.length).toBeGreaterThanOrEqual(model.questions.length);
-  expect(texts.filter((text) => text.split(' ').length > 28 || /[.?!] [A-Z]/.test(text))).toEqual([]);
-});
+test.each(allDesignModels)(
+  'each assumption under a fault count of $id is a single sentence that’s short enough to fit',
+  (model) => {
+    const texts = Object.values(readDesignText(model).assumes ?? {}).flatMap((assumptionList) =>
+      assumptionList.map(({ text }) => markupToPlainText(text)),
+    );
+    expect(texts.length).toBeGreaterThanOrEqual(model.questions.length);
+    expect(texts.filter((text) => text.split(' ').length > 28 || /[.?!] [A-Z]/.test(text))).toEqual([]);
+  },
+);
 
 test.each(allDesignModels)(
-  'a sentence under a count of $id that needs fewer faults says that it is outside the model',
+  'an assumption of $id that mentions fewer faults says that the scenario is outside the model',
   (model) => {
-    const texts = Object.values(readDesignText(model).assumes ?? {}).flatMap((list) => list.map(({ text }) => text));
-    const lower = texts.filter((text) =>
+    const texts = Object.values(readDesignText(model).assumes ?? {}).flatMap((assumptionList) =>
+      assumptionList.map(({ text }) => text),
+    );
+    const fewerFaultTexts = texts.filter((text) =>
       /no fault|without any fault|One (crash|fault|lost disk|network partition) (is enough|can be enough|can lose)/i.test(
         text,
       ),
     );
-    expect(lower.filter((text) => !/^(Outside the model, |This (assumes|covers|counts) )/.test(text))).toEqual([]);
+    expect(
+      fewerFaultTexts.filter((text) => !/^(Outside the model, |This (assumes|covers|counts) )/.test(text)),
+    ).toEqual([]);
   },
 );
 
-test.each(allDesignModels)('every case of the advice for $id applies to some set-up', (model) => {
-  const all = listOfferedSettings(model);
+test.each(allDesignModels)('every case in the advice for $id applies to some configuration', (model) => {
+  const allSettings = listOfferedSettings(model);
   const advice = readDesignText(model).advice ?? [];
   expect(advice).not.toEqual([]);
-  const unused = advice.flatMap((one) =>
-    one.cases.flatMap((each, index) => {
+  const unusedCases = advice.flatMap((rule) =>
+    rule.cases.flatMap((ruleCase, index) => {
       const isUsed = (settings: SettingValues) =>
-        one.cases.find(({ when }) => matchesCondition(when, settings)) === each &&
-        applyChangeRule(model, settings, one) !== null;
-      return all.some(isUsed) ? [] : `${one.id}, case ${index}`;
+        rule.cases.find(({ when }) => matchesCondition(when, settings)) === ruleCase &&
+        applyChangeRule(model, settings, rule) !== null;
+      return allSettings.some(isUsed) ? [] : `${rule.id}, case ${index}`;
     }),
   );
-  expect(unused).toEqual([]);
+  expect(unusedCases).toEqual([]);
 });
 
-test.each(allDesignModels)('the form of $id starts with all servers in one zone', (model) => {
+test.each(allDesignModels)('the form for $id starts with all servers in one zone', (model) => {
   expect(completeSettings(model)['zones'] ?? '').not.toContain('+');
 });
 
@@ -62,24 +69,27 @@ test.each<[string, string, SettingValues, RegExp]>([
   ['lock', 'lostWrite', { fencing: 'checked' }, /every write.*any read.*backup.*on reads too/],
   ['retry', 'doneTwice', { key: 'same' }, /expired/],
   ['kafka', 'lostWrite', { replicas: '3', acks: 'all', minInSync: '1' }, /min\.insync\.replicas=1/],
-])('no special case of %s hides a general condition for %s with %o', (id, question, wanted, words) => {
-  const model = allDesignModels.find((each) => each.id === id)!;
-  const matching = listOfferedSettings(model).filter((settings) =>
-    Object.keys(wanted).every((key) => settings[key] === wanted[key]),
+])('no special case of %s hides a general condition for %s with %o', (id, question, requiredSettings, pattern) => {
+  const model = allDesignModels.find((candidate) => candidate.id === id)!;
+  const matchingSettings = listOfferedSettings(model).filter((settings) =>
+    Object.keys(requiredSettings).every((key) => settings[key] === requiredSettings[key]),
   );
   const assumptions = readDesignText(model).assumes![question]!;
-  const shown = new Set(
-    matching.map((settings) => assumptions.find(({ when = {} }) => matchesCondition(when, settings))!),
+  const displayedAssumptions = new Set(
+    matchingSettings.map((settings) => assumptions.find(({ when = {} }) => matchesCondition(when, settings))!),
   );
-  expect(shown.size).toBeGreaterThan(0);
-  for (const { asLongAs } of shown) expect([asLongAs, ...listUnseenLosses(id, wanted)].join(' ')).toMatch(words);
+  expect(displayedAssumptions.size).toBeGreaterThan(0);
+  for (const { asLongAs } of displayedAssumptions)
+    expect([asLongAs, ...listUnseenLosses(id, requiredSettings)].join(' ')).toMatch(pattern);
 });
 
 test('keys that don’t outlive the last retry come with a warning', () => {
-  const withKey = listOfferedSettings(allDesignModels.find(({ id }) => id === 'retry')!).filter(
+  const settingsWithKey = listOfferedSettings(allDesignModels.find(({ id }) => id === 'retry')!).filter(
     ({ key }) => key === 'same',
   );
-  const warned = withKey.filter((settings) => listUnseenLosses('retry', settings).length > 0);
-  expect(warned).not.toEqual([]);
-  expect(warned).toEqual(withKey.filter(({ lifetime, lastRetry }) => Number(lifetime) <= Number(lastRetry)));
+  const settingsWithWarning = settingsWithKey.filter((settings) => listUnseenLosses('retry', settings).length > 0);
+  expect(settingsWithWarning).not.toEqual([]);
+  expect(settingsWithWarning).toEqual(
+    settingsWithKey.filter(({ lifetime, lastRetry }) => Number(lifetime) <= Number(lastRetry)),
+  );
 });

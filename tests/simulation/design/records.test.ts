@@ -4,39 +4,42 @@ import { completeSettings } from '#simulation/design/model-settings.ts';
 import { recordedRuns } from '../../support/records.ts';
 import { allDesignModels } from './configs.ts';
 
-const modelOf = (wanted: string) =>
-  allDesignModels.find(({ id }) => id === wanted) ?? expect.fail(`There is no model ${wanted}.`);
+const getModel = (modelId: string) =>
+  allDesignModels.find(({ id }) => id === modelId) ?? expect.fail(`There is no model ${modelId}.`);
 
-/** The records whose run the model still allows, although its search now finds another one first. */
+/** The IDs of records whose run is still possible in the model, although the search now finds a different run first. */
 const overtaken: string[] = [];
 
-const played = recordedRuns.flatMap(({ id, design }) => (design ? [{ id, design }] : []));
+const designRecords = recordedRuns.flatMap(({ id, design }) => (design ? [{ id, design }] : []));
 
-test.each(played)('the model still predicts what real servers showed in $id', ({ id, design }) => {
-  const model = modelOf(design.model);
+test.each(designRecords)('the model still predicts what real servers showed in $id', ({ id, design }) => {
+  const model = getModel(design.model);
   const { question, moves } = design;
   const settings = completeSettings(model, design.settings);
-  const change = completeSettings(model, design.change);
+  const changedSettings = completeSettings(model, design.change);
   expect(settings, 'The form no longer offers the set-up that was played.').toMatchObject(design.settings);
-  expect(change, 'The form no longer offers the change that was played.').toMatchObject(design.change);
+  expect(changedSettings, 'The form no longer offers the change that was played.').toMatchObject(design.change);
 
-  const faults = countFaultsInReplay(model, settings, question, moves);
-  expect(faults, 'The model denies a harm that real servers showed.').not.toBeNull();
-  expect(countFaultsInReplay(model, change, question, moves), 'The change no longer prevents that run.').toBeNull();
+  const faultCount = countFaultsInReplay(model, settings, question, moves);
+  expect(faultCount, 'The model denies a harm that real servers showed.').not.toBeNull();
+  expect(
+    countFaultsInReplay(model, changedSettings, question, moves),
+    'The change no longer prevents that run.',
+  ).toBeNull();
 
   const ruledOut = model.faults.filter((kind) => design.ruledOut.includes(kind));
   const finding = predictCounterexample(model, { ...design, settings, ruledOut });
-  expect(finding.faults.length).toBeLessThanOrEqual(faults ?? 0);
+  expect(finding.faults.length).toBeLessThanOrEqual(faultCount ?? 0);
   const isSameRun = finding.steps.map(({ move }) => JSON.stringify(move)).join() === moves.join();
   expect(isSameRun, 'If the search is right to find another run, list the record as overtaken.').toBe(
     !overtaken.includes(id),
   );
 });
 
-test('a record quotes a changed setting as the form labels it', () => {
+test('a record quotes a changed setting with the form’s own labels', () => {
   const quotes = recordedRuns.flatMap(({ design, facts }) => {
     if (!design) return [];
-    const labels = modelOf(design.model).settings.flatMap(({ label, choices }) =>
+    const labels = getModel(design.model).settings.flatMap(({ label, choices }) =>
       choices(design.change).map((choice) => `“${label}: ${choice.label}”`),
     );
     return facts.flatMap(({ text }) => text.match(/“.*?”/g) ?? []).map((quote) => ({ quote, labels }));

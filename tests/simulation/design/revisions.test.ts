@@ -8,20 +8,23 @@ import { allDesignModels } from './configs.ts';
 
 const links = readFileSync('tests/released/samples/design-links.txt', 'utf8').split('\n');
 
-// The number is part of the file's name, so changed answers under the same number fail.
-test.each(allDesignModels)('the released links of $id get the answers of its revision', async (model) => {
-  const fragments = links.flatMap((link) => link.split(`/design/${model.id}/#`)[1] ?? []).slice(-5);
-  const told = fragments.map((fragment) => {
-    const setUp = parseConfigFragment(model, fragment);
-    if (!setUp.ok) return expect.fail(`${fragment} no longer opens.`);
-    const { answers } = computeDesignAnswers(model, setUp.value);
-    const counts = answers.map(
-      ({ question, servers, zone }) => `${question.id} ${countFindingFaults(servers)}/${countFindingFaults(zone)}`,
+// The revision is part of the snapshot's file name, so this fails if the answers change without a new revision.
+test.each(allDesignModels)(
+  'the released links for $id get the answers recorded for its current revision',
+  async (model) => {
+    const fragments = links.flatMap((link) => link.split(`/design/${model.id}/#`)[1] ?? []).slice(-5);
+    const summaries = fragments.map((fragment) => {
+      const parseResult = parseConfigFragment(model, fragment);
+      if (!parseResult.ok) return expect.fail(`${fragment} no longer opens.`);
+      const { answers } = computeDesignAnswers(model, parseResult.value);
+      const faultCounts = answers.map(
+        ({ question, servers, zone }) => `${question.id} ${countFindingFaults(servers)}/${countFindingFaults(zone)}`,
+      );
+      return `${fragment}\n  ${faultCounts.join(', ')}\n`;
+    });
+    await expect(summaries.join('')).toMatchFileSnapshot(
+      `revisions/${model.id}-${modelRevisions[model.id]}.txt`,
+      'Raise the number of the model in src/simulation/design/revisions.ts, and delete its old file here.',
     );
-    return `${fragment}\n  ${counts.join(', ')}\n`;
-  });
-  await expect(told.join('')).toMatchFileSnapshot(
-    `revisions/${model.id}-${modelRevisions[model.id]}.txt`,
-    'Raise the number of the model in src/simulation/design/revisions.ts, and delete its old file here.',
-  );
-});
+  },
+);

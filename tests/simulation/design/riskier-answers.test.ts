@@ -1,4 +1,4 @@
-/** The riskier of two answers in the form never gets the calmer verdict. */
+/** Choosing a riskier answer in the form must never produce a more reassuring verdict. */
 import { expect, test } from 'vitest';
 import { computeAnswer } from '#simulation/design/answers.ts';
 import { matchesCondition } from '#simulation/design/condition.ts';
@@ -11,8 +11,8 @@ import { listUnseenLosses } from '#simulation/design/unseen-losses.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { allDesignModels, readDesignText, sampleOfferedSettings } from './configs.ts';
 
-/** For each field, the answers from the riskiest to the safest for the data. `*` stands for every other answer. */
-const orders: Readonly<Record<string, readonly string[]>> = {
+/** Each string lists a field's answers, from the riskiest to the safest for the data. `*` matches any other answer. */
+const riskOrdersByModel: Readonly<Record<string, readonly string[]>> = {
   postgresql: [
     'failover: hand compared',
     'failover: hand furthest',
@@ -54,29 +54,30 @@ const orders: Readonly<Record<string, readonly string[]>> = {
   outbox: ['publish: beforeCommit outbox', 'publish: afterCommit outbox', 'ids: never after atomic'],
 };
 
-/** The set-ups that differ by the next riskier answer to one field. */
-function riskierThan(model: DesignModel, safer: SettingValues): readonly SettingValues[] {
-  return (orders[model.id] ?? []).flatMap((order) => {
+/** Lists the configurations in which one field is changed to its next riskier answer. */
+function listRiskierSettings(model: DesignModel, saferSettings: SettingValues): readonly SettingValues[] {
+  return (riskOrdersByModel[model.id] ?? []).flatMap((order) => {
     const [id = '', ...values] = order.split(/:? /);
-    const given = safer[id];
-    if (given === undefined) return [];
-    const value = values[values.indexOf(values.includes(given) ? given : '*') - 1];
-    if (value === undefined) return [];
-    const riskier = completeSettings(model, { ...safer, [id]: value });
-    return riskier[id] === value && !model.refusal?.(riskier) ? [riskier] : [];
+    const currentValue = saferSettings[id];
+    if (currentValue === undefined) return [];
+    const riskierValue = values[values.indexOf(values.includes(currentValue) ? currentValue : '*') - 1];
+    if (riskierValue === undefined) return [];
+    const riskierSettings = completeSettings(model, { ...saferSettings, [id]: riskierValue });
+    return riskierSettings[id] === riskierValue && !model.refusal?.(riskierSettings) ? [riskierSettings] : [];
   });
 }
 
-const lossesOf = ({ questions }: DesignModel) => questions.filter(({ severity }) => severity === 'loss');
-const linkOf = (model: DesignModel, settings: SettingValues): string =>
+const listLossQuestions = ({ questions }: DesignModel) => questions.filter(({ severity }) => severity === 'loss');
+const buildFragment = (model: DesignModel, settings: SettingValues): string =>
   toConfigFragment(model, { model: model.id, settings, ruledOut: [] });
 
-const fewestOutside = (model: DesignModel, settings: SettingValues, question: string): number =>
+/** Returns the fewest faults that cause the harm outside the model, according to the assumption that applies. */
+const getMinFaultsOutsideModel = (model: DesignModel, settings: SettingValues, question: string): number =>
   readDesignText(model).assumes?.[question]?.find(({ when = {} }) => matchesCondition(when, settings))?.fewestFaults ??
   Infinity;
 
-/** The count that a warning names in words, if any. */
-function countIn(text: string): number {
+/** Returns the number of faults that a warning's text says is enough: 0, 1, or `Infinity` if it says neither. */
+function parseFaultCount(text: string): number {
   if (/no fault|without any fault|by (itself|themselves)\.|planned restart of/.test(text)) return 0;
   return /\b(One partition|one (fault|crash|cut|(network )?partition|lost|power failure|failover|that hangs))/.test(
     text,
@@ -85,59 +86,73 @@ function countIn(text: string): number {
     : Infinity;
 }
 
-const MOST_SET_UPS = chooseSweepSize(1000, Infinity);
-const offered = allDesignModels.map((model) => ({
+const MAX_CONFIGS = chooseSweepSize(1000, Infinity);
+const modelSamples = allDesignModels.map((model) => ({
   id: model.id,
   model,
-  all: sampleOfferedSettings(model, MOST_SET_UPS),
+  all: sampleOfferedSettings(model, MAX_CONFIGS),
 }));
 
-test.each(offered)('the orders of $id name only answers that its form has', ({ id, all }) => {
-  const unknown = (orders[id] ?? expect.fail(`${id} has no orders.`)).filter((order) => {
+test.each(modelSamples)('the risk orders for $id only name answers that its form offers', ({ id, all }) => {
+  const invalidOrders = (riskOrdersByModel[id] ?? expect.fail(`${id} has no orders.`)).filter((order) => {
     const [field = '', ...values] = order.split(/:? /);
     return values.some((value) => value !== '*' && !all.some((settings) => settings[field] === value));
   });
-  expect(unknown).toEqual([]);
+  expect(invalidOrders).toEqual([]);
 });
 
-test.each(offered)('a riskier answer about $id has no fewer and no milder warnings', ({ model, all }) => {
-  const isCalmer = (riskier: SettingValues, safer: SettingValues): boolean =>
-    listUnseenLosses(model.id, riskier).length < listUnseenLosses(model.id, safer).length ||
-    lossesOf(model).some(({ id }) => fewestOutside(model, riskier, id) > fewestOutside(model, safer, id));
-  const calmer = all.flatMap((safer) =>
-    riskierThan(model, safer)
-      .filter((riskier) => isCalmer(riskier, safer))
-      .map((riskier) => `${linkOf(model, riskier)} is calmer than ${linkOf(model, safer)}`),
+test.each(modelSamples)('a riskier answer for $id never gets fewer or milder warnings', ({ model, all }) => {
+  const looksSafer = (riskierSettings: SettingValues, saferSettings: SettingValues): boolean =>
+    listUnseenLosses(model.id, riskierSettings).length < listUnseenLosses(model.id, saferSettings).length ||
+    listLossQuestions(model).some(
+      ({ id }) =>
+        getMinFaultsOutsideModel(model, riskierSettings, id) > getMinFaultsOutsideModel(model, saferSettings, id),
+    );
+  const violations = all.flatMap((saferSettings) =>
+    listRiskierSettings(model, saferSettings)
+      .filter((riskierSettings) => looksSafer(riskierSettings, saferSettings))
+      .map(
+        (riskierSettings) =>
+          `${buildFragment(model, riskierSettings)} is calmer than ${buildFragment(model, saferSettings)}`,
+      ),
   );
-  expect(calmer.slice(0, 3)).toEqual([]);
+  expect(violations.slice(0, 3)).toEqual([]);
 });
 
 test.each([
   ['postgresql', { standbys: '0' }],
   ['redis', { replicas: '0' }],
   ['etcd', { members: '1' }],
-])('a single server of %s is warned too', (id, wanted) => {
-  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
-  expect(listUnseenLosses(id, completeSettings(model, wanted))).not.toEqual([]);
+])('a single %s server gets a warning too', (id, overrides) => {
+  const model = allDesignModels.find((candidate) => candidate.id === id) ?? expect.fail(`There is no model ${id}.`);
+  expect(listUnseenLosses(id, completeSettings(model, overrides))).not.toEqual([]);
 });
 
-test.each(offered)('a headline of $id knows every count that its small print names', ({ model, all }) => {
-  const assumptions = Object.values(readDesignText(model).assumes ?? {}).flat();
-  expect(assumptions.filter(({ text, fewestFaults = Infinity }) => countIn(text) < fewestFaults)).toEqual([]);
-  const unknown = all.filter((settings) => {
-    const known = Math.min(...lossesOf(model).map(({ id }) => fewestOutside(model, settings, id)));
-    return listUnseenLosses(model.id, settings).some((text) => countIn(text) < known);
-  });
-  expect(unknown.slice(0, 3)).toEqual([]);
-});
+test.each(modelSamples)(
+  'the headline for $id accounts for every fault count mentioned in the small print',
+  ({ model, all }) => {
+    const assumptions = Object.values(readDesignText(model).assumes ?? {}).flat();
+    expect(assumptions.filter(({ text, fewestFaults = Infinity }) => parseFaultCount(text) < fewestFaults)).toEqual([]);
+    const violations = all.filter((settings) => {
+      const headlineFaultCount = Math.min(
+        ...listLossQuestions(model).map(({ id }) => getMinFaultsOutsideModel(model, settings, id)),
+      );
+      return listUnseenLosses(model.id, settings).some((text) => parseFaultCount(text) < headlineFaultCount);
+    });
+    expect(violations.slice(0, 3)).toEqual([]);
+  },
+);
 
-test.each(offered)('a saved review of $id, which only has the link, names the same losses', ({ model, all }) => {
-  const differing = all.filter((settings) => {
-    const linked = Object.fromEntries(new URLSearchParams(linkOf(model, settings)));
-    return listUnseenLosses(model.id, linked).join() !== listUnseenLosses(model.id, settings).join();
-  });
-  expect(differing.slice(0, 3)).toEqual([]);
-});
+test.each(modelSamples)(
+  'a saved review of $id, which only stores the link, lists the same losses',
+  ({ model, all }) => {
+    const mismatches = all.filter((settings) => {
+      const linkSettings = Object.fromEntries(new URLSearchParams(buildFragment(model, settings)));
+      return listUnseenLosses(model.id, linkSettings).join() !== listUnseenLosses(model.id, settings).join();
+    });
+    expect(mismatches.slice(0, 3)).toEqual([]);
+  },
+);
 
 test.each([
   ['postgresql', 'standbys=2&failover=compared&fencing=fenced&names=any-1-BC&cancelled=unknown&emptyVolume=refuses'],
@@ -151,17 +166,21 @@ test.each([
   ['lock', 'service=consensus&renewal=stops&fencing=checked&outside=nothing'],
   ['retry', 'key=same'],
   ['outbox', 'publish=outbox&ids=atomic'],
-])('%s with %s takes no fewer faults to lose data than with a riskier answer', (id, careful) => {
-  const model = allDesignModels.find((each) => each.id === id) ?? expect.fail(`There is no model ${id}.`);
-  const fewest = (settings: SettingValues): number => {
+])('%s with %s takes at least as many faults to lose data as with a riskier answer', (id, safeFragment) => {
+  const model = allDesignModels.find((candidate) => candidate.id === id) ?? expect.fail(`There is no model ${id}.`);
+  const countFaultsToLoseData = (settings: SettingValues): number => {
     const finder = createHarmFinder(model, { model: id, settings, ruledOut: ['lostZone'] });
-    const asked = lossesOf(model).filter((question) => question.id in finder.searches);
+    const lossQuestions = listLossQuestions(model).filter((question) => question.id in finder.searches);
     return Math.min(
-      ...asked.map((question) => countFindingFaults(getEasiestFinding(computeAnswer(finder, question, 2)))),
+      ...lossQuestions.map((question) => countFindingFaults(getEasiestFinding(computeAnswer(finder, question, 2)))),
     );
   };
-  const safer = completeSettings(model, Object.fromEntries(new URLSearchParams(careful)));
-  const count = fewest(safer);
-  expect(riskierThan(model, safer)).not.toEqual([]);
-  expect(riskierThan(model, safer).filter((riskier) => fewest(riskier) > count)).toEqual([]);
+  const saferSettings = completeSettings(model, Object.fromEntries(new URLSearchParams(safeFragment)));
+  const saferFaultCount = countFaultsToLoseData(saferSettings);
+  expect(listRiskierSettings(model, saferSettings)).not.toEqual([]);
+  expect(
+    listRiskierSettings(model, saferSettings).filter(
+      (riskierSettings) => countFaultsToLoseData(riskierSettings) > saferFaultCount,
+    ),
+  ).toEqual([]);
 });

@@ -7,38 +7,52 @@ import type { DesignModel, SettingValues } from '#simulation/design/model.ts';
 import { validateDesignSettings } from '#simulation/design/model-settings.ts';
 import { readDesignText } from './configs.ts';
 
-interface Asked {
-  /** The only kinds of fault that the source speaks of. If absent, all. */
+interface SearchOptions {
+  /** Limits the search to the kinds of fault that the cited source discusses. Defaults to all kinds. */
   readonly only?: readonly FaultKind[];
   readonly scope?: FaultScope;
 }
 
-/** The answer to one question. Settings that are not named have their defaults. */
+/** Computes the answer to one question. Omitted settings get their defaults. */
 export function computeDesignAnswer(
   model: DesignModel,
-  wanted: SettingValues,
+  overrides: SettingValues,
   question: string,
-  { only }: Asked = {},
+  { only }: SearchOptions = {},
 ): DesignAnswer {
-  const settings = validateDesignSettings(model, wanted);
-  if (!settings.ok) throw new Error(settings.error);
+  const validation = validateDesignSettings(model, overrides);
+  if (!validation.ok) throw new Error(validation.error);
   const ruledOut = model.faults.filter((kind) => only !== undefined && !only.includes(kind));
-  const asked = { ...model, questions: model.questions.filter(({ id }) => id === question) };
-  const [answer] = computeDesignAnswers(asked, { model: model.id, settings: settings.value, ruledOut }).answers;
+  const singleQuestionModel = { ...model, questions: model.questions.filter(({ id }) => id === question) };
+  const [answer] = computeDesignAnswers(singleQuestionModel, {
+    model: model.id,
+    settings: validation.value,
+    ruledOut,
+  }).answers;
   expect(answer, `the set-up has the question ${question}`).toBeDefined();
   return answer as DesignAnswer;
 }
 
-/** The fewest faults that do the harm, or `Infinity` if three do not. */
-export function countMinFaults(model: DesignModel, wanted: SettingValues, question: string, asked: Asked = {}): number {
-  const count = countFaultsNeeded(computeDesignAnswer(model, wanted, question, asked), asked.scope ?? 'servers');
+/** Returns the fewest faults that cause the harm, or `Infinity` if three aren't enough. */
+export function countMinFaults(
+  model: DesignModel,
+  overrides: SettingValues,
+  question: string,
+  options: SearchOptions = {},
+): number {
+  const count = countFaultsNeeded(computeDesignAnswer(model, overrides, question, options), options.scope ?? 'servers');
   return count > 3 ? Infinity : count;
 }
 
-/** The alternatives that one change leads to, in the order of the list. */
-export function computeAdvice(model: DesignModel, wanted: SettingValues): readonly Alternative[] {
-  const settings = validateDesignSettings(model, wanted);
-  if (!settings.ok) throw new Error(settings.error);
-  const setUp = { model: model.id, settings: settings.value, ruledOut: [] };
-  return findAlternatives(model, setUp, computeDesignAnswers(model, setUp).answers, readDesignText(model).advice ?? []);
+/** Returns the alternatives that are one change away, in the order of the model's advice. */
+export function computeAdvice(model: DesignModel, overrides: SettingValues): readonly Alternative[] {
+  const validation = validateDesignSettings(model, overrides);
+  if (!validation.ok) throw new Error(validation.error);
+  const config = { model: model.id, settings: validation.value, ruledOut: [] };
+  return findAlternatives(
+    model,
+    config,
+    computeDesignAnswers(model, config).answers,
+    readDesignText(model).advice ?? [],
+  );
 }

@@ -8,17 +8,17 @@ import {
   type NodePair,
 } from '#simulation/lab/cut-links.ts';
 
-const linksOf = (all: readonly number[]): NodePair[] =>
-  all.flatMap((one, index) => all.slice(index + 1).map((other) => toNodePair(one, other)));
+const listAllLinks = (nodeIds: readonly number[]): NodePair[] =>
+  nodeIds.flatMap((a, index) => nodeIds.slice(index + 1).map((b) => toNodePair(a, b)));
 
 const nodes = [0, 1, 2, 3, 4];
-const without = (cuts: readonly NodePair[], healed: readonly NodePair[]) => ({
-  cuts: cuts.filter((cut) => !healed.some((link) => link.join() === cut.join())),
+const removeCuts = (cuts: readonly NodePair[], healedLinks: readonly NodePair[]) => ({
+  cuts: cuts.filter((cut) => !healedLinks.some((link) => link.join() === cut.join())),
 });
 
-test('splits explain every cut exactly once, and nothing else', () => {
+test('the splits account for every cut link exactly once, and for no other link', () => {
   fc.assert(
-    fc.property(fc.subarray([...linksOf(nodes)]), (cuts) => {
+    fc.property(fc.subarray([...listAllLinks(nodes)]), (cuts) => {
       const links = findNetworkSplits({ cuts }, nodes).flatMap((split) => split.links);
       expect(links.map(String).toSorted()).toEqual(cuts.map(String).toSorted());
     }),
@@ -26,7 +26,7 @@ test('splits explain every cut exactly once, and nothing else', () => {
 });
 
 test('a network that is cut in two is one split', () => {
-  const cuts = [0, 1].flatMap((one) => [2, 3, 4].map((other): NodePair => [one, other]));
+  const cuts = [0, 1].flatMap((a) => [2, 3, 4].map((b): NodePair => [a, b]));
   expect(findNetworkSplits({ cuts }, nodes).map(({ sides }) => sides)).toEqual([
     [
       [0, 1],
@@ -35,16 +35,16 @@ test('a network that is cut in two is one split', () => {
   ]);
 });
 
-test('a node that is reconnected reaches everybody except for those who are cut off themselves', () => {
-  const cuts = linksOf(nodes).filter((link) => link.includes(3) || link.includes(4));
+test('a reconnected node reaches every node except those that are still cut off', () => {
+  const cuts = listAllLinks(nodes).filter((link) => link.includes(3) || link.includes(4));
   expect(findCutOffNodes({ cuts }, nodes)).toEqual([3, 4]);
-  const after = without(cuts, findLinksToReconnect({ cuts }, 3, nodes));
-  expect(findCutOffNodes(after, nodes)).toEqual([4]);
-  expect(after.cuts).toHaveLength(4);
+  const reconnectedWorld = removeCuts(cuts, findLinksToReconnect({ cuts }, 3, nodes));
+  expect(findCutOffNodes(reconnectedWorld, nodes)).toEqual([4]);
+  expect(reconnectedWorld.cuts).toHaveLength(4);
 });
 
-test('the first of several nodes that all were cut off reaches the others again', () => {
-  const cuts = linksOf(nodes);
-  const after = without(cuts, findLinksToReconnect({ cuts }, 2, nodes));
-  expect(after.cuts.filter((link) => link.includes(2))).toEqual([]);
+test('if all nodes are cut off, the first one to be reconnected reaches all the others', () => {
+  const cuts = listAllLinks(nodes);
+  const reconnectedWorld = removeCuts(cuts, findLinksToReconnect({ cuts }, 2, nodes));
+  expect(reconnectedWorld.cuts.filter((link) => link.includes(2))).toEqual([]);
 });

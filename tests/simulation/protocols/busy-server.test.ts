@@ -4,10 +4,10 @@ import { schedule } from '#simulation/simulator/schedule.ts';
 import { expectSummaries } from '../../support/node-summaries.ts';
 import { formatBrokenRuleTranscript, expectGolden, SETTLING_SEED_COUNT } from '../../support/protocol-runs.ts';
 
-/** How many of three customers are served in each of the runs, without repeats. */
-function customersServed(broken?: string): readonly number[] {
+/** Returns the distinct numbers of customers, out of three, that are served across the seeded runs. */
+function listServedCounts(broken?: string): readonly number[] {
   const { config, timed } = busyServerEntry.example(broken, 4);
-  const served = Array.from({ length: SETTLING_SEED_COUNT }, (_, seed) => {
+  const servedCounts = Array.from({ length: SETTLING_SEED_COUNT }, (_, seed) => {
     for (const { at, world } of schedule(config, seed, timed)) {
       if (at > 40) {
         return world.history.filter((event) => event.kind === 'returned' && event.response === 'served').length;
@@ -15,19 +15,19 @@ function customersServed(broken?: string): readonly number[] {
     }
     return 0;
   });
-  return [...new Set(served)];
+  return [...new Set(servedCounts)];
 }
 
 describe('a busy server', () => {
   it('serves all three customers if it skips requests that are too old, whatever the seed', () => {
-    expect(customersServed()).toEqual([3]);
+    expect(listServedCounts()).toEqual([3]);
   });
 
-  it('serves only the first of them if it works on every request', () => {
-    expect(customersServed('ignoresDeadlines')).toEqual([1]);
+  it('serves only the first customer if it works on every request', () => {
+    expect(listServedCounts('ignoresDeadlines')).toEqual([1]);
   });
 
-  it('shows on each card who is served and who waits', () => {
+  it('shows in each node’s summary who is being served and who is waiting', () => {
     const { config } = busyServerEntry.example(undefined, 4);
     expectSummaries(config, [
       ['Ann asks: open the sale', 'Ann: waits for try 1'],

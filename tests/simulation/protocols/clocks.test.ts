@@ -24,50 +24,49 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = clocksEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(clocksEntry.brokenRules);
+const example = clocksEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(clocksEntry.brokenRules);
 
-const talk = (kind: ClockKind): RunConfig<Clocks> => ({
+const buildConfig = (kind: ClockKind): RunConfig<Clocks> => ({
   protocol: clocks({ kind }),
   size: 3,
   budget: { ...noFaults, ticks: 2 },
   requests: [[{ name: 'question', to: 1 }], [{ name: 'answer', to: 2 }], [{ name: 'look', to: null }]],
   comparesHistory: false,
 });
-const reach = (kind: ClockKind, goal: (kind: ClockKind, world: World<Clocks>) => boolean) =>
-  search(systemOf(talk(kind)), (world) => goal(kind, world), { limit: 200_000 }).kind;
+const searchFor = (kind: ClockKind, goal: (kind: ClockKind, world: World<Clocks>) => boolean) =>
+  search(systemOf(buildConfig(kind)), (world) => goal(kind, world), { limit: 200_000 }).kind;
 
 describe('clocks', () => {
   it(`never stamp an effect before its cause if they follow Lamport’s rules, in all ${proof.states} states of three processes`, () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('can put an effect before its cause only if they are physical', () => {
+  it('can only put an effect before its cause if they are physical', () => {
     expect(
-      (['physical', 'lamport', 'vector', 'hybrid'] as const).map((kind) => reach(kind, isEffectBeforeCause)),
+      (['physical', 'lamport', 'vector', 'hybrid'] as const).map((kind) => searchFor(kind, isEffectBeforeCause)),
     ).toEqual(['found', 'impossible', 'impossible', 'impossible']);
   });
 
   it('meet Lamport’s Clock Condition if they are logical or hybrid', () => {
-    const violation = (kind: ClockKind) => reach(kind, (_, world) => clockCondition(kind).violation(world) !== null);
-    expect([violation('lamport'), violation('vector'), violation('hybrid')]).toEqual([
-      'impossible',
-      'impossible',
-      'impossible',
-    ]);
+    const searchForClockViolation = (kind: ClockKind) =>
+      searchFor(kind, (_, world) => clockCondition(kind).violation(world) !== null);
+    expect([
+      searchForClockViolation('lamport'),
+      searchForClockViolation('vector'),
+      searchForClockViolation('hybrid'),
+    ]).toEqual(['impossible', 'impossible', 'impossible']);
   });
 
-  it('put concurrent events in order, unless they are vector clocks', () => {
-    expect((['lamport', 'hybrid', 'vector'] as const).map((kind) => reach(kind, hasOrderedConcurrentEvents))).toEqual([
-      'found',
-      'found',
-      'impossible',
-    ]);
+  it('impose an order on concurrent events, unless they are vector clocks', () => {
+    expect(
+      (['lamport', 'hybrid', 'vector'] as const).map((kind) => searchFor(kind, hasOrderedConcurrentEvents)),
+    ).toEqual(['found', 'found', 'impossible']);
   });
 
-  it('show the timestamps of all events of a process, which survive a crash', () => {
-    expectSummaries(sound.config, [
+  it('show the timestamps of all of a process’s events, which survive a crash', () => {
+    expectSummaries(example.config, [
       ['A asks: send question to B', 'A: last timestamp 1 (on disk); events [question:1] (on disk)'],
       ['Deliver question @ 1 from A to B', 'B: last timestamp 2 (on disk); events [got question:2] (on disk)'],
       ['Crash B', 'B: last timestamp 2 (on disk); events [got question:2] (on disk)'],
@@ -82,16 +81,16 @@ describe('clocks', () => {
     expectGolden(clocksEntry, [
       formatTitledTranscript(
         'Lamport clocks: each receipt moves past the stamp of its message',
-        sound.config,
-        takeTimedMoves(sound.config, 1, sound.timed, 20),
+        example.config,
+        takeTimedMoves(example.config, 1, example.timed, 20),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(clocksEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(clocksEntry, rule)),
     ]);
   });
 });
 
 describe('a hybrid timestamp', () => {
-  it('takes the time of the clock if that is later, and otherwise counts up', () => {
+  it('takes the physical time if that is later, and otherwise increments its counter', () => {
     expect(nextTimestamp('hybrid', [5, 2], 0, 7)).toEqual([7, 0]);
     expect(nextTimestamp('hybrid', [5, 2], 0, 5)).toEqual([5, 3]);
     expect(nextTimestamp('hybrid', mergeTimestamps('hybrid', [5, 2], [9, 4]), 0, 7)).toEqual([9, 5]);

@@ -48,7 +48,7 @@ describe('conflict-free replicated data types', () => {
   });
 });
 
-describe('a replica shows what its value consists of', () => {
+describe('a replica’s summary shows the state behind its value', () => {
   it('G-Counter: the increments of each replica', () => {
     expectSummaries(gCounterEntry.example().config, [
       ['A asks: increment', 'A: value 1 (on disk); updates by A+B 1+0 (on disk); increments [1:A, 0:B] (on disk)'],
@@ -61,7 +61,7 @@ describe('a replica shows what its value consists of', () => {
     ]);
   });
 
-  it('PN-Counter: how often each replica went up and down', () => {
+  it('PN-Counter: the increments and decrements of each replica', () => {
     expectSummaries(pnCounterEntry.example().config, [
       ['A asks: increment'],
       [
@@ -71,7 +71,7 @@ describe('a replica shows what its value consists of', () => {
     ]);
   });
 
-  it('2P-Set: the elements, also those that can never come back', () => {
+  it('2P-Set: the elements, including removed ones that can never come back', () => {
     expectSummaries(twoPhaseSetEntry.example().config, [
       ['A asks: add milk', 'A: updates by A+B 1+0 (on disk); elements [milk] (on disk)'],
       ['A asks: remove milk', 'A: updates by A+B 2+0 (on disk); elements [milk removed] (on disk)'],
@@ -86,7 +86,7 @@ describe('a replica shows what its value consists of', () => {
     ]);
   });
 
-  it('Shared text: the words, also those that were deleted', () => {
+  it('Shared text: the words, including deleted ones', () => {
     expectSummaries(sharedTextEntry.example().config, [
       ['A asks: write new before blue', 'A: updates by A+B 1+0 (on disk); words [new:A1, blue, shoes] (on disk)'],
       ['B asks: delete blue', 'B: updates by A+B 0+1 (on disk); words [blue removed, shoes] (on disk)'],
@@ -95,7 +95,7 @@ describe('a replica shows what its value consists of', () => {
     ]);
   });
 
-  it('Operation-based counter: whose increments it has counted, and who has confirmed its own', () => {
+  it('Operation-based counter: the increments it has counted, and which replicas have acknowledged its own', () => {
     expectSummaries(operationCounterEntry.example().config, [
       [
         'A asks: increment',
@@ -113,17 +113,23 @@ describe('a replica shows what its value consists of', () => {
   });
 });
 
-/** States that three replicas can reach when each makes a few updates and now and then merges the state of another. */
-function reachable<State, Update>(
+/**
+ * Generates states that three replicas can reach by making a few updates and occasionally merging each other's state.
+ */
+function arbitraryReplicaStates<State, Update>(
   { empty, update, merge }: StateBasedCrdt<State, Update>,
   updates: fc.Arbitrary<Update>,
 ): fc.Arbitrary<readonly State[]> {
+  // In each step, `node` merges the state of the replica `hears`, or applies `update` if `hears` is `null`.
   const step = fc.record({ node: fc.nat(2), hears: fc.option(fc.nat(2)), update: updates });
   return fc.array(step, { maxLength: 12 }).map((steps) =>
     steps.reduce<readonly State[]>(
-      (states, { node, hears, update: by }) => {
-        const own = states[node] as State;
-        return states.with(node, hears === null ? update(own, by, node) : merge(own, states[hears] as State));
+      (states, { node, hears, update: operation }) => {
+        const localState = states[node] as State;
+        return states.with(
+          node,
+          hears === null ? update(localState, operation, node) : merge(localState, states[hears] as State),
+        );
       },
       [empty(3), empty(3), empty(3)],
     ),
@@ -133,21 +139,21 @@ function reachable<State, Update>(
 function checkJoin<State, Update>(crdt: StateBasedCrdt<State, Update>, updates: fc.Arbitrary<Update>): void {
   const { merge, update } = crdt;
   fc.assert(
-    fc.property(reachable(crdt, updates), updates, ([one, other, third], by) => {
-      const a = one as State;
-      const b = other as State;
-      const c = third as State;
+    fc.property(arbitraryReplicaStates(crdt, updates), updates, ([stateA, stateB, stateC], operation) => {
+      const a = stateA as State;
+      const b = stateB as State;
+      const c = stateC as State;
       expect(merge(a, b)).toEqual(merge(b, a));
       expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)));
       expect(merge(a, a)).toEqual(a);
-      // An update only moves up, so merging the state before the update changes nothing.
-      const after = update(a, by, 0);
-      expect(merge(after, a)).toEqual(after);
+      // An update only moves a state up in the lattice, so merging in the state from before the update changes nothing.
+      const updatedState = update(a, operation, 0);
+      expect(merge(updatedState, a)).toEqual(updatedState);
     }),
   );
 }
 
-describe('the merge of a state-based type is a join, and its updates only move up in that order', () => {
+describe('merging a state-based CRDT is a semilattice join, and updates only move up in the lattice', () => {
   const setUpdates = fc.record<SetUpdate>({
     kind: fc.constantFrom('add', 'remove'),
     element: fc.constantFrom('milk', 'bread'),
@@ -159,52 +165,68 @@ describe('the merge of a state-based type is a join, and its updates only move u
   it('Shared text', () => checkJoin(textCrdt(), textUpdates));
 });
 
-const words = fc.constantFrom('blue', 'shoes', 'new');
+const arbitraryWord = fc.constantFrom('blue', 'shoes', 'new');
 const textUpdates: fc.Arbitrary<TextUpdate> = fc.oneof(
-  fc.record({ kind: fc.constant('write' as const), word: words, before: words }),
-  fc.record({ kind: fc.constant('delete' as const), word: words }),
+  fc.record({ kind: fc.constant('write' as const), word: arbitraryWord, before: arbitraryWord }),
+  fc.record({ kind: fc.constant('delete' as const), word: arbitraryWord }),
 );
 
-describe('two people who edit a text at the same time', () => {
-  /** The text that both read in the end, if each of them starts with “blue shoes”. */
-  const merged = (ann: readonly TextUpdate[], ben: readonly TextUpdate[]) => {
+describe('two people editing the same text concurrently', () => {
+  /** Returns the text that both people see after merging, if they each start from “blue shoes”. */
+  const mergeEdits = (annEdits: readonly TextUpdate[], benEdits: readonly TextUpdate[]) => {
     const { empty, update, merge, value } = textCrdt();
-    const after = (updates: readonly TextUpdate[], node: number) =>
-      updates.reduce((state, by) => update(state, by, node), empty(2));
-    return value(merge(after(ann, 0), after(ben, 1)));
+    const applyUpdates = (updates: readonly TextUpdate[], node: number) =>
+      updates.reduce((state, operation) => update(state, operation, node), empty(2));
+    return value(merge(applyUpdates(annEdits, 0), applyUpdates(benEdits, 1)));
   };
   const write = (word: string, before: string): TextUpdate => ({ kind: 'write', word, before });
 
-  it('a new word keeps its place although the word beside it is deleted', () => {
-    expect(merged([write('warm', 'shoes')], [{ kind: 'delete', word: 'blue' }])).toBe('warm shoes');
+  it('a new word keeps its position even if the word beside it is deleted', () => {
+    expect(mergeEdits([write('warm', 'shoes')], [{ kind: 'delete', word: 'blue' }])).toBe('warm shoes');
   });
 
-  it('two phrases at the same place are not mixed', () => {
-    const phrase = (first: string, second: string) => [write(first, 'shoes'), write(second, 'shoes')];
-    expect(merged(phrase('very', 'warm'), phrase('quite', 'dry'))).toBe('blue quite dry very warm shoes');
+  it('two phrases inserted at the same position are not interleaved', () => {
+    const writePhrase = (firstWord: string, secondWord: string) => [
+      write(firstWord, 'shoes'),
+      write(secondWord, 'shoes'),
+    ];
+    expect(mergeEdits(writePhrase('very', 'warm'), writePhrase('quite', 'dry'))).toBe('blue quite dry very warm shoes');
   });
 });
 
 describe('an element that is added again after it was removed', () => {
-  const milk = (kind: SetUpdate['kind']): SetUpdate => ({ kind, element: 'milk' });
-  const addedBack = <State>({ empty, update, value }: StateBasedCrdt<State, SetUpdate>) =>
-    value([milk('add'), milk('remove'), milk('add')].reduce((state, by) => update(state, by, 0), empty(1)));
+  const milkUpdate = (kind: SetUpdate['kind']): SetUpdate => ({ kind, element: 'milk' });
+  const getValueAfterReAdd = <State>({ empty, update, value }: StateBasedCrdt<State, SetUpdate>) =>
+    value(
+      [milkUpdate('add'), milkUpdate('remove'), milkUpdate('add')].reduce(
+        (state, operation) => update(state, operation, 0),
+        empty(1),
+      ),
+    );
 
   it('is missing from a 2P-Set, but is in an OR-Set', () => {
-    expect([addedBack(twoPhaseSet()), addedBack(orSet())]).toEqual([[], ['milk']]);
+    expect([getValueAfterReAdd(twoPhaseSet()), getValueAfterReAdd(orSet())]).toEqual([[], ['milk']]);
   });
 
   it('survives a concurrent remove only in an OR-Set', () => {
-    const survives = <State>({ empty, update, merge, value }: StateBasedCrdt<State, SetUpdate>) => {
-      const both = update(empty(2), milk('add'), 0);
-      return value(merge(update(both, milk('remove'), 0), update(both, milk('add'), 1)));
+    const getValueAfterConcurrentRemove = <State>({
+      empty,
+      update,
+      merge,
+      value,
+    }: StateBasedCrdt<State, SetUpdate>) => {
+      const sharedState = update(empty(2), milkUpdate('add'), 0);
+      return value(merge(update(sharedState, milkUpdate('remove'), 0), update(sharedState, milkUpdate('add'), 1)));
     };
-    expect([survives(twoPhaseSet()), survives(orSet())]).toEqual([[], ['milk']]);
+    expect([getValueAfterConcurrentRemove(twoPhaseSet()), getValueAfterConcurrentRemove(orSet())]).toEqual([
+      [],
+      ['milk'],
+    ]);
   });
 });
 
 it('a PN-Counter can fall below zero if two replicas each spend the last unit', () => {
   const { empty, update, merge, value } = pnCounter();
-  const one = update(empty(2), 'increment', 0);
-  expect(value(merge(update(one, 'decrement', 0), update(one, 'decrement', 1)))).toBe(-1);
+  const lastUnitState = update(empty(2), 'increment', 0);
+  expect(value(merge(update(lastUnitState, 'decrement', 0), update(lastUnitState, 'decrement', 1)))).toBe(-1);
 });

@@ -11,9 +11,9 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = etcdLeaseEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(etcdLeaseEntry.brokenRules);
+const example = etcdLeaseEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(etcdLeaseEntry.brokenRules);
 
 describe('a lock in etcd', () => {
   it(`never lets an old owner write after a newer one in all ${proof.states} states of two clients`, () => {
@@ -21,13 +21,13 @@ describe('a lock in etcd', () => {
   });
 
   it('can disappear while its owner is still working, so two clients can believe that they hold it', () => {
-    const vanished = search(systemOf(sound.config, sound.within), (world) => findStaleLockHolders(world).length > 0, {
+    const result = search(systemOf(example.config, example.within), (world) => findStaleLockHolders(world).length > 0, {
       limit: 50_000,
     });
-    expect(vanished.kind).toBe('found');
+    expect(result.kind).toBe('found');
   });
 
-  it('shows whose lock exists, who still believes in theirs, and in which order results were written', () => {
+  it('shows who has the lock, who still believes they have it, and the order in which results were written', () => {
     expectSummaries(etcdLeaseEntry.example('noRevisionCompare').config, [
       ['Client 1 asks: lock, work, write', 'Client 1: waits for the lock'],
       [
@@ -50,17 +50,17 @@ describe('a lock in etcd', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const { faults = [] } = sound.timed;
-    const slower = { between: [0, 2], link: { latency: [2, 3], loss: 0, duplication: 0 } } as const;
+    const { faults = [] } = example.timed;
+    const slowLink = { between: [0, 2], link: { latency: [2, 3], loss: 0, duplication: 0 } } as const;
     const link = { latency: [1, 2], loss: 0, duplication: 0 } as const;
-    const timed = { link, links: [slower], thinkTime: [0, 0], faults } as const;
+    const timed = { link, links: [slowLink], thinkTime: [0, 0], faults } as const;
     expectGolden(etcdLeaseEntry, [
       formatTitledTranscript(
         'An owner is paused past its lease; its write is refused',
-        sound.config,
-        takeTimedMoves(sound.config, 1, timed, 40),
+        example.config,
+        takeTimedMoves(example.config, 1, timed, 40),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(etcdLeaseEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(etcdLeaseEntry, rule)),
     ]);
   });
 });

@@ -9,16 +9,16 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = etcdWatchEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(etcdWatchEntry.brokenRules);
+const example = etcdWatchEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(etcdWatchEntry.brokenRules);
 
-describe('a watch of etcd', () => {
+describe('an etcd watch', () => {
   it(`misses nothing in all ${proof.states} states of three puts, a compaction, a loss, a duplicate and a crash`, () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('shows the history that is left, and from which revision the watcher goes on', () => {
+  it('shows the remaining history, and the revision that the watcher resumes from', () => {
     expectSummaries(etcdWatchEntry.example('restartsFromNow').config, [
       ['etcd asks: put 1'],
       ['etcd asks: put 2', 'etcd: history [1:2, 2:3 current] (on disk)'],
@@ -34,10 +34,10 @@ describe('a watch of etcd', () => {
     expectGolden(etcdWatchEntry, [
       formatTitledTranscript(
         'Told “compacted”, the watcher lists, then watches',
-        sound.config,
-        takeTimedMoves(sound.config, 8, { ...sound.timed, thinkTime: [2, 4] }, 12),
+        example.config,
+        takeTimedMoves(example.config, 8, { ...example.timed, thinkTime: [2, 4] }, 12),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(etcdWatchEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(etcdWatchEntry, rule)),
     ]);
   });
 });

@@ -12,25 +12,25 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = gossipEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(gossipEntry.brokenRules);
-const eight = gossipEntry.example(undefined, 8);
+const example = gossipEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(gossipEntry.brokenRules);
+const eightNodes = gossipEntry.example(undefined, 8);
 
 /**
- * It matters only how many nodes know the rumour, and not which ones. So the search replaces them by the nodes with the
- * lowest numbers, which leaves fewer states.
+ * Only the number of nodes that know the rumour matters, not which ones they are. So this renumbers the informed nodes
+ * to have the lowest IDs, which leaves the search with fewer states. `knew` and `told` are bitmasks of nodes.
  */
-const byCount = ({ round, knew, told, chooser }: GossipRounds): GossipRounds => {
-  const count = (set: number) => set.toString(2).replaceAll('0', '').length;
-  const low = 2 ** count(knew) - 1;
-  const news = 2 ** (count(knew) + count(told)) - 1;
-  return { round, knew: low, told: news - low, chooser: count(knew & (2 ** chooser - 1)) };
+const normaliseByCount = ({ round, knew, told, chooser }: GossipRounds): GossipRounds => {
+  const countBits = (bitmask: number) => bitmask.toString(2).replaceAll('0', '').length;
+  const knewMask = 2 ** countBits(knew) - 1;
+  const informedMask = 2 ** (countBits(knew) + countBits(told)) - 1;
+  return { round, knew: knewMask, told: informedMask - knewMask, chooser: countBits(knew & (2 ** chooser - 1)) };
 };
-const allIn = (size: number, rounds: number) =>
+const searchForFullSpread = (size: number, rounds: number) =>
   search(gossipRounds(size), (state) => isEveryoneInformed(size, state), {
     limit: 100_000,
-    representative: byCount,
+    representative: normaliseByCount,
     allow: (_, { round }) => round < rounds,
   });
 
@@ -40,9 +40,9 @@ describe('gossip', () => {
   });
 
   it('reaches eight nodes with seven messages in three rounds at best, and never in two rounds', () => {
-    const best = allIn(8, 3);
-    expect(best.kind === 'found' && best.path.length).toBe(7);
-    expect(allIn(8, 2).kind).toBe('impossible');
+    const result = searchForFullSpread(8, 3);
+    expect(result.kind === 'found' && result.path.length).toBe(7);
+    expect(searchForFullSpread(8, 2).kind).toBe('impossible');
   });
 
   it.each([
@@ -51,15 +51,18 @@ describe('gossip', () => {
     [5, 3],
     [9, 4],
   ])('can double the number of informed nodes in each round, so %i nodes need %i rounds', (size, rounds) => {
-    expect([allIn(size, rounds).kind, allIn(size, rounds - 1).kind]).toEqual(['found', 'impossible']);
+    expect([searchForFullSpread(size, rounds).kind, searchForFullSpread(size, rounds - 1).kind]).toEqual([
+      'found',
+      'impossible',
+    ]);
   });
 
-  it('leaves some node out in some runs if nodes lose interest in spreading the rumour', () => {
-    const careless = gossipEntry.example('losesInterest');
-    const left = Array.from({ length: 40 }, (_, seed) => runTimed({ ...careless, invariants: [] }, seed, 400)).filter(
-      (world) => world && countInformedNodes(world) < 3,
-    );
-    expect(left.length).toBeGreaterThan(0);
+  it('sometimes misses a node if nodes lose interest in spreading the rumour', () => {
+    const brokenExample = gossipEntry.example('losesInterest');
+    const incompleteWorlds = Array.from({ length: 40 }, (_, seed) =>
+      runTimed({ ...brokenExample, invariants: [] }, seed, 400),
+    ).filter((world) => world && countInformedNodes(world) < 3);
+    expect(incompleteWorlds.length).toBeGreaterThan(0);
   });
 
   it('shows who has heard the rumour, and who no longer spreads it', () => {
@@ -77,10 +80,10 @@ describe('gossip', () => {
     expectGolden(gossipEntry, [
       formatTitledTranscript(
         'Eight nodes hear a rumour',
-        eight.config,
-        takeTimedMoves(eight.config, 2, { link: { latency: [1, 2], loss: 0, duplication: 0 } }, 40),
+        eightNodes.config,
+        takeTimedMoves(eightNodes.config, 2, { link: { latency: [1, 2], loss: 0, duplication: 0 } }, 40),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(gossipEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(gossipEntry, rule)),
     ]);
   });
 });

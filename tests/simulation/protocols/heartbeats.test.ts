@@ -16,11 +16,11 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = heartbeatsEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(heartbeatsEntry.brokenRules);
+const example = heartbeatsEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(heartbeatsEntry.brokenRules);
 
-const watch = (options: Parameters<typeof heartbeats>[0], pauses = 0): RunConfig<Heartbeats> => ({
+const buildWatcherConfig = (options: Parameters<typeof heartbeats>[0], pauses = 0): RunConfig<Heartbeats> => ({
   protocol: heartbeats({ silentNodes: [0], ...options }),
   size: 2,
   budget: { ...noFaults, ticks: Infinity, pauses },
@@ -28,9 +28,11 @@ const watch = (options: Parameters<typeof heartbeats>[0], pauses = 0): RunConfig
   sheltered: [0],
   comparesHistory: false,
 });
-const accused = (world: World<Heartbeats>) => findWrongSuspicions(world).length > 0;
-const accuse = (timeout: number, delay: number, pauses = 0) =>
-  search(systemOf(watch({ timeout }, pauses), boundedDelays({ delay, horizon: 10 })), accused, { limit: 200_000 });
+const hasWrongSuspicion = (world: World<Heartbeats>) => findWrongSuspicions(world).length > 0;
+const searchForWrongSuspicion = (timeout: number, delay: number, pauses = 0) =>
+  search(systemOf(buildWatcherConfig({ timeout }, pauses), boundedDelays({ delay, horizon: 10 })), hasWrongSuspicion, {
+    limit: 200_000,
+  });
 
 describe('heartbeats', () => {
   it(`never suspect a live node in all ${proof.states} states with delays of at most 2 ticks and a timeout of 5`, () => {
@@ -40,12 +42,12 @@ describe('heartbeats', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8])(
     'can suspect a live node with a timeout of %i ticks if delays are not bounded',
     (timeout) => {
-      expect(accuse(timeout, Infinity).kind).toBe('found');
+      expect(searchForWrongSuspicion(timeout, Infinity).kind).toBe('found');
     },
   );
 
   it('need a timeout of at least five ticks if delays can be two ticks', () => {
-    expect([3, 4, 5, 6].map((timeout) => accuse(timeout, 2).kind)).toEqual([
+    expect([3, 4, 5, 6].map((timeout) => searchForWrongSuspicion(timeout, 2).kind)).toEqual([
       'found',
       'found',
       'impossible',
@@ -54,11 +56,11 @@ describe('heartbeats', () => {
   });
 
   it('can suspect a node that is only paused, even if messages have no delay', () => {
-    expect(accuse(5, 0, 1).kind).toBe('found');
+    expect(searchForWrongSuspicion(5, 0, 1).kind).toBe('found');
   });
 
-  it('show whom a watcher suspects, and until when it waits for the others', () => {
-    expectSummaries(watch({ timeout: 2 }), [
+  it('show which nodes a watcher suspects, and its deadline for each of the others', () => {
+    expectSummaries(buildWatcherConfig({ timeout: 2 }), [
       ['B’s clock ticks', 'A: suspects nobody; waits for [B until 2]'],
       ['A’s clock ticks', 'A: suspects nobody; waits for [B until 2]'],
       ['Deliver Heartbeat from B to A', 'A: suspects nobody; waits for [B until 3]'],
@@ -75,35 +77,35 @@ describe('heartbeats', () => {
       { at: 20.5, move: pause },
       { at: 40.5, move: { ...pause, kind: 'resume' } as const },
     ];
-    const run = { config: sound.config, timed: { ...sound.timed, faults }, invariants: [] };
+    const run = { config: example.config, timed: { ...example.timed, faults }, invariants: [] };
     for (let seed = 0; seed < 20; seed++) {
-      expect(runTimed(run, seed, 40)).toSatisfy(accused);
-      expect(runTimed(run, seed, 50)).not.toSatisfy(accused);
+      expect(runTimed(run, seed, 40)).toSatisfy(hasWrongSuspicion);
+      expect(runTimed(run, seed, 50)).not.toSatisfy(hasWrongSuspicion);
     }
   });
 
   it('stop suspecting a slow node after a few mistakes if the timeout adapts', () => {
-    const slow = { link: { latency: [1, 9], loss: 0, duplication: 0 }, clockRates: [1, 1] } as const;
-    const isMistaken = (adaptsTimeout: boolean) => {
-      let isLateMistake = false;
-      for (const { at, world } of schedule(watch({ timeout: 3, adaptsTimeout }), 1, slow)) {
-        if (at > 1_000) return isLateMistake;
-        if (at > 500) isLateMistake ||= accused(world);
+    const slowNetwork = { link: { latency: [1, 9], loss: 0, duplication: 0 }, clockRates: [1, 1] } as const;
+    const makesLateMistakes = (adaptsTimeout: boolean) => {
+      let hasLateMistake = false;
+      for (const { at, world } of schedule(buildWatcherConfig({ timeout: 3, adaptsTimeout }), 1, slowNetwork)) {
+        if (at > 1_000) return hasLateMistake;
+        if (at > 500) hasLateMistake ||= hasWrongSuspicion(world);
       }
-      return isLateMistake;
+      return hasLateMistake;
     };
-    expect([isMistaken(true), isMistaken(false)]).toEqual([false, true]);
+    expect([makesLateMistakes(true), makesLateMistakes(false)]).toEqual([false, true]);
   });
 
   it('match the recorded transcript', () => {
-    const short = { ...sound.timed, faults: [{ at: 2.5, move: { kind: 'crash', node: 1 } as const }] };
+    const earlyCrash = { ...example.timed, faults: [{ at: 2.5, move: { kind: 'crash', node: 1 } as const }] };
     expectGolden(heartbeatsEntry, [
       formatTitledTranscript(
         'B crashes, and its silence is noticed',
-        sound.config,
-        takeTimedMoves(sound.config, 1, short, 34),
+        example.config,
+        takeTimedMoves(example.config, 1, earlyCrash, 34),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(heartbeatsEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(heartbeatsEntry, rule)),
     ]);
   });
 });

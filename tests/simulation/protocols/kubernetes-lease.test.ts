@@ -11,9 +11,9 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = leaseElectionEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(leaseElectionEntry.brokenRules);
+const example = leaseElectionEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(leaseElectionEntry.brokenRules);
 
 describe('leader election with a Kubernetes Lease', () => {
   it(`has one winner for each transition in all ${proof.states} states of two writes of the Lease`, () => {
@@ -21,14 +21,14 @@ describe('leader election with a Kubernetes Lease', () => {
   });
 
   it('does not stop two leaders from acting at once, because there is no fencing', () => {
-    const overlap = search(systemOf(sound.config, sound.within), (world) => findActingLeaders(world).length > 1, {
+    const result = search(systemOf(example.config, example.within), (world) => findActingLeaders(world).length > 1, {
       limit: 50_000,
     });
-    expect(overlap.kind).toBe('found');
+    expect(result.kind).toBe('found');
   });
 
   it('shows who holds the Lease, who acts as leader, and who has seen no change for long enough to take over', () => {
-    expectSummaries(sound.config, [
+    expectSummaries(example.config, [
       ['Copy 1’s retry timer fires'],
       ['Deliver get Lease from Copy 1 to API server'],
       ['Deliver Lease: free from API server to Copy 1', 'Copy 1: saw it held by nobody; in version 1'],
@@ -42,8 +42,8 @@ describe('leader election with a Kubernetes Lease', () => {
     ]);
   });
 
-  it('lets a leader that was replaced go on until its renewal deadline is over, even after a 409', () => {
-    expectSummaries({ ...sound.config, budget: { ...sound.config.budget, pauses: 1 } }, [
+  it('lets a replaced leader keep acting until its renewal deadline, even after a 409', () => {
+    expectSummaries({ ...example.config, budget: { ...example.config.budget, pauses: 1 } }, [
       ['Copy 1’s retry timer fires'],
       ['Deliver get Lease from Copy 1 to API server'],
       ['Deliver Lease: free from API server to Copy 1'],
@@ -70,10 +70,10 @@ describe('leader election with a Kubernetes Lease', () => {
     expectGolden(leaseElectionEntry, [
       formatTitledTranscript(
         'A leader is paused; the other takes the Lease',
-        sound.config,
-        takeTimedMoves(sound.config, 1, sound.timed, 90),
+        example.config,
+        takeTimedMoves(example.config, 1, example.timed, 90),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(leaseElectionEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(leaseElectionEntry, rule)),
     ]);
   });
 });

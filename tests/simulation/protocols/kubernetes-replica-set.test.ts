@@ -10,21 +10,21 @@ import {
   findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
 
-const sound = replicaSetEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(replicaSetEntry.brokenRules);
+const example = replicaSetEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(replicaSetEntry.brokenRules);
 
 describe('a Kubernetes controller and its cache', () => {
   it(`never creates a pod too many in all ${proof.states} states with a loss, a duplicate and three packets in flight`, () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('corrects a mistake that it made because of an outdated cache, because it looks at the state again', () => {
-    const careless = replicaSetEntry.example('readsOldCache');
-    expect(findUnsettledSeeds({ ...careless, invariants: [] }, 800)).toEqual([]);
+  it('corrects a mistake caused by a stale cache, because it reconciles again', () => {
+    const brokenExample = replicaSetEntry.example('readsOldCache');
+    expect(findUnsettledSeeds({ ...brokenExample, invariants: [] }, 800)).toEqual([]);
   });
 
-  it('shows which pods exist, which of them the cache knows, and what the controller has asked for', () => {
+  it('shows which pods exist, which of them are in the cache, and what the controller has requested', () => {
     expectSummaries(replicaSetEntry.example(undefined, undefined, { pods: 3 }).config, [
       ['API server asks: lose a pod', 'API server: version 4 (on disk); pods [web-2, web-3] (on disk)'],
       ['Controller’s loop timer fires', 'Cache: version 3; pods [web-1, web-2, web-3]'],
@@ -37,22 +37,22 @@ describe('a Kubernetes controller and its cache', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const careless = replicaSetEntry.example('readsOldCache');
-    const slowNews = { between: [0, 1], link: { latency: [12, 14], loss: 0, duplication: 0 } } as const;
-    const timed = { link: { latency: [1, 2], loss: 0, duplication: 0 }, links: [slowNews] } as const;
-    const config = { ...careless.config, requests: [] };
+    const brokenExample = replicaSetEntry.example('readsOldCache');
+    const slowCacheLink = { between: [0, 1], link: { latency: [12, 14], loss: 0, duplication: 0 } } as const;
+    const timed = { link: { latency: [1, 2], loss: 0, duplication: 0 }, links: [slowCacheLink] } as const;
+    const config = { ...brokenExample.config, requests: [] };
     expectGolden(replicaSetEntry, [
       formatTitledTranscript(
         'A pod is lost, and replaced',
-        sound.config,
-        takeTimedMoves(sound.config, 1, sound.timed, 45),
+        example.config,
+        takeTimedMoves(example.config, 1, example.timed, 45),
       ),
       formatTitledTranscript(
         'The news is slow: an old cache makes a pod too many, and the loop takes it away',
         config,
         takeTimedMoves(config, 3, timed, 32),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(replicaSetEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(replicaSetEntry, rule)),
     ]);
   });
 });

@@ -17,31 +17,31 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = statefulSetEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(statefulSetEntry.brokenRules);
-const isTwice = (world: World<StatefulSet>) => listRunningDb0Uids(world).length > 1;
+const example = statefulSetEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(statefulSetEntry.brokenRules);
+const isRunningTwice = (world: World<StatefulSet>) => listRunningDb0Uids(world).length > 1;
 
 describe('a Kubernetes StatefulSet', () => {
   it(`never runs db-0 twice as long as nobody force-deletes it, in all ${proof.states} states of two lives of db-0`, () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('can run db-0 twice if somebody force-deletes it', () => {
-    const config = { ...sound.config, requests: [['force-delete' as const]] };
-    expect(search(systemOf(config, sound.within), isTwice, { limit: 50_000 }).kind).toBe('found');
+  it('can run db-0 twice if it is force-deleted', () => {
+    const config = { ...example.config, requests: [['force-delete' as const]] };
+    expect(search(systemOf(config, example.within), isRunningTwice, { limit: 50_000 }).kind).toBe('found');
   });
 
   it('waits forever for a node that is permanently cut off, and starts no replacement for its pod', () => {
     const faults = [{ at: 60, move: { kind: 'cut', between: [0, 1] } }] as const;
-    const run = takeTimedMoves(sound.config, 1, { ...sound.timed, faults }, 300);
-    const last = run.at(-1)?.world;
-    expect(last && [isDb0Stuck(last), listRunningDb0Uids(last)]).toEqual([true, [1]]);
+    const run = takeTimedMoves(example.config, 1, { ...example.timed, faults }, 300);
+    const finalWorld = run.at(-1)?.world;
+    expect(finalWorld && [isDb0Stuck(finalWorld), listRunningDb0Uids(finalWorld)]).toEqual([true, [1]]);
   });
 
-  it('shows where db-0 should run, and where it does', () => {
-    const budget = { ...sound.config.budget, cuts: 1, crashes: 1 };
-    const config = { ...sound.config, budget, requests: [['force-delete' as const]] };
+  it('shows where db-0 should be running, and where it actually is', () => {
+    const budget = { ...example.config.budget, cuts: 1, crashes: 1 };
+    const config = { ...example.config, budget, requests: [['force-delete' as const]] };
     expectSummaries(config, [
       ['Node A’s heartbeat timer fires'],
       ['Deliver Heartbeat from Node A to Control plane'],
@@ -57,7 +57,7 @@ describe('a Kubernetes StatefulSet', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const config = { ...sound.config, requests: [] };
+    const config = { ...example.config, requests: [] };
     const faults = [
       { at: 15, move: { kind: 'cut', between: [0, 1] } },
       { at: 65, move: { kind: 'heal', between: [0, 1] } },
@@ -69,7 +69,7 @@ describe('a Kubernetes StatefulSet', () => {
         config,
         takeTimedMoves(config, 1, timed, 50),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(statefulSetEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(statefulSetEntry, rule)),
     ]);
   });
 });

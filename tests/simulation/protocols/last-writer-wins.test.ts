@@ -11,9 +11,9 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = lastWriterWinsEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(lastWriterWinsEntry.brokenRules);
+const example = lastWriterWinsEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(lastWriterWinsEntry.brokenRules);
 
 describe('last writer wins', () => {
   it(`with hybrid logical clocks, lets a write win over the value that its writer had read in all ${proof.states} states`, () => {
@@ -21,12 +21,12 @@ describe('last writer wins', () => {
   });
 
   it('can lose an acknowledged write on every node, even with hybrid logical clocks, if no other writer had seen it', () => {
-    const lost = search(systemOf(sound.config), (world) => isLostEverywhere(world, 'x'), { limit: 100_000 });
-    expect(lost.kind).toBe('found');
+    const result = search(systemOf(example.config), (world) => isLostEverywhere(world, 'x'), { limit: 100_000 });
+    expect(result.kind).toBe('found');
   });
 
-  it('shows the value of each copy with its timestamp, which names the writer because times can be equal', () => {
-    expectSummaries(sound.config, [
+  it('shows each replica’s value with its timestamp, which includes the writer because times can be equal', () => {
+    expectSummaries(example.config, [
       ['A asks: write x', 'A: value x (on disk); timestamp 0 by A (on disk)'],
       ['A’s sync timer fires', 'B: value nothing (on disk)'],
       ['B asks: write y', 'B: value y (on disk); timestamp 0 by B (on disk)'],
@@ -35,14 +35,14 @@ describe('last writer wins', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const { clockRates: _, ...still } = sound.timed;
+    const { clockRates: _, ...stoppedClocks } = example.timed;
     expectGolden(lastWriterWinsEntry, [
       formatTitledTranscript(
         'Two write at the same time by their clocks, and one write is gone',
-        sound.config,
-        takeTimedMoves(sound.config, 3, still, 20),
+        example.config,
+        takeTimedMoves(example.config, 3, stoppedClocks, 20),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(lastWriterWinsEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(lastWriterWinsEntry, rule)),
     ]);
   });
 });

@@ -11,36 +11,38 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = leaseLockEntry.example();
-const proof = searchForViolation(sound);
-const both = search(systemOf(sound.config), (world) => findBelievedLockHolders(world).length === 2, { limit: 50_000 });
+const example = leaseLockEntry.example();
+const proof = searchForViolation(example);
+const twoHoldersSearch = search(systemOf(example.config), (world) => findBelievedLockHolders(world).length === 2, {
+  limit: 50_000,
+});
 
 describe('a lock with a lease', () => {
   it(`never accepts an old write after a newer one in all ${proof.states} states of two clients and two ticks`, () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('never makes two clients believe that they hold it while no clock moves', () => {
-    const agreeing = leaseLockConfig({ duration: 2 }, ['x', 'y'], { fires: 6 });
-    const result = search(systemOf(agreeing), (world) => findBelievedLockHolders(world).length === 2, {
+  it('never lets two clients believe that they hold it as long as no clock advances', () => {
+    const stoppedClocksConfig = leaseLockConfig({ duration: 2 }, ['x', 'y'], { fires: 6 });
+    const result = search(systemOf(stoppedClocksConfig), (world) => findBelievedLockHolders(world).length === 2, {
       limit: 50_000,
     });
     expect(result.kind).toBe('impossible');
   });
 
-  it('can make two clients believe that they hold it although all clocks agree, if one works past the end of its lease', () => {
+  it('can let two clients believe that they hold it even if all clocks agree, if one works past the end of its lease', () => {
     const { clocksApart, overstayers } = leaseLockEntry.observations ?? {};
-    const ticking = leaseLockConfig({ duration: 1 }, ['x', 'y'], { ticks: 3, fires: 1 });
-    const found = search(
-      systemOf(ticking),
+    const tickingConfig = leaseLockConfig({ duration: 1 }, ['x', 'y'], { ticks: 3, fires: 1 });
+    const result = search(
+      systemOf(tickingConfig),
       (world) =>
         findBelievedLockHolders(world).length === 2 && overstayers?.(world) === 1 && clocksApart?.(world) === 0,
       { limit: 50_000 },
     );
-    expect(found.kind === 'found' && found.path.length).toBe(10);
+    expect(result.kind === 'found' && result.path.length).toBe(10);
   });
 
-  it('shows to whom the lock is lent, who believes that they hold it, and which tokens the store has seen', () => {
+  it('shows who was granted the lock, who believes that they hold it, and which tokens the store has seen', () => {
     expectSummaries(leaseLockEntry.example('noFencingToken', undefined, { duration: 1 }).config, [
       ['Client 1 asks: write x under the lock', 'Client 1: wants to write x'],
       [
@@ -74,28 +76,28 @@ describe('a lock with a lease', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const calm = { ...sound.timed, link: { latency: [0.1, 0.3], loss: 0, duplication: 0 } } as const;
-    const paused = [
+    const reliableNetwork = { ...example.timed, link: { latency: [0.1, 0.3], loss: 0, duplication: 0 } } as const;
+    const pauseFaults = [
       { at: 0.85, move: { kind: 'pause', node: 3 } },
       { at: 4.5, move: { kind: 'resume', node: 3 } },
     ] as const;
     expectGolden(leaseLockEntry, [
       formatTitledTranscript(
         'One after the other',
-        sound.config,
-        takeTimedMoves(sound.config, 1, { ...calm, faults: [] }, 29),
+        example.config,
+        takeTimedMoves(example.config, 1, { ...reliableNetwork, faults: [] }, 29),
       ),
       formatTitledTranscript(
         'The first holder pauses, and its token is too old',
-        sound.config,
-        takeTimedMoves(sound.config, 1, { ...calm, faults: paused }, 48),
+        example.config,
+        takeTimedMoves(example.config, 1, { ...reliableNetwork, faults: pauseFaults }, 48),
       ),
-      ...(both.kind === 'found'
+      ...(twoHoldersSearch.kind === 'found'
         ? [
             formatTitledTranscript(
               'Two believe they hold it',
-              sound.config,
-              both.path.map((move) => ({ move })),
+              example.config,
+              twoHoldersSearch.path.map((move) => ({ move })),
             ),
           ]
         : []),

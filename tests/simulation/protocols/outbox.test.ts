@@ -8,11 +8,11 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = outboxEntry.example();
+const example = outboxEntry.example();
 
 describe('an outbox', () => {
-  it('shows on each card what is stored', () => {
-    expectSummaries(sound.config, [
+  it('shows in each node’s summary what it has stored', () => {
+    expectSummaries(example.config, [
       ['Shop asks: order shoes', 'Shop: in the outbox 1 (on disk); orders [shoes] (on disk)'],
       ['Shop’s timer to publish fires', 'Queue: confirmed 0 (on disk); events [] (on disk)'],
       ['Deliver Ordered(shoes) from Shop to Queue', 'Queue: confirmed 0 (on disk); events [shoes] (on disk)'],
@@ -25,8 +25,8 @@ describe('an outbox', () => {
     expectGolden(outboxEntry, [
       formatTitledTranscript(
         'An order, and a shop that crashes',
-        sound.config,
-        takeTimedMoves(sound.config, 1, sound.timed, 20),
+        example.config,
+        takeTimedMoves(example.config, 1, example.timed, 20),
       ),
       ...Object.keys(outboxEntry.brokenRules).map((rule) => formatBrokenRuleTranscript(outboxEntry, rule)),
     ]);

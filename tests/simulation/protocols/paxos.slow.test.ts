@@ -16,18 +16,19 @@ import {
   requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
-const sound = paxosEntry.example();
-const duel = [['x'], [], ['z']];
+const example = paxosEntry.example();
+const duellingRequests = [['x'], [], ['z']];
+const brokenRules = Object.keys(paxosEntry.brokenRules);
 /**
- * For each rule, the shortest way to choose two values without it. One search takes a second, so the tests share them.
+ * For each broken rule, the shortest run that chooses two values. Each search takes a second, so it's only done once.
  */
-const rules = Object.keys(paxosEntry.brokenRules);
-const paths = new Map(rules.map((rule) => [rule, requireCounterexample(paxosEntry.example(rule))]));
+const counterexamples = new Map(brokenRules.map((rule) => [rule, requireCounterexample(paxosEntry.example(rule))]));
 /**
- * C and A take turns with ballots 3, 4, 6 and 7, and none succeeds. The limit of four messages keeps the search short.
+ * Finds a run in which C and A take turns with ballots 3, 4, 6 and 7, and none succeeds. The limit of four messages in
+ * flight keeps the search short.
  */
-const undecided = search(
-  systemOf(paxosConfig({}, duel, { fires: 2 }), ({ network }) => network.length <= 4),
+const duelSearch = search(
+  systemOf(paxosConfig({}, duellingRequests, { fires: 2 }), ({ network }) => network.length <= 4),
   (world) => highestBallot(world) >= 7 && findChosenValues(world).length === 0,
   { limit: 400_000 },
 );
@@ -36,31 +37,33 @@ describe('Paxos', () => {
   it('still counts a value as chosen after its acceptors have accepted another one', () => {
     const { config } = paxosEntry.example('proposersIgnorePromisedValues');
     const system = systemOf({ ...config, budget: { ...config.budget, crashes: 1 } });
-    const overwritten = search(
+    const result = search(
       system,
       (world) =>
         findChosenValues(world).length > 1 &&
         world.nodes.every(({ volatile, durable }) => volatile?.chosen !== 'x' && durable.accepted?.value !== 'x'),
       { limit: 100_000 },
     );
-    expect(overwritten.kind).toBe('found');
+    expect(result.kind).toBe('found');
   });
 
   it('needs only one ballot if a leader makes all proposals', () => {
-    const led = paxosConfig({ leader: 0 }, duel, { fires: 1 });
-    expect(search(systemOf(led), (world) => highestBallot(world) > 1, { limit: 50_000 }).kind).toBe('impossible');
+    const leaderConfig = paxosConfig({ leader: 0 }, duellingRequests, { fires: 1 });
+    expect(search(systemOf(leaderConfig), (world) => highestBallot(world) > 1, { limit: 50_000 }).kind).toBe(
+      'impossible',
+    );
   });
 
   it('has told both clients the same value by 800 ms, which is 640 ms after the last fault', () => {
-    expect(findUnsettledSeeds(sound, 800)).toEqual([]);
+    expect(findUnsettledSeeds(example, 800)).toEqual([]);
     for (let seed = 0; seed < SETTLING_SEED_COUNT; seed++) {
-      const world = runTimed(sound, seed, 800);
+      const world = runTimed(example, seed, 800);
       expect(world && findChosenValues(world).length, `seed ${seed}`).toBe(1);
     }
   });
 
-  it('shows the promises of acceptors, and who has answered a proposer', () => {
-    expectSummaries(paxosConfig({}, duel, { crashes: 1 }), [
+  it('shows each acceptor’s promises, and which acceptors have responded to a proposer', () => {
+    expectSummaries(paxosConfig({}, duellingRequests, { crashes: 1 }), [
       ['A asks: propose x', 'A: promised ballot 1 (on disk); promised by A; wants x (on disk)'],
       ['Deliver Prepare(1) from A to B', 'B: promised ballot 1 (on disk)'],
       [
@@ -75,24 +78,32 @@ describe('Paxos', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const calm = { ...sound.timed, link: { latency: [5, 15], loss: 0, duplication: 0 }, faults: [] } as const;
+    const reliableNetwork = {
+      ...example.timed,
+      link: { latency: [5, 15], loss: 0, duplication: 0 },
+      faults: [],
+    } as const;
     expectGolden(paxosEntry, [
-      formatTitledTranscript('Two proposers, and one value', sound.config, takeTimedMoves(sound.config, 1, calm, 40)),
-      ...(undecided.kind === 'found'
+      formatTitledTranscript(
+        'Two proposers, and one value',
+        example.config,
+        takeTimedMoves(example.config, 1, reliableNetwork, 40),
+      ),
+      ...(duelSearch.kind === 'found'
         ? [
             formatTitledTranscript(
               'A duel: four ballots, and nothing chosen',
-              sound.config,
-              undecided.path.map((move) => ({ move })),
+              example.config,
+              duelSearch.path.map((move) => ({ move })),
             ),
           ]
         : []),
-      ...rules.map((rule) => formatBrokenRuleTranscript(paxosEntry, rule, paths.get(rule))),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(paxosEntry, rule, counterexamples.get(rule))),
     ]);
   });
 });
 
-it('an acceptor that has accepted a ballot refuses lower ones, even if it never saw the Prepare', () => {
+it('an acceptor that has accepted a ballot rejects lower ones, even if it never saw the Prepare', () => {
   const acceptor = createIsolatedNode(paxos(), 0, 3);
   expect(acceptor.receive({ kind: 'Accept', ballot: 5, value: 'new' }, 1)).toEqual([{ kind: 'Accepted', ballot: 5 }]);
   expect(acceptor.receive({ kind: 'Accept', ballot: 3, value: 'old' }, 2)).toEqual([

@@ -15,13 +15,13 @@ import {
   requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
-const sound = primaryBackupEntry.example();
-const withoutIdlePackets = sound.withoutIdlePackets!;
+const example = primaryBackupEntry.example();
+const withoutIdlePackets = example.withoutIdlePackets!;
 /**
- * For each rule, the shortest way to lose a write without it. The search may leave out packets of old epochs, because
- * they are ignored, except when the missing rule is the one that ignores them.
+ * For each broken rule, a transcript of the shortest run that loses a write. The search can omit packets from old
+ * epochs because nodes ignore them, unless ignoring them is the rule that's broken.
  */
-const stories = new Map(
+const brokenRuleTranscripts = new Map(
   Object.keys(primaryBackupEntry.brokenRules).map((rule) => {
     const representative = rule === 'oldPrimaryIsHeeded' ? undefined : withoutIdlePackets;
     const path = requireCounterexample(primaryBackupEntry.example(rule), representative);
@@ -29,9 +29,9 @@ const stories = new Map(
   }),
 );
 
-const lose = (mode: ReplicationMode, budget: Partial<FaultBudget>) => {
+const searchForLostWrite = (mode: ReplicationMode, budget: Partial<FaultBudget>) => {
   const config = {
-    ...sound.config,
+    ...example.config,
     protocol: primaryBackup({ replicas: 3, mode }),
     budget: { ...noFaults, ...budget },
   };
@@ -40,44 +40,48 @@ const lose = (mode: ReplicationMode, budget: Partial<FaultBudget>) => {
     representative: withoutIdlePackets,
   });
 };
-const twice = lose('quorum', { fires: 2 });
-const crashed = lose('quorum', { crashes: 1, fires: 1 });
+const twoTimersProof = searchForLostWrite('quorum', { fires: 2 });
+const crashProof = searchForLostWrite('quorum', { crashes: 1, fires: 1 });
 
 describe('primary and backups', () => {
-  it(`lose no acknowledged write in quorum mode, in all ${twice.states} states with two timer firings and all ${crashed.states} with a timer firing and a crash`, () => {
-    expect([twice.kind, crashed.kind]).toEqual(['impossible', 'impossible']);
+  it(`lose no acknowledged write in quorum mode, in all ${twoTimersProof.states} states with two timer firings and all ${crashProof.states} with a timer firing and a crash`, () => {
+    expect([twoTimersProof.kind, crashProof.kind]).toEqual(['impossible', 'impossible']);
   });
 
   it('do not count a write as lost if the newest primary has stepped down while an older one still believes that it leads', () => {
-    const config = { ...sound.config, budget: { ...noFaults, fires: 3 } };
-    const found = search(systemOf(config), (world) => findLostWrites(world).length > 0, {
+    const config = { ...example.config, budget: { ...noFaults, fires: 3 } };
+    const result = search(systemOf(config), (world) => findLostWrites(world).length > 0, {
       limit: 50_000,
       allow: (move) => move.kind !== 'fire' || move.timer === 'promote',
       representative: withoutIdlePackets,
     });
-    expect(found.kind).toBe('impossible');
+    expect(result.kind).toBe('impossible');
   });
 
   it('lose no acknowledged write in synchronous mode either', () => {
-    expect(lose('synchronous', { fires: 2 }).kind).toBe('impossible');
+    expect(searchForLostWrite('synchronous', { fires: 2 }).kind).toBe('impossible');
   });
 
   it('can lose an acknowledged write through a single promotion in asynchronous and semi-synchronous mode', () => {
-    expect([lose('asynchronous', { fires: 1 }).kind, lose('semiSynchronous', { fires: 1 }).kind]).toEqual([
-      'found',
-      'found',
-    ]);
+    expect([
+      searchForLostWrite('asynchronous', { fires: 1 }).kind,
+      searchForLostWrite('semiSynchronous', { fires: 1 }).kind,
+    ]).toEqual(['found', 'found']);
   });
 
   it('make clients wait in synchronous mode while a single backup is down', () => {
     const protocol = primaryBackup({ replicas: 3, mode: 'synchronous' });
     const faults = [{ at: 0, move: { kind: 'crash', node: 2 } as const }];
-    const stuck = { ...sound, config: { ...sound.config, protocol }, timed: { ...sound.timed, faults } };
-    expect(findUnsettledSeeds(stuck, 1_000).length).toBe(SETTLING_SEED_COUNT);
+    const backupDownExample = {
+      ...example,
+      config: { ...example.config, protocol },
+      timed: { ...example.timed, faults },
+    };
+    expect(findUnsettledSeeds(backupDownExample, 1_000).length).toBe(SETTLING_SEED_COUNT);
   });
 
-  it('show who leads which epoch, and whose log has the write', () => {
-    expectSummaries({ ...sound.config, budget: { ...noFaults, crashes: 1, fires: 1 } }, [
+  it('show who leads each epoch, and which logs have the write', () => {
+    expectSummaries({ ...example.config, budget: { ...noFaults, crashes: 1, fires: 1 } }, [
       ['Client 1 asks: write x', 'A: in charge; epoch 0 (on disk); log [] (on disk)'],
       ['Deliver Write(x) from Client 1 to A', 'A: in charge; epoch 0 (on disk); answers owed 1; log [x] (on disk)'],
       ['Crash A', 'A: primary of epoch 0 (on disk); log [x] (on disk)'],
@@ -88,14 +92,14 @@ describe('primary and backups', () => {
   });
 
   it('match the recorded transcript', () => {
-    const early = { ...sound.timed, faults: [{ at: 12, move: { kind: 'crash', node: 0 } as const }] };
+    const earlyCrash = { ...example.timed, faults: [{ at: 12, move: { kind: 'crash', node: 0 } as const }] };
     expectGolden(primaryBackupEntry, [
       formatTitledTranscript(
         'The primary crashes, and a majority brings the write along',
-        sound.config,
-        takeTimedMoves(sound.config, 126, early, 18),
+        example.config,
+        takeTimedMoves(example.config, 126, earlyCrash, 18),
       ),
-      ...stories.values(),
+      ...brokenRuleTranscripts.values(),
     ]);
   });
 });

@@ -23,27 +23,27 @@ import {
   requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
-const sound = quorumRegisterEntry.example();
-const withoutIdlePackets = sound.withoutIdlePackets!;
-const proof = searchForViolation(sound, withoutIdlePackets);
-const broken = Object.keys(quorumRegisterEntry.brokenRules);
+const example = quorumRegisterEntry.example();
+const withoutIdlePackets = example.withoutIdlePackets!;
+const proof = searchForViolation(example, withoutIdlePackets);
+const brokenRules = Object.keys(quorumRegisterEntry.brokenRules);
 const read: RegisterRequest = { kind: 'read' };
 const write = (value: string): RegisterRequest => ({ kind: 'write', value });
 
-/** Three replicas, and clients from node 3 on. */
-const cluster = (
+/** Builds a cluster of three replicas, followed by one client for each list of requests, starting at node 3. */
+const buildCluster = (
   options: Partial<QuorumRegisterOptions>,
-  ...clients: readonly RegisterRequest[][]
+  ...clientRequests: readonly RegisterRequest[][]
 ): RunConfig<QuorumRegister> => ({
   protocol: quorumRegister({ replicas: 3, r: 2, w: 2, writesBack: false, ...options }),
-  size: 3 + clients.length,
+  size: 3 + clientRequests.length,
   budget: { ...noFaults, fires: 0 },
-  requests: [[], [], [], ...clients],
+  requests: [[], [], [], ...clientRequests],
   comparesHistory: true,
 });
-const reach = (config: RunConfig<QuorumRegister>, goal: (world: World<QuorumRegister>) => boolean) =>
+const searchFor = (config: RunConfig<QuorumRegister>, goal: (world: World<QuorumRegister>) => boolean) =>
   search(systemOf(config), goal, { limit: 100_000, representative: withoutIdlePackets }).kind;
-const isStale = (world: World<QuorumRegister>) => findStaleReads(world).length > 0;
+const hasStaleRead = (world: World<QuorumRegister>) => findStaleReads(world).length > 0;
 
 describe('a quorum register', () => {
   it(`with write-back is linearizable in all ${proof.states} states of a write and two reads on three replicas`, () => {
@@ -51,60 +51,67 @@ describe('a quorum register', () => {
   });
 
   it('can return a stale value after an acknowledged write only if R + W is not more than N', () => {
-    const stale = (r: number, w: number) => reach(cluster({ r, w }, [write('x')], [read]), isStale);
-    expect([stale(1, 1), stale(1, 2), stale(2, 2), stale(1, 3)]).toEqual([
-      'found',
-      'found',
-      'impossible',
-      'impossible',
-    ]);
+    const searchForStaleRead = (r: number, w: number) =>
+      searchFor(buildCluster({ r, w }, [write('x')], [read]), hasStaleRead);
+    expect([
+      searchForStaleRead(1, 1),
+      searchForStaleRead(1, 2),
+      searchForStaleRead(2, 2),
+      searchForStaleRead(1, 3),
+    ]).toEqual(['found', 'found', 'impossible', 'impossible']);
   });
 
-  it('can show one client the new value and then the old one, although R + W is more than N', () => {
-    const config = cluster({}, [write('x')], [read, read]);
-    expect(reach(config, (world) => findNonMonotonicReads(world).length > 0)).toBe('found');
+  it('can show one client the new value and then the old one, even if R + W is more than N', () => {
+    const config = buildCluster({}, [write('x')], [read, read]);
+    expect(searchFor(config, (world) => findNonMonotonicReads(world).length > 0)).toBe('found');
   });
 
-  it('puts two writers in the right order only if they first ask for the latest version', () => {
-    const writers = (asksVersion: boolean) => cluster({ asksVersion }, [write('x')], [write('y'), read]);
-    const isFaulty = (world: World<QuorumRegister>) => findLinearizabilityViolation(world) !== null;
-    const oneAfterTheOther = (asksVersion: boolean) =>
-      search(systemOf(writers(asksVersion)), isFaulty, {
+  it('only orders two writes correctly if the writers first ask for the latest version', () => {
+    const buildTwoWriters = (asksVersion: boolean) => buildCluster({ asksVersion }, [write('x')], [write('y'), read]);
+    const violatesLinearizability = (world: World<QuorumRegister>) => findLinearizabilityViolation(world) !== null;
+    const searchSequentialRequests = (asksVersion: boolean) =>
+      search(systemOf(buildTwoWriters(asksVersion)), violatesLinearizability, {
         limit: 100_000,
         representative: withoutIdlePackets,
         allow: (move, { waiting }) => move.kind !== 'request' || waiting.every((operation) => operation === null),
       }).kind;
-    expect(oneAfterTheOther(true)).toBe('impossible');
+    expect(searchSequentialRequests(true)).toBe('impossible');
     expect(searchForViolation(quorumRegisterEntry.example('versionIsNotAsked'), withoutIdlePackets).kind).toBe('found');
   });
 
-  it('never returns a stale value once a stand-in has handed its write over to the replica', () => {
+  it('never returns a stale value once a stand-in has handed its write off to the replica', () => {
     const config: RunConfig<QuorumRegister> = {
-      ...cluster({ standIns: 1 }),
+      ...buildCluster({ standIns: 1 }),
       size: 6,
       budget: { ...noFaults, fires: 2 },
       requests: [[], [], [], [], [write('x')], [read]],
     };
-    const hasNoHint = ({ nodes }: World<QuorumRegister>) => nodes.every(({ durable }) => durable.hints.length === 0);
+    const hasNoHints = ({ nodes }: World<QuorumRegister>) => nodes.every(({ durable }) => durable.hints.length === 0);
+    // The reader (node 5) may only start once the write has returned and every hint has been handed off.
     const isWithin = (world: World<QuorumRegister>) =>
-      world.requestsMade[5] === 0 || (hasNoHint(world) && world.history.some(({ kind }) => kind === 'returned'));
-    const later = search(systemOf(config, isWithin), isStale, { limit: 100_000, representative: withoutIdlePackets });
-    expect(later.kind).toBe('impossible');
+      world.requestsMade[5] === 0 || (hasNoHints(world) && world.history.some(({ kind }) => kind === 'returned'));
+    const result = search(systemOf(config, isWithin), hasStaleRead, {
+      limit: 100_000,
+      representative: withoutIdlePackets,
+    });
+    expect(result.kind).toBe('impossible');
   });
 
-  it('hands over the writes of stand-ins once the link is healed', () => {
-    const sloppy = quorumRegisterEntry.example('sloppyQuorum');
+  it('hands off the stand-ins’ writes once the link is healed', () => {
+    const sloppyExample = quorumRegisterEntry.example('sloppyQuorum');
     const faults = [
       { at: 0, move: { kind: 'cut', between: [0, 4] } as const },
       { at: 0, move: { kind: 'cut', between: [1, 4] } as const },
       { at: 300, move: { kind: 'heal', between: [0, 4] } as const },
       { at: 300, move: { kind: 'heal', between: [1, 4] } as const },
     ];
-    expect(findUnsettledSeeds({ ...sloppy, invariants: [], timed: { ...sloppy.timed, faults } }, 2_000)).toEqual([]);
+    expect(
+      findUnsettledSeeds({ ...sloppyExample, invariants: [], timed: { ...sloppyExample.timed, faults } }, 2_000),
+    ).toEqual([]);
   });
 
-  it('shows what each replica holds, and what a reader has been told so far', () => {
-    expectSummaries(cluster({}, [write('x')], [read]), [
+  it('shows what each replica holds, and which responses a reader has received so far', () => {
+    expectSummaries(buildCluster({}, [write('x')], [read]), [
       ['Client 1 asks: write x', 'Client 1: confirmed by nobody'],
       ['Deliver Write(x) from Client 1 to A', 'A: holds x (on disk); version 1 by client 1 (on disk)'],
       ['Deliver Written from A to Client 1', 'Client 1: confirmed by A'],
@@ -114,7 +121,7 @@ describe('a quorum register', () => {
     ]);
   });
 
-  it('shows for which replica a stand-in keeps a value', () => {
+  it('shows which replica a stand-in is holding a value for', () => {
     const { config } = quorumRegisterEntry.example('sloppyQuorum');
     expectSummaries(config, [
       ['Client 1 asks: write x', 'D: hints [] (on disk)'],
@@ -127,10 +134,10 @@ describe('a quorum register', () => {
     expectGolden(quorumRegisterEntry, [
       formatTitledTranscript(
         'A write, and reads that store what they found',
-        sound.config,
-        takeTimedMoves(sound.config, 1, sound.timed, 30),
+        example.config,
+        takeTimedMoves(example.config, 1, example.timed, 30),
       ),
-      ...broken.map((rule) =>
+      ...brokenRules.map((rule) =>
         formatBrokenRuleTranscript(
           quorumRegisterEntry,
           rule,

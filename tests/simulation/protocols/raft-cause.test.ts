@@ -1,4 +1,4 @@
-/** The lab may only say what is true of the servers at this moment. */
+/** The lab's explanation of Raft's availability must match the servers' current state. */
 import { expect, test } from 'vitest';
 import { explainRaftAvailability } from '#simulation/protocols/raft/explain-availability.ts';
 import { raftEntry, raftConfig } from '#simulation/protocols/raft/entry.ts';
@@ -9,9 +9,9 @@ import type { World } from '#simulation/simulator/world.ts';
 import { resolveMoveSentences } from '../../support/protocol-runs.ts';
 
 const config = raftConfig({ servers: 5 }, { fires: 9, crashes: 9, cuts: 99 }, ['x']);
-const after = (world: World<Raft>, ...moves: readonly Move<Raft>[]) =>
-  moves.reduce((before, move) => applyMove(config, before, move), world);
-const elected = after(
+const applyMoves = (world: World<Raft>, ...moves: readonly Move<Raft>[]) =>
+  moves.reduce((currentWorld, move) => applyMove(config, currentWorld, move), world);
+const electedWorld = applyMoves(
   initialWorld(config),
   ...resolveMoveSentences(config, [
     'A’s election timer fires',
@@ -22,28 +22,28 @@ const elected = after(
   ]),
 );
 const crash = (node: number): Move<Raft> => ({ kind: 'crash', node });
-const cut = (one: number, other: number): Move<Raft> => ({ kind: 'cut', between: [one, other] });
-const why = (world: World<Raft>) => explainRaftAvailability(world, 5);
+const cut = (a: number, b: number): Move<Raft> => ({ kind: 'cut', between: [a, b] });
+const explain = (world: World<Raft>) => explainRaftAvailability(world, 5);
 
-test('without a violation there is nothing to explain', () => {
-  expect(raftEntry.cause?.(elected, 5)).toBeNull();
-  expect(why(after(elected, cut(0, 5)))).toBeNull();
+test('there is nothing to explain while all servers are up and connected to each other', () => {
+  expect(raftEntry.cause?.(electedWorld, 5)).toBeNull();
+  expect(explain(applyMoves(electedWorld, cut(0, 5)))).toBeNull();
 });
 
 test('a leader with a majority can commit, and one without a majority cannot', () => {
-  expect(why(after(elected, crash(4)))).toBe(
+  expect(explain(applyMoves(electedWorld, crash(4)))).toBe(
     'A can commit: it reaches four of five servers, itself included, and three are enough.',
   );
-  expect(why(after(elected, cut(0, 1), cut(0, 2), cut(0, 3)))).toBe(
+  expect(explain(applyMoves(electedWorld, cut(0, 1), cut(0, 2), cut(0, 3)))).toBe(
     'A cannot commit: it reaches two of five servers, itself included, and three have to store an entry.',
   );
 });
 
 test('if no server reaches a majority there is no leader, and otherwise there can be one', () => {
-  expect(why(after(elected, crash(0), crash(1), crash(2)))).toBe(
+  expect(explain(applyMoves(electedWorld, crash(0), crash(1), crash(2)))).toBe(
     'No leader: no server reaches more than two of five servers, itself included, and three votes are needed.',
   );
-  expect(why(after(elected, crash(0)))).toBe(
+  expect(explain(applyMoves(electedWorld, crash(0)))).toBe(
     'No leader at the moment, but B reaches four of five servers, itself included, and three votes are enough.',
   );
 });

@@ -5,20 +5,23 @@ import { raft } from '#simulation/protocols/raft/protocol.ts';
 import { recordedRuns } from '../../support/records.ts';
 
 const protocol = raft({ servers: 3 });
-const withMessages = recordedRuns.filter(({ messages }) => messages);
+const recordsWithMessages = recordedRuns.filter(({ messages }) => messages);
 
 type Server = Pick<ReturnType<Raft['step']>, 'durable' | 'volatile'>;
 
-/** What etcd's entries contain makes no difference here, so each stands for a client's write. */
-const entriesOf = (terms: readonly number[]): RaftLogEntry[] =>
+/** The contents of etcd's entries don't matter here, so each one becomes a placeholder client write. */
+const buildEntries = (terms: readonly number[]): RaftLogEntry[] =>
   terms.map((term) => ({ term, value: '', client: 3, operation: 0 }));
 
-/** The message as our own Raft sends it, or `null` for heartbeats and read checks, which etcd sends separately. */
-function toOurs({ atMs: _atMs, from: _from, to: _to, ...message }: RecordedMessage): RaftMessage | null {
+/**
+ * Converts a recorded message to our format. Returns `null` for heartbeats and read checks, which etcd sends
+ * separately.
+ */
+function toRaftMessage({ atMs: _atMs, from: _from, to: _to, ...message }: RecordedMessage): RaftMessage | null {
   switch (message.kind) {
     case 'AppendEntries': {
       const { entryTerms, ...rest } = message;
-      return { ...rest, entries: entriesOf(entryTerms) };
+      return { ...rest, entries: buildEntries(entryTerms) };
     }
     case 'RequestVote':
     case 'Vote':
@@ -29,29 +32,28 @@ function toOurs({ atMs: _atMs, from: _from, to: _to, ...message }: RecordedMessa
   }
 }
 
-interface Answer {
+interface Reply {
   readonly from: number;
   readonly to: number;
   readonly message: RaftMessage;
 }
-/** Answers on different links may overtake each other. */
-const byLink = (answers: readonly Answer[]): Answer[] =>
-  answers.toSorted((one, other) => one.from - other.from || one.to - other.to);
+/** Replies on different links can arrive in either order, so they're compared link by link. */
+const sortByLink = (replies: readonly Reply[]): Reply[] => replies.toSorted((a, b) => a.from - b.from || a.to - b.to);
 
-/** Gives each recorded request to our own Raft, and returns its answers beside those of etcd. */
+/** Feeds each recorded request to our Raft implementation, and returns its replies (`ours`) and etcd's (`etcds`). */
 function replay({ messages = [], logsBefore = [] }: RecordedRun) {
   const names = logsBefore.map(({ who }) => who);
   const servers = logsBefore.map(({ lastLogIndex, lastLogTerm }, self): Server => {
-    const log = entriesOf(Array.from({ length: lastLogIndex }, () => lastLogTerm));
+    const log = buildEntries(Array.from({ length: lastLogIndex }, () => lastLogTerm));
     const durable = { currentTerm: lastLogTerm, votedFor: null, log };
     return { durable, volatile: protocol.boot(durable, { self, size: 3, clock: 0 }).volatile };
   });
-  const ours: Answer[] = [];
-  const etcds: Answer[] = [];
-  for (const recorded of messages) {
-    const message = toOurs(recorded);
-    const from = names.indexOf(recorded.from);
-    const to = names.indexOf(recorded.to);
+  const ours: Reply[] = [];
+  const etcds: Reply[] = [];
+  for (const recordedMessage of messages) {
+    const message = toRaftMessage(recordedMessage);
+    const from = names.indexOf(recordedMessage.from);
+    const to = names.indexOf(recordedMessage.to);
     if (message?.kind === 'Vote' || message?.kind === 'AppendEntriesReply') etcds.push({ from, to, message });
     if (message?.kind !== 'RequestVote' && message?.kind !== 'AppendEntries') continue;
     const { durable, volatile } = servers[to]!;
@@ -62,28 +64,33 @@ function replay({ messages = [], logsBefore = [] }: RecordedRun) {
       if (effect.kind === 'send') ours.push({ from: to, to: effect.to, message: effect.message });
     }
   }
-  return { ours: byLink(ours), etcds: byLink(etcds) };
+  return { ours: sortByLink(ours), etcds: sortByLink(etcds) };
 }
 
-describe('our own Raft, given the messages that were recorded on etcd', () => {
-  it.each(withMessages.map((record) => [record.id, record] as const))('answers as etcd did in “%s”', (_, record) => {
-    const { ours, etcds } = replay(record);
-    expect(etcds.length).toBeGreaterThan(0);
-    expect(ours).toEqual(etcds);
-  });
+describe('our Raft implementation, given the messages recorded on etcd', () => {
+  it.each(recordsWithMessages.map((record) => [record.id, record] as const))(
+    'replies as etcd did in “%s”',
+    (_, record) => {
+      const { ours, etcds } = replay(record);
+      expect(etcds.length).toBeGreaterThan(0);
+      expect(ours).toEqual(etcds);
+    },
+  );
 
-  it('would not have given another answer', () => {
-    const refused = withMessages.map((record) => ({
+  it('disagrees with a recording whose votes were altered', () => {
+    const tamperedRecords = recordsWithMessages.map((record) => ({
       ...record,
       messages: record.messages?.map((message) =>
         message.kind === 'Vote' ? { ...message, voteGranted: false } : message,
       ),
     }));
-    expect(refused.map(replay).some(({ ours, etcds }) => JSON.stringify(ours) !== JSON.stringify(etcds))).toBe(true);
+    expect(tamperedRecords.map(replay).some(({ ours, etcds }) => JSON.stringify(ours) !== JSON.stringify(etcds))).toBe(
+      true,
+    );
   });
 
-  it('has an election and a write to answer to', () => {
-    const kinds = new Set(withMessages.flatMap(({ messages = [] }) => messages.map(({ kind }) => kind)));
+  it('is tested with both an election and a write', () => {
+    const kinds = new Set(recordsWithMessages.flatMap(({ messages = [] }) => messages.map(({ kind }) => kind)));
     expect([...kinds]).toEqual(expect.arrayContaining(['RequestVote', 'Vote', 'AppendEntries', 'AppendEntriesReply']));
   });
 });

@@ -1,4 +1,7 @@
-/** Pre-Vote and CheckQuorum cure what they are meant to cure. `large-proofs.release.test.ts` shows that they keep Raft safe. */
+/**
+ * Pre-Vote and CheckQuorum fix the problems that they're designed for. `large-proofs.release.test.ts` shows that they
+ * keep Raft safe.
+ */
 import { expect, test } from 'vitest';
 import { findRaftLeaders, raftConfig } from '#simulation/protocols/raft/entry.ts';
 import { raftInvariants } from '#simulation/protocols/raft/invariants.ts';
@@ -10,35 +13,41 @@ import type { World } from '#simulation/simulator/world.ts';
 import { findInvariantViolation } from '../../support/protocol-runs.ts';
 
 type Options = Pick<RaftOptions, 'preVote' | 'checkQuorum'>;
-const both = { preVote: true, checkQuorum: true };
+const bothOptions = { preVote: true, checkQuorum: true };
 
 const seeds = Array.from({ length: 40 }, (_, seed) => seed);
 const writes = Array.from({ length: 40 }, (_, index) => `v${index}`);
 
-/** Three servers that have elected a leader, with a client that keeps writing. The invariants are checked throughout. */
-function cluster(options: Options, seed: number, values: readonly string[] = writes) {
+/**
+ * Starts three servers and runs them until they've elected a leader, with a client that keeps writing. The invariants
+ * are checked after every move.
+ *
+ * `far` is the follower that tests cut off, and `middle` is the other one. `until` advances the run to a time, and
+ * `links` cuts or heals a node's links to the given peers.
+ */
+function startCluster(options: Options, seed: number, values: readonly string[] = writes) {
   const config = raftConfig({ servers: 3, ...options }, unlimitedFaults, values);
   const run = startTimedRun(config, seed, { link: { latency: [5, 15], loss: 0, duplication: 0 }, thinkTime: [20, 60] });
   let world!: World<Raft>;
   const until = (time: number) => {
-    for (let next = run.next(time); next; next = run.next(time)) {
-      world = next.world;
+    for (let timedMove = run.next(time); timedMove; timedMove = run.next(time)) {
+      world = timedMove.world;
       expect(findInvariantViolation({ invariants: raftInvariants }, world)).toBeNull();
     }
     return world;
   };
   const [leader] = findRaftLeaders(until(1500));
   const [middle, far] = [0, 1, 2].filter((node) => node !== leader!.node) as [number, number];
-  const links = (kind: 'cut' | 'heal', node: number, ...others: number[]) => {
-    for (const other of others) run.make({ kind, between: [Math.min(node, other), Math.max(node, other)] });
+  const links = (kind: 'cut' | 'heal', node: number, ...peers: number[]) => {
+    for (const peer of peers) run.make({ kind, between: [Math.min(node, peer), Math.max(node, peer)] });
   };
   const stillLeads = (time: number) =>
     findRaftLeaders(until(time)).some(({ node, term }) => node === leader!.node && term === leader!.term);
   return { leader: leader!.node, middle, far, until, links, stillLeads };
 }
 
-function survivesReturn(options: Options, seed: number, values?: readonly string[]): boolean {
-  const { leader, middle, far, until, links, stillLeads } = cluster(options, seed, values);
+function survivesFollowerReturn(options: Options, seed: number, values?: readonly string[]): boolean {
+  const { leader, middle, far, until, links, stillLeads } = startCluster(options, seed, values);
   links('cut', far, leader, middle);
   until(3000);
   links('heal', far, leader, middle);
@@ -46,36 +55,36 @@ function survivesReturn(options: Options, seed: number, values?: readonly string
 }
 
 test('a follower that returns always deposes the leader, and with Pre-Vote it never does', () => {
-  expect(seeds.filter((seed) => survivesReturn({}, seed))).toEqual([]);
-  expect(seeds.filter((seed) => survivesReturn({ preVote: true }, seed))).toEqual(seeds);
+  expect(seeds.filter((seed) => survivesFollowerReturn({}, seed))).toEqual([]);
+  expect(seeds.filter((seed) => survivesFollowerReturn({ preVote: true }, seed))).toEqual(seeds);
 });
 
-test('if nobody writes, the log of the follower is good enough to win, so it takes both options', () => {
-  expect(seeds.filter((seed) => survivesReturn({ preVote: true }, seed, [])).length).toBeLessThan(seeds.length);
-  expect(seeds.filter((seed) => survivesReturn(both, seed, []))).toEqual(seeds);
+test('without writes, the returning follower’s log is recent enough to win, so the leader needs both options', () => {
+  expect(seeds.filter((seed) => survivesFollowerReturn({ preVote: true }, seed, [])).length).toBeLessThan(seeds.length);
+  expect(seeds.filter((seed) => survivesFollowerReturn(bothOptions, seed, []))).toEqual(seeds);
 });
 
-/** Whether the leader still leads while its link to one follower is cut, and after the repair. */
-function halfCut(options: Options, seed: number): readonly boolean[] {
-  const { leader, far, links, stillLeads } = cluster(options, seed);
+/** Returns whether the leader still leads while its link to one follower is cut, and after that link has healed. */
+function trackLeaderThroughCut(options: Options, seed: number): readonly boolean[] {
+  const { leader, far, links, stillLeads } = startCluster(options, seed);
   links('cut', far, leader);
-  const during = stillLeads(3000);
+  const leadsDuringCut = stillLeads(3000);
   links('heal', far, leader);
-  return [during, stillLeads(4000)];
+  return [leadsDuringCut, stillLeads(4000)];
 }
 
 test.each([
   ['falls at once', {}, [false, false]],
   ['falls only with the repair, as in the recording of etcd 3.4', { checkQuorum: true }, [true, false]],
-  ['stays', both, [true, true]],
+  ['stays', bothOptions, [true, true]],
 ])('a leader that loses its link to one follower %s: %o', (_, options, expected) => {
-  for (const seed of seeds) expect(halfCut(options, seed)).toEqual(expected);
+  for (const seed of seeds) expect(trackLeaderThroughCut(options, seed)).toEqual(expected);
 });
 
 test('a leader that is cut off steps down within two timeouts, but only with CheckQuorum', () => {
   for (const checkQuorum of [false, true]) {
     for (const seed of seeds) {
-      const { leader, middle, far, links, stillLeads } = cluster({ checkQuorum }, seed);
+      const { leader, middle, far, links, stillLeads } = startCluster({ checkQuorum }, seed);
       links('cut', leader, middle, far);
       expect(stillLeads(1500 + 2 * 150)).toBe(!checkQuorum);
     }

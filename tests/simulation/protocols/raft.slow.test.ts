@@ -21,72 +21,77 @@ import {
   findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
 
-const sound = raftEntry.example();
-const withoutIdlePackets = sound.withoutIdlePackets!;
-const elections = { config: raftConfig({ servers: 3 }, { fires: 2 }), invariants: raftInvariants };
+const example = raftEntry.example();
+const withoutIdlePackets = example.withoutIdlePackets!;
+const electionExample = { config: raftConfig({ servers: 3 }, { fires: 2 }), invariants: raftInvariants };
 
 /** The cluster for timed runs, in which timers may fire as often as they like. */
-const busy = raftConfig({ servers: 3 }, {}, ['x', 'y', 'z']);
-const cluster = { ...sound, config: busy, hasSettled: createRaftSettledCheck(busy) };
+const timedConfig = raftConfig({ servers: 3 }, {}, ['x', 'y', 'z']);
+const timedExample = { ...example, config: timedConfig, hasSettled: createRaftSettledCheck(timedConfig) };
 
-/** The moves of figure 8, with the correct protocol or one that commits entries of old terms by counting copies. */
-const figure8 = (broken?: 'commitsOldTerms') => {
-  const { config: careless } = raftEntry.example('commitsOldTerms');
-  const config = { ...careless, protocol: raft({ servers: 5, broken }) };
+/** Builds Figure 8's run, for the correct protocol or one that commits entries from old terms by counting replicas. */
+const buildFigure8Run = (broken?: 'commitsOldTerms') => {
+  const { config: brokenConfig } = raftEntry.example('commitsOldTerms');
+  const config = { ...brokenConfig, protocol: raft({ servers: 5, broken }) };
   return { config, moves: resolveMoveSentences(config, figure8Moves) };
 };
 /**
- * The first broken invariant, whether A ever committed an entry as the leader, and the values in A's log at the end.
+ * Plays the run. Returns the first invariant violation, whether A ever committed an entry as leader, and the values in
+ * A's final log (`holds`).
  */
-const outcomeOf = ({ config, moves }: ReturnType<typeof figure8>) => {
+const computeOutcome = ({ config, moves }: ReturnType<typeof buildFigure8Run>) => {
   const worlds = [initialWorld(config)];
   for (const move of moves) worlds.push(applyMove(config, worlds.at(-1) as World<Raft>, move));
   const [violation] = worlds.flatMap((world) => findInvariantViolation({ invariants: raftInvariants }, world) ?? []);
-  const hasCommitted = worlds.some(({ nodes: [a] }) => a?.volatile?.role === 'leader' && a.volatile.commitIndex > 0);
+  const hasCommitted = worlds.some(
+    ({ nodes: [serverA] }) => serverA?.volatile?.role === 'leader' && serverA.volatile.commitIndex > 0,
+  );
   return { violation, hasCommitted, holds: worlds.at(-1)?.nodes[0]?.durable.log.map(({ value }) => value) };
 };
 
 describe('Raft', () => {
-  it('loses a committed entry, as in figure 8, if it commits entries of old terms by counting copies', () => {
-    expect(outcomeOf(figure8('commitsOldTerms'))).toEqual({
+  it('loses a committed entry, as in Figure 8, if it commits entries from old terms by counting replicas', () => {
+    expect(computeOutcome(buildFigure8Run('commitsOldTerms'))).toEqual({
       violation: 'Leader Completeness: B leads term 4 without entry 1, which A has committed',
       hasCommitted: true,
       holds: ['y'],
     });
   });
 
-  it('commits nothing in figure 8 if the leader waits for an entry of its own term, so B may replace the old entry', () => {
-    expect(outcomeOf(figure8())).toEqual({ violation: undefined, hasCommitted: false, holds: ['y'] });
+  it('commits nothing in Figure 8 if the leader waits for an entry from its own term, so B may replace the old entry', () => {
+    expect(computeOutcome(buildFigure8Run())).toEqual({ violation: undefined, hasCommitted: false, holds: ['y'] });
   });
 
-  it('can have two leaders at the same moment, of different terms', () => {
-    const two = search(systemOf(elections.config), (world) => findRaftLeaders(world).length > 1, { limit: 50_000 });
-    expect(two.kind).toBe('found');
+  it('can have two leaders at the same time, in different terms', () => {
+    const result = search(systemOf(electionExample.config), (world) => findRaftLeaders(world).length > 1, {
+      limit: 50_000,
+    });
+    expect(result.kind).toBe('found');
   });
 
   it('can let an old leader commit an entry after its successor was elected, if a majority had stored it before', () => {
     const { observations: { committed, committedByOldLeader } = {} } = raftEntry;
-    const isLate = (world: World<Raft>): boolean => committed?.(world) === 0 || findRaftLeaders(world).length > 1;
-    const late = search(systemOf(sound.config, isLate), (world) => committedByOldLeader?.(world) === 1, {
+    const isWithin = (world: World<Raft>): boolean => committed?.(world) === 0 || findRaftLeaders(world).length > 1;
+    const result = search(systemOf(example.config, isWithin), (world) => committedByOldLeader?.(world) === 1, {
       limit: 50_000,
       representative: withoutIdlePackets,
     });
-    expect(late.kind === 'found' && late.path.length).toBe(10);
+    expect(result.kind === 'found' && result.path.length).toBe(10);
   });
 
   it('has one leader and one log, and has answered its client, 2 seconds after the last fault', () => {
-    expect(findUnsettledSeeds(cluster, 3300)).toEqual([]);
+    expect(findUnsettledSeeds(timedExample, 3300)).toEqual([]);
   });
 
   it('keeps its leader as long as messages arrive, because heartbeats restart the election timers', () => {
-    const { faults: _, ...calm } = sound.timed;
-    const timed = { ...calm, link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
-    const early = runTimed({ ...cluster, timed }, 1, 1000);
-    const late = runTimed({ ...cluster, timed }, 1, 5000);
-    expect(late && findRaftLeaders(late)).toEqual(early && findRaftLeaders(early));
+    const { faults: _, ...faultFree } = example.timed;
+    const timed = { ...faultFree, link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
+    const earlyWorld = runTimed({ ...timedExample, timed }, 1, 1000);
+    const lateWorld = runTimed({ ...timedExample, timed }, 1, 5000);
+    expect(lateWorld && findRaftLeaders(lateWorld)).toEqual(earlyWorld && findRaftLeaders(earlyWorld));
   });
 
-  it('shows the votes and logs of its servers, and that a crash spares only what is on disk', () => {
+  it('shows its servers’ votes and logs, and that only what is on disk survives a crash', () => {
     expectSummaries(raftConfig({ servers: 3 }, { fires: 1, crashes: 2 }, ['x']), [
       ['A’s election timer fires', 'A: term 1 (on disk); voted for A (on disk); votes 1 of 2 needed; log [] (on disk)'],
       ['Deliver RequestVote(term 1) from A to B', 'B: term 1 (on disk); voted for A (on disk); log [] (on disk)'],
@@ -113,8 +118,8 @@ describe('Raft', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const { config, timed } = cluster;
-    const careful = figure8();
+    const { config, timed } = timedExample;
+    const correctRun = buildFigure8Run();
     expectGolden(raftEntry, [
       formatTitledTranscript(
         'An election, then three requests',
@@ -122,13 +127,17 @@ describe('Raft', () => {
         takeTimedMoves(config, 1, { ...timed, thinkTime: [0, 0] }, 75),
       ),
       ...Object.keys(raftEntry.brokenRules).map((rule) =>
-        // This run has too many moves for a search, so it follows figure 8. `raft-steps.ts` searches in larger steps.
-        formatBrokenRuleTranscript(raftEntry, rule, rule === 'commitsOldTerms' ? figure8(rule).moves : undefined),
+        // This run is too long for a search, so it's scripted from Figure 8. `raft-steps.ts` searches in larger steps.
+        formatBrokenRuleTranscript(
+          raftEntry,
+          rule,
+          rule === 'commitsOldTerms' ? buildFigure8Run(rule).moves : undefined,
+        ),
       ),
       formatTitledTranscript(
         'Figure 8 again, with all rules: x is not committed, and may go',
-        careful.config,
-        careful.moves.map((move) => ({ move })),
+        correctRun.config,
+        correctRun.moves.map((move) => ({ move })),
       ),
     ]);
   });

@@ -18,14 +18,14 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = requestResponseEntry.example();
+const example = requestResponseEntry.example();
 const proof = searchForViolation({
-  ...sound,
-  config: { ...sound.config, budget: { ...sound.config.budget, duplicates: 1 } },
+  ...example,
+  config: { ...example.config, budget: { ...example.config.budget, duplicates: 1 } },
 });
-const broken = Object.keys(requestResponseEntry.brokenRules);
+const brokenRules = Object.keys(requestResponseEntry.brokenRules);
 
-const purchase = (
+const buildPurchase = (
   options: Parameters<typeof requestResponse>[0],
   budget: Partial<FaultBudget>,
 ): RunConfig<RequestResponse> => ({
@@ -36,7 +36,7 @@ const purchase = (
   sheltered: [1],
   comparesHistory: true,
 });
-const reach = (config: RunConfig<RequestResponse>, goal: (world: World<RequestResponse>) => boolean) =>
+const searchFor = (config: RunConfig<RequestResponse>, goal: (world: World<RequestResponse>) => boolean) =>
   search(systemOf(config), goal, { limit: 100_000 });
 
 describe('request and response', () => {
@@ -44,26 +44,26 @@ describe('request and response', () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('can charge twice because of a mere retry, without a lost message or a crash', () => {
-    const isTwice = (world: World<RequestResponse>) => findDoubleCharges(world).length > 0;
-    const careless = reach(purchase({ retries: 1, broken: 'noIdempotencyKey' }, {}), isTwice);
-    expect(careless.kind === 'found' && careless.path.map(({ kind }) => kind)).toEqual([
+  it('can charge twice because of a retry alone, without a lost message or a crash', () => {
+    const isChargedTwice = (world: World<RequestResponse>) => findDoubleCharges(world).length > 0;
+    const withoutKeySearch = searchFor(buildPurchase({ retries: 1, broken: 'noIdempotencyKey' }, {}), isChargedTwice);
+    expect(withoutKeySearch.kind === 'found' && withoutKeySearch.path.map(({ kind }) => kind)).toEqual([
       'request',
       'deliver',
       'fire',
       'deliver',
     ]);
-    expect(reach(purchase({ retries: 1 }, {}), isTwice).kind).toBe('impossible');
+    expect(searchFor(buildPurchase({ retries: 1 }, {}), isChargedTwice).kind).toBe('impossible');
   });
 
-  it('leaves a client that gave up unable to tell whether it was charged, because it has seen the same in both cases', () => {
-    const uncertain = purchase({ retries: 3 }, { drops: 4 });
-    const taken = reach(uncertain, (world) => hasGivenUp(world) && totalChargedByServer(world) === 20);
-    const nothing = reach(
-      uncertain,
+  it('leaves a client that gave up unable to tell whether it was charged, because both cases look the same to it', () => {
+    const lossyConfig = buildPurchase({ retries: 3 }, { drops: 4 });
+    const chargedSearch = searchFor(lossyConfig, (world) => hasGivenUp(world) && totalChargedByServer(world) === 20);
+    const notChargedSearch = searchFor(
+      lossyConfig,
       (world) => hasGivenUp(world) && totalChargedByServer(world) === 0 && world.network.length === 0,
     );
-    expect([taken.kind, nothing.kind]).toEqual(['found', 'found']);
+    expect([chargedSearch.kind, notChargedSearch.kind]).toEqual(['found', 'found']);
   });
 
   it('shows what the shop has charged, and that a crash loses the key that it had not yet saved', () => {
@@ -85,10 +85,10 @@ describe('request and response', () => {
     expectGolden(requestResponseEntry, [
       formatTitledTranscript(
         'The question is lost, then the answer; the second retry finds its key',
-        sound.config,
-        takeTimedMoves(sound.config, 3, sound.timed, 20),
+        example.config,
+        takeTimedMoves(example.config, 3, example.timed, 20),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(requestResponseEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(requestResponseEntry, rule)),
     ]);
   });
 });

@@ -10,8 +10,8 @@ import {
   requireCounterexample,
 } from '../../support/protocol-runs.ts';
 
-const sound = sessionReadsEntry.example();
-const proof = searchForViolation(sound, sound.withoutIdlePackets);
+const example = sessionReadsEntry.example();
+const proof = searchForViolation(example, example.withoutIdlePackets);
 
 describe('reads from followers', () => {
   it(`show a user their own post, and never less than before, in all ${proof.states} states of a post and three reads`, () => {
@@ -19,25 +19,25 @@ describe('reads from followers', () => {
   });
 
   it('can hide a user’s own post, but do not go backwards, if the token ignores the user’s posts', () => {
-    const careless = sessionReadsEntry.example('tokenIgnoresOwnPosts');
-    const [own, monotonic] = careless.invariants.map((invariant) =>
-      searchForViolation({ ...careless, invariants: [invariant] }, careless.withoutIdlePackets),
+    const brokenExample = sessionReadsEntry.example('tokenIgnoresOwnPosts');
+    const [readYourWrites, monotonicReads] = brokenExample.invariants.map((invariant) =>
+      searchForViolation({ ...brokenExample, invariants: [invariant] }, brokenExample.withoutIdlePackets),
     );
-    expect(own?.kind === 'found' && own.path.length).toBe(6);
-    expect(monotonic?.kind).toBe('impossible');
+    expect(readYourWrites?.kind === 'found' && readYourWrites.path.length).toBe(6);
+    expect(monotonicReads?.kind).toBe('impossible');
   });
 
   it('can go backwards, but do not hide a user’s own post, if the token ignores the user’s reads', () => {
-    const careless = sessionReadsEntry.example('tokenIgnoresReads');
-    const [own, monotonic] = careless.invariants.map((invariant) =>
-      searchForViolation({ ...careless, invariants: [invariant] }, careless.withoutIdlePackets),
+    const brokenExample = sessionReadsEntry.example('tokenIgnoresReads');
+    const [readYourWrites, monotonicReads] = brokenExample.invariants.map((invariant) =>
+      searchForViolation({ ...brokenExample, invariants: [invariant] }, brokenExample.withoutIdlePackets),
     );
-    expect(own?.kind).toBe('impossible');
-    expect(monotonic?.kind === 'found' && monotonic.path.length).toBe(10);
+    expect(readYourWrites?.kind).toBe('impossible');
+    expect(monotonicReads?.kind === 'found' && monotonicReads.path.length).toBe(10);
   });
 
-  it('show on each card which posts a replica has, and how many the user’s token asks for', () => {
-    expectSummaries(sound.config, [
+  it('show in each node’s summary which posts a replica has, and how many the user’s token requires', () => {
+    expectSummaries(example.config, [
       ['Ann asks: post x', 'Ann: wants to post x; token 0'],
       ['Deliver Post(x) from Ann to Leader', 'Leader: in charge; posts [x] (on disk)'],
       ['Deliver Posted from Leader to Ann', 'Ann: token 1'],
@@ -50,8 +50,8 @@ describe('reads from followers', () => {
     expectGolden(sessionReadsEntry, [
       formatTitledTranscript(
         'A post, and who is behind keeps silent',
-        sound.config,
-        takeTimedMoves(sound.config, 3, sound.timed, 30),
+        example.config,
+        takeTimedMoves(example.config, 3, example.timed, 30),
       ),
       ...Object.keys(sessionReadsEntry.brokenRules).map((rule) =>
         formatBrokenRuleTranscript(

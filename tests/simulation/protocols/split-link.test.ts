@@ -17,24 +17,25 @@ import {
   findUnsettledSeeds,
 } from '../../support/protocol-runs.ts';
 
-const sound = splitLinkEntry.example();
-const available = splitLinkEntry.example('answersAlone');
-const proof = searchForViolation(sound);
+const example = splitLinkEntry.example();
+const availableExample = splitLinkEntry.example('answersAlone');
+const proof = searchForViolation(example);
 
-const choice: RunConfig<SplitLink> = {
+/** While the link is cut, a replica in this configuration may either answer on its own or refuse. */
+const eitherWayConfig: RunConfig<SplitLink> = {
   protocol: splitLink({ alone: 'either' }),
   size: 4,
   budget: { ...noFaults, cuts: 1 },
   requests: [[], [], [{ kind: 'write', value: 'x' }], [{ kind: 'read' }]],
   comparesHistory: true,
 };
-/** Whether the write was acknowledged before the read began, and the read is over too. */
+/** Whether the write was acknowledged before the read began, and the read has finished too. */
 const isWriteThenRead = ({ history }: World<SplitLink>): boolean =>
   history.length === 4 && history.at(0)?.node === 2 && history.at(1)?.kind === 'returned' && history.at(2)?.node === 3;
 const isLinearizable = (world: World<SplitLink>) => findLinearizabilityViolation(world) === null;
-const whileSplit = (goal: (world: World<SplitLink>) => boolean) =>
+const searchWhileSplit = (goal: (world: World<SplitLink>) => boolean) =>
   search(
-    systemOf(choice, isPartitionedOrUnstarted),
+    systemOf(eitherWayConfig, isPartitionedOrUnstarted),
     (world) => isPartitionedOrUnstarted(world) && isWriteThenRead(world) && goal(world),
     {
       limit: 100_000,
@@ -46,33 +47,33 @@ describe('a split link', () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  const both = whileSplit((world) => isAvailable(world) && isLinearizable(world));
-  it(`never lets replicas answer on both sides and stay linearizable, whatever they choose (${both.states} states)`, () => {
-    expect(both.kind).toBe('impossible');
+  const availableAndLinearizable = searchWhileSplit((world) => isAvailable(world) && isLinearizable(world));
+  it(`never lets replicas answer on both sides and stay linearizable, whatever they choose (${availableAndLinearizable.states} states)`, () => {
+    expect(availableAndLinearizable.kind).toBe('impossible');
   });
 
   it('lets replicas either answer on both sides or stay linearizable', () => {
-    expect(whileSplit(isAvailable).kind).toBe('found');
-    expect(whileSplit((world) => !isAvailable(world) && isLinearizable(world)).kind).toBe('found');
+    expect(searchWhileSplit(isAvailable).kind).toBe('found');
+    expect(searchWhileSplit((world) => !isAvailable(world) && isLinearizable(world)).kind).toBe('found');
   });
 
   it('lets replicas do both while the link is not cut', () => {
-    const whole = { ...choice, budget: noFaults };
+    const uncutConfig = { ...eitherWayConfig, budget: noFaults };
     const goal = (world: World<SplitLink>) => isWriteThenRead(world) && isAvailable(world) && isLinearizable(world);
-    expect(search(systemOf(whole), goal, { limit: 100_000 }).kind).toBe('found');
+    expect(search(systemOf(uncutConfig), goal, { limit: 100_000 }).kind).toBe('found');
   });
 
   it('leaves no client waiting after 300 units of time, and replicas that answered on their own agree again by then', () => {
-    expect(findUnsettledSeeds(sound, 300)).toEqual([]);
+    expect(findUnsettledSeeds(example, 300)).toEqual([]);
     for (let seed = 0; seed < SETTLING_SEED_COUNT; seed++) {
-      const world = runTimed({ ...available, invariants: [] }, seed, 300);
+      const world = runTimed({ ...availableExample, invariants: [] }, seed, 300);
       expect(world).toSatisfy(isAvailable);
       expect(world?.nodes[0]?.durable).toEqual(world?.nodes[1]?.durable);
     }
   });
 
-  it('shows the value and the version of each copy, and what B is asking A for', () => {
-    const config = { ...available.config, budget: { ...noFaults, cuts: 1 } };
+  it('shows each replica’s value and version, and what B is asking A for', () => {
+    const config = { ...availableExample.config, budget: { ...noFaults, cuts: 1 } };
     expectSummaries(config, [
       ['Cut the link between A and B'],
       ['Client of A asks: write x'],
@@ -87,8 +88,8 @@ describe('a split link', () => {
     expectGolden(splitLinkEntry, [
       formatTitledTranscript(
         'The link is cut, and B refuses',
-        sound.config,
-        takeTimedMoves(sound.config, 1, sound.timed, 24),
+        example.config,
+        takeTimedMoves(example.config, 1, example.timed, 24),
       ),
       formatBrokenRuleTranscript(splitLinkEntry, 'answersAlone'),
     ]);

@@ -17,12 +17,15 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = twoPhaseCommitEntry.example();
-/** Timers may fire as often as they like here. The search still ends, because a repeated message adds no new state. */
-const bounded = (unwilling: number[]) =>
-  searchForViolation({ ...sound, config: twoPhaseCommitConfig(2, { unwilling }, { crashes: 2, drops: 1 }) });
-const proofs = [bounded([]), bounded([2])];
-const stuck = search(
+const example = twoPhaseCommitEntry.example();
+/**
+ * `unwilling` lists the participants that vote no. Timers can fire any number of times here, but the search still ends,
+ * because a repeated message adds no new state.
+ */
+const searchWithFaults = (unwilling: number[]) =>
+  searchForViolation({ ...example, config: twoPhaseCommitConfig(2, { unwilling }, { crashes: 2, drops: 1 }) });
+const proofs = [searchWithFaults([]), searchWithFaults([2])];
+const blockedSearch = search(
   systemOf(twoPhaseCommitConfig(2, {}, { crashes: 1 })),
   (world) => findBlockedParticipants(world).length === 2,
   {
@@ -37,18 +40,21 @@ describe('two-phase commit', () => {
 
   it('stays blocked as long as the coordinator is down, and finishes when it is back', () => {
     const crash = { at: 16, move: { kind: 'crash', node: coordinatorNode } } as const;
-    const calm = { link: { latency: [5, 15], loss: 0, duplication: 0 }, faults: [crash] } as const;
-    const waiting = runTimed({ ...sound, timed: calm }, 1, 10_000);
-    expect(waiting && findBlockedParticipants(waiting)).toEqual([1, 2]);
-    const repaired = runTimed(
+    const reliableNetwork = { link: { latency: [5, 15], loss: 0, duplication: 0 }, faults: [crash] } as const;
+    const blockedWorld = runTimed({ ...example, timed: reliableNetwork }, 1, 10_000);
+    expect(blockedWorld && findBlockedParticipants(blockedWorld)).toEqual([1, 2]);
+    const recoveredWorld = runTimed(
       {
-        ...sound,
-        timed: { ...calm, faults: [crash, { at: 10_000, move: { kind: 'restart', node: coordinatorNode } }] },
+        ...example,
+        timed: {
+          ...reliableNetwork,
+          faults: [crash, { at: 10_000, move: { kind: 'restart', node: coordinatorNode } }],
+        },
       },
       1,
       10_300,
     );
-    expect(repaired && sound.hasSettled(repaired)).toBe(true);
+    expect(recoveredWorld && example.hasSettled(recoveredWorld)).toBe(true);
   });
 
   it('shows what each node has promised, and that a crash makes the coordinator forget the votes', () => {
@@ -64,17 +70,21 @@ describe('two-phase commit', () => {
   });
 
   it('matches the recorded transcript', () => {
-    const calm = { link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
-    const unwilling = twoPhaseCommitConfig(2, { unwilling: [2] }, {});
+    const reliableNetwork = { link: { latency: [5, 15], loss: 0, duplication: 0 } } as const;
+    const oneVotesNoConfig = twoPhaseCommitConfig(2, { unwilling: [2] }, {});
     expectGolden(twoPhaseCommitEntry, [
-      formatTitledTranscript('All vote yes', sound.config, takeTimedMoves(sound.config, 1, calm, 20)),
-      formatTitledTranscript('One votes no', unwilling, takeTimedMoves(unwilling, 1, calm, 20)),
-      ...(stuck.kind === 'found'
+      formatTitledTranscript('All vote yes', example.config, takeTimedMoves(example.config, 1, reliableNetwork, 20)),
+      formatTitledTranscript(
+        'One votes no',
+        oneVotesNoConfig,
+        takeTimedMoves(oneVotesNoConfig, 1, reliableNetwork, 20),
+      ),
+      ...(blockedSearch.kind === 'found'
         ? [
             formatTitledTranscript(
               'Blocked: nobody who is up knows the outcome',
-              sound.config,
-              stuck.path.map((move) => ({ move })),
+              example.config,
+              blockedSearch.path.map((move) => ({ move })),
             ),
           ]
         : []),

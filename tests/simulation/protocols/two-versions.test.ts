@@ -8,11 +8,11 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = twoVersionsEntry.example();
+const example = twoVersionsEntry.example();
 
-describe('two versions that share an order', () => {
-  it('show on each card what the order says, and what a version wants', () => {
-    expectSummaries(sound.config, [
+describe('two versions of a service that share an order', () => {
+  it('show in each node’s summary the stored order, and the change that a version wants to make', () => {
+    expectSummaries(example.config, [
       ['Version 2 asks: add note', 'Version 2: wants to add note'],
       [
         'Deliver Read from Version 2 to Database',
@@ -28,7 +28,11 @@ describe('two versions that share an order', () => {
 
   it('match the recorded transcript', () => {
     expectGolden(twoVersionsEntry, [
-      formatTitledTranscript('Both change the order', sound.config, takeTimedMoves(sound.config, 2, sound.timed, 20)),
+      formatTitledTranscript(
+        'Both change the order',
+        example.config,
+        takeTimedMoves(example.config, 2, example.timed, 20),
+      ),
       ...Object.keys(twoVersionsEntry.brokenRules).map((rule) => formatBrokenRuleTranscript(twoVersionsEntry, rule)),
     ]);
   });

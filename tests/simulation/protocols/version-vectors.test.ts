@@ -14,12 +14,12 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = versionVectorsEntry.example();
-const proof = searchForViolation(sound);
-const broken = Object.keys(versionVectorsEntry.brokenRules);
+const example = versionVectorsEntry.example();
+const proof = searchForViolation(example);
+const brokenRules = Object.keys(versionVectorsEntry.brokenRules);
 
 /** Two people write at the same time. Then one of them reads both values and replaces them with a single one. */
-const puzzle: RunConfig<VersionVectors> = {
+const conflictConfig: RunConfig<VersionVectors> = {
   protocol: versionVectors(),
   size: 2,
   budget: { ...noFaults, fires: 4 },
@@ -33,7 +33,8 @@ const puzzle: RunConfig<VersionVectors> = {
   ],
   comparesHistory: true,
 };
-const reach = (goal: (world: World<VersionVectors>) => boolean) => search(systemOf(puzzle), goal, { limit: 100_000 });
+const searchFor = (goal: (world: World<VersionVectors>) => boolean) =>
+  search(systemOf(conflictConfig), goal, { limit: 100_000 });
 
 describe('version vectors', () => {
   it(`never lose a write that nobody has read in all ${proof.states} states of four writes, a loss and three syncs`, () => {
@@ -41,33 +42,43 @@ describe('version vectors', () => {
   });
 
   it('keep concurrent writes as siblings, until a client that has read both replaces them with one value', () => {
-    const siblings = reach(
+    const siblingsSearch = searchFor(
       (world) => listSiblingValues(world, 0).join() === 'x,y' && listSiblingValues(world, 1).join() === 'x,y',
     );
-    const resolved = reach(
+    const resolvedSearch = searchFor(
       (world) =>
         listSiblingValues(world, 0).join() === 'xy' &&
         listSiblingValues(world, 1).join() === 'xy' &&
         world.requestsMade[1] === 1,
     );
-    expect([siblings.kind, resolved.kind]).toEqual(['found', 'found']);
+    expect([siblingsSearch.kind, resolvedSearch.kind]).toEqual(['found', 'found']);
   });
 
   it('do not keep a value as a sibling of the one that was meant to overwrite it', () => {
-    const count = (world: World<VersionVectors>) =>
+    const countFalseSiblings = (world: World<VersionVectors>) =>
       Number(versionVectorsEntry.observations?.['falseSiblings']?.(world));
-    expect(search(systemOf(sound.config), (world) => count(world) > 0, { limit: 100_000 }).kind).toBe('impossible');
-    const written = search(systemOf(puzzle), ({ requestsMade }) => requestsMade[0] === 3, { limit: 100_000 });
-    if (written.kind !== 'found') throw new Error(written.kind);
-    const world = written.path.reduce((before, move) => applyMove(puzzle, before, move), initialWorld(puzzle));
-    const [node, ...others] = world.nodes as [NodeState<VersionVectors>, ...NodeState<VersionVectors>[]];
+    expect(search(systemOf(example.config), (world) => countFalseSiblings(world) > 0, { limit: 100_000 }).kind).toBe(
+      'impossible',
+    );
+    const writtenSearch = search(systemOf(conflictConfig), ({ requestsMade }) => requestsMade[0] === 3, {
+      limit: 100_000,
+    });
+    if (writtenSearch.kind !== 'found') throw new Error(writtenSearch.kind);
+    const world = writtenSearch.path.reduce(
+      (currentWorld, move) => applyMove(conflictConfig, currentWorld, move),
+      initialWorld(conflictConfig),
+    );
+    const [node, ...otherNodes] = world.nodes as [NodeState<VersionVectors>, ...NodeState<VersionVectors>[]];
     const siblings = [...node.durable.siblings, { value: 'x', id: 0, count: 1 }];
-    const wrong = { ...world, nodes: [{ ...node, durable: { ...node.durable, siblings } }, ...others] };
-    expect([count(world), count(wrong)]).toEqual([0, 1]);
+    const worldWithFalseSibling = {
+      ...world,
+      nodes: [{ ...node, durable: { ...node.durable, siblings } }, ...otherNodes],
+    };
+    expect([countFalseSiblings(world), countFalseSiblings(worldWithFalseSibling)]).toEqual([0, 1]);
   });
 
-  it('show the siblings of a replica with their versions, and which writes each client has read', () => {
-    expectSummaries(puzzle, [
+  it('show a replica’s siblings with their versions, and which writes each client has read', () => {
+    expectSummaries(conflictConfig, [
       ['A asks: Ann writes x', 'A: has seen A1 (on disk); siblings [x:A1] (on disk)'],
       ['B asks: Cy writes y'],
       ['B’s sync timer fires'],
@@ -81,10 +92,10 @@ describe('version vectors', () => {
     expectGolden(versionVectorsEntry, [
       formatTitledTranscript(
         'Siblings, and who has read them writes over them',
-        sound.config,
-        takeTimedMoves(sound.config, 2, sound.timed, 24),
+        example.config,
+        takeTimedMoves(example.config, 2, example.timed, 24),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(versionVectorsEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(versionVectorsEntry, rule)),
     ]);
   });
 });

@@ -10,20 +10,21 @@ import {
   takeTimedMoves,
 } from '../../support/protocol-runs.ts';
 
-const sound = zooKeeperEntry.example();
-const broken = Object.keys(zooKeeperEntry.brokenRules);
+const example = zooKeeperEntry.example();
+const brokenRules = Object.keys(zooKeeperEntry.brokenRules);
 
-describe('the lock recipe of ZooKeeper', () => {
+describe('ZooKeeper’s lock recipe', () => {
   it('can make two clients believe that they hold the lock if a session expires while its client holds it', () => {
     expect(
-      search(systemOf(sound.config, sound.within), (world) => findClientsWithLock(world).length > 1, { limit: 50_000 })
-        .kind,
+      search(systemOf(example.config, example.within), (world) => findClientsWithLock(world).length > 1, {
+        limit: 50_000,
+      }).kind,
     ).toBe('found');
   });
 
   it('shows which client has which lock node, and which one it watches', () => {
-    const herd = zooKeeperEntry.example('everyoneWatchesTheLock', undefined, { holder: 3 }).config;
-    const config = { ...herd, requests: [[], ['lock' as const], ['lock' as const], ['unlock' as const]] };
+    const herdConfig = zooKeeperEntry.example('everyoneWatchesTheLock', undefined, { holder: 3 }).config;
+    const config = { ...herdConfig, requests: [[], ['lock' as const], ['lock' as const], ['unlock' as const]] };
     expectSummaries(config, [
       ['Client 1 asks: lock'],
       ['Client 2 asks: lock'],
@@ -59,11 +60,11 @@ describe('the lock recipe of ZooKeeper', () => {
       { at: 12, move: { kind: 'pause', node: 1 } },
       { at: 57, move: { kind: 'resume', node: 1 } },
     ] as const;
-    const config = { ...sound.config, size: 3, requests: [[], ['lock' as const], ['lock' as const]] };
-    const slower = { between: [0, 2], link: { latency: [2, 3], loss: 0, duplication: 0 } } as const;
+    const config = { ...example.config, size: 3, requests: [[], ['lock' as const], ['lock' as const]] };
+    const slowLink = { between: [0, 2], link: { latency: [2, 3], loss: 0, duplication: 0 } } as const;
     const timed = {
       link: { latency: [1, 2], loss: 0, duplication: 0 },
-      links: [slower],
+      links: [slowLink],
       thinkTime: [0, 0],
       faults,
     } as const;
@@ -73,7 +74,7 @@ describe('the lock recipe of ZooKeeper', () => {
         config,
         takeTimedMoves(config, 4, timed, 51),
       ),
-      ...broken.map((rule) => formatBrokenRuleTranscript(zooKeeperEntry, rule)),
+      ...brokenRules.map((rule) => formatBrokenRuleTranscript(zooKeeperEntry, rule)),
     ]);
   });
 });

@@ -13,16 +13,16 @@ import { resolveOpeningPath } from '#simulation/puzzles/round-paths.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { loadGameOrThrow } from '#tests/support/loaded-game.ts';
 
-const [silence, twice, withKey] = fixturePuzzle.rounds as [ProvenRound, ProvenRound, ProvenRound];
+const [silenceRound, twiceRound, withKeyRound] = fixturePuzzle.rounds as [ProvenRound, ProvenRound, ProvenRound];
 
-async function inPlay(round: ProvenRound): Promise<RoundInPlay> {
+async function loadRoundInPlay(round: ProvenRound): Promise<RoundInPlay> {
   const game = await loadGameOrThrow(round.system);
   return { round, game, start: resolveOpeningPath(game, round) };
 }
 
-/** Plays a round from its beginning. */
-async function sit(round: ProvenRound) {
-  const roundInPlay = await inPlay(round);
+/** Returns a function that applies actions to a fresh attempt at the round. */
+async function startRound(round: ProvenRound) {
+  const roundInPlay = await loadRoundInPlay(round);
   return (...actions: readonly AttemptAction[]) =>
     actions.reduce(
       (attempt, action) => applyAttemptAction(roundInPlay, attempt, action),
@@ -34,51 +34,53 @@ const move = (index: number): AttemptAction => ({ kind: 'move', index });
 const readHint: AttemptAction = { kind: 'readHint' };
 const useHelp: AttemptAction = { kind: 'useHelp' };
 const goBack = (length: number): AttemptAction => ({ kind: 'goBack', length });
-/** Claims that the round is impossible, with one of its reasons. Only the first one of `withKey` is true. */
+/**
+ * Claims that the round is impossible, giving one of its reasons. Only the first reason of `withKeyRound` is correct.
+ */
 const claim = (round: ProvenRound, index: number): AttemptAction => ({
   kind: 'claim',
   reason: round.reasons?.[index] ?? { text: 'a reason that the round does not have', why: 'It has only four.' },
 });
-/** The customer hears the answer. Then the player goes back, so that the request times out before it arrives. */
+/** The customer gets the response. Then the player goes back, and makes the request time out before it arrives. */
 const fiveMoves = [move(0), move(0), move(0), goBack(1), move(1), move(0)];
 
 test('the move that reaches the goal solves the round, and nothing changes it afterwards', async () => {
-  const play = await sit(silence);
+  const play = await startRound(silenceRound);
   expect(play(move(0), move(0))).toMatchObject({ isSolved: false });
-  const solved = play(move(0), move(0), move(1));
-  expect(solved).toMatchObject({ isSolved: true, isClaimed: false });
-  const later = [move(0), goBack(0), readHint, useHelp, claim(silence, 1)] as const;
-  expect(play(move(0), move(0), move(1), ...later)).toEqual(solved);
+  const solvedAttempt = play(move(0), move(0), move(1));
+  expect(solvedAttempt).toMatchObject({ isSolved: true, isClaimed: false });
+  const laterActions = [move(0), goBack(0), readHint, useHelp, claim(silenceRound, 1)] as const;
+  expect(play(move(0), move(0), move(1), ...laterActions)).toEqual(solvedAttempt);
 });
 
-test('the player can go back any number of moves, and return to the moves that they left', async () => {
-  const play = await sit(silence);
-  const back = play(move(0), move(0), { kind: 'goBack', length: 1 });
-  expect(back.play.replay.indexes).toEqual([0]);
+test('the player can go back any number of moves, and return to the path that they left', async () => {
+  const play = await startRound(silenceRound);
+  const rewoundAttempt = play(move(0), move(0), { kind: 'goBack', length: 1 });
+  expect(rewoundAttempt.play.replay.indexes).toEqual([0]);
   expect(play(move(0), move(0), { kind: 'goBack', length: 0 }).play.replay.indexes).toEqual([]);
-  const followed = play(move(0), move(0), { kind: 'goBack', length: 0 }, { kind: 'follow', path: [0, 0] });
-  expect(followed.play.replay.indexes).toEqual([0, 0]);
-  expect(countHelpUsed(followed)).toBe(0);
+  const followedAttempt = play(move(0), move(0), { kind: 'goBack', length: 0 }, { kind: 'follow', path: [0, 0] });
+  expect(followedAttempt.play.replay.indexes).toEqual([0, 0]);
+  expect(countHelpUsed(followedAttempt)).toBe(0);
 });
 
-test('hints come one at a time, make no moves, and end with the second', async () => {
-  const play = await sit(silence);
+test('hints are revealed one at a time, make no moves, and stop at the second', async () => {
+  const play = await startRound(silenceRound);
   expect(play(readHint)).toMatchObject({ hints: 1 });
-  const last = play(move(0), readHint, readHint, readHint);
-  expect(last).toMatchObject({ hints: 2 });
-  expect(countHelpUsed(last)).toBe(2);
-  expect(last.play.replay.indexes).toEqual([0]);
+  const hintedAttempt = play(move(0), readHint, readHint, readHint);
+  expect(hintedAttempt).toMatchObject({ hints: 2 });
+  expect(countHelpUsed(hintedAttempt)).toBe(2);
+  expect(hintedAttempt.play.replay.indexes).toEqual([0]);
 });
 
-test('the player may say at once that a round is impossible', async () => {
-  expect((await sit(withKey))(claim(withKey, 0)).isSolved).toBe(true);
+test('the player can claim straight away that a round is impossible', async () => {
+  expect((await startRound(withKeyRound))(claim(withKeyRound, 0)).isSolved).toBe(true);
 });
 
-const later: ProvenRound = { ...twice, start: ['Customer pays 20', 'Customer’s request times out'] };
+const laterStartRound: ProvenRound = { ...twiceRound, start: ['Customer pays 20', 'Customer’s request times out'] };
 
-test('a later start is a prefix of moves that can be taken back, and the solution counts them', async () => {
-  const play = await sit(later);
-  const roundInPlay = await inPlay(later);
+test('a round’s opening moves can be undone, and count as part of the solution', async () => {
+  const play = await startRound(laterStartRound);
+  const roundInPlay = await loadRoundInPlay(laterStartRound);
   expect(play().play.replay.indexes).toEqual([0, 1]);
   expect(isAtRoundStart(roundInPlay, play())).toBe(true);
   expect(isAtRoundStart(roundInPlay, play(goBack(0)))).toBe(false);
@@ -86,8 +88,8 @@ test('a later start is a prefix of moves that can be taken back, and the solutio
   expect(play(goBack(0), move(0), move(0), move(1), move(1)).isSolved).toBe(true);
 });
 
-test('attempts and links from before a round had a later start open where they did', async () => {
-  const roundInPlay = await inPlay(later);
+test('attempts and links saved before a round had opening moves still open in the same position', async () => {
+  const roundInPlay = await loadRoundInPlay(laterStartRound);
   expect(startRoundAttempt(roundInPlay, { path: [0, 0], hints: 0, wrongClaims: 0 }).play.replay.indexes).toEqual([
     0, 0,
   ]);
@@ -96,41 +98,49 @@ test('attempts and links from before a round had a later start open where they d
     expect(startSharedAttempt(roundInPlay, path)).toEqual(startRoundAttempt(roundInPlay));
 });
 
-test('a claim solves the round only with the right reason', async () => {
-  const play = await sit(withKey);
-  expect(play(...fiveMoves, claim(withKey, 0))).toMatchObject({ isSolved: true, isClaimed: true, wrongClaims: 0 });
-  expect(play(...fiveMoves, claim(withKey, 1))).toMatchObject({ isSolved: false, isClaimed: false, wrongClaims: 1 });
+test('a claim only solves the round if its reason is correct', async () => {
+  const play = await startRound(withKeyRound);
+  expect(play(...fiveMoves, claim(withKeyRound, 0))).toMatchObject({ isSolved: true, isClaimed: true, wrongClaims: 0 });
+  expect(play(...fiveMoves, claim(withKeyRound, 1))).toMatchObject({
+    isSolved: false,
+    isClaimed: false,
+    wrongClaims: 1,
+  });
 });
 
 test('a wrong claim is counted, and keeps the moves', async () => {
-  const play = await sit(twice);
-  const claimed = play(...fiveMoves, claim(twice, 0));
-  expect(claimed).toMatchObject({ isSolved: false, wrongClaims: 1, isClaimed: false });
-  expect(claimed.play.replay.indexes).toEqual([0, 1, 0]);
-  expect(countHelpUsed(claimed)).toBe(0);
-  expect(play(...fiveMoves, claim(twice, 0), claim(twice, 1)).wrongClaims).toBe(2);
+  const play = await startRound(twiceRound);
+  const claimedAttempt = play(...fiveMoves, claim(twiceRound, 0));
+  expect(claimedAttempt).toMatchObject({ isSolved: false, wrongClaims: 1, isClaimed: false });
+  expect(claimedAttempt.play.replay.indexes).toEqual([0, 1, 0]);
+  expect(countHelpUsed(claimedAttempt)).toBe(0);
+  expect(play(...fiveMoves, claim(twiceRound, 0), claim(twiceRound, 1)).wrongClaims).toBe(2);
 });
 
-test('asking whether the goal is in reach counts as help, and so does starting from a shared position', async () => {
-  const play = await sit(silence);
+test('asking whether the goal is still reachable counts as help, and so does starting from a shared position', async () => {
+  const play = await startRound(silenceRound);
   expect(countHelpUsed(play())).toBe(0);
   expect(countHelpUsed(play(useHelp, readHint))).toBe(2);
-  const shared = startSharedAttempt(await inPlay(silence), [0]);
-  expect(shared.play.replay.indexes).toEqual([0]);
-  expect(countHelpUsed(shared)).toBe(1);
+  const sharedAttempt = startSharedAttempt(await loadRoundInPlay(silenceRound), [0]);
+  expect(sharedAttempt.play.replay.indexes).toEqual([0]);
+  expect(countHelpUsed(sharedAttempt)).toBe(1);
 });
 
-test('a shared solution starts at the beginning, which is no help', async () => {
+test('a shared solution opens at the beginning, and doesn’t count as help', async () => {
   for (const path of [[], [0, 0, 1]]) {
-    const shared = startSharedAttempt(await inPlay(silence), path);
-    expect(shared.play).toMatchObject({ replay: { indexes: [] }, path: [] });
-    expect(countHelpUsed(shared)).toBe(0);
+    const sharedAttempt = startSharedAttempt(await loadRoundInPlay(silenceRound), path);
+    expect(sharedAttempt.play).toMatchObject({ replay: { indexes: [] }, path: [] });
+    expect(countHelpUsed(sharedAttempt)).toBe(0);
   }
 });
 
-test('an unfinished attempt continues with its moves and claims, and its help counts without opening a hint', async () => {
-  const kept = startRoundAttempt(await inPlay(silence), { path: [0, 0], hints: 3, wrongClaims: 1 });
-  expect(kept).toMatchObject({ isSolved: false, hints: 0, wrongClaims: 1 });
-  expect(countHelpUsed(kept)).toBe(3);
-  expect(kept.play.replay.indexes).toEqual([0, 0]);
+test('an unfinished attempt resumes with its moves and claims, and earlier help counts without opening a hint', async () => {
+  const resumedAttempt = startRoundAttempt(await loadRoundInPlay(silenceRound), {
+    path: [0, 0],
+    hints: 3,
+    wrongClaims: 1,
+  });
+  expect(resumedAttempt).toMatchObject({ isSolved: false, hints: 0, wrongClaims: 1 });
+  expect(countHelpUsed(resumedAttempt)).toBe(3);
+  expect(resumedAttempt.play.replay.indexes).toEqual([0, 0]);
 });

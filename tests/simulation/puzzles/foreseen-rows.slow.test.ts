@@ -1,3 +1,4 @@
+/** A round's table of facts is laid out in advance. These tests play random games to check that no row is missing. */
 import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { getTagHeading } from '#view/figures/stage/fact-rows.ts';
@@ -8,28 +9,28 @@ import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { buildRoundGame, coursePuzzles, courseRounds } from './course-rounds.ts';
 import { hasTimeline } from '#view/figures/timeline/story.ts';
 
-const GAMES = 20;
-const MOVES_A_GAME = 16;
+const GAME_COUNT = 20;
+const MAX_MOVES_PER_GAME = 16;
 
-const onStage = courseRounds.filter(([, , round]) => !hasTimeline(buildRoundGame(round)));
+const stageRounds = courseRounds.filter(([, , round]) => !hasTimeline(buildRoundGame(round)));
 
-test.each(onStage)('%s / %s: no move adds a row to the table of facts', (id, _round, round) => {
+test.each(stageRounds)('%s / %s: no move adds a row to the table of facts', (puzzleId, _roundId, round) => {
   const game = buildRoundGame(round);
   const path = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
-  const { table, hides } = buildGameScenery(game, path, coursePuzzles.find((puzzle) => puzzle.id === id)?.hides);
+  const { table, hides } = buildGameScenery(game, path, coursePuzzles.find((puzzle) => puzzle.id === puzzleId)?.hides);
   const random = createRandom(2);
-  const seen = new Set<string>();
-  for (let played = 0; played < GAMES; played++) {
+  const seenHeadings = new Set<string>();
+  for (let gameIndex = 0; gameIndex < GAME_COUNT; gameIndex++) {
     let state = lastState(replayAll(game.system, resolveOpeningPath(game, round)).replay);
-    for (let made = 0; made < MOVES_A_GAME && game.isWithin(state); made++) {
+    for (let moveCount = 0; moveCount < MAX_MOVES_PER_GAME && game.isWithin(state); moveCount++) {
       const { nodes } = game.board(state);
-      for (const self of table.servers) {
-        for (const tag of buildNodeTags(nodes[self]!, undefined, hides, [])) seen.add(getTagHeading(tag));
+      for (const server of table.servers) {
+        for (const tag of buildNodeTags(nodes[server]!, undefined, hides, [])) seenHeadings.add(getTagHeading(tag));
       }
       const moves = game.system.moves(state);
       if (moves.length === 0) break;
       state = game.system.apply(state, moves[Math.floor(random() * moves.length)]);
     }
   }
-  expect([...seen].filter((heading) => table.rows.every((row) => row.heading !== heading))).toEqual([]);
+  expect([...seenHeadings].filter((heading) => table.rows.every((row) => row.heading !== heading))).toEqual([]);
 });

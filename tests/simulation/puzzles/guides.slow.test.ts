@@ -1,4 +1,4 @@
-/** The guides of the course's rounds. */
+/** Checks the guides of the course's puzzle rounds. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { proveGuide } from '#authoring/prove/prove-guide.ts';
@@ -20,54 +20,55 @@ import { chooseSweepSize, sampleUntilRelease } from '#tests/support/sweep.ts';
 import { buildRoundGame, isQuickToSearch, coursePuzzles } from './course-rounds.ts';
 
 const allPlays = coursePuzzles.flatMap((puzzle) =>
-  puzzle.rounds.map((written) => {
-    const round = mergeSharedGuide(written, puzzle) as ProvenRound;
-    const game = buildRoundGame(written);
+  puzzle.rounds.map((sourceRound) => {
+    const round = mergeSharedGuide(sourceRound, puzzle) as ProvenRound;
+    const game = buildRoundGame(sourceRound);
     return [`${puzzle.id} / ${round.id}`, { round, game, start: resolveOpeningPath(game, round) }] as const;
   }),
 );
-const onTimeline = allPlays.filter(([, { game }]) => game.picture.kind === 'worlds');
-const plays = allPlays.filter(([, { round }]) => round.guide);
+const timelinePlays = allPlays.filter(([, { game }]) => game.picture.kind === 'worlds');
+const guidedPlays = allPlays.filter(([, { round }]) => round.guide);
 
 test('every round on a timeline has a guide, except one that is too large to check', () => {
-  expect(onTimeline.filter((each) => !plays.includes(each)).map(([id]) => id)).toEqual([
+  expect(timelinePlays.filter((entry) => !guidedPlays.includes(entry)).map(([id]) => id)).toEqual([
     'two-values-chosen / quorum-of-one',
   ]);
 });
 
-test.each(sampleUntilRelease(plays, 10, ([, { round }]) => isQuickToSearch(round)))(
-  'the solver confirms the stored check of the guide of %s',
+test.each(sampleUntilRelease(guidedPlays, 10, ([, { round }]) => isQuickToSearch(round)))(
+  'the solver confirms the stored guide proof of %s',
   (_, play) => expect(proveGuide(play, 2_000_000).proof).toEqual(play.round.guideProof),
-  // The duel of two proposers takes minutes.
+  // The round with duelling proposers takes minutes.
   600_000,
 );
 
 test('the guides explain at least nine in ten losing moves along the shortest solutions', () => {
-  const shares = plays.flatMap(([, { round }]) =>
+  const coverages = guidedPlays.flatMap(([, { round }]) =>
     round.truth.kind === 'possible' ? [round.guideProof!.alongSolutions!] : [],
   );
-  expect(shares.filter(([explained, all]) => explained < 0.9 * all)).toEqual([]);
+  expect(coverages.filter(([explainedCount, totalCount]) => explainedCount < 0.9 * totalCount)).toEqual([]);
 });
 
-function afterTaps(play: RoundInPlay, wanted: readonly number[]): RoundAttempt {
-  return wanted.reduce((attempt, pick) => {
+/** Plays one tap for each number in `picks`, which selects from the taps on offer and wraps around. */
+function playTaps(play: RoundInPlay, picks: readonly number[]): RoundAttempt {
+  return picks.reduce((attempt, pick) => {
     const choices = listTapChoices(buildGuidedOffer(play, play.round.guide, lastState(attempt.play.replay)));
     const choice = choices[pick % choices.length];
     return choice ? applyAttemptAction(play, attempt, choice) : attempt;
   }, startRoundAttempt(play));
 }
 
-describe.each(plays)('%s', (_, play) => {
+describe.each(guidedPlays)('%s', (_, play) => {
   const { guideProof, truth } = play.round;
 
-  test('opens a stored attempt in the same position, lost for the same reason, and fills in every name', () => {
+  test('reopens a saved attempt in the same position and with the same mistake, and fills in every placeholder', () => {
     fc.assert(
-      fc.property(fc.array(fc.nat(20), { minLength: 3, maxLength: 10 }), (wanted) => {
-        const attempt = afterTaps(play, wanted);
+      fc.property(fc.array(fc.nat(20), { minLength: 3, maxLength: 10 }), (picks) => {
+        const attempt = playTaps(play, picks);
         const path = attempt.play.replay.indexes;
-        const reloaded = startRoundAttempt(play, { path, hints: 0, wrongClaims: 0 });
-        expect(tapEndIndex(reloaded.taps.at(-1))).toBe(path.length);
-        expect(findLosingTap(reloaded)?.mistake?.written).toBe(findLosingTap(attempt)?.mistake?.written);
+        const reloadedAttempt = startRoundAttempt(play, { path, hints: 0, wrongClaims: 0 });
+        expect(tapEndIndex(reloadedAttempt.taps.at(-1))).toBe(path.length);
+        expect(findLosingTap(reloadedAttempt)?.mistake?.written).toBe(findLosingTap(attempt)?.mistake?.written);
         expect(attempt.taps.map(({ says, mistake }) => `${says} ${mistake?.why}`).join()).not.toMatch(/[{}]/);
       }),
       { numRuns: chooseSweepSize(8, 300), seed: 1 },

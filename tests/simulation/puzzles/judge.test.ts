@@ -10,30 +10,34 @@ const round: Pick<Round, 'parts'> = {
     { text: 'it knows {customerKnows}', when: { is: 'cannot know', of: 'customerKnows' } },
   ],
 };
-const asked = ['Customer pays 20'];
-const delivered = [...asked, 'Customer’s request to pay 20 (try 1) reaches Shop'];
+const requestSentences = ['Customer pays 20'];
+const deliverySentences = [...requestSentences, 'Customer’s request to pay 20 (try 1) reaches Shop'];
 
 test('each part of the goal shows its value and whether it is reached', () => {
   const game = createShopGame();
-  expect(evaluateGoalParts(game, round, playSentences(game, asked))).toEqual([
+  expect(evaluateGoalParts(game, round, playSentences(game, requestSentences))).toEqual([
     { text: 'charged 0 times', isReached: false },
     { text: 'it knows nothing', isReached: false },
   ]);
-  expect(evaluateGoalParts(game, round, playSentences(game, delivered))).toMatchObject([
+  expect(evaluateGoalParts(game, round, playSentences(game, deliverySentences))).toMatchObject([
     { text: 'charged 1 time', isReached: true },
     { isReached: false },
   ]);
-  const silent = playSentences(game, [...delivered, 'Customer’s request times out', 'Customer’s request times out']);
-  expect(evaluateGoalParts(game, round, silent)).toMatchObject([
+  const timedOutReplay = playSentences(game, [
+    ...deliverySentences,
+    'Customer’s request times out',
+    'Customer’s request times out',
+  ]);
+  expect(evaluateGoalParts(game, round, timedOutReplay)).toMatchObject([
     { isReached: true },
     { text: 'it knows cannot know', isReached: true },
   ]);
 });
 
-test('the claim that a round is impossible is right if that was proven', () => {
-  const proven = (kind: string) => ({ truth: { kind } }) as unknown as ProvenRound;
-  expect(isRoundImpossible(proven('impossible'))).toBe(true);
-  expect(isRoundImpossible(proven('possible'))).toBe(false);
+test('a round counts as impossible only if that has been proven', () => {
+  const buildProvenRound = (kind: string) => ({ truth: { kind } }) as unknown as ProvenRound;
+  expect(isRoundImpossible(buildProvenRound('impossible'))).toBe(true);
+  expect(isRoundImpossible(buildProvenRound('possible'))).toBe(false);
 });
 
 test('a solve is clean if the player used no hints and made no wrong claim', () => {

@@ -1,6 +1,7 @@
 /**
- * A search also finds nothing if its limits leave no room for anything to happen. So for each round that cannot be solved,
- * this shows that the system does its job within the same limits, and that a weaker one can be solved within them.
+ * A search can also find nothing because its limits are too tight for anything to happen. So each impossible round has
+ * a control experiment, which shows that the system does its job within the same limits, and that a weaker version of
+ * the round can be solved within them.
  */
 import { describe, expect, test } from 'vitest';
 import { loadedProtocols } from '#authoring/loaded-protocols.ts';
@@ -15,33 +16,36 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { buildRoundGame, isQuickToSearch, courseRounds } from './course-rounds.ts';
 
 interface Control {
-  /** What the system is there for, or the nearest thing to the goal that it can do. */
+  /** The system's intended outcome, or the closest it can get to the goal. */
   readonly good: Condition;
-  /** What is weaker: the system, or where no system could do better, the goal. */
+  /** How to weaken the round: by changing the system or, if no system could do better, by relaxing the goal. */
   readonly weaker: Pick<PuzzleSystem, 'broken' | 'options' | 'size'> & { goal?: Condition; entry?: CatalogEntry };
 }
 
 const atLeast = (count: number, of: string): Condition => ({ atLeast: count, of });
 const is = (value: number | boolean | string, of: string): Condition => ({ is: value, of });
 const all = (...conditions: Condition[]): Condition => ({ all: conditions });
-const within = (ms: number) => all({ atMost: ms, of: 'readMs' }, { atMost: ms, of: 'writeMs' });
+const withinMs = (ms: number) => all({ atMost: ms, of: 'readMs' }, { atMost: ms, of: 'writeMs' });
 const writeAndRead = all(atLeast(1, 'writesAcknowledged'), atLeast(1, 'readsAnswered'));
 
-/** A shop that answers a payment without charging for it. The catalog has no such broken rule. */
-function shopThatOnlyAnswers(): CatalogEntry {
+/** Builds a shop that responds to a payment without charging for it. The catalog has no such broken rule. */
+function buildShopThatNeverCharges(): CatalogEntry {
   const entry = loadedProtocols.get('request-response') as CatalogEntry;
   const example: CatalogEntry['example'] = (...variation) => {
-    const real = entry.example(...variation);
-    const { protocol } = real.config;
+    const realExample = entry.example(...variation);
+    const { protocol } = realExample.config;
     const step: AnyProtocol['step'] = (durable, ...rest) => ({ ...protocol.step(durable, ...rest), durable });
-    return { ...real, config: { ...real.config, protocol: { ...protocol, step } } };
+    return { ...realExample, config: { ...realExample.config, protocol: { ...protocol, step } } };
   };
   return { ...entry, example };
 }
 
 const controls: Readonly<Record<string, Control>> = {
-  'where-to-lead/straight-fibre': { good: all(within(93), is(true, 'overlaps')), weaker: { goal: within(90) } },
-  'charged-or-not/a-false-yes': { good: is('charged', 'customerKnows'), weaker: { entry: shopThatOnlyAnswers() } },
+  'where-to-lead/straight-fibre': { good: all(withinMs(93), is(true, 'overlaps')), weaker: { goal: withinMs(90) } },
+  'charged-or-not/a-false-yes': {
+    good: is('charged', 'customerKnows'),
+    weaker: { entry: buildShopThatNeverCharges() },
+  },
   'accuse-the-living/bounded-delay': { good: atLeast(8, 'time'), weaker: { options: { timeout: 4 } } },
   'charged-twice/with-a-key': {
     good: all(is(1, 'charges'), atLeast(3, 'tries')),
@@ -140,29 +144,32 @@ function expectReached(game: Game, goal: Condition): void {
   expect(result.kind).toBe('found');
 }
 
-const limitsOf = ({ picture }: Game) => (picture.kind === 'worlds' ? [picture.config.size, picture.config.budget] : []);
+const getLimits = ({ picture }: Game) =>
+  picture.kind === 'worlds' ? [picture.config.size, picture.config.budget] : [];
 
-const impossible = courseRounds.filter(([, , { truth }]) => truth?.kind === 'impossible');
+const impossibleRounds = courseRounds.filter(([, , { truth }]) => truth?.kind === 'impossible');
 
-test('every round that cannot be solved has its control', () => {
-  expect(impossible.map(([puzzle, id]) => `${puzzle}/${id}`).toSorted()).toEqual(Object.keys(controls).toSorted());
+test('every impossible round has a control', () => {
+  expect(impossibleRounds.map(([puzzleId, roundId]) => `${puzzleId}/${roundId}`).toSorted()).toEqual(
+    Object.keys(controls).toSorted(),
+  );
 });
 
-describe.each(sampleUntilRelease(impossible, 6, ([, , round]) => isQuickToSearch(round)))(
+describe.each(sampleUntilRelease(impossibleRounds, 6, ([, , round]) => isQuickToSearch(round)))(
   '%s / %s',
-  (puzzle, id, round) => {
-    const { good, weaker } = controls[`${puzzle}/${id}`] as Control;
+  (puzzleId, roundId, round) => {
+    const { good, weaker } = controls[`${puzzleId}/${roundId}`] as Control;
 
     test('the good outcome is reachable within the same limits', () => expectReached(buildRoundGame(round), good));
 
-    test('a weaker version can be solved within them', () => {
-      const { goal = round.goal, entry, options, ...change } = weaker;
-      // Which packets are idle is only known for the correct protocol.
-      const { withoutIdle: _withoutIdle, ...plain } = round.system;
-      const system = { ...plain, ...change, options: { ...plain.options, ...options } };
-      const changed = entry && gameOfEntry(entry, system);
-      const game = changed?.ok ? changed.value : buildRoundGame({ system });
-      expect(limitsOf(game)).toEqual(limitsOf(buildRoundGame(round)));
+    test('a weaker version can be solved within the same limits', () => {
+      const { goal = round.goal, entry, options, ...systemChanges } = weaker;
+      // Idle packets can only be identified for the correct protocol, so this turns off `withoutIdle`.
+      const { withoutIdle: _withoutIdle, ...baseSystem } = round.system;
+      const system = { ...baseSystem, ...systemChanges, options: { ...baseSystem.options, ...options } };
+      const customGame = entry && gameOfEntry(entry, system);
+      const game = customGame?.ok ? customGame.value : buildRoundGame({ system });
+      expect(getLimits(game)).toEqual(getLimits(buildRoundGame(round)));
       expectReached(game, goal);
     });
   },

@@ -1,4 +1,4 @@
-/** A round whose goal no single node shows has its evidence in the notes of the board. */
+/** If no single node shows whether a round's goal is met, the board's notes have to show the evidence. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { puzzle, type Round } from '#content/puzzles/puzzle.ts';
@@ -11,13 +11,13 @@ const folder = new URL('../../../content/distributed-systems/puzzles/', import.m
 const puzzles = readdirSync(folder).map((file) =>
   puzzle.parse(JSON.parse(readFileSync(new URL(file, folder), 'utf8'))),
 );
-const rounds = new Map<string, Round>(
-  puzzles.flatMap(({ id, rounds: own }) => own.map((round) => [`${id}/${round.id}`, round] as const)),
+const roundsById = new Map<string, Round>(
+  puzzles.flatMap(({ id, rounds: puzzleRounds }) => puzzleRounds.map((round) => [`${id}/${round.id}`, round] as const)),
 );
 
-/** The boards along the shortest way of a round, or along its good try. */
-async function boardsOf(id: string): Promise<readonly BoardState[]> {
-  const round = rounds.get(id)!;
+/** Returns the boards along a round's shortest solution, or along its near miss if the round is impossible. */
+async function loadBoards(id: string): Promise<readonly BoardState[]> {
+  const round = roundsById.get(id)!;
   const game = await loadGameOrThrow(round.system);
   const path = round.truth?.kind === 'possible' ? round.truth.path : resolveNearMissPath(game, round);
   return replayAll(game.system, path).replay.states.map(game.board);
@@ -54,20 +54,20 @@ test.each<[string, string[]]>([
   ['waking-the-herd/the-herd', ['one deletion wakes 2 clients']],
   ['waking-the-herd/exactly-one', ['one deletion wakes 1 client']],
   ['waking-the-herd/two-at-once', ['one deletion wakes 1 client']],
-])('%s ends with its evidence', async (id, notes) => {
-  const boards = await boardsOf(id);
+])('%s ends with its evidence in the notes', async (id, notes) => {
+  const boards = await loadBoards(id);
   expect(boards[0]?.notes).toEqual([]);
   expect(boards.at(-1)?.notes).toEqual(notes);
 });
 
-test('an acceptance that a later one has replaced stays on the board, because it still counts for its ballot', async () => {
-  const boards = await boardsOf('two-values-chosen/promises-forgotten');
+test('an acceptance that has been replaced stays on the board, because it still counts for its ballot', async () => {
+  const boards = await loadBoards('two-values-chosen/promises-forgotten');
   expect(boards.at(-2)?.notes).toEqual(['z chosen by A and C', 'earlier, A accepted x in ballot 1']);
 });
 
 test('no board has more than two notes, and each fits on a line', async () => {
-  for (const id of rounds.keys()) {
-    for (const { notes = [] } of await boardsOf(id)) {
+  for (const id of roundsById.keys()) {
+    for (const { notes = [] } of await loadBoards(id)) {
       expect(notes.length, id).toBeLessThanOrEqual(2);
       expect(
         notes.filter((note) => note.length > 56),
@@ -77,16 +77,18 @@ test('no board has more than two notes, and each fits on a line', async () => {
   }
 });
 
-test('every repair of Paxos that breaks ends with both chosen values, even if no node holds the first any more', async () => {
+test('every failed Paxos repair ends with both chosen values in the notes, even if no node still holds the first', async () => {
   const { system, kit } = puzzles.find(({ id }) => id === 'two-values-chosen')!.repair!;
-  const attacks = Object.entries(kit!.proofs!).flatMap(([key, { truth }]) =>
+  const counterexamples = Object.entries(kit!.proofs!).flatMap(([key, { truth }]) =>
     truth?.kind === 'possible' ? [{ key, path: truth.path }] : [],
   );
-  expect(attacks.length).toBeGreaterThan(1);
-  for (const { key, path } of attacks) {
-    const on = kit!.switches.filter(({ id }) => key.includes(id));
-    const options = Object.assign({}, system.options, ...on.map((each) => each.system.options));
-    const game = await loadGameOrThrow(Object.assign({}, system, ...on.map((each) => each.system), { options }));
+  expect(counterexamples.length).toBeGreaterThan(1);
+  for (const { key, path } of counterexamples) {
+    const enabledSwitches = kit!.switches.filter(({ id }) => key.includes(id));
+    const options = Object.assign({}, system.options, ...enabledSwitches.map((kitSwitch) => kitSwitch.system.options));
+    const game = await loadGameOrThrow(
+      Object.assign({}, system, ...enabledSwitches.map((kitSwitch) => kitSwitch.system), { options }),
+    );
     const { notes = [] } = game.board(replayAll(game.system, path).replay.states.at(-1));
     expect(notes.toSorted(), key).toEqual([
       expect.stringMatching(/^x chosen by \w.* and \w( in ballot \d)?$/),
@@ -96,7 +98,7 @@ test('every repair of Paxos that breaks ends with both chosen values, even if no
 });
 
 test('ZooKeeper holds its watches in memory, and its lock nodes on disk', async () => {
-  const { facts = [], row } = (await boardsOf('waking-the-herd/the-herd')).at(-2)!.nodes[0]!.summary;
+  const { facts = [], row } = (await loadBoards('waking-the-herd/the-herd')).at(-2)!.nodes[0]!.summary;
   expect(facts).toEqual([
     { name: 'client 1 watches', value: 'lock-1' },
     { name: 'client 2 watches', value: 'lock-1' },

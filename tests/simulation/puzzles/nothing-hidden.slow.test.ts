@@ -10,39 +10,42 @@ import { buildRoundGame, coursePuzzles, courseRounds } from './course-rounds.ts'
 import { getWorldBudget, listBudgetedFaults, describeTimersLeft } from '#view/figures/timeline/budgets.ts';
 import { FAULT_BUTTONS } from '#view/figures/timeline/faults.ts';
 
-/** So many positions of each round are compared, in the order of their distance from its first one. */
-const POSITIONS = 400;
+/** How many positions to compare in each round, in breadth-first order from the initial position. */
+const MAX_POSITIONS = 400;
 
-/** Requests are numbered only to tell two messages on one wire apart, so the numbers themselves mean nothing. */
-const unnumbered = (label: string) => label.replace(/request \d/, 'request');
+/** Requests are only numbered to tell apart two messages on the same link, so the numbers themselves don't matter. */
+const stripRequestNumber = (label: string) => label.replace(/request \d/, 'request');
 
-/** What a sighted player sees of a position, and where each move that is offered there leads. */
-function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[], state: unknown) {
+/**
+ * Returns a position's moves and its `look`, which serialises everything that a sighted player can see. Each move has a
+ * `look` too.
+ */
+function buildPosition(game: Game, { goal, parts }: Round, hides: readonly string[], state: unknown) {
   const isGoal = compileCondition(goal, game);
   const board = game.board(state);
-  const messageLook = (key: string) => {
-    const message = board.messages.find((each) => each.key === key)!;
-    return `${message.from} ${message.to} ${message.isIdle ? `idle ${message.brief}` : unnumbered(getDistinctMessageLabel([message], board.messages))}`;
+  const describeMessageLook = (key: string) => {
+    const message = board.messages.find((candidate) => candidate.key === key)!;
+    return `${message.from} ${message.to} ${message.isIdle ? `idle ${message.brief}` : stripRequestNumber(getDistinctMessageLabel([message], board.messages))}`;
   };
   const nodes = board.nodes.map((node) => [
     node.status,
     node.summary.isInCharge,
     buildNodeTags(node, undefined, hides, []),
   ]);
-  const steps = game.system.moves(state);
+  const systemMoves = game.system.moves(state);
   const moves = (isGoal(state) ? [] : listBoardMoves(game, state, isGoal)).map(
     ({ index, sentence, handles: [handle] }) => ({
       sentence,
-      step: steps[index],
+      step: systemMoves[index],
       isButton: handle?.on !== 'message',
-      look: JSON.stringify(handle?.on === 'message' ? [messageLook(handle.key), handle.verb] : handle),
+      look: JSON.stringify(handle?.on === 'message' ? [describeMessageLook(handle.key), handle.verb] : handle),
     }),
   );
   const look = JSON.stringify([
     nodes,
     board.notes,
     board.cuts,
-    board.messages.map(({ key }) => messageLook(key)).toSorted(),
+    board.messages.map(({ key }) => describeMessageLook(key)).toSorted(),
     moves.flatMap((move) => (move.isButton ? [move.look] : [])).toSorted(),
     describeTimersLeft(game, state),
     listBudgetedFaults(game).map((fault) => getWorldBudget(state)[FAULT_BUTTONS[fault].budget]),
@@ -52,36 +55,39 @@ function positionOf(game: Game, { goal, parts }: Round, hides: readonly string[]
   return { state, look, moves };
 }
 
-/** The ways to two positions that look the same and behave differently, if there are any. */
-function lookalikes(round: Round, hides: readonly string[]) {
+/**
+ * Finds two positions that look the same but behave differently, and returns the path to each. Empty if there are none.
+ */
+function findLookalikes(round: Round, hides: readonly string[]) {
   const game = buildRoundGame(round);
-  const first = game.system.init();
-  const queue = [{ ...positionOf(game, round, hides, first), way: [] as string[] }];
-  const known = new Map(queue.map((position) => [game.system.key(first), position]));
-  const behaviours = new Map<string, { results: string; way: string[] }>();
-  for (const [count, { state, look, moves, way }] of queue.entries()) {
-    if (count === POSITIONS) break;
+  const initialState = game.system.init();
+  // `way` holds the sentences of the moves that lead to a position.
+  const queue = [{ ...buildPosition(game, round, hides, initialState), way: [] as string[] }];
+  const positionsByKey = new Map(queue.map((position) => [game.system.key(initialState), position]));
+  const behavioursByLook = new Map<string, { results: string; way: string[] }>();
+  for (const [index, { state, look, moves, way }] of queue.entries()) {
+    if (index === MAX_POSITIONS) break;
     const results = moves.map((move) => {
-      const after = game.system.apply(state, move.step);
-      const key = game.system.key(after);
-      if (!known.has(key)) {
-        const position = { ...positionOf(game, round, hides, after), way: [...way, move.sentence] };
-        known.set(key, position);
+      const nextState = game.system.apply(state, move.step);
+      const key = game.system.key(nextState);
+      if (!positionsByKey.has(key)) {
+        const position = { ...buildPosition(game, round, hides, nextState), way: [...way, move.sentence] };
+        positionsByKey.set(key, position);
         queue.push(position);
       }
-      return `${move.look} ${known.get(key)?.look}`;
+      return `${move.look} ${positionsByKey.get(key)?.look}`;
     });
-    const own = { results: results.toSorted().join('\n'), way };
-    const other = behaviours.get(look) ?? own;
-    if (other.results !== own.results) return [other.way.join('; '), way.join('; ')];
-    behaviours.set(look, other);
+    const behaviour = { results: results.toSorted().join('\n'), way };
+    const firstBehaviour = behavioursByLook.get(look) ?? behaviour;
+    if (firstBehaviour.results !== behaviour.results) return [firstBehaviour.way.join('; '), way.join('; ')];
+    behavioursByLook.set(look, firstBehaviour);
   }
   return [];
 }
 
 test.each(sampleUntilRelease(courseRounds, 8))(
   '%s / %s: positions that look the same offer the same moves with the same results',
-  (id, _round, round) => {
-    expect(lookalikes(round, coursePuzzles.find((puzzle) => puzzle.id === id)?.hides ?? [])).toEqual([]);
+  (puzzleId, _roundId, round) => {
+    expect(findLookalikes(round, coursePuzzles.find((puzzle) => puzzle.id === puzzleId)?.hides ?? [])).toEqual([]);
   },
 );

@@ -10,14 +10,19 @@ const delivery = 'Customer’s request to pay 20 (try 1) reaches Shop';
 test.each([
   [delivery, 1],
   ['Customer’s request times out', 0],
-])('a hint brings “%s” out from under More, and nothing else', (sentence, messages) => {
+])('a hint reveals “%s” even if it’s under More, and reveals nothing else', (sentence, messageCount) => {
   const play = { game: createShopGame(), round: fixturePuzzle.rounds[0] as ProvenRound, start: [] };
   const state = lastState(playSentences(play.game, ['Customer pays 20']));
   const guide = { actions: [], faults: [], more: [delivery] };
-  const plain = buildGuidedOffer(play, guide, state);
-  expect(plain).toMatchObject({ moves: [], board: { messages: [] } });
+  const plainOffer = buildGuidedOffer(play, guide, state);
+  expect(plainOffer).toMatchObject({ moves: [], board: { messages: [] } });
 
-  const hinted = buildGuidedOffer(play, guide, state, plain.allMoves.find((move) => move.sentence === sentence)!.index);
-  expect(hinted.moves).toMatchObject([{ sentence }]);
-  expect(hinted.board.messages).toHaveLength(messages);
+  const hintedOffer = buildGuidedOffer(
+    play,
+    guide,
+    state,
+    plainOffer.allMoves.find((move) => move.sentence === sentence)!.index,
+  );
+  expect(hintedOffer.moves).toMatchObject([{ sentence }]);
+  expect(hintedOffer.board.messages).toHaveLength(messageCount);
 });

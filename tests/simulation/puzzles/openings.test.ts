@@ -12,29 +12,31 @@ const rounds = puzzles.flatMap((puzzle) => puzzle.rounds);
 const isPossible = ({ truth }: Round): boolean => truth?.kind === 'possible';
 
 test('no checklist item starts out ticked', () => {
-  const ticked = rounds.flatMap((round) => {
+  const tickedItems = rounds.flatMap((round) => {
     const game = buildRoundGame(round);
     const { replay } = replayAll(game.system, resolveOpeningPath(game, round));
     return evaluateGoalParts(game, round, replay).flatMap(({ text, isReached }) =>
       isReached ? `${round.id}: ${text}` : [],
     );
   });
-  expect(ticked).toEqual([]);
+  expect(tickedItems).toEqual([]);
 });
 
 test.each<[string, (round: Round) => unknown]>([
   ['starts its goal with the same verb', ({ ask }) => ask.split(' ')[0]],
   ['has as many checklist items', ({ parts }) => parts.length],
-])('for each impossible round, a possible round of its puzzle %s', (_, findTrait) => {
-  const oddOnes = puzzles.flatMap((puzzle) => {
-    const usual = new Set(puzzle.rounds.filter(isPossible).map(findTrait));
-    return puzzle.rounds.filter((round) => !usual.has(findTrait(round))).map(({ id }) => `${puzzle.id}/${id}`);
+])('for each impossible round, a possible round of its puzzle %s', (_, getTrait) => {
+  const outliers = puzzles.flatMap((puzzle) => {
+    const possibleRoundTraits = new Set(puzzle.rounds.filter(isPossible).map(getTrait));
+    return puzzle.rounds
+      .filter((round) => !possibleRoundTraits.has(getTrait(round)))
+      .map(({ id }) => `${puzzle.id}/${id}`);
   });
-  expect(oddOnes).toEqual([]);
+  expect(outliers).toEqual([]);
 });
 
-/** The content check allows the same gap for the rules that a claim offers. */
-const WIDEST_GAP = 1 / 3;
+/** The lint check in `guessable-claims.ts` allows the same difference for the rules that a claim offers. */
+const MAX_SHARE_DIFFERENCE = 1 / 3;
 
 test.each<[string, (round: Round) => boolean]>([
   ['a goal with a choice', ({ ask }) => /\bor\b/.test(ask)],
@@ -42,7 +44,8 @@ test.each<[string, (round: Round) => boolean]>([
   ['a yes-or-no guess', ({ prediction }) => prediction.options.some(({ text }) => text.startsWith('Yes'))],
   ['a guess with two options', ({ prediction }) => prediction.options.length === 2],
 ])('%s is about as common in possible rounds as in impossible ones', (_, hasTrait) => {
-  const findShare = (some: readonly Round[]): number => some.filter(hasTrait).length / some.length;
-  const gap = findShare(rounds.filter(isPossible)) - findShare(rounds.filter((round) => !isPossible(round)));
-  expect(Math.abs(gap)).toBeLessThanOrEqual(WIDEST_GAP);
+  const computeShare = (subset: readonly Round[]): number => subset.filter(hasTrait).length / subset.length;
+  const difference =
+    computeShare(rounds.filter(isPossible)) - computeShare(rounds.filter((round) => !isPossible(round)));
+  expect(Math.abs(difference)).toBeLessThanOrEqual(MAX_SHARE_DIFFERENCE);
 });

@@ -9,96 +9,105 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { playChoices } from './shop-game.ts';
 import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
-function pathToGoal(game: Game, goal: Condition, made: readonly number[], limit = MAX_PROOF_STATES): PathToGoal {
-  const steps = pathToGoalInSlices(game, goal, made, { limit });
+function findPathToGoal(
+  game: Game,
+  goal: Condition,
+  playedMoves: readonly number[],
+  limit = MAX_PROOF_STATES,
+): PathToGoal {
+  const search = pathToGoalInSlices(game, goal, playedMoves, { limit });
   for (;;) {
-    const { done, value } = steps.next();
+    const { done, value } = search.next();
     if (done) return value;
   }
 }
 
-/** More states than this make a game too large to look at all of it. */
-const MOST = 3_000;
+/** A game with more states than this is too large to explore in full. */
+const MAX_STATES = 3_000;
 
 /**
- * How many moves each state is away from the goal, by its key. States that cannot reach it are missing. This looks at the
- * whole game and goes back from the goal, while the code under test searches forward from one position.
+ * Returns each state's distance from the goal in moves, by state key, or `null` if the game is too large. States that
+ * can't reach the goal are omitted. This explores the whole game and works backwards from the goal, whereas the code
+ * under test searches forwards from one position.
  */
-function distances({ system }: Game, isGoal: (state: unknown) => boolean): ReadonlyMap<string, number> | null {
-  const before = new Map<string, string[]>([[system.key(system.init()), []]]);
-  const open = [system.init()];
-  const reached: string[] = [];
-  for (let state = open.pop(); state !== undefined; state = open.pop()) {
-    if (before.size > MOST) return null;
+function computeDistances({ system }: Game, isGoal: (state: unknown) => boolean): ReadonlyMap<string, number> | null {
+  const predecessors = new Map<string, string[]>([[system.key(system.init()), []]]);
+  const stack = [system.init()];
+  const goalKeys: string[] = [];
+  for (let state = stack.pop(); state !== undefined; state = stack.pop()) {
+    if (predecessors.size > MAX_STATES) return null;
     const key = system.key(state);
-    if (isGoal(state)) reached.push(key);
-    for (const step of system.moves(state)) {
-      const next = system.apply(state, step);
-      const nextKey = system.key(next);
-      const known = before.get(nextKey);
-      if (known) known.push(key);
+    if (isGoal(state)) goalKeys.push(key);
+    for (const move of system.moves(state)) {
+      const nextState = system.apply(state, move);
+      const nextKey = system.key(nextState);
+      const knownPredecessors = predecessors.get(nextKey);
+      if (knownPredecessors) knownPredecessors.push(key);
       else {
-        before.set(nextKey, [key]);
-        open.push(next);
+        predecessors.set(nextKey, [key]);
+        stack.push(nextState);
       }
     }
   }
-  const away = new Map(reached.map((key) => [key, 0]));
-  // A map can grow while it is read, and its entries come in the order of their distance.
-  for (const [key, distance] of away) {
-    for (const earlier of before.get(key) ?? []) if (!away.has(earlier)) away.set(earlier, distance + 1);
+  const distanceByKey = new Map(goalKeys.map((key) => [key, 0]));
+  // Breadth-first search: iterating over a map also visits the entries added along the way, in insertion order.
+  for (const [key, distance] of distanceByKey) {
+    for (const predecessor of predecessors.get(key) ?? [])
+      if (!distanceByKey.has(predecessor)) distanceByKey.set(predecessor, distance + 1);
   }
-  return away;
+  return distanceByKey;
 }
 
-const candidates = courseRounds.filter(([, , { truth }]) => truth?.kind === 'possible' && truth.states <= MOST);
-const chosen = sampleUntilRelease(candidates, 10);
-const small = chosen.flatMap(([puzzle, id, round]) => {
+const candidates = courseRounds.filter(([, , { truth }]) => truth?.kind === 'possible' && truth.states <= MAX_STATES);
+const sampledRounds = sampleUntilRelease(candidates, 10);
+const smallRounds = sampledRounds.flatMap(([puzzleId, roundId, round]) => {
   const game = buildRoundGame(round);
-  const away = distances(game, compileCondition(round.goal, game));
-  return away ? [[puzzle, id, round, game, away] as const] : [];
+  const distanceByKey = computeDistances(game, compileCondition(round.goal, game));
+  return distanceByKey ? [[puzzleId, roundId, round, game, distanceByKey] as const] : [];
 });
 
-test('enough puzzles are small enough to look at all of their positions', () => {
-  expect(small.length).toBeGreaterThan(chosen.length === candidates.length ? 20 : 3);
+test('enough rounds are small enough to explore in full', () => {
+  expect(smallRounds.length).toBeGreaterThan(sampledRounds.length === candidates.length ? 20 : 3);
 });
 
-test.each(small)(
-  '%s / %s: along the stored solution, the answer counts the moves that are left',
-  (_, _id, { goal, truth }, game) => {
+test.each(smallRounds)(
+  '%s / %s: along the stored solution, the path’s length is the number of moves left',
+  (_, _roundId, { goal, truth }, game) => {
     const path = truth?.kind === 'possible' ? truth.path : [];
-    for (let made = 0; made <= path.length; made++) {
-      expect(pathToGoal(game, goal, path.slice(0, made))).toMatchObject({
+    for (let moveCount = 0; moveCount <= path.length; moveCount++) {
+      expect(findPathToGoal(game, goal, path.slice(0, moveCount))).toMatchObject({
         kind: 'open',
-        path: { length: path.length - made },
+        path: { length: path.length - moveCount },
       });
     }
   },
 );
 
-test.each(small)(
-  '%s / %s: from any position, the answer is a shortest path, or the last position that had one',
-  (_, _id, { goal }, game, away) => {
+test.each(smallRounds)(
+  '%s / %s: from any position, the result is a shortest path, or the last position that had one',
+  (_, _roundId, { goal }, game, distanceByKey) => {
     const choices = fc.array(fc.nat(50), { maxLength: 15 });
     fc.assert(
-      fc.property(choices, (wanted) => {
-        const { states, indexes } = playChoices(game, wanted);
-        const left = states.map((state) => away.get(game.system.key(state)));
-        const answer = pathToGoal(game, goal, indexes);
-        if (left.at(-1) === undefined) {
-          expect(answer).toEqual({ kind: 'lost', openUntil: left.indexOf(undefined) - 1 });
+      fc.property(choices, (picks) => {
+        const { states, indexes } = playChoices(game, picks);
+        const movesLeft = states.map((state) => distanceByKey.get(game.system.key(state)));
+        const result = findPathToGoal(game, goal, indexes);
+        if (movesLeft.at(-1) === undefined) {
+          expect(result).toEqual({ kind: 'lost', openUntil: movesLeft.indexOf(undefined) - 1 });
           return;
         }
-        expect(answer).toMatchObject({ kind: 'open', path: { length: left.at(-1) } });
-        const end = playChoices(game, [...indexes, ...(answer.kind === 'open' ? answer.path : [])]).states.at(-1);
-        expect(away.get(game.system.key(end))).toBe(0);
+        expect(result).toMatchObject({ kind: 'open', path: { length: movesLeft.at(-1) } });
+        const finalState = playChoices(game, [...indexes, ...(result.kind === 'open' ? result.path : [])]).states.at(
+          -1,
+        );
+        expect(distanceByKey.get(game.system.key(finalState))).toBe(0);
       }),
       { numRuns: 12 },
     );
   },
 );
 
-test('a search that reaches its limit says that it does not know', () => {
-  const [, , { goal }, game] = small[0]!;
-  expect(pathToGoal(game, goal, [], 2)).toEqual({ kind: 'unknown' });
+test('a search that reaches its limit returns unknown', () => {
+  const [, , { goal }, game] = smallRounds[0]!;
+  expect(findPathToGoal(game, goal, [], 2)).toEqual({ kind: 'unknown' });
 });

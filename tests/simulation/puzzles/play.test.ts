@@ -10,54 +10,54 @@ import {
 } from '#simulation/puzzles/play.ts';
 import type { System } from '#simulation/simulator/system.ts';
 
-/** A system with the same three moves in every state. A state is the text of all moves that led to it. */
+/** A system with the same three moves in every state. A state is the concatenation of the moves that led to it. */
 const system = {
   init: () => '',
   moves: () => ['a', 'b', 'c'],
-  apply: (state: string, step: string) => state + step,
+  apply: (state: string, move: string) => state + move,
   key: (state: string) => state,
 } as System<unknown, unknown>;
 
-const played = (...indexes: readonly number[]) =>
+const playMoves = (...indexes: readonly number[]) =>
   indexes.reduce((play, index) => playMove(system, play, index), startPlay(system));
-const at = (play: PlayState) => play.replay.states.at(-1);
-const undone = (play: PlayState) => rewindPlay(play, play.replay.moves.length - 1);
-const restarted = (play: PlayState) => rewindPlay(play, 0);
+const getState = (play: PlayState) => play.replay.states.at(-1);
+const undo = (play: PlayState) => rewindPlay(play, play.replay.moves.length - 1);
+const restart = (play: PlayState) => rewindPlay(play, 0);
 
 test('if the player takes another path, the old one is kept, and the player can return to it', () => {
-  const turned = playMove(system, undone(played(0, 1, 2)), 0);
-  expect(at(turned)).toBe('aba');
-  expect(listAlternativePaths(turned)).toEqual([[0, 1, 2]]);
-  const back = followPath(system, turned, [0, 1, 2]);
-  expect(at(back)).toBe('abc');
-  expect(listAlternativePaths(back)).toEqual([[0, 1, 0]]);
+  const branchedPlay = playMove(system, undo(playMoves(0, 1, 2)), 0);
+  expect(getState(branchedPlay)).toBe('aba');
+  expect(listAlternativePaths(branchedPlay)).toEqual([[0, 1, 2]]);
+  const returnedPlay = followPath(system, branchedPlay, [0, 1, 2]);
+  expect(getState(returnedPlay)).toBe('abc');
+  expect(listAlternativePaths(returnedPlay)).toEqual([[0, 1, 0]]);
 });
 
 test('after stepping back, the moves ahead are kept, and repeating the next one stays on the same path', () => {
-  const back = undone(undone(played(0, 1, 2)));
-  expect(listAlternativePaths(back)).toEqual([[0, 1, 2]]);
-  const on = playMove(system, back, 1);
-  expect(listAlternativePaths(on)).toEqual([[0, 1, 2]]);
-  expect(listAlternativePaths(playMove(system, on, 2))).toEqual([]);
+  const rewoundPlay = undo(undo(playMoves(0, 1, 2)));
+  expect(listAlternativePaths(rewoundPlay)).toEqual([[0, 1, 2]]);
+  const continuedPlay = playMove(system, rewoundPlay, 1);
+  expect(listAlternativePaths(continuedPlay)).toEqual([[0, 1, 2]]);
+  expect(listAlternativePaths(playMove(system, continuedPlay, 2))).toEqual([]);
 });
 
 test('the player can return to the old moves after a restart', () => {
-  const again = playMove(system, restarted(played(0, 1)), 2);
-  expect(at(again)).toBe('c');
-  expect(listAlternativePaths(again)).toEqual([[0, 1]]);
+  const restartedPlay = playMove(system, restart(playMoves(0, 1)), 2);
+  expect(getState(restartedPlay)).toBe('c');
+  expect(listAlternativePaths(restartedPlay)).toEqual([[0, 1]]);
 });
 
-test('a play can go on after the moves of an earlier one, which can be taken back too', () => {
+test('a play can resume from saved moves, which can be undone too', () => {
   const play = startPlay(system, [2, 2]);
-  expect(at(play)).toBe('cc');
-  expect(at(undone(play))).toBe('c');
-  expect(at(restarted(playMove(system, play, 0)))).toBe('');
+  expect(getState(play)).toBe('cc');
+  expect(getState(undo(play))).toBe('c');
+  expect(getState(restart(playMove(system, play, 0)))).toBe('');
 });
 
 test('only the six latest paths are kept', () => {
-  let play = played(0, 0, 0, 0);
+  let play = playMoves(0, 0, 0, 0);
   for (let turn = 0; turn < 20; turn++) {
-    play = restarted(play);
+    play = restart(play);
     for (const digit of [turn % 3, Math.floor(turn / 3) % 3, Math.floor(turn / 9), 1]) {
       play = playMove(system, play, digit);
     }
@@ -65,13 +65,13 @@ test('only the six latest paths are kept', () => {
   expect(listAlternativePaths(play)).toHaveLength(6);
 });
 
-test('two paths are compared by the number of moves that they share at the start', () => {
+test('commonPrefixLength counts the moves that two paths share at the start', () => {
   expect(commonPrefixLength([0, 1, 2], [0, 1, 0])).toBe(2);
   expect(commonPrefixLength([0], [0, 1])).toBe(1);
   expect(commonPrefixLength([], [1])).toBe(0);
 });
 
 test('an impossible move changes nothing', () => {
-  const play = played(0);
+  const play = playMoves(0);
   expect(playMove(system, play, 7)).toBe(play);
 });

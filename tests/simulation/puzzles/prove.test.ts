@@ -8,7 +8,7 @@ import { MAX_PROOF_STATES, describeMovePath, pathReachesGoal } from '#simulation
 import { createShopGame, shopSystem } from './shop-game.ts';
 
 const charged: Condition = { atLeast: 1, of: 'charges' };
-const round = (goal: Condition, traps: readonly PuzzleTrap[] = []): Round => ({
+const buildRound = (goal: Condition, traps: readonly PuzzleTrap[] = []): Round => ({
   id: 'round',
   ask: 'Do it.',
   parts: [],
@@ -21,10 +21,10 @@ const round = (goal: Condition, traps: readonly PuzzleTrap[] = []): Round => ({
   reasons: [{ text: 'The shop answers at once.' }],
 });
 const prove = (goal: Condition, traps: readonly PuzzleTrap[] = [], limit = 10_000) =>
-  proveRound(createShopGame(), round(goal, traps), { limit });
+  proveRound(createShopGame(), buildRound(goal, traps), { limit });
 
 describe('a proof', () => {
-  test('of a round that can be solved is a shortest solution, which can be played', () => {
+  test('of a solvable round is a shortest solution that can be played', () => {
     const { truth } = prove(charged);
     if (truth?.kind !== 'possible') throw new Error('it can be done');
     expect(describeMovePath(createShopGame(), truth.path)).toEqual([
@@ -38,11 +38,11 @@ describe('a proof', () => {
   });
 
   test('of an impossible round states its bounds, and is the same every time', () => {
-    const never: Condition = { atLeast: 2, of: 'charges' };
-    const { truth } = prove(never);
+    const unreachableGoal: Condition = { atLeast: 2, of: 'charges' };
+    const { truth } = prove(unreachableGoal);
     expect(truth).toMatchObject({ kind: 'impossible', digest: expect.stringMatching(/^[0-9a-f]{16}$/) });
     expect(truth?.kind === 'impossible' && truth.bounds).toEqual(createShopGame().bounds);
-    expect(prove(never).truth).toEqual(truth);
+    expect(prove(unreachableGoal).truth).toEqual(truth);
   });
 
   test('is missing if the search reaches its limit', () => {
@@ -58,9 +58,9 @@ describe('a trap', () => {
     expect(truth?.traps).toEqual({ 'lose-it': expect.any(Number) });
   });
 
-  test('is also proven to fail if it avoids certain states and all solutions need one of them', () => {
-    const silent: PuzzleTrap = { id: 'silent', text: 'Nobody asks.', without: { atLeast: 1, of: 'packets' } };
-    expect(prove(charged, [silent]).truth).toBeDefined();
+  test('is also proven to fail if it avoids states that every solution needs', () => {
+    const noRequestTrap: PuzzleTrap = { id: 'silent', text: 'Nobody asks.', without: { atLeast: 1, of: 'packets' } };
+    expect(prove(charged, [noRequestTrap]).truth).toBeDefined();
   });
 
   test('that does reach the goal prevents the proof, and the result shows how it got there', () => {
@@ -70,30 +70,32 @@ describe('a trap', () => {
   });
 });
 
-test('treating equal nodes as interchangeable makes the search smaller, but does not change the result', () => {
+test('treating identical nodes as interchangeable makes the search smaller, but does not change the result', () => {
   const system: PuzzleSystem = {
     protocol: 'quorum-register',
     options: { r: 2, w: 2, writesBack: false },
     requests: [[], [], [], [{ kind: 'write', value: 'x' }], [{ kind: 'read' }]],
     moves: ['request', 'deliver'],
   };
-  const stale: Condition = { atLeast: 1, of: 'staleReads' };
-  const [whole, reduced] = [system, { ...system, symmetric: true, withoutIdle: true } as const].map((each) => {
-    const game = createGameSync(each);
-    if (!game.ok) throw new Error(game.error.reason);
-    return proveRound(game.value, round(stale), { limit: 50_000 }).proof;
-  });
-  expect([whole?.kind, reduced?.kind]).toEqual(['impossible', 'impossible']);
-  expect(reduced?.states).toBeLessThan((whole?.states ?? 0) / 4);
+  const staleRead: Condition = { atLeast: 1, of: 'staleReads' };
+  const [fullProof, reducedProof] = [system, { ...system, symmetric: true, withoutIdle: true } as const].map(
+    (variant) => {
+      const result = createGameSync(variant);
+      if (!result.ok) throw new Error(result.error.reason);
+      return proveRound(result.value, buildRound(staleRead), { limit: 50_000 }).proof;
+    },
+  );
+  expect([fullProof?.kind, reducedProof?.kind]).toEqual(['impossible', 'impossible']);
+  expect(reducedProof?.states).toBeLessThan((fullProof?.states ?? 0) / 4);
 });
 
-test('a proof that is too long for a phone counts as a mistake in the puzzle', () => {
+test('a proof that is too large for a phone is reported as an error in the puzzle', () => {
   const { truth } = prove(charged);
   if (!truth) throw new Error('it can be done');
-  const reasonsWith = (states: number) =>
-    checkRoundGame({ file: '', path: '', value: { ...round(charged), truth: { ...truth, states } } });
-  expect(reasonsWith(MAX_PROOF_STATES)).toEqual([]);
-  expect(reasonsWith(MAX_PROOF_STATES + 1)).toMatchObject([
+  const checkWithStateCount = (states: number) =>
+    checkRoundGame({ file: '', path: '', value: { ...buildRound(charged), truth: { ...truth, states } } });
+  expect(checkWithStateCount(MAX_PROOF_STATES)).toEqual([]);
+  expect(checkWithStateCount(MAX_PROOF_STATES + 1)).toMatchObject([
     { reason: expect.stringContaining('too long for a phone') },
   ]);
 });

@@ -4,32 +4,37 @@ import { findRemainingDeliveries } from '#simulation/puzzles/remaining-deliverie
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
-const offers = courseRounds.flatMap(([puzzle, id, round]) => {
+/** Every position along a stored solution in which the player is offered the remaining deliveries in one tap. */
+const offers = courseRounds.flatMap(([puzzleId, roundId, round]) => {
   if (round.truth?.kind !== 'possible') return [];
   const { path } = round.truth;
   const game = buildRoundGame(round);
   const isGoal = compileCondition(round.goal, game);
   return replayAll(game.system, path).replay.states.flatMap((state, position) => {
-    const rest = findRemainingDeliveries(game, state, isGoal);
-    return rest.length === 0 ? [] : [{ name: `${puzzle}, ${id}`, game, isGoal, path, position, rest }];
+    const deliveries = findRemainingDeliveries(game, state, isGoal);
+    return deliveries.length === 0
+      ? []
+      : [{ name: `${puzzleId}, ${roundId}`, game, isGoal, path, position, rest: deliveries }];
   });
 });
 
-test('the rest consists of deliveries, which are released moves, and on a shortest way it costs no extra move', () => {
+test('the remaining deliveries are all ordinary delivery moves, and add no extra move to a shortest solution', () => {
   expect(offers.length).toBeGreaterThan(5);
-  for (const { name, game, isGoal, path, position, rest } of offers) {
-    const { replay } = replayAll(game.system, [...path.slice(0, position), ...rest]);
-    const kinds = replay.moves.map((step, index) => game.listMoveNames(step)[0] === 'deliver' || index < position);
-    expect(kinds, name).toEqual(Array.from({ length: position + rest.length }, () => true));
+  for (const { name, game, isGoal, path, position, rest: deliveries } of offers) {
+    const { replay } = replayAll(game.system, [...path.slice(0, position), ...deliveries]);
+    const deliveryChecks = replay.moves.map(
+      (move, index) => game.listMoveNames(move)[0] === 'deliver' || index < position,
+    );
+    expect(deliveryChecks, name).toEqual(Array.from({ length: position + deliveries.length }, () => true));
     if (isGoal(lastState(replay))) expect(replay.moves.length, name).toBe(path.length);
-    else expect(replay.indexes, name).toEqual(path.slice(0, position + rest.length));
+    else expect(replay.indexes, name).toEqual(path.slice(0, position + deliveries.length));
   }
 });
 
-test('the rest is not offered while the order of the messages decides the round', () => {
-  const [, , round] = courseRounds.find(([puzzle]) => puzzle === 'reading-the-past')!;
+test('the remaining deliveries are not offered while the order of the messages decides the round', () => {
+  const [, , round] = courseRounds.find(([puzzleId]) => puzzleId === 'reading-the-past')!;
   const game = buildRoundGame(round);
-  const written = lastState(replayAll(game.system, [0]).replay);
-  expect(game.board(written).messages).toHaveLength(3);
-  expect(findRemainingDeliveries(game, written, compileCondition(round.goal, game))).toEqual([]);
+  const stateWithWriteInFlight = lastState(replayAll(game.system, [0]).replay);
+  expect(game.board(stateWithWriteInFlight).messages).toHaveLength(3);
+  expect(findRemainingDeliveries(game, stateWithWriteInFlight, compileCondition(round.goal, game))).toEqual([]);
 });

@@ -12,27 +12,27 @@ export const shopSystem: PuzzleSystem = {
   budget: { crashes: 0, drops: 1 },
 };
 
-export function createShopGame(varied: Partial<PuzzleSystem> = {}): Game {
-  const game = createGame(requestResponseEntry as CatalogEntry, { ...shopSystem, ...varied });
-  if (!game.ok) throw new Error(`${game.error.path}: ${game.error.reason}`);
-  return game.value;
+export function createShopGame(overrides: Partial<PuzzleSystem> = {}): Game {
+  const result = createGame(requestResponseEntry as CatalogEntry, { ...shopSystem, ...overrides });
+  if (!result.ok) throw new Error(`${result.error.path}: ${result.error.reason}`);
+  return result.value;
 }
 
 export type AnyReplay = Replay<unknown, unknown>;
 
-/** Makes one move for each choice, until no more moves are possible. */
+/** Makes one move for each choice, which is an index that wraps around the possible moves. Stops if there are none. */
 export const playChoices = ({ system }: Game, choices: readonly number[]): AnyReplay =>
   choices.reduce<AnyReplay>((replay, choice) => {
-    const count = system.moves(replay.states.at(-1)).length;
-    return (count > 0 && extendReplay(system, replay, choice % count)) || replay;
+    const moveCount = system.moves(replay.states.at(-1)).length;
+    return (moveCount > 0 && extendReplay(system, replay, choice % moveCount)) || replay;
   }, startReplay(system));
 
 /** Makes the moves that these sentences describe. */
-export const playSentences = (game: Game, said: readonly string[]): AnyReplay =>
-  said.reduce<AnyReplay>((replay, wanted) => {
+export const playSentences = (game: Game, sentences: readonly string[]): AnyReplay =>
+  sentences.reduce<AnyReplay>((replay, sentence) => {
     const state = replay.states.at(-1);
-    const sentences = game.system.moves(state).map((step) => game.describeMove(state, step));
-    const next = extendReplay(game.system, replay, sentences.indexOf(wanted));
-    if (!next) throw new Error(`“${wanted}” is none of: ${sentences.join('; ')}`);
-    return next;
+    const possibleSentences = game.system.moves(state).map((move) => game.describeMove(state, move));
+    const nextReplay = extendReplay(game.system, replay, possibleSentences.indexOf(sentence));
+    if (!nextReplay) throw new Error(`“${sentence}” is none of: ${possibleSentences.join('; ')}`);
+    return nextReplay;
   }, startReplay(game.system));

@@ -7,11 +7,11 @@ test.each([
   ['A tells B', { A: 'B', B: 'A' }, 'B tells A'],
   ['A·1 (1+0)', { '·': ':', ' (1+0)': '' }, 'A:1'],
   ['as it was', {}, 'as it was'],
-])('“%s” with the words %j reads “%s”', (text, words, shown) => {
-  expect(replacePhrasesDeep(text, words)).toBe(shown);
+])('“%s” with the replacements %j becomes “%s”', (text, replacements, expected) => {
+  expect(replacePhrasesDeep(text, replacements)).toBe(expected);
 });
 
-test('what identifies a message is never reworded', () => {
+test('the fields that identify a message are never reworded', () => {
   const message = { key: 'answer', kind: 'answer', brief: 'answer', age: 1 };
   expect(replacePhrasesDeep([message], { answer: 'reply' })).toEqual([{ ...message, brief: 'reply' }]);
 });

@@ -1,4 +1,4 @@
-/** What the screen of a round says must agree with its game, whichever way the player takes. */
+/** Everything that a round's screen says must agree with its game, whichever path the player takes. */
 import { describe, expect, test } from 'vitest';
 import { buildPositionGraph } from '#authoring/prove/position-graph.ts';
 import type { ProvenRound } from '#content/compiled.ts';
@@ -15,61 +15,63 @@ import { createRandom } from '#base/random.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { buildRoundGame, courseRounds } from './course-rounds.ts';
 
-const WALKS = 36;
-const WALK_MOVES = 25;
+const WALK_COUNT = 36;
+const MAX_MOVES_PER_WALK = 25;
 
-/** The positions of the stored solution, and of seeded walks that leave it after any number of moves. */
-function positionsOf(game: Game, { goal, truth }: Round): readonly unknown[] {
+/** Returns the positions along the stored solution, plus those of seeded random walks that branch off from it. */
+function samplePositions(game: Game, { goal, truth }: Round): readonly unknown[] {
   const isGoal = compileCondition(goal, game);
-  const stored = replayAll(game.system, truth?.kind === 'possible' ? truth.path : []).replay.states;
+  const solutionStates = replayAll(game.system, truth?.kind === 'possible' ? truth.path : []).replay.states;
   const random = createRandom(27);
-  const positions = new Map(stored.map((state) => [game.system.key(state), state]));
-  for (let walk = 0; walk < WALKS; walk++) {
-    let state = stored[walk % stored.length];
-    for (let made = 0; made < WALK_MOVES && !isGoal(state); made++) {
-      const next = game.system
+  const positions = new Map(solutionStates.map((state) => [game.system.key(state), state]));
+  for (let walk = 0; walk < WALK_COUNT; walk++) {
+    let state = solutionStates[walk % solutionStates.length];
+    for (let moveCount = 0; moveCount < MAX_MOVES_PER_WALK && !isGoal(state); moveCount++) {
+      const nextStates = game.system
         .moves(state)
-        .map((step) => game.system.apply(state, step))
-        .filter((after) => game.isWithin(after) || isGoal(after));
-      if (next.length === 0) break;
-      state = next[Math.floor(random() * next.length)];
+        .map((move) => game.system.apply(state, move))
+        .filter((nextState) => game.isWithin(nextState) || isGoal(nextState));
+      if (nextStates.length === 0) break;
+      state = nextStates[Math.floor(random() * nextStates.length)];
       positions.set(game.system.key(state), state);
     }
   }
   return [...positions.values()];
 }
 
-/** The observations that count the machines which the board marks as being in charge. */
-const inCharge = ['leaders', 'believedHolders', 'primaries'];
+/** The observations that count the nodes marked as in charge on the board. */
+const inChargeObservations = ['leaders', 'believedHolders', 'primaries'];
 
-describe.each(sampleUntilRelease(courseRounds, 16))('%s / %s', (_, _id, round) => {
-  test('the checklist, the machines and the refused moves agree in every position that is tried', () => {
+describe.each(sampleUntilRelease(courseRounds, 16))('%s / %s', (_, _roundId, round) => {
+  test('the checklist, the nodes and the forbidden moves agree with the game in every sampled position', () => {
     const game = withForbiddenMoves(buildRoundGame(round), round);
     const isGoal = compileCondition(round.goal, game);
     const errors = new Set<string>();
-    for (const state of positionsOf(game, round)) {
+    for (const state of samplePositions(game, round)) {
       const { nodes, messages } = game.board(state);
       const isTicked = round.parts.every(({ when }) => compileCondition(when, game)(state));
       if (round.parts.length > 0 && isTicked !== isGoal(state)) {
         errors.add(`all parts ticked: ${isTicked}, unlike the goal`);
       }
-      const marked = nodes.filter(({ summary }) => summary.isInCharge).length;
-      for (const name of inCharge.filter((each) => JSON.stringify(round.parts).includes(`"${each}"`))) {
-        if (game.observations[name]?.(state) !== marked) errors.add(`${name} differs from the machines`);
+      const inChargeCount = nodes.filter(({ summary }) => summary.isInCharge).length;
+      for (const name of inChargeObservations.filter((observation) =>
+        JSON.stringify(round.parts).includes(`"${observation}"`),
+      )) {
+        if (game.observations[name]?.(state) !== inChargeCount) errors.add(`${name} differs from the machines`);
       }
       const clocks = new Set(nodes.flatMap(({ clock }) => clock ?? []));
-      const apart = game.observations['clocksApart']?.(state);
-      if (apart !== undefined && (apart === 0) !== (clocks.size === 1)) {
+      const clocksApart = game.observations['clocksApart']?.(state);
+      if (clocksApart !== undefined && (clocksApart === 0) !== (clocks.size === 1)) {
         errors.add('the clocks differ from the machines');
       }
       if (isGoal(state)) continue;
-      const forbidden = game.forbidden?.(state) ?? [];
-      for (const { handle, rule } of forbidden) {
+      const forbiddenMoves = game.forbidden?.(state) ?? [];
+      for (const { handle, rule } of forbiddenMoves) {
         if (rule === BEYOND_LIMITS_MESSAGE) errors.add(`no rule for ${JSON.stringify(handle)}`);
       }
       const handles = [
         ...listBoardMoves(game, state, isGoal).flatMap((move) => move.handles),
-        ...forbidden.map(({ handle }) => handle),
+        ...forbiddenMoves.map(({ handle }) => handle),
       ];
       for (const { key, noun, to, from } of messages) {
         const isHeld =
@@ -83,38 +85,44 @@ describe.each(sampleUntilRelease(courseRounds, 16))('%s / %s', (_, _id, round) =
   });
 });
 
-/** Walks can miss the few positions in which it matters that a condition of the goal isn't on the checklist. */
-const withUnlistedCondition = courseRounds.filter(([, , { goal, parts, truth }]) => {
+/**
+ * Random walks can miss the few positions where a goal condition that isn't on the checklist matters, so these rounds
+ * are searched in full.
+ */
+const roundsWithUnlistedCondition = courseRounds.filter(([, , { goal, parts, truth }]) => {
   const isListed = (condition: Condition) => JSON.stringify(parts).includes(JSON.stringify(condition));
   return truth?.kind === 'possible' && parts.length > 0 && 'all' in goal && !goal.all.every(isListed);
 });
 
-test.each(withUnlistedCondition)('no position of %s / %s has a full checklist but no win', (_, _id, round) => {
-  const game = buildRoundGame(round);
-  const play = { game, round: round as ProvenRound, start: resolveOpeningPath(game, round) };
-  const isTicked = compileCondition({ all: round.parts.map(({ when }) => when) }, game);
-  const { positions } = buildPositionGraph(play, 100_000)!;
-  expect(positions.filter(({ state, distance }) => isTicked(state) && distance > 0).length).toBe(0);
-});
+test.each(roundsWithUnlistedCondition)(
+  'no position of %s / %s has a completed checklist without being a win',
+  (_, _roundId, round) => {
+    const game = buildRoundGame(round);
+    const play = { game, round: round as ProvenRound, start: resolveOpeningPath(game, round) };
+    const isTicked = compileCondition({ all: round.parts.map(({ when }) => when) }, game);
+    const { positions } = buildPositionGraph(play, 100_000)!;
+    expect(positions.filter(({ state, distance }) => isTicked(state) && distance > 0).length).toBe(0);
+  },
+);
 
 const atLeast = (count: number, of: string): Condition => ({ atLeast: count, of });
 const atMost = (count: number, of: string): Condition => ({ atMost: count, of });
-const roundOf = (id: string) => courseRounds.find((each) => each[1] === id)?.[2] as Round;
+const getRound = (id: string) => courseRounds.find((entry) => entry[1] === id)?.[2] as Round;
 
-/** The ends of all shortest solutions. */
-function shortestEnds(game: Game, goal: Condition): readonly unknown[] {
+/** Returns the final states of all shortest solutions, using breadth-first search. */
+function findShortestSolutionEnds(game: Game, goal: Condition): readonly unknown[] {
   const isGoal = compileCondition(goal, game);
   const { moves, apply, key, init } = game.searchSystem;
-  const seen = new Set<string>();
+  const seenKeys = new Set<string>();
   let layer = [init()];
   while (layer.length > 0 && !layer.some(isGoal)) {
-    const reached = layer.flatMap((state) => moves(state).map((step) => apply(state, step)));
-    layer = reached.filter((state) => !seen.has(key(state)) && seen.add(key(state)));
+    const successors = layer.flatMap((state) => moves(state).map((move) => apply(state, move)));
+    layer = successors.filter((state) => !seenKeys.has(key(state)) && seenKeys.add(key(state)));
   }
   return layer.filter(isGoal);
 }
 
-describe('the right answer to a guess', () => {
+describe('the correct answer to a round’s prediction', () => {
   test.each<[string, Condition]>([
     ['one-silence', atMost(0, 'losses')],
     ['three-retries', atMost(0, 'losses')],
@@ -131,11 +139,11 @@ describe('the right answer to a guess', () => {
     ['set-the-timeouts', atLeast(2, 'spread')],
     ['two-believers', atMost(1, 'holders')],
   ])('holds at the end of every shortest solution of %s', (id, claim) => {
-    const round = roundOf(id);
+    const round = getRound(id);
     const game = buildRoundGame(round);
-    const ends = shortestEnds(game, round.goal);
-    expect(ends.length).toBeGreaterThan(0);
-    expect(ends.every(compileCondition(claim, game))).toBe(true);
+    const endStates = findShortestSolutionEnds(game, round.goal);
+    expect(endStates.length).toBeGreaterThan(0);
+    expect(endStates.every(compileCondition(claim, game))).toBe(true);
   });
 
   test.each([
@@ -143,18 +151,18 @@ describe('the right answer to a guess', () => {
     ['with-a-key', 'charges', 1],
     ['two-rounds', 'informed', 4],
     ['spread-wide', 'leaderlessTerms', 1],
-  ])('names the most that can happen in %s: %s of %i', (id, observation, most) => {
-    const game = buildRoundGame(roundOf(id));
-    const reach = (count: number) => {
+  ])('is the true maximum in %s: %s of %i', (id, observation, max) => {
+    const game = buildRoundGame(getRound(id));
+    const searchForCount = (count: number) => {
       const isReached = compileCondition(atLeast(count, observation), game);
       return search(game.system, (state) => game.isWithin(state) && isReached(state), { limit: 10_000 }).kind;
     };
-    expect([reach(most), reach(most + 1)]).toEqual(['found', 'impossible']);
+    expect([searchForCount(max), searchForCount(max + 1)]).toEqual(['found', 'impossible']);
   });
 });
 
 test('a leader is told why it may not commit an entry from an earlier term', () => {
-  const round = roundOf('own-term-first');
+  const round = getRound('own-term-first');
   const game = withForbiddenMoves(buildRoundGame(round), round);
   const state = [
     'S1 wins an election with the votes of S1 and S2',
@@ -162,10 +170,10 @@ test('a leader is told why it may not commit an entry from an earlier term', () 
     'S1 wins an election with the votes of S1 and S2',
     'S1 copies an entry to S2',
   ].reduce(
-    (before, said) =>
+    (currentState, sentence) =>
       game.system.apply(
-        before,
-        game.system.moves(before).find((step) => game.describeMove(before, step) === said),
+        currentState,
+        game.system.moves(currentState).find((move) => game.describeMove(currentState, move) === sentence),
       ),
     game.system.init(),
   );

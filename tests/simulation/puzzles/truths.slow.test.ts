@@ -11,7 +11,7 @@ import { buildRoundGame, courseConcepts, isQuickToSearch, coursePuzzles, courseR
 describe('a search confirms the stored proof of each puzzle:', () => {
   test.each(sampleUntilRelease(courseRounds, 24, ([, , round]) => isQuickToSearch(round)))(
     '%s / %s',
-    (_, _id, round) => {
+    (_, _roundId, round) => {
       expect(round.truth, 'Run `npm run prove`, which writes what a search finds into the file of the puzzle').toEqual(
         proveRound(buildRoundGame(round), round, { limit: MAX_PROOF_STATES }).truth,
       );
@@ -20,20 +20,20 @@ describe('a search confirms the stored proof of each puzzle:', () => {
 
   test.each(courseRounds.filter(([, , { truth }]) => truth?.kind === 'possible'))(
     '%s / %s: the stored solution reaches the goal',
-    (_, _round, round) => {
+    (_, _roundId, round) => {
       const path = round.truth?.kind === 'possible' ? round.truth.path : [];
       expect(pathReachesGoal(buildRoundGame(round), round.goal, path)).toBe(true);
     },
   );
 });
 
-const choices = coursePuzzles.flatMap(({ id, repair }) =>
+const repairChoices = coursePuzzles.flatMap(({ id, repair }) =>
   repair ? listRepairChoices(repair).map((choice) => [id, choice.id, repair, choice] as const) : [],
 );
 
-test.each(sampleUntilRelease(choices, 12, ([, , , choice]) => isQuickToSearch(choice)))(
+test.each(sampleUntilRelease(repairChoices, 12, ([, , , choice]) => isQuickToSearch(choice)))(
   'a search confirms the verdict on the repair %s / %s',
-  (_, _id, repair, choice) => {
+  (_, _choiceId, repair, choice) => {
     const game = buildRoundGame({ system: applyRepairChoice(repair, choice) });
     const { truth, goodTruth } = choice;
     expect(proveRepairChoice(game, repair, { limit: MAX_PROOF_STATES })).toEqual({ truth, goodTruth });
@@ -41,22 +41,22 @@ test.each(sampleUntilRelease(choices, 12, ([, , , choice]) => isQuickToSearch(ch
 );
 
 test('each key concept has a puzzle with a repair round', () => {
-  const repaired = coursePuzzles
+  const conceptsWithRepair = coursePuzzles
     .filter(({ repair }) => repair)
     .map(({ concept }) => courseConcepts.find(({ id }) => id === concept));
-  const keys = courseConcepts.filter(({ below }) => below === undefined).map(({ id }) => id);
-  expect(new Set(repaired.map((concept) => concept?.below ?? concept?.id))).toEqual(new Set(keys));
+  const keyConceptIds = courseConcepts.filter(({ below }) => below === undefined).map(({ id }) => id);
+  expect(new Set(conceptsWithRepair.map((concept) => concept?.below ?? concept?.id))).toEqual(new Set(keyConceptIds));
 });
 
 test('at least six repairs are built from switches', () => {
   expect(coursePuzzles.filter(({ repair }) => repair?.kit).length).toBeGreaterThanOrEqual(6);
 });
 
-const begun = courseRounds.filter(([, , { start, truth }]) => start && truth?.kind === 'possible');
+const roundsWithOpening = courseRounds.filter(([, , { start, truth }]) => start && truth?.kind === 'possible');
 
-test.each(sampleUntilRelease(begun, 6, ([, , round]) => isQuickToSearch(round)))(
-  '%s / %s: the moves that are made in advance lie on a shortest way',
-  (_, _id, round) => {
+test.each(sampleUntilRelease(roundsWithOpening, 6, ([, , round]) => isQuickToSearch(round)))(
+  '%s / %s: the opening moves are on a shortest solution',
+  (_, _roundId, round) => {
     const game = buildRoundGame(round);
     const start = resolveOpeningPath(game, round);
     const search = pathToGoalInSlices(game, round.goal, start, { limit: MAX_PROOF_STATES });
@@ -68,8 +68,10 @@ test.each(sampleUntilRelease(begun, 6, ([, , round]) => isQuickToSearch(round)))
   },
 );
 
-test('the second hint is advice and never a question, whether its round can be solved or not', () => {
-  const asking = (kind: string) =>
+test('the second hint is never a question, whether or not its round can be solved', () => {
+  const listRoundsWithQuestionHint = (kind: string) =>
     courseRounds.filter(([, , { truth, hints }]) => truth?.kind === kind && hints[1]?.endsWith('?'));
-  expect([...asking('possible'), ...asking('impossible')].map(([, id]) => id)).toEqual([]);
+  expect(
+    [...listRoundsWithQuestionHint('possible'), ...listRoundsWithQuestionHint('impossible')].map(([, id]) => id),
+  ).toEqual([]);
 });

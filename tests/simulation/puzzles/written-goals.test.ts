@@ -1,4 +1,4 @@
-/** A round has to tell the player everything that it judges them by. */
+/** A round has to tell the player every condition that it judges them on. */
 import { expect, test } from 'vitest';
 import { mergeSharedGuide } from '#authoring/shared-guide.ts';
 import type { ProvenRound } from '#content/compiled.ts';
@@ -14,16 +14,18 @@ const rounds = coursePuzzles.flatMap((puzzle) =>
   puzzle.rounds.map((round) => mergeSharedGuide(round, puzzle) as ProvenRound),
 );
 
-function after(id: string, sentences: readonly string[]) {
-  const round = rounds.find((each) => each.id === id)!;
+/** Plays the sentences after the round's opening moves. `why` explains the first mistake, if there is one. */
+function playRound(id: string, sentences: readonly string[]) {
+  const round = rounds.find((candidate) => candidate.id === id)!;
   const game = buildRoundGame(round);
   const replay = playSentences(game, [...(round.start ?? []), ...sentences]);
-  const kept = { path: replay.indexes, hints: 0, wrongClaims: 0 };
+  const savedAttempt = { path: replay.indexes, hints: 0, wrongClaims: 0 };
   return {
     ask: round.ask,
     isSolved: compileCondition(round.goal, game)(lastState(replay)),
     isTicked: round.parts.length > 0 && evaluateGoalParts(game, round, replay).every(({ isReached }) => isReached),
-    why: findLosingTap(startRoundAttempt({ round, game, start: resolveOpeningPath(game, round) }, kept))?.mistake?.why,
+    why: findLosingTap(startRoundAttempt({ round, game, start: resolveOpeningPath(game, round) }, savedAttempt))
+      ?.mistake?.why,
   };
 }
 
@@ -66,8 +68,12 @@ test.each([
   ['nobody-can-tell', /message/, crashAfterDeciding],
   ['two-believers', /expired/, renewedLease],
   ['hybrid-unseen', /in flight/, lampInFlight],
-])('%s rejects a run that comes close, and its goal says why: %s', (id, words, sentences) => {
-  expect(after(id, sentences)).toMatchObject({ isSolved: false, isTicked: false, ask: expect.stringMatching(words) });
+])('%s rejects a near miss, and its goal says why: %s', (id, pattern, sentences) => {
+  expect(playRound(id, sentences)).toMatchObject({
+    isSolved: false,
+    isTicked: false,
+    ask: expect.stringMatching(pattern),
+  });
 });
 
 test.each([
@@ -79,10 +85,12 @@ test.each([
   ['changeMissed', /latest/],
   ['watchesSet', /while/],
   ['primaries', /one leader/],
-])('every goal that depends on %s says what counts: %s', (observation, words) => {
-  const asks = rounds.filter(({ goal }) => JSON.stringify(goal).includes(`"${observation}"`)).map(({ ask }) => ask);
-  expect(asks).not.toEqual([]);
-  expect(asks.filter((ask) => !words.test(ask))).toEqual([]);
+])('every goal that depends on %s says what counts: %s', (observation, pattern) => {
+  const goalTexts = rounds
+    .filter(({ goal }) => JSON.stringify(goal).includes(`"${observation}"`))
+    .map(({ ask }) => ask);
+  expect(goalTexts).not.toEqual([]);
+  expect(goalTexts.filter((ask) => !pattern.test(ask))).toEqual([]);
 });
 
 test.each([
@@ -93,8 +101,8 @@ test.each([
   ['no-token', /four checks or writes/, ['Client 2’s clock ticks']],
   ['with-a-token', /four checks or writes/, ['Client 1’s clock ticks']],
   ['promises-forgotten', /after its only crash/, ['B crashes']],
-])('a dead end in %s names its real cause: %s', (id, words, sentences) => {
-  expect(after(id, sentences).why).toMatch(words);
+])('a dead end in %s names its real cause: %s', (id, pattern, sentences) => {
+  expect(playRound(id, sentences).why).toMatch(pattern);
 });
 
 test('no dead end blames a limit on moves, because no round has one', () => {
@@ -102,11 +110,11 @@ test('no dead end blames a limit on moves, because no round has one', () => {
   expect(reasons.filter((why) => /(few|enough) moves/.test(why))).toEqual([]);
 });
 
-test('wherever a shop recognises retries, the rules say so', () => {
-  const deduplicating = rounds.filter(
+test('in every round whose shop deduplicates retries, the rules say so', () => {
+  const deduplicatingRounds = rounds.filter(
     ({ system: { protocol, broken, options } }) =>
       protocol === 'request-response' && broken !== 'noIdempotencyKey' && options?.['retries'] !== 0,
   );
-  const texts = deduplicating.flatMap(({ rules, change }) => [rules, change]);
+  const texts = deduplicatingRounds.flatMap(({ rules, change }) => [rules, change]);
   expect(texts.filter((text) => !/\bkey\b|recognises duplicates/.test(text ?? ''))).toEqual([]);
 });

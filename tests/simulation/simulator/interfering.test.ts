@@ -18,95 +18,103 @@ const options: ScheduleOptions<ToyProtocol> = {
 };
 const clockRates = [1, 0.5, 1.1];
 
-/** A move that somebody makes, after so many moves of the schedule. */
-interface Made {
+/** A manual move, made after `after` scheduled moves. */
+interface ManualMove {
   readonly after: number;
   readonly move: Move<ToyProtocol>;
 }
 
-const written = (happenings: readonly TimedMove<ToyProtocol>[]) =>
-  happenings.map(({ at, move, world }) => canonicalJson({ at, move, world }));
+const serialiseMoves = (timedMoves: readonly TimedMove<ToyProtocol>[]) =>
+  timedMoves.map(({ at, move, world }) => canonicalJson({ at, move, world }));
 
-/** Lets some time pass again and again, and each time makes one of the moves that are possible then. */
-function interfere(seed: number, turns: readonly (readonly [wait: number, choice: number])[]) {
+/** In each turn, lets `wait` units of time pass and then makes the possible move that `choice` selects. */
+function runWithManualMoves(seed: number, turns: readonly (readonly [wait: number, choice: number])[]) {
   const run = startTimedRun(config, seed, options);
-  const happenings: TimedMove<ToyProtocol>[] = [];
-  const made: Made[] = [];
+  const timedMoves: TimedMove<ToyProtocol>[] = [];
+  const manualMoves: ManualMove[] = [];
   let time = 0;
   for (const [wait, choice] of turns) {
     time += wait;
-    for (let next = run.next(time); next; next = run.next(time)) happenings.push(next);
-    const possible = listPossibleMoves(config, happenings.at(-1)?.world ?? initialWorld(config));
-    const move = possible[choice % possible.length];
+    for (let timedMove = run.next(time); timedMove; timedMove = run.next(time)) timedMoves.push(timedMove);
+    const possibleMoves = listPossibleMoves(config, timedMoves.at(-1)?.world ?? initialWorld(config));
+    const move = possibleMoves[choice % possibleMoves.length];
     if (move === undefined) continue;
-    made.push({ after: happenings.length - made.length, move });
-    happenings.push(run.make(move));
+    manualMoves.push({ after: timedMoves.length - manualMoves.length, move });
+    timedMoves.push(run.make(move));
   }
-  return { happenings, made };
+  return { happenings: timedMoves, made: manualMoves };
 }
 
-/** Makes the same moves at the same places, but does not stop in between. */
-function repeat(seed: number, made: readonly Made[], length: number): readonly TimedMove<ToyProtocol>[] {
+/** Makes the same manual moves at the same points in the run, but without pausing in between. */
+function replayManualMoves(
+  seed: number,
+  manualMoves: readonly ManualMove[],
+  length: number,
+): readonly TimedMove<ToyProtocol>[] {
   const run = startTimedRun(config, seed, options);
-  const happenings: TimedMove<ToyProtocol>[] = [];
-  for (let planned = 0; happenings.length < length;) {
-    const mine = made[happenings.length - planned];
-    const next = mine?.after === planned ? run.make(mine.move) : run.next(Infinity);
-    if (next === undefined) break;
-    if (mine?.after !== planned) planned++;
-    happenings.push(next);
+  const timedMoves: TimedMove<ToyProtocol>[] = [];
+  for (let scheduledCount = 0; timedMoves.length < length;) {
+    const manualMove = manualMoves[timedMoves.length - scheduledCount];
+    const timedMove = manualMove?.after === scheduledCount ? run.make(manualMove.move) : run.next(Infinity);
+    if (timedMove === undefined) break;
+    if (manualMove?.after !== scheduledCount) scheduledCount++;
+    timedMoves.push(timedMove);
   }
-  return happenings;
+  return timedMoves;
 }
 
-test('the same moves at the same places of a run give the same run', () => {
+test('the same manual moves at the same points give the same run', () => {
   const turn = fc.tuple(fc.integer({ min: 0, max: 20 }), fc.nat(30));
   fc.assert(
     fc.property(fc.nat(1000), fc.array(turn, { minLength: 1, maxLength: 12 }), (seed, turns) => {
-      const { happenings, made } = interfere(seed, turns);
-      expect(written(repeat(seed, made, happenings.length))).toEqual(written(happenings));
+      const { happenings: timedMoves, made: manualMoves } = runWithManualMoves(seed, turns);
+      expect(serialiseMoves(replayManualMoves(seed, manualMoves, timedMoves.length))).toEqual(
+        serialiseMoves(timedMoves),
+      );
     }),
     { numRuns: 100 },
   );
 });
 
-/** All happenings up to a time. */
-function until(run: TimedRun<ToyProtocol>, time: number): readonly TimedMove<ToyProtocol>[] {
-  const next = run.next(time);
-  return next ? [next, ...until(run, time)] : [];
+/** Advances the run to `time`, and returns the moves made on the way. */
+function advanceTo(run: TimedRun<ToyProtocol>, time: number): readonly TimedMove<ToyProtocol>[] {
+  const timedMove = run.next(time);
+  return timedMove ? [timedMove, ...advanceTo(run, time)] : [];
 }
 
-test('a run that nobody interferes with is the run of its seed, however often it stops on the way', () => {
-  const whole: TimedMove<ToyProtocol>[] = [];
-  for (const happening of schedule(config, 5, { ...options, clockRates })) {
-    if (happening.at > 60) break;
-    whole.push(happening);
+test('a run without manual moves depends only on its seed, however often it is paused', () => {
+  const uninterruptedRun: TimedMove<ToyProtocol>[] = [];
+  for (const timedMove of schedule(config, 5, { ...options, clockRates })) {
+    if (timedMove.at > 60) break;
+    uninterruptedRun.push(timedMove);
   }
   const run = startTimedRun(config, 5, { ...options, clockRates });
-  expect(written([10, 20, 20, 45, 60].flatMap((time) => until(run, time)))).toEqual(written(whole));
-  expect(whole.length).toBeGreaterThan(60);
+  expect(serialiseMoves([10, 20, 20, 45, 60].flatMap((time) => advanceTo(run, time)))).toEqual(
+    serialiseMoves(uninterruptedRun),
+  );
+  expect(uninterruptedRun.length).toBeGreaterThan(60);
 });
 
-test('a tick that somebody makes does not start a second clock', () => {
+test('a manual tick does not start a second clock', () => {
   const run = startTimedRun(config, 1, { ...options, clockRates: [1, 1, 1] });
   const tick = { kind: 'tick', node: 1 } as const;
-  const ticksOf = (happenings: readonly TimedMove<ToyProtocol>[]) =>
-    happenings.flatMap(({ at, move }) => (move.kind === 'tick' && move.node === 1 ? [at] : []));
-  expect(ticksOf(until(run, 2))).toEqual([1, 2]);
+  const listTickTimes = (timedMoves: readonly TimedMove<ToyProtocol>[]) =>
+    timedMoves.flatMap(({ at, move }) => (move.kind === 'tick' && move.node === 1 ? [at] : []));
+  expect(listTickTimes(advanceTo(run, 2))).toEqual([1, 2]);
   expect(run.make(tick)).toMatchObject({ at: 2, move: tick });
-  expect(ticksOf(until(run, 6))).toEqual([3, 4, 5, 6]);
+  expect(listTickTimes(advanceTo(run, 6))).toEqual([3, 4, 5, 6]);
 });
 
-test('a message that somebody delivers does not arrive again, and is answered', () => {
+test('a manually delivered message does not arrive again, and gets a response', () => {
   const run = startTimedRun(config, 1, { link: { latency: [5, 5], loss: 0, duplication: 0 } });
-  const asked = until(run, 0).at(-1);
-  const packet = asked?.world.network[0];
+  const lastMove = advanceTo(run, 0).at(-1);
+  const packet = lastMove?.world.network[0];
   if (!packet) throw new Error('a client has asked');
-  const delivered = run.make({ kind: 'deliver', packet });
-  expect(delivered.at).toBe(0);
-  expect(delivered.world.network).not.toContain(packet);
-  const after = until(run, 100);
-  expect(after.filter(({ move }) => 'packet' in move && move.packet === packet)).toEqual([]);
-  expect(after.at(-1)?.world.history.filter(({ kind }) => kind === 'returned')).toHaveLength(2);
+  const delivery = run.make({ kind: 'deliver', packet });
+  expect(delivery.at).toBe(0);
+  expect(delivery.world.network).not.toContain(packet);
+  const laterMoves = advanceTo(run, 100);
+  expect(laterMoves.filter(({ move }) => 'packet' in move && move.packet === packet)).toEqual([]);
+  expect(laterMoves.at(-1)?.world.history.filter(({ kind }) => kind === 'returned')).toHaveLength(2);
   expect(run.hasEnded()).toBe(true);
 });

@@ -18,63 +18,65 @@ import { systemOf } from '#simulation/simulator/system.ts';
 import { noFaults, type FaultBudget, type World } from '#simulation/simulator/world.ts';
 import { type ToyProtocol, toyConfig } from './toy-protocol.ts';
 
-const faults = { ...noFaults, crashes: 1, drops: 1, duplicates: 1, pauses: 1, cuts: 1, ticks: 1, fires: 3 };
-const config = toyConfig(2, { budget: faults, comparesHistory: true });
+const faultBudget = { ...noFaults, crashes: 1, drops: 1, duplicates: 1, pauses: 1, cuts: 1, ticks: 1, fires: 3 };
+const config = toyConfig(2, { budget: faultBudget, comparesHistory: true });
 const system = systemOf(config);
-const choices = fc.array(fc.nat(30), { maxLength: 30 });
+const arbitraryPicks = fc.array(fc.nat(30), { maxLength: 30 });
 
-/** A random run. Each number chooses one of the moves that are possible at its turn. */
-function walk(wanted: readonly number[]) {
+/** Plays a run in which each number selects one of the moves that are possible at that point. */
+function playChoices(picks: readonly number[]) {
   let replay = startReplay(system);
-  for (const choice of wanted) {
-    const count = system.moves(lastState(replay)).length;
-    replay = (count > 0 && extendReplay(system, replay, choice % count)) || replay;
+  for (const choice of picks) {
+    const moveCount = system.moves(lastState(replay)).length;
+    replay = (moveCount > 0 && extendReplay(system, replay, choice % moveCount)) || replay;
   }
   return replay;
 }
 
-const contentOf = (world: World<ToyProtocol>): string => canonicalJson(system.toJson?.(world));
+const serialiseWorld = (world: World<ToyProtocol>): string => canonicalJson(system.toJson?.(world));
 
-describe('laws of the simulator', () => {
+describe('properties of the simulator', () => {
   it('a list of indexes is played up to the first move that is not possible', () => {
     expect(replayAll(system, [0, 999])).toMatchObject({ ok: false, at: 1, replay: { indexes: [0] } });
   });
 
-  it('a move does not change the world in which it is made', () => {
+  it('a move does not mutate the world that it is applied to', () => {
     fc.assert(
-      fc.property(choices, (wanted) => {
-        const world = lastState(walk(wanted));
-        const before = contentOf(world);
+      fc.property(arbitraryPicks, (picks) => {
+        const world = lastState(playChoices(picks));
+        const before = serialiseWorld(world);
         for (const move of listPossibleMoves(config, world)) applyMove(config, world, move);
-        expect(contentOf(world)).toBe(before);
+        expect(serialiseWorld(world)).toBe(before);
       }),
     );
   });
 
   it('two worlds have the same key only if they are equal', () => {
-    const byKey = new Map<string, string>();
-    const byContent = new Map<string, string>();
+    const contentByKey = new Map<string, string>();
+    const keyByContent = new Map<string, string>();
     fc.assert(
-      fc.property(choices, (wanted) => {
-        for (const world of walk(wanted).states) {
+      fc.property(arbitraryPicks, (picks) => {
+        for (const world of playChoices(picks).states) {
           const key = system.key(world);
-          const content = contentOf(world);
-          expect(byKey.get(key) ?? content).toBe(content);
-          expect(byContent.get(content) ?? key).toBe(key);
-          byKey.set(key, content);
-          byContent.set(content, key);
+          const content = serialiseWorld(world);
+          expect(contentByKey.get(key) ?? content).toBe(content);
+          expect(keyByContent.get(content) ?? key).toBe(key);
+          contentByKey.set(key, content);
+          keyByContent.set(content, key);
         }
       }),
     );
-    expect(byKey.size).toBeGreaterThan(100);
+    expect(contentByKey.size).toBeGreaterThan(100);
   });
 
-  it('if histories are not kept, worlds that differ only in their history have the same key', () => {
-    const without = createWorldKeyFunction({ ...config, comparesHistory: false });
+  it('if histories are not compared, worlds that differ only in their history have the same key', () => {
+    const keyWithoutHistory = createWorldKeyFunction({ ...config, comparesHistory: false });
     const world = initialWorld(config);
-    const asked = lastState(walk([0]));
-    expect(without({ ...world, history: asked.history })).toBe(without(world));
-    expect(createWorldKeyFunction(config)({ ...world, history: lastState(walk([2])).history })).toBeTypeOf('string');
+    const worldAfterRequest = lastState(playChoices([0]));
+    expect(keyWithoutHistory({ ...world, history: worldAfterRequest.history })).toBe(keyWithoutHistory(world));
+    expect(createWorldKeyFunction(config)({ ...world, history: lastState(playChoices([2])).history })).toBeTypeOf(
+      'string',
+    );
   });
 
   it('without faults and requests, nothing can happen', () => {
@@ -84,52 +86,62 @@ describe('laws of the simulator', () => {
 
 describe('the timed driver', () => {
   const timed = { link: { latency: [1, 9], loss: 0.2, duplication: 0.1 }, thinkTime: [0, 20] } as const;
-  const many = toyConfig(4, { comparesHistory: true, budget: faults });
+  const fourClientConfig = toyConfig(4, { comparesHistory: true, budget: faultBudget });
   const faultPlan = [
     { at: 5, move: { kind: 'crash', node: 0 } },
     { at: 12, move: { kind: 'restart', node: 0 } },
     { at: 13, move: { kind: 'cut', between: [0, 1] } },
     { at: 60, move: { kind: 'heal', between: [0, 1] } },
   ] as const;
-  const traceOf = (seed: number) =>
-    [...schedule(many, seed, { ...timed, faults: faultPlan })].map(({ at, move }) => JSON.stringify([at, move]));
+  const recordTrace = (seed: number) =>
+    [...schedule(fourClientConfig, seed, { ...timed, faults: faultPlan })].map(({ at, move }) =>
+      JSON.stringify([at, move]),
+    );
 
   it('makes the same run from the same seed, and a different run from another seed', () => {
     fc.assert(
-      fc.property(fc.nat(), (seed) => traceOf(seed).join() === traceOf(seed).join()),
+      fc.property(fc.nat(), (seed) => recordTrace(seed).join() === recordTrace(seed).join()),
       { numRuns: 30 },
     );
-    expect(new Set(Array.from({ length: 20 }, (_, seed) => traceOf(seed).join())).size).toBe(20);
+    expect(new Set(Array.from({ length: 20 }, (_, seed) => recordTrace(seed).join())).size).toBe(20);
   });
 
-  const anything = Object.fromEntries(Object.keys(noFaults).map((kind) => [kind, Infinity])) as unknown as FaultBudget;
-  const free = toyConfig(3, { budget: anything, comparesHistory: true });
+  const unlimitedBudget = Object.fromEntries(
+    Object.keys(noFaults).map((kind) => [kind, Infinity]),
+  ) as unknown as FaultBudget;
+  const unlimitedConfig = toyConfig(3, { budget: unlimitedBudget, comparesHistory: true });
   const node = fc.nat(3);
   const fault = fc.oneof(
     fc.record({ kind: fc.constantFrom('crash', 'restart', 'pause', 'resume'), node }),
     fc.record({ kind: fc.constantFrom('cut', 'heal'), between: fc.constantFrom([0, 1] as const, [0, 2] as const) }),
   );
-  const anyFaults = fc.array(fc.record({ at: fc.nat(60), move: fault }), { maxLength: 12 });
-  /** The first 150 moves of a run with faults. The run must be cut off, because with ticking clocks it never ends. */
-  const runOf = (seed: number, faultsMade: readonly { at: number; move: Move<ToyProtocol> }[], isTicking = false) => {
-    const happenings: TimedMove<ToyProtocol>[] = [];
-    const options = { ...timed, faults: faultsMade, ...(isTicking && { clockRates: [1, 0.5, 2, 1] }) };
-    for (const happening of schedule(free, seed, options)) if (happenings.push(happening) >= 150) break;
-    return happenings;
+  const arbitraryFaults = fc.array(fc.record({ at: fc.nat(60), move: fault }), { maxLength: 12 });
+  /**
+   * Returns the first 150 moves of a run with faults. It needs a limit, because a run with ticking clocks never ends.
+   */
+  const takeRun = (
+    seed: number,
+    scheduledFaults: readonly { at: number; move: Move<ToyProtocol> }[],
+    isTicking = false,
+  ) => {
+    const timedMoves: TimedMove<ToyProtocol>[] = [];
+    const options = { ...timed, faults: scheduledFaults, ...(isTicking && { clockRates: [1, 0.5, 2, 1] }) };
+    for (const timedMove of schedule(unlimitedConfig, seed, options)) if (timedMoves.push(timedMove) >= 150) break;
+    return timedMoves;
   };
 
-  it('makes only moves that a learner could make, in order of time', () => {
+  it('only makes moves that a learner could make, in chronological order', () => {
     fc.assert(
-      fc.property(fc.nat(), anyFaults, fc.boolean(), (seed, made, isTicking) => {
-        let world = initialWorld(free);
-        let latest = 0;
-        for (const { at, move, world: next } of runOf(seed, made, isTicking)) {
-          expect(listPossibleMoves(free, world).map((possible) => JSON.stringify(possible))).toContain(
-            JSON.stringify(move),
-          );
-          expect(at).toBeGreaterThanOrEqual(latest);
-          latest = at;
-          world = next;
+      fc.property(fc.nat(), arbitraryFaults, fc.boolean(), (seed, scheduledFaults, isTicking) => {
+        let world = initialWorld(unlimitedConfig);
+        let previousTime = 0;
+        for (const { at, move, world: nextWorld } of takeRun(seed, scheduledFaults, isTicking)) {
+          expect(
+            listPossibleMoves(unlimitedConfig, world).map((possibleMove) => JSON.stringify(possibleMove)),
+          ).toContain(JSON.stringify(move));
+          expect(at).toBeGreaterThanOrEqual(previousTime);
+          previousTime = at;
+          world = nextWorld;
         }
       }),
       { numRuns: 60 },
@@ -139,48 +151,57 @@ describe('the timed driver', () => {
   it('answers every client if nothing fails permanently', () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
-        expect(runOf(seed, []).at(-1)?.world.waiting).toEqual([null, null, null, null]);
+        expect(takeRun(seed, []).at(-1)?.world.waiting).toEqual([null, null, null, null]);
       }),
       { numRuns: 50 },
     );
   });
 
-  it('makes a run that a learner can replay, step back in and link to, with the same worlds and keys', () => {
-    const freely = systemOf(free);
+  it('produces a run that a learner can replay, rewind and link to, with the same worlds and keys', () => {
+    const unlimitedSystem = systemOf(unlimitedConfig);
     fc.assert(
-      fc.property(fc.nat(), anyFaults, fc.boolean(), fc.nat(150), (seed, made, isTicking, to) => {
-        const run = runOf(seed, made, isTicking);
-        const worlds = [initialWorld(free), ...run.map(({ world }) => world)];
-        const indexes =
-          findMoveIndexes(
-            freely,
-            run.map(({ move }) => move),
-          ) ?? [];
-        expect(indexes).toHaveLength(run.length);
-        const { replay } = replayAll(freely, indexes);
-        const back = truncateReplay(replay, Math.min(to, run.length));
-        const forth = indexes
-          .slice(back.moves.length)
-          .reduce((again, index) => extendReplay(freely, again, index) ?? again, back);
-        for (const again of [replay, forth]) {
-          expect(again.indexes).toEqual(indexes);
-          expect(again.states.map(freely.key)).toEqual(worlds.map(freely.key));
-          expect(again.states.map(contentOf)).toEqual(worlds.map(contentOf));
-        }
-      }),
+      fc.property(
+        fc.nat(),
+        arbitraryFaults,
+        fc.boolean(),
+        fc.nat(150),
+        (seed, scheduledFaults, isTicking, rewindLength) => {
+          const run = takeRun(seed, scheduledFaults, isTicking);
+          const worlds = [initialWorld(unlimitedConfig), ...run.map(({ world }) => world)];
+          const indexes =
+            findMoveIndexes(
+              unlimitedSystem,
+              run.map(({ move }) => move),
+            ) ?? [];
+          expect(indexes).toHaveLength(run.length);
+          const { replay } = replayAll(unlimitedSystem, indexes);
+          const rewoundReplay = truncateReplay(replay, Math.min(rewindLength, run.length));
+          const redoneReplay = indexes
+            .slice(rewoundReplay.moves.length)
+            .reduce(
+              (partialReplay, index) => extendReplay(unlimitedSystem, partialReplay, index) ?? partialReplay,
+              rewoundReplay,
+            );
+          for (const candidateReplay of [replay, redoneReplay]) {
+            expect(candidateReplay.indexes).toEqual(indexes);
+            expect(candidateReplay.states.map(unlimitedSystem.key)).toEqual(worlds.map(unlimitedSystem.key));
+            expect(candidateReplay.states.map(serialiseWorld)).toEqual(worlds.map(serialiseWorld));
+          }
+        },
+      ),
       { numRuns: 40 },
     );
   });
 
   it('drops the messages that were waiting for a paused node when that node crashes', () => {
-    const one = toyConfig(1, { requests: [[], [5]] });
-    const made = [
+    const oneClientConfig = toyConfig(1, { requests: [[], [5]] });
+    const scheduledFaults = [
       { at: 1, move: { kind: 'pause', node: 0 } },
       { at: 15, move: { kind: 'crash', node: 0 } },
       { at: 16, move: { kind: 'restart', node: 0 } },
     ] as const;
     const link = { latency: [3, 3], loss: 0, duplication: 0 } as const;
-    const run = [...schedule(one, 1, { link, thinkTime: [2, 2], faults: made })];
+    const run = [...schedule(oneClientConfig, 1, { link, thinkTime: [2, 2], faults: scheduledFaults })];
     expect(run.slice(0, 5).map(({ move }) => move.kind)).toEqual(['pause', 'request', 'crash', 'drop', 'restart']);
     expect(run[3]?.at).toBe(15);
     expect(run.at(-1)?.world.nodes[0]?.durable.total).toBe(5);

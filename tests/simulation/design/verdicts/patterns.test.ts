@@ -7,13 +7,13 @@ import { listAdvisedChangeIds, listAllAdvisedValues } from '../advised-changes.t
 import { computeDesignAnswer, countMinFaults } from '../verdict.ts';
 
 describe('Kleppmann, How to do distributed locking', () => {
-  test('a pause lets an old holder overwrite a write, even with a perfect lock service', () => {
+  test('a pause lets a former lock holder overwrite a write, even with a perfect lock service', () => {
     expect(
       countMinFaults(lockModel, { service: 'consensus', renewal: 'stops' }, 'lostWrite', { only: ['pause'] }),
     ).toBe(1);
   });
 
-  test('tokens from ZooKeeper that the store checks prevent it', () => {
+  test('fencing tokens from ZooKeeper prevent the overwrite if the store checks them', () => {
     const settings = { service: 'consensus', fencing: 'checked', work: '3600' };
     expect(countMinFaults(lockModel, settings, 'lostWrite')).toBe(Infinity);
   });
@@ -25,7 +25,7 @@ describe('Kleppmann, How to do distributed locking', () => {
     });
   });
 
-  test('a counter on one Redis server is not enough for tokens', () => {
+  test('a counter on one Redis server is not enough for fencing tokens', () => {
     expect(countMinFaults(lockModel, { service: 'redis', fencing: 'checked' }, 'lostWrite')).toBe(1);
   });
 
@@ -39,7 +39,7 @@ describe('Redis documentation, Distributed Locks with Redis', () => {
     expect(countMinFaults(lockModel, { service: 'failover' }, 'doneTwice', { only: ['crash'] })).toBe(1);
   });
 
-  test('with Redlock, one restart without the key is enough for a holder of three servers', () => {
+  test('with Redlock, one restart that loses the key is enough if the holder only locked three servers', () => {
     expect(countMinFaults(lockModel, { service: 'redlock' }, 'doneTwice', { only: ['cut', 'powerLoss'] })).toBe(2);
   });
 
@@ -48,7 +48,7 @@ describe('Redis documentation, Distributed Locks with Redis', () => {
     expect(countMinFaults(lockModel, settings, 'doneTwice', { only: ['cut', 'crash', 'powerLoss'] })).toBe(Infinity);
   });
 
-  test('Redlock works while a majority is up, whatever becomes of the holder', () => {
+  test('Redlock works while a majority is up, whatever happens to the holder', () => {
     expect(countMinFaults(lockModel, { service: 'redlock' }, 'writesStop')).toBe(3);
   });
 });
@@ -58,29 +58,29 @@ describe('Stripe documentation, Idempotent requests', () => {
     expect(countMinFaults(retryModel, { retries: '3' }, 'doneTwice', { only: ['lostMessage'] })).toBe(1);
   });
 
-  test('a retry with the same key cannot', () => {
+  test('a retry with the same key cannot do the work twice', () => {
     expect(countMinFaults(retryModel, { work: 'outside', key: 'same' }, 'doneTwice')).toBe(Infinity);
   });
 
-  test('a key that is used again after it was pruned makes a new request', () => {
+  test('a key that is reused after it was pruned counts as a new request', () => {
     expect(countMinFaults(retryModel, { key: 'same', lifetime: '86400', lastRetry: '259200' }, 'doneTwice')).toBe(1);
   });
 });
 
-test('no number of retries gets an answer through a long outage', () => {
+test('no number of retries gets a response during a long outage', () => {
   expect(countMinFaults(retryModel, { retries: '3', key: 'same' }, 'writesStop')).toBe(1);
 });
 
 describe('NServiceBus documentation, Outbox', () => {
-  test('a failure between the commit and the publication leaves a record without its event', () => {
+  test('a failure between committing and publishing leaves a record without its event', () => {
     expect(countMinFaults(outboxModel, { publish: 'afterCommit' }, 'lostWrite')).toBe(1);
   });
 
-  test('the other order leaves an event without its record', () => {
+  test('publishing before committing can leave an event without its record', () => {
     expect(countMinFaults(outboxModel, { publish: 'beforeCommit' }, 'neverStored')).toBe(1);
   });
 
-  test('an outbox, and ids that are saved with the work, apply each event exactly once', () => {
+  test('with an outbox, and event IDs saved atomically with the work, each event is applied exactly once', () => {
     for (const { id } of outboxModel.questions) {
       expect(countMinFaults(outboxModel, { publish: 'outbox', ids: 'atomic' }, id), id).toBe(Infinity);
     }
@@ -91,21 +91,21 @@ test('RabbitMQ documentation: automatic acknowledgement loses a message when the
   expect(countMinFaults(outboxModel, { publish: 'outbox', acknowledge: 'before' }, 'lostWrite')).toBe(1);
 });
 
-test('two holders of a lock count as permanent harm, unless a token guards all that they do', () => {
+test('having two lock holders counts as permanent harm, unless a fencing token guards everything they do', () => {
   for (const fencing of ['none', 'checked']) {
     expect(computeDesignAnswer(lockModel, { fencing }, 'doneTwice').question.severity).toBe('loss');
   }
-  const guarded = completeSettings(lockModel, { fencing: 'checked', outside: 'nothing' });
-  expect(lockModel.searches(guarded)).not.toHaveProperty('doneTwice');
+  const guardedSettings = completeSettings(lockModel, { fencing: 'checked', outside: 'nothing' });
+  expect(lockModel.searches(guardedSettings)).not.toHaveProperty('doneTwice');
 });
 
-test('no advice drops the token, moves to Redlock or keeps a lock for ever', () => {
+test('no advice drops the fencing token, switches to Redlock or removes the lock’s expiry', () => {
   const changes = listAllAdvisedValues(lockModel);
   for (const change of ['fencing=none', 'service=redlock', 'lease=none']) expect(changes).not.toContain(change);
   expect(changes).toContain('fencing=checked');
 });
 
-test('the defaults are compared with the usual cure', () => {
+test('the defaults are compared with the standard fix', () => {
   expect([lockModel, retryModel, outboxModel].map((model) => listAdvisedChangeIds(model, {})[0])).toEqual([
     'consensus-and-token',
     'idempotency-key',

@@ -3,27 +3,32 @@ import { createReplayingChance, createRecordingChance, type RecordedDraw } from 
 
 const names = ['A', 'B'];
 
-/** A sends the same message to B at this time. */
-const sentAt = (at: number) =>
+/** Builds the planning context for A sending a ping to B at the given time. */
+const buildPingAt = (at: number) =>
   ({
     move: { kind: 'deliver', packet: { key: 'ping', from: 0, to: 1, message: { kind: 'ping' } } },
     at,
     least: 1,
   }) as const;
 
-const notSeeded = (): number => expect.unreachable('a following run does not draw from its seed');
+const failIfSeedUsed = (): number => expect.unreachable('a following run does not draw from its seed');
 
-/** A run whose only message, at the time 100, has drawn the number 0 for its loss. */
-function runWithLoss(): readonly RecordedDraw[] {
-  const drawn: RecordedDraw[] = [];
-  createRecordingChance(names, drawn)(sentAt(100), () => 0)('loss');
-  return drawn;
+/** Records a run whose only message, sent at time 100, draws 0 for its chance of loss and so is lost. */
+function recordLostMessage(): readonly RecordedDraw[] {
+  const draws: RecordedDraw[] = [];
+  createRecordingChance(names, draws)(buildPingAt(100), () => 0)('loss');
+  return draws;
 }
 
-test.each([100, 110])('a message at %i is lost like its counterpart, but its retries are not', (at) => {
-  const chance = createReplayingChance(names, runWithLoss(), 'seed');
-  const [first, ...retries] = [at, 150, 200, 250].map((time) => chance(sentAt(time), notSeeded)('loss'));
-  expect(first).toBe(0);
-  expect(retries).not.toContain(0);
-  expect(new Set(retries).size).toBe(retries.length);
-});
+test.each([100, 110])(
+  'a message sent at %i is lost like its counterpart in the original run, but its retries are not',
+  (sendTime) => {
+    const chance = createReplayingChance(names, recordLostMessage(), 'seed');
+    const [firstDraw, ...retryDraws] = [sendTime, 150, 200, 250].map((time) =>
+      chance(buildPingAt(time), failIfSeedUsed)('loss'),
+    );
+    expect(firstDraw).toBe(0);
+    expect(retryDraws).not.toContain(0);
+    expect(new Set(retryDraws).size).toBe(retryDraws.length);
+  },
+);

@@ -1,4 +1,4 @@
-/** Questions that engineers have asked, put to the lab's comparison. */
+/** These tests use the lab's comparison to answer questions that engineers have asked. */
 import { expect, test } from 'vitest';
 import { listLabChanges } from '#simulation/lab/comparison/lab-changes.ts';
 import { toComparisonSettings } from '#simulation/lab/comparison/comparison-link.ts';
@@ -23,33 +23,34 @@ import {
 } from '#tests/view/screens/lab/open-lab.ts';
 import { rerunWithChange, findComparedTotal } from './rerun.ts';
 
-function split(model: LabModel, ...side: readonly string[]): void {
+/** Cuts the named nodes off from all the others. */
+function partition(model: LabModel, ...sideNames: readonly string[]): void {
   const { setUp, run } = getRunProgress(model);
   model.act({
     moves: buildPartitionMoves(
       setUp,
       run.world(),
-      side.map((name) => setUp.names.indexOf(name)),
+      sideNames.map((name) => setUp.names.indexOf(name)),
     ),
   });
 }
 
-/** Five servers with the leader B, of which the reader has cut one off for a while. */
-async function withCutOff(name: string): Promise<LabModel> {
+/** Opens a run of five servers led by B, in which the learner has cut off the named server for a while. */
+async function openWithCutOffServer(name: string): Promise<LabModel> {
   const model = await openLabModel({ ...initialLabSettings, time: 900 });
-  split(model, name);
+  partition(model, name);
   advanceRunTo(getRunProgress(model).run, 2000);
   return model;
 }
 
-async function withReturningFollower(): Promise<LabModel> {
-  const model = await withCutOff('D');
+async function openWithReturningFollower(): Promise<LabModel> {
+  const model = await openWithCutOffServer('D');
   model.act({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
   return model;
 }
 
-/** Four servers in two data centres, which lose each other after the first commit. */
-async function withEvenSplit(): Promise<LabModel> {
+/** Opens a run of four servers in two data centres, which are cut off from each other after the first commit. */
+async function openWithEvenSplit(): Promise<LabModel> {
   const model = await openLabModel({ ...initialLabSettings, size: 4 });
   while (
     !getRunProgress(model)
@@ -58,19 +59,20 @@ async function withEvenSplit(): Promise<LabModel> {
   ) {
     model.step();
   }
-  split(model, 'Client', 'A', 'B');
+  partition(model, 'Client', 'A', 'B');
   return model;
 }
 
-const endsOf = ({ lanes }: LabTimeline): readonly string[] =>
+/** Returns the description of each lane's last segment. */
+const listFinalClauses = ({ lanes }: LabTimeline): readonly string[] =>
   lanes.map(({ stretches }) => stretches.at(-1)?.clause ?? '');
-const SOME = expect.stringMatching(/^[1-9]/);
-const UNABLE = 'Unable to commit a write';
+const NON_ZERO = expect.stringMatching(/^[1-9]/);
+const UNABLE_TO_COMMIT = 'Unable to commit a write';
 
 test('with Pre-Vote, a follower that returns does not depose the leader', async () => {
-  const comparison = rerunWithChange(await withReturningFollower(), 'Turn on Pre-Vote');
+  const comparison = rerunWithChange(await openWithReturningFollower(), 'Turn on Pre-Vote');
   expect(findComparedTotal(comparison, 'Leaders that stepped down')).toEqual(['1', '0']);
-  expect(findComparedTotal(comparison, UNABLE)).toEqual([expect.stringMatching(/^[1-9]\d+ ms$/), '0 ms']);
+  expect(findComparedTotal(comparison, UNABLE_TO_COMMIT)).toEqual([expect.stringMatching(/^[1-9]\d+ ms$/), '0 ms']);
   const { sentence, cause } = summariseComparison(comparison);
   expect(sentence).toMatch(/^The time spent unable to commit a write falls from \d+ ms to 0 ms\.$/);
   expect(cause).toMatch(
@@ -81,12 +83,12 @@ test('with Pre-Vote, a follower that returns does not depose the leader', async 
 
 test('the first election doesn’t count towards the outage that an early fault causes', async () => {
   const model = await openLabModel({ ...initialLabSettings, time: 250 });
-  split(model, 'D');
+  partition(model, 'D');
   advanceRunTo(getRunProgress(model).run, 2000);
   model.act({ moves: toHealMoves(getRunProgress(model).run.world().cuts) });
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   expect(comparison.span[0]).toBe(0);
-  expect(findComparedTotal(comparison, UNABLE)).toEqual([SOME, '0 ms']);
+  expect(findComparedTotal(comparison, UNABLE_TO_COMMIT)).toEqual([NON_ZERO, '0 ms']);
 });
 
 test('customers who give up sooner don’t count as faster responses', async () => {
@@ -99,52 +101,56 @@ test('customers who give up sooner don’t count as faster responses', async () 
 });
 
 test('CheckQuorum does not keep a returning follower from deposing the leader, and the headline says why', async () => {
-  expect(summariseComparison(rerunWithChange(await withReturningFollower(), 'Turn on CheckQuorum')).sentence).toMatch(
+  expect(
+    summariseComparison(rerunWithChange(await openWithReturningFollower(), 'Turn on CheckQuorum')).sentence,
+  ).toMatch(
     /^The result is (about )?the same: the time spent unable to commit a write is .* You need Pre-Vote to stop/,
   );
 });
 
-test('on a slow network, the headline of a longer timeout is the time without commits', async () => {
+test('on a slow network, the headline for a longer timeout reports the time spent unable to commit', async () => {
   const model = await openLabModel({ ...initialLabSettings, latency: [100, 100] });
   const comparison = rerunWithChange(model, 'Longest election timeout: 600 ms instead of 300 ms');
-  const [own, changed] = findComparedTotal(comparison, UNABLE);
+  const [originalTotal, changedTotal] = findComparedTotal(comparison, UNABLE_TO_COMMIT);
   expect(summariseComparison(comparison).sentence).toBe(
-    `The time spent unable to commit a write falls from ${own} to ${changed}.`,
+    `The time spent unable to commit a write falls from ${originalTotal} to ${changedTotal}.`,
   );
 });
 
-test('if the follower behind a broken link has the whole log, Pre-Vote keeps the leader only with CheckQuorum', async () => {
+test('if the follower behind a cut link has the full log, Pre-Vote only keeps the leader together with CheckQuorum', async () => {
   // The client has finished, so no log falls behind.
   const model = await openLabModel({ ...initialLabSettings, size: 3, rounds: 1, time: 900 });
   model.act({ moves: [{ kind: 'cut', between: [1, 2] }] });
-  const fallen = (name: string) => findComparedTotal(rerunWithChange(model, name), 'Leaders that stepped down');
-  expect(fallen('Turn on Pre-Vote')).toEqual([SOME, SOME]);
-  expect(fallen('Turn on Pre-Vote and CheckQuorum')).toEqual([SOME, '0']);
+  const countStepDowns = (name: string) => findComparedTotal(rerunWithChange(model, name), 'Leaders that stepped down');
+  expect(countStepDowns('Turn on Pre-Vote')).toEqual([NON_ZERO, NON_ZERO]);
+  expect(countStepDowns('Turn on Pre-Vote and CheckQuorum')).toEqual([NON_ZERO, '0']);
 });
 
-test('six servers do not survive an even split, and five do if the new one joins the client', async () => {
-  const model = await withEvenSplit();
-  const six = rerunWithChange(model, 'Servers: 6 instead of 4', 'A', 'C');
-  expect(endsOf(six.changed)).toEqual(['the cluster can’t commit']);
-  expect(findComparedTotal(six, 'Successful requests')).toEqual(['1', '1']);
-  expect(listComparisonCaveats(six)).toEqual([
+test('six servers do not survive an even split, but five do if the new server is on the client’s side', async () => {
+  const model = await openWithEvenSplit();
+  const sixServers = rerunWithChange(model, 'Servers: 6 instead of 4', 'A', 'C');
+  expect(listFinalClauses(sixServers.changed)).toEqual(['the cluster can’t commit']);
+  expect(findComparedTotal(sixServers, 'Successful requests')).toEqual(['1', '1']);
+  expect(listComparisonCaveats(sixServers)).toEqual([
     'E is on the same side as the client, A and B.',
     'F is on the same side as C and D.',
   ]);
-  expect(endsOf(rerunWithChange(model, 'Servers: 5 instead of 4', 'A').changed)).toEqual(['the cluster can commit']);
-  expect(endsOf(rerunWithChange(model, 'Servers: 5 instead of 4', 'C').changed)).toEqual([
+  expect(listFinalClauses(rerunWithChange(model, 'Servers: 5 instead of 4', 'A').changed)).toEqual([
+    'the cluster can commit',
+  ]);
+  expect(listFinalClauses(rerunWithChange(model, 'Servers: 5 instead of 4', 'C').changed)).toEqual([
     'no client can reach the majority’s leader',
   ]);
 });
 
 test('a cluster without a majority cannot commit, whether or not its leader steps down', async () => {
-  const comparison = rerunWithChange(await withEvenSplit(), 'Turn on CheckQuorum');
-  const [own, changed] = findComparedTotal(comparison, UNABLE);
+  const comparison = rerunWithChange(await openWithEvenSplit(), 'Turn on CheckQuorum');
+  const [originalTotal, changedTotal] = findComparedTotal(comparison, UNABLE_TO_COMMIT);
   expect(findComparedTotal(comparison, 'Leaders that stepped down')).toEqual(['0', '1']);
-  expect(own).toMatch(/^1,\d{3} ms$/);
-  expect(changed).toBe(own);
+  expect(originalTotal).toMatch(/^1,\d{3} ms$/);
+  expect(changedTotal).toBe(originalTotal);
   expect(summariseComparison(comparison).sentence).toContain(
-    `is ${own} in both runs. CheckQuorum only removes a leader that can’t commit anyway`,
+    `is ${originalTotal} in both runs. CheckQuorum only removes a leader that can’t commit anyway`,
   );
 });
 
@@ -157,46 +163,46 @@ test('a failed quorum write stays on the same replicas without write-back', asyn
     ...healthyNetwork,
   });
   for (let taps = 0; taps < 5; taps++) model.nextEvent();
-  split(model, 'Client 1');
+  partition(model, 'Client 1');
   const { own, changed } = rerunWithChange(model, 'Turn off “A read writes its value back before it returns”');
-  const written = ({ lanes }: LabTimeline) =>
+  const listWritesBeforeFault = ({ lanes }: LabTimeline) =>
     lanes.flatMap(({ name, stretches }) =>
       stretches.flatMap(({ at, label }) => (label === 'x' && at <= getFirstFaultMark(own).at ? [[name, at]] : [])),
     );
-  expect(written(own).map(([name]) => name)).toEqual(['B', 'D']);
-  expect(written(changed)).toEqual(written(own));
-  expect(endsOf(changed)).toEqual(expect.arrayContaining(['B holds x', 'D holds x']));
+  expect(listWritesBeforeFault(own).map(([name]) => name)).toEqual(['B', 'D']);
+  expect(listWritesBeforeFault(changed)).toEqual(listWritesBeforeFault(own));
+  expect(listFinalClauses(changed)).toEqual(expect.arrayContaining(['B holds x', 'D holds x']));
 });
 
-test('after the crash of the leader, the same server is the first to time out with Pre-Vote too', async () => {
-  let same = 0;
+test('after the leader crashes, the same server times out first with and without Pre-Vote', async () => {
+  let sameWinnerCount = 0;
   for (let seed = 1; seed <= 10; seed++) {
     const model = await openLabModel({ ...initialLabSettings, size: 3, rounds: 1, seed, time: 900 });
     const { setUp, run } = getRunProgress(model);
     model.act({ moves: findNodesInCharge(setUp, run.world()).map((node) => ({ kind: 'crash', node })) });
     const { own, changed } = rerunWithChange(model, 'Turn on Pre-Vote');
-    if (own.takeovers.at(-1)?.name === changed.takeovers.at(-1)?.name) same++;
+    if (own.takeovers.at(-1)?.name === changed.takeovers.at(-1)?.name) sameWinnerCount++;
   }
-  // Chance alone would make that five. Two timers that nearly tie may still end in different elections.
-  expect(same).toBeGreaterThanOrEqual(9);
+  // By chance alone, about five of the ten would match. Two timers that nearly tie can still elect different leaders.
+  expect(sameWinnerCount).toBeGreaterThanOrEqual(9);
 });
 
-test('a message that the reader has lost is also lost if the changed run sends it later', async () => {
+test('a message that the learner has dropped is also dropped if the changed run sends it later', async () => {
   const model = await openLabModel({ ...initialLabSettings, size: 3 });
   model.step();
   const [packet] = getRunProgress(model).run.world().network;
   model.act({ moves: [{ kind: 'drop', packet: packet! }] });
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   model.watch(comparison, 'changed', { at: 0, steps: 20 });
-  const lost = getRunProgress(model)
+  const droppedPackets = getRunProgress(model)
     .run.history()
     .flatMap(({ move }) => (move.kind === 'drop' ? [move.packet] : []));
-  expect(lost).toEqual([packet]);
+  expect(droppedPackets).toEqual([packet]);
   expect(comparison.missedMoves).toBe(0);
 });
 
 test('in a larger cluster, the fault still hits the leader, and cuts it off from the new servers too', async () => {
-  const model = await withCutOff('B');
+  const model = await openWithCutOffServer('B');
   const comparison = rerunWithChange(model, 'Servers: 7 instead of 5', 'A', 'A');
   model.watch(comparison, 'changed', getFirstFaultMark(comparison.changed));
   const { setUp, run } = getRunProgress(model);
@@ -204,14 +210,16 @@ test('in a larger cluster, the fault still hits the leader, and cuts it off from
   expect(run.world().cuts).toHaveLength(7);
 });
 
-test('a smaller cluster is offered only if it still has every node that a fault has singled out', async () => {
-  const sizes = async (name: string) =>
-    listLabChanges(captureOriginalRun(getRunProgress(await withCutOff(name)))).flatMap(({ part }) => part.size ?? []);
-  expect(await sizes('B')).toEqual([3, 4, 6, 7]);
-  expect(await sizes('D')).toEqual([4, 6, 7]);
+test('a smaller cluster is only offered if it still has every node that a fault targets', async () => {
+  const listOfferedSizes = async (name: string) =>
+    listLabChanges(captureOriginalRun(getRunProgress(await openWithCutOffServer(name)))).flatMap(
+      ({ part }) => part.size ?? [],
+    );
+  expect(await listOfferedSizes('B')).toEqual([3, 4, 6, 7]);
+  expect(await listOfferedSizes('D')).toEqual([4, 6, 7]);
 });
 
-test('the comparison says so if a fault comes before the changed run has its leader', async () => {
+test('the comparison warns if a fault happens before the changed run has elected its leader', async () => {
   const model = await openLabModel(initialLabSettings);
   const { setUp, run } = getRunProgress(model);
   while (run.countEvents('takesCharge') === 0) run.step();
@@ -223,19 +231,19 @@ test('the comparison says so if a fault comes before the changed run has its lea
   ]);
 });
 
-test('a link holds the original run and the change, and opens the same comparison', async () => {
+test('a link contains the original run and the change, and opens the same comparison', async () => {
   const comparison = rerunWithChange(
-    await openOnOtherDevice(await withEvenSplit()),
+    await openOnOtherDevice(await openWithEvenSplit()),
     'Servers: 6 instead of 4',
     'A',
     'C',
   );
   const link = serialiseLabSettings(toComparisonSettings(comparison));
   expect(link).toMatch(/&size=4&.*&change=size~6&joins=0-2$/);
-  const other = await openLabModel(parseLabFragment(link)!);
-  expect(other.isComparisonLinked.value).toBe(true);
+  const linkedModel = await openLabModel(parseLabFragment(link)!);
+  expect(linkedModel.isComparisonLinked.value).toBe(true);
   const { own, changed, span } = comparison;
-  expect(other.comparison.value).toMatchObject({ own, changed, span });
+  expect(linkedModel.comparison.value).toMatchObject({ own, changed, span });
 });
 
 test.each([
@@ -251,30 +259,30 @@ test.each([
   expect(getRunProgress(model).setUp.names).toHaveLength(5);
 });
 
-test('a link to a moment of the changed run opens it, also after the reader has gone on in it', async () => {
-  const model = await withReturningFollower();
+test('a link to a moment in the changed run opens it, even after the learner has continued that run', async () => {
+  const model = await openWithReturningFollower();
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   model.watch(comparison, 'changed', getFirstFaultMark(comparison.changed));
   model.act({ moves: [{ kind: 'crash', node: 0 }] });
   advanceRunTo(getRunProgress(model).run, 2500);
-  const other = await openOnOtherDevice(model);
-  expect(other.error.value).toBeNull();
-  expect(getRunProgress(other).run.world().cuts).toEqual([]);
-  expect(serialiseRunPosition(getRunProgress(other).run)).toBe(serialiseRunPosition(getRunProgress(model).run));
+  const linkedModel = await openOnOtherDevice(model);
+  expect(linkedModel.error.value).toBeNull();
+  expect(getRunProgress(linkedModel).run.world().cuts).toEqual([]);
+  expect(serialiseRunPosition(getRunProgress(linkedModel).run)).toBe(serialiseRunPosition(getRunProgress(model).run));
 });
 
-test('opening an early moment of the reader’s own run keeps their later moves', async () => {
-  const model = await withReturningFollower();
-  const before = serialiseRunPosition(getRunProgress(model).run);
+test('opening an early moment of the learner’s own run keeps their later moves', async () => {
+  const model = await openWithReturningFollower();
+  const originalPosition = serialiseRunPosition(getRunProgress(model).run);
   const comparison = rerunWithChange(model, 'Turn on Pre-Vote');
   model.watch(comparison, 'changed', getFirstFaultMark(comparison.changed));
   model.watch(comparison, 'own', getFirstFaultMark(comparison.own));
   expect(getLabNarration(model)).toMatch(/^D is cut off\./);
-  expect(serialiseRunPosition(getRunProgress(model).run)).toBe(before);
+  expect(serialiseRunPosition(getRunProgress(model).run)).toBe(originalPosition);
 });
 
-test('a moment that a long run no longer keeps can still be opened', async () => {
-  const model = await withCutOff('D');
+test('a moment that has dropped out of a long run’s history can still be opened', async () => {
+  const model = await openWithCutOffServer('D');
   while (getRunProgress(model).run.moveCount() <= 2 * RUN_HISTORY_SIZE) getRunProgress(model).run.step();
   const comparison = rerunWithChange(model, 'Turn on CheckQuorum');
   model.watch(comparison, 'own', getFirstFaultMark(comparison.own));

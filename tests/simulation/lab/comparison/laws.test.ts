@@ -1,4 +1,4 @@
-/** What holds for the comparisons of every protocol. */
+/** Properties that hold for the comparisons of every protocol. */
 import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { listLabChanges } from '#simulation/lab/comparison/lab-changes.ts';
@@ -14,30 +14,30 @@ import { listPossibleMoves } from '#simulation/simulator/moves.ts';
 import { loadTestLabConfig } from '#tests/view/screens/lab/open-lab.ts';
 import { sampleCases, chooseSweepSize } from '#tests/support/sweep.ts';
 
-/** A run on a bad network, in which a reader has made any moves at any moments. */
-async function meddledWith(protocol: string, seed: number): Promise<StartedRun> {
+/** Creates a run on an unreliable network, in which a learner has made random moves at random times. */
+async function createRunWithRandomMoves(protocol: string, seed: number): Promise<StartedRun> {
   const random = createRandom(seed);
-  const below = (count: number): number => Math.floor(random() * count);
+  const randomBelow = (count: number): number => Math.floor(random() * count);
   const faults = [
-    { at: below(20), kind: 'pause', node: 0 },
-    { at: 20 + below(20), kind: 'resume', node: 0 },
+    { at: randomBelow(20), kind: 'pause', node: 0 },
+    { at: 20 + randomBelow(20), kind: 'resume', node: 0 },
   ] as const;
-  const setUp = await loadTestLabConfig({ protocol, seed, rounds: 2, loss: 0.1, duplication: 0.1, faults });
-  const run = createLabRun(setUp);
+  const labConfig = await loadTestLabConfig({ protocol, seed, rounds: 2, loss: 0.1, duplication: 0.1, faults });
+  const run = createLabRun(labConfig);
   for (let round = 0; round < 8; round++) {
-    for (let left = below(6); left > 0; left--) run.step();
-    const possible = listPossibleMoves(setUp.config, run.world());
-    const move = possible[below(possible.length)];
+    for (let stepsLeft = randomBelow(6); stepsLeft > 0; stepsLeft--) run.step();
+    const possibleMoves = listPossibleMoves(labConfig.config, run.world());
+    const move = possibleMoves[randomBelow(possibleMoves.length)];
     if (move) run.makeMove(move);
-    if (below(8) === 0) run.repairNetwork('loss');
+    if (randomBelow(8) === 0) run.repairNetwork('loss');
   }
-  return { setUp, run };
+  return { setUp: labConfig, run };
 }
 
-function transcript(setUp: LabConfig, past: RunPath, until: number): readonly string[] {
+function recordTranscript(labConfig: LabConfig, path: RunPath, until: number): readonly string[] {
   const lines: string[] = [];
   advanceRunTo(
-    createLabRun(setUp, past, ({ at, move }) => lines.push(`${at} ${JSON.stringify(move)}`)),
+    createLabRun(labConfig, path, ({ at, move }) => lines.push(`${at} ${JSON.stringify(move)}`)),
     until,
   );
   return lines;
@@ -45,22 +45,24 @@ function transcript(setUp: LabConfig, past: RunPath, until: number): readonly st
 
 const protocols = Object.keys(protocolCatalog);
 
-test.each(protocols)('in %s, changing nothing gives the same run, move for move', async (protocol) => {
+test.each(protocols)('in %s, an empty change gives the same run, move for move', async (protocol) => {
   for (let seed = 1; seed <= chooseSweepSize(2, 25); seed++) {
-    const original = captureOriginalRun(await meddledWith(protocol, seed));
+    const original = captureOriginalRun(await createRunWithRandomMoves(protocol, seed));
     const { setUp, past, until } = original;
     const comparison = compareRuns(original, { id: '', name: '', group: 'switch', part: {}, setUp, added: [] });
-    expect(transcript(comparison.setUp, emptyRunPath, until), `seed ${seed}`).toEqual(transcript(setUp, past, until));
+    expect(recordTranscript(comparison.setUp, emptyRunPath, until), `seed ${seed}`).toEqual(
+      recordTranscript(setUp, past, until),
+    );
     expect(comparison, `seed ${seed}`).toMatchObject({ parting: null, otherRoles: null, missedMoves: 0 });
   }
 });
 
-test.each(protocols)('the changes that %s offers keep the fault, and can be told', async (protocol) => {
-  const setUp = await loadTestLabConfig({ protocol, seed: 1, rounds: 1, loss: 0, duplication: 0 });
-  const run = createLabRun(setUp);
-  for (let made = 0; made < 5; made++) run.step();
+test.each(protocols)('every change that %s offers keeps the fault, and can be described', async (protocol) => {
+  const labConfig = await loadTestLabConfig({ protocol, seed: 1, rounds: 1, loss: 0, duplication: 0 });
+  const run = createLabRun(labConfig);
+  for (let moveCount = 0; moveCount < 5; moveCount++) run.step();
   run.makeMove({ kind: 'crash', node: 0 });
-  const original = captureOriginalRun({ setUp, run });
+  const original = captureOriginalRun({ setUp: labConfig, run });
   const changes = listLabChanges(original);
   expect(changes.length).toBeGreaterThan(1);
   expect(new Set(changes.map(({ id }) => id)).size).toBe(changes.length);
@@ -76,11 +78,11 @@ test.each(protocols)('the changes that %s offers keep the fault, and can be told
     ).toEqual([run.now()]);
     expect(comparison.changed.end.nodes[0]?.status, change.name).toBe('down');
     expect(comparison.span[0], change.name).toBeLessThan(comparison.span[1]);
-    const words = [
+    const texts = [
       summariseComparison(comparison).sentence,
       ...listTimelineEntries(comparison, 'changed').map(({ text }) => text),
     ];
-    expect(words.join(' '), change.name).toMatch(/ crashes/);
-    expect(words.join(' '), change.name).not.toMatch(/undefined|NaN|“”|, [.;]/);
+    expect(texts.join(' '), change.name).toMatch(/ crashes/);
+    expect(texts.join(' '), change.name).not.toMatch(/undefined|NaN|“”|, [.;]/);
   }
 });

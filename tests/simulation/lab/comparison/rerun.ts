@@ -5,10 +5,13 @@ import { captureOriginalRun } from '#simulation/lab/comparison/original-run.ts';
 import type { LabModel } from '#view/screens/lab/lab-model.ts';
 import { getRunProgress } from '#tests/view/screens/lab/open-lab.ts';
 
-/** Compares the run on the board with the change of this name. `joins` names a neighbour for each new node. */
+/**
+ * Reruns the lab's current run with the named change. For each node that the change adds, `joins` names an existing
+ * node whose side of any partition it joins.
+ */
 export function rerunWithChange(model: LabModel, name: string, ...joins: readonly string[]): RunComparison {
   const original = captureOriginalRun(getRunProgress(model));
-  const change = listLabChanges(original).find((each) => each.name === name);
+  const change = listLabChanges(original).find((candidate) => candidate.name === name);
   if (change === undefined) throw new Error(`The lab does not offer “${name}”.`);
   return compareRuns(
     original,
@@ -17,8 +20,8 @@ export function rerunWithChange(model: LabModel, name: string, ...joins: readonl
   );
 }
 
-/** The total of this name in the reader's run, and in the changed one. */
+/** Returns the named total for the learner's run and for the changed run, in that order. */
 export function findComparedTotal(comparison: RunComparison, name: string): readonly (string | undefined)[] {
-  const found = listComparisonTotals(comparison).find((each) => each.name === name);
-  return [found?.own, found?.changed];
+  const total = listComparisonTotals(comparison).find((candidate) => candidate.name === name);
+  return [total?.own, total?.changed];
 }

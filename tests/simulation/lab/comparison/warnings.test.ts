@@ -1,4 +1,4 @@
-/** No change that is known to be unsafe may look free, in any protocol and from any setting. */
+/** A change that's known to be unsafe must always come with a warning, for every protocol and from any settings. */
 import { expect, test } from 'vitest';
 import { assessLabSettings, validateLabSettings } from '#simulation/lab/assessment.ts';
 import { listLabChanges } from '#simulation/lab/comparison/lab-changes.ts';
@@ -18,35 +18,39 @@ import { rerunWithChange } from './rerun.ts';
 const entries = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
 const protocols = entries.map((entry) => [entry.id, entry] as const);
 
-/** Every value of a small number, and some values of a length of time. */
-function valuesOf({ options = {}, optionFields = {} }: CatalogEntry, option: string): readonly unknown[] {
-  const usual = options[option];
-  if (typeof usual !== 'number') return [true, false];
-  const [least, most] = optionFields[option]?.range ?? [0, 7];
-  return most > 20 ? [usual / 2, usual, usual * 2] : Array.from({ length: most - least + 1 }, (_, at) => least + at);
+/** Lists the values to try for an option: both booleans, every number in a small range, or three sample durations. */
+function listOptionValues({ options = {}, optionFields = {} }: CatalogEntry, option: string): readonly unknown[] {
+  const defaultValue = options[option];
+  if (typeof defaultValue !== 'number') return [true, false];
+  const [min, max] = optionFields[option]?.range ?? [0, 7];
+  return max > 20
+    ? [defaultValue / 2, defaultValue, defaultValue * 2]
+    : Array.from({ length: max - min + 1 }, (_, index) => min + index);
 }
 
-/** Each size with each value of each option, every pair of R and W, each broken rule, and two bad networks. */
-function settingsOf(entry: CatalogEntry): readonly LabSettings[] {
-  const first: LabSettings = { protocol: entry.id, seed: 1, rounds: 1, ...healthyNetwork };
-  const single = Object.keys(entry.optionFields ?? {}).flatMap((option) =>
-    valuesOf(entry, option).map((value) => ({ [option]: value })),
+/** Covers each size with each value of each option, every pair of R and W, each broken rule, and two bad networks. */
+function listSettingsToTry(entry: CatalogEntry): readonly LabSettings[] {
+  const baseSettings: LabSettings = { protocol: entry.id, seed: 1, rounds: 1, ...healthyNetwork };
+  const singleOptions = Object.keys(entry.optionFields ?? {}).flatMap((option) =>
+    listOptionValues(entry, option).map((value) => ({ [option]: value })),
   );
-  const quorums = single.flatMap((r) => ('r' in r ? valuesOf(entry, 'w').map((w) => ({ ...r, w })) : []));
+  const quorumOptions = singleOptions.flatMap((optionValues) =>
+    'r' in optionValues ? listOptionValues(entry, 'w').map((w) => ({ ...optionValues, w })) : [],
+  );
   return [
     ...(entry.sizes ?? [undefined]).flatMap((size) =>
-      [{}, ...single, ...quorums].map((options) => ({ ...first, size, options })),
+      [{}, ...singleOptions, ...quorumOptions].map((options) => ({ ...baseSettings, size, options })),
     ),
-    ...Object.keys(entry.brokenRules).map((broken) => ({ ...first, broken })),
-    { ...first, loss: 0.1 },
-    { ...first, latency: [100, 100] as const },
+    ...Object.keys(entry.brokenRules).map((broken) => ({ ...baseSettings, broken })),
+    { ...baseSettings, loss: 0.1 },
+    { ...baseSettings, latency: [100, 100] as const },
   ].filter((settings) => validateLabSettings(entry, settings) === null);
 }
 
-/** The runs end at once, so they show no harm, and every warning has to come from what is known. */
-async function comparisonsOf(settings: LabSettings): Promise<readonly RunComparison[]> {
-  const setUp = await loadTestLabConfig(settings);
-  const original = { ...captureOriginalRun({ setUp, run: createLabRun(setUp) }), until: 0 };
+/** The runs stop at time 0, so nothing goes wrong in them, and any warning has to come from the settings alone. */
+async function compareAllChanges(settings: LabSettings): Promise<readonly RunComparison[]> {
+  const labConfig = await loadTestLabConfig(settings);
+  const original = { ...captureOriginalRun({ setUp: labConfig, run: createLabRun(labConfig) }), until: 0 };
   return listLabChanges(original).map((change) =>
     compareRuns(
       original,
@@ -60,50 +64,54 @@ const isUnsafe = (entry: CatalogEntry, settings: LabSettings): boolean =>
   settings.broken !== undefined || assessLabSettings(entry, settings)?.kind === 'unsafe';
 
 test.each(protocols)(
-  'in %s, every change to an unsafe set-up says so first, and has a run that breaks it',
+  'in %s, every change to an unsafe configuration leads with a warning, and has a run that shows a violation',
   async (_, entry) => {
-    const shown = new Set<string>();
-    for (const settings of settingsOf(entry)) {
-      for (const comparison of await comparisonsOf(settings)) {
-        const changed = { ...settings, ...comparison.change.part };
-        const where = JSON.stringify([settings, comparison.change.id]);
+    const checkedSettings = new Set<string>();
+    for (const settings of listSettingsToTry(entry)) {
+      for (const comparison of await compareAllChanges(settings)) {
+        const changedSettings = { ...settings, ...comparison.change.part };
+        const caseName = JSON.stringify([settings, comparison.change.id]);
         const warning = getComparisonWarning(comparison);
-        if (!isUnsafe(entry, changed)) {
-          expect(warning?.unsafe ?? null, where).toBe(isUnsafe(entry, settings) ? comparison.original.setUp : null);
-          if (assessLabSettings(entry, changed)?.kind === 'stalls') expect(warning?.label, where).toMatch(/stall$/);
+        if (!isUnsafe(entry, changedSettings)) {
+          expect(warning?.unsafe ?? null, caseName).toBe(isUnsafe(entry, settings) ? comparison.original.setUp : null);
+          if (assessLabSettings(entry, changedSettings)?.kind === 'stalls')
+            expect(warning?.label, caseName).toMatch(/stall$/);
           continue;
         }
-        expect(warning?.label, where).toBe(isUnsafe(entry, settings) ? 'Still unsafe' : 'Unsafe');
-        expect(warning?.unsafe, where).toBe(comparison.setUp);
-        expect(listComparisonTotals(comparison)[0], where).toMatchObject({
+        expect(warning?.label, caseName).toBe(isUnsafe(entry, settings) ? 'Still unsafe' : 'Unsafe');
+        expect(warning?.unsafe, caseName).toBe(comparison.setUp);
+        expect(listComparisonTotals(comparison)[0], caseName).toMatchObject({
           name: 'Known to be unsafe',
           changed: 'yes',
         });
-        // The screen searches for the run of a broken rule, which the tests of the verdicts try for every rule.
-        if (changed.broken !== undefined || shown.has(JSON.stringify(changed))) continue;
-        shown.add(JSON.stringify(changed));
+        // For a broken rule, the screen searches for the run. `verdicts.slow.test.tsx` covers every rule.
+        if (changedSettings.broken !== undefined || checkedSettings.has(JSON.stringify(changedSettings))) continue;
+        checkedSettings.add(JSON.stringify(changedSettings));
         const model = createLabModel([entry], settings);
         model.showUnsafeRun(comparison.setUp);
-        expect(getRunProgress(model).run.violation(), where).not.toBeNull();
+        expect(getRunProgress(model).run.violation(), caseName).not.toBeNull();
       }
     }
   },
   120_000,
 );
 
-test.each(protocols)('in %s, unlucky runs break no option that comes without a warning', async (protocol, entry) => {
-  for (const comparison of await comparisonsOf({ protocol, seed: 1, ...healthyNetwork })) {
-    const { options } = comparison.change.part;
-    if (options === undefined || getComparisonWarning(comparison)?.unsafe) continue;
-    const example = entry.example(undefined, undefined, options);
-    for (let seed = 1; seed <= 10; seed++) expect(fuzzForViolation(example, seed), comparison.change.name).toBeNull();
-  }
-});
+test.each(protocols)(
+  'in %s, fuzzing finds no violation for any option that’s offered without a warning',
+  async (protocol, entry) => {
+    for (const comparison of await compareAllChanges({ protocol, seed: 1, ...healthyNetwork })) {
+      const { options } = comparison.change.part;
+      if (options === undefined || getComparisonWarning(comparison)?.unsafe) continue;
+      const example = entry.example(undefined, undefined, options);
+      for (let seed = 1; seed <= 10; seed++) expect(fuzzForViolation(example, seed), comparison.change.name).toBeNull();
+    }
+  },
+);
 
 test.each(protocols)(
-  'in %s, every option and the size have their own reason for changing nothing',
+  'in %s, every option and size has a specific explanation for when it makes no difference',
   async (protocol) => {
-    for (const comparison of await comparisonsOf({ protocol, seed: 1, ...healthyNetwork })) {
+    for (const comparison of await compareAllChanges({ protocol, seed: 1, ...healthyNetwork })) {
       expect(summariseComparison(comparison).sentence, comparison.change.name).not.toMatch(
         /this setting|undefined| {2}/,
       );
@@ -111,7 +119,7 @@ test.each(protocols)(
   },
 );
 
-test('a change that mends a set-up says what it is good for, although it only costs time in this run', async () => {
+test('a change that fixes an unsafe configuration says so, even if it only costs time in this run', async () => {
   const model = await openLabModel({ protocol: 'quorum-register', seed: 1, options: { writesBack: false } });
   const comparison = rerunWithChange(model, 'Turn on “A read writes its value back before it returns”');
   expect(getComparisonWarning(comparison)).toMatchObject({

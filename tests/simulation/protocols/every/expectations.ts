@@ -1,12 +1,15 @@
-/** What the tests expect of a protocol. */
+/** The results that the tests in this folder expect from a protocol. */
 interface Expectations {
-  /** What every run achieves in the end, as in "answers every call". It completes a sentence about the protocol. */
+  /**
+   * The goal that every run eventually achieves, such as "answers every call". It becomes a test title, so it has to
+   * complete a sentence whose subject is the protocol.
+   */
   readonly promise: string;
-  /** By when it has achieved that, in units of the example's own time. */
+  /** The deadline for achieving that goal, in the example's own time units. */
   readonly settlesBy: number;
   /**
-   * Rules whose absence does harm only in runs that are too long for a search. The protocol has a test of its own that
-   * plays such a run.
+   * Broken rules that only cause harm in runs that are too long for a search. The protocol's own test plays such a run
+   * instead.
    */
   readonly rulesNotSearched?: readonly string[];
 }
@@ -45,8 +48,8 @@ const expectations: Readonly<Record<string, Expectations>> = {
     settlesBy: 100,
   },
   'kubernetes-replica-set': {
-    // Messages are lost until the end of this run. A cache that missed a change has to wait until it can fetch the whole
-    // list, and one attempt in three fails.
+    // Messages keep being lost until the end of this run. A cache that missed a change has to wait until it can fetch
+    // the full list, and one attempt in three fails.
     promise: 'has three pods and knows it, though a fifth of all packets is lost',
     settlesBy: 800,
   },
@@ -134,9 +137,9 @@ const expectations: Readonly<Record<string, Expectations>> = {
 };
 
 export function getExpectations(id: string): Expectations {
-  const expected = expectations[id];
-  if (!expected) {
+  const protocolExpectations = expectations[id];
+  if (!protocolExpectations) {
     throw new Error(`Say in tests/simulation/protocols/every/expectations.ts what every run of ${id} must achieve.`);
   }
-  return expected;
+  return protocolExpectations;
 }

@@ -20,7 +20,7 @@ import { systemOf } from '#simulation/simulator/system.ts';
 import type { World } from '#simulation/simulator/world.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 
-const RANDOM_RUNS = chooseSweepSize(5, 15);
+const RANDOM_RUN_COUNT = chooseSweepSize(5, 15);
 
 const isEntry = (value: unknown): value is CatalogEntry =>
   typeof value === 'object' && value !== null && 'example' in value && 'brokenRules' in value;
@@ -29,30 +29,30 @@ const entries = Object.values(
 )
   .flatMap((module) => Object.values(module))
   .filter(isEntry);
-const unique = [...new Set(entries)];
+const uniqueEntries = [...new Set(entries)];
 
-/** The limits that `node-summary.ts` names. */
-const tooLong = ({ facts = [], row }: NodeSummary): readonly unknown[] => [
+/** Returns the facts and cells that exceed the limits described in `node-summary.ts`. */
+const findOversizedParts = ({ facts = [], row }: NodeSummary): readonly unknown[] => [
   ...facts.slice(3),
   ...facts.filter(({ name, value }) => `${name} ${value}`.length > 24),
   ...(row?.cells ?? []).filter(({ text, tag = '' }) => text.length > 12 || tag.length > 7),
 ];
 
-describe.each(unique.map((entry) => [entry.id, entry] as const))(
-  '%s, with all its rules and with each rule missing',
+describe.each(uniqueEntries.map((entry) => [entry.id, entry] as const))(
+  '%s, with all its rules and with each rule broken',
   (_, { example, brokenRules }) => {
     const examples = [undefined, ...Object.keys(brokenRules)].map((broken) => example(broken));
-    const contentOf = (one: (typeof examples)[number], world: World<AnyProtocol>) =>
-      canonicalJson(systemOf(one.config).toJson?.(world));
+    const serialiseWorld = (variant: (typeof examples)[number], world: World<AnyProtocol>) =>
+      canonicalJson(systemOf(variant.config).toJson?.(world));
 
-    /** Checks the worlds of one timed run, and of runs whose moves are chosen at random. */
-    const checkRuns = (one: (typeof examples)[number], check: (world: World<AnyProtocol>) => void): void => {
-      let length = 0;
-      for (const { world } of schedule(one.config, 7, one.timed)) {
+    /** Calls `check` on every world of one timed run, and of several runs with random moves. */
+    const checkRuns = (variant: (typeof examples)[number], check: (world: World<AnyProtocol>) => void): void => {
+      let moveCount = 0;
+      for (const { world } of schedule(variant.config, 7, variant.timed)) {
         check(world);
-        if (++length > 120) break;
+        if (++moveCount > 120) break;
       }
-      const system = systemOf(one.config, one.within);
+      const system = systemOf(variant.config, variant.within);
       fc.assert(
         fc.property(fc.array(fc.nat(50), { maxLength: 25 }), (choices) => {
           let replay = startReplay(system);
@@ -62,70 +62,73 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
           }
           replay.states.forEach(check);
         }),
-        { numRuns: RANDOM_RUNS },
+        { numRuns: RANDOM_RUN_COUNT },
       );
     };
 
     it('gives the same run for the same seed, and the same worlds when its moves are replayed', () => {
-      for (const one of examples) {
+      for (const variant of examples) {
         for (const seed of [1, 2]) {
           const run = [];
-          for (const happening of schedule(one.config, seed, one.timed)) if (run.push(happening) >= 60) break;
-          const again = schedule(one.config, seed, one.timed);
-          const { key } = systemOf(one.config);
-          let world = initialWorld(one.config);
-          for (const { at, move, world: reached } of run) {
-            expect(again.next().value).toMatchObject({ at, move });
-            world = applyMove(one.config, world, move);
-            expect(contentOf(one, world)).toBe(contentOf(one, reached));
-            expect(key(world)).toBe(key(reached));
+          for (const timedMove of schedule(variant.config, seed, variant.timed)) if (run.push(timedMove) >= 60) break;
+          const secondRun = schedule(variant.config, seed, variant.timed);
+          const { key } = systemOf(variant.config);
+          let world = initialWorld(variant.config);
+          for (const { at, move, world: expectedWorld } of run) {
+            expect(secondRun.next().value).toMatchObject({ at, move });
+            world = applyMove(variant.config, world, move);
+            expect(serialiseWorld(variant, world)).toBe(serialiseWorld(variant, expectedWorld));
+            expect(key(world)).toBe(key(expectedWorld));
           }
         }
       }
     });
 
-    it('gives the same key only to equal worlds, uses plain JSON, and never changes the states that it is given', () => {
-      for (const one of examples) {
-        const system = systemOf(one.config, one.within);
+    it('gives the same key only to equal worlds, uses plain JSON, and never mutates a state', () => {
+      for (const variant of examples) {
+        const system = systemOf(variant.config, variant.within);
         const contentByKey = new Map<string, string>();
         const keyByContent = new Map<string, string>();
         fc.assert(
-          fc.property(fc.array(fc.nat(50), { maxLength: 25 }), fc.nat(25), (choices, back) => {
+          fc.property(fc.array(fc.nat(50), { maxLength: 25 }), fc.nat(25), (choices, rewindLength) => {
             let replay = startReplay(system);
             for (const choice of choices) {
               const world = lastState(replay);
-              const content = contentOf(one, world);
+              const content = serialiseWorld(variant, world);
               const key = system.key(world);
               expect(canonicalJson(JSON.parse(JSON.stringify(system.toJson?.(world))))).toBe(content);
-              const next = extendReplay(system, replay, choice % Math.max(1, system.moves(world).length));
-              expect(contentOf(one, world)).toBe(content);
+              const nextReplay = extendReplay(system, replay, choice % Math.max(1, system.moves(world).length));
+              expect(serialiseWorld(variant, world)).toBe(content);
               expect(contentByKey.get(key) ?? content).toBe(content);
               expect(keyByContent.get(content) ?? key).toBe(key);
               contentByKey.set(key, content);
               keyByContent.set(content, key);
-              replay = next ?? replay;
+              replay = nextReplay ?? replay;
             }
             const keys = replay.states.map(system.key);
             expect(
               replayAll(system, findMoveIndexes(system, replay.moves) ?? []).replay.states.map(system.key),
             ).toEqual(keys);
-            const length = Math.min(back, replay.moves.length);
-            const forth = replay.indexes
+            const length = Math.min(rewindLength, replay.moves.length);
+            const redoneReplay = replay.indexes
               .slice(length)
-              .reduce((run, index) => extendReplay(system, run, index) ?? run, truncateReplay(replay, length));
-            expect(forth.states.map(system.key)).toEqual(keys);
+              .reduce(
+                (partialReplay, index) => extendReplay(system, partialReplay, index) ?? partialReplay,
+                truncateReplay(replay, length),
+              );
+            expect(redoneReplay.states.map(system.key)).toEqual(keys);
           }),
-          { numRuns: RANDOM_RUNS },
+          { numRuns: RANDOM_RUN_COUNT },
         );
       }
     });
 
-    it('sums up what a node holds so that it fits a phone, and names only what is on disk if the node is down', () => {
-      for (const one of examples) {
-        const { summary } = one.config.protocol.labels;
-        checkRuns(one, ({ nodes }) =>
+    it('summarises each node briefly enough for a phone, and only shows what is on disk if the node is down', () => {
+      for (const variant of examples) {
+        const { summary } = variant.config.protocol.labels;
+        checkRuns(variant, ({ nodes }) =>
           nodes.forEach(({ durable, volatile, clock }, self) => {
-            expect(tooLong(summary(durable, volatile, self, clock))).toEqual([]);
+            expect(findOversizedParts(summary(durable, volatile, self, clock))).toEqual([]);
             const { facts = [], row } = summary(durable, null, self, clock);
             expect([...facts, ...(row ? [row] : [])].filter(({ isOnDisk }) => !isOnDisk)).toEqual([]);
           }),
@@ -133,10 +136,10 @@ describe.each(unique.map((entry) => [entry.id, entry] as const))(
       }
     });
 
-    it('names each message in at most 24 characters, and describes each move in a sentence without gaps', () => {
-      for (const one of examples) {
-        const { config } = one;
-        checkRuns(one, (world) => {
+    it('labels each message in at most 24 characters, and describes each move in a sentence with no missing parts', () => {
+      for (const variant of examples) {
+        const { config } = variant;
+        checkRuns(variant, (world) => {
           for (const { message } of world.network) {
             const { brief, noun } = config.protocol.labels.describeMessage(message);
             expect(brief).toMatch(/^.{1,24}$/u);

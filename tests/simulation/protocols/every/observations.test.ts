@@ -6,13 +6,13 @@ import type { AnyProtocol } from '#simulation/simulator/protocol.ts';
 import { schedule } from '#simulation/simulator/schedule.ts';
 import type { World } from '#simulation/simulator/world.ts';
 
-const MOVES = 80;
+const MAX_MOVES = 80;
 
-/** The worlds of one run of the timed driver. */
-function worldsOf({ example }: CatalogEntry, broken: string | undefined): World<AnyProtocol>[] {
+/** Returns the worlds of one run of the timed driver. */
+function listWorlds({ example }: CatalogEntry, broken: string | undefined): World<AnyProtocol>[] {
   const { config, timed } = example(broken);
   const worlds = [initialWorld(config)];
-  for (const { world } of schedule(config, 7, timed)) if (worlds.push(world) > MOVES) break;
+  for (const { world } of schedule(config, 7, timed)) if (worlds.push(world) > MAX_MOVES) break;
   return worlds;
 }
 
@@ -21,10 +21,10 @@ describe.each(Object.entries(protocolCatalog))('%s', async (_, load) => {
   const { observations = {}, brokenRules } = entry;
   const names = Object.keys(observations);
 
-  it('has observations, each of which is always a number, always a boolean or always a text', () => {
+  it('has observations, each of which is always a number, always a boolean or always a string', () => {
     expect(names).not.toEqual([]);
     for (const broken of [undefined, ...Object.keys(brokenRules)]) {
-      const worlds = worldsOf(entry, broken);
+      const worlds = listWorlds(entry, broken);
       for (const name of names) {
         expect(name).toMatch(/^[a-z][a-zA-Z0-9]*$/);
         const values = worlds.map((world) => observations[name]?.(world));

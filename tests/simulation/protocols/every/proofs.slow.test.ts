@@ -12,45 +12,45 @@ import { findInvariantViolation } from '../../../support/protocol-runs.ts';
 import { formatTranscript } from '../../../support/transcript.ts';
 
 /** A phone can search this many worlds in a few seconds. */
-const MOST_WORLDS = 50_000;
+const MAX_WORLDS = 50_000;
 
 const searchForHarm = (example: ProtocolExample<AnyProtocol>) =>
   search(systemOf(example.config, example.within), (world) => findInvariantViolation(example, world) !== null, {
-    limit: MOST_WORLDS,
+    limit: MAX_WORLDS,
     ...(example.withoutIdlePackets && { representative: example.withoutIdlePackets }),
   });
 
-/** Tells the shortest run that breaks an invariant. Empty if the search has tried everything and found none. */
-function harmfulRun(example: ProtocolExample<AnyProtocol>): string {
+/** Describes the shortest run that violates an invariant. Returns '' if an exhaustive search finds none. */
+function describeHarmfulRun(example: ProtocolExample<AnyProtocol>): string {
   const result = searchForHarm(example);
   if (result.kind === 'impossible') return '';
   if (result.kind === 'unknown') {
-    return `The example has more than ${MOST_WORLDS} worlds. Allow fewer faults or requests, or limit it with \`within\`.`;
+    return `The example has more than ${MAX_WORLDS} worlds. Allow fewer faults or requests, or limit it with \`within\`.`;
   }
   const { config } = example;
-  const last = result.path.reduce((world, move) => applyMove(config, world, move), initialWorld(config));
+  const finalWorld = result.path.reduce((world, move) => applyMove(config, world, move), initialWorld(config));
   return `${formatTranscript(
     config,
     result.path.map((move) => ({ move })),
-  )}This breaks an invariant. ${findInvariantViolation(example, last)}`;
+  )}This breaks an invariant. ${findInvariantViolation(example, finalWorld)}`;
 }
 
 describe.each(sampleUntilRelease(Object.entries(protocolCatalog), 4))('%s', async (id, load) => {
   const entry = await load();
   const { example, brokenRules } = entry;
   const { rulesNotSearched = [] } = getExpectations(id);
-  const searched = Object.keys(brokenRules).filter((rule) => !rulesNotSearched.includes(rule));
+  const searchedRules = Object.keys(brokenRules).filter((rule) => !rulesNotSearched.includes(rule));
 
   it('keeps its invariants in an example that is small enough for a phone to prove it', () => {
-    expect(harmfulRun(example())).toBe('');
+    expect(describeHarmfulRun(example())).toBe('');
   });
 
-  it('can do its job within the bounds of that proof, and breaks within them if it is weakened', () => {
+  it('can do its job within the bounds of that proof, and fails within the same bounds if it is weakened', () => {
     const claim = { entry, variation: {}, example: example() };
     expect(checkProofEvidence(claim, findProofEvidence(claim))).toEqual([]);
   });
 
-  it.each(searched)('can break an invariant if a rule is missing: %s', (rule) => {
+  it.each(searchedRules)('can violate an invariant if a rule is broken: %s', (rule) => {
     const { kind, states } = searchForHarm(example(rule));
     const advice = 'Allow the fault that the rule protects against, or give the example an invariant that it breaks.';
     expect(kind, `Nothing breaks without ${rule} in the ${states} worlds that were searched. ${advice}`).toBe('found');

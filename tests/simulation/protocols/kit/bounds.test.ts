@@ -5,7 +5,7 @@ import { leaseLockEntry } from '#simulation/protocols/lease-lock/entry.ts';
 import { requestResponseEntry } from '#simulation/protocols/request-response/entry.ts';
 import { twoPhaseCommitEntry } from '#simulation/protocols/two-phase-commit/entry.ts';
 
-test('the bounds of an example list its nodes, its requests, the faults that may happen and those that may not', () => {
+test('an example’s bounds list its nodes, its requests, and which faults are and aren’t allowed', () => {
   expect(describeSearchBounds(requestResponseEntry.example())).toEqual([
     '2 nodes',
     '1 request',
@@ -28,7 +28,7 @@ test('if an example limits how often timers fire or clocks tick, the bounds say 
   ]);
 });
 
-test('an example that limits its search also says the limit in words', async () => {
+test('an example that limits its search also describes the limit', async () => {
   for (const load of Object.values(protocolCatalog)) {
     const { id, brokenRules, example } = await load();
     for (const broken of [undefined, ...Object.keys(brokenRules)]) {

@@ -16,21 +16,21 @@ import {
 } from '#simulation/puzzles/games/latency-map.ts';
 import { search } from '#simulation/simulator/search.ts';
 
-const all = latencySites.map((_, site) => site);
-const pairs = all.flatMap((from) => all.map((to) => [from, to] as const));
-/** Virginia leads California and Ireland. */
-const atlantic: ReplicaPlacement = { leader: 1, followers: [0, 2], write: 3, read: 1 };
+const siteIndexes = latencySites.map((_, site) => site);
+const sitePairs = siteIndexes.flatMap((from) => siteIndexes.map((to) => [from, to] as const));
+/** The leader is in Virginia, and the followers are in California and Ireland. */
+const atlanticPlacement: ReplicaPlacement = { leader: 1, followers: [0, 2], write: 3, read: 1 };
 
-const best = (isMet: (placement: ReplicaPlacement) => boolean) =>
+const searchForPlacement = (isMet: (placement: ReplicaPlacement) => boolean) =>
   search(latencyMap({ choosesRead: true }), (placement) => hasOverlappingQuorums(placement) && isMet(placement), {
     limit: 10_000,
   }).kind;
 
-describe('a map of delays', () => {
+describe('the latency map', () => {
   it.each(['cables', 'light'] as const)(
-    'has the same round trip in both directions, and none within a site: %s',
+    'has the same round-trip time in both directions, and zero within a site: %s',
     (network) => {
-      for (const [from, to] of pairs) {
+      for (const [from, to] of sitePairs) {
         expect(roundTripMs(network, from, to)).toBe(roundTripMs(network, to, from));
         expect(roundTripMs(network, from, to) === 0).toBe(from === to);
       }
@@ -38,20 +38,20 @@ describe('a map of delays', () => {
   );
 
   it('has no cable that is faster than light in a straight fibre', () => {
-    const slower = pairs.filter(([from, to]) => from !== to);
-    for (const [from, to] of slower) {
+    const distinctPairs = sitePairs.filter(([from, to]) => from !== to);
+    for (const [from, to] of distinctPairs) {
       expect(roundTripMs('cables', from, to)).toBeGreaterThan(roundTripMs('light', from, to));
     }
   });
 
   it('makes a leader wait for its k-th fastest replica, where the leader itself is the first', () => {
-    const far: ReplicaPlacement = { ...atlantic, followers: [2, 3] };
-    expect([1, 2, 3].map((replicas) => quorumWaitMs('cables', far, replicas))).toEqual([0, 74, 223]);
+    const farPlacement: ReplicaPlacement = { ...atlanticPlacement, followers: [2, 3] };
+    expect([1, 2, 3].map((replicas) => quorumWaitMs('cables', farPlacement, replicas))).toEqual([0, 74, 223]);
   });
 
-  it('adds this wait to the median distance of the customers', () => {
-    expect([medianReadMs('cables', atlantic), medianWriteMs('cables', atlantic)]).toEqual([74, 148]);
-    expect(medianNearestReadMs('cables', atlantic)).toBe(0);
+  it('adds the quorum wait to the customers’ median latency', () => {
+    expect([medianReadMs('cables', atlanticPlacement), medianWriteMs('cables', atlanticPlacement)]).toEqual([74, 148]);
+    expect(medianNearestReadMs('cables', atlanticPlacement)).toBe(0);
   });
 
   it('gives no finite latency before the replicas are placed', () => {
@@ -64,9 +64,13 @@ describe('a map of delays', () => {
   });
 
   it('cannot keep both reads and writes within 90 ms, even at the speed of light, but can within 93 ms', () => {
-    const within = (limit: number) => (placement: ReplicaPlacement) =>
-      medianReadMs('light', placement) <= limit && medianWriteMs('light', placement) <= limit;
-    expect([best(within(90)), best(within(92)), best(within(93))]).toEqual(['impossible', 'impossible', 'found']);
+    const isWithinLimit = (limitMs: number) => (placement: ReplicaPlacement) =>
+      medianReadMs('light', placement) <= limitMs && medianWriteMs('light', placement) <= limitMs;
+    expect([
+      searchForPlacement(isWithinLimit(90)),
+      searchForPlacement(isWithinLimit(92)),
+      searchForPlacement(isWithinLimit(93)),
+    ]).toEqual(['impossible', 'impossible', 'found']);
   });
 
   it('shows all distances on the board from the start, because every choice depends on them', () => {
@@ -74,33 +78,39 @@ describe('a map of delays', () => {
     expect(board(system.init()).distances?.rows[1]).toEqual([74, 0, 74, 223, 165]);
   });
 
-  it('shows the time of each customer and the median as soon as there is a leader', () => {
+  it('shows each customer’s latency and the median as soon as there is a leader', () => {
     const { board, system } = latencyMapGame.game();
     expect(board(system.init()).distances?.waits).toEqual([]);
-    expect(board({ ...atlantic, read: null }).distances?.waits).toEqual([
+    expect(board({ ...atlanticPlacement, read: null }).distances?.waits).toEqual([
       { name: 'reads', times: [74, 0, 74, 223, 165], median: 0, isLowerBound: true },
       { name: 'writes', times: [148, 74, 148, 297, 239], median: 0, isLowerBound: false },
     ]);
   });
 
-  it('makes up those 93 ms from 54 for the median customer and 39 for the nearest replica', () => {
-    const placement: ReplicaPlacement = { ...atlantic, write: 2 };
+  it('breaks the 93 ms down into 54 ms for the median customer and 39 ms for the nearest replica', () => {
+    const placement: ReplicaPlacement = { ...atlanticPlacement, write: 2 };
     expect([medianReadMs('light', placement), quorumWaitMs('light', placement, 2)]).toEqual([54, 39]);
   });
 
   it('describes each choice in a sentence', () => {
     const { describeMove, system } = latencyMapGame.game();
-    const [, second] = system.moves(system.init());
-    expect(second && describeMove(system.init(), second)).toBe('Put the leader in Virginia');
-    expect(describeMove(atlantic, { kind: 'place', site: 4 })).toBe('Put a replica in Tokyo, 165 ms from the leader');
-    expect(describeMove(atlantic, { kind: 'read', replicas: 2 })).toBe('Reads wait for 2 replicas, which takes 74 ms');
-    expect(describeMove(atlantic, { kind: 'write', replicas: 1 })).toBe('Writes wait for no replica except the leader');
+    const [, secondMove] = system.moves(system.init());
+    expect(secondMove && describeMove(system.init(), secondMove)).toBe('Put the leader in Virginia');
+    expect(describeMove(atlanticPlacement, { kind: 'place', site: 4 })).toBe(
+      'Put a replica in Tokyo, 165 ms from the leader',
+    );
+    expect(describeMove(atlanticPlacement, { kind: 'read', replicas: 2 })).toBe(
+      'Reads wait for 2 replicas, which takes 74 ms',
+    );
+    expect(describeMove(atlanticPlacement, { kind: 'write', replicas: 1 })).toBe(
+      'Writes wait for no replica except the leader',
+    );
   });
 });
 
-it('Where to lead from says why R and W have to overlap, and states its distances where no table shows them', () => {
-  const file = new URL('../../../../content/distributed-systems/puzzles/where-to-lead.json', import.meta.url);
-  const { intro, rounds, repair } = JSON.parse(readFileSync(file, 'utf8')) as Puzzle;
+it('the puzzle “Where to lead from” says why R and W have to overlap, and states the distances that no table shows', () => {
+  const puzzleUrl = new URL('../../../../content/distributed-systems/puzzles/where-to-lead.json', import.meta.url);
+  const { intro, rounds, repair } = JSON.parse(readFileSync(puzzleUrl, 'utf8')) as Puzzle;
   for (const { rules, change = intro, ask } of rounds.slice(0, 2)) {
     expect(rules).toContain('could take over without it noticing');
     expect(change).toMatch(/Up-to-date reads .*R\s\+\sW\s>\s3/);

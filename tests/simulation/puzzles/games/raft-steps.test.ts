@@ -14,15 +14,15 @@ const isUnsafe = (state: typeof figure8State): boolean =>
   isLeaderMissingCommittedEntry(state) || hasErasedCommittedEntry(state) || hasConflictingCommits(state);
 const proof = search(raftSteps(bounds), isUnsafe, { limit: 50_000 });
 
-/** Describes a step, such as "S1 elect 1,2" or "S1 replicate 2". Servers have the same numbers as in figure 8. */
-const told = (step: RaftStep): string => {
-  const rest =
+/** Formats a step, such as "S1 elect 1,2" or "S1 replicate 2". Servers are numbered from 1, as in Figure 8. */
+const formatStep = (step: RaftStep): string => {
+  const targets =
     step.action === 'elect'
       ? ` ${step.voters.map((voter) => voter + 1).join(',')}`
       : step.action === 'replicate'
         ? ` ${step.follower + 1}`
         : '';
-  return `S${step.leader + 1} ${step.action}${rest}`;
+  return `S${step.leader + 1} ${step.action}${targets}`;
 };
 
 describe('Raft, with a whole election or replication as one step,', () => {
@@ -30,11 +30,11 @@ describe('Raft, with a whole election or replication as one step,', () => {
     expect(proof.kind).toBe('impossible');
   });
 
-  it('can erase a committed entry, as in figure 8, if it commits entries of old terms by counting copies', () => {
-    const erased = search(raftSteps({ ...bounds, broken: 'commitsOldTerms' }), hasErasedCommittedEntry, {
+  it('can erase a committed entry, as in Figure 8, if it commits entries from old terms by counting replicas', () => {
+    const result = search(raftSteps({ ...bounds, broken: 'commitsOldTerms' }), hasErasedCommittedEntry, {
       limit: 50_000,
     });
-    expect(erased.kind === 'found' && erased.path.map(told)).toEqual([
+    expect(result.kind === 'found' && result.path.map(formatStep)).toEqual([
       'S1 elect 1,2',
       'S1 append',
       'S2 elect 2,3',
@@ -47,17 +47,17 @@ describe('Raft, with a whole election or replication as one step,', () => {
     ]);
   });
 
-  it('can get from figure 8 (a) to the leader of (d), with the same five servers', () => {
+  it('can get from Figure 8 (a) to the leader in (d), with the same five servers', () => {
     const system = raftSteps({ servers: 5, terms: 5, entries: 3, start: figure8State, broken: 'commitsOldTerms' });
-    const erased = search(system, isLeaderMissingCommittedEntry, { limit: 100_000 });
-    expect(erased.kind === 'found' && erased.path.length).toBe(6);
+    const result = search(system, isLeaderMissingCommittedEntry, { limit: 100_000 });
+    expect(result.kind === 'found' && result.path.length).toBe(6);
   });
 
   it('can elect a leader that lacks a committed entry if voters do not compare logs', () => {
-    const elected = search(raftSteps({ ...bounds, broken: 'noLogCheckOnVotes' }), isLeaderMissingCommittedEntry, {
+    const result = search(raftSteps({ ...bounds, broken: 'noLogCheckOnVotes' }), isLeaderMissingCommittedEntry, {
       limit: 50_000,
     });
-    expect(elected.kind === 'found' && elected.path.map(told)).toEqual([
+    expect(result.kind === 'found' && result.path.map(formatStep)).toEqual([
       'S1 elect 1,2',
       'S1 append',
       'S1 replicate 2',

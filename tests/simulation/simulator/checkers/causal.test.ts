@@ -9,7 +9,7 @@ const op = (process: number, kind: 'read' | 'write', key: string, value: number 
   value,
 });
 
-it('two writes are concurrent, unless a client read the first one before it made the second', () => {
+it('two writes are concurrent unless the second writer had already read the first write', () => {
   const { isBefore } = computeCausalOrder([
     op(1, 'write', 'x', 1),
     op(2, 'write', 'x', 2),
@@ -61,40 +61,40 @@ it('readers may disagree about the order of concurrent writes', () => {
 });
 
 /**
- * A slow check that follows the definition: for each operation there must be an order of its causes that respects
- * causality and explains the answer of the operation.
+ * A slow reference check that follows the definition: for each read, there must be an ordering of its causes that
+ * respects causality and explains the value that it returned.
  */
-function naiveIsCausal(operations: readonly CausalOp[]): boolean {
+function isCausalByBruteForce(operations: readonly CausalOp[]): boolean {
   const { isBefore, readsFrom } = computeCausalOrder(operations);
-  const all = operations.map((_, index) => index);
-  if (all.some((index) => isBefore(index, index))) return false;
-  return all.every((end) => {
-    const { kind, key, value } = operations[end] as CausalOp;
+  const indexes = operations.map((_, index) => index);
+  if (indexes.some((index) => isBefore(index, index))) return false;
+  return indexes.every((readIndex) => {
+    const { kind, key, value } = operations[readIndex] as CausalOp;
     if (kind === 'write') return true;
-    if (value !== null && readsFrom[end] === null) return false;
-    const explains = (left: readonly number[], held: string | number | null): boolean => {
-      if (left.length === 0) return held === value;
-      return left.some((next) => {
-        if (left.some((other) => isBefore(other, next))) return false;
-        const write = operations[next] as CausalOp;
-        return explains(
-          left.filter((other) => other !== next),
-          write.kind === 'write' && write.key === key ? write.value : held,
+    if (value !== null && readsFrom[readIndex] === null) return false;
+    const canExplainRead = (remaining: readonly number[], storedValue: string | number | null): boolean => {
+      if (remaining.length === 0) return storedValue === value;
+      return remaining.some((nextIndex) => {
+        if (remaining.some((otherIndex) => isBefore(otherIndex, nextIndex))) return false;
+        const operation = operations[nextIndex] as CausalOp;
+        return canExplainRead(
+          remaining.filter((otherIndex) => otherIndex !== nextIndex),
+          operation.kind === 'write' && operation.key === key ? operation.value : storedValue,
         );
       });
     };
-    return explains(
-      all.filter((index) => isBefore(index, end)),
+    return canExplainRead(
+      indexes.filter((index) => isBefore(index, readIndex)),
       null,
     );
   });
 }
 
-const LOGS = 3_000;
-it(`the checker gives the same answer as trying every order of the causes on ${LOGS} random logs`, () => {
+const LOG_COUNT = 3_000;
+it(`the checker gives the same answer as trying every order of the causes on ${LOG_COUNT} random logs`, () => {
   const random = createRandom(1);
-  let violations = 0;
-  for (let run = 0; run < LOGS; run++) {
+  let violationCount = 0;
+  for (let run = 0; run < LOG_COUNT; run++) {
     const operations = Array.from({ length: 2 + Math.floor(random() * 6) }, (_, index) => {
       const isWrite = random() < 0.45;
       return op(
@@ -105,14 +105,14 @@ it(`the checker gives the same answer as trying every order of the causes on ${L
       );
     });
     const log = operations.map((operation) => {
-      const written = operations.filter(({ kind, key }) => kind === 'write' && key === operation.key);
-      const from = written[Math.floor(random() * (written.length + 1))];
-      return operation.kind === 'read' && from ? { ...operation, value: from.value } : operation;
+      const writes = operations.filter(({ kind, key }) => kind === 'write' && key === operation.key);
+      const sourceWrite = writes[Math.floor(random() * (writes.length + 1))];
+      return operation.kind === 'read' && sourceWrite ? { ...operation, value: sourceWrite.value } : operation;
     });
     const violation = findCausalViolation(log);
-    if ((violation === null) !== naiveIsCausal(log)) expect.fail(JSON.stringify({ violation, log }));
-    if (violation) violations++;
+    if ((violation === null) !== isCausalByBruteForce(log)) expect.fail(JSON.stringify({ violation, log }));
+    if (violation) violationCount++;
   }
-  expect(violations).toBeGreaterThan(LOGS / 10);
-  expect(violations).toBeLessThan((LOGS * 9) / 10);
+  expect(violationCount).toBeGreaterThan(LOG_COUNT / 10);
+  expect(violationCount).toBeLessThan((LOG_COUNT * 9) / 10);
 });

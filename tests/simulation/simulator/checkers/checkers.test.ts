@@ -14,40 +14,40 @@ import type { World } from '#simulation/simulator/world.ts';
 import { type ToyProtocol, toyConfig } from '../toy-protocol.ts';
 
 const link = { latency: [1, 30], loss: 0.2, duplication: 0.3 } as const;
-const worldsOf = (broken?: 'countsTwice') => {
+const listWorlds = (broken?: 'countsTwice') => {
   const config = toyConfig(3, broken ? { broken } : {});
   return [initialWorld(config), ...[...schedule(config, 2, { link })].map(({ world }) => world)];
 };
 
 describe('invariants', () => {
-  const total: Invariant<World<ToyProtocol>> = {
+  const countedOnce: Invariant<World<ToyProtocol>> = {
     name: 'Counted once',
     violation: ({ nodes }) =>
       (nodes[0]?.durable.total ?? 0) > 6 ? `The total is ${nodes[0]?.durable.total}, of 6 asked.` : null,
   };
 
-  it('hold in a run without mistakes', () => {
-    expect(findFirstViolation([total], worldsOf())).toBeNull();
+  it('hold in a run of the correct protocol', () => {
+    expect(findFirstViolation([countedOnce], listWorlds())).toBeNull();
   });
 
   it('say which invariant was broken, why, and at which step', () => {
-    const worlds = worldsOf('countsTwice');
-    const violation = findFirstViolation([total], worlds);
+    const worlds = listWorlds('countsTwice');
+    const violation = findFirstViolation([countedOnce], worlds);
     expect(violation).toMatchObject({
       invariant: 'Counted once',
       why: expect.stringMatching(/^The total is \d+, of 6 asked\.$/),
     });
-    expect(brokenInvariant([total], worlds[violation?.step ?? 0] as World<ToyProtocol>)).not.toBeNull();
-    expect(brokenInvariant([total], worlds[(violation?.step ?? 0) - 1] as World<ToyProtocol>)).toBeNull();
+    expect(brokenInvariant([countedOnce], worlds[violation?.step ?? 0] as World<ToyProtocol>)).not.toBeNull();
+    expect(brokenInvariant([countedOnce], worlds[(violation?.step ?? 0) - 1] as World<ToyProtocol>)).toBeNull();
   });
 });
 
-describe('the history of clients in a world', () => {
+describe('a world’s client history', () => {
   const counter: SequentialSpec<number, { readonly amount: number; readonly total?: number }> = {
     init: 0,
     step: (state, { amount, total }) => (total === undefined || total === state + amount ? state + amount : undefined),
   };
-  const verdictOn = (worlds: readonly World<ToyProtocol>[]) => {
+  const checkHistory = (worlds: readonly World<ToyProtocol>[]) => {
     const events = toRecordedEvents<ToyProtocol, { readonly amount: number; readonly total?: number }>(
       worlds.at(-1) as World<ToyProtocol>,
       (amount) => ({ amount }),
@@ -58,25 +58,25 @@ describe('the history of clients in a world', () => {
   };
 
   it('is linearizable if each request counts once, but not if a request can count twice', () => {
-    const ends = (broken?: 'countsTwice') =>
+    const listVerdicts = (broken?: 'countsTwice') =>
       Array.from({ length: 30 }, (_, seed) => {
         const config = toyConfig(3, broken ? { broken } : {});
-        return verdictOn([...schedule(config, seed, { link })].map(({ world }) => world));
+        return checkHistory([...schedule(config, seed, { link })].map(({ world }) => world));
       });
-    expect(new Set(ends())).toEqual(new Set(['linearizable']));
-    expect(ends('countsTwice')).toContain('violation');
+    expect(new Set(listVerdicts())).toEqual(new Set(['linearizable']));
+    expect(listVerdicts('countsTwice')).toContain('violation');
   });
 });
 
 describe('session guarantees', () => {
   const read = (process: number, ...sees: string[]): SessionEvent => ({ process, kind: 'read', sees });
-  const write = (process: number, id: string, ...before: string[]): SessionEvent => ({
+  const write = (process: number, id: string, ...earlierWrites: string[]): SessionEvent => ({
     process,
     kind: 'write',
     id,
-    sees: [...before, id],
+    sees: [...earlierWrites, id],
   });
-  const broken = (...events: SessionEvent[]): SessionGuarantee[] =>
+  const listViolatedGuarantees = (...events: SessionEvent[]): SessionGuarantee[] =>
     findSessionViolations(events).map(({ guarantee }) => guarantee);
 
   it.each<[SessionGuarantee, SessionEvent[]]>([
@@ -85,13 +85,13 @@ describe('session guarantees', () => {
     ['writesFollowReads', [write(1, 'a'), read(2, 'a'), write(2, 'b', 'a'), read(3, 'b')]],
     ['monotonicWrites', [write(1, 'a'), write(1, 'b', 'a'), read(2, 'b', 'a')]],
   ])('the example for %s violates only that guarantee', (guarantee, events) => {
-    expect(broken(...events)).toEqual([guarantee]);
+    expect(listViolatedGuarantees(...events)).toEqual([guarantee]);
   });
 
   it('apply only within a session', () => {
-    expect(broken(write(1, 'a'), read(2), read(3, 'a'), read(2, 'a'), write(2, 'b', 'a'), read(1, 'a', 'b'))).toEqual(
-      [],
-    );
+    expect(
+      listViolatedGuarantees(write(1, 'a'), read(2), read(3, 'a'), read(2, 'a'), write(2, 'b', 'a'), read(1, 'a', 'b')),
+    ).toEqual([]);
   });
 
   it('report which write is missing, where, and which earlier event required it', () => {

@@ -34,22 +34,22 @@ it('a read that begins after a write has returned must see that write', () => {
   });
 });
 
-it('a write that timed out may still happen much later, but only once, or never', () => {
-  const lost = [event(0, 'invoke', write(1)), event(0, 'info', write(1))];
+it('a write that timed out may take effect much later or never, but at most once', () => {
+  const timedOutWrite = [event(0, 'invoke', write(1)), event(0, 'info', write(1))];
   const reads = (...values: (number | null)[]) =>
     values.flatMap((value) => [event(1, 'invoke', read()), event(1, 'ok', read(value))]);
-  expect(linearizable(register, [...lost, ...reads(null, null)])).toMatchObject({
+  expect(linearizable(register, [...timedOutWrite, ...reads(null, null)])).toMatchObject({
     kind: 'linearizable',
     order: [{ process: 1 }, { process: 1 }],
   });
-  expect(linearizable(register, [...lost, ...reads(null, 1)])).toMatchObject({
+  expect(linearizable(register, [...timedOutWrite, ...reads(null, 1)])).toMatchObject({
     kind: 'linearizable',
     order: [{ process: 1 }, { process: 0 }, { process: 1 }],
   });
-  expect(linearizable(register, [...lost, ...reads(1, null)]).kind).toBe('violation');
+  expect(linearizable(register, [...timedOutWrite, ...reads(1, null)]).kind).toBe('violation');
 });
 
-it('an operation that failed did not happen', () => {
+it('an operation that failed has no effect', () => {
   const log = [
     event(0, 'invoke', write(1)),
     event(0, 'fail', write(1)),
@@ -60,68 +60,74 @@ it('an operation that failed did not happen', () => {
 });
 
 it('the checker gives up at its limit and says so', () => {
-  const log = Array.from({ length: 12 }, (_, process) => event(process, 'invoke', write(process)));
-  const ends = Array.from({ length: 12 }, (_, process) => event(process, 'ok', write(process)));
-  const stale = [event(0, 'invoke', read()), event(0, 'ok', read(99))];
-  expect(linearizable(register, [...log, ...ends, ...stale], 1_000).kind).toBe('unknown');
-  expect(linearizable(register, [...log, ...ends, ...stale])).toMatchObject({
+  const invocations = Array.from({ length: 12 }, (_, process) => event(process, 'invoke', write(process)));
+  const completions = Array.from({ length: 12 }, (_, process) => event(process, 'ok', write(process)));
+  const impossibleRead = [event(0, 'invoke', read()), event(0, 'ok', read(99))];
+  expect(linearizable(register, [...invocations, ...completions, ...impossibleRead], 1_000).kind).toBe('unknown');
+  expect(linearizable(register, [...invocations, ...completions, ...impossibleRead])).toMatchObject({
     kind: 'violation',
     cannotPlace: { op: read(99) },
   });
 });
 
-const HISTORIES = 4_000;
+const HISTORY_COUNT = 4_000;
 
-function check<State, Op, Own>(source: OperationSource<State, Op>, spec: SequentialSpec<Own, Op>, seed: number): void {
+function expectAgreementWithBruteForce<State, Op, SpecState>(
+  source: OperationSource<State, Op>,
+  spec: SequentialSpec<SpecState, Op>,
+  seed: number,
+): void {
   const random = createRandom(seed);
-  const count = { linearizable: 0, violation: 0, unknown: 0 };
-  for (let run = 0; run < HISTORIES; run++) {
+  const verdictCounts = { linearizable: 0, violation: 0, unknown: 0 };
+  for (let run = 0; run < HISTORY_COUNT; run++) {
     const log = randomHistory(
       source,
       { operations: 2 + Math.floor(random() * 6), processes: 3, lies: 0.25, unknown: 0.3 },
       random,
     );
     const result = linearizable(spec, log);
-    count[result.kind]++;
-    if (!isRight(source.spec, log, result)) expect.fail(JSON.stringify({ result, log }));
+    verdictCounts[result.kind]++;
+    if (!isCorrectResult(source.spec, log, result)) expect.fail(JSON.stringify({ result, log }));
   }
-  expect(count.linearizable).toBeGreaterThan(HISTORIES / 5);
-  expect(count.violation).toBeGreaterThan(HISTORIES / 10);
+  expect(verdictCounts.linearizable).toBeGreaterThan(HISTORY_COUNT / 5);
+  expect(verdictCounts.violation).toBeGreaterThan(HISTORY_COUNT / 10);
 }
 
-function isRight<State, Op>(
+function isCorrectResult<State, Op>(
   spec: SequentialSpec<State, Op>,
   log: readonly RecordedEvent<Op>[],
   result: LinearizabilityResult<unknown, Op>,
 ): boolean {
   if (result.kind === 'unknown') return false;
   if (result.kind === 'linearizable') {
-    const returned = (operations: readonly RecordedOperation<Op>[]) =>
+    const countReturned = (operations: readonly RecordedOperation<Op>[]) =>
       operations.filter(({ returnedAt }) => returnedAt !== null).length;
     return (
       naiveLinearizable(spec, toRecordedOperations(log)) &&
-      isOrder(spec, result.order) &&
-      returned(result.order) === returned(toRecordedOperations(log))
+      isValidOrder(spec, result.order) &&
+      countReturned(result.order) === countReturned(toRecordedOperations(log))
     );
   }
-  // The operations that returned before `cannotPlace` can be put in order, but together with it they cannot.
+  // The operations that returned before `cannotPlace` are linearizable, but they aren't once it's included.
   const end = result.cannotPlace.returnedAt ?? 0;
   return (
-    !naiveLinearizable(spec, operationsUpTo(log, end)) &&
-    naiveLinearizable(spec, operationsUpTo(log, end - 1)) &&
-    isOrder(spec, result.prefix)
+    !naiveLinearizable(spec, listOperationsUpTo(log, end)) &&
+    naiveLinearizable(spec, listOperationsUpTo(log, end - 1)) &&
+    isValidOrder(spec, result.prefix)
   );
 }
 
-/** The operations that were invoked by `end`. Those that had not returned by then may or may not have happened. */
-const operationsUpTo = <Op>(log: readonly RecordedEvent<Op>[], end: number): RecordedOperation<Op>[] =>
+/**
+ * Returns the operations invoked by index `end`. Those that hadn't returned by then may or may not have taken effect.
+ */
+const listOperationsUpTo = <Op>(log: readonly RecordedEvent<Op>[], end: number): RecordedOperation<Op>[] =>
   toRecordedOperations(log).flatMap((operation) => {
     if (operation.invokedAt > end) return [];
     return [(operation.returnedAt ?? Infinity) > end ? { ...operation, returnedAt: null } : operation];
   });
 
-/** Whether an order respects real time and gives these answers when the operations run one after the other. */
-function isOrder<State, Op>(spec: SequentialSpec<State, Op>, order: readonly RecordedOperation<Op>[]): boolean {
+/** Whether the order respects real time, and running its operations one by one gives their recorded results. */
+function isValidOrder<State, Op>(spec: SequentialSpec<State, Op>, order: readonly RecordedOperation<Op>[]): boolean {
   let state: State | undefined = spec.init;
   let latestInvocation = -1;
   for (const { op, invokedAt, returnedAt } of order) {
@@ -133,17 +139,17 @@ function isOrder<State, Op>(spec: SequentialSpec<State, Op>, order: readonly Rec
   return true;
 }
 
-it(`the checker gives the same answer as trying every order on ${HISTORIES} random logs of a register with compare-and-set`, () =>
-  check(registerSource(3), register, 1));
+it(`the checker gives the same answer as trying every order on ${HISTORY_COUNT} random logs of a register with compare-and-set`, () =>
+  expectAgreementWithBruteForce(registerSource(3), register, 1));
 
-it(`the checker gives the same answer as trying every order on ${HISTORIES} random logs of a key-value store`, () =>
-  check(keyValueSource(2), keyValueSource(2).spec, 2));
+it(`the checker gives the same answer as trying every order on ${HISTORY_COUNT} random logs of a key-value store`, () =>
+  expectAgreementWithBruteForce(keyValueSource(2), keyValueSource(2).spec, 2));
 
-it('the checker can decide logs of two thousand operations by six clients', () => {
-  const verdictOn = (lies: number, seed: number) => {
-    const shape = { operations: 2_000, processes: 6, lies, unknown: 0.02 };
-    return linearizable(register, randomHistory(registerSource(5), shape, createRandom(seed))).kind;
+it('the checker can handle logs of two thousand operations from six clients', () => {
+  const checkRandomHistory = (lies: number, seed: number) => {
+    const options = { operations: 2_000, processes: 6, lies, unknown: 0.02 };
+    return linearizable(register, randomHistory(registerSource(5), options, createRandom(seed))).kind;
   };
-  expect(verdictOn(0, 3)).toBe('linearizable');
-  expect(verdictOn(0.01, 4)).toBe('violation');
+  expect(checkRandomHistory(0, 3)).toBe('linearizable');
+  expect(checkRandomHistory(0.01, 4)).toBe('violation');
 });

@@ -3,8 +3,8 @@ import type { RecordedEvent } from '#simulation/simulator/checkers/history.ts';
 import type { RegisterOp, SequentialSpec } from '#simulation/simulator/checkers/specs.ts';
 
 /**
- * Makes the operations of a random history: `ask` draws an operation without an answer, `answer` adds the answer that
- * the state gives, and `lie` adds a random answer.
+ * Generates the operations of a random history. `ask` picks an operation that has no result yet, `answer` adds the
+ * correct result for a state, and `lie` adds a random result.
  */
 export interface OperationSource<State, Op> {
   readonly spec: SequentialSpec<State, Op>;
@@ -16,12 +16,13 @@ export interface OperationSource<State, Op> {
 const pick = <Value>(values: readonly Value[], random: Random): Value =>
   values[Math.floor(random() * values.length)] as Value;
 
+/** A register with read, write and compare-and-set, whose values range from 0 to `valueCount - 1`. */
 export const registerSource = (
-  values: number,
+  valueCount: number,
 ): OperationSource<string | number | boolean | null, RegisterOp> & {
   readonly spec: SequentialSpec<string | number | boolean | null, RegisterOp>;
 } => {
-  const any = (random: Random) => Math.floor(random() * values);
+  const randomValue = (random: Random) => Math.floor(random() * valueCount);
   return {
     spec: {
       init: null,
@@ -37,8 +38,8 @@ export const registerSource = (
       pick<() => RegisterOp>(
         [
           () => ({ kind: 'read' }),
-          () => ({ kind: 'write', value: any(random) }),
-          () => ({ kind: 'cas', from: any(random), to: any(random) }),
+          () => ({ kind: 'write', value: randomValue(random) }),
+          () => ({ kind: 'cas', from: randomValue(random), to: randomValue(random) }),
         ],
         random,
       )(),
@@ -46,7 +47,7 @@ export const registerSource = (
       op.kind === 'read' ? { ...op, value: state } : op.kind === 'cas' ? { ...op, succeeded: op.from === state } : op,
     lie: (op, random) =>
       op.kind === 'read'
-        ? { ...op, value: any(random) }
+        ? { ...op, value: randomValue(random) }
         : op.kind === 'cas'
           ? { ...op, succeeded: random() < 0.5 }
           : op,
@@ -58,18 +59,18 @@ type KeyValueOp =
   | { readonly kind: 'put'; readonly key: string; readonly value: string }
   | { readonly kind: 'append'; readonly key: string; readonly value: string };
 
-/** Texts by key. A key is empty at first, and appending to an empty key works like a put. */
-export const keyValueSource = (keys: number): OperationSource<Readonly<Record<string, string>>, KeyValueOp> => ({
+/** A key-value store of strings. Every key starts out empty, and appending to an empty key works like a put. */
+export const keyValueSource = (keyCount: number): OperationSource<Readonly<Record<string, string>>, KeyValueOp> => ({
   spec: {
     init: {},
     step: (state, op) => {
-      const held = state[op.key];
-      if (op.kind === 'get') return op.value === undefined || op.value === (held ?? null) ? state : undefined;
-      return { ...state, [op.key]: op.kind === 'put' ? op.value : (held ?? '') + op.value };
+      const storedValue = state[op.key];
+      if (op.kind === 'get') return op.value === undefined || op.value === (storedValue ?? null) ? state : undefined;
+      return { ...state, [op.key]: op.kind === 'put' ? op.value : (storedValue ?? '') + op.value };
     },
   },
   ask: (random) => {
-    const key = `k${Math.floor(random() * keys)}`;
+    const key = `k${Math.floor(random() * keyCount)}`;
     const value = pick(['a', 'b', 'c'], random);
     return pick<KeyValueOp>(
       [
@@ -87,16 +88,16 @@ export const keyValueSource = (keys: number): OperationSource<Readonly<Record<st
 export interface HistoryOptions {
   readonly operations: number;
   readonly processes: number;
-  /** The share of answers that are lies, from 0 to 1. */
+  /** The fraction of results that are replaced with a random one, from 0 to 1. */
   readonly lies: number;
-  /** The share of operations that fail or whose outcome stays unknown, from 0 to 1. */
+  /** The fraction of operations that fail or whose outcome stays unknown, from 0 to 1. */
   readonly unknown: number;
 }
 
 /**
- * A log of clients that use one object. Each operation takes effect at some moment between its call and its return, so
- * the log is linearizable, unless an answer is a lie. An operation whose outcome is unknown takes effect later or
- * never.
+ * Generates a log of clients using one shared object. Each operation takes effect at some point between its call and
+ * its return, so the log is linearizable unless a result has been replaced. An operation whose outcome is unknown takes
+ * effect later or never.
  */
 export function randomHistory<State, Op>(
   { spec, ask, answer, lie }: OperationSource<State, Op>,
@@ -105,43 +106,47 @@ export function randomHistory<State, Op>(
 ): RecordedEvent<Op>[] {
   const events: RecordedEvent<Op>[] = [];
   let state = spec.init;
-  let left = operations;
-  const idle = Array.from({ length: processes }, (_, process) => process);
+  let operationsLeft = operations;
+  const idleProcesses = Array.from({ length: processes }, (_, process) => process);
   let nextProcess = processes;
-  const waiting: { readonly process: number; readonly op: Op }[] = [];
-  const done: { readonly process: number; readonly op: Op }[] = [];
-  const lost: Op[] = [];
-  const take = <Value>(values: Value[]): Value => values.splice(Math.floor(random() * values.length), 1)[0] as Value;
-  const effect = (op: Op): Op => {
-    const answered = answer(op, state);
-    state = spec.step(state, answered) as State;
-    return answered;
+  // An operation moves from `invokedOps` to `appliedOps` when it takes effect, and leaves that list when it returns.
+  const invokedOps: { readonly process: number; readonly op: Op }[] = [];
+  const appliedOps: { readonly process: number; readonly op: Op }[] = [];
+  // Operations with an unknown outcome that can still take effect.
+  const delayedOps: Op[] = [];
+  const takeRandom = <Value>(values: Value[]): Value =>
+    values.splice(Math.floor(random() * values.length), 1)[0] as Value;
+  const applyOp = (op: Op): Op => {
+    const answeredOp = answer(op, state);
+    state = spec.step(state, answeredOp) as State;
+    return answeredOp;
   };
-  while (left > 0 || waiting.length > 0 || done.length > 0) {
-    const choice = random();
-    if (choice < 0.34 && left > 0 && idle.length > 0) {
-      const process = take(idle);
+  while (operationsLeft > 0 || invokedOps.length > 0 || appliedOps.length > 0) {
+    const roll = random();
+    if (roll < 0.34 && operationsLeft > 0 && idleProcesses.length > 0) {
+      const process = takeRandom(idleProcesses);
       const op = ask(random);
-      left--;
+      operationsLeft--;
       events.push({ process, kind: 'invoke', op });
       if (random() < unknown) {
         if (random() < 0.3) {
           events.push({ process, kind: 'fail', op });
-          idle.push(process);
+          idleProcesses.push(process);
           continue;
         }
         if (random() < 0.7) events.push({ process, kind: 'info', op });
-        if (random() < 0.5) lost.push(op);
-        idle.push(nextProcess++);
-      } else waiting.push({ process, op });
-    } else if (choice < 0.67 && waiting.length > 0) {
-      const { process, op } = take(waiting);
-      done.push({ process, op: effect(op) });
-    } else if (choice < 0.7 && lost.length > 0) effect(take(lost));
-    else if (done.length > 0) {
-      const { process, op } = take(done);
+        if (random() < 0.5) delayedOps.push(op);
+        // This process may still have an operation outstanding, so a new process replaces it.
+        idleProcesses.push(nextProcess++);
+      } else invokedOps.push({ process, op });
+    } else if (roll < 0.67 && invokedOps.length > 0) {
+      const { process, op } = takeRandom(invokedOps);
+      appliedOps.push({ process, op: applyOp(op) });
+    } else if (roll < 0.7 && delayedOps.length > 0) applyOp(takeRandom(delayedOps));
+    else if (appliedOps.length > 0) {
+      const { process, op } = takeRandom(appliedOps);
       events.push({ process, kind: 'ok', op: random() < lies ? lie(op, random) : op });
-      idle.push(process);
+      idleProcesses.push(process);
     }
   }
   return events;
