@@ -4,40 +4,43 @@ import { expect } from '@playwright/test';
 import type { EngineBrowser, BrowserFolders } from './engine-browser.ts';
 import { createScreenDriver, type ScreenDriver } from './screen-driver.ts';
 
-/** A phone or a laptop, whose storage survives when the browser is closed. */
+/** A simulated phone or laptop, whose storage survives a browser restart. */
 export interface EngineDevice {
   readonly screen: ScreenDriver;
-  /** Closes the browser, and starts it again with the same profile. */
+  /** Closes the browser and starts it again with the same profile. */
   readonly restartBrowser: () => Promise<void>;
   readonly closeBrowser: () => Promise<void>;
-  /** Waits until a download is complete, and returns the path of the file. */
+  /** Waits until a download is complete, and returns the file's path. */
   readonly download: () => Promise<string>;
-  /** A screenshot as PNG. */
+  /** Takes a PNG screenshot. */
   readonly screenshot: () => Promise<Buffer>;
 }
 
-/** Creates a device that stores everything in `folder`, which must not exist yet. */
+/** Creates a device that stores everything in `folder`, which mustn't exist yet. */
 export async function createEngineDevice(
-  start: (folders: BrowserFolders) => Promise<EngineBrowser>,
+  startBrowser: (folders: BrowserFolders) => Promise<EngineBrowser>,
   folder: string,
 ): Promise<EngineDevice> {
   const folders = { profile: join(folder, 'profile'), downloads: join(folder, 'downloads') };
-  for (const each of Object.values(folders)) await mkdir(each, { recursive: true });
-  let browser = await start(folders);
+  for (const path of Object.values(folders)) await mkdir(path, { recursive: true });
+  let browser = await startBrowser(folders);
   return {
     screen: createScreenDriver(() => browser),
     restartBrowser: async () => {
       await browser.close();
-      browser = await start(folders);
+      browser = await startBrowser(folders);
     },
     closeBrowser: () => browser.close(),
-    download: () => wholeFileIn(folders.downloads),
+    download: () => waitForDownload(folders.downloads),
     screenshot: () => browser.screenshot(),
   };
 }
 
-/** Until a download is complete, browsers give the file a special extension. */
-async function wholeFileIn(folder: string): Promise<string> {
+/**
+ * Waits until the folder contains exactly one complete file, and returns its path. Browsers give a file a special
+ * extension while it's downloading.
+ */
+async function waitForDownload(folder: string): Promise<string> {
   let files: readonly string[] = [];
   await expect(async () => {
     files = await readdir(folder);

@@ -1,4 +1,4 @@
-/** Extends Playwright's `test` with devices whose browser has the engine that the project names. */
+/** Extends Playwright's `test` with devices that run the browser engine of the current Playwright project. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
@@ -9,10 +9,10 @@ import { createEngineDevice, type EngineDevice } from './device.ts';
 import { startChromium, startFirefox } from './puppeteer-browser.ts';
 import { startWebKit } from './webkit/webkit-browser.ts';
 
-const engines = { chromium: startChromium, webkit: startWebKit, firefox: startFirefox } as const;
+const launchersByEngine = { chromium: startChromium, webkit: startWebKit, firefox: startFirefox } as const;
 
 export interface EngineOptions {
-  readonly engine: keyof typeof engines;
+  readonly engine: keyof typeof launchersByEngine;
 }
 
 interface EngineFixtures {
@@ -33,7 +33,7 @@ export const test = base.extend<EngineOptions & EngineFixtures>({
     const devices: EngineDevice[] = [];
     try {
       await use(async () => {
-        const device = await createEngineDevice(engines[engine], join(folder, String(devices.length + 1)));
+        const device = await createEngineDevice(launchersByEngine[engine], join(folder, String(devices.length + 1)));
         devices.push(device);
         return device;
       });

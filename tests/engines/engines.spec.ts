@@ -1,4 +1,4 @@
-/** Checks the most important things in every browser engine: learning, starting offline, updating and backups. */
+/** Tests the essential features in every browser engine: learning, starting offline, updating and backups. */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
@@ -24,17 +24,18 @@ import {
 } from './learner.ts';
 import type { ScreenDriver } from './screen-driver.ts';
 
-/** Restores three weeks of study, after which some cards are due. Returns the number of entries in the log. */
-async function bringStudiedWeeks(screen: ScreenDriver, url: string): Promise<number> {
+/** Restores three weeks of study, after which some cards are due. Returns the number of events in the log. */
+async function restoreStudiedWeeks(screen: ScreenDriver, url: string): Promise<number> {
   const backup = await getStudiedBackup();
   const file = test.info().outputPath('studied.jsonl');
   await writeFile(file, backup);
-  const entries = backup.trimEnd().split('\n').length - 1;
-  await restoreBackup(screen, url, file, entries);
-  return entries;
+  // A backup has a header line, followed by one line per event.
+  const eventCount = backup.trimEnd().split('\n').length - 1;
+  await restoreBackup(screen, url, file, eventCount);
+  return eventCount;
 }
 
-/** Whether the service worker controls the page, which means that the whole app is stored on the device. */
+/** Whether the service worker controls the page, which means that the whole app is cached on the device. */
 const isInstalled = (screen: ScreenDriver) =>
   screen.evaluate<boolean>(`navigator.serviceWorker.ready.then(() => navigator.serviceWorker.controller !== null)`);
 
@@ -57,17 +58,17 @@ test(
     await device.restartBrowser();
     await screen.open(site.url);
     await screen.tap('link', /new cards/);
-    let graded = 0;
+    let gradedCount = 0;
     do {
       await gradeCard(screen);
-      graded++;
+      gradedCount++;
     } while (await screen.has('button', 'Show answer'));
     await screen.waitForText('Done for today');
 
     await device.restartBrowser();
     await screen.open(site.url);
     const reviews = (await readStoredLog(screen)).filter((event) => 'during' in event && event.during === 'review');
-    expect(reviews).toHaveLength(graded);
+    expect(reviews).toHaveLength(gradedCount);
   },
 );
 
@@ -82,26 +83,27 @@ for (const [name, installedVersion, newVersion] of [
     );
     await site.replace(installedVersion);
     const { screen } = await newDevice();
-    await bringStudiedWeeks(screen, site.url);
+    await restoreStudiedWeeks(screen, site.url);
     await expect.poll(() => isInstalled(screen)).toBe(true);
-    const before = await readStoredLog(screen);
-    const version = () => screen.evaluate(`document.querySelector('link[data-late]')?.getAttribute('href')`);
+    const logBefore = await readStoredLog(screen);
+    const readRunningScriptUrl = () =>
+      screen.evaluate(`document.querySelector('link[data-late]')?.getAttribute('href')`);
     await site.replace(newVersion);
     await screen.open(site.url);
-    expect(await version()).toBe(readStartScriptUrl(installedVersion));
+    expect(await readRunningScriptUrl()).toBe(readStartScriptUrl(installedVersion));
     await applyUpdate(screen);
-    // A page cannot be evaluated while it reloads.
-    await expect(async () => expect(await version()).toBe(readStartScriptUrl(newVersion))).toPass();
-    expect(await readStoredLog(screen)).toEqual(before);
+    // Retry, because `evaluate` throws while the page is reloading.
+    await expect(async () => expect(await readRunningScriptUrl()).toBe(readStartScriptUrl(newVersion))).toPass();
+    expect(await readStoredLog(screen)).toEqual(logBefore);
 
     await site.close();
     await screen.open(`${site.url}review/`);
     await gradeCard(screen);
-    expect(await readStoredLog(screen)).toHaveLength(before.length + 1);
+    expect(await readStoredLog(screen)).toHaveLength(logBefore.length + 1);
   });
 }
 
-test('the app takes over the complete log of every earlier release', async ({ site, newDevice }) => {
+test('the app migrates the complete log from every earlier release’s database', async ({ site, newDevice }) => {
   const { screen } = await newDevice();
   const [, ...lines] = (await getStudiedBackup()).trimEnd().split('\n');
   const events = lines.map((line) => JSON.parse(line) as LogEvent);
@@ -127,7 +129,7 @@ test('the app takes over the complete log of every earlier release', async ({ si
   }
 });
 
-test('a new version that was fetched in the middle of a deployment is rejected, because its hashes do not match', async ({
+test('a new version fetched in the middle of a deployment is rejected, because its hashes don’t match', async ({
   site,
   newDevice,
 }) => {
@@ -136,20 +138,20 @@ test('a new version that was fetched in the middle of a deployment is rejected, 
   await expect.poll(() => isInstalled(screen)).toBe(true);
   await site.replace(createHalfDeployedSite(test.info().outputPath('half')));
   await screen.evaluate(`navigator.serviceWorker.ready.then((registration) => registration.update()).then(() => true)`);
-  // The service worker notes which file had the wrong hash.
-  const refused = () =>
+  // The service worker records which file had the wrong hash.
+  const readRefusedFileUrl = () =>
     screen.evaluate(`caches.match('/refused-file').then((note) => note?.json()).then((note) => note?.url ?? '')`);
-  await expect.poll(refused).toBe(`${site.url}index.html`);
+  await expect.poll(readRefusedFileUrl).toBe(`${site.url}index.html`);
   expect(await screen.evaluate(`navigator.serviceWorker.ready.then(({ waiting }) => waiting === null)`)).toBe(true);
 });
 
 test('a backup that was saved on one device restores everything on another', async ({ site, newDevice }) => {
   const phone = await newDevice();
-  const entries = await bringStudiedWeeks(phone.screen, site.url);
+  const eventCount = await restoreStudiedWeeks(phone.screen, site.url);
   await saveBackup(phone.screen);
   const file = await phone.download();
 
   const laptop = await newDevice();
-  await restoreBackup(laptop.screen, site.url, file, entries);
+  await restoreBackup(laptop.screen, site.url, file, eventCount);
   expect(await readStoredLog(laptop.screen)).toEqual(await readStoredLog(phone.screen));
 });

@@ -5,9 +5,9 @@ import type { EngineOptions } from './engine-test.ts';
 export default defineConfig<EngineOptions>({
   testDir: '.',
   outputDir: '../../node_modules/.cache/playwright-engines',
-  // One at a time, because each browser starts several processes.
+  // Run one test at a time, because each browser starts several processes.
   workers: 1,
-  // Generous, because the machine may be busy with other work. Tests that pass do not take any longer.
+  // The timeouts are generous because the machine may be busy with other work. That doesn't slow down passing tests.
   timeout: 300_000,
   expect: { timeout: 60_000, toPass: { timeout: 60_000 } },
   forbidOnly: Boolean(process.env['CI']),

@@ -5,7 +5,7 @@ import { findFirefox } from '#tests/support/engines.mjs';
 import { type EngineBrowser, type BrowserFolders, phoneViewport } from './engine-browser.ts';
 
 export async function startChromium({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {
-  return start({
+  return launchBrowser({
     executablePath: await ensureChromium(),
     args: [...browserArguments],
     userDataDir: profile,
@@ -16,7 +16,7 @@ export async function startChromium({ profile, downloads }: BrowserFolders): Pro
 export async function startFirefox({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {
   const executablePath = findFirefox();
   if (executablePath === undefined) throw new Error('there is no Firefox here');
-  return start({
+  return launchBrowser({
     browser: 'firefox',
     executablePath,
     userDataDir: profile,
@@ -27,10 +27,10 @@ export async function startFirefox({ profile, downloads }: BrowserFolders): Prom
   });
 }
 
-async function start(options: LaunchOptions): Promise<EngineBrowser> {
+async function launchBrowser(options: LaunchOptions): Promise<EngineBrowser> {
   const browser = await launch({ ...options, headless: true, defaultViewport: phoneViewport });
   const [page = await browser.newPage()] = await browser.pages();
-  const elementOf = async (expression: string) => {
+  const findElement = async (expression: string) => {
     const element = (await page.evaluateHandle(expression)).asElement();
     if (element === null) throw new Error(`no element: ${expression}`);
     return element as ElementHandle;
@@ -39,9 +39,9 @@ async function start(options: LaunchOptions): Promise<EngineBrowser> {
     open: async (url) => void (await page.goto(url)),
     back: async () => void (await page.evaluate('setTimeout(() => history.back())')),
     evaluate: async <Value>(expression: string) => (await page.evaluate(expression)) as Value,
-    tap: async (element) => (await elementOf(element)).click(),
+    tap: async (element) => (await findElement(element)).click(),
     chooseFile: async (element, path) =>
-      ((await elementOf(element)) as ElementHandle<HTMLInputElement>).uploadFile(path),
+      ((await findElement(element)) as ElementHandle<HTMLInputElement>).uploadFile(path),
     screenshot: async () => Buffer.from(await page.screenshot()),
     close: () => browser.close(),
   };

@@ -1,4 +1,4 @@
-/** Progress goes from one device to another and back in every engine, through the fake GitHub. */
+/** Tests in every engine that progress syncs between two devices in both directions, through the fake GitHub. */
 import { expect } from '@playwright/test';
 import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
 import { startFakeGitHub } from '#tests/support/sync/fake-github.ts';
@@ -6,7 +6,7 @@ import { test } from './engine-test.ts';
 import { readStoredLog } from './learner.ts';
 import type { ScreenDriver } from './screen-driver.ts';
 
-async function join(screen: ScreenDriver, url: string, code: string): Promise<void> {
+async function joinSync(screen: ScreenDriver, url: string, code: string): Promise<void> {
   await screen.open(`${url}you/sync/`);
   await screen.waitFor('button', 'Join');
   await screen.evaluate(
@@ -18,11 +18,11 @@ async function join(screen: ScreenDriver, url: string, code: string): Promise<vo
 
 async function chooseSetting(screen: ScreenDriver, url: string, name: string): Promise<void> {
   await screen.open(`${url}you/settings/`);
-  // This fact appears once the log has been read.
+  // This text appears once the log has been read.
   await expect.poll(() => screen.evaluate<string>('document.body.textContent')).toContain('Saved answers and changes');
-  const before = (await readStoredLog(screen)).length;
+  const initialEventCount = (await readStoredLog(screen)).length;
   await screen.tap('radio', name);
-  await expect.poll(() => readStoredLog(screen)).toHaveLength(before + 1);
+  await expect.poll(() => readStoredLog(screen)).toHaveLength(initialEventCount + 1);
 }
 
 test('two devices exchange their progress through a repository', async ({ site, newDevice }) => {
@@ -33,9 +33,9 @@ test('two devices exchange their progress through a repository', async ({ site, 
     const { screen: phone } = await newDevice();
     await chooseSetting(laptop, site.url, 'Dark');
     await chooseSetting(phone, site.url, 'Light');
-    await join(laptop, site.url, code);
+    await joinSync(laptop, site.url, code);
     await laptop.waitForText('Sent 1 answer or change.');
-    await join(phone, site.url, code);
+    await joinSync(phone, site.url, code);
     await phone.waitForText('Received 1 answer or change, and sent 1.');
     await laptop.open(site.url);
     await expect.poll(() => readStoredLog(laptop)).toHaveLength(2);

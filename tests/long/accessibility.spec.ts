@@ -26,14 +26,15 @@ import { findHorizontalOverflow, resizeViewport } from '../e2e/support/overflow.
 import { tagWalkCases } from '../e2e/support/walk.ts';
 
 /**
- * The scenes share most of their parts, so they take turns between the sizes and themes. A whole sweep looks at every
- * scene in all four forms.
+ * Returns the sizes and themes to test a scene in. Scenes share most of their components, so each one normally gets a
+ * single variant. A full sweep tests every scene in all four.
  */
-function formsOf(scene: ScreenshotScene): readonly DisplayVariant[] {
+function pickDisplayVariants(scene: ScreenshotScene): readonly DisplayVariant[] {
   return sampleCases(displayVariants, 1, hashText(scene.name));
 }
 
-// This scene would replace the version that the server offers to all tests, and `update.spec.ts` covers it.
+// The `new-version` scene is left out, because it would replace the version that the server offers to all tests.
+// `update.spec.ts` covers it instead.
 const scenes = [
   ...tabScenes,
   ...readingScenes,
@@ -47,16 +48,16 @@ const scenes = [
   ...syncScenes,
 ].filter(({ name }) => name !== 'new-version');
 
-/** The scenes of one route show the same screen in different states. */
-const screenOf = ({ path }: ScreenshotScene): string =>
+/** Returns the scene's route. Scenes with the same route show the same screen in different states. */
+const getSceneRoute = ({ path }: ScreenshotScene): string =>
   matchRoute(`/${path.replace(/[?#].*/, '')}`)?.route.path ?? 'no page';
 
-for (const [scene, details] of tagWalkCases(scenes, (each) => [screenOf(each)])) {
+for (const [scene, details] of tagWalkCases(scenes, (candidate) => [getSceneRoute(candidate)])) {
   test(
     `axe finds no violations in ${scene.name}, and it does not scroll sideways`,
     details,
     async ({ browser, site }) => {
-      await withOpenScene(await studioOf(browser, site), scene, async (page) => {
+      await withOpenScene(await createStudio(browser, site), scene, async (page) => {
         await expectNoViolations(page, scene);
         await expectNoOverflow(page, scene);
       });
@@ -64,35 +65,40 @@ for (const [scene, details] of tagWalkCases(scenes, (each) => [screenOf(each)]))
   );
 }
 
-let course: Promise<SceneCourse> | undefined;
+let cachedCourse: Promise<SceneCourse> | undefined;
 
-const studioOf = async (browser: Browser, site: ServedSite): Promise<ScreenshotStudio> => ({
+const createStudio = async (browser: Browser, site: ServedSite): Promise<ScreenshotStudio> => ({
   root: repositoryRoot,
   site: thisVersion.outDir,
   url: site.url,
   browser,
-  course: await (course ??= readSceneCourse(repositoryRoot)),
+  course: await (cachedCourse ??= readSceneCourse(repositoryRoot)),
 });
 
 /**
- * The settings for text that change a layout the most: the default, the largest text, and the widest spacing besides.
+ * The text settings that affect the layout most: the default, the largest text, and the largest text with the widest
+ * spacing.
  */
-const readings = [{ text: 'normal' }, { text: 'larger' }, { text: 'larger', lines: 'wide', letters: 'wide' }] as const;
+const textSettings = [
+  { text: 'normal' },
+  { text: 'larger' },
+  { text: 'larger', lines: 'wide', letters: 'wide' },
+] as const;
 
 async function expectNoOverflow(page: Page, scene: ScreenshotScene): Promise<void> {
-  // A wide page gets its narrow layout first, so that only the last few pixels are left to adapt to.
+  // Switch to the narrow layout first, so that the page only has the last few pixels left to adapt to.
   await resizeViewport(page, 360, 740);
   await resizeViewport(page, 320, 568);
-  for (const reading of readings) {
-    await page.evaluate((look) => Object.assign(document.documentElement.dataset, look), reading);
+  for (const textSetting of textSettings) {
+    await page.evaluate((attributes) => Object.assign(document.documentElement.dataset, attributes), textSetting);
     expect
-      .soft(await findHorizontalOverflow(page), `${scene.name} at 320 px, ${Object.values(reading).join(' ')}`)
+      .soft(await findHorizontalOverflow(page), `${scene.name} at 320 px, ${Object.values(textSetting).join(' ')}`)
       .toEqual([]);
   }
 }
 
 async function expectNoViolations(page: Page, scene: ScreenshotScene): Promise<void> {
-  for (const { name, width, height, colorScheme } of formsOf(scene)) {
+  for (const { name, width, height, colorScheme } of pickDisplayVariants(scene)) {
     await resizeViewport(page, width, height);
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     expect.soft(await findAxeViolations(page, { resultTypes: ['violations'] }), `${scene.name} ${name}`).toEqual([]);

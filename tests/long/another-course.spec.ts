@@ -1,4 +1,7 @@
-/** Builds a copy of the guide's small course with `COURSE`, and checks that it is a site of its own and that it works. */
+/**
+ * Builds a copy of the small example course with `COURSE`, and checks that the result is an independent site that
+ * works.
+ */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
@@ -13,33 +16,36 @@ import { gradeCard, openReview, readSection, waitForSection } from '../e2e/suppo
 import { otherCoursesTag } from '../e2e/support/release-tags.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
 
-/** Words of the real course. "Server" and "network" alone are missing, because the app also has to speak of its own. */
-const subjectWords =
+/**
+ * Terms that are specific to the real course. "Server" and "network" aren't listed on their own, because the app also
+ * has to mention its own server and network.
+ */
+const COURSE_TERMS_PATTERN =
   /distributed|\braft\b|paxos|etcd|kubernetes|zookeeper|postgres|\bredis\b|consensus|replica|lineari[sz]|lamport|gossip|idempoten|\bleaders?\b|real servers|five (tracks|foundations)|six questions|(one|another) machine|(play|are|be) the network|any protocol|\b(a|the|this) cluster\b/gi;
 
-let scratch = '';
-const site = () => join(scratch, 'site');
-const shipped = () =>
-  readdirSync(site(), { recursive: true, encoding: 'utf8' })
-    .filter((file) => statSync(join(site(), file)).isFile())
+let tempFolder = '';
+const getSiteFolder = () => join(tempFolder, 'site');
+const listSiteFiles = () =>
+  readdirSync(getSiteFolder(), { recursive: true, encoding: 'utf8' })
+    .filter((file) => statSync(join(getSiteFolder(), file)).isFile())
     .map((file) => file.replaceAll(sep, '/'));
-const textOf = (file: string) => readFileSync(join(site(), file), 'utf8');
+const readSiteFile = (file: string) => readFileSync(join(getSiteFolder(), file), 'utf8');
 
 const test = appTest.extend({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
   baseURL: async ({}, use) => {
-    const served = await serve({ root: site(), noStore: true });
-    await use(served.url);
-    await served.close();
+    const server = await serve({ root: getSiteFolder(), noStore: true });
+    await use(server.url);
+    await server.close();
   },
 });
 
-function addKeys(file: string, keys: object): void {
-  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...keys }));
+function mergeIntoJsonFile(file: string, properties: object): void {
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...properties }));
 }
 
-/** The headings that have no words, or are the only words of their section or fold. */
-const emptyHeadings = (page: Page): Promise<string[]> =>
+/** Returns the headings that have no text, or that are the only text in their `section` or `details` element. */
+const findEmptyHeadings = (page: Page): Promise<string[]> =>
   page
     .locator('main :is(h2, h3)')
     .evaluateAll((headings) =>
@@ -51,7 +57,9 @@ const emptyHeadings = (page: Page): Promise<string[]> =>
     );
 
 async function passCheck(page: Page): Promise<void> {
-  const bank = JSON.parse(textOf(shipped().find((file) => file.startsWith('content/check-1.1'))!)) as CheckBank;
+  const bank = JSON.parse(
+    readSiteFile(listSiteFiles().find((file) => file.startsWith('content/check-1.1'))!),
+  ) as CheckBank;
   await open(page, 'check/1.1/');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect.poll(() => readStoredRows(page, 'check')).toHaveLength(1);
@@ -72,68 +80,72 @@ async function passCheck(page: Page): Promise<void> {
 test.describe.configure({ mode: 'default' });
 
 test.beforeAll(() => {
-  scratch = mkdtempSync(join(tmpdir(), 'another-course-'));
-  const course = join(scratch, 'course');
+  tempFolder = mkdtempSync(join(tmpdir(), 'another-course-'));
+  const course = join(tempFolder, 'course');
   cpSync(join(repositoryRoot, 'examples/moon'), course, { recursive: true });
-  addKeys(join(course, 'track.json'), { appName: 'Moon', hues: [{ id: 'rust', light: '#8a3b12', dark: '#f0a57a' }] });
-  addKeys(join(course, 'modules/1.1/module.json'), { hue: 'rust' });
-  // Without an id, the build computes its own.
-  buildSite({ outDir: site(), course, id: '' });
+  mergeIntoJsonFile(join(course, 'track.json'), {
+    appName: 'Moon',
+    hues: [{ id: 'rust', light: '#8a3b12', dark: '#f0a57a' }],
+  });
+  mergeIntoJsonFile(join(course, 'modules/1.1/module.json'), { hue: 'rust' });
+  // With an empty ID, the build computes its own.
+  buildSite({ outDir: getSiteFolder(), course, id: '' });
 });
 
-test.afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+test.afterAll(() => rmSync(tempFolder, { recursive: true, force: true }));
 
-test('no page, script or file name has a word about distributed systems', otherCoursesTag, () => {
-  const places = shipped().flatMap((file) => {
-    const content = /\.(png|wasm|woff2)$/.test(file) ? '' : textOf(file);
+test('no page, script or file name mentions distributed systems', otherCoursesTag, () => {
+  const matches = listSiteFiles().flatMap((file) => {
+    const content = /\.(png|wasm|woff2)$/.test(file) ? '' : readSiteFile(file);
     // The libraries' licences say how software may be distributed.
     const text = `${file}\n${file === 'licences.txt' ? content.replaceAll(/distributed/gi, '') : content}`;
-    return [...text.matchAll(subjectWords)].map(
+    return [...text.matchAll(COURSE_TERMS_PATTERN)].map(
       ({ 0: word, index }) => `${file}: “${word}” in …${text.slice(Math.max(0, index - 50), index + 50)}…`,
     );
   });
-  expect(places, 'Move these words into content/, or put their code behind import.meta.env.WITHOUT_LAB').toEqual([]);
+  expect(matches, 'Move these words into content/, or put their code behind import.meta.env.WITHOUT_LAB').toEqual([]);
 });
 
 test(
-  'it has its own name and version, and neither the pictures nor the lab of the real course',
+  'the site has its own name and version, and has neither the real course’s screenshots nor its lab',
   otherCoursesTag,
   () => {
-    expect(JSON.parse(textOf('manifest.webmanifest'))).toMatchObject({ name: 'Moon', screenshots: [] });
-    expect(textOf('index.html')).toContain('<title>Quorum: the Moon, offline</title>');
-    expect(JSON.parse(textOf('version.json'))).not.toMatchObject({ id: computeBuildId(repositoryRoot) });
-    const ofLab = /^(screenshots|lab|puzzles|reference|learn\/records|practise\/drills)\//;
-    expect(shipped().filter((file) => ofLab.test(file))).toEqual([]);
+    expect(JSON.parse(readSiteFile('manifest.webmanifest'))).toMatchObject({ name: 'Moon', screenshots: [] });
+    expect(readSiteFile('index.html')).toContain('<title>Quorum: the Moon, offline</title>');
+    expect(JSON.parse(readSiteFile('version.json'))).not.toMatchObject({ id: computeBuildId(repositoryRoot) });
+    const realCoursePathPattern = /^(screenshots|lab|puzzles|reference|learn\/records|practise\/drills)\//;
+    expect(listSiteFiles().filter((file) => realCoursePathPattern.test(file))).toEqual([]);
   },
 );
 
 test(
-  'every link leads somewhere, and every page starts without an error or an empty heading',
+  'no link is broken, and every page loads without an error or an empty heading',
   otherCoursesTag,
   async ({ page }) => {
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(`${page.url()}: ${message}`));
-    const paths = shipped().flatMap((file) => /^(.*)index\.html$/.exec(file)?.[1] ?? []);
-    const targets = new Set([...paths, ...shipped()]);
+    const paths = listSiteFiles().flatMap((file) => /^(.*)index\.html$/.exec(file)?.[1] ?? []);
+    const validPaths = new Set([...paths, ...listSiteFiles()]);
     for (const path of paths) {
       await open(page, path);
       await expect(page.locator('main h1'), path).not.toHaveText(/Page not found|Not on this device/);
       const links = await page
         .locator('a[href^="/"]')
-        .evaluateAll((all: HTMLAnchorElement[]) => all.map((link) => link.pathname));
+        .evaluateAll((anchors: HTMLAnchorElement[]) => anchors.map((link) => link.pathname));
       expect(
-        links.filter((link) => !targets.has(link.slice(1))),
+        links.filter((link) => !validPaths.has(link.slice(1))),
         `dead links on /${path}`,
       ).toEqual([]);
-      await expect.poll(() => emptyHeadings(page), `empty headings on /${path}`).toEqual([]);
+      await expect.poll(() => findEmptyHeadings(page), `empty headings on /${path}`).toEqual([]);
     }
     expect(errors).toEqual([]);
   },
 );
 
-test('no screen offers what the course does not have', otherCoursesTag, async ({ page }) => {
+test('no screen offers a feature that the course doesn’t have', otherCoursesTag, async ({ page }) => {
   await open(page, 'cards/?all');
-  // The menu of concepts appears once the cards have loaded, and until then every course lacks these filters.
+  // Wait for the concept menu, which appears once the cards have loaded. Until then, these filters are missing in every
+  // course.
   await expect(page.locator('option', { hasText: 'Any concept' })).toBeAttached();
   await expect.soft(page.locator('main')).not.toContainText(/Core|Go deeper|Any tag/);
   await open(page, 'you/settings/');
@@ -150,7 +162,7 @@ test('no screen offers what the course does not have', otherCoursesTag, async ({
 });
 
 test(
-  'a learner sees its counts and its colour, reads a section, and reviews a card and passes the check offline',
+  'a learner sees the course’s own counts and colour, reads a section, then reviews a card and passes the check offline',
   otherCoursesTag,
   async ({ page, context }) => {
     await open(page, 'practise/');
@@ -179,6 +191,6 @@ test(
     await open(page, 'you/finished/');
     await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
     await expect(page.getByText('You’ve read every section and passed every check.', { exact: true })).toBeVisible();
-    expect(await emptyHeadings(page)).toEqual([]);
+    expect(await findEmptyHeadings(page)).toEqual([]);
   },
 );

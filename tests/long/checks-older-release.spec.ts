@@ -1,4 +1,7 @@
-/** A phone whose release still needs a right answer for each objective, and cannot leave an attempt, syncs with this version. */
+/**
+ * Syncs this version with a phone on an older release, where passing a check needs a correct answer for each objective
+ * and an attempt can't be abandoned.
+ */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { EXTRA_STEPS_RELEASE } from '#tests/support/other-commits.ts';
@@ -13,28 +16,36 @@ import { syncBothDevices, joinSync, syncStatusRegion } from '../e2e/support/sync
 
 test.use({ serviceWorkers: 'block' });
 
-/** Answers all ten, or those that are `asked` now, and misses both questions of one objective. */
-async function scoreEight(page: Page, items: readonly Item[], asked = items): Promise<void> {
-  const weak = items.find(({ objective }) => items.filter((item) => item.objective === objective).every(canBeMissed));
-  for (const item of asked) {
-    await answerItem(page, item, item.objective !== weak?.objective, 'Sure');
+/**
+ * Answers `itemsToAnswer`, which defaults to all ten items. It misses both questions of one objective, so the full
+ * attempt scores 8 of 10.
+ */
+async function answerForScoreOfEight(page: Page, items: readonly Item[], itemsToAnswer = items): Promise<void> {
+  const weakObjectiveItem = items.find(({ objective }) =>
+    items.filter((item) => item.objective === objective).every(canBeMissed),
+  );
+  for (const item of itemsToAnswer) {
+    await answerItem(page, item, item.objective !== weakObjectiveItem?.objective, 'Sure');
     await page.getByRole('button', { name: /^(Next|See results|See the result)$/ }).click();
   }
 }
 
-/** Starts a check with the written questions of that release's own bank. */
-async function startInRelease(phone: Page): Promise<readonly Item[]> {
-  let items: readonly Item[] = [];
+/**
+ * Starts a check using only the authored questions in the older release's own bank, without drills. Returns the
+ * attempt's items.
+ */
+async function startCheckInOldRelease(phone: Page): Promise<readonly Item[]> {
+  let bankItems: readonly Item[] = [];
   await phone.route('**/content/check-5.1*.json', async (route) => {
     const bank = (await (await route.fetch()).json()) as { readonly items: readonly Item[] };
-    items = bank.items;
+    bankItems = bank.items;
     await route.fulfill({ json: { ...bank, drills: [] } });
   });
   await open(phone, 'check/5.1/');
   await buttonNamed(phone, 'Start').click();
   await expect.poll(() => readStoredRows(phone, 'check')).toHaveLength(1);
   const [attempt] = await readStoredRows(phone, 'check');
-  return attempt!.items.flatMap((id) => items.filter((item) => item.id === id));
+  return attempt!.items.flatMap((id) => bankItems.filter((item) => item.id === id));
 }
 
 test(
@@ -44,16 +55,16 @@ test(
     const phone = await newDevice(EXTRA_STEPS_RELEASE);
     const laptop = await newDevice();
     for (const page of [phone, laptop]) await fixCheckSeed(page.context());
-    const begun = await startInRelease(phone);
-    // An attempt without an answer would not count as begun.
-    await scoreEight(phone, begun, begun.slice(0, 1));
-    await expect.poll(() => readStoredRows(phone, 'check')).toMatchObject([{ answers: [{ item: begun[0]!.id }] }]);
+    const phoneItems = await startCheckInOldRelease(phone);
+    // Answer one item, because an attempt with no answers doesn't count as started.
+    await answerForScoreOfEight(phone, phoneItems, phoneItems.slice(0, 1));
+    await expect.poll(() => readStoredRows(phone, 'check')).toMatchObject([{ answers: [{ item: phoneItems[0]!.id }] }]);
     for (const page of [phone, laptop]) await joinSync(page, code);
 
     await open(laptop, 'check/5.1/');
     await buttonNamed(laptop, 'New attempt').click();
     await expect.poll(() => readStoredRows(laptop, 'check')).toHaveLength(2);
-    await scoreEight(laptop, await readRemainingItems(laptop, '5.1'));
+    await answerForScoreOfEight(laptop, await readRemainingItems(laptop, '5.1'));
     await expect(laptop.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeVisible();
     await syncBothDevices(laptop, phone);
     await expect(syncStatusRegion(phone)).not.toContainText(/damaged|newer version/);
@@ -64,7 +75,7 @@ test(
     await open(phone, 'check/5.1/');
     await expect(phone.getByRole('link', { name: /of 10 ·/ })).toHaveText([/^8 of 10 · passed/]);
     await buttonNamed(phone, 'Continue').click();
-    await scoreEight(phone, begun, begun.slice(1));
+    await answerForScoreOfEight(phone, phoneItems, phoneItems.slice(1));
     await expect(phone.getByRole('heading', { name: 'Not yet: 8 of 10' })).toBeVisible();
     await syncBothDevices(phone, laptop);
     expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);

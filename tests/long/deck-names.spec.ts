@@ -1,4 +1,4 @@
-/** A laptop names a deck, and syncs with a phone whose release doesn't know deck names. */
+/** A laptop names a deck, and syncs with a phone whose release doesn't support deck names. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -25,7 +25,7 @@ test.use({
   },
 });
 
-async function chooseFile(page: Page, rows: string): Promise<void> {
+async function chooseCsvFile(page: Page, rows: string): Promise<void> {
   await open(page, 'cards/import/');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name: 'flashcards.csv', mimeType: 'text/plain', buffer: Buffer.from(rows) });
@@ -36,15 +36,15 @@ async function importOneCard(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'See your cards' }).tap();
 }
 
-async function expectDeck(page: Page, words: string): Promise<void> {
+async function expectDeck(page: Page, text: string): Promise<void> {
   await open(page, 'cards/');
-  const decks = page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ });
-  await expect(decks).toHaveCount(1);
-  await expect(decks).toContainText(words);
+  const deckLinks = page.getByRole('group', { name: 'Decks' }).getByRole('link', { name: /Imported/ });
+  await expect(deckLinks).toHaveCount(1);
+  await expect(deckLinks).toContainText(text);
 }
 
-async function rename(page: Page, name: string): Promise<void> {
-  for (const step of ['Deck options', 'Rename deck']) await buttonNamed(page, step).tap();
+async function renameDeck(page: Page, name: string): Promise<void> {
+  for (const buttonName of ['Deck options', 'Rename deck']) await buttonNamed(page, buttonName).tap();
   await expect(page.getByLabel('Deck name')).toBeFocused();
   await page.keyboard.insertText(name);
   await page.keyboard.press('Enter');
@@ -54,46 +54,46 @@ async function rename(page: Page, name: string): Promise<void> {
 }
 
 test(
-  'a deck’s name survives 1.5.0, which shows it once it is updated',
+  'a deck’s name survives syncing with 1.5.0, and appears on that device once it’s updated',
   olderReleasesTag,
   async ({ page: phone, newDevice, code }) => {
     const laptop = await newDevice();
     await laptop.clock.setFixedTime(firstMorning);
-    const named = 'On call Imported · 2 cards';
+    const renamedDeckText = 'On call Imported · 2 cards';
 
     await test.step('the laptop names the deck as it imports it, and renames it', async () => {
-      await chooseFile(laptop, 'Lease?,A lock');
+      await chooseCsvFile(laptop, 'Lease?,A lock');
       await laptop.getByLabel('Deck name').fill('Locks');
       await importOneCard(laptop);
       await expect(laptop).toHaveTitle('Locks · Quorum');
-      for (const name of ['W'.repeat(80), 'On call']) await rename(laptop, name);
+      for (const name of ['W'.repeat(80), 'On call']) await renameDeck(laptop, name);
     });
 
     await test.step('the phone shows the file’s name, and updates the deck from a newer file', async () => {
       for (const device of [laptop, phone]) await joinSync(device, code);
       await expectDeck(phone, 'Flashcards Imported · 1 card');
-      await chooseFile(phone, 'Lease?,A lock\nWAL?,A log');
+      await chooseCsvFile(phone, 'Lease?,A lock\nWAL?,A log');
       await importOneCard(phone);
       await syncBothDevices(phone, laptop);
-      await expectDeck(laptop, named);
+      await expectDeck(laptop, renamedDeckText);
     });
 
-    await test.step('the phone’s backup has the name', async () => {
+    await test.step('the phone’s backup contains the name', async () => {
       await open(phone, 'you/settings/');
-      const [file] = await Promise.all([
+      const [download] = await Promise.all([
         phone.waitForEvent('download'),
         buttonNamed(phone, /^Save (a )?backup$/).click(),
       ]);
       const tablet = await newDevice();
-      await restoreBackup(tablet, '', readFileSync(await file.path(), 'utf8'));
-      await expectDeck(tablet, named);
+      await restoreBackup(tablet, '', readFileSync(await download.path(), 'utf8'));
+      await expectDeck(tablet, renamedDeckText);
     });
 
-    await test.step('the updated phone finds the name in its own log, and can replace it', async () => {
+    await test.step('the updated phone finds the name in its own log, and can change it', async () => {
       await phoneSite.replace(thisVersion);
-      await expectDeck(phone, named);
+      await expectDeck(phone, renamedDeckText);
       await phone.getByRole('link', { name: /^On call/ }).tap();
-      await rename(phone, 'Storage');
+      await renameDeck(phone, 'Storage');
       await syncBothDevices(phone, laptop);
       await expectDeck(laptop, 'Storage Imported');
     });

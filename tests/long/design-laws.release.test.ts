@@ -11,57 +11,57 @@ interface HarmFinderModule {
   readonly createHarmFinder: typeof createHarmFinder;
 }
 
-vi.mock(import('#simulation/design/harm-finder.ts'), async (original) => {
+vi.mock(import('#simulation/design/harm-finder.ts'), async (importOriginal) => {
   const { withCachedSearches } = await import('#tests/simulation/design/cached-searches.ts');
-  return { createHarmFinder: withCachedSearches((await original()).createHarmFinder) };
+  return { createHarmFinder: withCachedSearches((await importOriginal()).createHarmFinder) };
 });
 
-/** A whole sweep shows its progress part by part, and a failed part can be run again by its name. */
-const PART_SIZE = 2_000;
+/**
+ * The configurations are tested in batches, so that a full sweep shows its progress and a failed batch can be rerun by
+ * name.
+ */
+const BATCH_SIZE = 2_000;
 
-const parts = allDesignModels.flatMap((model) => {
-  const all = sampleCases(listOfferedSettings(model), 40);
-  return Array.from({ length: Math.ceil(all.length / PART_SIZE) }, (_, index) => ({
+const batches = allDesignModels.flatMap((model) => {
+  const configs = sampleCases(listOfferedSettings(model), 40);
+  return Array.from({ length: Math.ceil(configs.length / BATCH_SIZE) }, (_, index) => ({
     model,
     number: index + 1,
-    setUps: all.slice(index * PART_SIZE, (index + 1) * PART_SIZE),
+    setUps: configs.slice(index * BATCH_SIZE, (index + 1) * BATCH_SIZE),
   }));
 });
 
-test.each(parts)(
-  'the set-ups of $model.id keep the laws, part $number',
+test.each(batches)(
+  'the configurations of $model.id satisfy the design properties, batch $number',
   { timeout: 3_600_000 },
   ({ model, setUps }) => {
-    setUps.forEach((settings, turn) => expectDesignProperties(model, settings, turn));
+    setUps.forEach((settings, index) => expectDesignProperties(model, settings, index));
   },
 );
 
-test.each(allDesignModels)(
-  'a remembered search of $id agrees with a fresh one',
-  { timeout: 3_600_000 },
-  async (model) => {
-    const { createHarmFinder: createFreshFinder } = await vi.importActual<HarmFinderModule>(
-      '#simulation/design/harm-finder.ts',
+test.each(allDesignModels)('a cached search of $id agrees with a fresh one', { timeout: 3_600_000 }, async (model) => {
+  const { createHarmFinder: createFreshFinder } = await vi.importActual<HarmFinderModule>(
+    '#simulation/design/harm-finder.ts',
+  );
+  const computeFaultCounts = (createFinder: typeof createHarmFinder, settings: Record<string, string>) => {
+    const finder = createFinder(model, { model: model.id, settings, ruledOut: [] });
+    return model.questions
+      .filter(({ id }) => id in finder.searches)
+      .map((question) => computeAnswer(finder, question, MAX_SEARCH_FAULTS))
+      .map(({ servers, zone, others, pairs }) => [
+        countFindingFaults(servers),
+        countFindingFaults(zone),
+        others.length,
+        pairs,
+      ]);
+  };
+  // Test evenly spaced groups of four configurations. Neighbours in the list differ in their last settings, and any
+  // of them may also hit results that the property tests have cached.
+  const configs = listOfferedSettings(model);
+  const stride = Math.ceil(configs.length / chooseSweepSize(2, 40));
+  for (const settings of configs.filter((_, index) => (index + (stride >> 1)) % stride < 4)) {
+    expect(computeFaultCounts(createHarmFinder, settings), JSON.stringify(settings)).toEqual(
+      computeFaultCounts(createFreshFinder, settings),
     );
-    const countsOf = (create: typeof createHarmFinder, settings: Record<string, string>) => {
-      const finder = create(model, { model: model.id, settings, ruledOut: [] });
-      return model.questions
-        .filter(({ id }) => id in finder.searches)
-        .map((question) => computeAnswer(finder, question, MAX_SEARCH_FAULTS))
-        .map(({ servers, zone, others, pairs }) => [
-          countFindingFaults(servers),
-          countFindingFaults(zone),
-          others.length,
-          pairs,
-        ]);
-    };
-    // Neighbours in the list differ in their last settings, and the others may meet what the laws have remembered.
-    const all = listOfferedSettings(model);
-    const stride = Math.ceil(all.length / chooseSweepSize(2, 40));
-    for (const settings of all.filter((_, index) => (index + (stride >> 1)) % stride < 4)) {
-      expect(countsOf(createHarmFinder, settings), JSON.stringify(settings)).toEqual(
-        countsOf(createFreshFinder, settings),
-      );
-    }
-  },
-);
+  }
+});

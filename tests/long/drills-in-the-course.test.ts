@@ -27,33 +27,35 @@ test.each(['5.1', '5.2', '5.3'])(
 );
 
 test.each([1, 2])(
-  'a learner who takes %i days for a section meets a drill in a review within ten days',
-  async (days) => {
+  'a learner who takes %i days per section gets a drill in a review within ten days',
+  async (daysPerSection) => {
     const learner = createScriptedLearner(content, sceneTime);
     const services = { ...learner.services, newSeed: () => 1 };
-    const met: number[] = [];
+    const drillsPerDay: number[] = [];
     for (let day = 0; day < 10; day++) {
       learner.goTo(10 - day);
       const questions = await loadNewQuestion(services, await readReview(services));
-      met.push(questions.filter(({ kind }) => kind === 'drill').length);
+      drillsPerDay.push(questions.filter(({ kind }) => kind === 'drill').length);
       await learner.review();
-      const section = module.sections[day / days];
+      const section = module.sections[day / daysPerSection];
       if (section) await learner.read(module, section.id);
     }
-    expect(Math.max(...met)).toBeGreaterThan(0);
+    expect(Math.max(...drillsPerDay)).toBeGreaterThan(0);
   },
 );
 
 test('a learner who never misses still gets drills and quiz questions in the two months after the course', async () => {
   const learner = await createDailyLearner(createPinnedContent());
   const services = { ...learner.services, newSeed: () => 1 };
-  const asked: { day: number; kind: string }[] = [];
+  const askedQuestions: { day: number; kind: string }[] = [];
   for (let day = 0; day < 90; day++) {
-    for (const { kind } of await loadNewQuestion(services, await readReview(services))) asked.push({ day, kind });
+    for (const { kind } of await loadNewQuestion(services, await readReview(services)))
+      askedQuestions.push({ day, kind });
     await learner.finishDay(undefined, 10);
     learner.wait(1);
   }
-  const getKindsFrom = (firstDay: number) => asked.filter(({ day }) => day >= firstDay).map(({ kind }) => kind);
+  const getKindsFrom = (firstDay: number) =>
+    askedQuestions.filter(({ day }) => day >= firstDay).map(({ kind }) => kind);
   expect(getKindsFrom(30)).toContain('drill');
   expect(getKindsFrom(60)).toContain('quiz');
 });

@@ -33,16 +33,16 @@ for (const module of sampleCases(['5.1', '5.2', '5.3'], 1)) {
       page.getByRole('button', { name: 'Save a backup' }).click(),
     ]);
 
-    const there = await browser.newPage();
-    await restoreBackup(there, site.url, readFileSync(await download.path(), 'utf8'));
-    expect(await readStoredRows(there, 'check')).toEqual(attempts);
-    await open(there, `${site.url}check/${module}/#${attempts[0]?.items.find((id) => id.includes('/'))}`);
-    await expect(there.getByRole('link', { name: 'See the lesson' })).toBeVisible();
-    await there.close();
+    const otherDevice = await browser.newPage();
+    await restoreBackup(otherDevice, site.url, readFileSync(await download.path(), 'utf8'));
+    expect(await readStoredRows(otherDevice, 'check')).toEqual(attempts);
+    await open(otherDevice, `${site.url}check/${module}/#${attempts[0]?.items.find((id) => id.includes('/'))}`);
+    await expect(otherDevice.getByRole('link', { name: 'See the lesson' })).toBeVisible();
+    await otherDevice.close();
   });
 }
 
-test('if the drills cannot be loaded, their page says so and a check asks ten written questions', async ({ page }) => {
+test('if the drills can’t be loaded, their page says so and a check asks ten authored questions', async ({ page }) => {
   await page.route('**/build-drill-*.js', (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'cut off' }),
   );
@@ -67,17 +67,17 @@ test('a drill in a review can be answered and undone with the keyboard', async (
   await gradeCardsUntil(page, 'in place of a card you know');
   await expect(page.locator('main h1')).toBeFocused();
   expect(await findAxeViolations(page, {})).toEqual([]);
-  const before = (await reviewCounter(page).textContent()) ?? '';
-  const answer = page.getByRole('button', { name: 'Submit', exact: true });
-  for (const key of '123') if (await answer.isDisabled()) await page.keyboard.press(key);
-  // The button also waits until the card's next dates have been read.
-  await expect(answer).toBeEnabled();
+  const counterBefore = (await reviewCounter(page).textContent()) ?? '';
+  const submitButton = page.getByRole('button', { name: 'Submit', exact: true });
+  for (const key of '123') if (await submitButton.isDisabled()) await page.keyboard.press(key);
+  // The button also stays disabled until the card's next review dates have been loaded.
+  await expect(submitButton).toBeEnabled();
   await page.keyboard.press('Space');
   await expect(page.getByText(/^That counts as/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeEnabled();
-  await expect(reviewCounter(page)).toHaveText(before);
+  await expect(reviewCounter(page)).toHaveText(counterBefore);
   expect(await findAxeViolations(page, {})).toEqual([]);
   await page.keyboard.press('u');
   await expect(currentReviewCard(page).locator('p:focus')).toBeVisible();
-  await expect(reviewCounter(page)).toHaveText(before);
+  await expect(reviewCounter(page)).toHaveText(counterBefore);
 });

@@ -1,4 +1,7 @@
-/** Predicts every figure in the articles, by touch or with the keyboard, and compares its text version. */
+/**
+ * Makes a prediction for every figure in the articles, by touch or with the keyboard, and checks the figure's text
+ * version.
+ */
 import type { Locator, Page } from '@playwright/test';
 import type { Figure } from '#content/figures/figure.ts';
 import { getFigureRuns } from '#content/figures/figure.ts';
@@ -11,14 +14,14 @@ import { listCachedFiles } from '../e2e/support/replaceable-site.ts';
 import { pressWithKeyboard } from '../e2e/support/keyboard.ts';
 import { waitForReadingTime } from '../e2e/support/learner.ts';
 import { tagWalkCases } from '../e2e/support/walk.ts';
-import { test as lookingTest } from '#tests/e2e/support/shared-tab-test.ts';
+import { test as sharedTabTest } from '#tests/e2e/support/shared-tab-test.ts';
 
 interface Experiment {
   readonly path: string;
   readonly figure: Figure;
 }
 
-const experimentsOf = (module: string): readonly Experiment[] =>
+const listExperiments = (module: string): readonly Experiment[] =>
   readDeeperSections(module).flatMap((section) =>
     section.steps.flatMap(({ page: { blocks = [] } = {} }) =>
       blocks.flatMap((block) =>
@@ -27,7 +30,7 @@ const experimentsOf = (module: string): readonly Experiment[] =>
     ),
   );
 
-/** A device downloads the deeper sections last. */
+/** Installs the app and goes offline. It first waits for the deeper sections, because a device downloads them last. */
 async function goOffline(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '');
@@ -38,72 +41,77 @@ async function goOffline(page: Page): Promise<void> {
   await page.context().setOffline(true);
 }
 
-/** How a learner presses a button. */
-type Hand = (page: Page, button: Locator) => Promise<void>;
-const touch: Hand = (_, button) => button.tap();
+/** Presses a button, either by touch or with the keyboard. */
+type PressButton = (page: Page, button: Locator) => Promise<void>;
+const pressByTouch: PressButton = (_, button) => button.tap();
 
-/** The text version of each run must have the same steps, in the same words. */
-async function playExperiment(page: Page, { path, figure }: Experiment, hand: Hand): Promise<void> {
+/**
+ * Makes the correct prediction, and checks that each run's text version has the same steps as the run, with the same
+ * wording.
+ */
+async function playExperiment(page: Page, { path, figure }: Experiment, press: PressButton): Promise<void> {
   await openArticle(page, path);
   const { options, answer } = figure.prediction;
-  await hand(page, articleOptionButtons(page, figure.id).nth(options.findIndex(({ id }) => id === answer)));
+  await press(page, articleOptionButtons(page, figure.id).nth(options.findIndex(({ id }) => id === answer)));
   await expect(page.locator('[data-verdict]:focus')).toContainText('Correct.');
   await waitForReadingTime(page);
   for (const [index, { events }] of getFigureRuns(figure).entries()) {
-    const shown = page.locator(`#${figure.id} figure`).nth(index);
-    await hand(page, shown.getByRole('button', { name: 'As text' }));
-    await expect(shown.getByRole('listitem')).toHaveText(
-      events.map(({ text }, at) => `${at + 1}${markupToPlainText(text)}`),
+    const runFigure = page.locator(`#${figure.id} figure`).nth(index);
+    await press(page, runFigure.getByRole('button', { name: 'As text' }));
+    await expect(runFigure.getByRole('listitem')).toHaveText(
+      events.map(({ text }, eventIndex) => `${eventIndex + 1}${markupToPlainText(text)}`),
     );
   }
 }
 
-const replay = (page: Page, run: number): Promise<void> =>
-  page.getByRole('button', { name: 'Replay' }).nth(run).click();
+const clickReplay = (page: Page, runIndex: number): Promise<void> =>
+  page.getByRole('button', { name: 'Replay' }).nth(runIndex).click();
 
-/** The figures take turns between the two hands. */
-const plays = ['5.1', '5.2', '5.3']
-  .flatMap(experimentsOf)
+/** The figures alternate between touch and keyboard input. */
+const cases = ['5.1', '5.2', '5.3']
+  .flatMap(listExperiments)
   .map((experiment, index) => ({ experiment, by: index % 2 === 0 ? 'touch' : 'keyboard' }));
-const kindsOf = ({ experiment, by }: (typeof plays)[number]) => [
-  `${getFigureRuns(experiment.figure).length} runs by ${by}`,
+const getKinds = ({ experiment, by: inputMethod }: (typeof cases)[number]) => [
+  `${getFigureRuns(experiment.figure).length} runs by ${inputMethod}`,
 ];
 
-for (const [{ experiment, by }, details] of tagWalkCases(plays, kindsOf)) {
-  lookingTest(`the figure ${experiment.path} works by ${by} and as text`, details, async ({ page }) => {
+for (const [{ experiment, by: inputMethod }, details] of tagWalkCases(cases, getKinds)) {
+  sharedTabTest(`the figure ${experiment.path} works by ${inputMethod} and as text`, details, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await playExperiment(page, experiment, by === 'touch' ? touch : pressWithKeyboard);
+    await playExperiment(page, experiment, inputMethod === 'touch' ? pressByTouch : pressWithKeyboard);
     expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
   });
 }
 
-test('offline, a large question has its answer ready, and the device finds what can happen in a small one', async ({
+test('offline, a question about a large system has a precomputed answer, and the device searches a small system itself', async ({
   page,
 }) => {
   await goOffline(page);
-  const outbox = experimentsOf('5.1').find(({ path }) => path.includes('writing-to-two-systems'));
+  const outbox = listExperiments('5.1').find(({ path }) => path.includes('writing-to-two-systems'));
   if (outbox === undefined) throw new Error('the section on the outbox has no experiment');
-  await playExperiment(page, outbox, touch);
-  await replay(page, 1);
+  await playExperiment(page, outbox, pressByTouch);
+  await clickReplay(page, 1);
   const panel = page.getByRole('group', { name: 'Every order' });
   await expect(panel).toContainText('ahead of time');
   await panel.getByRole('button', { name: /^Can / }).tap();
   await expect(panel.getByText(/^No, not in any of the orders/)).toBeVisible();
   await page.keyboard.press('Escape');
-  await replay(page, 0);
+  await clickReplay(page, 0);
   await expect(panel).toContainText('Your device can try all of them.');
   await panel.getByRole('button', { name: /^Can / }).tap();
   await expect(panel.getByText(/^Yes, and the shortest sequence takes \d+ steps\.$/)).toBeVisible();
   expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
 });
 
-test('on a phone, the controls of a tall replay are in view, and the device proves its rule', async ({ page }) => {
+test('on a phone, a tall replay’s controls are in view, and the device proves that its rule holds', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const paxos = experimentsOf('5.2').find(({ path }) => path.includes('what-flp-forbids'));
+  const paxos = listExperiments('5.2').find(({ path }) => path.includes('what-flp-forbids'));
   if (paxos === undefined) throw new Error('the section on Paxos has no experiment');
-  await playExperiment(page, paxos, touch);
-  await replay(page, 0);
+  await playExperiment(page, paxos, pressByTouch);
+  await clickReplay(page, 0);
   await expect(page.getByRole('button', { name: 'Next step' })).toBeInViewport({ ratio: 1 });
   const panel = page.getByRole('group', { name: 'Every order' });
   await expect(panel).toContainText('Your device can try all of them.');

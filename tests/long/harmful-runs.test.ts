@@ -1,11 +1,14 @@
-/** Whoever takes a rule away in the lab can ask for a run that goes wrong without it, and gets one for every rule. */
+/**
+ * When a learner breaks a protocol rule in the lab, they can ask for a run that goes wrong as a result. This checks
+ * that the lab finds one for every rule.
+ */
 import { expect, test } from 'vitest';
 import { protocolCatalog } from '#simulation/protocols/catalog.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 import { openLabModel, getRunProgress } from '../view/screens/lab/open-lab.ts';
 
-const entries = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
-const rules = entries.flatMap(({ id, brokenRules }) => Object.keys(brokenRules).map((rule) => [id, rule] as const));
+const protocols = await Promise.all(Object.values(protocolCatalog).map((load) => load()));
+const rules = protocols.flatMap(({ id, brokenRules }) => Object.keys(brokenRules).map((rule) => [id, rule] as const));
 
 test.each(sampleUntilRelease(rules, 12))(
   'the lab finds a run of %s that goes wrong without a rule: %s',

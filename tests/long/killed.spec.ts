@@ -1,7 +1,9 @@
 /**
- * Kills the browser at random moments, again and again with the same profile. Each time, the app must start again,
- * everything that the screen had shown as saved must be there, and the log and the rows must agree. There are usually
- * 10 kills, and 30 in a whole sweep. `KILLS=300` in the environment asks for more, with more profiles.
+ * Repeatedly kills the browser at random moments, reusing the same profile. After each kill, the app must start again,
+ * everything that the screen showed as saved must still be there, and the rows must agree with the log.
+ *
+ * There are 10 kills by default, and 30 in a full sweep. For more, set an environment variable such as KILLS=300, which
+ * also uses more profiles.
  */
 import type { Page } from '@playwright/test';
 import { createRandom } from '#base/random.ts';
@@ -20,111 +22,115 @@ import { restoreStudiedWeeks, studiedMorning } from '../e2e/support/studied-week
 import { killTestActivities, type KillTestActivity, type ActivityContext } from './killed/activities.ts';
 import { watchElementText } from './killed/random-input.ts';
 
-const ALL_KILLS = Number(process.env['KILLS'] ?? chooseSweepSize(10, 30));
-/** Kills for each profile. With many more, the learner would run out of sections to read. */
-const KILLS = Math.min(ALL_KILLS, 15);
-const seeds = Array.from({ length: Math.ceil(ALL_KILLS / KILLS) }, (_, index) => index + 1);
+const TOTAL_KILLS = Number(process.env['KILLS'] ?? chooseSweepSize(10, 30));
+/** With many more kills than this in one profile, the learner would run out of sections to read. */
+const KILLS_PER_PROFILE = Math.min(TOTAL_KILLS, 15);
+const seeds = Array.from({ length: Math.ceil(TOTAL_KILLS / KILLS_PER_PROFILE) }, (_, index) => index + 1);
 
-/** The stored rows must be the ones that a replay of the log gives, and the counts must match the log. */
-function expectAgreement({ events, rows, head }: DatabaseDump): void {
-  const kept = rows.map(({ subject, row }) => [subject, row] as const);
-  expect(Object.fromEntries(kept)).toEqual(Object.fromEntries(replayLog(events, fsrs)));
+/** Checks that the stored rows equal the result of replaying the log, and that the counters in `head` match the log. */
+function expectRowsMatchLog({ events, rows, head }: DatabaseDump): void {
+  const storedRows = rows.map(({ subject, row }) => [subject, row] as const);
+  expect(Object.fromEntries(storedRows)).toEqual(Object.fromEntries(replayLog(events, fsrs)));
   expect(head.events).toBe(events.length);
   for (const { device, seq } of events) if (device === head.device) expect(seq).toBeLessThan(head.nextSeq);
 }
 
 /**
- * Answers that this device saved twice. A grade contains a digest of the card's memory, which changes with each grade,
- * so the same digest means the same answer.
+ * Returns the answers that this device saved twice. A grade contains a digest of the card's memory state, which changes
+ * with every grade, so two grades with the same digest are the same answer.
  */
-function writtenTwice({ events, head }: DatabaseDump): readonly string[] {
-  const own = events.filter(isKnownEvent).filter(({ device }) => device === head.device);
-  const undone = new Set(own.flatMap((event) => (event.kind === 'gradeUndone' ? [event.target] : [])));
-  const answers = own.filter(({ id }) => !undone.has(id)).flatMap(answerOf);
-  const seen = new Set<string>();
-  return answers.filter((answer) => seen.size === seen.add(answer).size);
+function findDuplicateAnswers({ events, head }: DatabaseDump): readonly string[] {
+  const localEvents = events.filter(isKnownEvent).filter(({ device }) => device === head.device);
+  const undoneIds = new Set(localEvents.flatMap((event) => (event.kind === 'gradeUndone' ? [event.target] : [])));
+  const answerKeys = localEvents.filter(({ id }) => !undoneIds.has(id)).flatMap(getAnswerKeys);
+  const seenKeys = new Set<string>();
+  // Adding a key that's already in the set leaves its size unchanged.
+  return answerKeys.filter((key) => seenKeys.size === seenKeys.add(key).size);
 }
 
-function answerOf(event: ProgressEvent): readonly string[] {
+function getAnswerKeys(event: ProgressEvent): readonly string[] {
   if (event.kind === 'cardGraded') return [`${event.card} ${event.memoryBefore}`];
   return event.kind === 'checkAnswered' ? [`${event.attempt} ${event.item}`] : [];
 }
 
 /** Long enough for the screen to show that something is saved. */
-const UNTIL_SHOWN_MS = 10_000;
+const SAVED_MESSAGE_TIMEOUT_MS = 10_000;
 
 /**
- * Continues the activity until it is time to kill the browser, and returns what the screen has shown as saved. Half of
- * the kills come at a random time. The others come at the moment when the screen says that something is saved, because
- * that is when it might not be on the disk yet.
+ * Runs the activity until it's time to kill the browser, and returns the messages that showed something as saved. Half
+ * of the kills come at a random time. The rest come the moment the screen says that something is saved, because that's
+ * when it might not be on disk yet.
  */
-async function goOn(activity: KillTestActivity, sitting: Omit<ActivityContext, 'onShown'>): Promise<readonly string[]> {
-  const isWhenShown = sitting.random() < 0.5;
-  const ms = isWhenShown ? UNTIL_SHOWN_MS : sitting.random() * activity.maxDurationMs;
-  const shown: string[] = [];
-  let isTime = (): void => {};
-  const onShown = (words: string) => {
-    shown.push(words);
-    if (isWhenShown) isTime();
+async function runUntilKill(
+  activity: KillTestActivity,
+  context: Omit<ActivityContext, 'onShown'>,
+): Promise<readonly string[]> {
+  const shouldKillOnSave = context.random() < 0.5;
+  const timeoutMs = shouldKillOnSave ? SAVED_MESSAGE_TIMEOUT_MS : context.random() * activity.maxDurationMs;
+  const savedMessages: string[] = [];
+  let stopWaiting = (): void => {};
+  const onShown = (message: string) => {
+    savedMessages.push(message);
+    if (shouldKillOnSave) stopWaiting();
   };
-  await activity.begin?.(sitting.page);
-  if (activity.savedIndicator) await watchElementText(sitting.page, activity.savedIndicator, onShown);
+  await activity.begin?.(context.page);
+  if (activity.savedIndicator) await watchElementText(context.page, activity.savedIndicator, onShown);
   await new Promise<void>((resolve, reject) => {
-    isTime = resolve;
-    setTimeout(resolve, ms);
-    // The kill interrupts the activity, but by then the promise is settled, so this rejection has no effect.
-    activity.perform({ ...sitting, onShown }).catch(reject);
+    stopWaiting = resolve;
+    setTimeout(resolve, timeoutMs);
+    // The kill makes the activity reject, but this promise has settled by then, so that has no effect.
+    activity.perform({ ...context, onShown }).catch(reject);
   });
-  return shown;
+  return savedMessages;
 }
 
 // Tracing every page would take longer than the kills.
 test.use({ trace: 'off' });
 
 for (const seed of seeds) {
-  test(`after ${KILLS} kills, everything that was shown as saved is still there (seed ${seed})`, async () => {
+  test(`after ${KILLS_PER_PROFILE} kills, everything that was shown as saved is still there (seed ${seed})`, async () => {
     test.skip(process.platform === 'win32', 'there are no process groups to kill');
-    test.setTimeout(120_000 + KILLS * 120_000);
+    test.setTimeout(120_000 + KILLS_PER_PROFILE * 120_000);
     const random = createRandom(seed);
     const folder = await createProfileFolder();
     const site = await serveReplaceable(thisVersion);
-    let online = thisVersion;
+    let publishedBuild = thisVersion;
     const release = async () => {
-      online = online === thisVersion ? nextVersion : thisVersion;
-      await site.replace(online);
-      return online;
+      publishedBuild = publishedBuild === thisVersion ? nextVersion : thisVersion;
+      await site.replace(publishedBuild);
+      return publishedBuild;
     };
     let browser = await startKillableBrowser(folder);
-    const open = async (path: string, day: number): Promise<Page> => {
-      // Each kill happens on a new day, so that the cards that were left are due again.
+    const openPage = async (path: string, day: number): Promise<Page> => {
+      // Each kill happens on a new day, so that the remaining cards are due again.
       await browser.context.clock.setFixedTime(new Date(studiedMorning.getTime() + day * 86_400_000));
       const page = await browser.context.newPage();
       await page.goto(site.url + path);
       await started(page);
       return page;
     };
-    const lost: string[] = [];
+    const losses: string[] = [];
     try {
-      const first = await browser.context.newPage();
-      await restoreStudiedWeeks(first, site.url);
-      let before = await dumpDatabase(first);
-      for (let kill = 1; kill <= KILLS; kill++) {
+      const setupPage = await browser.context.newPage();
+      await restoreStudiedWeeks(setupPage, site.url);
+      let before = await dumpDatabase(setupPage);
+      for (let kill = 1; kill <= KILLS_PER_PROFILE; kill++) {
         const activity = killTestActivities[kill % killTestActivities.length] as KillTestActivity;
         const path = activity.path(before);
-        const shown = await goOn(activity, { page: await open(path, kill), random, release });
+        const shown = await runUntilKill(activity, { page: await openPage(path, kill), random, release });
         await browser.kill();
 
         browser = await startKillableBrowser(folder);
-        const again = await open(path, kill);
-        const after = await dumpDatabase(again);
-        expectAgreement(after);
-        expect(writtenTwice(after)).toEqual([]);
-        const running = (await runningScript(again).getAttribute('href')) ?? '';
-        const missing = activity.describeLoss({ shown, before, after, running });
-        if (missing !== '') lost.push(`kill ${kill}, while ${activity.name}: ${missing}`);
+        const reopenedPage = await openPage(path, kill);
+        const after = await dumpDatabase(reopenedPage);
+        expectRowsMatchLog(after);
+        expect(findDuplicateAnswers(after)).toEqual([]);
+        const running = (await runningScript(reopenedPage).getAttribute('href')) ?? '';
+        const loss = activity.describeLoss({ shown, before, after, running });
+        if (loss !== '') losses.push(`kill ${kill}, while ${activity.name}: ${loss}`);
         before = after;
       }
-      expect(lost).toEqual([]);
+      expect(losses).toEqual([]);
     } finally {
       await browser.kill();
       await site.close();

@@ -1,4 +1,4 @@
-/** A learner has installed a release that teaches in steps, accepts this version, and goes offline. */
+/** A learner has installed a release that teaches in steps, then updates to this version and goes offline. */
 import { openPuzzle } from '../e2e/support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import type { EventOf } from '#study/progress/log/event.ts';
@@ -30,7 +30,7 @@ import { dumpDatabase, readStoredRow } from '#tests/e2e/support/database.ts';
 import { getStudiedBackup, studiedMorning } from '../e2e/support/studied-weeks.ts';
 import { olderReleasesTag } from '../e2e/support/release-tags.ts';
 
-const BEGUN = 'learn/5.3/copies-that-disagree/';
+const STARTED_SECTION_PATH = 'learn/5.3/copies-that-disagree/';
 
 let site: ReplaceableSite;
 test.use({ viewport: { width: 360, height: 740 } });
@@ -56,30 +56,30 @@ for (const release of [
       },
     });
 
-    test('the installed release updates to this version, which works offline', ({ page }) => updateAndGoOn(page));
+    test('the installed release updates to this version, which works offline', ({ page }) => updateAndResume(page));
     if (release === decksRelease) {
-      test('a prose section that was half read resumes as an article', ({ page }) => resumeArticle(page));
+      test('a half-read prose section resumes as an article', ({ page }) => resumeArticle(page));
     }
   });
 }
 
-async function updateAndGoOn(page: Page): Promise<void> {
+async function updateAndResume(page: Page): Promise<void> {
   const context = page.context();
   await context.clock.setFixedTime(studiedMorning);
   await restoreBackup(page, site.url, await getStudiedBackup());
   await waitForInstall(page);
   await openReview(page);
   await gradeCard(page, 'Good');
-  await open(page, BEGUN);
+  await open(page, STARTED_SECTION_PATH);
   for (const step of [1, 2]) {
     await waitForStep(page, step);
     await giveAnyAnswer(page);
     await advanceStep(page);
   }
   await open(page, '');
-  // Up to ca97bc10, Today draws the place instead of naming it.
-  const place = page.getByRole('img', { name: /^Step 3 of/ }).or(page.getByText(/Step 3 of/));
-  await expect(place.first()).toBeVisible();
+  // Up to release ca97bc10, Today shows the position as a graphic rather than as text.
+  const positionIndicator = page.getByRole('img', { name: /^Step 3 of/ }).or(page.getByText(/Step 3 of/));
+  await expect(positionIndicator.first()).toBeVisible();
   const { events } = await dumpDatabase(page);
 
   await site.replace(thisVersion);
@@ -91,16 +91,22 @@ async function updateAndGoOn(page: Page): Promise<void> {
   expect((await dumpDatabase(page)).events).toEqual(events);
   await open(page, '');
   await expect(page.getByRole('region', { name: 'What’s new' })).toBeVisible();
-  await open(page, BEGUN);
-  // The steps may have been rearranged since, so the learner goes on with the first main step that lay ahead of them.
-  const places = events.filter(({ kind }) => kind === 'sectionReached') as EventOf<'sectionReached'>[];
-  const { id, steps, mainSteps } = readModuleContent('5.3').sections.find((each) => BEGUN.includes(each.id))!;
-  const passed = places.filter(({ section }) => section === id).toSorted((a, b) => a.tick - b.tick);
-  const left = passed.pop()!;
-  const next = steps
+  await open(page, STARTED_SECTION_PATH);
+  // The steps may have been reordered since that release, so the learner resumes at the first main step that was still
+  // ahead of them.
+  const positionEvents = events.filter(({ kind }) => kind === 'sectionReached') as EventOf<'sectionReached'>[];
+  const { id, steps, mainSteps } = readModuleContent('5.3').sections.find((candidate) =>
+    STARTED_SECTION_PATH.includes(candidate.id),
+  )!;
+  const visitedPositions = positionEvents.filter(({ section }) => section === id).toSorted((a, b) => a.tick - b.tick);
+  const lastPosition = visitedPositions.pop()!;
+  const nextStepIndex = steps
     .slice(0, mainSteps)
-    .findIndex((each) => each.screen >= left.screen && !passed.some(({ step }) => step === each.id));
-  await waitForStep(page, next + 1);
+    .findIndex(
+      (candidate) =>
+        candidate.screen >= lastPosition.screen && !visitedPositions.some(({ step }) => step === candidate.id),
+    );
+  await waitForStep(page, nextStepIndex + 1);
   await openReview(page);
   await gradeCard(page, 'Good');
   await readSection(page);

@@ -1,4 +1,7 @@
-/** Release 1.7.0 settles a missed question by grading its card, whereas this version logs the question's own answer. */
+/**
+ * Release 1.7.0 resolves a missed question by grading its card, whereas this version logs an answer to the question
+ * itself.
+ */
 import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { expect, morningAfter, open } from '../e2e/support/app-test.ts';
@@ -21,14 +24,14 @@ async function openReviewOn(page: Page, day: number): Promise<void> {
 }
 
 async function answerCorrectly(page: Page, item: Item): Promise<void> {
-  const { length } = (await dumpDatabase(page)).events;
+  const { length: initialEventCount } = (await dumpDatabase(page)).events;
   await expect(missedQuestion(page)).toBeVisible();
   await enterResponse(page, item, true);
   await buttonNamed(page, 'Submit').click();
-  await expect.poll(async () => (await dumpDatabase(page)).events.length).toBeGreaterThan(length);
+  await expect.poll(async () => (await dumpDatabase(page)).events.length).toBeGreaterThan(initialEventCount);
 }
 
-test('a miss outlasts a grade of its card here, and is settled by an answer on 1.7.0 that syncs later', async ({
+test('a missed question survives a grade of its card in this version, and is resolved by an answer synced from 1.7.0', async ({
   page: laptop,
   newDevice,
   code,

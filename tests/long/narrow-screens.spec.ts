@@ -1,4 +1,4 @@
-/** Opens the pages of the concepts and of the recorded runs on the narrowest phone. */
+/** Opens the concept pages and recorded runs on the narrowest phone. */
 import { recordedRuns } from '#tests/support/records.ts';
 import { expect, open } from '../e2e/support/app-test.ts';
 import { readConceptPages } from '../e2e/support/course.ts';
@@ -12,7 +12,7 @@ for (const [{ id, name }, details] of tagWalkCases(readConceptPages().concepts, 
   test(`the concept ${id} does not scroll sideways`, details, async ({ page }) => {
     await open(page, `concepts/${id}/`);
     await expect(page.getByRole('heading', { level: 1, name, exact: true })).toBeVisible();
-    await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => (fold.open = true)));
+    await page.evaluate(() => document.querySelectorAll('details').forEach((disclosure) => (disclosure.open = true)));
     expect(await findHorizontalOverflow(page)).toEqual([]);
   });
 }

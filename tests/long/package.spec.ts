@@ -1,6 +1,6 @@
 /**
- * Installs Quorum outside the checkout, as its users do, and studies with what was installed. npm takes the packages
- * from its cache, and asks its registry only for what is missing there.
+ * Installs Quorum outside the checkout, as a user would, and studies with the installed copy. npm takes packages from
+ * its cache, and only asks the registry for those that are missing.
  */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -32,31 +32,31 @@ const test = base.extend<{ readonly folder: string }>({
   },
 });
 
-const run = async (cwd: string, program: string, ...words: string[]): Promise<string> =>
-  (await promisify(execFile)(program, words, { cwd, env })).stdout.trim();
+const run = async (cwd: string, program: string, ...args: string[]): Promise<string> =>
+  (await promisify(execFile)(program, args, { cwd, env })).stdout.trim();
 
-/** Installs a package into an empty folder, and returns the path of its command. */
+/** Installs the package into an empty folder, and returns the path of its executable. */
 async function install(folder: string, source: string, ...flags: string[]): Promise<string> {
   const home = mkdtempSync(join(folder, 'home-'));
   await run(home, 'npm', 'install', '--prefix', '.', '--prefer-offline', '--no-audit', '--no-fund', ...flags, source);
-  const names = readdirSync(join(home, 'node_modules')).filter((name) => !name.startsWith('.'));
-  expect(names.toSorted()).toEqual([...Object.keys(manifest.dependencies), 'quorum'].toSorted());
+  const packageNames = readdirSync(join(home, 'node_modules')).filter((name) => !name.startsWith('.'));
+  expect(packageNames.toSorted()).toEqual([...Object.keys(manifest.dependencies), 'quorum'].toSorted());
   expect(readdirSync(join(home, 'node_modules/quorum/dist-package'))).toContain('licences.txt');
   return join(home, 'node_modules/.bin/quorum');
 }
 
-async function start(folder: string, quorum: string, words: string[], variables = {}): Promise<ServedSite> {
-  const server = spawn(quorum, words, { cwd: folder, env: { ...env, ...variables }, stdio: ['ignore', 'pipe', 2] });
-  const ended = once(server, 'exit');
-  const [printed] = await Promise.race([once(server.stdout as NodeJS.ReadableStream, 'data'), ended]);
-  const url = /^Quorum is at (\S+)/.exec(String(printed))?.[1];
+async function startServer(folder: string, quorum: string, args: string[], extraEnv = {}): Promise<ServedSite> {
+  const server = spawn(quorum, args, { cwd: folder, env: { ...env, ...extraEnv }, stdio: ['ignore', 'pipe', 2] });
+  const exitPromise = once(server, 'exit');
+  const [firstOutput] = await Promise.race([once(server.stdout as NodeJS.ReadableStream, 'data'), exitPromise]);
+  const url = /^Quorum is at (\S+)/.exec(String(firstOutput))?.[1];
   const close = async () => {
     server.kill();
-    await ended;
+    await exitPromise;
   };
   if (url !== undefined) return { url, close };
   await close();
-  throw new Error(`quorum did not start: ${String(printed)}`);
+  throw new Error(`quorum did not start: ${String(firstOutput)}`);
 }
 
 /** Opens the site once and stops its server. Then reads a section, and grades a card on the next day. */
@@ -79,23 +79,28 @@ async function studyOffline(page: Page, { url, close }: ServedSite): Promise<voi
   expect(events).toContainEqual(expect.objectContaining({ kind: 'cardGraded', during: 'review', grade: 'good' }));
 }
 
-/** The text of each file, without the hashes in the names of scripts, which depend on the base path of the build. */
-function comparable(site: string): readonly string[] {
-  const plain = (text: string) => text.replaceAll(/-[\w-]{8}\.(js|css)\b/g, '.$1');
+/**
+ * Returns each file's name and contents, with the hashes stripped from script and stylesheet names, because they depend
+ * on the build's base path.
+ */
+function readNormalisedFiles(site: string): readonly string[] {
+  const stripHashes = (text: string) => text.replaceAll(/-[\w-]{8}\.(js|css)\b/g, '.$1');
   const files = filesIn(site).filter((file) => file !== 'sw.js' && file !== '_headers');
-  return files.map((file) => plain(`${file}\n${readFileSync(join(site, file), 'latin1')}`)).sort();
+  return files.map((file) => stripHashes(`${file}\n${readFileSync(join(site, file), 'latin1')}`)).sort();
 }
 
-test('the packed file installs, serves and exports a course that works offline', async ({ folder, page }) => {
+test('the npm tarball installs, serves and exports a course that works offline', async ({ folder, page }) => {
   const quorum = await install(folder, getTarballPath());
   expect(await run(folder, quorum, '--version')).toBe(manifest.version);
   expect(await run(folder, quorum, '--help')).toContain('quorum export <folder>');
 
   await test.step('quorum serves the course', async () => {
-    const site = await start(folder, quorum, ['--port', '0', '--host', '127.0.0.1']);
-    const second = await run(folder, quorum, '--port', new URL(site.url).port, '--host', '127.0.0.1').catch(String);
+    const site = await startServer(folder, quorum, ['--port', '0', '--host', '127.0.0.1']);
+    const secondServerError = await run(folder, quorum, '--port', new URL(site.url).port, '--host', '127.0.0.1').catch(
+      String,
+    );
     await studyOffline(page, site);
-    expect(second).toMatch(/port \d+ is already in use/);
+    expect(secondServerError).toMatch(/port \d+ is already in use/);
   });
 
   await test.step('an export works offline at its base path', async () => {
@@ -110,14 +115,16 @@ test('the packed file installs, serves and exports a course that works offline',
 test('an export is the same as a build for its base path', otherInstallsTag, ({ folder }) => {
   buildSite({ outDir: folder, base: thisVersionInSubfolder.base });
   // A script differs if the minifier has computed something from the placeholder base path, such as its length.
-  const exported = comparable(thisVersionInSubfolder.outDir);
-  const built = comparable(folder);
-  const differing = exported.filter((file, index) => file !== built[index]).map((file) => file.split('\n', 1)[0]);
-  expect([exported.length, differing]).toEqual([built.length, []]);
+  const exportedFiles = readNormalisedFiles(thisVersionInSubfolder.outDir);
+  const builtFiles = readNormalisedFiles(folder);
+  const differingFiles = exportedFiles
+    .filter((file, index) => file !== builtFiles[index])
+    .map((file) => file.split('\n', 1)[0]);
+  expect([exportedFiles.length, differingFiles]).toEqual([builtFiles.length, []]);
 });
 
 test('a Git URL installs a course that works offline', otherInstallsTag, async ({ folder, page }) => {
-  // A repository of its own also holds the changes that are not committed yet.
+  // Install from a new repository, so that uncommitted changes are included.
   const repository = join(folder, 'repository');
   cpSync(repositoryRoot, repository, {
     recursive: true,
@@ -130,9 +137,19 @@ test('a Git URL installs a course that works offline', otherInstallsTag, async (
 
   const url = `git+${pathToFileURL(repository).href}`;
   const allowGit = '--allow-git=all';
-  const globally = run(folder, 'npm', 'install', '--global', '--prefix', 'global', '--prefer-offline', allowGit, url);
-  await expect(globally).rejects.toThrow('cannot install Quorum globally from a Git URL');
+  const globalInstall = run(
+    folder,
+    'npm',
+    'install',
+    '--global',
+    '--prefix',
+    'global',
+    '--prefer-offline',
+    allowGit,
+    url,
+  );
+  await expect(globalInstall).rejects.toThrow('cannot install Quorum globally from a Git URL');
 
   const quorum = await install(folder, url, allowGit);
-  await studyOffline(page, await start(folder, quorum, [], { PORT: '0' }));
+  await studyOffline(page, await startServer(folder, quorum, [], { PORT: '0' }));
 });

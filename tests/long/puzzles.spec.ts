@@ -1,6 +1,6 @@
 /**
- * Plays a puzzle offline and with the keyboard alone: a solution through the list of moves, or the claim
- * that there is none. `moves-in-reach.spec.ts` plays all of them by touch.
+ * Plays puzzles offline using only the keyboard. Each round is won either through the list of moves or by claiming that
+ * it's impossible. `moves-in-reach.spec.ts` plays all the puzzles by touch.
  */
 import type { Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
@@ -14,10 +14,10 @@ import { buildProvenRoundGame, getTapLabel, findSolutionTaps } from './solution-
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
-async function solve(page: Page, round: ProvenRound): Promise<void> {
+async function solveRound(page: Page, round: ProvenRound): Promise<void> {
   const moves = page.getByRole('group', { name: 'Possible moves' });
-  for (const [made, tap] of findSolutionTaps(buildProvenRoundGame(round), round).entries()) {
-    await expectMoves(page, made);
+  for (const [tapIndex, tap] of findSolutionTaps(buildProvenRoundGame(round), round).entries()) {
+    await expectMoves(page, tapIndex);
     const name = getTapLabel(tap);
     await pressWithKeyboard(
       page,
@@ -31,16 +31,16 @@ async function playPuzzle(page: Page, { id, rounds }: ProvenPuzzle): Promise<voi
   for (const round of rounds) {
     await test.step(`${id}, ${round.id}`, async () => {
       await openRoundByLink(page, id, round, buildProvenRoundGame(round));
-      await (round.truth.kind === 'possible' ? solve(page, round) : winImpossibleRound(page, round));
+      await (round.truth.kind === 'possible' ? solveRound(page, round) : winImpossibleRound(page, round));
     });
   }
   expect.soft(await findAxeViolations(page, { resultTypes: ['violations'] }), id).toEqual([]);
 }
 
 const puzzles = ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles);
-const withBothEndings = puzzles.filter(({ rounds }) => new Set(rounds.map(({ truth }) => truth.kind)).size > 1);
+const puzzlesWithBothEndings = puzzles.filter(({ rounds }) => new Set(rounds.map(({ truth }) => truth.kind)).size > 1);
 
-for (const puzzle of chooseSweepSize(withBothEndings.slice(0, 1), puzzles)) {
+for (const puzzle of chooseSweepSize(puzzlesWithBothEndings.slice(0, 1), puzzles)) {
   test(`${puzzle.id} can be solved offline with the keyboard`, async ({ page, context }) => {
     await open(page, 'puzzles/');
     await waitForInstall(page);

@@ -1,7 +1,7 @@
 /**
  * Opens the questions, and the longest drill of each family and level, in a check on a small phone. The buttons must
- * never cover an answer, and only a question with a diagram may be so long that the learner has to scroll. In
- * landscape, the whole question and the start of its answers must be in view.
+ * never cover an answer, and only a question with a diagram may be long enough to need scrolling. In landscape, the
+ * whole question and the start of its answers must be in view.
  */
 import type { Page } from '@playwright/test';
 import { refersToOtherOptions } from '#study/assessment/last-options.ts';
@@ -20,54 +20,63 @@ import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { startSingleItemCheck } from '../e2e/support/one-question.ts';
 import { tagWalkCases } from '../e2e/support/walk.ts';
 
-const phone = { width: 360, height: 740 };
-test.use({ viewport: phone, reducedMotion: 'reduce' });
+const phoneViewport = { width: 360, height: 740 };
+test.use({ viewport: phoneViewport, reducedMotion: 'reduce' });
 
-const SEEDS = 200;
+const SEED_COUNT = 200;
 
-/** How much a drill shows before it is answered, in characters. */
-const lengthOf = (item: Item): number =>
+/** Estimates how much text an item shows before it's answered, in characters. */
+const estimateLength = (item: Item): number =>
   JSON.stringify(item, (key, value: unknown) => (['id', 'why', 'solution', 'twin'].includes(key) ? undefined : value))
     .length;
 
-const longestDrill = (family: DrillFamily, level: DrillLevel): Item =>
-  Array.from({ length: SEEDS }, (_, seed) => sampleDrill(family, level, seed)).reduce((longest, drill) =>
-    lengthOf(drill) > lengthOf(longest) ? drill : longest,
+const findLongestDrill = (family: DrillFamily, level: DrillLevel): Item =>
+  Array.from({ length: SEED_COUNT }, (_, seed) => sampleDrill(family, level, seed)).reduce((longest, drill) =>
+    estimateLength(drill) > estimateLength(longest) ? drill : longest,
   );
 
-/** The longest items are the likeliest not to fit, so a sample always has them. */
+/** The longest items are the most likely not to fit, so the sample always includes them. */
 function sampleWithLongest(items: readonly Item[], size: number): readonly Item[] {
-  const lengths = new Map(items.map((item) => [item, lengthOf(item)]));
-  const byLength = items.toSorted((one, other) => lengths.get(other)! - lengths.get(one)!);
-  return [...byLength.slice(0, size), ...sampleCases(byLength.slice(size), size)];
+  const lengths = new Map(items.map((item) => [item, estimateLength(item)]));
+  const longestFirst = items.toSorted((a, b) => lengths.get(b)! - lengths.get(a)!);
+  return [...longestFirst.slice(0, size), ...sampleCases(longestFirst.slice(size), size)];
 }
 
-const measure = (page: Page) =>
+/**
+ * Measures how much of the question the buttons cover, and the viewport height needed to show both without scrolling.
+ */
+const measurePortrait = (page: Page) =>
   page.getByRole('article').evaluate((question) => {
-    const foot = question.nextElementSibling;
-    if (!foot?.firstElementChild) throw new Error('no buttons follow the question');
+    const footer = question.nextElementSibling;
+    if (!footer?.firstElementChild) throw new Error('no buttons follow the question');
     return {
-      coveredPx: question.getBoundingClientRect().bottom - foot.getBoundingClientRect().top,
-      neededPx: Math.round(foot.firstElementChild.getBoundingClientRect().bottom + scrollY),
+      coveredPx: question.getBoundingClientRect().bottom - footer.getBoundingClientRect().top,
+      neededPx: Math.round(footer.firstElementChild.getBoundingClientRect().bottom + scrollY),
     };
   });
 
-/** The outline of a row that can be tapped surrounds its table, so it has to fit the question and the cells their table. */
+/**
+ * Whether the question or one of its tables overflows. A tappable row's outline extends outside its table, so outlines
+ * are hidden while the tables are measured. They still have to fit inside the question.
+ */
 const isTooWide = (page: Page): Promise<boolean> =>
   page.getByRole('article').evaluate((question) => {
-    const overflows = (box: Element): boolean => box.scrollWidth > box.clientWidth;
+    const isOverflowing = (element: Element): boolean => element.scrollWidth > element.clientWidth;
     const outlines = question.querySelectorAll<HTMLElement>('[data-of-row]');
     for (const { style } of outlines) style.display = 'none';
-    const hasWideTable = [...question.querySelectorAll('table, tr')].some(overflows);
+    const hasWideTable = [...question.querySelectorAll('table, tr')].some(isOverflowing);
     for (const { style } of outlines) style.display = '';
-    return hasWideTable || overflows(question);
+    return hasWideTable || isOverflowing(question);
   });
 
-/** How much of the first answer control is in view, and how much of the question is not. */
+/**
+ * Measures how much of the first answer control is in view (`answerPx`), and how much of the question is cut off
+ * (`cutPx`).
+ */
 const measureLandscape = (page: Page): Promise<{ readonly answerPx: number; readonly cutPx: number }> =>
   page.getByRole('article').evaluate((question) => {
     const controls = [...question.querySelectorAll('label, button, input[type=text], select')];
-    const control = controls.find((each) => !each.closest('[data-diagram]')) ?? controls[0];
+    const control = controls.find((candidate) => !candidate.closest('[data-diagram]')) ?? controls[0];
     return {
       answerPx: innerHeight - control!.getBoundingClientRect().top - scrollY,
       cutPx: question.querySelector('h1')!.getBoundingClientRect().bottom + scrollY - innerHeight,
@@ -75,7 +84,7 @@ const measureLandscape = (page: Page): Promise<{ readonly answerPx: number; read
   });
 
 async function expectToFitLandscape(page: Page): Promise<void> {
-  await page.setViewportSize({ width: phone.height, height: phone.width });
+  await page.setViewportSize({ width: phoneViewport.height, height: phoneViewport.width });
   const { answerPx, cutPx } = await measureLandscape(page);
   expect.soft(cutPx, 'the question is cut off in landscape').toBeLessThanOrEqual(0);
   expect.soft(answerPx, 'no answer is in view in landscape').toBeGreaterThanOrEqual(44);
@@ -85,11 +94,11 @@ async function expectToFitLandscape(page: Page): Promise<void> {
 
 async function expectToFit(page: Page, module: string, item: Item): Promise<void> {
   await startSingleItemCheck(page, readCheckBank(module), item);
-  const { coveredPx, neededPx } = await measure(page);
+  const { coveredPx, neededPx } = await measurePortrait(page);
   expect.soft(coveredPx, 'the buttons cover a part of it').toBeLessThan(1);
-  if (!('run' in item)) expect.soft(neededPx, 'it is too long').toBeLessThanOrEqual(phone.height);
-  await page.setViewportSize({ ...phone, width: 320 });
-  // A picture measures its room, and then draws itself again.
+  if (!('run' in item)) expect.soft(neededPx, 'it is too long').toBeLessThanOrEqual(phoneViewport.height);
+  await page.setViewportSize({ ...phoneViewport, width: 320 });
+  // Poll, because a picture measures the available space and then re-renders.
   await expect.poll(() => isTooWide(page), 'it is too wide for 320 px').toBe(false);
   await expectToFitLandscape(page);
 }
@@ -103,40 +112,46 @@ const questions = modules.flatMap((module) =>
 );
 const drills = modules.flatMap((module) =>
   drillFamilies
-    .filter(({ id }) => readCheckBank(module).drills.some((placed) => placed.id === id))
+    .filter(({ id }) => readCheckBank(module).drills.some((bankDrill) => bankDrill.id === id))
     .flatMap((family) => drillLevels.map((level) => ({ module, family, level }))),
 );
 
-// The longest questions of a module come first, so they are the ones that stand for their kinds.
-for (const [{ module, item }, details] of tagWalkCases(questions, (each) => [`${each.module} ${each.item.kind}`])) {
+// A module's longest questions come first, so they're the ones that get picked to represent their kinds.
+for (const [{ module, item }, details] of tagWalkCases(questions, (testCase) => [
+  `${testCase.module} ${testCase.item.kind}`,
+])) {
   test(`the question ${item.id} fits a phone`, details, ({ page }) => expectToFit(page, module, item));
 }
 
-for (const [{ module, family, level }, details] of tagWalkCases(drills, (each) => [`${each.module} ${each.level}`])) {
+for (const [{ module, family, level }, details] of tagWalkCases(drills, (testCase) => [
+  `${testCase.module} ${testCase.level}`,
+])) {
   test(`the longest drill of ${family.id} at level ${level} fits a phone in check ${module}`, details, ({ page }) =>
-    expectToFit(page, module, longestDrill(family, level)),
+    expectToFit(page, module, findLongestDrill(family, level)),
   );
 }
 
-const withTwoLastOptions = modules
+/** Questions with two options that refer to the other options, and so are listed last. */
+const questionsWithTwoLastOptions = modules
   .flatMap((module) => readCheckBank(module).items.map((item) => ({ module, item })))
   .filter(({ item }) => item.kind === 'single' && item.options.filter(refersToOtherOptions).length === 2);
 
-test('after a miss, the verdict, the right option and the chosen one are in view, even if they come last', async ({
+test('after a miss, the verdict, the correct option and the chosen one are in view, even if they come last', async ({
   page,
 }) => {
-  const { module, item } = withTwoLastOptions[0]!;
-  const chosen = item.kind === 'single' && item.options.findLast((each) => refersToOtherOptions(each) && !each.isRight);
+  const { module, item } = questionsWithTwoLastOptions[0]!;
+  const wrongOption =
+    item.kind === 'single' && item.options.findLast((option) => refersToOtherOptions(option) && !option.isRight);
   await startSingleItemCheck(page, readCheckBank(module), item);
-  await page.locator(`main input[value="${chosen && chosen.id}"]`).check();
+  await page.locator(`main input[value="${wrongOption && wrongOption.id}"]`).check();
   await page.getByRole('button', { name: 'Sure', exact: true }).click();
   await expect(page.getByText('Not quite.')).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport({ ratio: 1 });
-  const foot = await page.locator('[data-foot]').boundingBox();
+  const footer = await page.locator('[data-foot]').boundingBox();
   for (const hasText of [/^Correct: /, /^Wrong: /]) {
     const option = await page.getByRole('listitem').filter({ hasText }).boundingBox();
     expect(option!.y).toBeGreaterThan(0);
-    expect(option!.y + option!.height).toBeLessThanOrEqual(foot!.y);
+    expect(option!.y + option!.height).toBeLessThanOrEqual(footer!.y);
   }
 });
 

@@ -1,4 +1,7 @@
-/** Builds whole sites with `COURSE` from the unedited courses of earlier releases, and uses what they wrote in an earlier format. */
+/**
+ * Builds complete sites with `COURSE` from the unedited courses of earlier releases, and tests the content that they
+ * wrote in earlier formats.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,40 +14,40 @@ import { clickButton } from '#tools/screenshots/scene.ts';
 import { expect, waitForInstall, open, test as appTest } from '../e2e/support/app-test.ts';
 import { readShippedContent } from '../e2e/support/course.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
-import { pressWithKeyboard as pressByKey } from '../e2e/support/keyboard.ts';
+import { pressWithKeyboard } from '../e2e/support/keyboard.ts';
 import { readSection, recallAll } from '../e2e/support/learner.ts';
 import { playOutage } from '../e2e/support/outage.ts';
 import { openPuzzle, startRound, expectMoves } from '../e2e/support/puzzle-player.ts';
 import { otherCoursesTag } from '../e2e/support/release-tags.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
 
-/** Its advice has steps, and records that followed them. */
-const RELEASE_WITH_STEPS = '37c2a1b7';
+/** In this release, design advice has steps, and there are recorded runs that followed those steps. */
+const RELEASE_WITH_ADVICE_STEPS = '37c2a1b7';
 
-let site = '';
+let siteFolder = '';
 
 const test = appTest.extend({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of what a fixture needs from here
   baseURL: async ({}, use) => {
-    const served = await serve({ root: site, noStore: true });
-    await use(served.url);
-    await served.close();
+    const server = await serve({ root: siteFolder, noStore: true });
+    await use(server.url);
+    await server.close();
   },
 });
 
-function serveCourseOf(release: string): void {
-  // The tests of a course share one worker, because each worker would build the site again.
+function serveReleasedCourse(release: string): void {
+  // Run all of a course's tests in one worker, because each worker would have to build the site again.
   test.describe.configure({ mode: 'default' });
   test.skip(isGitHistoryMissing(release), `The history does not have ${release}.`);
   test.beforeAll(() => {
-    site = mkdtempSync(join(tmpdir(), 'released-course-'));
-    buildSite({ outDir: site, course: ensureCommitCourse(release), id: '' });
+    siteFolder = mkdtempSync(join(tmpdir(), 'released-course-'));
+    buildSite({ outDir: siteFolder, course: ensureCommitCourse(release), id: '' });
   });
-  test.afterAll(() => rmSync(site, { recursive: true, force: true }));
+  test.afterAll(() => rmSync(siteFolder, { recursive: true, force: true }));
 }
 
 test.describe(`the course of ${FIRST_RELEASE}`, otherCoursesTag, () => {
-  serveCourseOf(FIRST_RELEASE);
+  serveReleasedCourse(FIRST_RELEASE);
 
   test('a section can be read to its end, with a figure that quotes reworded moves', ({ page }) =>
     readSection(page, 'learn/5.1/kubernetes-as-an-example/'));
@@ -59,7 +62,7 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCoursesTag, () => {
     await page.evaluate(async () => {
       for (const name of await caches.keys()) if (name.includes('optional')) await caches.delete(name);
     });
-    const { modules } = readShippedContent<TrackIndex>('track', 'content', site);
+    const { modules } = readShippedContent<TrackIndex>('track', 'content', siteFolder);
     const paths = modules.flatMap(({ id, sections }) => sections.map((section) => `learn/${id}/${section.id}/`));
     expect(paths.length).toBeGreaterThan(20);
     for (const path of paths) {
@@ -67,52 +70,52 @@ test.describe(`the course of ${FIRST_RELEASE}`, otherCoursesTag, () => {
       await page.locator('[data-article] [data-primary]').click();
       await recallAll(page);
     }
-    const read = (await readStoredRows(page, 'section')).filter(({ isRead }) => isRead);
-    expect(read).toHaveLength(paths.length);
+    const readSections = (await readStoredRows(page, 'section')).filter(({ isRead }) => isRead);
+    expect(readSections).toHaveLength(paths.length);
   });
 
   test('a puzzle can be solved, by moves and by a claim without a reason', async ({ page }) => {
-    const button = (name: string) => page.getByRole('button', { name, exact: true });
-    const claim = async () => {
-      await button('Impossible').click();
-      await button('It’s impossible').click();
+    const buttonNamed = (name: string) => page.getByRole('button', { name, exact: true });
+    const claimImpossible = async () => {
+      await buttonNamed('Impossible').click();
+      await buttonNamed('It’s impossible').click();
     };
     const moves = page.getByRole('group', { name: 'Possible moves' });
-    const play = async (...sentences: readonly string[]) => {
-      for (const [made, name] of sentences.entries()) {
-        await expectMoves(page, made);
-        await pressByKey(page, moves.getByRole('button', { name }));
+    const playMoves = async (...sentences: readonly string[]) => {
+      for (const [moveCount, name] of sentences.entries()) {
+        await expectMoves(page, moveCount);
+        await pressWithKeyboard(page, moves.getByRole('button', { name }));
       }
       await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused();
     };
     const pay = 'Customer pays 20';
-    const first = '(try 1) reaches Shop';
-    const retry = 'times out';
-    const second = '(try 2) reaches Shop';
+    const deliverFirstTry = '(try 1) reaches Shop';
+    const timeOut = 'times out';
+    const deliverSecondTry = '(try 2) reaches Shop';
 
     await openPuzzle(page, 'puzzles/charged-twice/');
     await expect(page.getByRole('region', { name: 'Goal' })).toContainText('The shop has charged 0 times');
-    await claim();
+    await claimImpossible();
     await expectAnnounced(page, 'It can be done.');
-    await play(pay, first, retry, second);
+    await playMoves(pay, deliverFirstTry, timeOut, deliverSecondTry);
     await page.getByText('Replay and proof').click();
     await expect(page.getByText('The customer has waited long enough.')).toBeVisible();
 
-    await button('Next round').click();
+    await buttonNamed('Next round').click();
     await startRound(page);
-    await claim();
+    await claimImpossible();
     await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 
-    await button('Next round').click();
+    await buttonNamed('Next round').click();
     await startRound(page);
-    await play(pay, first, retry, 'Shop crashes', 'Shop restarts', second);
+    await playMoves(pay, deliverFirstTry, timeOut, 'Shop crashes', 'Shop restarts', deliverSecondTry);
   });
 });
 
-test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCoursesTag, () => {
-  serveCourseOf(RELEASE_WITH_STEPS);
+test.describe(`the course of ${RELEASE_WITH_ADVICE_STEPS}`, otherCoursesTag, () => {
+  serveReleasedCourse(RELEASE_WITH_ADVICE_STEPS);
 
-  test('its advice has its price, its conditions and its sources, but no steps and no runs of them', async ({
+  test('its advice shows its cost, requirements and sources, but neither its steps nor their recorded runs', async ({
     page,
   }) => {
     await open(page, 'learn/records/');
@@ -136,12 +139,12 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCoursesTag, () => {
     );
   });
 
-  for (const [form, address] of [
+  for (const [form, path] of [
     ['told in frames', 'outages/zalando-2019/'],
     ['written as an incident of a design model', 'design/incidents/twilio-2013/'],
   ] as const) {
     test(`its outage that is ${form} can be finished`, async ({ page }) => {
-      await open(page, address);
+      await open(page, path);
       await playOutage(page);
       await page.getByRole('link', { name: 'All outages' }).click();
       await expect(page.getByRole('link', { name: /✓ finished/ })).toHaveCount(1);
@@ -149,9 +152,9 @@ test.describe(`the course of ${RELEASE_WITH_STEPS}`, otherCoursesTag, () => {
   }
 });
 
-for (const release of releases.filter((each) => each !== FIRST_RELEASE && each !== RELEASE_WITH_STEPS)) {
+for (const release of releases.filter((commit) => commit !== FIRST_RELEASE && commit !== RELEASE_WITH_ADVICE_STEPS)) {
   test.describe(`the course of ${release}`, otherCoursesTag, () => {
-    serveCourseOf(release);
+    serveReleasedCourse(release);
 
     test('its first section can be read to the end', ({ page }) => readSection(page));
   });

@@ -7,16 +7,17 @@ import { resolveNearMissPath, resolveOpeningPath } from '#simulation/puzzles/rou
 import { lastState, replayAll } from '#simulation/simulator/replay.ts';
 import { createGameSync } from '#authoring/loaded-protocols.ts';
 
-/** A shortest way to the goal of a round that begins with the moves that are made in advance. */
-function shortestWay(game: Game, round: ProvenRound): readonly number[] {
+/** Returns a shortest path to the round's goal that starts with the round's opening moves. */
+function findShortestPath(game: Game, round: ProvenRound): readonly number[] {
   const { goal, truth } = round;
-  const made = resolveOpeningPath(game, round);
-  if (truth.kind === 'possible' && made.every((index, position) => truth.path[position] === index)) return truth.path;
-  const init = () => lastState(replayAll(game.system, made).replay);
-  const later = { ...game, system: { ...game.system, init }, searchSystem: { ...game.searchSystem, init } };
-  const { proof } = proveRound(later, { goal, traps: [] }, { limit: MAX_PROOF_STATES });
+  const openingPath = resolveOpeningPath(game, round);
+  if (truth.kind === 'possible' && openingPath.every((index, position) => truth.path[position] === index))
+    return truth.path;
+  const init = () => lastState(replayAll(game.system, openingPath).replay);
+  const gameAfterOpening = { ...game, system: { ...game.system, init }, searchSystem: { ...game.searchSystem, init } };
+  const { proof } = proveRound(gameAfterOpening, { goal, traps: [] }, { limit: MAX_PROOF_STATES });
   if (proof.kind !== 'possible') throw new Error(`${round.id} cannot be solved from its start`);
-  return [...made, ...proof.path];
+  return [...openingPath, ...proof.path];
 }
 
 export function buildProvenRoundGame({ system }: ProvenRound): Game {
@@ -25,12 +26,12 @@ export function buildProvenRoundGame({ system }: ProvenRound): Game {
   return game.value;
 }
 
-/** The taps after the opening that solve a round, or that lead to its obstacle if it's impossible. */
+/** Returns the taps after the opening that solve a round, or that lead to its obstacle if it's impossible. */
 export function findSolutionTaps(game: Game, round: ProvenRound): readonly Tap[] {
   const play = { game, round, start: resolveOpeningPath(game, round) };
   const path =
     round.guideProof?.path ??
-    (round.truth.kind === 'possible' ? shortestWay(game, round) : resolveNearMissPath(game, round));
+    (round.truth.kind === 'possible' ? findShortestPath(game, round) : resolveNearMissPath(game, round));
   return groupMovesIntoTaps(play, replayAll(game.system, path).replay).filter(({ from }) => from >= play.start.length);
 }
 

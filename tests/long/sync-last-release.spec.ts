@@ -1,4 +1,4 @@
-/** A phone that still runs the last release, or an older one, shares a storage with a laptop that runs this version. */
+/** Syncs a phone that still runs the last release, or an older one, with a laptop that runs this version. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
@@ -68,63 +68,68 @@ const releasesWithSteps = [
   IMPORTS_RELEASE,
   STEPS_RELEASE,
 ];
-const detailsFor = (release: string) => (release === LAST_RELEASE ? {} : olderReleasesTag);
+const getTestDetails = (release: string) => (release === LAST_RELEASE ? {} : olderReleasesTag);
 
 for (const [release, name] of [
   [LAST_RELEASE, 'a repository'],
   [LAST_RELEASE, 'a bucket whose region only the server knows'],
   [PLAIN_TEXT_RELEASE, 'a bucket whose region only the server knows'],
 ] as const) {
-  test(`${release} joins and syncs through ${name}`, detailsFor(release), async ({ page: laptop, browser, site }) => {
-    test.skip(isGitHistoryMissing(release), `The history does not have ${release}.`);
-    const isBucket = name !== 'a repository';
-    test.skip(isBucket && getServerSkipReason('garage') !== null, getServerSkipReason('garage') ?? '');
-    test.setTimeout(600_000);
-    const old = await serve({ root: ensureCommitSite(release) });
-    const server = await (isBucket ? startGarage('*') : startFakeGitHub());
-    const phones = await browser.newContext({ baseURL: old.url, serviceWorkers: 'block' });
-    try {
-      const { access } = await server.newStorage();
-      await restoreStudiedWeeks(laptop, site.url);
-      await submitSyncAccess(laptop, access);
-      await expect(syncStatusRegion(laptop)).toContainText(/Sent \d+ answers and changes/);
-      const code = await revealSyncCode(laptop);
-      await phones.clock.setFixedTime(studiedMorning);
-      const phone = await phones.newPage();
-      await joinSync(phone, code);
-      expect(await revealSyncCode(phone)).toBe(code);
-      const before = (await dumpDatabase(laptop)).events.length;
-      for (const page of [phone, laptop]) {
-        await openReview(page);
-        await gradeCard(page, 'Good');
-      }
-      for (const page of [phone, laptop, phone]) {
-        await open(page, 'you/sync/');
-        await syncNow(page);
-      }
-      const { events } = await dumpDatabase(laptop);
-      expect(events).toHaveLength(before + 2);
-      expect((await dumpDatabase(phone)).events).toEqual(events);
-      await expect(syncStatusRegion(phone)).not.toContainText('damaged');
+  test(
+    `${release} joins and syncs through ${name}`,
+    getTestDetails(release),
+    async ({ page: laptop, browser, site }) => {
+      test.skip(isGitHistoryMissing(release), `The history does not have ${release}.`);
+      const isBucket = name !== 'a repository';
+      test.skip(isBucket && getServerSkipReason('garage') !== null, getServerSkipReason('garage') ?? '');
+      test.setTimeout(600_000);
+      const oldSite = await serve({ root: ensureCommitSite(release) });
+      const server = await (isBucket ? startGarage('*') : startFakeGitHub());
+      const phoneContext = await browser.newContext({ baseURL: oldSite.url, serviceWorkers: 'block' });
+      try {
+        const { access } = await server.newStorage();
+        await restoreStudiedWeeks(laptop, site.url);
+        await submitSyncAccess(laptop, access);
+        await expect(syncStatusRegion(laptop)).toContainText(/Sent \d+ answers and changes/);
+        const code = await revealSyncCode(laptop);
+        await phoneContext.clock.setFixedTime(studiedMorning);
+        const phone = await phoneContext.newPage();
+        await joinSync(phone, code);
+        expect(await revealSyncCode(phone)).toBe(code);
+        const initialEventCount = (await dumpDatabase(laptop)).events.length;
+        for (const page of [phone, laptop]) {
+          await openReview(page);
+          await gradeCard(page, 'Good');
+        }
+        for (const page of [phone, laptop, phone]) {
+          await open(page, 'you/sync/');
+          await syncNow(page);
+        }
+        const { events } = await dumpDatabase(laptop);
+        expect(events).toHaveLength(initialEventCount + 2);
+        expect((await dumpDatabase(phone)).events).toEqual(events);
+        await expect(syncStatusRegion(phone)).not.toContainText('damaged');
 
-      // The bucket now moves into a folder, which only the older release has to refuse.
-      if (access.kind !== 's3' || release !== PLAIN_TEXT_RELEASE) return;
-      await laptop.getByRole('button', { name: 'Change access key or URL' }).click();
-      await laptop.getByLabel('Bucket URL').fill(`${access.address}/apps`);
-      await laptop.getByRole('button', { name: 'Test and save' }).click();
-      await expect(syncStatusRegion(laptop)).toContainText(`Sent ${events.length} answers and changes`);
-      await phone.getByRole('button', { name: 'Enter another code' }).click();
-      await phone.getByLabel('Or paste the code').fill(await revealSyncCode(laptop));
-      await phone.getByRole('button', { name: 'Join', exact: true }).click();
-      await expect(phone.getByRole('dialog')).toContainText('Update Quorum on this device first');
-    } finally {
-      await Promise.all([phones.close(), server.stop(), old.close()]);
-    }
-  });
+        // Now move the storage into a folder in the bucket. This only applies to the older release, which has to reject
+        // it.
+        if (access.kind !== 's3' || release !== PLAIN_TEXT_RELEASE) return;
+        await laptop.getByRole('button', { name: 'Change access key or URL' }).click();
+        await laptop.getByLabel('Bucket URL').fill(`${access.address}/apps`);
+        await laptop.getByRole('button', { name: 'Test and save' }).click();
+        await expect(syncStatusRegion(laptop)).toContainText(`Sent ${events.length} answers and changes`);
+        await phone.getByRole('button', { name: 'Enter another code' }).click();
+        await phone.getByLabel('Or paste the code').fill(await revealSyncCode(laptop));
+        await phone.getByRole('button', { name: 'Join', exact: true }).click();
+        await expect(phone.getByRole('dialog')).toContainText('Update Quorum on this device first');
+      } finally {
+        await Promise.all([phoneContext.close(), server.stop(), oldSite.close()]);
+      }
+    },
+  );
 }
 
 test(
-  'ac334263 takes a repair that it does not know for no round',
+  'ac334263 doesn’t count a fix that it doesn’t know as a solved round',
   olderReleasesTag,
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(STEPS_RELEASE);
@@ -132,14 +137,14 @@ test(
     for (const name of ['Story', 'Fix']) await buttonNamed(laptop, name).tap();
     await laptop.getByRole('switch', { name: /^Reads wait/ }).check();
     await buttonNamed(laptop, 'Test my fix').tap();
-    const kinds = async (page: Page) => (await dumpDatabase(page)).events.map(({ kind }) => kind);
-    await expect.poll(() => kinds(laptop)).toContain('puzzleSolved');
+    const readEventKinds = async (page: Page) => (await dumpDatabase(page)).events.map(({ kind }) => kind);
+    await expect.poll(() => readEventKinds(laptop)).toContain('puzzleSolved');
     for (const page of [laptop, phone]) {
       await joinSync(page, code);
       await syncNow(page);
       await expect(syncStatusRegion(page)).not.toContainText(/damaged|newer version/);
     }
-    await expect.poll(() => kinds(phone)).toContain('puzzleSolved');
+    await expect.poll(() => readEventKinds(phone)).toContain('puzzleSolved');
     await open(phone, 'puzzles/');
     await expect(phone.getByRole('link', { name: /The stand-in/ }).first()).toContainText('tried');
     await open(phone, 'puzzles/the-stand-in/');
@@ -151,12 +156,12 @@ async function editAnswer(
   page: Page,
   question: string,
   change: (answer: string) => string,
-  formats = false,
+  shouldEnableMarkdown = false,
 ): Promise<void> {
   await openOwnCard(page, question);
   await buttonNamed(page, 'Edit').tap();
   await cardSideField(page, 'Answer').fill(change(await cardSideField(page, 'Answer').inputValue()));
-  if (formats) await enableMarkdown(page);
+  if (shouldEnableMarkdown) await enableMarkdown(page);
   await saveCard(page);
 }
 
@@ -169,7 +174,7 @@ async function importRows(page: Page, count: number): Promise<void> {
 }
 
 test(
-  'a release without formatting and pictures takes neither from a card',
+  'a release without Markdown or images doesn’t strip either from a card',
   olderReleasesTag,
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(PLAIN_TEXT_RELEASE);
@@ -183,14 +188,14 @@ test(
       }
     };
 
-    await test.step('a plain card of that release keeps its look', async () => {
+    await test.step('a plain-text card from that release looks the same in this version', async () => {
       await importRows(phone, 3);
       for (const page of [phone, laptop]) await joinSync(page, code);
       await syncAll(phone, laptop);
       await expect(await openOwnCard(laptop, '# of nodes?')).toContainText('a*b*c <br> $5 or $6');
     });
 
-    await test.step('it syncs beside the pictures, and finds the same gaps in a formatted card', async () => {
+    await test.step('that release syncs despite the images, and finds the same cloze deletions in a formatted card', async () => {
       await writeCardWithImage(laptop, '**Raft** has {{c1::terms}} and `{{c2::votes}}`', 'Like this:', 1);
       for (const question of ['Lease?', 'WAL?']) await editAnswer(laptop, question, (answer) => `**${answer}**`, true);
       await syncAll(laptop, phone);
@@ -198,7 +203,7 @@ test(
       await expect(phone.getByRole('list', { name: 'Cards' }).getByRole('button', { name: 'Raft' })).toHaveCount(2);
     });
 
-    await test.step('its edit arrives, and its repeated import strips nothing', async () => {
+    await test.step('an edit from that release arrives, and repeating its import strips nothing', async () => {
       await editAnswer(phone, 'Lease?', (answer) => `${answer} that expires`);
       await syncAll(phone, laptop);
       await importRows(phone, 2);
@@ -206,9 +211,9 @@ test(
       await joinSync(tablet, code);
       await syncAll(tablet);
       for (const page of [laptop, tablet]) {
-        const lease = await openOwnCard(page, 'Lease?');
-        await expect(lease.locator('strong', { hasText: 'A lock' })).toBeVisible();
-        await expect(lease).toContainText('that expires');
+        const leaseCard = await openOwnCard(page, 'Lease?');
+        await expect(leaseCard.locator('strong', { hasText: 'A lock' })).toBeVisible();
+        await expect(leaseCard).toContainText('that expires');
         await expectImage(await openOwnCard(page, 'Raft'), 1);
       }
     });
@@ -216,26 +221,26 @@ test(
 );
 
 test(
-  'the first release with pictures follows bundles that grow, and none of its own is changed',
+  'the first release with images keeps up with growing bundles, and its own bundles are never changed',
   olderReleasesTag,
   async ({ page: laptop, newDevice, code, github }) => {
     const phone = await newDevice(IMAGE_SYNC_RELEASE);
-    const bundles = () =>
+    const listBundles = () =>
       [...github.repositories.values()].flatMap((files) => [...files].filter(([name]) => name.endsWith('.img')));
-    const send = async (from: Page, to: Page, question: string, seed: number) => {
+    const sendImageCard = async (from: Page, to: Page, question: string, seed: number) => {
       await writeCardWithImage(from, question, 'This one:', seed);
       await syncBothDevices(from, to);
       await expectImage(await openOwnCard(to, question), seed);
     };
     for (const page of [phone, laptop]) await joinSync(page, code);
-    await send(phone, laptop, 'Which term?', 1);
-    const [ofPhone] = bundles();
-    await send(laptop, phone, 'Which log?', 2);
-    await send(laptop, phone, 'Which vote?', 3);
-    expect(bundles()).toHaveLength(2);
-    const before = bundles();
-    await send(phone, laptop, 'Which lease?', 4);
-    expect(bundles()).toEqual([ofPhone, before[1], expect.anything()]);
+    await sendImageCard(phone, laptop, 'Which term?', 1);
+    const [phoneBundle] = listBundles();
+    await sendImageCard(laptop, phone, 'Which log?', 2);
+    await sendImageCard(laptop, phone, 'Which vote?', 3);
+    expect(listBundles()).toHaveLength(2);
+    const previousBundles = listBundles();
+    await sendImageCard(phone, laptop, 'Which lease?', 4);
+    expect(listBundles()).toEqual([phoneBundle, previousBundles[1], expect.anything()]);
     expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
     expect(github.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
   },
@@ -244,7 +249,7 @@ test(
 for (const release of releasesWithSteps) {
   test(
     `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
-    detailsFor(release),
+    getTestDetails(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
       await restoreBackup(phone, '', sample(`backup-${release}.jsonl`));
@@ -274,32 +279,32 @@ for (const release of releasesWithSteps) {
 for (const release of releasesWithSteps) {
   test(
     `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
-    detailsFor(release),
+    getTestDetails(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
-      const lastStored = () => expect.poll(async () => (await dumpDatabase(laptop)).events.at(-1));
-      const { path, section } = findStep((_, at, { mainSteps, splitFrom }) => at === mainSteps && !splitFrom);
+      const pollLastEvent = () => expect.poll(async () => (await dumpDatabase(laptop)).events.at(-1));
+      const { path, section } = findStep((_, index, { mainSteps, splitFrom }) => index === mainSteps && !splitFrom);
       await open(laptop, path);
       await waitForSection(laptop);
       await goToStep(laptop, section, section.mainSteps - 1);
       await advanceStep(laptop);
-      await lastStored().toMatchObject({ screen: section.cardsScreen });
+      await pollLastEvent().toMatchObject({ screen: section.cardsScreen });
       await goToStep(laptop, section, section.mainSteps);
       await laptop.keyboard.press('ArrowRight');
-      await lastStored().toMatchObject({ choice: 'seen' });
-      const text = readDeeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
-      await openArticle(laptop, `learn/5.1/${text.id}/`);
+      await pollLastEvent().toMatchObject({ choice: 'seen' });
+      const article = readDeeperSections('5.1').find(({ steps }) => steps[0]?.isGuess)!;
+      await openArticle(laptop, `learn/5.1/${article.id}/`);
       await articleOptionButtons(laptop, 'guess').first().click();
-      for (const { id } of [text.steps[2]!, text.steps[1]!]) {
+      for (const { id } of [article.steps[2]!, article.steps[1]!]) {
         await scrollToId(laptop, id);
-        await lastStored().toMatchObject({ step: id });
+        await pollLastEvent().toMatchObject({ step: id });
       }
-      const split = readStepSections().find(({ splitFrom = section.id }) => splitFrom !== section.id);
-      if (split) {
-        await open(laptop, `learn/${split.module}/${split.splitFrom}/`);
+      const splitSection = readStepSections().find(({ splitFrom = section.id }) => splitFrom !== section.id);
+      if (splitSection) {
+        await open(laptop, `learn/${splitSection.module}/${splitSection.splitFrom}/`);
         await buttonNamed(laptop, 'Skip section').tap();
-        const prompt = firstHalfPromptKey(split.splitFrom ?? '');
-        await lastStored().toMatchObject({ prompt });
+        const prompt = firstHalfPromptKey(splitSection.splitFrom ?? '');
+        await pollLastEvent().toMatchObject({ prompt });
       }
       for (const page of [laptop, phone]) await joinSync(page, code);
       await syncNow(phone);
@@ -309,16 +314,16 @@ for (const release of releasesWithSteps) {
 
       await open(phone, path);
       await expect(phone.getByText(/^From memory · 1 of/)).toBeVisible();
-      await open(phone, `learn/5.1/${text.id}/`);
+      await open(phone, `learn/5.1/${article.id}/`);
       const hasArticles = release === LAST_RELEASE || release === LEVELS_RELEASE;
-      if (hasArticles) await expect(phone.locator(`[id="${text.steps[1]?.id}"]`)).toBeFocused();
+      if (hasArticles) await expect(phone.locator(`[id="${article.steps[1]?.id}"]`)).toBeFocused();
       else await waitForStep(phone, 2);
     },
   );
 }
 
 test(
-  'a release without weekly reviews goes on asking daily, and passes the choice on in its backup',
+  'a release without weekly reviews keeps reviewing daily, and preserves the setting in its backup',
   olderReleasesTag,
   async ({ page: laptop, newDevice, code, site }) => {
     const phone = await newDevice(IMAGE_SYNC_RELEASE);
@@ -340,8 +345,8 @@ test(
 
     await open(phone, 'you/settings/');
     await expect(phone.getByLabel('New cards a day')).toBeVisible();
-    const [file] = await Promise.all([phone.waitForEvent('download'), buttonNamed(phone, 'Save a backup').click()]);
-    await restoreBackup(tablet, site.url, readFileSync(await file.path(), 'utf8'));
+    const [download] = await Promise.all([phone.waitForEvent('download'), buttonNamed(phone, 'Save a backup').click()]);
+    await restoreBackup(tablet, site.url, readFileSync(await download.path(), 'utf8'));
     for (const page of [laptop, tablet]) {
       await open(page, '');
       await expect(page.getByText('Your next review is on Monday 23 March')).toBeVisible();
@@ -356,8 +361,8 @@ test(`${LAST_RELEASE} keeps a deadline’s weekdays and a day of cramming, and p
 }) => {
   const phone = await newDevice(LAST_RELEASE);
   await open(laptop, 'you/settings/#deadline');
-  const date = laptop.getByLabel('Ready by');
-  await date.fill((await date.getAttribute('max')) ?? '');
+  const dateField = laptop.getByLabel('Ready by');
+  await dateField.fill((await dateField.getAttribute('max')) ?? '');
   await laptop.getByRole('checkbox', { name: 'Saturday' }).check();
   await expect.poll(() => readStoredRow(laptop, 'settings', 'all')).toMatchObject({ readyByWeekdays: 0b010_0000 });
   await open(laptop, 'cards/cram/');
@@ -382,7 +387,7 @@ test(`${LAST_RELEASE} keeps a deadline’s weekdays and a day of cramming, and p
 for (const release of [LAST_RELEASE, LEVELS_RELEASE, DECKS_RELEASE, DAY_LIST_RELEASE]) {
   test(
     `${release} and this version agree on what is done and passed`,
-    detailsFor(release),
+    getTestDetails(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
       for (const page of [laptop, phone]) await joinSync(page, code);
@@ -410,7 +415,7 @@ test(
   olderReleasesTag,
   async ({ page: laptop, newDevice, code }) => {
     const phone = await newDevice(LEVELS_RELEASE);
-    for (const [page, words] of [
+    for (const [page, query] of [
       [laptop, 'four+fundamental+difficulties'],
       [phone, 'It+stays+saved+commits'],
     ] as const) {
@@ -418,7 +423,7 @@ test(
       await waitForSection(page);
       await buttonNamed(page, 'Skip section').click();
       await buttonNamed(page, 'Undo and read it').waitFor();
-      await open(page, `review/?q=${words}`);
+      await open(page, `review/?q=${query}`);
       await gradeCard(page, 'Good');
       await page.getByText('Done with these cards').waitFor();
       await joinSync(page, code);

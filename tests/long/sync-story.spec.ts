@@ -1,4 +1,7 @@
-/** Three browsers study and write, lose answers and tabs, and end in step, through a real bucket and a real repository. */
+/**
+ * An end-to-end sync scenario through a real bucket and a real repository. Three browsers study and write, lose
+ * responses and close tabs, and still end up with the same data.
+ */
 import type { Page } from '@playwright/test';
 import { startGarage } from '#tests/support/sync/garage.ts';
 import { startGitea } from '#tests/support/sync/gitea.ts';
@@ -17,68 +20,68 @@ import {
   syncNow,
 } from '../e2e/support/syncing.ts';
 
-// Playwright can only interfere with requests that no service worker handles.
+// Playwright can only intercept requests that aren't handled by a service worker.
 test.use({ serviceWorkers: 'block' });
 
-async function syncOn(page: Page): Promise<void> {
+async function openAndSync(page: Page): Promise<void> {
   await open(page, 'you/sync/');
   await syncNow(page);
 }
 
-for (const [name, start] of [
+for (const [name, startServer] of [
   ['garage', startGarage],
   ['gitea', startGitea],
 ] as const) {
   test(`three devices stay in step through ${name}`, async ({ page: laptop, context, browser, site }) => {
-    const reason = getServerSkipReason(name);
-    if (reason !== null) console.warn(reason);
-    test.skip(reason !== null, reason ?? '');
-    const server = await start(new URL(site.url).origin);
-    const phones = await browser.newContext({ baseURL: site.url });
-    const tablets = await browser.newContext({ baseURL: site.url });
+    const skipReason = getServerSkipReason(name);
+    if (skipReason !== null) console.warn(skipReason);
+    test.skip(skipReason !== null, skipReason ?? '');
+    const server = await startServer(new URL(site.url).origin);
+    const phoneContext = await browser.newContext({ baseURL: site.url });
+    const tabletContext = await browser.newContext({ baseURL: site.url });
     try {
       const storage = await server.newStorage();
-      const isStorage = (url: URL): boolean => url.origin !== new URL(site.url).origin;
+      const isStorageUrl = (url: URL): boolean => url.origin !== new URL(site.url).origin;
       await restoreStudiedWeeks(laptop, site.url);
       await submitSyncAccess(laptop, storage.access);
       await expect(syncStatusRegion(laptop)).toContainText(/Sent \d+ answers and changes/);
       const code = await revealSyncCode(laptop);
-      await phones.clock.setFixedTime(studiedMorning);
+      await phoneContext.clock.setFixedTime(studiedMorning);
       // The tablet's clock is three days ahead.
-      await tablets.clock.setFixedTime(studiedMorning.getTime() + 3 * 86_400_000);
-      const tablet = await tablets.newPage();
-      let phone = await phones.newPage();
+      await tabletContext.clock.setFixedTime(studiedMorning.getTime() + 3 * 86_400_000);
+      const tablet = await tabletContext.newPage();
+      let phone = await phoneContext.newPage();
       for (const page of [phone, tablet]) await joinSync(page, code);
 
-      // Cut off from the storage, all three grade a card and change the same text.
+      // While they can't reach the storage, all three devices grade a card and edit the same text.
       for (const [index, page] of [laptop, phone, tablet].entries()) {
-        await page.context().route(isStorage, (route) => route.abort());
+        await page.context().route(isStorageUrl, (route) => route.abort());
         await openReview(page);
         await gradeCard(page, 'Good');
         await renameDesignReview(page, `Changed on device ${index + 1}`);
         await page.goto('about:blank');
-        await page.context().unroute(isStorage);
+        await page.context().unroute(isStorageUrl);
       }
 
-      // The laptop's upload arrives, but its answer is lost. The phone is closed while it waits for its answer.
-      const arrived = new Set<Page>();
+      // The laptop's upload arrives, but the response is lost. The phone is closed while it's waiting for its response.
+      const uploadedPages = new Set<Page>();
       for (const page of [laptop, phone]) {
-        await page.context().route(isStorage, async (route) => {
-          if (!['PUT', 'POST'].includes(route.request().method()) || arrived.has(page)) return route.continue();
+        await page.context().route(isStorageUrl, async (route) => {
+          if (!['PUT', 'POST'].includes(route.request().method()) || uploadedPages.has(page)) return route.continue();
           await route.fetch();
-          arrived.add(page);
+          uploadedPages.add(page);
           if (page === laptop) await route.abort();
         });
         await open(page, '');
-        await expect.poll(() => arrived.has(page)).toBe(true);
+        await expect.poll(() => uploadedPages.has(page)).toBe(true);
       }
       await phone.close();
-      for (const each of [context, phones]) await each.unrouteAll({ behavior: 'ignoreErrors' });
-      phone = await phones.newPage();
+      for (const deviceContext of [context, phoneContext]) await deviceContext.unrouteAll({ behavior: 'ignoreErrors' });
+      phone = await phoneContext.newPage();
 
-      await syncOn(tablet);
+      await openAndSync(tablet);
       await storage.empty();
-      for (const page of [laptop, phone, tablet, laptop, phone]) await syncOn(page);
+      for (const page of [laptop, phone, tablet, laptop, phone]) await openAndSync(page);
       const { events, rows } = await dumpDatabase(laptop);
       for (const page of [phone, tablet]) expect(await dumpDatabase(page)).toMatchObject({ events, rows });
       const texts = (await readStoredRows(phone, 'designReview')).flatMap(({ versions }) =>
@@ -86,15 +89,16 @@ for (const [name, start] of [
       );
       expect(texts).toEqual(expect.arrayContaining([1, 2, 3].map((number) => `Changed on device ${number}`)));
     } finally {
-      await Promise.all([phones.close(), tablets.close(), server.stop()]);
+      await Promise.all([phoneContext.close(), tabletContext.close(), server.stop()]);
     }
   });
 }
 
-// The story is the same for every bucket, and `sync-servers.test.ts` covers this server's API. Only its CORS needs a browser.
+// The scenario is the same for every bucket, and `sync-servers.test.ts` covers this server's API. Only its CORS
+// handling needs a browser.
 test('a browser can write, replace and read files on seaweedfs', async ({ page: laptop, browser, site }) => {
-  const reason = getServerSkipReason('seaweedfs');
-  test.skip(reason !== null, reason ?? '');
+  const skipReason = getServerSkipReason('seaweedfs');
+  test.skip(skipReason !== null, skipReason ?? '');
   const server = await startSeaweedFs(new URL(site.url).origin);
   const phone = await browser.newPage({ baseURL: site.url });
   try {
@@ -103,7 +107,7 @@ test('a browser can write, replace and read files on seaweedfs', async ({ page: 
     await expect(syncStatusRegion(laptop)).toContainText(/Sent \d+ answers and changes/);
     const code = await revealSyncCode(laptop);
     await renameDesignReview(laptop, 'Changed after the first sync');
-    await syncOn(laptop);
+    await openAndSync(laptop);
     await joinSync(phone, code);
     expect((await dumpDatabase(phone)).events).toEqual((await dumpDatabase(laptop)).events);
   } finally {

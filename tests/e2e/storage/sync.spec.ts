@@ -1,4 +1,4 @@
-/** Sync in a real browser, against the fake GitHub. `tests/long` tells its story with real servers. */
+/** Tests sync in a real browser, against the fake GitHub. `tests/long` has the scenarios that use real servers. */
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from '@playwright/test';
 import { type FakeGitHub } from '#tests/support/sync/fake-github.ts';
@@ -16,33 +16,33 @@ import {
   syncNow,
 } from '../support/syncing.ts';
 
-/** Collects every request of pages and workers from now on. */
-function requestsOf(context: BrowserContext): readonly URL[] {
+/** Returns a live list of the URLs that the context's pages and workers request from now on. */
+function recordRequestUrls(context: BrowserContext): readonly URL[] {
   const urls: URL[] = [];
   context.on('request', (request) => urls.push(new URL(request.url())));
   return urls;
 }
 
-const writesTo = ({ requests }: FakeGitHub): number => requests.filter(({ method }) => method === 'PUT').length;
+const countWrites = ({ requests }: FakeGitHub): number => requests.filter(({ method }) => method === 'PUT').length;
 
-async function restoreFile(page: Page): Promise<void> {
+async function chooseBackupFile(page: Page): Promise<void> {
   const file = { name: 'quorum.txt', mimeType: 'text/plain', buffer: Buffer.from(await getStudiedBackup()) };
   await page.locator('input[type=file]').setInputFiles(file);
 }
 
 test.describe(() => {
-  // The service worker downloads every file, which would hide what the pages ask for.
+  // The service worker downloads every file, which would hide which files the pages themselves request.
   test.use({ serviceWorkers: 'block' });
 
-  test('nothing leaves the site before sync is on, and afterwards only for the storage, without secrets', async ({
+  test('no request leaves the site until sync is on, then requests go only to the storage, and no secret leaks', async ({
     page,
     context,
     site,
     github,
   }) => {
     const { access } = await github.newStorage();
-    const urls = requestsOf(context);
-    const origins = () => [...new Set(urls.map(({ origin }) => origin))];
+    const urls = recordRequestUrls(context);
+    const listOrigins = () => [...new Set(urls.map(({ origin }) => origin))];
     await seedStudiedWeeks(page, site.url);
     await open(page, '');
     await openReview(page);
@@ -51,46 +51,50 @@ test.describe(() => {
     expect(urls.filter(({ pathname }) => /open-sync|sync-(worker|screen)|qr-/.test(pathname))).toEqual([]);
     await open(page, 'you/sync/');
     await page.getByLabel('Or paste the code').waitFor();
-    expect(origins()).toEqual([new URL(site.url).origin]);
+    expect(listOrigins()).toEqual([new URL(site.url).origin]);
 
     await submitSyncAccess(page, access);
     await expect(syncStatusRegion(page)).toContainText(/Sent \d+ answers and changes/);
     await expect(page.getByRole('heading', { name: 'Sync is on' })).toBeFocused();
-    expect(origins()).toEqual([new URL(site.url).origin, github.url]);
-    const asked = github.requests.length;
+    expect(listOrigins()).toEqual([new URL(site.url).origin, github.url]);
+    const requestCount = github.requests.length;
+    // The page itself can't reach the storage. Only the sync worker can.
     expect(await page.evaluate((url) => fetch(url).then(String, () => 'blocked'), github.url)).toBe('blocked');
-    expect(github.requests).toHaveLength(asked);
+    expect(github.requests).toHaveLength(requestCount);
 
     const code = await revealSyncCode(page);
-    const [key = ''] = atob(code.split('.')[1] ?? '').split(' ');
+    // The middle part of a sync code is Base64, and its first space-separated field is the encryption key.
+    const [syncKey = ''] = atob(code.split('.')[1] ?? '').split(' ');
     await open(page, 'you/settings/');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Save a backup', exact: true }).click(),
     ]);
-    const files = [...github.repositories.values()].flatMap((repository) => [...repository.values()]).join();
-    const everything = [
+    const uploadedFiles = [...github.repositories.values()].flatMap((repository) => [...repository.values()]).join();
+    const searchedText = [
       readFileSync(await download.path(), 'utf8'),
       JSON.stringify(await dumpDatabase(page)),
-      files,
+      uploadedFiles,
       ...urls,
     ].join();
-    for (const secret of [key, 'token-that-writes', code.slice(8, 40)]) expect(everything).not.toContain(secret);
-    expect(files).not.toContain('cardGraded');
+    for (const secret of [syncKey, 'token-that-writes', code.slice(8, 40)]) expect(searchedText).not.toContain(secret);
+    expect(uploadedFiles).not.toContain('cardGraded');
   });
 });
 
-test('a second device joins from its first visit by scanning the code', async ({ page, browser, site, code }) => {
+test('a second device joins on its first visit by scanning the QR code', async ({ page, browser, site, code }) => {
   await seedStudiedWeeks(page, site.url);
   await joinSync(page, code);
   await revealSyncCode(page);
-  const picture = await page.getByRole('img', { name: 'Sync QR code' }).screenshot();
+  const qrScreenshot = await page.getByRole('img', { name: 'Sync QR code' }).screenshot();
 
   const phone = await browser.newPage({ baseURL: site.url });
-  // The camera sees the first device's screen, small, tilted and a little out of focus.
-  await phone.addInitScript((png) => {
+  // Fake a camera that sees the first device's screen: small, tilted and slightly out of focus.
+  await phone.addInitScript((pngBase64) => {
     navigator.mediaDevices.getUserMedia = async () => {
-      const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]));
+      const image = await createImageBitmap(
+        new Blob([Uint8Array.from(atob(pngBase64), (character) => character.charCodeAt(0))]),
+      );
       const canvas = Object.assign(document.createElement('canvas'), { width: 1280, height: 720 });
       const context = canvas.getContext('2d') as CanvasRenderingContext2D;
       context.fillRect(0, 0, 1280, 720);
@@ -100,7 +104,7 @@ test('a second device joins from its first visit by scanning the code', async ({
       setInterval(() => context.drawImage(image, 450, 60, 420, 420), 100);
       return Object.assign(globalThis, { camera: stream }).camera;
     };
-  }, picture.toString('base64'));
+  }, qrScreenshot.toString('base64'));
   await open(phone, '');
   await phone.getByRole('link', { name: 'Sync with another device' }).click();
   await phone.getByRole('button', { name: 'Scan code' }).click();
@@ -114,7 +118,7 @@ test('a second device joins from its first visit by scanning the code', async ({
   await phone.close();
 });
 
-test('it syncs by itself after studying and when the network is back, and a silent storage delays no card', async ({
+test('sync runs automatically after studying and on reconnecting, and an unresponsive storage doesn’t delay a card', async ({
   page,
   context,
   site,
@@ -124,31 +128,33 @@ test('it syncs by itself after studying and when the network is back, and a sile
   await seedStudiedWeeks(page, site.url);
   await joinSync(page, code);
   await waitForInstall(page);
-  const { promise: released, resolve: release } = held();
-  let asked = 0;
+  const { promise: released, resolve: release } = createDeferred();
+  let requestCount = 0;
   github.intercept = () => {
-    asked++;
+    requestCount++;
     return released;
   };
   await openReview(page);
-  await expect.poll(() => asked).toBe(1);
-  const tab = await context.newPage();
-  await open(tab, '');
+  await expect.poll(() => requestCount).toBe(1);
+  const secondTab = await context.newPage();
+  await open(secondTab, '');
   await expect
     .poll(() =>
-      tab.evaluate(async () => (await navigator.locks.query()).pending?.some(({ name }) => name === 'quorum-sync')),
+      secondTab.evaluate(async () =>
+        (await navigator.locks.query()).pending?.some(({ name }) => name === 'quorum-sync'),
+      ),
     )
     .toBe(true);
   await gradeCard(page, 'Good');
-  expect(asked).toBe(1);
-  await tab.close();
-  let writes = writesTo(github);
+  expect(requestCount).toBe(1);
+  await secondTab.close();
+  let expectedWrites = countWrites(github);
   release();
-  await expect.poll(() => writesTo(github)).toBe(++writes);
+  await expect.poll(() => countWrites(github)).toBe(++expectedWrites);
 
   await gradeCard(page, 'Good');
   await goToToday(page);
-  await expect.poll(() => writesTo(github)).toBe(++writes);
+  await expect.poll(() => countWrites(github)).toBe(++expectedWrites);
 
   await page.goBack();
   await context.setOffline(true);
@@ -156,20 +162,20 @@ test('it syncs by itself after studying and when the network is back, and a sile
   await goToToday(page);
   await expect(page.getByRole('link', { name: /^Synced today at .* offline now$/ })).toBeVisible();
   await context.setOffline(false);
-  await expect.poll(() => writesTo(github)).toBe(++writes);
+  await expect.poll(() => countWrites(github)).toBe(++expectedWrites);
   await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
 });
 
-/** The tabs are hidden during a review on a phone. */
+/** Dispatches the click directly, because the tab bar is hidden during a review on a phone. */
 const goToToday = (page: Page): Promise<void> => page.locator('nav a', { hasText: 'Today' }).dispatchEvent('click');
 
-function held(): { readonly promise: Promise<undefined>; readonly resolve: () => void } {
+function createDeferred(): { readonly promise: Promise<undefined>; readonly resolve: () => void } {
   let resolve = (): void => {};
-  const promise = new Promise<undefined>((done) => (resolve = () => done(undefined)));
+  const promise = new Promise<undefined>((resolvePromise) => (resolve = () => resolvePromise(undefined)));
   return { promise, resolve };
 }
 
-test('missing CORS, a server that is down and an expired token each get their sentence, and a new token mends it', async ({
+test('missing CORS headers, a server outage and an expired token each show their own error, and a new token fixes sync', async ({
   page,
   github,
 }) => {
@@ -206,7 +212,12 @@ test('missing CORS, a server that is down and an expired token each get their se
   await expect(syncStatusRegion(page)).toContainText('isn’t responding');
 });
 
-test('one stray 401 asks for no repair, and sync goes on by itself', async ({ page, site, github, code }) => {
+test('a single spurious 401 doesn’t ask the learner to fix anything, and sync recovers automatically', async ({
+  page,
+  site,
+  github,
+  code,
+}) => {
   await seedStudiedWeeks(page, site.url);
   await joinSync(page, code);
   await openReview(page);
@@ -215,10 +226,10 @@ test('one stray 401 asks for no repair, and sync goes on by itself', async ({ pa
   await gradeCard(page, 'Good');
   await goToToday(page);
   await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
-  const refused = writesTo(github);
+  const rejectedWrites = countWrites(github);
   await page.evaluate(() => dispatchEvent(new Event('online')));
-  await expect.poll(() => writesTo(github)).toBeGreaterThan(refused);
-  // A sync holds this lock until it has kept its outcome.
+  await expect.poll(() => countWrites(github)).toBeGreaterThan(rejectedWrites);
+  // A sync holds its Web Lock until it has saved its result.
   await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
   await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
   await expect(page.getByText(/Sync has stopped|Sync needs your attention/)).toBeHidden();
@@ -227,7 +238,7 @@ test('one stray 401 asks for no repair, and sync goes on by itself', async ({ pa
   await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
 });
 
-test('Today begins with a text that has two versions and with a refused token, and one tap leads to each remedy', async ({
+test('Today shows an edit conflict and a rejected token at the top, and one tap leads to the fix for each', async ({
   page,
   browser,
   site,
@@ -243,9 +254,9 @@ test('Today begins with a text that has two versions and with a refused token, a
   await renameDesignReview(page, 'Named on the laptop');
   await renameDesignReview(phone, 'Named on the phone');
   github.intercept = () => undefined;
-  for (const each of [phone, page]) {
-    await open(each, 'you/sync/');
-    await syncNow(each);
+  for (const device of [phone, page]) {
+    await open(device, 'you/sync/');
+    await syncNow(device);
   }
   await phone.close();
   await expect(page.getByText('1 item with conflicting edits')).toBeVisible();
@@ -272,7 +283,7 @@ test('Today begins with a text that has two versions and with a refused token, a
   await expect(page.getByText('Sync has stopped')).toBeHidden();
 });
 
-test('an uploaded restore cannot be undone, and deleting everything unpairs the device and leaves the storage', async ({
+test('a synced restore can’t be undone, and deleting everything unpairs the device but leaves the storage intact', async ({
   page,
   context,
   github,
@@ -281,14 +292,14 @@ test('an uploaded restore cannot be undone, and deleting everything unpairs the 
   await joinSync(page, code);
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('button', { name: 'Restore a backup' }).waitFor();
-  await restoreFile(page);
+  await chooseBackupFile(page);
   await expect(page.getByRole('dialog')).toContainText('the restore can’t be undone');
   await page.getByRole('button', { name: 'Restore progress' }).click();
   await page.getByRole('button', { name: 'Undo this restore' }).waitFor();
   const { events } = await dumpDatabase(page);
-  const tab = await context.newPage();
-  await open(tab, 'you/sync/');
-  await expect.poll(() => writesTo(github)).toBe(2);
+  const syncTab = await context.newPage();
+  await open(syncTab, 'you/sync/');
+  await expect.poll(() => countWrites(github)).toBe(2);
   await page.getByRole('button', { name: 'Undo this restore' }).click();
   await expect(page.locator('main')).toContainText('This restore has already been synced');
 
@@ -296,7 +307,7 @@ test('an uploaded restore cannot be undone, and deleting everything unpairs the 
   await expect(page.getByRole('dialog')).toContainText('Everything on this device has reached your storage');
   await page.getByRole('button', { name: 'Delete everything', exact: true }).click();
   await expect(page.locator('main')).toContainText('Sync is off here');
-  await expect(tab.getByRole('heading', { name: 'Join with a code' })).toBeVisible();
+  await expect(syncTab.getByRole('heading', { name: 'Join with a code' })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage).filter((name) => name.includes('sync')))).toEqual([]);
   expect((await dumpDatabase(page)).events).toEqual([]);
   await joinSync(page, code);

@@ -1,12 +1,15 @@
-/** Asserts what a screen reader is given to say: the words that have the focus, and those in the live region. */
+/** Assertions about what a screen reader would announce: the text of the focused element and of the live region. */
 import { expect, type Page } from '@playwright/test';
 
-/** Waits until the focus is on these words themselves. On a labelled box, a screen reader would say only the label. */
-export async function expectFocusOn(page: Page, words: string | RegExp): Promise<void> {
-  await expect(page.locator(':focus:not([aria-label], [aria-labelledby])')).toContainText(words);
+/**
+ * Waits until the focused element contains `text`. It mustn't have an ARIA label, because a screen reader would
+ * announce only the label.
+ */
+export async function expectFocusOn(page: Page, text: string | RegExp): Promise<void> {
+  await expect(page.locator(':focus:not([aria-label], [aria-labelledby])')).toContainText(text);
 }
 
-/** Waits for these words in the live region that can be heard, which is the dialog's own while one is open. */
-export async function expectAnnounced(page: Page, words: string | RegExp): Promise<void> {
-  await expect(page.locator('[role=status][aria-live]')).toContainText(words);
+/** Waits until the active live region contains `text`. While a dialog is open, that's the dialog's own live region. */
+export async function expectAnnounced(page: Page, text: string | RegExp): Promise<void> {
+  await expect(page.locator('[role=status][aria-live]')).toContainText(text);
 }

@@ -1,17 +1,23 @@
-/** Extends Playwright's `test` with a server for each worker, a clock that stands still and a service worker that waits. */
+/**
+ * Extends Playwright's `test` with one server per worker and a frozen clock. The app's service worker isn't registered
+ * until a test asks for it.
+ */
 import { test as base, type Page } from '@playwright/test';
 import { serve, type ServedSite } from '#build/serve.mjs';
 import { thisVersion } from './builds.ts';
 import { holdServiceWorker, releaseServiceWorker } from './hold-service-worker.ts';
 
 export { expect } from '@playwright/test';
-/** Paths must not start with a slash, so that they stay below the base path. */
+/** Paths passed to `open` mustn't start with a slash, so that they resolve under the site's base path. */
 export { waitForAppStart as started, openApp as open } from '#tests/support/browser.ts';
 
-/** A Monday morning in Berlin. Most tests take place then. */
+/** A Monday morning in Berlin, which is the current time in most tests. */
 export const firstMorning = new Date('2026-03-02T09:00:00+01:00');
 
-/** Nine o'clock in the morning, `days` after the first morning. The clocks do not change in between. */
+/**
+ * Returns 09:00 on the day that's `days` after `firstMorning`. Assumes that there's no daylight saving change in
+ * between.
+ */
 export const morningAfter = (days: number): Date => new Date(firstMorning.getTime() + days * 86_400_000);
 
 interface WorkerFixtures {
@@ -36,7 +42,7 @@ export const test = base.extend<object, WorkerFixtures>({
   },
 });
 
-/** Lets the app install its service worker, and waits until the whole app is stored, so that it needs no network. */
+/** Lets the app install its service worker, and waits until the whole app is cached and can run offline. */
 export async function waitForInstall(page: Page): Promise<void> {
   await releaseServiceWorker(page);
   await page.evaluate(async () => {

@@ -1,17 +1,21 @@
-/** Builds sites before the browsers start, so that two workers never build the same one. The argument says which. */
+/**
+ * Builds sites before the browsers start, so that two workers never build the same site. The command-line argument
+ * selects a group from `builders`.
+ */
 import { ensureDist } from '#tests/support/built-site.ts';
 import { LAST_RELEASE, isGitHistoryMissing, OLDER_RELEASES, ensureCommitSite } from '#tests/support/other-commits.ts';
 import { newerDatabaseVersion, nextVersion, nextVersionInSubfolder, thisVersionInSubfolder } from './builds.ts';
 
-const sitesOfCommits = (...commits: readonly string[]): readonly string[] =>
+const buildCommitSites = (...commits: readonly string[]): readonly string[] =>
   commits.filter((commit) => !isGitHistoryMissing(commit)).map(ensureCommitSite);
 
 const builders: Readonly<Record<string, () => unknown>> = {
   this: ensureDist,
+  // Reading a build's `outDir` is what builds it.
   others: () =>
     [thisVersionInSubfolder, nextVersion, nextVersionInSubfolder, newerDatabaseVersion].map(({ outDir }) => outDir),
-  last: () => sitesOfCommits(LAST_RELEASE),
-  older: () => sitesOfCommits(...OLDER_RELEASES),
+  last: () => buildCommitSites(LAST_RELEASE),
+  older: () => buildCommitSites(...OLDER_RELEASES),
 };
 
 export function main(): number {

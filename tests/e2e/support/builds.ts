@@ -1,4 +1,7 @@
-/** The builds that the tests serve: this version and a newer one, each at the root of a host and in a folder. */
+/**
+ * The builds that the tests serve: this version and the next one, each at the root of a host and in a subfolder, as
+ * well as earlier releases.
+ */
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,32 +30,35 @@ export interface SiteBuild {
   readonly id: string;
 }
 
-const others = join(repositoryRoot, 'node_modules/.cache/quorum-e2e');
-const id = computeBuildId(repositoryRoot);
+const cacheFolder = join(repositoryRoot, 'node_modules/.cache/quorum-e2e');
+const buildId = computeBuildId(repositoryRoot);
 
-export const thisVersion: SiteBuild = { outDir: distFolder, base: '/', id };
-const nextPackage: SiteBuild = builtOnDemand('next-package', { base: PLACEHOLDER_BASE, id: `${id}-next` });
-export const nextVersion: SiteBuild = successorOf('next', thisVersion);
-/** A release with a newer database, so that older versions can no longer write to it. */
-export const newerDatabaseVersion: SiteBuild = builtOnDemand('newer', {
+export const thisVersion: SiteBuild = { outDir: distFolder, base: '/', id: buildId };
+const nextPackage: SiteBuild = defineCompiledBuild('next-package', { base: PLACEHOLDER_BASE, id: `${buildId}-next` });
+export const nextVersion: SiteBuild = defineNextBuild('next', thisVersion);
+/** A release with a newer database schema, which older versions can no longer write to. */
+export const newerDatabaseVersion: SiteBuild = defineCompiledBuild('newer', {
   base: '/',
-  id: `${id}-newer`,
+  id: `${buildId}-newer`,
   hasNewerDatabase: true,
 });
-/** What `npm pack` makes: the packed file, and the site in it. The id of a build does not cover `package.json`. */
-const packed: SiteBuild = madeOnDemand(
+/**
+ * The output of `npm pack`: the tarball and the site it contains. The folder name includes a hash of `package.json`,
+ * because the build ID doesn't cover that file.
+ */
+const packedBuild: SiteBuild = defineLazyBuild(
   `package-${hashWithCourse(repositoryRoot, ['package.json']).slice(0, 8)}`,
-  { base: PLACEHOLDER_BASE, id },
-  pack,
+  { base: PLACEHOLDER_BASE, id: buildId },
+  writePackage,
 );
-export const getTarballPath = (): string => join(packed.outDir, 'quorum.tgz');
-export const thisVersionInSubfolder: SiteBuild = madeOnDemand('below', { base: '/quorum/', id }, (folder) =>
-  exportSite({ root: join(packed.outDir, 'site'), folder, base: '/quorum/' }),
+export const getTarballPath = (): string => join(packedBuild.outDir, 'quorum.tgz');
+export const thisVersionInSubfolder: SiteBuild = defineLazyBuild('below', { base: '/quorum/', id: buildId }, (folder) =>
+  exportSite({ root: join(packedBuild.outDir, 'site'), folder, base: '/quorum/' }),
 );
-export const nextVersionInSubfolder: SiteBuild = successorOf('below-next', thisVersionInSubfolder);
+export const nextVersionInSubfolder: SiteBuild = defineNextBuild('below-next', thisVersionInSubfolder);
 
-/** The real build of a release. */
-const releaseOf = (commit: string): SiteBuild => ({
+/** An earlier release, built from its actual commit. */
+const defineReleaseBuild = (commit: string): SiteBuild => ({
   base: '/',
   id: commit,
   get outDir() {
@@ -60,19 +66,19 @@ const releaseOf = (commit: string): SiteBuild => ({
   },
 });
 
-export const lastRelease: SiteBuild = releaseOf(LAST_RELEASE);
-export const levelsRelease: SiteBuild = releaseOf(LEVELS_RELEASE);
-export const decksRelease: SiteBuild = releaseOf(DECKS_RELEASE);
-export const dayListRelease: SiteBuild = releaseOf(DAY_LIST_RELEASE);
-export const conceptCardsRelease: SiteBuild = releaseOf(CONCEPT_CARDS_RELEASE);
-export const extraStepsRelease: SiteBuild = releaseOf(EXTRA_STEPS_RELEASE);
-export const importsRelease: SiteBuild = releaseOf(IMPORTS_RELEASE);
-export const stepsRelease: SiteBuild = releaseOf(STEPS_RELEASE);
-export const plainTextRelease: SiteBuild = releaseOf(PLAIN_TEXT_RELEASE);
+export const lastRelease: SiteBuild = defineReleaseBuild(LAST_RELEASE);
+export const levelsRelease: SiteBuild = defineReleaseBuild(LEVELS_RELEASE);
+export const decksRelease: SiteBuild = defineReleaseBuild(DECKS_RELEASE);
+export const dayListRelease: SiteBuild = defineReleaseBuild(DAY_LIST_RELEASE);
+export const conceptCardsRelease: SiteBuild = defineReleaseBuild(CONCEPT_CARDS_RELEASE);
+export const extraStepsRelease: SiteBuild = defineReleaseBuild(EXTRA_STEPS_RELEASE);
+export const importsRelease: SiteBuild = defineReleaseBuild(IMPORTS_RELEASE);
+export const stepsRelease: SiteBuild = defineReleaseBuild(STEPS_RELEASE);
+export const plainTextRelease: SiteBuild = defineReleaseBuild(PLAIN_TEXT_RELEASE);
 
-function pack(folder: string): void {
+function writePackage(folder: string): void {
   mkdirSync(folder, { recursive: true });
-  // The build of `dist` checks the same code for old browsers.
+  // Skip the check for old browsers, because the `dist` build runs it on the same code.
   const env = { ...userShellEnvironment, SKIP_BROWSER_CHECK: '1' };
   const options = { cwd: repositoryRoot, env, shell: process.platform === 'win32', stdio: 'pipe' } as const;
   execFileSync('npm', ['pack', '--pack-destination', folder], options);
@@ -80,59 +86,66 @@ function pack(folder: string): void {
   cpSync(packagedSite, join(folder, 'site'), { recursive: true });
 }
 
-function builtOnDemand(name: string, options: Omit<SiteBuild, 'outDir'> & Partial<BuildOptions>): SiteBuild {
-  return madeOnDemand(name, options, (outDir) => buildSite({ ...options, outDir }));
+function defineCompiledBuild(name: string, options: Omit<SiteBuild, 'outDir'> & Partial<BuildOptions>): SiteBuild {
+  return defineLazyBuild(name, options, (outDir) => buildSite({ ...options, outDir }));
 }
 
-/** The next version is built only once, and exported for the folder of each build that it replaces. */
-function successorOf(name: string, replaced: SiteBuild): SiteBuild {
-  const next = { base: replaced.base, id: nextPackage.id };
-  return madeOnDemand(name, next, (outDir) => {
+/**
+ * Defines the build that replaces `currentBuild`. The next version is compiled only once, and then exported for the
+ * base path of each build that it replaces.
+ */
+function defineNextBuild(name: string, currentBuild: SiteBuild): SiteBuild {
+  const next = { base: currentBuild.base, id: nextPackage.id };
+  return defineLazyBuild(name, next, (outDir) => {
     exportSite({ root: nextPackage.outDir, folder: outDir, base: next.base });
-    // A browser recognizes a new version only if the service worker has changed.
-    if (fileOf(replaced, 'sw.js') === fileOf({ ...next, outDir }, 'sw.js')) {
+    // A browser only detects a new version if the service worker has changed.
+    if (readBuildFile(currentBuild, 'sw.js') === readBuildFile({ ...next, outDir }, 'sw.js')) {
       throw new Error('The next version differs from this one in nothing.');
     }
   });
 }
 
 /**
- * A site is made when its folder is first asked for, which the test commands do before they start a browser. All tests
- * of the same sources then share it.
+ * Defines a build that's written the first time its `outDir` is read. The test commands do that before they start a
+ * browser, and all test runs on the same sources then share the result.
  */
-function madeOnDemand(name: string, version: Omit<SiteBuild, 'outDir'>, write: (folder: string) => void): SiteBuild {
-  const outDir = join(others, `${id}-${name}`);
-  const make = (): void => {
-    mkdirSync(others, { recursive: true });
-    for (const old of readdirSync(others).filter((folder) => !folder.startsWith(id))) {
-      rmSync(join(others, old), { recursive: true, force: true });
+function defineLazyBuild(name: string, version: Omit<SiteBuild, 'outDir'>, write: (folder: string) => void): SiteBuild {
+  const outDir = join(cacheFolder, `${buildId}-${name}`);
+  const createSite = (): void => {
+    mkdirSync(cacheFolder, { recursive: true });
+    for (const staleFolder of readdirSync(cacheFolder).filter((folder) => !folder.startsWith(buildId))) {
+      rmSync(join(cacheFolder, staleFolder), { recursive: true, force: true });
     }
-    // A run may be interrupted, or a second one may build too, so the folder gets its name only when it is complete.
-    const draft = `${outDir}-${process.pid}`;
-    write(draft);
-    if (existsSync(outDir)) rmSync(draft, { recursive: true });
-    else renameSync(draft, outDir);
+    // Write to a temporary folder and rename it once it's complete, because this run may be interrupted or another run
+    // may be building the same site.
+    const tempFolder = `${outDir}-${process.pid}`;
+    write(tempFolder);
+    if (existsSync(outDir)) rmSync(tempFolder, { recursive: true });
+    else renameSync(tempFolder, outDir);
   };
   return {
     base: version.base,
     id: version.id,
     get outDir() {
-      if (!existsSync(outDir)) make();
+      if (!existsSync(outDir)) createSite();
       return outDir;
     },
   };
 }
 
-const fileOf = ({ outDir }: SiteBuild, name: string): string => readFileSync(join(outDir, name), 'utf8');
+const readBuildFile = ({ outDir }: SiteBuild, name: string): string => readFileSync(join(outDir, name), 'utf8');
 
-/** The address of the script that starts the app. It is different in every version. */
+/** Returns the URL of the script that starts the app, which is different in every version. */
 export function readStartScriptUrl(build: SiteBuild): string {
-  const [, path] = /<link data-late="modulepreload"[^>]* href="([^"]+)"/.exec(fileOf(build, 'index.html')) ?? [];
+  const [, path] = /<link data-late="modulepreload"[^>]* href="([^"]+)"/.exec(readBuildFile(build, 'index.html')) ?? [];
   if (path === undefined) throw new Error(`${build.outDir}/index.html starts nothing`);
   return path;
 }
 
-/** A site in the middle of a deployment: it has the files of the next version, but some pages of this one. */
+/**
+ * Creates a site that's halfway through a deployment: it has the next version's files, but some of this version's
+ * pages.
+ */
 export function createHalfDeployedSite(outDir: string): SiteBuild {
   cpSync(nextVersion.outDir, outDir, { recursive: true });
   for (const page of ['index.html', 'learn/index.html', 'you/index.html']) {

@@ -1,4 +1,4 @@
-/** Runs in the browser, where it shows notes as Anki would and cards as Quorum does, each in a shadow root of its own. */
+/** Runs in the browser. Renders notes as Anki would and cards as Quorum does, each in its own shadow root. */
 import { h, render } from 'preact';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
@@ -8,12 +8,16 @@ import '#view/ui/styles/base.css';
 
 export type NoteOrCard = { readonly html: string; readonly css: string } | { readonly text: CardText };
 
-/** Takes away the design of both, and leaves a grid whose columns are 10 pixels wide, in lines that never wrap. */
-function gridStyles(): string {
+/**
+ * Returns CSS that overrides the styling of both notes and cards. It puts the text on a monospace grid with 10 px
+ * columns, in lines that never wrap.
+ */
+function buildGridStyles(): string {
   const context = Object.assign(document.createElement('canvas').getContext('2d')!, { font: '100px monospace' });
-  const size = 1000 / context.measureText('x').width;
+  // Scale the 100 px font so that one character is 10 px wide.
+  const fontSizePx = 1000 / context.measureText('x').width;
   return `@layer grid {
-    *, ::marker { font: ${size}px/20px monospace; letter-spacing: 0; word-spacing: 0; text-transform: none; }
+    *, ::marker { font: ${fontSizePx}px/20px monospace; letter-spacing: 0; word-spacing: 0; text-transform: none; }
     * { text-align: left; direction: ltr; vertical-align: baseline; position: static; float: none; border: 0; tab-size: 1;
       text-indent: 0; width: auto; min-width: 0; max-width: none; height: auto; margin-block: 0; padding-block: 0; }
     table, thead, tbody, tr, td, th, caption { display: block; }
@@ -24,25 +28,26 @@ function gridStyles(): string {
   }`.replaceAll(';', ' !important;');
 }
 
-async function show(all: readonly NoteOrCard[], ownStyles: string): Promise<void> {
+/** Replaces the page's content with these notes and cards. `rendered-lines.ts` calls it as the global `show`. */
+async function showItems(items: readonly NoteOrCard[], appStyles: string): Promise<void> {
   await loadMarkdownRenderer();
-  const grid = gridStyles();
+  const gridStyles = buildGridStyles();
   document.body.replaceChildren();
-  for (const [index, shown] of all.entries()) {
+  for (const [index, item] of items.entries()) {
     const host = document.body.appendChild(document.createElement('div'));
     host.dataset['shown'] = String(index);
     host.style.width = '100000px';
     const root = host.attachShadow({ mode: 'open' });
     root.innerHTML = '<style></style><style></style><div class="card card1"><div id="qa"></div></div>';
-    root.children[0]!.textContent = grid;
-    root.children[1]!.textContent = 'css' in shown ? shown.css : ownStyles;
+    root.children[0]!.textContent = gridStyles;
+    root.children[1]!.textContent = 'css' in item ? item.css : appStyles;
     const side = root.querySelector('#qa')!;
-    if ('html' in shown) side.innerHTML = shown.html;
+    if ('html' in item) side.innerHTML = item.html;
     else {
-      const { prompt } = buildCardSides({ id: ownCardId('key', 'front'), text: shown.text }, true);
+      const { prompt } = buildCardSides({ id: ownCardId('key', 'front'), text: item.text }, true);
       render(h(OwnCardSide, { segments: prompt, isShown: true }), side);
     }
   }
 }
 
-Object.assign(globalThis, { show });
+Object.assign(globalThis, { show: showItems });

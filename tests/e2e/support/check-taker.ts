@@ -1,4 +1,4 @@
-/** Takes a check. It knows the right answers, and can also give a wrong one on purpose. */
+/** Helpers for taking a check. They know the correct answers, and can also answer wrongly on purpose. */
 import { expect, type Page } from '@playwright/test';
 import { markResponse } from '#study/assessment/mark.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
@@ -10,11 +10,11 @@ import { readCheckBank } from './course.ts';
 import { expectFocusOn } from './announcements.ts';
 import { readStoredRows } from './database.ts';
 
-type Sureness = 'Guess' | 'Think so' | 'Sure';
+type Confidence = 'Guess' | 'Think so' | 'Sure';
 
-/** Enters the right answer or a wrong one, in whatever form the item expects it. */
-export async function enterResponse(page: Page, item: Item, isRight: boolean): Promise<void> {
-  const { chosen = [], order, matches, filled, value }: Partial<AnswerForms> = buildItemResponse(item, isRight);
+/** Enters the correct answer or a wrong one, in whichever form the item expects. */
+export async function enterResponse(page: Page, item: Item, isCorrect: boolean): Promise<void> {
+  const { chosen = [], order, matches, filled, value }: Partial<AnswerForms> = buildItemResponse(item, isCorrect);
   for (const id of [chosen].flat()) await page.locator(`main :is(input, button)[value="${id}"]`).click();
   if (order) await putInOrder(page, order);
   if (value !== undefined) await page.getByRole('textbox').fill(String(value));
@@ -22,35 +22,35 @@ export async function enterResponse(page: Page, item: Item, isRight: boolean): P
     await page.locator(`main button[name="left"][value="${left}"]`).click();
     await page.locator(`main button[name="right"][value="${right}"]`).click();
   }
-  const inLists = Object.values(filled ?? {});
-  for (const [index, id] of inLists.entries()) await page.locator('main select').nth(index).selectOption(id);
+  const blankOptionIds = Object.values(filled ?? {});
+  for (const [index, id] of blankOptionIds.entries()) await page.locator('main select').nth(index).selectOption(id);
 }
 
-/** Moves each step up to its place, starting with the first. */
+/** Moves each step up to its position in `steps`, starting with the first. */
 async function putInOrder(page: Page, steps: readonly string[]): Promise<void> {
   const rows = page
     .locator('main ol')
     .filter({ has: page.locator('[data-move]') })
     .locator('> li');
-  const placeOf = async (step: string) => {
+  const findPosition = async (step: string) => {
     const buttons = await rows.locator('[data-move^="up "]').all();
-    const names = await Promise.all(buttons.map((button) => button.getAttribute('data-move')));
-    return names.indexOf(`up ${step}`);
+    const moves = await Promise.all(buttons.map((button) => button.getAttribute('data-move')));
+    return moves.indexOf(`up ${step}`);
   };
-  for (const [target, step] of steps.entries()) {
-    for (let now = await placeOf(step); now > target; now--) {
+  for (const [targetPosition, step] of steps.entries()) {
+    for (let position = await findPosition(step); position > targetPosition; position--) {
       await page.locator(`[data-move="up ${step}"]`).click();
-      await expect(rows.nth(now - 1).locator(`[data-move="up ${step}"]`)).toHaveCount(1);
+      await expect(rows.nth(position - 1).locator(`[data-move="up ${step}"]`)).toHaveCount(1);
     }
   }
 }
 
-/** The items of the open check that are not answered yet, in order, according to the log. */
+/** Returns the unanswered items of the check in progress, in order, according to the log. */
 export async function readRemainingItems(page: Page, module: string): Promise<readonly Item[]> {
   const attempts = (await readStoredRows(page, 'check')).filter((row) => row.module === module && row.result === null);
   const { items, drills } = readCheckBank(module);
   return attempts
-    .sort((one, other) => other.startedAt - one.startedAt)
+    .sort((a, b) => b.startedAt - a.startedAt)
     .slice(0, 1)
     .flatMap((attempt) => attempt.items.slice(attempt.answers.length))
     .flatMap((id) => {
@@ -61,7 +61,7 @@ export async function readRemainingItems(page: Page, module: string): Promise<re
     });
 }
 
-/** The item that is open now, according to the log. */
+/** Returns the item that's currently open, according to the log. */
 export async function readCurrentItem(page: Page, module: string): Promise<Item> {
   const [item] = await readRemainingItems(page, module);
   if (item === undefined) throw new Error(`no item of ${module} is open`);
@@ -69,42 +69,42 @@ export async function readCurrentItem(page: Page, module: string): Promise<Item>
 }
 
 /**
- * Whether the wrong answer to this item scores nothing. Items with an order are left out, because they may start in the
- * wrong order that we want, and then there is no step to move.
+ * Whether the test's wrong answer to this item scores zero. Ordering items are excluded, because they may already start
+ * in the wrong order that the test wants, which leaves no step to move.
  */
 export function canBeMissed(item: Item): boolean {
-  const wrong = buildItemResponse(item, false);
-  return !('order' in wrong) && markResponse(item, wrong).score === 0;
+  const wrongResponse = buildItemResponse(item, false);
+  return !('order' in wrongResponse) && markResponse(item, wrongResponse).score === 0;
 }
 
-/** Answers the open item, and says how sure the learner is. */
-export async function answerItem(page: Page, item: Item, isRight: boolean, sureness: Sureness): Promise<void> {
-  await enterResponse(page, item, isRight);
+/** Answers the open item with the given confidence, and waits for the verdict. */
+export async function answerItem(page: Page, item: Item, isCorrect: boolean, confidence: Confidence): Promise<void> {
+  await enterResponse(page, item, isCorrect);
   await page
     .getByRole('group', { name: /How sure are you/ })
-    .getByRole('button', { name: sureness })
+    .getByRole('button', { name: confidence })
     .click();
   // Older releases say "Right.".
-  await expect(page.getByText(isRight ? /^(Correct|Right)\.$/ : 'Not quite.', { exact: true })).toBeVisible();
-  await expectFocusOn(page, isRight ? /^(Correct|Right)\./ : /^Not quite\./);
+  await expect(page.getByText(isCorrect ? /^(Correct|Right)\.$/ : 'Not quite.', { exact: true })).toBeVisible();
+  await expectFocusOn(page, isCorrect ? /^(Correct|Right)\./ : /^Not quite\./);
 }
 
-/** Takes a check with nine right answers, and returns the item that was answered wrongly while being sure. */
+/** Takes a check with nine correct answers and one wrong answer marked "Sure". Returns the missed item. */
 export async function takeCheckMissingOne(page: Page, module: string): Promise<Item> {
   await page.getByRole('button', { name: /^(Start|New attempt)$/ }).click();
   await expect.poll(async () => (await readStoredRows(page, 'check')).some(({ result }) => result === null)).toBe(true);
-  let missed: Item | undefined;
-  for (let number = 1; number <= 10; number++) {
+  let missedItem: Item | undefined;
+  for (let itemNumber = 1; itemNumber <= 10; itemNumber++) {
     const item = await readCurrentItem(page, module);
-    const isMiss = missed === undefined && canBeMissed(item);
-    await answerItem(page, item, !isMiss, isMiss ? 'Sure' : 'Think so');
-    if (isMiss) missed = item;
-    await expect(page.getByRole('img', { name: `${number} answered` })).toBeVisible();
+    const shouldMiss = missedItem === undefined && canBeMissed(item);
+    await answerItem(page, item, !shouldMiss, shouldMiss ? 'Sure' : 'Think so');
+    if (shouldMiss) missedItem = item;
+    await expect(page.getByRole('img', { name: `${itemNumber} answered` })).toBeVisible();
     await page.getByRole('button', { name: /^(Next|See results|See the result)$/ }).click();
     await expect(
-      number < 10 ? page.locator('[data-answered=false] h1') : page.getByRole('heading', { name: /of 10$/ }),
+      itemNumber < 10 ? page.locator('[data-answered=false] h1') : page.getByRole('heading', { name: /of 10$/ }),
     ).toBeFocused();
   }
-  if (missed === undefined) throw new Error('every item drawn was of a kind that is not missed here');
-  return missed;
+  if (missedItem === undefined) throw new Error('every item drawn was of a kind that is not missed here');
+  return missedItem;
 }

@@ -14,11 +14,14 @@ import type {
 } from '#content/compiled.ts';
 import { thisVersion } from './builds.ts';
 
-/** Reads the file only when a test needs it, because Playwright loads the test files before the build is ready. */
+/**
+ * Reads the content file `<name>-<hash>.json`. It's read on demand rather than when this module is imported, because
+ * Playwright loads the test files before the build is ready.
+ */
 export function readShippedContent<Content>(name: string, path = 'content', site = thisVersion.outDir): Content {
   const folder = join(site, path);
   const file = readdirSync(folder).find(
-    (each) => each.startsWith(`${name}-`) && /^-\w+\.json$/.test(each.slice(name.length)),
+    (fileName) => fileName.startsWith(`${name}-`) && /^-\w+\.json$/.test(fileName.slice(name.length)),
   );
   if (file === undefined) throw new Error(`the build ships no ${name}`);
   return JSON.parse(readFileSync(join(folder, file), 'utf8')) as Content;
@@ -39,9 +42,9 @@ export const readConceptPages = (): ConceptPages => readShippedContent('concepts
 export const readModulePuzzles = (module: string): readonly ProvenPuzzle[] =>
   readShippedContent<PuzzlePages>(`puzzles-${module}`).puzzles;
 
-export function readPuzzleRound(puzzle: string, round: string): ProvenRound {
-  const all = ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles);
-  const found = all.find(({ id }) => id === puzzle)?.rounds.find(({ id }) => id === round);
-  if (!found) throw new Error(`There is no round ${round} in ${puzzle}.`);
-  return found;
+export function readPuzzleRound(puzzleId: string, roundId: string): ProvenRound {
+  const puzzles = ['5.1', '5.2', '5.3'].flatMap(readModulePuzzles);
+  const match = puzzles.find(({ id }) => id === puzzleId)?.rounds.find(({ id }) => id === roundId);
+  if (!match) throw new Error(`There is no round ${roundId} in ${puzzleId}.`);
+  return match;
 }

@@ -1,4 +1,4 @@
-/** Reads the database directly, without the code of the app. */
+/** Reads the IndexedDB database directly, without using the app's code. */
 import type { Page } from '@playwright/test';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
@@ -10,62 +10,65 @@ interface StoredRow {
 
 export interface DatabaseDump {
   readonly version: number;
-  /** Sorted by id, because the order in the database depends on how the events got there. */
+  /** Sorted by ID, because the order in the database depends on how the events got there. */
   readonly events: readonly LogEvent[];
   readonly rows: readonly StoredRow[];
   readonly head: { readonly device: string; readonly events: number; readonly nextSeq: number };
 }
 
-/** Reads the whole database. */
 export const dumpDatabase = (page: Page): Promise<DatabaseDump> => page.evaluate(dumpDatabaseInPage);
 
-/** Counts in the page, because sending the whole log would take longer than a grade. */
+/** Counts the grades inside the page, because transferring the whole log would take longer than grading a card. */
 export const countStoredGrades = (page: Page): Promise<number> =>
   page.evaluate(`(${dumpDatabaseInPage.toString()})().then(({ events }) =>
     events.filter(({ kind }) => kind === 'cardGraded').length)`);
 
-/** Runs in the page, so it cannot use anything from this file. */
+/** Runs in the page, so it can't use anything else from this file. */
 export async function dumpDatabaseInPage(): Promise<DatabaseDump> {
-  const done = <Value>(request: IDBRequest<Value>) =>
+  const awaitRequest = <Value>(request: IDBRequest<Value>) =>
     new Promise<Value>((resolve, reject) => {
       request.addEventListener('success', () => resolve(request.result));
       request.addEventListener('error', () => reject(request.error));
     });
-  let database = await done(indexedDB.open('quorum'));
-  // On a first visit, the app may not have created its stores yet, and cannot do so while this connection is open.
+  let database = await awaitRequest(indexedDB.open('quorum'));
+  // On a first visit, the app may not have created its stores yet, and it can't while this connection is open.
   while (database.objectStoreNames.length === 0) {
     database.close();
-    database = await done(indexedDB.open('quorum'));
+    database = await awaitRequest(indexedDB.open('quorum'));
   }
   try {
     const transaction = database.transaction(['log', 'rows', 'meta']);
-    const all = (store: string) => done(transaction.objectStore(store).getAll());
-    const [log, rows, [head]] = await Promise.all([all('log'), all('rows'), all('meta')]);
-    const byId = (one: LogEvent, other: LogEvent): number => (one.id < other.id ? -1 : 1);
-    const events: readonly LogEvent[] = log.flatMap(({ events }) => events).sort(byId);
-    return { version: database.version, events, rows, head };
+    const readAll = (store: string) => awaitRequest(transaction.objectStore(store).getAll());
+    const [batches, rows, [head]] = await Promise.all([readAll('log'), readAll('rows'), readAll('meta')]);
+    const compareIds = (a: LogEvent, b: LogEvent): number => (a.id < b.id ? -1 : 1);
+    const sortedEvents: readonly LogEvent[] = batches.flatMap(({ events }) => events).sort(compareIds);
+    return { version: database.version, events: sortedEvents, rows, head };
   } finally {
     database.close();
   }
 }
 
-/** Keeps the log busy, as a slow disk would, so that the app's writes wait. The function that it returns ends that. */
+/**
+ * Holds a transaction open on the log, so that the app's writes wait as they would on a slow disk. Returns a function
+ * that unblocks them.
+ */
 export async function blockLogWrites(page: Page): Promise<() => Promise<void>> {
   await dumpDatabase(page);
-  const hold = await page.evaluateHandle(async () => {
-    const opening = indexedDB.open('quorum');
-    await new Promise((resolve) => opening.addEventListener('success', resolve));
-    const log = opening.result.transaction('log', 'readwrite').objectStore('log');
+  const stateHandle = await page.evaluateHandle(async () => {
+    const openRequest = indexedDB.open('quorum');
+    await new Promise((resolve) => openRequest.addEventListener('success', resolve));
+    const log = openRequest.result.transaction('log', 'readwrite').objectStore('log');
     const state = { isHeld: true };
+    // A transaction stays open for as long as it has a pending request.
     const keepBusy = (): void =>
-      state.isHeld ? log.count().addEventListener('success', keepBusy) : opening.result.close();
+      state.isHeld ? log.count().addEventListener('success', keepBusy) : openRequest.result.close();
     keepBusy();
     return state;
   });
-  return () => hold.evaluate((state) => void (state.isHeld = false));
+  return () => stateHandle.evaluate((state) => void (state.isHeld = false));
 }
 
-/** The stored row of one subject. */
+/** Returns the stored row for the subject `<kind>:<key>`. */
 export async function readStoredRow<Kind extends SubjectKind>(
   page: Page,
   kind: Kind,
@@ -75,7 +78,7 @@ export async function readStoredRow<Kind extends SubjectKind>(
   return rows.find(({ subject }) => subject === `${kind}:${key}`)?.row as RowsByKind[Kind] | undefined;
 }
 
-/** All stored rows of one kind. */
+/** Returns all the stored rows of one kind. */
 export async function readStoredRows<Kind extends SubjectKind>(
   page: Page,
   kind: Kind,

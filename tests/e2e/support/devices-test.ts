@@ -1,4 +1,4 @@
-/** Extends the app's `test` with a storage to sync through and with further devices, which end with the test. */
+/** Extends the app's `test` with fixtures for a sync storage and extra devices, which are closed when the test ends. */
 import type { Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
 import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
@@ -8,9 +8,12 @@ import { test as base } from './app-test.ts';
 
 interface Fixtures {
   readonly github: FakeGitHub;
-  /** Pairs a device with a new storage on `github`. */
+  /** A sync code that pairs a device with a new storage on `github`. */
   readonly code: string;
-  /** A device with the real clock, which runs this version or a release. Without that release, the test is skipped. */
+  /**
+   * Opens another device, which uses the real clock and runs either this version or the given release. Skips the test
+   * if that release isn't in the Git history.
+   */
   readonly newDevice: (release?: string) => Promise<Page>;
 }
 
@@ -24,14 +27,14 @@ export const test = base.extend<Fixtures>({
   code: async ({ github }, use) =>
     use(encodeSyncCode({ access: (await github.newStorage()).access, key: generateSyncKey() })),
   newDevice: async ({ browser, site }, use, testInfo) => {
-    const opened: { readonly close: () => Promise<void> }[] = [];
+    const resources: { readonly close: () => Promise<void> }[] = [];
     await use(async (release) => {
       testInfo.skip(release !== undefined && isGitHistoryMissing(release), `The history does not have ${release}.`);
-      const old = release === undefined ? undefined : await serve({ root: ensureCommitSite(release) });
-      const context = await browser.newContext({ baseURL: (old ?? site).url });
-      opened.push(context, ...(old ? [old] : []));
+      const releaseSite = release === undefined ? undefined : await serve({ root: ensureCommitSite(release) });
+      const context = await browser.newContext({ baseURL: (releaseSite ?? site).url });
+      resources.push(context, ...(releaseSite ? [releaseSite] : []));
       return context.newPage();
     });
-    await Promise.all(opened.map((each) => each.close()));
+    await Promise.all(resources.map((resource) => resource.close()));
   },
 });

@@ -1,6 +1,6 @@
 /**
- * Storing the whole app on the device takes longer than many tests. So the app's call to register its service worker
- * waits until a test asks for the worker, which `installed` does.
+ * Caching the whole app takes longer than many tests do. So the app's call to register its service worker is held back
+ * until a test asks for the worker, as `waitForInstall` does.
  */
 import type { BrowserContext, Page } from '@playwright/test';
 
@@ -9,23 +9,26 @@ export async function holdServiceWorker(context: BrowserContext): Promise<void> 
     // A page without HTTPS has no service workers.
     if (!('serviceWorker' in navigator)) return;
     const { register } = ServiceWorkerContainer.prototype;
-    ServiceWorkerContainer.prototype.register = async function (...given) {
+    ServiceWorkerContainer.prototype.register = async function (...args) {
       if (!Reflect.has(window, 'isWorkerWanted')) {
         await new Promise((resolve) => addEventListener('workerwanted', resolve));
       }
-      return register.apply(this, given);
+      return register.apply(this, args);
     };
   });
 }
 
-/** For tests that need the worker from the start, for example because they watch its install fail. */
+/**
+ * Lets every page opened from now on register the worker straight away. This is for tests that need the worker from the
+ * start, for example to watch its install fail.
+ */
 export async function allowServiceWorker(context: BrowserContext): Promise<void> {
   await context.addInitScript(unblockWorkerInPage);
 }
 
 /** Lets this page and all later pages of its context register the worker. */
 export async function releaseServiceWorker(page: Page): Promise<void> {
-  // Playwright blocks service workers by replacing this method, and the test would then wait in vain.
+  // Fail early if Playwright has blocked service workers by replacing `register`, rather than waiting for a timeout.
   if (await page.evaluate(() => String(navigator.serviceWorker.register).includes('blocked by Playwright'))) {
     throw new Error("This test waits for the service worker, but it runs with serviceWorkers: 'block'.");
   }

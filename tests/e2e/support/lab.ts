@@ -1,11 +1,12 @@
-/** Touches the cluster of the lab. */
+/** Helpers for interacting with the cluster in the lab. */
 import type { Locator, Page } from '@playwright/test';
 
-/** The button on a node. Its name says the node's role and what is wrong with it. */
+/** A node's button. Its accessible name gives the node's role and any fault that it has. */
 export const labNode = (page: Page, name: string): Locator => page.locator(`[data-node="${name}"]`);
 
-/** Opens the dialog of a node, and presses these buttons in it. */
-export async function tapNode(page: Page, name: string, ...verbs: readonly string[]): Promise<void> {
+/** Opens a node's dialog and presses the named buttons in order. */
+export async function tapNode(page: Page, name: string, ...buttonNames: readonly string[]): Promise<void> {
   await labNode(page, name).click();
-  for (const verb of verbs) await page.getByRole('dialog').getByRole('button', { name: verb, exact: true }).click();
+  for (const buttonName of buttonNames)
+    await page.getByRole('dialog').getByRole('button', { name: buttonName, exact: true }).click();
 }

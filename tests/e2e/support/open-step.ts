@@ -1,4 +1,4 @@
-/** Finds steps by what they are, because their order and their words change with the course. */
+/** Finds and opens steps by their properties, because their order and wording change as the course is edited. */
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { StepAction, Step } from '#content/lessons/step.ts';
@@ -8,60 +8,73 @@ import { readDeeperSections, readModuleContent } from './course.ts';
 import { waitForSection } from './learner.ts';
 import { waitForStepReady } from './steps.ts';
 
-interface FoundStep {
-  /** The address of its section. */
+interface StepLocation {
+  /** The URL path of the step's section. */
   readonly path: string;
   readonly section: Lesson;
+  /** The step's index in `section.steps`. */
   readonly at: number;
   readonly step: Step;
 }
 
-type IsWanted = (step: Step, at: number, section: Lesson) => boolean;
+type StepPredicate = (step: Step, index: number, section: Lesson) => boolean;
 
-const MODULES = ['5.1', '5.2', '5.3'];
-const coreSections = (): readonly Lesson[] => MODULES.flatMap((id) => readModuleContent(id).sections);
+const MODULE_IDS = ['5.1', '5.2', '5.3'];
+const readCoreSections = (): readonly Lesson[] => MODULE_IDS.flatMap((id) => readModuleContent(id).sections);
 
-/** The sections that are not written as texts, with those of the core first. */
+/** Returns the sections that consist of steps rather than an article, with the core sections first. */
 export const readStepSections = (): readonly Lesson[] =>
-  [...coreSections(), ...MODULES.flatMap(readDeeperSections)].filter(({ steps }) => steps.every(({ page }) => !page));
+  [...readCoreSections(), ...MODULE_IDS.flatMap(readDeeperSections)].filter(({ steps }) =>
+    steps.every(({ page }) => !page),
+  );
 
 export function readCoreSection(id: string): Lesson {
-  const section = coreSections().find((each) => each.id === id);
+  const section = readCoreSections().find((candidate) => candidate.id === id);
   if (!section) throw new Error(`The core of the course has no section ${id}.`);
   return section;
 }
 
-/** The first main step that passes the test, or else the first extra one. */
-export function findStep(isWanted: IsWanted): FoundStep {
-  const all = readStepSections().flatMap((section) =>
-    section.steps.flatMap((step, at) =>
-      isWanted(step, at, section) ? { path: `learn/${section.module}/${section.id}/`, section, at, step } : [],
+/** Returns the first main step that matches or, failing that, the first extra step that does. */
+export function findStep(isMatch: StepPredicate): StepLocation {
+  const matches = readStepSections().flatMap((section) =>
+    section.steps.flatMap((step, index) =>
+      isMatch(step, index, section) ? { path: `learn/${section.module}/${section.id}/`, section, at: index, step } : [],
     ),
   );
-  const found = all.find(({ section, at }) => at < section.mainSteps) ?? all[0];
-  if (!found) throw new Error(`The course has no step for ${String(isWanted)}.`);
-  return found;
+  const match = matches.find(({ section, at }) => at < section.mainSteps) ?? matches[0];
+  if (!match) throw new Error(`The course has no step for ${String(isMatch)}.`);
+  return match;
 }
 
-/** Goes to a step of the open section by its bead. Unlike a tap, this leaves the focus to the app. */
-export async function goToStep(page: Page, { mainSteps }: Lesson, at: number): Promise<void> {
-  const isExtra = at >= mainSteps;
-  const otherRow = page.getByRole('button', { name: `Go to ${isExtra ? 'optional' : 'main'} steps` });
-  if ((await otherRow.count()) > 0) await otherRow.dispatchEvent('click');
-  const name = isExtra ? `Go to optional step ${at - mainSteps + 1}` : `Go to step ${at + 1}`;
+/**
+ * Goes to a step of the open section through its button in the progress bar. It dispatches the click instead of
+ * tapping, so that the app alone decides where focus goes.
+ */
+export async function goToStep(page: Page, { mainSteps }: Lesson, index: number): Promise<void> {
+  const isExtra = index >= mainSteps;
+  const switchRowButton = page.getByRole('button', { name: `Go to ${isExtra ? 'optional' : 'main'} steps` });
+  if ((await switchRowButton.count()) > 0) await switchRowButton.dispatchEvent('click');
+  const name = isExtra ? `Go to optional step ${index - mainSteps + 1}` : `Go to step ${index + 1}`;
   await page.getByRole('button', { name, exact: true }).dispatchEvent('click');
 }
 
-const kindOf = ({ ask }: Step): StepAction['kind'] | undefined => ask?.kind;
+const getActionKind = ({ ask }: Step): StepAction['kind'] | undefined => ask?.kind;
 
-/** The actions that the course uses. The others are only tried on their samples, without a browser. */
+/**
+ * Returns the kinds of action that the course uses. The others are only tested with their samples, outside the browser.
+ */
 export const listUsedActions = (): readonly StepAction['kind'][] => [
-  ...new Set(readStepSections().flatMap(({ steps }) => steps.flatMap((step) => kindOf(step) ?? []))),
+  ...new Set(readStepSections().flatMap(({ steps }) => steps.flatMap((step) => getActionKind(step) ?? []))),
 ];
 
-/** Opens a step with this action, or one that passes this test. A link to the step would show its answer. */
-export async function openStep(page: Page, wanted: StepAction['kind'] | IsWanted): Promise<Step> {
-  const { path, section, at, step } = findStep(typeof wanted === 'string' ? (each) => kindOf(each) === wanted : wanted);
+/**
+ * Opens a step that has this kind of action, or that matches this predicate. It goes through the section, because a
+ * direct link to the step would reveal the answer.
+ */
+export async function openStep(page: Page, kindOrPredicate: StepAction['kind'] | StepPredicate): Promise<Step> {
+  const { path, section, at, step } = findStep(
+    typeof kindOrPredicate === 'string' ? (candidate) => getActionKind(candidate) === kindOrPredicate : kindOrPredicate,
+  );
   await open(page, path);
   await waitForSection(page);
   if (at > 0) await goToStep(page, section, at);
@@ -70,8 +83,11 @@ export async function openStep(page: Page, wanted: StepAction['kind'] | IsWanted
   return step;
 }
 
-/** One tap answers such a step, and a miss leaves it open. */
+/**
+ * Whether the step has three options, exactly one of which is correct. One tap answers such a step, and a miss leaves
+ * it open.
+ */
 export function hasThreeOptions(step: Step): boolean {
-  const options = step.ask && kindOf(step) === 'choose' ? listAskOptions(step.ask) : [];
+  const options = step.ask && getActionKind(step) === 'choose' ? listAskOptions(step.ask) : [];
   return options.length === 3 && options.filter(({ isRight }) => isRight).length === 1;
 }

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** The paths of the files in the cache for optional content. */
+/** Returns the paths of the files in the cache for optional content. */
 export const listCachedOptionalFiles = (page: Page): Promise<readonly string[]> =>
   page.evaluate(async () => {
     const cache = await caches.open(`quorum-optional ${new URL('/', location.href).href}`);

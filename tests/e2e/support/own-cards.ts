@@ -1,10 +1,13 @@
-/** Does what learners do with a card of their own. Where a label has two wordings, the second is that of older releases. */
+/**
+ * Helpers for creating and editing a learner's own cards. Where a label has two wordings, the second is for older
+ * releases.
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { createNoisePng } from '#tests/support/images.ts';
 import { open } from './app-test.ts';
 
-export const buttonNamed = (page: Page | Locator, name: string | RegExp) =>
-  page.getByRole('button', { name, exact: true });
+export const buttonNamed = (scope: Page | Locator, name: string | RegExp) =>
+  scope.getByRole('button', { name, exact: true });
 export const cardSideField = (page: Page, name: 'Question' | 'Answer') =>
   page.getByRole('textbox', { name: name === 'Answer' ? /^(Answer|Note|Remark)/ : /^Question/ });
 export const createImageFile = (seed: number) => ({
@@ -26,9 +29,9 @@ export const enableMarkdown = (page: Page): Promise<void> =>
 export async function chooseImage(
   page: Page,
   file: ReturnType<typeof createImageFile>,
-  way: string | RegExp = /^(Add image|Add a picture)$/,
+  buttonName: string | RegExp = /^(Add image|Add a picture)$/,
 ): Promise<void> {
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, way).tap()]);
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, buttonName).tap()]);
   await chooser.setFiles(file);
 }
 
@@ -54,6 +57,6 @@ export async function openOwnCard(page: Page, question: string): Promise<Locator
   return page.getByRole('dialog', { name: 'Your card', exact: true });
 }
 
-/** Each seed's picture has a width of its own. */
-export const expectImage = (within: Locator, seed: number) =>
-  expect(within.locator('img').first()).toHaveJSProperty('naturalWidth', 200 + seed);
+/** Checks that the first image is the one that `createImageFile(seed)` creates. Each seed gives a different width. */
+export const expectImage = (container: Locator, seed: number) =>
+  expect(container.locator('img').first()).toHaveJSProperty('naturalWidth', 200 + seed);

@@ -1,12 +1,12 @@
-/** A browser with its profile on disk, so that a test can close it and open it again. */
+/** A browser profile on disk, so that a test can close the browser and reopen it with the same data. */
 import { chromium, type BrowserContext, type BrowserContextOptions, type LaunchOptions } from '@playwright/test';
 import { createProfileFolder, removeProfiles } from '#tests/support/browser-profile.ts';
 
-/** The time limit of the Playwright configuration does not apply here, because the test starts this browser itself. */
-const ACTION_LIMIT_MS = 20_000;
+/** The action timeout in the Playwright config doesn't apply here, because the test launches this browser itself. */
+const ACTION_TIMEOUT_MS = 20_000;
 
 interface Profile {
-  /** Starts the browser with this profile. Its clock stands still at `time`. */
+  /** Launches the browser with this profile, with its clock frozen at `time`. */
   readonly start: (time: Date) => Promise<BrowserContext>;
   readonly remove: () => Promise<void>;
 }
@@ -16,7 +16,7 @@ export async function createProfile(options: LaunchOptions & BrowserContextOptio
   return {
     start: async (time) => {
       const context = await chromium.launchPersistentContext(folder, options);
-      context.setDefaultTimeout(ACTION_LIMIT_MS);
+      context.setDefaultTimeout(ACTION_TIMEOUT_MS);
       await context.clock.setFixedTime(time);
       return context;
     },

@@ -1,4 +1,4 @@
-/** Plays a puzzle with the keyboard, for the browser tests and the bench. */
+/** Plays a puzzle with the keyboard. Used by the browser tests and the benchmarks. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ProvenRound } from '#content/compiled.ts';
 import { judgeClaimAnswer } from '#simulation/puzzles/judge.ts';
@@ -9,22 +9,25 @@ import type { Game } from '#simulation/puzzles/game.ts';
 import { encodeSharedRun, createSharedRun } from '#simulation/puzzles/shared-run.ts';
 import { replayAll } from '#simulation/simulator/replay.ts';
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const buttonNamed = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Whether the round has opened on its live board, rather than with Start. */
+/** Whether the round opened straight onto its live board, rather than behind a Start button. */
 export async function isBoardLive(page: Page): Promise<boolean> {
-  await button(page, 'Start').or(button(page, 'Impossible')).waitFor();
-  // A round measures its room just before it's painted.
+  await buttonNamed(page, 'Start').or(buttonNamed(page, 'Impossible')).waitFor();
+  // Wait for two frames, because a round measures the available space just before it's painted.
   await page.evaluate(async () => {
     for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
   });
-  return button(page, 'Impossible').isVisible();
+  return buttonNamed(page, 'Impossible').isVisible();
 }
 
-/** Presses Start if the situation and the live board don't fit on the screen together. */
+/**
+ * Presses Start if necessary, which is when the round's situation text and its live board don't fit on the screen
+ * together.
+ */
 export async function startRound(page: Page): Promise<void> {
-  if (!(await isBoardLive(page))) await button(page, 'Start').press('Enter');
-  await button(page, 'Impossible').waitFor();
+  if (!(await isBoardLive(page))) await buttonNamed(page, 'Start').press('Enter');
+  await buttonNamed(page, 'Impossible').waitFor();
 }
 
 export async function openPuzzle(page: Page, url: string): Promise<void> {
@@ -32,49 +35,50 @@ export async function openPuzzle(page: Page, url: string): Promise<void> {
   await startRound(page);
 }
 
-/** Opens the board of a round, counted from 0. */
+/** Opens the board of the round at the zero-based `index`. */
 export async function openRound(page: Page, url: string, index: number): Promise<void> {
   await openApp(page, url);
-  await pressWithKeyboard(page, button(page, 'Story'));
+  await pressWithKeyboard(page, buttonNamed(page, 'Story'));
   await pressWithKeyboard(page, page.getByRole('dialog').getByRole('button', { name: `Round ${index + 1}` }));
   await page.getByText(`Round ${index + 1} of`).waitFor();
   if (index > 0) await page.locator('[data-goal] > p:focus').waitFor();
   await startRound(page);
 }
 
-/** Opens the board of any round, also one that its puzzle no longer lists. */
+/** Opens a round's board through a link to a shared run. This works even if the puzzle no longer lists the round. */
 export async function openRoundByLink(
   page: Page,
   puzzle: string,
   { id }: ProvenRound,
   { system }: Game,
 ): Promise<void> {
-  const start = createSharedRun(system, { puzzle, round: id }, replayAll(system, []).replay);
-  // A page that is open follows the link too, which saves loading it for each round.
+  const emptyRun = createSharedRun(system, { puzzle, round: id }, replayAll(system, []).replay);
+  // If the puzzle is already open, changing the hash is enough, which avoids a page load for each round.
   if (page.url().endsWith(`/puzzles/${puzzle}/`)) {
-    await page.evaluate((hash) => location.assign(`#${hash}`), encodeSharedRun(start));
-  } else await openApp(page, `puzzles/${puzzle}/#${encodeSharedRun(start)}`);
+    await page.evaluate((hash) => location.assign(`#${hash}`), encodeSharedRun(emptyRun));
+  } else await openApp(page, `puzzles/${puzzle}/#${encodeSharedRun(emptyRun)}`);
   await startRound(page);
 }
 
-/** Waits until the board counts so many taps. */
-export async function expectMoves(page: Page, made: number): Promise<void> {
-  await page.getByText(new RegExp(`^${made} moves?$`)).waitFor();
+/** Waits until the board's move counter shows `count`. The counter goes up by one for each tap. */
+export async function expectMoves(page: Page, count: number): Promise<void> {
+  await page.getByText(new RegExp(`^${count} moves?$`)).waitFor();
 }
 
 export async function findCorrectClaimTarget(page: Page, claim: Claim): Promise<Locator> {
-  if (!claim.facts) return button(page, claim.rules.find(({ why }) => why === undefined)!.text);
+  // Only wrong answers have a `why`.
+  if (!claim.facts) return buttonNamed(page, claim.rules.find(({ why }) => why === undefined)!.text);
   const targets = page.locator('[data-target]');
-  const names = await targets.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''));
-  return targets.nth(names.findIndex((words) => judgeClaimAnswer(claim, words).why === undefined));
+  const labels = await targets.evaluateAll((elements) => elements.map(({ ariaLabel }) => ariaLabel ?? ''));
+  return targets.nth(labels.findIndex((label) => judgeClaimAnswer(claim, label).why === undefined));
 }
 
-/** Says that the round is impossible, and gives a right answer. */
+/** Claims that the round is impossible, and gives a correct reason. */
 export async function makeCorrectClaim(page: Page, { claim, reasons = [] }: ProvenRound): Promise<void> {
-  await pressWithKeyboard(page, button(page, 'Impossible'));
+  await pressWithKeyboard(page, buttonNamed(page, 'Impossible'));
   if (claim) {
-    // This comes once the try has played.
-    await button(page, 'Keep trying').waitFor();
+    // This button appears once the example attempt has finished playing.
+    await buttonNamed(page, 'Keep trying').waitFor();
     return pressWithKeyboard(page, await findCorrectClaimTarget(page, claim));
   }
   await page
@@ -82,10 +86,10 @@ export async function makeCorrectClaim(page: Page, { claim, reasons = [] }: Prov
     .getByRole('radio')
     .nth(reasons.findIndex(({ why }) => why === undefined))
     .check();
-  await pressWithKeyboard(page, button(page, 'It’s impossible'));
+  await pressWithKeyboard(page, buttonNamed(page, 'It’s impossible'));
 }
 
-/** Wins an impossible round without a move, and waits until the device has proven it. */
+/** Wins an impossible round without making a move, and waits until the device has completed its proof. */
 export async function winImpossibleRound(page: Page, round: ProvenRound): Promise<void> {
   await makeCorrectClaim(page, round);
   await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();

@@ -1,10 +1,12 @@
-/** A submission leaves out every test with the tag `@release`. The second tag names the step of a release that runs it. */
+/**
+ * A submission's checks skip every test tagged `@release`. The second tag names the release step that runs the test.
+ */
 import type { TestDetails } from '@playwright/test';
 
-const inStep = (tag: string): TestDetails => ({ tag: ['@release', tag] });
+const tagForReleaseStep = (tag: string): TestDetails => ({ tag: ['@release', tag] });
 
-export const olderReleasesTag = inStep('@older-releases');
-export const otherCoursesTag = inStep('@other-courses');
-export const otherInstallsTag = inStep('@other-installs');
-export const largestImportTag = inStep('@largest-import');
-export const screenReaderTag = inStep('@screen-reader');
+export const olderReleasesTag = tagForReleaseStep('@older-releases');
+export const otherCoursesTag = tagForReleaseStep('@other-courses');
+export const otherInstallsTag = tagForReleaseStep('@other-installs');
+export const largestImportTag = tagForReleaseStep('@largest-import');
+export const screenReaderTag = tagForReleaseStep('@screen-reader');

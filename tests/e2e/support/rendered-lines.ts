@@ -1,13 +1,19 @@
-/** Asks Chromium which lines it has drawn for a note or a card: their words, their indents and the markers of lists. */
+/** Asks Chromium which lines it rendered for a note or a card, including their text, indentation and list markers. */
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { build, type Rolldown } from 'vite';
 import type { NoteOrCard } from './card-page.ts';
 
-const COLUMN_PIXELS = 10;
+/** The width of one character on the grid that `card-page.ts` sets up. */
+const COLUMN_WIDTH_PX = 10;
 
-/** Opens an empty page that can fetch nothing, with the code and the styles that show a card in the app. */
-export async function openLineReader(page: Page): Promise<(all: readonly NoteOrCard[]) => Promise<readonly string[]>> {
+/**
+ * Opens a blank page that can't fetch anything, and loads the app's code and styles for showing a card. Returns a
+ * function that renders notes and cards there, and returns each one's lines as plain text.
+ */
+export async function openLineReader(
+  page: Page,
+): Promise<(items: readonly NoteOrCard[]) => Promise<readonly string[]>> {
   const [{ output }] = (await build({
     configFile: false,
     logLevel: 'error',
@@ -24,19 +30,19 @@ export async function openLineReader(page: Page): Promise<(all: readonly NoteOrC
   await page.setContent(`<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}">`);
   await page.evaluate(output[0].code);
   const session = await page.context().newCDPSession(page);
-  return async (all) => {
-    await page.evaluate(`show(${JSON.stringify(all)}, ${JSON.stringify(styles.join(''))})`);
+  return async (items) => {
+    await page.evaluate(`show(${JSON.stringify(items)}, ${JSON.stringify(styles.join(''))})`);
     const snapshot = await session.send('DOMSnapshot.captureSnapshot', {
       computedStyles: ['visibility', 'color', 'opacity'],
     });
-    const boxes = all.map((): Box[] => []);
-    for (const [shown, box] of visibleBoxes(snapshot)) boxes[shown]?.push(box);
-    return boxes.map((some) => written(linesOf(some)));
+    const boxesByItem = items.map((): TextBox[] => []);
+    for (const [itemIndex, box] of listVisibleBoxes(snapshot)) boxesByItem[itemIndex]?.push(box);
+    return boxesByItem.map((boxes) => formatLines(mergeIntoLines(boxes)));
   };
 }
 
-/** A piece of text on one line. A marker has the left edge of its item. */
-interface Box {
+/** A run of text on one line. For a list marker, `left` is the left edge of its list item. */
+interface TextBox {
   readonly text: string;
   readonly left: number;
   readonly right: number;
@@ -44,7 +50,11 @@ interface Box {
   readonly isMarker: boolean;
 }
 
-interface Snapshot {
+/**
+ * The fields of a `DOMSnapshot.captureSnapshot` result that are used here. Nodes, layout objects and text boxes are
+ * each stored as parallel arrays, and every string is an index into `strings`.
+ */
+interface DomSnapshot {
   readonly strings: readonly string[];
   readonly documents: readonly {
     readonly nodes: {
@@ -57,29 +67,30 @@ interface Snapshot {
   }[];
 }
 
-function* visibleBoxes({ strings, documents }: Snapshot): Generator<readonly [shown: number, box: Box]> {
+function* listVisibleBoxes({ strings, documents }: DomSnapshot): Generator<readonly [itemIndex: number, box: TextBox]> {
   const { nodes, layout, textBoxes } = documents[0]!;
   const { parentIndex: parents = [], attributes = [], pseudoType } = nodes;
-  const layoutOf = new Map(layout.nodeIndex.map((node, at) => [node, at]));
-  const styleAt = (at = -1) => layout.styles[at]?.map((value) => strings[value]) ?? [];
-  const markers = new Set(pseudoType?.index.filter((_, at) => strings[pseudoType.value[at]!] === 'marker'));
-  /** For each node, the number of its note or card, or -1 if something around it has no opacity. */
-  const owners: number[] = [];
+  const layoutIndexByNode = new Map(layout.nodeIndex.map((node, layoutIndex) => [node, layoutIndex]));
+  /** Returns a layout object's computed styles as `[visibility, color, opacity]`. */
+  const getStyles = (layoutIndex = -1) => layout.styles[layoutIndex]?.map((value) => strings[value]) ?? [];
+  const markerNodes = new Set(pseudoType?.index.filter((_, index) => strings[pseudoType.value[index]!] === 'marker'));
+  /** For each node, the index of its note or card, or -1 if the node or one of its ancestors has zero opacity. */
+  const itemIndexByNode: number[] = [];
   for (const [node, parent] of parents.entries()) {
-    const [name, value] = attributes[node]?.map((each) => strings[each]) ?? [];
-    const owner = name === 'data-shown' ? Number(value) : (owners[parent] ?? -1);
-    owners.push(styleAt(layoutOf.get(node))[2] === '0' ? -1 : owner);
+    const [name, value] = attributes[node]?.map((stringIndex) => strings[stringIndex]) ?? [];
+    const itemIndex = name === 'data-shown' ? Number(value) : (itemIndexByNode[parent] ?? -1);
+    itemIndexByNode.push(getStyles(layoutIndexByNode.get(node))[2] === '0' ? -1 : itemIndex);
   }
-  for (const [box, at] of textBoxes.layoutIndex.entries()) {
-    const node = layout.nodeIndex[at]!;
-    const start = textBoxes.start[box]!;
-    const text = strings[layout.text[at]!]?.slice(start, start + textBoxes.length[box]!) ?? '';
-    const [visibility, colour] = styleAt(at);
+  for (const [boxIndex, layoutIndex] of textBoxes.layoutIndex.entries()) {
+    const node = layout.nodeIndex[layoutIndex]!;
+    const start = textBoxes.start[boxIndex]!;
+    const text = strings[layout.text[layoutIndex]!]?.slice(start, start + textBoxes.length[boxIndex]!) ?? '';
+    const [visibility, colour] = getStyles(layoutIndex);
     if (visibility !== 'visible' || colour === 'rgba(0, 0, 0, 0)' || /^[\s\u200b\u2060]*$/.test(text)) continue;
-    const [x = 0, top = 0, width = 0] = textBoxes.bounds[box]!;
-    const isMarker = markers.has(node);
-    const left = isMarker ? layout.bounds[layoutOf.get(parents[node]!)!]![0]! : x;
-    yield [owners[node]!, { text, left, right: x + width, top, isMarker }];
+    const [x = 0, top = 0, width = 0] = textBoxes.bounds[boxIndex]!;
+    const isMarker = markerNodes.has(node);
+    const left = isMarker ? layout.bounds[layoutIndexByNode.get(parents[node]!)!]![0]! : x;
+    yield [itemIndexByNode[node]!, { text, left, right: x + width, top, isMarker }];
   }
 }
 
@@ -89,44 +100,50 @@ interface Line {
   readonly isMarker: boolean;
 }
 
-const columns = (pixels: number): number => Math.round(pixels / COLUMN_PIXELS);
+const toColumns = (pixels: number): number => Math.round(pixels / COLUMN_WIDTH_PX);
 
-/** A marker counts as a line of its own, above the words of its item. */
-function linesOf(boxes: readonly Box[]): readonly Line[] {
-  const isLevel = (one: Box, other: Box): boolean => Math.abs(one.top - other.top) < 8;
-  const sorted = boxes.toSorted((one, other) =>
-    isLevel(one, other) ? Number(other.isMarker) - Number(one.isMarker) || one.left - other.left : one.top - other.top,
+/** Merges boxes that are on the same row into lines. A list marker becomes a separate line, above its item's text. */
+function mergeIntoLines(boxes: readonly TextBox[]): readonly Line[] {
+  const isSameRow = (a: TextBox, b: TextBox): boolean => Math.abs(a.top - b.top) < 8;
+  const sortedBoxes = boxes.toSorted((a, b) =>
+    isSameRow(a, b) ? Number(b.isMarker) - Number(a.isMarker) || a.left - b.left : a.top - b.top,
   );
-  const joined: Box[] = [];
-  for (const box of sorted) {
-    const last = joined.at(-1);
-    if (last && !last.isMarker && isLevel(last, box)) {
-      const text = last.text + ' '.repeat(Math.max(0, columns(box.left - last.right))) + box.text;
-      joined[joined.length - 1] = { ...last, text, right: box.right };
-    } else joined.push(box);
+  const mergedBoxes: TextBox[] = [];
+  for (const box of sortedBoxes) {
+    const previousBox = mergedBoxes.at(-1);
+    if (previousBox && !previousBox.isMarker && isSameRow(previousBox, box)) {
+      const text = previousBox.text + ' '.repeat(Math.max(0, toColumns(box.left - previousBox.right))) + box.text;
+      mergedBoxes[mergedBoxes.length - 1] = { ...previousBox, text, right: box.right };
+    } else mergedBoxes.push(box);
   }
-  return joined.map(({ text: drawn, left, isMarker }) => {
-    const text = drawn.replaceAll(/[\u200b\u2060]/g, '').replaceAll(/\s/g, ' ');
-    const column = columns(left) + (isMarker ? 0 : text.search(/\S/));
+  return mergedBoxes.map(({ text: rawText, left, isMarker }) => {
+    const text = rawText.replaceAll(/[\u200b\u2060]/g, '').replaceAll(/\s/g, ' ');
+    const column = toColumns(left) + (isMarker ? 0 : text.search(/\S/));
     return { column, text: isMarker ? text.trim().replace(/^[◦▪■]$/, '•') : text.trim(), isMarker };
   });
 }
 
-/** Leaves out what means nothing: empty bullets, an indent of all lines, and a stray indent of the first line. */
-function written(all: readonly Line[]): string {
+/**
+ * Formats lines as plain text, leaving out details that carry no meaning: empty bullets, indentation that all lines
+ * share, and a stray indent on the first line.
+ */
+function formatLines(allLines: readonly Line[]): string {
   const lines: Line[] = [];
-  for (const line of all.toReversed()) {
-    const next = lines[0];
-    const isFilled = next !== undefined && next.column >= line.column + Number(next.isMarker);
-    if (!line.isMarker || line.text !== '•' || isFilled) lines.unshift(line);
+  for (const line of allLines.toReversed()) {
+    const nextLine = lines[0];
+    const hasContent = nextLine !== undefined && nextLine.column >= line.column + Number(nextLine.isMarker);
+    if (!line.isMarker || line.text !== '•' || hasContent) lines.unshift(line);
   }
-  const [first, ...others] = lines;
-  if (first === undefined) return '';
-  const edge = Math.min(...others.map(({ column }) => column));
-  const isStray = first.column <= edge + 1 || others.every(({ column }) => column === edge);
-  const levelled = [{ ...first, column: isStray ? Math.min(first.column, edge) : first.column }, ...others];
-  const least = Math.min(...levelled.map(({ column }) => column));
-  return levelled
-    .map(({ column, text, isMarker }) => ' '.repeat(column - least) + (isMarker ? `⟨${text}⟩` : text))
+  const [firstLine, ...otherLines] = lines;
+  if (firstLine === undefined) return '';
+  const leftEdge = Math.min(...otherLines.map(({ column }) => column));
+  const isStrayIndent = firstLine.column <= leftEdge + 1 || otherLines.every(({ column }) => column === leftEdge);
+  const alignedLines = [
+    { ...firstLine, column: isStrayIndent ? Math.min(firstLine.column, leftEdge) : firstLine.column },
+    ...otherLines,
+  ];
+  const minColumn = Math.min(...alignedLines.map(({ column }) => column));
+  return alignedLines
+    .map(({ column, text, isMarker }) => ' '.repeat(column - minColumn) + (isMarker ? `⟨${text}⟩` : text))
     .join('\n');
 }

@@ -1,4 +1,4 @@
-/** Serves a site whose version can be replaced while pages are open, and tells which version a page runs. */
+/** Serves a site whose version can be replaced while pages are open, and checks which version a page is running. */
 import { once } from 'node:events';
 import { createServer, get, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,51 +7,54 @@ import { serve, type ServedSite } from '#build/serve.mjs';
 import { readStartScriptUrl, type SiteBuild } from './builds.ts';
 import { releaseServiceWorker } from './hold-service-worker.ts';
 
-/** Where an answer stops: before anything is sent, or after its headers and its first byte. */
-type Stall = 'beforeHeaders' | 'inBody';
+/**
+ * The point at which a response stalls: before anything is sent, or after the headers and the first byte of the body.
+ */
+type StallPoint = 'beforeHeaders' | 'inBody';
 
 export interface ReplaceableSite {
   readonly url: string;
-  /** Replaces the site by another build, at the same address. */
+  /** Replaces the site with another build, at the same URL. */
   readonly replace: (build: SiteBuild) => Promise<void>;
-  /** From now on, the answers for matching paths never end, as on a connection that has gone silent. */
-  readonly stall: (paths: RegExp, where?: Stall) => void;
-  /** The paths of the stalled requests that the browser still waits for. */
+  /** From now on, responses for matching paths never finish, as if the connection had hung. */
+  readonly stall: (paths: RegExp, stallPoint?: StallPoint) => void;
+  /** Returns the paths of the stalled requests that the browser is still waiting for. */
   readonly stalled: () => readonly string[];
-  /** Breaks the stalled connections, and answers all further requests. */
+  /** Drops the stalled connections, and responds normally to all further requests. */
   readonly recover: () => void;
   readonly close: () => Promise<void>;
 }
 
-/** Each build has a server of its own, and the browser talks to a proxy in front of them. */
+/** Each build gets its own server, and the browser talks to a proxy in front of them. */
 export async function serveReplaceable(build: SiteBuild): Promise<ReplaceableSite> {
-  const start = (next: SiteBuild): Promise<ServedSite> =>
-    // Without `no-store`, the browser's own cache could hand out the old version's files and hide that they are gone.
-    serve({ root: next.outDir, base: next.base, noStore: true });
-  let site = await start(build);
-  let rules: readonly { readonly paths: RegExp; readonly where: Stall }[] = [];
-  const stalled = new Map<ServerResponse, string>();
+  const serveBuild = (nextBuild: SiteBuild): Promise<ServedSite> =>
+    // Without `no-store`, the browser's HTTP cache could serve the old version's files and hide that they've been
+    // deleted.
+    serve({ root: nextBuild.outDir, base: nextBuild.base, noStore: true });
+  let site = await serveBuild(build);
+  let stallRules: readonly { readonly paths: RegExp; readonly where: StallPoint }[] = [];
+  const stalledPaths = new Map<ServerResponse, string>();
   const proxy = createServer(({ url = '/' }, response) => {
-    const where = rules.findLast(({ paths }) => paths.test(url))?.where;
-    if (where !== undefined) stalled.set(response, url);
-    response.on('close', () => stalled.delete(response));
-    if (where !== 'beforeHeaders') forward(new URL(url, site.url), response, where);
+    const stallPoint = stallRules.findLast(({ paths }) => paths.test(url))?.where;
+    if (stallPoint !== undefined) stalledPaths.set(response, url);
+    response.on('close', () => stalledPaths.delete(response));
+    if (stallPoint !== 'beforeHeaders') forwardRequest(new URL(url, site.url), response, stallPoint);
   });
   await once(proxy.listen(0, 'localhost'), 'listening');
   return {
     url: `http://localhost:${(proxy.address() as AddressInfo).port}${build.base}`,
-    replace: async (next) => {
-      const old = site;
-      site = await start(next);
-      await old.close();
+    replace: async (nextBuild) => {
+      const previousSite = site;
+      site = await serveBuild(nextBuild);
+      await previousSite.close();
     },
-    stall: (paths, where = 'beforeHeaders') => {
-      rules = [...rules, { paths, where }];
+    stall: (paths, stallPoint = 'beforeHeaders') => {
+      stallRules = [...stallRules, { paths, where: stallPoint }];
     },
-    stalled: () => [...stalled.values()],
+    stalled: () => [...stalledPaths.values()],
     recover: () => {
-      rules = [];
-      for (const response of stalled.keys()) response.destroy();
+      stallRules = [];
+      for (const response of stalledPaths.keys()) response.destroy();
     },
     close: async () => {
       proxy.close();
@@ -61,26 +64,26 @@ export async function serveReplaceable(build: SiteBuild): Promise<ReplaceableSit
   };
 }
 
-function forward(url: URL, response: ServerResponse, stall: Stall | undefined): void {
-  get(url, (answer) => {
-    response.writeHead(answer.statusCode ?? 500, answer.headers);
-    answer.on('error', () => response.destroy());
-    if (stall === undefined) answer.pipe(response);
-    else answer.once('data', (bytes: Buffer) => response.write(bytes.subarray(0, 1)));
+function forwardRequest(url: URL, response: ServerResponse, stallPoint: StallPoint | undefined): void {
+  get(url, (upstream) => {
+    response.writeHead(upstream.statusCode ?? 500, upstream.headers);
+    upstream.on('error', () => response.destroy());
+    if (stallPoint === undefined) upstream.pipe(response);
+    else upstream.once('data', (bytes: Buffer) => response.write(bytes.subarray(0, 1)));
   }).on('error', () => response.destroy());
 }
 
-/** The second name is that of 3c1a735d. */
+/** Release 3c1a735d uses the second name. */
 export const updatePrompt = (page: Page): Locator =>
   page.getByRole('button', { name: /^(Update now|New version: reload)$/ });
 
-/** The link to the script that started the page. Its address is different in every version. */
+/** The `<link>` to the script that started the page. Its URL is different in every version. */
 export const runningScript = (page: Page): Locator => page.locator('link[data-late]').first();
 
 export const expectRunningBuild = (page: Page, build: SiteBuild): Promise<void> =>
   expect(runningScript(page)).toHaveAttribute('href', readStartScriptUrl(build));
 
-/** Looks for a new version, as a browser does at each navigation. Returns whether a new version is installed. */
+/** Checks for a new version, as a browser does on each navigation. Returns whether a new version has been installed. */
 export async function checkForNewVersion(page: Page): Promise<boolean> {
   await releaseServiceWorker(page);
   return page.evaluate(async () => {
@@ -88,22 +91,22 @@ export async function checkForNewVersion(page: Page): Promise<boolean> {
     await registration.update();
     const worker = registration.installing;
     if (worker === null) return registration.waiting !== null;
-    // If a file cannot be installed, the worker becomes redundant.
+    // If a file can't be cached, the install fails and the worker becomes redundant.
     return new Promise<boolean>((resolve) => {
       worker.addEventListener('statechange', () => resolve(worker.state === 'installed'));
     });
   });
 }
 
-/** Whether a new version is installed but has not taken over yet. */
+/** Whether a new version is installed but hasn't taken over yet. */
 export const hasWaitingWorker = (page: Page): Promise<boolean> =>
   page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
 
-/** The paths of all files that the service worker has stored. */
+/** Returns the paths of all the files that the service worker has cached. */
 export function listCachedFiles(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
-    const caches_ = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
-    const requests = await Promise.all(caches_.map((cache) => cache.keys()));
+    const openCaches = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
+    const requests = await Promise.all(openCaches.map((cache) => cache.keys()));
     return requests.flat().map(({ url }) => new URL(url).pathname);
   });
 }

@@ -1,4 +1,4 @@
-/** One address or more for every route of the app, and one that does not exist. */
+/** At least one URL path for each of the app's routes, plus one that doesn't exist. */
 export const routePaths = [
   '',
   'learn/',

@@ -1,7 +1,9 @@
 /**
- * The `test` for tests that only look at pages and tap on them. The tests of a worker share one tab, whose storage is
- * cleared after each of them, so the browser keeps the app's files and its compiled code. A test of storage, tabs,
- * updates or the service worker needs a browser context of its own, and so does one that adds a script to the page.
+ * A `test` for tests that only look at pages and tap on them. All the tests in a worker share one tab, so the browser
+ * keeps the app's files and compiled code cached. The tab's storage is cleared after each test.
+ *
+ * A test needs its own browser context instead if it covers storage, tabs, updates or the service worker, or adds a
+ * script to the page.
  */
 import { devices, type Page } from '@playwright/test';
 import { serve } from '#build/serve.mjs';
@@ -36,13 +38,13 @@ export const test = base.extend<object, { readonly sharedTab: SharedTab }>({
     if (viewport) await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion, colorScheme, media: null, forcedColors: null });
     await use(page);
-    await forgetVisit(sharedTab);
+    await resetTab(sharedTab);
   },
 });
 
-async function forgetVisit({ page, url }: SharedTab): Promise<void> {
+async function resetTab({ page, url }: SharedTab): Promise<void> {
   await page.unrouteAll();
-  // The app saves its state when it is left, so the storage is cleared from an address that does not start it.
+  // The app saves its state on unload, so go to a URL that doesn't start the app before clearing the storage.
   await page.goto(`${url}version.json`);
   await page.evaluate(() => sessionStorage.clear());
   await page.goto('about:blank');

@@ -1,4 +1,4 @@
-/** Answers steps with keys alone, first wrongly and then rightly, whatever their action is. */
+/** Answers any kind of step using only the keyboard, first wrongly and then correctly. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { StepDriver } from '#authoring/action-authoring.ts';
 import { getActionAuthoring } from '#authoring/actions.ts';
@@ -6,59 +6,61 @@ import { getActionRules } from '#content/actions/actions.ts';
 import type { Step } from '#content/lessons/step.ts';
 import { buildStepAnswer } from '#tests/support/step-answers.ts';
 
-/** The keyboard alone and a screen reader have different ways to a control. */
+/** Abstracts how controls are reached, which differs between the plain keyboard and a screen reader. */
 export interface KeyboardDriver {
-  /** Goes to a button and presses it. */
+  /** Moves to a button and presses it. */
   readonly press: (button: Locator) => Promise<void>;
   readonly toggle: (checkbox: Locator) => Promise<void>;
-  /** Goes from the radio button that is checked to another one of its group, and checks that. */
+  /** Moves from the checked radio button at index `from` to the one at index `to` in the same group, and checks it. */
   readonly selectRadio: (radios: Locator, from: number, to: number) => Promise<void>;
 }
 
-/** `onVerdict` is called once each verdict has the focus, with the reason that the course has for it. */
+/** Calls `onVerdict` each time a verdict receives focus, with the course's explanation for that verdict. */
 export async function missThenSolve(
   page: Page,
   { ask, why = '' }: Step,
-  keys: KeyboardDriver,
+  keyboard: KeyboardDriver,
   onVerdict: (reason: string) => Promise<void>,
 ): Promise<void> {
   const marking = ask && getActionRules(ask).marking;
   if (!ask || !marking) return;
-  const reader = readerOf(page, keys);
-  const answer = async (isRight: boolean): Promise<void> => {
-    const given = buildStepAnswer(ask, isRight);
-    await getActionAuthoring(ask).enter(reader, ask, given);
-    await expect(page.locator(`[data-verdict=${isRight}]`)).toBeFocused();
-    await onVerdict(isRight ? why : (marking.mistake(ask, given).why ?? ''));
+  const driver = createStepDriver(page, keyboard);
+  const submitAnswer = async (isCorrect: boolean): Promise<void> => {
+    const answer = buildStepAnswer(ask, isCorrect);
+    await getActionAuthoring(ask).enter(driver, ask, answer);
+    await expect(page.locator(`[data-verdict=${isCorrect}]`)).toBeFocused();
+    await onVerdict(isCorrect ? why : (marking.mistake(ask, answer).why ?? ''));
   };
-  await answer(false);
-  if (marking.hasOneTry?.(ask)) await reader.press('Ask me again');
-  else await getActionAuthoring(ask).retry?.(reader, ask);
+  await submitAnswer(false);
+  if (marking.hasOneTry?.(ask)) await driver.press('Ask me again');
+  else await getActionAuthoring(ask).retry?.(driver, ask);
   await expect(page.locator('main :focus')).toBeAttached();
-  await answer(true);
+  await submitAnswer(true);
 }
 
-function readerOf(page: Page, { press, toggle, selectRadio }: KeyboardDriver): StepDriver {
-  const named = (name: string) => page.getByRole('button', { name, exact: true });
+function createStepDriver(page: Page, { press, toggle, selectRadio }: KeyboardDriver): StepDriver {
+  const buttonNamed = (name: string) => page.getByRole('button', { name, exact: true });
   const options = page.locator('[data-option] > button');
   return {
-    press: (name) => press(named(name)),
+    press: (name) => press(buttonNamed(name)),
     pressInGroup: (_name, index) => press(options.nth(index)),
     type: (name, text) => page.getByRole('textbox', { name, exact: true }).pressSequentially(text),
-    mark: async (which, isMarked) => {
-      if (typeof which === 'number') {
-        const box = page.getByRole('checkbox').nth(which);
-        if ((await box.isChecked()) !== isMarked) await toggle(box);
-        return expect(box).toBeChecked({ checked: isMarked });
+    mark: async (nameOrIndex, isMarked) => {
+      if (typeof nameOrIndex === 'number') {
+        const checkbox = page.getByRole('checkbox').nth(nameOrIndex);
+        if ((await checkbox.isChecked()) !== isMarked) await toggle(checkbox);
+        return expect(checkbox).toBeChecked({ checked: isMarked });
       }
-      const button = named(which);
+      const button = buttonNamed(nameOrIndex);
       if ((await button.getAttribute('aria-pressed')) !== String(isMarked)) await press(button);
       await expect(button).toHaveAttribute('aria-pressed', String(isMarked));
     },
     turn: async (position) => {
       const radios = page.getByRole('radiogroup').getByRole('radio');
-      const from = await radios.evaluateAll((all) => all.findIndex((radio) => radio.matches(':checked')));
-      await selectRadio(radios, from, position);
+      const checkedIndex = await radios.evaluateAll((elements) =>
+        elements.findIndex((radio) => radio.matches(':checked')),
+      );
+      await selectRadio(radios, checkedIndex, position);
       await expect(radios.nth(position)).toBeChecked();
     },
     move: (sentence) =>

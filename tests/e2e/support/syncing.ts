@@ -1,30 +1,30 @@
-/** Does what learners do on the screen for sync. */
+/** Helpers that use the sync screen as a learner would. */
 import { expect, type Page } from '@playwright/test';
 import { toAccessFields } from '#device/services/sync/access-fields.ts';
 import type { RemoteAccess } from '#device/sync/pairing.ts';
 import { open } from './app-test.ts';
 import { dumpDatabase } from './database.ts';
 
-const kinds = {
+const storageKindLabels = {
   github: 'GitHub repository',
   gitea: 'Gitea, Forgejo or Codeberg repository',
   s3: 'S3-compatible bucket',
 };
 
-/** Fills the form of the first device, and sends it. */
+/** Fills in and submits the form that sets up sync on the first device. */
 export async function submitSyncAccess(page: Page, access: RemoteAccess): Promise<void> {
   const { address } = toAccessFields(access);
   await open(page, 'you/sync/');
-  await page.getByRole('radio', { name: kinds[access.kind] }).check();
-  const typed =
+  await page.getByRole('radio', { name: storageKindLabels[access.kind] }).check();
+  const valuesByLabel =
     access.kind === 's3'
       ? { 'Bucket URL': address, 'Access key ID': access.accessKeyId, 'Secret access key': access.secret }
       : { Repository: address, Token: access.token };
-  for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
+  for (const [label, text] of Object.entries(valuesByLabel)) await page.getByLabel(label, { exact: true }).fill(text);
   await page.getByRole('button', { name: 'Test and enable' }).click();
 }
 
-/** The part of the screen that says how sync goes. */
+/** The region of the screen that shows the sync status. */
 export const syncStatusRegion = (page: Page) => page.getByRole('region', { name: 'Sync is on' });
 
 export async function revealSyncCode(page: Page): Promise<string> {
@@ -40,7 +40,7 @@ export async function joinSync(page: Page, code: string): Promise<void> {
   await expect(syncStatusRegion(page)).toContainText('Synced');
 }
 
-/** Taps Sync now on the open screen, and waits until that sync has ended. */
+/** Taps "Sync now" on the open screen, and waits until that sync has finished. */
 export async function syncNow(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: 'Sync now' });
   await expect(button).toBeEnabled();
@@ -48,7 +48,7 @@ export async function syncNow(page: Page): Promise<void> {
   await expect(button).toBeEnabled();
 }
 
-/** Brings the log of one device to another, and checks that neither has a complaint about the other's files. */
+/** Syncs one device's log to another, and checks that neither reports a problem with the other's files. */
 export async function syncBothDevices(from: Page, to: Page): Promise<void> {
   for (const page of [from, to]) {
     await open(page, 'you/sync/');
@@ -59,11 +59,11 @@ export async function syncBothDevices(from: Page, to: Page): Promise<void> {
   await expect.poll(async () => (await dumpDatabase(to)).events).toEqual((await dumpDatabase(from)).events);
 }
 
-/** Changes the name of the design review that the learner wrote in the three weeks, and waits until it is saved. */
-export async function renameDesignReview(page: Page, text: string): Promise<void> {
+/** Renames the design review that the learner in `studied-weeks.ts` wrote, and waits until the change is saved. */
+export async function renameDesignReview(page: Page, newName: string): Promise<void> {
   await open(page, 'questions/review/');
   await page.getByRole('button', { name: /answered/ }).click();
-  await page.getByLabel('Which system?').fill(text);
+  await page.getByLabel('Which system?').fill(newName);
   await page.getByLabel('Which system?').blur();
-  await expect.poll(async () => JSON.stringify((await dumpDatabase(page)).events)).toContain(text);
+  await expect.poll(async () => JSON.stringify((await dumpDatabase(page)).events)).toContain(newName);
 }

@@ -1,28 +1,31 @@
-/** Extends the app's `test`, so that a test can see and delay the messages that a page sends to its service workers. */
+/**
+ * Extends the app's `test`, so that a test can observe and delay the messages that a page sends to its service workers.
+ */
 import type { Page } from '@playwright/test';
 import { expect, test as base } from './app-test.ts';
 
-interface WorkerMail {
+interface WorkerMessageSpy {
   /** The types of the messages that this page has posted, in order. */
   readonly types: string[];
-  /** Messages of this type wait in `delayed`. */
+  /** Messages of this type are held back, and the functions that send them are queued in `delayed`. */
   delayedType?: string;
   readonly delayed: (() => void)[];
 }
 
-declare const workerMail: WorkerMail;
+/** A global in the page, defined by the init script below. */
+declare const workerMail: WorkerMessageSpy;
 
 export const test = base.extend({
   context: async ({ context }, use) => {
     await context.addInitScript(() => {
-      const mail: WorkerMail = { types: [], delayed: [] };
-      const post = Reflect.get(ServiceWorker.prototype, 'postMessage');
-      Object.assign(window, { workerMail: mail });
+      const spy: WorkerMessageSpy = { types: [], delayed: [] };
+      const originalPostMessage = Reflect.get(ServiceWorker.prototype, 'postMessage');
+      Object.assign(window, { workerMail: spy });
       Object.assign(ServiceWorker.prototype, {
         postMessage(this: ServiceWorker, message: { readonly type: string }, ports: unknown) {
-          const send = (): void => Reflect.apply(post, this, [message, ports]);
-          mail.types.push(message.type);
-          if (message.type === mail.delayedType) mail.delayed.push(send);
+          const send = (): void => Reflect.apply(originalPostMessage, this, [message, ports]);
+          spy.types.push(message.type);
+          if (message.type === spy.delayedType) spy.delayed.push(send);
           else send();
         },
       });
@@ -33,11 +36,16 @@ export const test = base.extend({
 
 export const readSentWorkerMessages = (page: Page): Promise<readonly string[]> => page.evaluate(() => workerMail.types);
 
-/** Waits for the last thing that a page does by itself after its start. In 3c1a735d, that is to send PAGE_IDLE. */
+/**
+ * Waits for the last message that a page sends unprompted after it starts: PAGE_RUNS, or PAGE_IDLE in release 3c1a735d.
+ */
 export const waitForIdleWork = (page: Page): Promise<void> =>
   expect.poll(async () => (await readSentWorkerMessages(page)).join()).toMatch(/PAGE_RUNS|PAGE_IDLE/);
 
-/** Keeps the new worker from taking over after a tap, as a browser may, until the returned function is called. */
+/**
+ * Stops the new worker from taking over after the learner accepts an update, as a slow browser might, until the
+ * returned function is called.
+ */
 export async function delayWorkerActivation(page: Page): Promise<() => Promise<void>> {
   await page.evaluate(() => (workerMail.delayedType = 'SKIP_WAITING'));
   return () => page.evaluate(() => workerMail.delayed.splice(0).forEach((send) => send()));

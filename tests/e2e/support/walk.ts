@@ -1,35 +1,38 @@
 /**
- * A walk goes through all cases of something in a browser, such as all steps or all outages. A submission runs a fixed
- * sample that has one case of each kind, and the step "whole walks" of a release runs all cases.
+ * A walk is a browser test of every case of something, such as every step or every outage. A submission runs a fixed
+ * sample with one case of each kind, and a release's "whole walks" step runs all the cases.
  */
 import type { TestDetails } from '@playwright/test';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 
-/** Each case with the details for its test, whose tags say in which runs it takes part. */
+/** Pairs each case with its test details, whose tags determine which runs include it. */
 export function tagWalkCases<Case>(
   cases: readonly Case[],
-  kindsOf: (each: Case) => readonly string[],
+  getKinds: (testCase: Case) => readonly string[],
 ): readonly (readonly [Case, TestDetails])[] {
   if (cases.length === 0) throw new Error('The walk has no cases.');
-  const sample = chooseSweepSize(pickCoveringSample(cases, kindsOf), cases);
-  return cases.map((each) => [each, { tag: sample.includes(each) ? '@walk' : ['@walk', '@release'] }]);
+  const sample = chooseSweepSize(pickCoveringSample(cases, getKinds), cases);
+  return cases.map((testCase) => [testCase, { tag: sample.includes(testCase) ? '@walk' : ['@walk', '@release'] }]);
 }
 
-/** Takes the case with the most kinds that are still missing, until none is. */
+/**
+ * Picks a sample that covers every kind, by greedily taking the case that covers the most kinds that are still missing.
+ */
 export function pickCoveringSample<Case>(
   cases: readonly Case[],
-  kindsOf: (each: Case) => readonly string[],
+  getKinds: (testCase: Case) => readonly string[],
 ): readonly Case[] {
-  const missing = new Set(cases.flatMap(kindsOf));
-  const gainOf = (each: Case): number => new Set(kindsOf(each).filter((kind) => missing.has(kind))).size;
+  const missingKinds = new Set(cases.flatMap(getKinds));
+  const countNewKinds = (testCase: Case): number =>
+    new Set(getKinds(testCase).filter((kind) => missingKinds.has(kind))).size;
   const sample: Case[] = [];
-  while (missing.size > 0) {
-    const best = cases.reduce((one, other) => (gainOf(other) > gainOf(one) ? other : one));
-    sample.push(best);
-    for (const kind of kindsOf(best)) missing.delete(kind);
+  while (missingKinds.size > 0) {
+    const bestCase = cases.reduce((a, b) => (countNewKinds(b) > countNewKinds(a) ? b : a));
+    sample.push(bestCase);
+    for (const kind of getKinds(bestCase)) missingKinds.delete(kind);
   }
   return sample;
 }
 
-/** The optional keys of a piece of content switch on parts of its page, so they count as its kinds. */
+/** Each optional key in a piece of content enables part of its page, so the keys serve as its kinds in a walk. */
 export const listContentKeys = (content: object): readonly string[] => Object.keys(content);

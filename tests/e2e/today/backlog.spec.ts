@@ -1,4 +1,4 @@
-/** More cards are due than fit into the day's minutes. */
+/** Tests a backlog, where more cards are due than fit in the daily time limit. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/support/anki-packages.ts';
 import { expect, firstMorning, open, test } from '../support/app-test.ts';
@@ -8,13 +8,14 @@ import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 test.use({ serviceWorkers: 'block' });
 
-const due = Math.floor(Number(firstMorning) / DAY_MS) - 10 - ANKI_CREATION_DAY;
+/** Ten days overdue. Anki counts due dates in days since the collection was created. */
+const dueDay = Math.floor(Number(firstMorning) / DAY_MS) - 10 - ANKI_CREATION_DAY;
 const notes = Array.from({ length: 17 }, (_, index) => ({
   fields: [`Question ${index}?`, `Answer ${index}`],
-  cards: [{ deck: 'Ops', type: 2, due, ivl: 50 }],
+  cards: [{ deck: 'Ops', type: 2, due: dueDay, ivl: 50 }],
 }));
 
-test('the review and Today say how many more cards are due, and the learner can go on until none is', async ({
+test('the review and Today show how many more cards are due, and the learner can continue until none are left', async ({
   page,
 }) => {
   await open(page, 'cards/import/');
@@ -26,13 +27,15 @@ test('the review and Today say how many more cards are due, and the learner can 
   await buttonNamed(page, 'Import 17 cards').click();
   await page.getByRole('link', { name: 'See your cards' }).waitFor();
   await open(page, 'you/settings/');
-  await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => fold.setAttribute('open', '')));
+  await page.evaluate(() =>
+    document.querySelectorAll('details').forEach((details) => details.setAttribute('open', '')),
+  );
   await page.getByLabel('Daily review limit').fill('5');
   await page.keyboard.press('Enter');
   await expect.poll(async () => (await readStoredRows(page, 'settings'))[0]?.reviewMinutesPerDay).toBe(5);
   const gradeAll = async (count: number) => {
     await expect(reviewCounter(page)).toHaveText(`1 of ${count}`);
-    for (let graded = 0; graded < count; graded++) await gradeCard(page, 'Good');
+    for (let gradedCount = 0; gradedCount < count; gradedCount++) await gradeCard(page, 'Good');
   };
 
   await openReview(page);

@@ -1,4 +1,7 @@
-/** A learner who never chooses a way: they answer what is asked, and otherwise press only the main button. */
+/**
+ * Simulates a learner who never chooses where to go: they answer each question, and otherwise only press the main
+ * button.
+ */
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { createClassNameGenerator } from '#build/css-names.ts';
@@ -13,105 +16,114 @@ import { answerOpeningQuestion, waitForSection, sectionSavedIndicator } from '..
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
 
-const MAIN = `main .${createClassNameGenerator(repositoryRoot, false)('go', join(repositoryRoot, 'src/view/ui/controls/button.module.css'))}`;
-const MONTH_DAYS = 30;
-const CLOSING = '/learn/5.3/six-questions-for-a-checkout/';
+const MAIN_BUTTON_SELECTOR = `main .${createClassNameGenerator(repositoryRoot, false)('go', join(repositoryRoot, 'src/view/ui/controls/button.module.css'))}`;
+const DAYS_AFTER_COURSE = 30;
+const CLOSING_SECTION_PATH = '/learn/5.3/six-questions-for-a-checkout/';
 /** The learner fails this check once, and it comes back after two more days of the course. */
-const FAILED_CHECK = '/check/5.1/';
-const MOST_PRESSES_ON_A_PAGE = 150;
+const FAILED_CHECK_PATH = '/check/5.1/';
+const MAX_PRESSES_PER_PAGE = 150;
 
-/** What the learner has met, each in its order. */
-type Met = Record<'pages' | 'puzzles' | 'questions' | 'concepts', string[]>;
+/** Everything that the learner has come across, with each list in the order it was seen. */
+type Journey = Record<'pages' | 'puzzles' | 'questions' | 'concepts', string[]>;
 
-const mainButton = (page: Page): Locator => page.locator(MAIN);
-const pathOf = (page: Page): string => new URL(page.url()).pathname;
-const linksIn = (links: Locator): Promise<string[]> =>
-  links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
+const mainButton = (page: Page): Locator => page.locator(MAIN_BUTTON_SELECTOR);
+const getPath = (page: Page): string => new URL(page.url()).pathname;
+const readHrefs = (links: Locator): Promise<string[]> =>
+  links.evaluateAll((elements) => elements.map((link) => link.getAttribute('href') ?? ''));
 
-/** There must be exactly one main button, and it must lead to another page. */
-async function goOn(page: Page): Promise<void> {
-  const before = pathOf(page);
-  const title = await page.title();
+/** Clicks the main button, checking that there's exactly one and that it leads to another page. */
+async function followMainButton(page: Page): Promise<void> {
+  const previousPath = getPath(page);
+  const previousTitle = await page.title();
   await expect(mainButton(page)).toBeInViewport();
   await mainButton(page).click();
-  await expect(page, `the main button of ${before} leads away`).not.toHaveTitle(title);
+  await expect(page, `the main button of ${previousPath} leads away`).not.toHaveTitle(previousTitle);
 }
 
-/** Presses the main button, or asks for the answer where there is none. It runs in the page, because a course has hundreds of these. */
+/**
+ * Reveals the answer or card if there's a button for that. Otherwise presses the main button or, failing that, the
+ * first option. Returns `false` if there's nothing to press yet. Runs in the page for speed, because a course takes
+ * hundreds of presses.
+ */
 function pressOnce({ main, readingMs }: { main: string; readingMs: number }): 'ended' | 'pressed' | false {
-  const go = document.querySelector<HTMLElement>(main);
-  if (go?.matches('[data-foot] a')) return 'ended';
+  const mainElement = document.querySelector<HTMLElement>(main);
+  if (mainElement?.matches('[data-foot] a')) return 'ended';
   const buttons = [...document.querySelectorAll<HTMLElement>('main button:not([aria-disabled])')];
-  const help = buttons.find(({ textContent }) => /^Show (answer|the card instead)$/.test(textContent ?? ''));
+  const revealButton = buttons.find(({ textContent }) => /^Show (answer|the card instead)$/.test(textContent ?? ''));
   const button =
-    help ?? buttons.find((each) => each === go) ?? document.querySelector('main :is(input, button)[value]');
+    revealButton ??
+    buttons.find((candidate) => candidate === mainElement) ??
+    document.querySelector('main :is(input, button)[value]');
   const click = new MouseEvent('click', { bubbles: true, cancelable: true });
-  // The app ignores a grade that comes before anybody could have read the answer.
-  if (help) Object.defineProperty(click, 'timeStamp', { value: click.timeStamp - readingMs });
+  // Backdate the click, because the app ignores a grade given before the learner could have read the answer.
+  if (revealButton) Object.defineProperty(click, 'timeStamp', { value: click.timeStamp - readingMs });
   button?.dispatchEvent(click);
   return button !== null && 'pressed';
 }
 
-async function pressToTheEnding(page: Page): Promise<void> {
-  for (let presses = 0; presses < MOST_PRESSES_ON_A_PAGE; presses++) {
-    const outcome = await page.waitForFunction(pressOnce, { main: MAIN, readingMs: MIN_READING_MS });
+async function pressUntilFinished(page: Page): Promise<void> {
+  for (let presses = 0; presses < MAX_PRESSES_PER_PAGE; presses++) {
+    const outcome = await page.waitForFunction(pressOnce, { main: MAIN_BUTTON_SELECTOR, readingMs: MIN_READING_MS });
     if ((await outcome.jsonValue()) === 'ended') return;
   }
-  throw new Error(`The main button goes in a circle on ${pathOf(page)}.`);
+  throw new Error(`The main button goes in a circle on ${getPath(page)}.`);
 }
 
-async function playSection(page: Page, met: Met): Promise<void> {
+async function playSection(page: Page, journey: Journey): Promise<void> {
   await waitForSection(page);
-  await pressToTheEnding(page);
+  await pressUntilFinished(page);
   await expect(sectionSavedIndicator(page)).toBeVisible();
-  met.puzzles.push(...(await linksIn(page.locator('[data-foot]').getByRole('link', { name: /^Puzzle: / }))));
+  journey.puzzles.push(...(await readHrefs(page.locator('[data-foot]').getByRole('link', { name: /^Puzzle: / }))));
   for (const sentence of await page.locator('[data-summary] dd').all()) {
     await expect(sentence).toBeInViewport();
-    met.concepts.push(await sentence.innerText());
+    journey.concepts.push(await sentence.innerText());
   }
-  met.questions.push(...(await linksIn(page.getByRole('link', { name: /^A question to ask/ }))));
+  journey.questions.push(...(await readHrefs(page.getByRole('link', { name: /^A question to ask/ }))));
 }
 
-async function takeCheck(page: Page, module: string, mistakes: number): Promise<void> {
+async function takeCheck(page: Page, module: string, mistakeCount: number): Promise<void> {
   await mainButton(page).click();
   await expect.poll(() => readRemainingItems(page, module)).toHaveLength(10);
   const items = await readRemainingItems(page, module);
-  const missed = items.filter(canBeMissed).slice(0, mistakes);
+  const itemsToMiss = items.filter(canBeMissed).slice(0, mistakeCount);
   for (const [index, item] of items.entries()) {
-    await answerItem(page, item, !missed.includes(item), 'Sure');
+    await answerItem(page, item, !itemsToMiss.includes(item), 'Sure');
     await page.getByRole('img', { name: `${index + 1} answered` }).waitFor();
     await mainButton(page).click();
   }
   await page.getByRole('heading', { name: /: \d+ of 10$|^You’ve finished/ }).waitFor();
 }
 
-const passAMinute = async (page: Page): Promise<void> =>
+const advanceOneMinute = async (page: Page): Promise<void> =>
   page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 60_000);
 
-/** Goes on from Today until the main button ends the day, which has at most a review and one step of the course. */
-async function studyForADay(page: Page, met: Met): Promise<void> {
+/**
+ * Starts from Today and follows the main button until it ends the day. A day has at most one review and one section or
+ * check.
+ */
+async function studyForADay(page: Page, journey: Journey): Promise<void> {
   const tasks: string[] = [];
   for (;;) {
-    await passAMinute(page);
-    await goOn(page);
-    const [, kind, module = ''] = pathOf(page).split('/');
+    await advanceOneMinute(page);
+    await followMainButton(page);
+    const [, kind, module = ''] = getPath(page).split('/');
     if (kind === '') return expect(page.getByRole('heading', { name: 'Done for today' })).toBeVisible();
     const task = kind === 'review' ? 'review' : 'course';
-    expect(tasks, `the main button leads past the plan, to ${pathOf(page)}`).not.toContain(task);
+    expect(tasks, `the main button leads past the plan, to ${getPath(page)}`).not.toContain(task);
     tasks.push(task);
-    met.pages.push(pathOf(page));
-    if (kind === 'learn') await playSection(page, met);
-    else if (kind === 'review') await pressToTheEnding(page);
+    journey.pages.push(getPath(page));
+    if (kind === 'learn') await playSection(page, journey);
+    else if (kind === 'review') await pressUntilFinished(page);
     else {
-      const isFirstAttempt = met.pages.filter((path) => path === pathOf(page)).length === 1;
+      const isFirstAttempt = journey.pages.filter((path) => path === getPath(page)).length === 1;
       await expect(mainButton(page)).toHaveText(isFirstAttempt ? 'Start' : 'New attempt');
-      await takeCheck(page, module, isFirstAttempt && pathOf(page) === FAILED_CHECK ? 3 : 0);
+      await takeCheck(page, module, isFirstAttempt && getPath(page) === FAILED_CHECK_PATH ? 3 : 0);
     }
   }
 }
 
-async function firstDay(page: Page): Promise<Met> {
-  const met: Met = { pages: [], puzzles: [], questions: [], concepts: [] };
+async function studyFirstDay(page: Page): Promise<Journey> {
+  const journey: Journey = { pages: [], puzzles: [], questions: [], concepts: [] };
   await fixCheckSeed(page.context());
   await open(page, '');
   await page.evaluate(() => dispatchEvent(new Event('beforeinstallprompt')));
@@ -119,60 +131,60 @@ async function firstDay(page: Page): Promise<Met> {
     page.getByRole('group', { name: 'Installing' }).getByRole('button', { name: 'Install' }),
   ).toBeInViewport();
   await answerOpeningQuestion(page, true);
-  await studyForADay(page, met);
-  return met;
+  await studyForADay(page, journey);
+  return journey;
 }
 
-const coursePages = (): readonly string[] =>
+const listCoursePages = (): readonly string[] =>
   readCourseModules().flatMap(({ id: module, sections, items }) =>
     sections.map(({ id }) => `/learn/${module}/${id}/`).concat(items > 0 ? `/check/${module}/` : []),
   );
 
-test('on the first day, the main button leads past the offer to install, through one section and back to Today', async ({
+test('on the first day, the main button leads past the install offer, through one section and back to Today', async ({
   page,
 }) => {
-  const met = await firstDay(page);
-  expect(met.pages).toEqual(coursePages().slice(0, 1));
-  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', coursePages()[1]!);
+  const journey = await studyFirstDay(page);
+  expect(journey.pages).toEqual(listCoursePages().slice(0, 1));
+  await expect(page.getByRole('link', { name: /^Next section/ })).toHaveAttribute('href', listCoursePages()[1]!);
   await expect(mainButton(page)).toHaveCount(0);
 });
 
 test(
-  'the main button ends each day of the course and of the month after it, and leads to nothing optional and only to a failed check twice',
+  'the main button ends every day of the course and the month after, skips optional content and only repeats a failed check',
   { tag: ['@walk', '@release'] },
   async ({ page }) => {
     test.slow();
-    const met = await firstDay(page);
-    const pages = [...coursePages(), CLOSING];
-    pages.splice(pages.indexOf(FAILED_CHECK) + 3, 0, FAILED_CHECK);
-    for (let day = 1, daysAfter = 0; daysAfter < MONTH_DAYS; day++) {
-      if (met.pages.includes(CLOSING)) daysAfter++;
-      expect(day - daysAfter).toBeLessThan(pages.length);
+    const journey = await studyFirstDay(page);
+    const expectedPages = [...listCoursePages(), CLOSING_SECTION_PATH];
+    expectedPages.splice(expectedPages.indexOf(FAILED_CHECK_PATH) + 3, 0, FAILED_CHECK_PATH);
+    for (let day = 1, daysAfterCourse = 0; daysAfterCourse < DAYS_AFTER_COURSE; day++) {
+      if (journey.pages.includes(CLOSING_SECTION_PATH)) daysAfterCourse++;
+      expect(day - daysAfterCourse).toBeLessThan(expectedPages.length);
       await page.clock.setFixedTime(morningAfter(day));
       await open(page, '');
       await page.locator('[data-visitor=returning]').waitFor();
       if (await page.getByRole('heading', { name: 'Nothing is due' }).isVisible()) {
         await expect(mainButton(page)).toHaveCount(0);
-      } else await studyForADay(page, met);
+      } else await studyForADay(page, journey);
     }
-    expect(met.pages).toContain('/review/');
-    expect(met.pages.filter((path) => path !== '/review/')).toEqual(pages);
-    const withPuzzle = readCourseModules()
+    expect(journey.pages).toContain('/review/');
+    expect(journey.pages.filter((path) => path !== '/review/')).toEqual(expectedPages);
+    const sectionsWithPuzzle = readCourseModules()
       .map(({ id }) => readModuleContent(id))
       .flatMap(({ sections, practice }) =>
         sections.filter(({ id }) => practice.some(({ tile, section }) => tile && section === id)),
       );
-    const handedOver = readConceptPages().questions.filter(({ section }) => section).length;
-    expect([new Set(met.puzzles).size, new Set(met.questions).size, met.questions.length]).toEqual([
-      withPuzzle.length,
-      handedOver,
-      handedOver,
+    const sectionQuestionCount = readConceptPages().questions.filter(({ section }) => section).length;
+    expect([new Set(journey.puzzles).size, new Set(journey.questions).size, journey.questions.length]).toEqual([
+      sectionsWithPuzzle.length,
+      sectionQuestionCount,
+      sectionQuestionCount,
     ]);
-    const sentences = readConceptPages().concepts.flatMap(({ summary }) =>
+    const summarySentences = readConceptPages().concepts.flatMap(({ summary }) =>
       Object.values(summary ?? {}).map(markupToPlainText),
     );
-    expect(sentences).not.toEqual([]);
-    expect(met.concepts.toSorted()).toEqual(sentences.toSorted());
+    expect(summarySentences).not.toEqual([]);
+    expect(journey.concepts.toSorted()).toEqual(summarySentences.toSorted());
 
     await open(page, 'you/finished/');
     await expect(mainButton(page)).toHaveText('Done');

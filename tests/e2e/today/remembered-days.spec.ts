@@ -1,4 +1,7 @@
-/** A returning learner finds Today in the first paint, as the last visit has drawn it, and only while that is true. */
+/**
+ * For a returning learner, the first paint shows Today as the last visit rendered it, but only if that's still
+ * accurate.
+ */
 import type { Page } from '@playwright/test';
 import { encodeSyncCode, generateSyncKey } from '#device/services/sync/sync-code.ts';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
@@ -10,13 +13,14 @@ import { restoreStudiedWeeks, seedStudiedWeeks, studiedMorning } from '../suppor
 import { joinSync, syncNow } from '../support/syncing.ts';
 
 const reviewButton = (page: Page) => page.locator('main section div > a[href*="review/"]').first();
-const remembered = (page: Page) => page.locator('[data-remembered] > *');
-const keptDays = (page: Page) => page.evaluate(() => localStorage.getItem('quorum.days'));
-const logRead = (page: Page) => page.locator('[data-visitor=returning]').waitFor();
-const daysLater = (page: Page, days: number) => page.clock.setFixedTime(studiedMorning.getTime() + days * 86_400_000);
+const rememberedContent = (page: Page) => page.locator('[data-remembered] > *');
+const readRememberedDays = (page: Page) => page.evaluate(() => localStorage.getItem('quorum.days'));
+const waitForLogRead = (page: Page) => page.locator('[data-visitor=returning]').waitFor();
+const setClockDaysLater = (page: Page, days: number) =>
+  page.clock.setFixedTime(studiedMorning.getTime() + days * 86_400_000);
 
-/** Opens Today without the files that match, and returns a function that lets them through. */
-async function openWithout(page: Page, files = /\/assets\//): Promise<() => Promise<void>> {
+/** Opens Today while holding back the requests that match `files`, and returns a function that lets them through. */
+async function openWithFilesHeld(page: Page, files = /\/assets\//): Promise<() => Promise<void>> {
   await page.goto('about:blank');
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
@@ -29,33 +33,36 @@ async function openWithout(page: Page, files = /\/assets\//): Promise<() => Prom
   };
 }
 
-const STACK = '[data-visitor] > :last-child .stack';
-const RING = '[viewBox^="-120"]';
-/** The course's drawings and the path through the course come later, into room that is kept for them. */
-const STEPS = `header :not(div), ${STACK} :is(section, p, h2, a, b, ${RING}, ${RING} *)`;
-const WORDS = `header, ${STACK} :is(p, h2, section div > a, .quiet, b, .kicker, ${RING} text)`;
+const STACK_SELECTOR = '[data-visitor] > :last-child .stack';
+const RING_SELECTOR = '[viewBox^="-120"]';
+/**
+ * The elements whose layout mustn't change. It leaves out the course's drawings and the course path, which load later
+ * into reserved space.
+ */
+const LAYOUT_SELECTOR = `header :not(div), ${STACK_SELECTOR} :is(section, p, h2, a, b, ${RING_SELECTOR}, ${RING_SELECTOR} *)`;
+const TEXT_SELECTOR = `header, ${STACK_SELECTOR} :is(p, h2, section div > a, .quiet, b, .kicker, ${RING_SELECTOR} text)`;
 
-/** Returns the text of the button, having checked that the app shows just what the first paint has shown. */
+/** Checks that the running app shows exactly what the first paint showed, and returns the button's text. */
 async function expectSameAfterStart(page: Page): Promise<string> {
-  const startApp = await openWithout(page);
-  await expect(remembered(page)).toHaveCount(2);
-  const first = await captureElementStyles(page, STEPS);
-  const words = await page.locator(WORDS).allTextContents();
-  // A day that is done may have no button.
-  const [label = ''] = await page.locator(`${STACK} section div > a`).allInnerTexts();
+  const startApp = await openWithFilesHeld(page);
+  await expect(rememberedContent(page)).toHaveCount(2);
+  const firstPaintStyles = await captureElementStyles(page, LAYOUT_SELECTOR);
+  const firstPaintText = await page.locator(TEXT_SELECTOR).allTextContents();
+  // A finished day may have no button.
+  const [label = ''] = await page.locator(`${STACK_SELECTOR} section div > a`).allInnerTexts();
   await startApp();
-  await logRead(page);
-  expect(await captureElementStyles(page, STEPS)).toEqual(first);
-  expect(await page.locator(WORDS).allTextContents()).toEqual(words);
+  await waitForLogRead(page);
+  expect(await captureElementStyles(page, LAYOUT_SELECTOR)).toEqual(firstPaintStyles);
+  expect(await page.locator(TEXT_SELECTOR).allTextContents()).toEqual(firstPaintText);
   return label;
 }
 
 async function expectNothingBeforeStart(page: Page): Promise<void> {
-  const startApp = await openWithout(page);
+  const startApp = await openWithFilesHeld(page);
   await expect(page.locator('main')).toHaveText(/^Today/);
-  await expect(remembered(page)).toHaveCount(0);
+  await expect(rememberedContent(page)).toHaveCount(0);
   await startApp();
-  await logRead(page);
+  await waitForLogRead(page);
 }
 
 for (const [device, viewport] of Object.entries({
@@ -77,7 +84,7 @@ test.describe('after three weeks of study', () => {
     await waitForRememberedDays(page);
   });
 
-  test('the installed app has the button and its ring as soon as its page is parsed', async ({ page, context }) => {
+  test('the installed app shows the button and its ring as soon as the page is parsed', async ({ page, context }) => {
     await waitForInstall(page);
     await context.setOffline(true);
     await page.addInitScript(() =>
@@ -91,50 +98,48 @@ test.describe('after three weeks of study', () => {
     expect(await page.evaluate(() => sessionStorage.getItem('parsed'))).toMatch(/^\d+: Review \d+ cards/);
   });
 
-  test('after a review, the first paint shows a finished day, and tomorrow’s cards tomorrow', async ({ page }) => {
+  test('after a review, the first paint shows a finished day, and on the next day it shows that day’s cards', async ({
+    page,
+  }) => {
     await open(page, '');
     await openReview(page);
     await reviewAll(page, 'Good');
     await waitForRememberedDays(page);
     expect(await expectSameAfterStart(page)).not.toMatch(/^Review/);
-    await daysLater(page, 1);
+    await setClockDaysLater(page, 1);
     expect(await expectSameAfterStart(page)).toMatch(/^Review \d+ cards/);
   });
 
-  test('the remembered day ends at four in the morning', async ({ page }) => {
-    const midnight = new Date(studiedMorning.toLocaleDateString('sv', { timeZone: 'Europe/Berlin' }));
+  test('the remembered day ends at 04:00', async ({ page }) => {
+    // The Swedish locale formats dates as YYYY-MM-DD, which `Date` parses as midnight UTC.
+    const midnightUtc = new Date(studiedMorning.toLocaleDateString('sv', { timeZone: 'Europe/Berlin' }));
     const offsetMinutes = await page.evaluate(() => new Date().getTimezoneOffset());
-    const labels: string[] = [];
+    const screenTexts: string[] = [];
+    // 03:59 and 04:00 on the next morning.
     for (const minutes of [28 * 60 - 1, 28 * 60]) {
-      await page.clock.setFixedTime(midnight.getTime() + (minutes + offsetMinutes) * 60_000);
+      await page.clock.setFixedTime(midnightUtc.getTime() + (minutes + offsetMinutes) * 60_000);
       await expectSameAfterStart(page);
-      labels.push((await page.locator(WORDS).allTextContents()).join());
+      screenTexts.push((await page.locator(TEXT_SELECTOR).allTextContents()).join());
     }
-    expect(labels[0]).not.toBe(labels[1]);
+    expect(screenTexts[0]).not.toBe(screenTexts[1]);
   });
 
-  test('a grade forgets the count, and leaving the app in the middle of the review remembers the new one', async ({
-    page,
-  }) => {
+  test('a grade clears the remembered count, and leaving the app mid-review saves the new count', async ({ page }) => {
     await open(page, '');
-    const before = await reviewButton(page).innerText();
+    const previousLabel = await reviewButton(page).innerText();
     await openReview(page);
     await gradeCard(page, 'Good');
-    await expect.poll(() => keptDays(page)).toBeNull();
+    await expect.poll(() => readRememberedDays(page)).toBeNull();
     await page.evaluate(() => {
       Object.defineProperty(document, 'hidden', { value: true });
       document.dispatchEvent(new Event('visibilitychange'));
     });
     await waitForRememberedDays(page);
     await expectSameAfterStart(page);
-    expect(await page.locator('main').innerText()).not.toContain(before);
+    expect(await page.locator('main').innerText()).not.toContain(previousLabel);
   });
 
-  test('a sync that brings answers forgets the old count, and the new one is remembered', async ({
-    page,
-    browser,
-    site,
-  }) => {
+  test('a sync that receives answers replaces the remembered count', async ({ page, browser, site }) => {
     const github = await startFakeGitHub();
     const code = encodeSyncCode({ access: (await github.newStorage()).access, key: generateSyncKey() });
     await joinSync(page, code);
@@ -148,11 +153,11 @@ test.describe('after three weeks of study', () => {
     await syncNow(laptop);
 
     await waitForRememberedDays(page);
-    const before = await keptDays(page);
+    const previousDays = await readRememberedDays(page);
     await syncNow(page);
-    expect(await keptDays(page)).not.toBe(before);
+    expect(await readRememberedDays(page)).not.toBe(previousDays);
     await waitForRememberedDays(page);
-    const startApp = await openWithout(page);
+    const startApp = await openWithFilesHeld(page);
     await expect(page.locator('[data-remembered=steps]')).toContainText(/done|enough/i);
     await expect(reviewButton(page)).toHaveCount(0);
     await startApp();
@@ -160,25 +165,25 @@ test.describe('after three weeks of study', () => {
     await github.stop();
   });
 
-  test('nothing is shown that the last visit could not know', async ({ page }) => {
-    const change = (fields: object) =>
-      page.evaluate((given) => {
-        const kept = JSON.parse(localStorage.getItem('quorum.days') ?? '');
-        localStorage.setItem('quorum.days', JSON.stringify({ ...kept, ...given }));
+  test('the first paint shows nothing remembered if it could be out of date or is corrupt', async ({ page }) => {
+    const patchRememberedDays = (fields: object) =>
+      page.evaluate((patch) => {
+        const savedDays = JSON.parse(localStorage.getItem('quorum.days') ?? '');
+        localStorage.setItem('quorum.days', JSON.stringify({ ...savedDays, ...patch }));
       }, fields);
     const causes: Record<string, () => Promise<unknown>> = {
-      'another version': () => change({ app: 'assets/shell-older.js' }),
-      'another time zone': () => change({ offset: -300 }),
+      'another version': () => patchRememberedDays({ app: 'assets/shell-older.js' }),
+      'another time zone': () => patchRememberedDays({ offset: -300 }),
       'a damaged text': () => page.evaluate(() => localStorage.setItem('quorum.days', '{"days":')),
-      'a long absence': () => daysLater(page, 8),
+      'a long absence': () => setClockDaysLater(page, 8),
       'an answer in the journal': () => page.evaluate(() => localStorage.setItem('quorum.journal.abc', '{}')),
     };
-    for (const [cause, bringAbout] of Object.entries(causes)) {
+    for (const [cause, applyCause] of Object.entries(causes)) {
       await test.step(cause, async () => {
-        await bringAbout();
-        const before = await keptDays(page);
+        await applyCause();
+        const previousDays = await readRememberedDays(page);
         await expectNothingBeforeStart(page);
-        if (!cause.includes('journal')) await expect.poll(() => keptDays(page)).not.toBe(before);
+        if (!cause.includes('journal')) await expect.poll(() => readRememberedDays(page)).not.toBe(previousDays);
       });
     }
   });
@@ -189,25 +194,25 @@ test.describe('after three weeks of study', () => {
     'while the app reads the log': /\/content\/cards-/,
   })) {
     test(`a tap ${moment} leads straight to the first card, and Back to Today`, async ({ page }) => {
-      const startApp = await openWithout(page, files);
-      const openedAt = await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name);
+      const startApp = await openWithFilesHeld(page, files);
+      const navigationUrl = await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name);
       await reviewButton(page).tap();
       await reviewButton(page).tap();
       await startApp();
       await expect(currentReviewCard(page).locator(':focus')).toBeVisible();
-      expect(await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name)).toBe(openedAt);
+      expect(await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name)).toBe(navigationUrl);
       await started(page);
       await gradeCard(page, 'Good');
       await page.goBack();
-      await logRead(page);
+      await waitForLogRead(page);
     });
   }
 
-  test('the focus stays on the button when the app takes over', async ({ page }) => {
-    const startApp = await openWithout(page);
+  test('focus stays on the button when the app takes over', async ({ page }) => {
+    const startApp = await openWithFilesHeld(page);
     await reviewButton(page).focus();
     await startApp();
-    await logRead(page);
+    await waitForLogRead(page);
     await expect(reviewButton(page)).toBeFocused();
   });
 
@@ -217,23 +222,24 @@ test.describe('after three weeks of study', () => {
       context,
     }) => {
       const devTools = await context.newCDPSession(page);
-      const startApp = await openWithout(page);
+      const startApp = await openWithFilesHeld(page);
       const { x = 0, y = 0 } = (await reviewButton(page).boundingBox()) ?? {};
       const point = { x: x + 20, y: y + 20 };
-      // The touch ends with the time at which it began, because a long one would open the link's menu.
+      // Use the same timestamp for the start and end of the touch, because a long press would open the link's context
+      // menu.
       const touch = { timestamp: Date.now() / 1000 + 60, touchPoints: [point] };
       await page.mouse.move(point.x, point.y);
       if (pointer === 'mouse') await page.mouse.down();
       else await devTools.send('Input.dispatchTouchEvent', { ...touch, type: 'touchStart' });
       await startApp();
-      await logRead(page);
+      await waitForLogRead(page);
       if (pointer === 'mouse') await page.mouse.up();
       else await devTools.send('Input.dispatchTouchEvent', { ...touch, type: 'touchEnd', touchPoints: [] });
       await expect(currentReviewCard(page)).toBeVisible();
     });
   }
 
-  test('a learner whose device does not know them as returning is known again after one start', async ({ page }) => {
+  test('a learner whose device has lost the returning flag is recognised again after one start', async ({ page }) => {
     await page.evaluate(() => localStorage.setItem('quorum.first', '{}'));
     await open(page, 'practise/');
     await expect(page.locator('html')).toHaveAttribute('data-returning');

@@ -1,4 +1,4 @@
-/** What the screens say about the coming reviews is what those reviews bring. */
+/** Checks that what the screens say about upcoming reviews matches what those reviews contain. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { sceneTime } from '#tools/screenshots/studied-weeks.ts';
@@ -13,15 +13,15 @@ import { chooseWeeklyReview, restoreFinishedCourse } from '../support/studied-we
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-/** The number of cards that You announces for this day. */
-async function announcedFor(page: Page, day: string): Promise<string> {
+/** Returns the number of cards that the Progress tab forecasts for `day`. */
+async function readForecastCount(page: Page, day: string): Promise<string> {
   await open(page, 'you/');
-  const fold = page.locator('summary', { hasText: 'Your reviews' });
-  await expect(fold).toContainText(day);
-  return /\d+/.exec((await fold.textContent()) ?? '')?.[0] ?? '';
+  const reviewsSummary = page.locator('summary', { hasText: 'Your reviews' });
+  await expect(reviewsSummary).toContainText(day);
+  return /\d+/.exec((await reviewsSummary.textContent()) ?? '')?.[0] ?? '';
 }
 
-test('with a weekly review, a missed question, the cards, You and Settings all name its day', async ({
+test('with a weekly review, a missed question, the card list, Progress and Settings all show the same review day', async ({
   page,
   context,
   site,
@@ -44,15 +44,15 @@ test('with a weekly review, a missed question, the cards, You and Settings all n
   await open(page, `cards/?card=${item.card}`);
   await expect(page.getByRole('dialog')).toContainText('due in 5 days');
 
-  const announced = await announcedFor(page, 'in 5 days');
+  const forecastCount = await readForecastCount(page, 'in 5 days');
   await open(page, 'you/settings/#weekly');
-  await expect(page.getByText(`Your next review is on Monday 23 March, with ${announced} cards`)).toBeVisible();
+  await expect(page.getByText(`Your next review is on Monday 23 March, with ${forecastCount} cards`)).toBeVisible();
   await context.clock.setFixedTime(sceneTime.at + 5 * DAY_MS);
   await open(page, '');
-  await expect(page.getByRole('link', { name: new RegExp(`^Review ${announced} cards`) })).toBeVisible();
+  await expect(page.getByRole('link', { name: new RegExp(`^Review ${forecastCount} cards`) })).toBeVisible();
 });
 
-test('the limit of new cards holds under a second filter, and the review says so', async ({ page }) => {
+test('the daily limit on new cards still applies under a second filter, and the review says so', async ({ page }) => {
   await open(page, 'you/settings/');
   await page.getByLabel('New cards per day').fill('3');
   await page.getByLabel('New cards per day').blur();
@@ -63,25 +63,30 @@ test('the limit of new cards holds under a second filter, and the review says so
   await page.locator('[type=file]').first().setInputFiles({ name: 'ports.csv', mimeType: 'text/csv', buffer });
   await page.getByRole('button', { name: /^Import 9/ }).tap();
   await expect(page.getByRole('link', { name: 'See your cards' })).toBeVisible();
-  const pace = await page.locator('main').textContent();
+  const importResultText = await page.locator('main').textContent();
 
   await open(page, 'review/?tag=net');
-  for (let graded = 0; graded < 3; graded++) await gradeCard(page, 'Good');
+  for (let gradedCount = 0; gradedCount < 3; gradedCount++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await open(page, 'review/?tag=net&show=new');
   await expect(page.getByText('New cards are on hold because your limit is 3 new cards a day.')).toBeVisible();
-  expect(pace).toContain('up to 3 new cards a day');
+  expect(importResultText).toContain('up to 3 new cards a day');
 });
 
-test('a glance at an optional section leaves the next core section on Today', async ({ page, context }) => {
+test('after a brief look at an optional section, Today still offers the next core section', async ({
+  page,
+  context,
+}) => {
   await context.clock.setFixedTime(firstMorning);
   await readSection(page);
   await context.clock.setFixedTime(firstMorning.getTime() + 60_000);
-  const { id: optional, steps } = readDeeperSections('5.1')[0]!;
-  await openArticle(page, `learn/5.1/${optional}/`);
+  const { id: optionalSectionId, steps } = readDeeperSections('5.1')[0]!;
+  await openArticle(page, `learn/5.1/${optionalSectionId}/`);
   await scrollToId(page, steps[1]!.id);
   await expect
-    .poll(async () => (await readStoredRows(page, 'section')).find(({ section }) => section === optional)?.screen)
+    .poll(
+      async () => (await readStoredRows(page, 'section')).find(({ section }) => section === optionalSectionId)?.screen,
+    )
     .toBeGreaterThan(0);
   for (const days of [0, 30]) {
     await context.clock.setFixedTime(morningAfter(days).getTime() + 120_000);

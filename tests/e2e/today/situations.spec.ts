@@ -1,4 +1,4 @@
-/** Today follows a learner who has finished the course and reviews once a week. */
+/** Tests Today for a learner who has finished the course and reviews once a week. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
@@ -9,9 +9,9 @@ import { chooseWeeklyReview, restoreFinishedCourse } from '../support/studied-we
 
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
-const tab = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).tap();
+const openTab = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).tap();
 
-test('a finished learner sees what a weekly review costs, chooses it, and is left in peace until its day', async ({
+test('a learner who has finished sees the cost of a weekly review, chooses it, and isn’t prompted until the review day', async ({
   page,
   site,
 }) => {
@@ -19,11 +19,11 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   await chooseWeeklyReview(page, 'On Mondays');
   await expect(page.getByText(/You’ll forget more than with daily reviews/)).toBeVisible();
   await page.locator('summary', { hasText: 'reminder' }).tap();
-  const [file] = await Promise.all([
+  const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Create calendar file' }).tap(),
   ]);
-  expect(readFileSync(await file.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
+  expect(readFileSync(await download.path(), 'utf8')).toMatch(/DTSTART:20260323T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
   await expect(page.getByLabel('On Mondays at')).toBeVisible();
 
   await page.context().clock.setFixedTime(sceneTime.at + 3 * DAY_MS);
@@ -37,6 +37,6 @@ test('a finished learner sees what a weekly review costs, chooses it, and is lef
   await open(page, '');
   await expect(page.getByRole('link', { name: /^Review \d+ cards$/ })).toBeVisible();
   await expect(page.getByRole('list', { name: 'If you have time' })).toContainText('real outage');
-  await tab(page, 'Progress');
+  await openTab(page, 'Progress');
   await expect(page.getByRole('link', { name: /^Course record/ })).toContainText('finished');
 });

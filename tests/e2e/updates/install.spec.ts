@@ -1,4 +1,7 @@
-/** The line on Today that offers to install the app. A headless browser makes no offer, so the tests imitate it. */
+/**
+ * Tests the banner on Today that offers to install the app. A headless browser never fires `beforeinstallprompt`, so
+ * the tests fake it.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
@@ -6,20 +9,20 @@ import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const line = (page: Page): Locator => page.getByRole('group', { name: 'Installing' });
-const places = (page: Page): Promise<string[]> =>
+const installBanner = (page: Page): Locator => page.getByRole('group', { name: 'Installing' });
+const measureLayout = (page: Page): Promise<string[]> =>
   page
     .locator('main :is(h1, h2, section)')
-    .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+    .evaluateAll((elements) => elements.map((element) => JSON.stringify(element.getBoundingClientRect())));
 
 function offerToInstall(page: Page, outcome: 'accepted' | 'dismissed'): Promise<boolean> {
   return page.evaluate(
-    (answer) => dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt: async () => answer })),
+    (userChoice) => dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt: async () => userChoice })),
     { outcome },
   );
 }
 
-test('a first visit keeps an offer that comes before the app, says when it is ready, and moves nothing', async ({
+test('a first visit keeps an install offer that arrives before the app loads, and reports offline readiness with no layout shift', async ({
   page,
 }) => {
   let release = (): void => {};
@@ -27,22 +30,24 @@ test('a first visit keeps an offer that comes before the app, says when it is re
   await page.route('**/assets/*.js', (route) => released.then(() => route.continue()));
   await page.goto('', { waitUntil: 'domcontentloaded' });
   await expect(page.locator('html')).toHaveAttribute('data-keeps-taps');
-  const before = await places(page);
+  const initialLayout = await measureLayout(page);
   await offerToInstall(page, 'accepted');
   release();
   await page.unrouteAll({ behavior: 'wait' });
-  await expect(line(page)).toContainText('Saving for offline use');
+  await expect(installBanner(page)).toContainText('Saving for offline use');
   await waitForInstall(page);
-  await expect(line(page)).toContainText('Ready for offline use');
-  await expect(line(page)).toBeInViewport({ ratio: 1 });
-  expect(await places(page)).toEqual(before);
+  await expect(installBanner(page)).toContainText('Ready for offline use');
+  await expect(installBanner(page)).toBeInViewport({ ratio: 1 });
+  expect(await measureLayout(page)).toEqual(initialLayout);
   await buttonNamed(page, 'Install').tap();
-  await expect(line(page)).toBeHidden();
-  expect(await places(page)).toEqual(before);
+  await expect(installBanner(page)).toBeHidden();
+  expect(await measureLayout(page)).toEqual(initialLayout);
   expect(await page.evaluate(() => localStorage.getItem('quorum.install-dismissed'))).toBe('yes');
 });
 
-test('after a declined offer, Install names the browser’s menu, and Settings has the offer too', async ({ page }) => {
+test('after a declined offer, Install points to the browser’s menu, and Settings also offers to install', async ({
+  page,
+}) => {
   await open(page, '');
   await offerToInstall(page, 'dismissed');
   await buttonNamed(page, 'Install').press('Enter');
@@ -51,7 +56,7 @@ test('after a declined offer, Install names the browser’s menu, and Settings h
   await expect(page.getByRole('dialog')).toContainText('Open your browser’s menu');
   await page.keyboard.press('Escape');
   await buttonNamed(page, 'Dismiss the offer').press('Enter');
-  await expect(line(page)).toBeHidden();
+  await expect(installBanner(page)).toBeHidden();
   await expect(page.locator('main :focus')).toBeVisible();
   await open(page, 'you/settings/');
   await offerToInstall(page, 'accepted');
@@ -60,11 +65,14 @@ test('after a declined offer, Install names the browser’s menu, and Settings h
   await expect(page.getByText('Quorum is installed')).toBeVisible();
 });
 
-test('an iPhone gets the steps at once, and once more with a backup when there is progress', async ({ page, site }) => {
+test('an iPhone shows the install steps straight away, and shows them again with a backup step once there’s progress', async ({
+  page,
+  site,
+}) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' }));
   const steps = page.getByRole('dialog').getByRole('listitem');
   await open(page, '');
-  await expect(line(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
+  await expect(installBanner(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
   await buttonNamed(page, 'Install').tap();
   await expect(steps).toHaveText([
     /Share.*inside the … menu.*View More.*Add to Home Screen.*Open as Web App/,
@@ -75,7 +83,7 @@ test('an iPhone gets the steps at once, and once more with a backup when there i
 
   await restoreStudiedWeeks(page, site.url);
   await open(page, '');
-  await expect(line(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
+  await expect(installBanner(page).getByText('seven days')).toBeInViewport({ ratio: 1 });
   await buttonNamed(page, 'Install').tap();
   await expect(steps).toHaveText([/^Save your progress.*Save a backup/, /Share/, /new icon/, /Restore a backup/]);
   const download = page.waitForEvent('download');
@@ -97,12 +105,12 @@ for (const viewport of [
       return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
     };
     await open(page, '');
-    await expect(line(page)).toContainText('offline');
-    await expect.poll(() => line(page).evaluate(isUncovered)).toBe(true);
+    await expect(installBanner(page)).toContainText('offline');
+    await expect.poll(() => installBanner(page).evaluate(isUncovered)).toBe(true);
     await page.locator('main section button').first().tap();
     await buttonNamed(page, 'Show answer').tap();
-    for (const part of [page.getByRole('link', { name: 'Start the first lesson' }), line(page)]) {
-      await expect.poll(() => part.evaluate(isUncovered)).toBe(true);
+    for (const target of [page.getByRole('link', { name: 'Start the first lesson' }), installBanner(page)]) {
+      await expect.poll(() => target.evaluate(isUncovered)).toBe(true);
     }
   });
 }

@@ -1,4 +1,4 @@
-/** What happens if the app cannot start, or cannot be stored on the device. */
+/** Tests what happens when the app can't start, or can't be cached on the device. */
 import { once } from 'node:events';
 import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
@@ -14,18 +14,17 @@ import { allowServiceWorker, unblockWorkerInPage } from '#tests/e2e/support/hold
 test.beforeEach(({ context }) => allowServiceWorker(context));
 
 /**
- * Mixes the pages of one version with the scripts of another, as if the device had updated in the middle of a
- * deployment.
+ * Mixes one version's pages with another version's scripts, as if the device had updated in the middle of a deployment.
  */
 async function mixVersions(page: Page): Promise<void> {
-  const html = readFileSync(join(nextVersion.outDir, 'index.html'), 'utf8');
+  const nextVersionHtml = readFileSync(join(nextVersion.outDir, 'index.html'), 'utf8');
   await page.evaluate(async (html) => {
     await caches.open('quorum-snapshots');
-    const kept = await caches.open(`workbox-precache-v2-${new URL('/', location.href).href}`);
-    const pages = (await kept.keys()).filter(({ url }) => url.includes('.html'));
+    const precache = await caches.open(`workbox-precache-v2-${new URL('/', location.href).href}`);
+    const pageRequests = (await precache.keys()).filter(({ url }) => url.includes('.html'));
     const headers = { 'content-type': 'text/html' };
-    await Promise.all(pages.map((request) => kept.put(request, new Response(html, { headers }))));
-  }, html);
+    await Promise.all(pageRequests.map((request) => precache.put(request, new Response(html, { headers }))));
+  }, nextVersionHtml);
 }
 
 test('if a device has the pages of one version and the scripts of another, the app repairs itself and keeps the log', async ({
@@ -55,13 +54,13 @@ test('if a device has the pages of one version and the scripts of another, the a
   await expect(page.getByRole('heading', { level: 1, name: 'Distributed Systems' })).toBeVisible();
 });
 
-test('if a version cannot start, the app loads it once more and then explains the problem', async ({ page, site }) => {
-  let visits = 0;
-  page.on('framenavigated', () => visits++);
+test('if a version can’t start, the app reloads once and then explains the problem', async ({ page, site }) => {
+  let navigationCount = 0;
+  page.on('framenavigated', () => navigationCount++);
   await page.route(`**${readStartScriptUrl(thisVersion)}`, (route) => route.fulfill({ status: 404 }));
   await page.goto(site.url);
   await expect(page.getByRole('alert')).toContainText('Quorum still can’t start');
-  expect(visits).toBe(2);
+  expect(navigationCount).toBe(2);
 });
 
 test('the app works offline from a host that rewrites every page', async ({ page }, testInfo) => {
@@ -89,27 +88,29 @@ test('the app works offline from a host that redirects every .html URL, as Cloud
   page,
   site,
 }) => {
-  const redirected: string[] = [];
+  const redirectedUrls: string[] = [];
   const host = createServer(({ url = '/' }, response) => {
-    const short = url.replace(/(?:index)?\.html(?=\?|$)/, '');
-    if (short === url) {
-      return void get(new URL(url, site.url), (sent) => sent.pipe(response.writeHead(sent.statusCode!, sent.headers)));
+    const cleanUrl = url.replace(/(?:index)?\.html(?=\?|$)/, '');
+    if (cleanUrl === url) {
+      return void get(new URL(url, site.url), (upstream) =>
+        upstream.pipe(response.writeHead(upstream.statusCode!, upstream.headers)),
+      );
     }
-    redirected.push(url);
-    response.writeHead(308, { location: short }).end();
+    redirectedUrls.push(url);
+    response.writeHead(308, { location: cleanUrl }).end();
   });
   await once(host.listen(0, 'localhost'), 'listening');
-  const url = `http://localhost:${(host.address() as AddressInfo).port}/`;
+  const hostUrl = `http://localhost:${(host.address() as AddressInfo).port}/`;
   try {
-    await open(page, url);
+    await open(page, hostUrl);
     await waitForInstall(page);
   } finally {
     host.close().closeAllConnections();
   }
-  expect(redirected).toEqual(expect.arrayContaining(['/index.html', '/shell.html']));
-  await open(page, url);
+  expect(redirectedUrls).toEqual(expect.arrayContaining(['/index.html', '/shell.html']));
+  await open(page, hostUrl);
   await expect(page.getByText('Were you charged?')).toBeVisible();
-  await open(page, `${url}learn/5.1/`);
+  await open(page, `${hostUrl}learn/5.1/`);
   await expect(page.getByRole('link', { name: /The second machine/ }).first()).toBeVisible();
 });
 
@@ -119,28 +120,29 @@ test('in a browser without service workers, the first visit says that the app ne
   await expect(page.getByRole('main')).toContainText('Quorum needs a connection here, because this browser');
 });
 
-test('if a script is modified on its way, the app runs from the network, and the first visit names the file', async ({
+test('if a script is modified in transit, the app runs from the network, and the first visit names the file', async ({
   page,
 }, testInfo) => {
   const root = testInfo.outputPath('changed');
   cpSync(thisVersion.outDir, root, { recursive: true });
   appendFileSync(join(root, 'boot.js'), '// added on the way');
   const site = await serve({ root, noStore: true });
-  const failures = () =>
+  const readFailureCount = () =>
     page.evaluate(async () => {
-      const note = await caches.match('/refused-file');
-      return note === undefined ? 0 : (await note.json()).failures;
+      const refusedFile = await caches.match('/refused-file');
+      return refusedFile === undefined ? 0 : (await refusedFile.json()).failures;
     });
   const notice = page.getByText('New versions of Quorum can’t be saved on this device, because boot.js was modified');
-  // Each install waits until the page has been checked. Otherwise the third one could fail first, and show the notice.
+  // Hold back each install until the page has been checked. Otherwise the third install could fail first and show the
+  // notice.
   await page.context().addInitScript(() => Reflect.deleteProperty(window, 'isWorkerWanted'));
   try {
-    for (const failed of [1, 2, 3]) {
+    for (const expectedFailures of [1, 2, 3]) {
       await open(page, `${site.url}you/settings/`);
       await expect(page.getByText('Saved answers and changes')).toBeAttached();
       await expect(notice).toBeHidden();
       await page.evaluate(unblockWorkerInPage);
-      await expect.poll(failures).toBe(failed);
+      await expect.poll(readFailureCount).toBe(expectedFailures);
       await expect(page.getByRole('main')).toContainText('the host or the network changes the file boot.js');
     }
     await open(page, `${site.url}you/settings/`);

@@ -1,4 +1,6 @@
-/** A host publishes a new version and deletes the files of the old one, which the installed app has not all stored. */
+/**
+ * A host publishes a new version and deletes the old version's files, some of which the installed app hasn't cached.
+ */
 import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -26,15 +28,15 @@ const test = base.extend<{ host: { readonly url: string; readonly publish: () =>
   },
 });
 
-const PUBLISHED = 'A new version of Quorum has been published';
+const PUBLISHED_MESSAGE = 'A new version of Quorum has been published';
 
-async function choosePackage(page: Page): Promise<void> {
+async function chooseAnkiPackage(page: Page): Promise<void> {
   const buffer = buildAnkiPackage([{ fields: ['Lease?', 'A lock'], cards: [{ deck: 'Ops' }] }], 3, {});
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), buttonNamed(page, 'Choose a file').tap()]);
   await chooser.setFiles({ name: 'ops.apkg', mimeType: 'application/octet-stream', buffer });
 }
 
-test('the import of a package asks for the update, and blames the connection only when it is offline', async ({
+test('importing an Anki package asks the learner to update, and only blames the connection when offline', async ({
   page,
   host,
 }) => {
@@ -42,11 +44,11 @@ test('the import of a package asks for the update, and blames the connection onl
   await waitForInstall(page);
   host.publish();
   await page.context().setOffline(true);
-  await choosePackage(page);
+  await chooseAnkiPackage(page);
   await expect(page.locator('main')).toContainText('check your connection');
   await page.context().setOffline(false);
-  await choosePackage(page);
-  await expect(page.locator('main')).toContainText(PUBLISHED);
+  await chooseAnkiPackage(page);
+  await expect(page.locator('main')).toContainText(PUBLISHED_MESSAGE);
   await expect(page.locator('main')).not.toContainText('connection');
   await expect(buttonNamed(page, 'Update now')).toBeVisible();
 });
@@ -54,14 +56,14 @@ test('the import of a package asks for the update, and blames the connection onl
 test.describe(() => {
   test.use({ serviceWorkers: 'block' });
 
-  test('the scanner and a page that come last ask for the update too', async ({ page }) => {
+  test('the QR scanner and a lazily loaded page also ask the learner to update', async ({ page }) => {
     await page.route(/qr-scanner-|content\/optional\//, (route) => route.fulfill({ status: 404 }));
     await page.route('**/version.json', (route) => route.fulfill({ json: { id: 'newer' } }));
     await open(page, 'you/sync/');
     await buttonNamed(page, 'Scan code').tap();
-    await expect(page.getByRole('dialog')).toContainText(PUBLISHED);
+    await expect(page.getByRole('dialog')).toContainText(PUBLISHED_MESSAGE);
     await open(page, 'design/');
     await page.locator('main a[href^="/design/"]').first().dispatchEvent('click');
-    await expect(page.locator('main')).toContainText(PUBLISHED);
+    await expect(page.locator('main')).toContainText(PUBLISHED_MESSAGE);
   });
 });

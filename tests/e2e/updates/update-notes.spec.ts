@@ -1,4 +1,4 @@
-/** The note on Today that explains an update. `tests/long/last-release.spec.ts` gets it by really updating. */
+/** Tests the note on Today that explains an update. `tests/long/last-release.spec.ts` covers it with a real update. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
@@ -6,15 +6,15 @@ import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.
 test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block', reducedMotion: 'reduce' });
 
 const SEEN_KEY = 'quorum.seen-update-notes';
-/** Longer than the room below Today's button. */
+/** These notes are too long for the space below Today's button. */
 const notes = ['bridge', 'ferry'].map((id) => ({ id, text: `The ${id} is back. `.repeat(10).trim() }));
 
 const findNote = (page: Page): Locator => page.getByRole('region', { name: 'What’s new' });
 const readSeenIds = (page: Page): Promise<string | null> => page.evaluate((key) => localStorage.getItem(key), SEEN_KEY);
-const measurePlaces = (page: Page): Promise<readonly string[]> =>
+const measureLayout = (page: Page): Promise<readonly string[]> =>
   page
     .locator('main :is(h1, a, button):not([data-print=no] *)')
-    .evaluateAll((all) => all.map((each) => JSON.stringify(each.getBoundingClientRect())));
+    .evaluateAll((elements) => elements.map((element) => JSON.stringify(element.getBoundingClientRect())));
 
 test('a fresh install that restores a backup before the notes have loaded gets no note', async ({ page, site }) => {
   await page.route('**/content/update-notes-*.json', (route) => route.abort());
@@ -26,7 +26,10 @@ test('a fresh install that restores a backup before the notes have loaded gets n
   await expect(findNote(page)).toHaveCount(0);
 });
 
-test('the note arrives late, moves nothing, leaves the button free, and can be dismissed', async ({ page, site }) => {
+test('the note loads late without shifting the layout or covering the button, and can be dismissed', async ({
+  page,
+  site,
+}) => {
   await seedStudiedWeeks(page, site.url);
   await page.addInitScript((key) => localStorage.removeItem(key), SEEN_KEY);
   let release = (): void => {};
@@ -37,10 +40,10 @@ test('the note arrives late, moves nothing, leaves the button free, and can be d
   await open(page, '');
   const button = page.locator('main [data-primary]');
   await expect(page.getByRole('group', { name: 'Installing' })).toBeVisible();
-  const before = await measurePlaces(page);
+  const initialLayout = await measureLayout(page);
   release();
   await expect(findNote(page).getByRole('heading')).toBeInViewport({ ratio: 1 });
-  expect(await measurePlaces(page)).toEqual(before);
+  expect(await measureLayout(page)).toEqual(initialLayout);
   const { y, height } = (await button.boundingBox())!;
   await expect.poll(async () => (await findNote(page).boundingBox())!.y).toBeGreaterThanOrEqual(y + height);
   await expect(findNote(page).getByRole('paragraph')).toHaveText(notes.map(({ text }) => text));

@@ -1,4 +1,4 @@
-/** An update meets a download that never ends, or its switch comes at a bad time. */
+/** Tests updates when a download stalls, or when the new worker takes over at a bad time. */
 import type { Locator, Page } from '@playwright/test';
 import { measureSiteBytes } from '#build/site-bytes.ts';
 import { isGitHistoryMissing } from '#tests/support/other-commits.ts';
@@ -20,15 +20,16 @@ import { dumpDatabase } from '#tests/e2e/support/database.ts';
 import { delayWorkerActivation, waitForIdleWork, readSentWorkerMessages, test } from '../support/update-test.ts';
 import { olderReleasesTag } from '../support/release-tags.ts';
 
-// A download ends by itself after a minute, and no test may pass because it has waited for that.
-const soon = expect.configure({ timeout: 40_000 });
-const optionalContent = /content\/optional\//;
-const NO_HISTORY = 'Releases are built from the history, which this copy of the sources does not have.';
+// A stalled download times out after a minute. This timeout is shorter, so that no test can pass just by waiting for
+// that.
+const expectSoon = expect.configure({ timeout: 40_000 });
+const OPTIONAL_CONTENT_PATTERN = /content\/optional\//;
+const NO_HISTORY_REASON = 'Releases are built from the history, which this copy of the sources does not have.';
 
 let site: ReplaceableSite;
 test.afterEach(() => site?.close());
 
-async function firstVisit(page: Page, build: SiteBuild, stalledPaths?: RegExp): Promise<void> {
+async function visitAndInstall(page: Page, build: SiteBuild, stalledPaths?: RegExp): Promise<void> {
   site = await serveReplaceable(build);
   if (stalledPaths) site.stall(stalledPaths);
   await open(page, `${site.url}learn/`);
@@ -37,119 +38,125 @@ async function firstVisit(page: Page, build: SiteBuild, stalledPaths?: RegExp): 
   if (stalledPaths) await expect.poll(site.stalled).toHaveLength(1);
 }
 
-async function release(page: Page, build: SiteBuild): Promise<void> {
+async function publishUpdate(page: Page, build: SiteBuild): Promise<void> {
   await site.replace(build);
   expect(await checkForNewVersion(page)).toBe(true);
   await expect(updatePrompt(page)).toBeVisible();
 }
 
-/** Follows a link inside the app, so that the page is not loaded again. */
-const goTo = (page: Page, path: string): Promise<void> =>
+/** Follows a link inside the app, so that the page doesn't reload. */
+const navigateInApp = (page: Page, path: string): Promise<void> =>
   page.evaluate(
     (href) => document.body.appendChild(Object.assign(document.createElement('a'), { href })).click(),
     path,
   );
 
-const openQuestion = (page: Page): Locator => page.getByRole('img', { name: /^Question 1 of/ });
-/** What Learn tells a new learner, in the releases and in this version. */
-const learnersPlace = (page: Page): Locator => page.getByText(/not started|^Next · /).first();
+const firstQuestionIndicator = (page: Page): Locator => page.getByRole('img', { name: /^Question 1 of/ });
+/** The progress text that the Learn tab shows a new learner, in both the earlier releases and this version. */
+const progressHint = (page: Page): Locator => page.getByText(/not started|^Next · /).first();
 
 async function startCheck(page: Page): Promise<void> {
-  await goTo(page, '/check/5.1/');
+  await navigateInApp(page, '/check/5.1/');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(openQuestion(page)).toBeVisible();
+  await expect(firstQuestionIndicator(page)).toBeVisible();
   await expect(page.getByRole('complementary', { name: 'New version' })).toBeHidden();
   await expect.poll(async () => (await dumpDatabase(page)).events.map(({ kind }) => kind)).toContain('checkStarted');
 }
 
-/** The locks that workers hold, and those that they wait for. */
-const locksOf = (page: Page, state: 'held' | 'pending'): Promise<readonly unknown[]> =>
+/** Returns the file and cleanup locks that service workers currently hold, or that they're waiting for. */
+const listWorkerLocks = (page: Page, state: 'held' | 'pending'): Promise<readonly unknown[]> =>
   page.evaluate(
-    async (state) =>
-      ((await navigator.locks.query())[state] ?? []).filter(({ name }) => /-(files|tidy) /.test(name ?? '')),
+    async (lockState) =>
+      ((await navigator.locks.query())[lockState] ?? []).filter(({ name }) => /-(files|tidy) /.test(name ?? '')),
     state,
   );
 
-test('no stalled download keeps an update from being installed, offered or applied', async ({ page }) => {
-  await firstVisit(page, thisVersion, optionalContent);
-  const [stalledFirst] = site.stalled();
-  await release(page, nextVersion);
-  expect(site.stalled()).toEqual([stalledFirst]);
+test('a stalled download doesn’t stop an update from being installed, offered or applied', async ({ page }) => {
+  await visitAndInstall(page, thisVersion, OPTIONAL_CONTENT_PATTERN);
+  const [firstStalledPath] = site.stalled();
+  await publishUpdate(page, nextVersion);
+  expect(site.stalled()).toEqual([firstStalledPath]);
 
-  // The browser's next look for a new version stalls too, and a page that starts must not wait for it.
+  // The browser's next update check stalls too, and a page that's starting mustn't wait for it.
   site.stall(/sw\.js/);
   await open(page, `${site.url}learn/`);
-  await soon(updatePrompt(page)).toBeVisible();
+  await expectSoon(updatePrompt(page)).toBeVisible();
 
-  // The learner opens something that is not on the device yet, and its answer stops halfway.
-  const wanted = measureSiteBytes(nextVersion.outDir).optional.findLast(({ file }) => optionalContent.test(file))?.file;
-  site.stall(optionalContent, 'inBody');
-  await page.evaluate((path) => fetch(path).then((response) => void response.text().catch(() => {})), `/${wanted}`);
-  expect(site.stalled()).toContain(`/${wanted}`);
+  // The learner opens a file that isn't cached yet, and the response stalls partway through.
+  const uncachedFile = measureSiteBytes(nextVersion.outDir).optional.findLast(({ file }) =>
+    OPTIONAL_CONTENT_PATTERN.test(file),
+  )?.file;
+  site.stall(OPTIONAL_CONTENT_PATTERN, 'inBody');
+  await page.evaluate(
+    (path) => fetch(path).then((response) => void response.text().catch(() => {})),
+    `/${uncachedFile}`,
+  );
+  expect(site.stalled()).toContain(`/${uncachedFile}`);
 
   await updatePrompt(page).click();
-  await soon(page.locator(`link[href="${readStartScriptUrl(nextVersion)}"]`)).toBeAttached();
+  await expectSoon(page.locator(`link[href="${readStartScriptUrl(nextVersion)}"]`)).toBeAttached();
   await started(page);
 
-  // The new version fetches what the old one had to leave.
+  // The new version downloads the files that the old one couldn't finish.
   await waitForIdleWork(page);
   site.recover();
   await expect(async () => {
     await open(page, `${site.url}learn/`);
-    await expect.poll(() => listCachedFiles(page), { timeout: 20_000 }).toContain(`/${wanted}`);
+    await expect.poll(() => listCachedFiles(page), { timeout: 20_000 }).toContain(`/${uncachedFile}`);
   }).toPass();
 });
 
-test('the tap shows that it was taken, and a switch that comes during a check is offered again afterwards', async ({
+test('tapping Update shows progress, and if the new worker takes over during a check, the update is offered again afterwards', async ({
   page,
   context,
 }) => {
   await fixCheckSeed(context);
-  await firstVisit(page, thisVersion);
-  await release(page, nextVersion);
-  const switchNow = await delayWorkerActivation(page);
+  await visitAndInstall(page, thisVersion);
+  await publishUpdate(page, nextVersion);
+  const activateWorker = await delayWorkerActivation(page);
   await updatePrompt(page).click();
   await expect(page.getByRole('button', { name: 'Updating…' })).toBeDisabled();
   await expect.poll(() => readSentWorkerMessages(page)).toContain('SKIP_WAITING');
 
   await startCheck(page);
-  await switchNow();
+  await activateWorker();
   await expect.poll(() => hasWaitingWorker(page)).toBe(false);
   await answerItem(page, await readCurrentItem(page, '5.1'), true, 'Think so');
   await expect.poll(() => readRemainingItems(page, '5.1')).toHaveLength(9);
   await expectRunningBuild(page, thisVersion);
-  // Any later message could have restarted the old worker.
+  // A message sent after SKIP_WAITING could have restarted the old worker.
   expect(await readSentWorkerMessages(page)).toEqual(['PAGE_RUNS', 'PREPARE_HANDOVER', 'SKIP_WAITING']);
 
-  await goTo(page, '/you/');
+  await navigateInApp(page, '/you/');
   await updatePrompt(page).click();
   await expectRunningBuild(page, nextVersion);
 });
 
-for (const [name, old, next] of [
+for (const [name, oldBuild, newBuild] of [
   ['this version', thisVersion, nextVersion],
   ['the last release', lastRelease, thisVersion],
   ['3c1a735d', plainTextRelease, thisVersion],
 ] as const) {
   test(
     `a page of ${name} keeps its chunks if the new worker takes over before the page is idle`,
-    old === plainTextRelease ? olderReleasesTag : {},
+    oldBuild === plainTextRelease ? olderReleasesTag : {},
     async ({ page, context }) => {
-      test.skip(old !== thisVersion && isGitHistoryMissing(old.id), NO_HISTORY);
-      await firstVisit(page, old);
-      await release(page, next);
+      test.skip(oldBuild !== thisVersion && isGitHistoryMissing(oldBuild.id), NO_HISTORY_REASON);
+      await visitAndInstall(page, oldBuild);
+      await publishUpdate(page, newBuild);
+      // Hold back idle callbacks until the test dispatches `becomeidle`.
       await page.addInitScript(() => {
-        const due: (() => void)[] = [];
+        const pendingCallbacks: (() => void)[] = [];
         const becomeIdle = (): void => {
-          Object.assign(window, { requestIdleCallback: (run: () => void) => setTimeout(run) });
-          for (const run of due) run();
+          Object.assign(window, { requestIdleCallback: (callback: () => void) => setTimeout(callback) });
+          for (const callback of pendingCallbacks) callback();
         };
         addEventListener('becomeidle', becomeIdle);
-        Object.assign(window, { requestIdleCallback: (run: () => void) => due.push(run) });
+        Object.assign(window, { requestIdleCallback: (callback: () => void) => pendingCallbacks.push(callback) });
       });
       await open(page, `${site.url}learn/`);
-      await expect(learnersPlace(page)).toBeVisible();
-      await expect.poll(() => locksOf(page, 'held')).toEqual([]);
+      await expect(progressHint(page)).toBeVisible();
+      await expect.poll(() => listWorkerLocks(page, 'held')).toEqual([]);
       await page.evaluate(async () =>
         (await navigator.serviceWorker.ready).waiting?.postMessage({ type: 'SKIP_WAITING', isPrepared: true }),
       );
@@ -159,42 +166,43 @@ for (const [name, old, next] of [
       await context.setOffline(true);
       await page.evaluate(() => dispatchEvent(new Event('becomeidle')));
       await waitForIdleWork(page);
-      // 3c1a735d cannot notice a switch that it has missed, so it gets the new version at its next start.
-      if (old !== plainTextRelease) await expect(updatePrompt(page)).toBeVisible();
-      // The worker handles its events in order, so it has begun to delete files by the end of this request, if ever.
+      // Release 3c1a735d can't detect a takeover that it missed, so it gets the new version on its next start.
+      if (oldBuild !== plainTextRelease) await expect(updatePrompt(page)).toBeVisible();
+      // The worker handles events in order, so if it's going to delete files, it will have started by the end of this
+      // request.
       await page.evaluate(() => fetch('/boot.js').then(({ ok }) => ok));
-      await expect.poll(() => locksOf(page, 'held')).toEqual([]);
-      expect(await listCachedFiles(page)).toContain(readStartScriptUrl(old));
+      await expect.poll(() => listWorkerLocks(page, 'held')).toEqual([]);
+      expect(await listCachedFiles(page)).toContain(readStartScriptUrl(oldBuild));
       await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Practise' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Practise');
-      await expectRunningBuild(page, old);
+      await expectRunningBuild(page, oldBuild);
       await open(page, site.url);
-      await expectRunningBuild(page, next);
+      await expectRunningBuild(page, newBuild);
     },
   );
 }
 
 test(
-  '3c1a735d gets this version in spite of a stalled download, and is not reloaded during a check',
+  '3c1a735d updates to this version despite a stalled download, and isn’t reloaded during a check',
   olderReleasesTag,
   async ({ page }) => {
-    test.skip(isGitHistoryMissing(plainTextRelease.id), NO_HISTORY);
-    await firstVisit(page, plainTextRelease, optionalContent);
-    await release(page, thisVersion);
+    test.skip(isGitHistoryMissing(plainTextRelease.id), NO_HISTORY_REASON);
+    await visitAndInstall(page, plainTextRelease, OPTIONAL_CONTENT_PATTERN);
+    await publishUpdate(page, thisVersion);
     expect(site.stalled()).toHaveLength(1);
 
-    // Nothing can stop the old worker, so the new one waits for it briefly and then drops the tap.
+    // The old worker can't be stopped, so the new one waits for it briefly and then drops the update request.
     await updatePrompt(page).click();
-    await expect.poll(() => locksOf(page, 'pending'), { intervals: [50] }).toHaveLength(1);
-    await expect.poll(() => locksOf(page, 'pending')).toEqual([]);
+    await expect.poll(() => listWorkerLocks(page, 'pending'), { intervals: [50] }).toHaveLength(1);
+    await expect.poll(() => listWorkerLocks(page, 'pending')).toEqual([]);
     await startCheck(page);
     const { events } = await dumpDatabase(page);
     site.recover();
-    await expect.poll(() => locksOf(page, 'held')).toEqual([]);
-    await expect(openQuestion(page)).toBeVisible();
+    await expect.poll(() => listWorkerLocks(page, 'held')).toEqual([]);
+    await expect(firstQuestionIndicator(page)).toBeVisible();
 
-    await goTo(page, '/learn/');
-    await expect(learnersPlace(page)).toBeVisible();
+    await navigateInApp(page, '/learn/');
+    await expect(progressHint(page)).toBeVisible();
     expect(await hasWaitingWorker(page)).toBe(true);
     await expectRunningBuild(page, plainTextRelease);
     await updatePrompt(page).click();

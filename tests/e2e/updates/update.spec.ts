@@ -1,4 +1,4 @@
-/** A new version of the app is released while learners use the old one. */
+/** Tests what happens when a new version of the app is released while learners are using the old one. */
 import { expect, waitForInstall, open, started } from '../support/app-test.ts';
 import {
   createHalfDeployedSite,
@@ -22,31 +22,31 @@ import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 import { waitForIdleWork, test } from '../support/update-test.ts';
 
 test.describe('under a sub-path', () => {
-  const now = thisVersionInSubfolder;
-  const next = nextVersionInSubfolder;
+  const currentBuild = thisVersionInSubfolder;
+  const nextBuild = nextVersionInSubfolder;
   let site: ReplaceableSite;
   test.beforeEach(async () => {
-    site = await serveReplaceable(now);
+    site = await serveReplaceable(currentBuild);
   });
   test.afterEach(() => site.close());
 
   test('the old version keeps working until the learner asks for the new one', async ({ page, context }) => {
     await open(page, site.url);
     await waitForInstall(page);
-    await site.replace(next);
+    await site.replace(nextBuild);
     await page.reload();
     await started(page);
     await expect(updatePrompt(page)).toBeVisible();
     expect(await hasWaitingWorker(page)).toBe(true);
-    await expectRunningBuild(page, now);
-    // This page has not loaded this code yet, and the server no longer has it.
+    await expectRunningBuild(page, currentBuild);
+    // The page hasn't loaded the code for these tabs yet, and the server no longer has it.
     for (const tab of ['Learn', 'Practise', 'Progress']) {
       await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: tab, exact: true }).click();
       await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
     }
-    await expectRunningBuild(page, now);
+    await expectRunningBuild(page, currentBuild);
     await updatePrompt(page).click();
-    await expectRunningBuild(page, next);
+    await expectRunningBuild(page, nextBuild);
     await started(page);
     await expect(page).toHaveURL(`${site.url}you/`);
     await expect(updatePrompt(page)).toBeHidden();
@@ -55,30 +55,33 @@ test.describe('under a sub-path', () => {
     await context.setOffline(true);
     for (const path of ['you/', '', 'learn/5.1/two-machines-is-enough']) {
       await open(page, site.url + path);
-      await expectRunningBuild(page, next);
+      await expectRunningBuild(page, nextBuild);
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     }
   });
 
-  test('no tab offers the update while a card is open, and each tab updates on its own', async ({ page, context }) => {
+  test('a tab doesn’t offer the update while it has a card open, and each tab updates independently', async ({
+    page,
+    context,
+  }) => {
     await restoreStudiedWeeks(page, site.url);
     await waitForInstall(page);
-    const other = await context.newPage();
+    const otherTab = await context.newPage();
     await open(page, `${site.url}review/`);
     await expect(currentReviewCard(page)).toBeVisible();
-    await open(other, site.url);
-    await site.replace(next);
-    await checkForNewVersion(other);
-    await expect(updatePrompt(other)).toBeVisible();
+    await open(otherTab, site.url);
+    await site.replace(nextBuild);
+    await checkForNewVersion(otherTab);
+    await expect(updatePrompt(otherTab)).toBeVisible();
     await waitForIdleWork(page);
     await expect(updatePrompt(page)).toBeHidden();
 
-    await updatePrompt(other).click();
-    await expectRunningBuild(other, next);
-    await started(other);
-    await waitForInstall(other);
-    // The first tab still runs the old version with an open card, so it must not be interrupted.
-    await expectRunningBuild(page, now);
+    await updatePrompt(otherTab).click();
+    await expectRunningBuild(otherTab, nextBuild);
+    await started(otherTab);
+    await waitForInstall(otherTab);
+    // The first tab is still running the old version with a card open, so it mustn't be interrupted.
+    await expectRunningBuild(page, currentBuild);
     await showAnswer(page);
     await expect(updatePrompt(page)).toBeHidden();
     await page.getByRole('button', { name: /^Good/ }).click();
@@ -87,15 +90,15 @@ test.describe('under a sub-path', () => {
     await expect(updatePrompt(page)).toBeHidden();
     await page.getByRole('link', { name: 'Search' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Search' })).toBeVisible();
-    await expectRunningBuild(page, now);
+    await expectRunningBuild(page, currentBuild);
     await updatePrompt(page).click();
-    await expectRunningBuild(page, next);
+    await expectRunningBuild(page, nextBuild);
     await started(page);
     await expect(updatePrompt(page)).toBeHidden();
   });
 });
 
-test('a version that was fetched in the middle of a deployment is not installed, and the next attempt installs it completely', async ({
+test('a version fetched in the middle of a deployment isn’t installed, and the next attempt installs it completely', async ({
   page,
 }, testInfo) => {
   const site = await serveReplaceable(thisVersion);
@@ -106,7 +109,7 @@ test('a version that was fetched in the middle of a deployment is not installed,
     expect(await checkForNewVersion(page)).toBe(false);
     expect(await listCachedFiles(page)).toContain(readStartScriptUrl(nextVersion));
 
-    // The deployment is reverted, and nothing of it may be left.
+    // The deployment is rolled back, and none of its files should stay in the cache.
     await site.replace(thisVersion);
     await open(page, site.url);
     await expectRunningBuild(page, thisVersion);
@@ -124,16 +127,16 @@ test('a version that was fetched in the middle of a deployment is not installed,
   }
 });
 
-test('the prompt leaves the end of a page free on a phone and all of it on a laptop, and can be closed', async ({
+test('the update prompt covers neither the end of a page on a phone nor any of it on a laptop, and can be dismissed', async ({
   page,
 }) => {
   const site = await serveReplaceable(thisVersion);
-  const edge = (selector: string, side: 'top' | 'bottom' | 'left' | 'right') =>
+  const measureEdge = (selector: string, side: 'top' | 'bottom' | 'left' | 'right') =>
     page
       .locator(selector)
       .last()
-      .evaluate((element, name) => element.getBoundingClientRect()[name], side);
-  const prompt = '[aria-label="New version"]';
+      .evaluate((element, edgeName) => element.getBoundingClientRect()[edgeName], side);
+  const promptSelector = '[aria-label="New version"]';
   try {
     await page.setViewportSize({ width: 360, height: 740 });
     await open(page, `${site.url}practise/`);
@@ -142,13 +145,13 @@ test('the prompt leaves the end of a page free on a phone and all of it on a lap
     await checkForNewVersion(page);
     await expect(updatePrompt(page)).toBeVisible();
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-    expect(await edge('main a', 'bottom')).toBeLessThanOrEqual(await edge(prompt, 'top'));
+    expect(await measureEdge('main a', 'bottom')).toBeLessThanOrEqual(await measureEdge(promptSelector, 'top'));
     await page.setViewportSize({ width: 320, height: 640 });
-    expect(await edge(prompt, 'bottom')).toBeLessThan((await edge(prompt, 'top')) + 80);
+    expect(await measureEdge(promptSelector, 'bottom')).toBeLessThan((await measureEdge(promptSelector, 'top')) + 80);
     await page.setViewportSize({ width: 1280, height: 800 });
-    expect(await edge(prompt, 'right')).toBeLessThanOrEqual(await edge('main', 'left'));
+    expect(await measureEdge(promptSelector, 'right')).toBeLessThanOrEqual(await measureEdge('main', 'left'));
     await page.getByRole('button', { name: 'Update later' }).click();
-    await expect(page.locator(prompt)).toBeHidden();
+    await expect(page.locator(promptSelector)).toBeHidden();
     await expect(page.locator('main h1')).toBeFocused();
     await expectRunningBuild(page, thisVersion);
   } finally {

@@ -1,6 +1,6 @@
 /**
- * Checks how an engine lays out the pictures of steps and the boards of claims. A submission takes one of each kind, and
- * the walk of a release takes all, and leaves a screenshot of each in its output folder.
+ * Checks how an engine lays out step pictures and claim boards. A submission tests one of each kind. A release's walk
+ * tests them all, and saves a screenshot of each in its output folder.
  */
 import { writeFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
@@ -13,20 +13,27 @@ import type { ScreenDriver } from '../screen-driver.ts';
 import { type ClaimCase, listClaimCases, moduleIds, type StepCase, listStepCases } from './cases.ts';
 import { findMisplacedClaims, findMisplacedTargets, findUnstruckCells } from './layout-issues.ts';
 
-type Photograph = (name: string) => Promise<void>;
+type SaveScreenshot = (name: string) => Promise<void>;
 
-const noPhotograph: Photograph = () => Promise.resolve();
-const photographOf =
-  ({ screenshot }: EngineDevice): Photograph =>
+const skipScreenshot: SaveScreenshot = () => Promise.resolve();
+const createScreenshotSaver =
+  ({ screenshot }: EngineDevice): SaveScreenshot =>
   async (name) =>
     writeFile(test.info().outputPath(`${name}.png`), await screenshot());
 
-/** Presses one of these buttons until the page has what the selector finds, and then lets it come to rest. */
-async function reach(screen: ScreenDriver, selector: string, buttons: readonly string[] = []): Promise<void> {
-  const attempt = `(async () => {
+/**
+ * Presses one of `buttonNames` until an element matches `selector`, and then finishes any animations so that the layout
+ * is stable.
+ */
+async function pressUntilPresent(
+  screen: ScreenDriver,
+  selector: string,
+  buttonNames: readonly string[] = [],
+): Promise<void> {
+  const attemptScript = `(async () => {
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const isThere = () => document.querySelector(${JSON.stringify(selector)}) !== null;
-    const isNamed = (button) => ${JSON.stringify(buttons)}.includes(button.getAttribute('aria-label') ?? button.textContent);
+    const isNamed = (button) => ${JSON.stringify(buttonNames)}.includes(button.getAttribute('aria-label') ?? button.textContent);
     if (!isThere()) [...document.querySelectorAll('button')].find(isNamed)?.click();
     await frame();
     if (!isThere()) return false;
@@ -35,62 +42,78 @@ async function reach(screen: ScreenDriver, selector: string, buttons: readonly s
     await frame();
     return isThere();
   })()`;
-  await expect.poll(() => screen.evaluate<boolean>(attempt), { message: selector, intervals: [50] }).toBe(true);
+  await expect.poll(() => screen.evaluate<boolean>(attemptScript), { message: selector, intervals: [50] }).toBe(true);
 }
 
-const flawsFrom = <Given>(screen: ScreenDriver, find: (given: Given) => readonly string[], given?: Given) =>
-  screen.evaluate<readonly string[]>(`(${find.toString()})(${JSON.stringify(given)})`);
+const findIssuesInPage = <Argument>(
+  screen: ScreenDriver,
+  findIssues: (argument: Argument) => readonly string[],
+  argument?: Argument,
+) => screen.evaluate<readonly string[]>(`(${findIssues.toString()})(${JSON.stringify(argument)})`);
 
-async function checkStep(screen: ScreenDriver, url: string, each: StepCase, photograph: Photograph): Promise<void> {
-  const { name, path, step, parts } = each;
+async function checkStep(
+  screen: ScreenDriver,
+  url: string,
+  stepCase: StepCase,
+  saveScreenshot: SaveScreenshot,
+): Promise<void> {
+  const { name, path, step, parts } = stepCase;
   const loadsPicture = step.ask?.kind === 'move' || step.ask?.kind === 'predict';
-  const look = async (state: string): Promise<void> => {
+  const checkLayout = async (state: string): Promise<void> => {
     if (!step.page) await screen.evaluate('scrollTo(0, 0)');
-    // The tests in Chromium see to it that a step fits the height of a phone.
-    const flaws = (await flawsFrom(screen, findStepLayoutIssuesInPage)).filter((flaw) => !flaw.endsWith('too tall'));
-    expect.soft([...flaws, ...(await flawsFrom(screen, findUnstruckCells))], `${name}, ${state}`).toEqual([]);
-    await photograph(`${name}--${state}`);
+    // Ignore the height, because the Chromium tests already check that a step fits on a phone.
+    const issues = (await findIssuesInPage(screen, findStepLayoutIssuesInPage)).filter(
+      (issue) => !issue.endsWith('too tall'),
+    );
+    expect.soft([...issues, ...(await findIssuesInPage(screen, findUnstruckCells))], `${name}, ${state}`).toEqual([]);
+    await saveScreenshot(`${name}--${state}`);
   };
   await screen.open(`${url}${path}`);
-  await reach(screen, `[id="${step.id}"]`);
-  if (hasStepVerdict(step) && !step.isGuess) await reach(screen, '[data-step][data-state]', ['Show answer']);
-  if (loadsPicture) await reach(screen, '[data-step] :is([data-board], svg[role=img])');
-  await look('told');
+  await pressUntilPresent(screen, `[id="${step.id}"]`);
+  if (hasStepVerdict(step) && !step.isGuess)
+    await pressUntilPresent(screen, '[data-step][data-state]', ['Show answer']);
+  if (loadsPicture) await pressUntilPresent(screen, '[data-step] :is([data-board], svg[role=img])');
+  await checkLayout('told');
   if (parts.length === 0) return;
-  await reach(screen, '[data-step]:not([data-state]) [data-scene] button', ['Ask me again']);
-  await look('asked');
-  expect.soft(await flawsFrom(screen, findMisplacedTargets, parts), name).toEqual([]);
+  await pressUntilPresent(screen, '[data-step]:not([data-state]) [data-scene] button', ['Ask me again']);
+  await checkLayout('asked');
+  expect.soft(await findIssuesInPage(screen, findMisplacedTargets, parts), name).toEqual([]);
 }
 
-async function checkClaim(screen: ScreenDriver, url: string, each: ClaimCase, photograph: Photograph): Promise<void> {
-  // The rounds of a puzzle share their page.
-  const address = `${url}${each.path}`;
-  if ((await screen.evaluate('location.href')) !== address) await screen.open(address);
-  await reach(screen, '[data-goal] ~ [data-table]');
-  await reach(screen, 'dialog[open]', ['Story']);
-  await reach(screen, 'main:not(:has(dialog[open]))', [each.round]);
+async function checkClaim(
+  screen: ScreenDriver,
+  url: string,
+  claimCase: ClaimCase,
+  saveScreenshot: SaveScreenshot,
+): Promise<void> {
+  // All of a puzzle's rounds are on the same page, so it may already be open.
+  const puzzleUrl = `${url}${claimCase.path}`;
+  if ((await screen.evaluate('location.href')) !== puzzleUrl) await screen.open(puzzleUrl);
+  await pressUntilPresent(screen, '[data-goal] ~ [data-table]');
+  await pressUntilPresent(screen, 'dialog[open]', ['Story']);
+  await pressUntilPresent(screen, 'main:not(:has(dialog[open]))', [claimCase.round]);
   await expect
-    .poll(() => screen.evaluate<string>(OPEN_ROUND), { intervals: [50] })
-    .toMatch(new RegExp(`^${each.round}\\b`));
-  await reach(screen, '[data-target], [data-option]', ['Start', 'Impossible', 'Go to the question']);
-  await photograph(each.name);
-  expect.soft(await flawsFrom(screen, findMisplacedClaims), each.name).toEqual([]);
-  await reach(screen, '[data-moves]', ['Keep trying']);
+    .poll(() => screen.evaluate<string>(CURRENT_ROUND_EXPRESSION), { intervals: [50] })
+    .toMatch(new RegExp(`^${claimCase.round}\\b`));
+  await pressUntilPresent(screen, '[data-target], [data-option]', ['Start', 'Impossible', 'Go to the question']);
+  await saveScreenshot(claimCase.name);
+  expect.soft(await findIssuesInPage(screen, findMisplacedClaims), claimCase.name).toEqual([]);
+  await pressUntilPresent(screen, '[data-moves]', ['Keep trying']);
 }
 
-const OPEN_ROUND = `document.querySelector('main header small')?.textContent ?? ''`;
+const CURRENT_ROUND_EXPRESSION = `document.querySelector('main header small')?.textContent ?? ''`;
 
 test(
-  'one picture of each kind is drawn right, with its targets',
+  'one picture of each kind is drawn correctly, with its targets in place',
   { tag: '@submission' },
   async ({ site, newDevice }) => {
     const { screen } = await newDevice();
     const claims = (await Promise.all(moduleIds.map(listClaimCases))).flat();
     for (const step of pickCoveringSample(moduleIds.flatMap(listStepCases), ({ kinds }) => kinds)) {
-      await checkStep(screen, site.url, step, noPhotograph);
+      await checkStep(screen, site.url, step, skipScreenshot);
     }
     for (const claim of pickCoveringSample(claims, ({ kinds }) => kinds)) {
-      await checkClaim(screen, site.url, claim, noPhotograph);
+      await checkClaim(screen, site.url, claim, skipScreenshot);
     }
   },
 );
@@ -99,13 +122,14 @@ for (const module of moduleIds) {
   test(`every step of ${module} is drawn right, with its targets`, { tag: '@walk' }, async ({ site, newDevice }) => {
     test.slow();
     const device = await newDevice();
-    for (const step of listStepCases(module)) await checkStep(device.screen, site.url, step, photographOf(device));
+    for (const step of listStepCases(module))
+      await checkStep(device.screen, site.url, step, createScreenshotSaver(device));
   });
 
   test(`every claim of ${module} has its targets in place`, { tag: '@walk' }, async ({ site, newDevice }) => {
     test.slow();
     const device = await newDevice();
     for (const claim of await listClaimCases(module))
-      await checkClaim(device.screen, site.url, claim, photographOf(device));
+      await checkClaim(device.screen, site.url, claim, createScreenshotSaver(device));
   });
 }

@@ -1,4 +1,4 @@
-/** Works out from the content alone where the part stands that a target names. */
+/** Computes, from the content alone, the location of the part that each tap target names. */
 import { findCellIndex } from '#content/figures/picture-changes.ts';
 import type { StepPicture } from '#content/figures/picture.ts';
 import type { PointTarget } from '#content/lessons/step.ts';
@@ -11,7 +11,7 @@ import {
 } from '#view/figures/pictures/lay-out-picture.ts';
 import { type PartArea, DEFAULT_PICTURE_WIDTH_PX } from '#view/figures/pictures/sketch.ts';
 
-/** Rows and columns are counted without their headings. An area is in the units of its canvas. */
+/** Row and column indexes don't count the headings. An area is measured in canvas units. */
 export type TargetLocation = { readonly name: string } & (
   | { readonly kind: 'row'; readonly row: number }
   | { readonly kind: 'heading'; readonly column: number }
@@ -23,34 +23,36 @@ export function locateTargets(
   states: readonly StepPicture[],
   targets: readonly PointTarget[],
 ): readonly TargetLocation[] {
-  const [opening] = states;
-  if (!opening) return [];
+  const [openingPicture] = states;
+  if (!openingPicture) return [];
   return targets.map((target) =>
-    isTableOrLogs(opening) ? inTable(opening, target) : onCanvas(opening, states, targets, target),
+    isTableOrLogs(openingPicture)
+      ? locateInTable(openingPicture, target)
+      : locateOnCanvas(openingPicture, states, targets, target),
   );
 }
 
-function inTable({ rows, columns = [] }: TableOrLogsPicture, target: PointTarget): TargetLocation {
+function locateInTable({ rows, columns = [] }: TableOrLogsPicture, target: PointTarget): TargetLocation {
   const { name } = target;
   const [id = '', key] = getTargetPartId(target).split('.');
   const columnIds = columns.map((column) => column.id);
-  const row = rows.findIndex((each) => each.id === id);
+  const row = rows.findIndex((candidate) => candidate.id === id);
   if (row < 0) return { name, kind: 'heading', column: columnIds.indexOf(id) };
   return key === undefined
     ? { name, kind: 'row', row }
     : { name, kind: 'cell', row, column: findCellIndex(key, columnIds) };
 }
 
-function onCanvas(
-  opening: DrawablePicture,
+function locateOnCanvas(
+  openingPicture: DrawablePicture,
   states: readonly StepPicture[],
   targets: readonly PointTarget[],
   target: PointTarget,
 ): TargetLocation {
-  const { areaOf, reach } = layOutPicture(opening, states, targets, DEFAULT_PICTURE_WIDTH_PX);
+  const { areaOf, reach: minTargetSize } = layOutPicture(openingPicture, states, targets, DEFAULT_PICTURE_WIDTH_PX);
   const area = areaOf(target);
   if (!area) throw new Error(`The picture has no part for “${target.name}”.`);
-  // A small part has a target that is large enough for a finger.
-  const size: PartArea['size'] = [Math.max(reach, area.size[0]), Math.max(reach, area.size[1])];
+  // A small part's target is enlarged to the minimum size for a finger.
+  const size: PartArea['size'] = [Math.max(minTargetSize, area.size[0]), Math.max(minTargetSize, area.size[1])];
   return { name: target.name, kind: 'area', area: { at: area.at, size } };
 }

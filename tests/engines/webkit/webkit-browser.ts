@@ -8,27 +8,28 @@ import { expect } from '@playwright/test';
 import { type EngineBrowser, type BrowserFolders, phoneViewport } from '../engine-browser.ts';
 import { startWebDriverSession } from './web-driver.ts';
 
-/** Starts WebKitGTK, which has the same engine as the browsers on iPhones, on a virtual screen. */
+/** Starts WebKitGTK, which has the same engine as the browsers on iPhones, on a virtual display. */
 export async function startWebKit({ profile, downloads }: BrowserFolders): Promise<EngineBrowser> {
-  const screen = spawn('Xvfb', ['-displayfd', '3', '-nolisten', 'tcp'], {
+  const xvfb = spawn('Xvfb', ['-displayfd', '3', '-nolisten', 'tcp'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
-  const display = await firstLine(screen.stdio[3] as Readable);
-  const port = await freePort();
+  const display = await readFirstLine(xvfb.stdio[3] as Readable);
+  const port = await findFreePort();
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], {
     stdio: ['ignore', 'ignore', 'pipe'],
     env: { ...process.env, DISPLAY: `:${display}` },
   });
   driver.stderr.resume();
-  const endAll = async () => {
-    // The processes of the browser share the stderr of the driver, so it closes only when the last of them has ended.
-    await end(driver, 'close');
-    await end(screen, 'exit');
+  const stopProcesses = async () => {
+    // Wait for `close`, because the browser's processes share the driver's stderr, which only closes once they've all
+    // exited.
+    await stopProcess(driver, 'close');
+    await stopProcess(xvfb, 'exit');
   };
   try {
-    const address = `http://127.0.0.1:${port}`;
-    await expect(() => fetch(`${address}/status`)).toPass();
-    const session = await startWebDriverSession(address, {
+    const driverUrl = `http://127.0.0.1:${port}`;
+    await expect(() => fetch(`${driverUrl}/status`)).toPass();
+    const session = await startWebDriverSession(driverUrl, {
       'webkitgtk:browserOptions': {
         binary: join(import.meta.dirname, 'browser.py'),
         args: [profile, downloads, String(phoneViewport.width), String(phoneViewport.height)],
@@ -43,28 +44,28 @@ export async function startWebKit({ profile, downloads }: BrowserFolders): Promi
       screenshot: session.screenshot,
       close: async () => {
         await session.end();
-        await endAll();
+        await stopProcesses();
       },
     };
   } catch (error) {
-    await endAll();
+    await stopProcesses();
     throw error;
   }
 }
 
-async function end(child: ChildProcess, event: 'exit' | 'close'): Promise<void> {
-  const ended = once(child, event);
+async function stopProcess(child: ChildProcess, event: 'exit' | 'close'): Promise<void> {
+  const exitPromise = once(child, event);
   child.kill();
-  await ended;
+  await exitPromise;
 }
 
-async function firstLine(output: Readable): Promise<string> {
+async function readFirstLine(output: Readable): Promise<string> {
   for await (const line of createInterface({ input: output })) return line;
   throw new Error('Xvfb ended before it had a screen');
 }
 
-/** The driver needs to be given a free port. */
-async function freePort(): Promise<number> {
+/** Asks the OS for a free port, because the driver has to be given one. */
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();

@@ -1,4 +1,7 @@
-/** What a learner may be doing when the browser is killed, and how to check afterwards that nothing saved was lost. */
+/**
+ * The activities that a learner may be in the middle of when the browser is killed, each with a check that nothing
+ * saved was lost.
+ */
 import type { Page } from '@playwright/test';
 import type { Lesson } from '#content/lessons/lesson.ts';
 import type { LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
@@ -14,79 +17,87 @@ import { selectDumpRows, type DatabaseDump } from '#tests/e2e/support/database.t
 import { getStudiedBackup, studiedMorning } from '../../e2e/support/studied-weeks.ts';
 import { startRandomInput } from './random-input.ts';
 
-/** What an activity can use between two kills. */
+/** The dependencies that an activity can use between two kills. */
 export interface ActivityContext {
   readonly page: Page;
   readonly random: () => number;
-  /** Releases a new version. */
+  /** Publishes a different version of the site, and returns its build. */
   readonly release: () => Promise<SiteBuild>;
-  /** Called with each text by which the screen says that something is saved. */
-  readonly onShown: (words: string) => void;
+  /** Called with each on-screen message that says something has been saved. */
+  readonly onShown: (message: string) => void;
 }
 
-interface Aftermath {
-  /** The texts by which the screen said that something is saved, in order. */
+interface KillOutcome {
+  /** The on-screen messages that said something had been saved, in order. */
   readonly shown: readonly string[];
+  /** The database before the activity started. */
   readonly before: DatabaseDump;
+  /** The database after the kill and the restart. */
   readonly after: DatabaseDump;
-  /** The start script of the version that is running now. */
+  /** The start script's URL, which identifies the version that's running after the restart. */
   readonly running: string;
 }
 
 export interface KillTestActivity {
   readonly name: string;
+  /** Returns the URL path of the page where the activity takes place. */
   readonly path: (before: DatabaseDump) => string;
-  /** What the learner does before the browser may be killed. */
+  /** Setup that has to finish before the browser may be killed. */
   readonly begin?: (page: Page) => Promise<void>;
-  /** Where the screen says that something is saved, and how the text looks. */
+  /** The element that shows when something has been saved, and the pattern that its text then matches. */
   readonly savedIndicator?: { readonly selector: string; readonly words: RegExp };
-  /** The latest time for a kill, because the activity is usually finished by then. */
+  /** The latest time for a random kill, because the activity has usually finished by then. */
   readonly maxDurationMs: number;
-  readonly perform: (sitting: ActivityContext) => Promise<void>;
-  /** Describes what was shown as saved but is lost. Empty if nothing is lost. */
-  readonly describeLoss: (aftermath: Aftermath) => string;
+  readonly perform: (context: ActivityContext) => Promise<void>;
+  /** Describes anything that was shown as saved but has been lost. Returns an empty string if nothing was lost. */
+  readonly describeLoss: (outcome: KillOutcome) => string;
 }
 
-const reading: KillTestActivity = {
+const readingActivity: KillTestActivity = {
   name: 'reading a section',
-  path: (before) => `learn/${openSection(before).module}/${openSection(before).id}/`,
+  path: (before) => `learn/${findUnreadSection(before).module}/${findUnreadSection(before).id}/`,
   savedIndicator: { selector: '[data-foot] a[data-primary]', words: /\w/ },
   maxDurationMs: 3000,
   perform: ({ page, random }) => startRandomInput(page, random),
   describeLoss: ({ shown, before, after }) => {
     if (shown.length === 0) return '';
-    const section = openSection(before);
-    const news = added(before, after);
-    const isRead = news.some((event) => event.kind === 'sectionRead' && event.section === section.id);
-    const recalled = new Set(news.flatMap((event) => (event.kind === 'cardGraded' ? [event.card] : [])));
-    const missing = [...section.recall.filter((card) => !recalled.has(card)), ...(isRead ? [] : ['that it was read'])];
-    return missing.length > 0 ? `section ${section.id}: ${missing.join(', ')}` : '';
+    const section = findUnreadSection(before);
+    const newEvents = listNewEvents(before, after);
+    const isRead = newEvents.some((event) => event.kind === 'sectionRead' && event.section === section.id);
+    const gradedCards = new Set(newEvents.flatMap((event) => (event.kind === 'cardGraded' ? [event.card] : [])));
+    const losses = [
+      ...section.recall.filter((card) => !gradedCards.has(card)),
+      ...(isRead ? [] : ['that it was read']),
+    ];
+    return losses.length > 0 ? `section ${section.id}: ${losses.join(', ')}` : '';
   },
 };
 
-const reviewing: KillTestActivity = {
+const reviewActivity: KillTestActivity = {
   name: 'reviewing',
   path: () => 'review/',
   savedIndicator: { selector: 'main header p', words: /^\d+ of \d+( · retry \d+)?/ },
   maxDurationMs: 2000,
   begin: async (page) => {
-    // After a check, the review starts with a question that was missed.
-    const instead = page.getByRole('button', { name: 'Show the card instead' });
-    await expect(currentReviewCard(page).or(instead)).toBeVisible();
-    if (await instead.isVisible()) await instead.click();
+    // After a check, the review starts with a missed question instead of a card.
+    const showCardButton = page.getByRole('button', { name: 'Show the card instead' });
+    await expect(currentReviewCard(page).or(showCardButton)).toBeVisible();
+    if (await showCardButton.isVisible()) await showCardButton.click();
     await expect(currentReviewCard(page)).toBeVisible();
   },
   perform: ({ page, random }) => startRandomInput(page, random),
   describeLoss: ({ shown, before, after }) => {
-    // The counter moves with each grade and with each undo, once they are saved.
-    const kept = added(before, after).filter(({ kind }) => kind === 'cardGraded' || kind === 'gradeUndone').length;
-    return kept < shown.length ? `${shown.length - kept} of ${shown.length} answers` : '';
+    // The counter changes after each grade or undo has been saved.
+    const savedCount = listNewEvents(before, after).filter(
+      ({ kind }) => kind === 'cardGraded' || kind === 'gradeUndone',
+    ).length;
+    return savedCount < shown.length ? `${shown.length - savedCount} of ${shown.length} answers` : '';
   },
 };
 
-const checking: KillTestActivity = {
+const checkActivity: KillTestActivity = {
   name: 'taking a check',
-  path: ({ events }) => `check/${modules[events.length % modules.length]}/`,
+  path: ({ events }) => `check/${moduleIds[events.length % moduleIds.length]}/`,
   savedIndicator: { selector: 'main [role=img]', words: /^Question/m },
   maxDurationMs: 2000,
   begin: (page) =>
@@ -96,83 +107,98 @@ const checking: KillTestActivity = {
       .click(),
   perform: ({ page, random }) => startRandomInput(page, random),
   describeLoss: ({ shown, before, after }) => {
-    const module = modules[before.events.length % modules.length];
+    const module = moduleIds[before.events.length % moduleIds.length];
     const attempts = selectDumpRows(after, 'check').filter((row) => row.module === module);
-    const latest = attempts.toSorted((one, other) => other.startedAt - one.startedAt)[0];
-    const promised = Math.max(0, ...shown.map(answersPromised));
-    const kept = latest?.answers.length ?? 0;
-    return kept < promised ? `${promised - kept} of ${promised} answers` : '';
+    const latestAttempt = attempts.toSorted((a, b) => b.startedAt - a.startedAt)[0];
+    const reportedCount = Math.max(0, ...shown.map(parseAnsweredCount));
+    const savedCount = latestAttempt?.answers.length ?? 0;
+    return savedCount < reportedCount ? `${reportedCount - savedCount} of ${reportedCount} answers` : '';
   },
 };
 
-/** How many answers the progress bar says are saved. */
-const answersPromised = (words: string): number =>
-  Number(/^Question \d+ of \d+, (\d+) answered/m.exec(words)?.[1] ?? 0);
+/** Returns the number of answers that the progress bar reports as saved. */
+const parseAnsweredCount = (message: string): number =>
+  Number(/^Question \d+ of \d+, (\d+) answered/m.exec(message)?.[1] ?? 0);
 
-const merging: KillTestActivity = {
+const mergeActivity: KillTestActivity = {
   name: 'merging a backup',
   path: () => 'you/settings/',
   savedIndicator: { selector: 'main', words: /Progress restored \(\d+ answers/ },
   maxDurationMs: 1500,
   perform: async ({ page, random }) => {
-    const file = { name: 'quorum.jsonl', mimeType: 'text/plain', buffer: Buffer.from(await otherPhone(random)) };
+    const file = {
+      name: 'quorum.jsonl',
+      mimeType: 'text/plain',
+      buffer: Buffer.from(await createOtherPhoneBackup(random)),
+    };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByRole('dialog').getByRole('button', { name: 'Restore progress' }).click();
   },
   describeLoss: ({ shown, before, after }) => {
-    const promised = Math.max(
+    const reportedCount = Math.max(
       0,
-      ...shown.map((words) => Number(/Progress restored \((\d+) answers/.exec(words)?.[1] ?? 0)),
+      ...shown.map((message) => Number(/Progress restored \((\d+) answers/.exec(message)?.[1] ?? 0)),
     );
-    const kept = added(before, after).length;
-    return kept < promised ? `${promised - kept} of ${promised} entries` : '';
+    const savedCount = listNewEvents(before, after).length;
+    return savedCount < reportedCount ? `${reportedCount - savedCount} of ${reportedCount} entries` : '';
   },
 };
 
-/** A part of the same log with other ids, as a backup from another phone. */
-async function otherPhone(random: () => number): Promise<string> {
+/** Creates a backup as if from another phone, by giving the first part of the same log new event IDs. */
+async function createOtherPhoneBackup(random: () => number): Promise<string> {
   const device = `phone${Math.floor(random() * 1e9).toString(36)}`;
-  const events = (await getStudiedBackup()).trimEnd().split('\n').slice(1);
-  const some = events.slice(0, 50 + Math.floor(random() * 300)).map((line) => JSON.parse(line) as LogEvent);
-  const theirs = some.map((event) => ({
+  const eventLines = (await getStudiedBackup()).trimEnd().split('\n').slice(1);
+  const firstEvents = eventLines.slice(0, 50 + Math.floor(random() * 300)).map((line) => JSON.parse(line) as LogEvent);
+  const otherPhoneEvents = firstEvents.map((event) => ({
     ...event,
     device,
     id: formatEventId({ device, seq: event.seq, nonce: 'killed' }),
   }));
-  return serialiseBackup(theirs, device, studiedMorning.getTime());
+  return serialiseBackup(otherPhoneEvents, device, studiedMorning.getTime());
 }
 
-const updating: KillTestActivity = {
+const updateActivity: KillTestActivity = {
   name: 'updating',
   path: () => '',
   maxDurationMs: 4000,
-  // The kills before may all have come too early for that, and a page that is not installed reloads after a release.
+  // Every earlier kill may have come before the install finished, and a page that isn't installed reloads after a
+  // release.
   begin: waitForInstall,
   perform: async ({ page, release, onShown }) => {
-    const version = readStartScriptUrl(await release());
+    const scriptUrl = readStartScriptUrl(await release());
     await checkForNewVersion(page);
     await updatePrompt(page).click();
-    await expect(runningScript(page)).toHaveAttribute('href', version);
+    await expect(runningScript(page)).toHaveAttribute('href', scriptUrl);
     await started(page);
-    onShown(version);
+    onShown(scriptUrl);
   },
   describeLoss: ({ shown, running }) =>
     shown.includes(running) || shown.length === 0 ? '' : `version ${shown.join()}`,
 };
 
-export const killTestActivities = [reading, reviewing, checking, merging, updating] as const;
+export const killTestActivities = [
+  readingActivity,
+  reviewActivity,
+  checkActivity,
+  mergeActivity,
+  updateActivity,
+] as const;
 
-const modules = ['5.1', '5.2', '5.3'];
+const moduleIds = ['5.1', '5.2', '5.3'];
 
-/** The first section that the learner has not read yet. */
-function openSection(before: DatabaseDump): Lesson {
-  const read = new Set(selectDumpRows(before, 'section').flatMap(({ section, isRead }) => (isRead ? [section] : [])));
-  const section = modules.flatMap((module) => readModuleContent(module).sections).find(({ id }) => !read.has(id));
+/** Returns the first section that the learner hasn't read yet. */
+function findUnreadSection(before: DatabaseDump): Lesson {
+  const readSectionIds = new Set(
+    selectDumpRows(before, 'section').flatMap(({ section, isRead }) => (isRead ? [section] : [])),
+  );
+  const section = moduleIds
+    .flatMap((module) => readModuleContent(module).sections)
+    .find(({ id }) => !readSectionIds.has(id));
   if (section === undefined) throw new Error('every section is read');
   return section;
 }
 
-function added(before: DatabaseDump, after: DatabaseDump): readonly ProgressEvent[] {
-  const known = new Set(before.events.map(({ id }) => id));
-  return after.events.filter(isKnownEvent).filter(({ id }) => !known.has(id));
+function listNewEvents(before: DatabaseDump, after: DatabaseDump): readonly ProgressEvent[] {
+  const existingIds = new Set(before.events.map(({ id }) => id));
+  return after.events.filter(isKnownEvent).filter(({ id }) => !existingIds.has(id));
 }

@@ -1,4 +1,7 @@
-/** A desktop of its own on a virtual screen, with the buses through which a screen reader sees other programs. */
+/**
+ * Starts an isolated desktop on a virtual display, with the message buses that a screen reader uses to observe other
+ * programs.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -8,16 +11,16 @@ import { createInterface } from 'node:readline';
 
 export interface Desktop {
   readonly home: string;
-  /** The environment in which a program runs on this desktop. */
+  /** The environment variables that make a program run on this desktop. */
   readonly env: Readonly<Record<string, string>>;
-  readonly start: (program: string, ...words: readonly string[]) => ChildProcess;
-  /** Ends the programs that were started here, and no others. */
+  readonly start: (program: string, ...args: readonly string[]) => ChildProcess;
+  /** Stops the programs that were started on this desktop, and no others. */
   readonly close: () => Promise<void>;
 }
 
 export async function startDesktop(): Promise<Desktop> {
   const home = mkdtempSync(join(tmpdir(), 'quorum-desktop-'));
-  // Nothing else is inherited, so that no program finds the screen, the buses or the settings of the user.
+  // Inherit nothing but PATH, so that no program finds the user's own display, buses or settings.
   const env: Record<string, string> = {
     PATH: process.env['PATH'] ?? '',
     HOME: home,
@@ -26,23 +29,23 @@ export async function startDesktop(): Promise<Desktop> {
     GSETTINGS_BACKEND: 'memory',
     ACCESSIBILITY_ENABLED: '1',
   };
-  const started: ChildProcess[] = [];
-  const start = (program: string, ...words: readonly string[]) => {
-    const child = spawn(program, words, { env, stdio: ['ignore', 'pipe', 'ignore'] });
-    started.push(child);
+  const children: ChildProcess[] = [];
+  const start = (program: string, ...args: readonly string[]) => {
+    const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'ignore'] });
+    children.push(child);
     return child;
   };
   const close = async () => {
-    // The services that the session bus has started end together with the bus.
-    for (const child of started.toReversed()) await end(child);
+    // Any services that the session bus started exit together with the bus.
+    for (const child of children.toReversed()) await stopProcess(child);
     rmSync(home, { recursive: true, force: true, maxRetries: 5 });
   };
   try {
-    env['DISPLAY'] = `:${await firstLine(start('Xvfb', '-displayfd', '1', '-nolisten', 'tcp', '-noreset'))}`;
-    env['DBUS_SESSION_BUS_ADDRESS'] = await firstLine(
+    env['DISPLAY'] = `:${await readFirstLine(start('Xvfb', '-displayfd', '1', '-nolisten', 'tcp', '-noreset'))}`;
+    env['DBUS_SESSION_BUS_ADDRESS'] = await readFirstLine(
       start('dbus-daemon', '--session', '--nofork', '--print-address', `--address=unix:dir=${home}`),
     );
-    // Without a window manager no window is active, and Orca speaks only for the active window.
+    // Without a window manager, no window is active, and Orca only reads the active window.
     start('openbox');
   } catch (error) {
     await close();
@@ -51,15 +54,15 @@ export async function startDesktop(): Promise<Desktop> {
   return { home, env, start, close };
 }
 
-async function end(child: ChildProcess): Promise<void> {
+async function stopProcess(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
-  const ended = once(child, 'exit');
-  // Python handles a signal only when Orca has something to do, so Orca may never notice a polite one.
+  const exitPromise = once(child, 'exit');
+  // Python only handles a signal when Orca has something to do, so Orca may never notice a SIGTERM.
   child.kill(child.spawnfile === 'orca' ? 'SIGKILL' : 'SIGTERM');
-  await ended;
+  await exitPromise;
 }
 
-async function firstLine({ stdout, spawnfile }: ChildProcess): Promise<string> {
+async function readFirstLine({ stdout, spawnfile }: ChildProcess): Promise<string> {
   if (stdout) for await (const line of createInterface({ input: stdout })) return line;
   throw new Error(`${spawnfile} ended before it was ready`);
 }

@@ -2,9 +2,11 @@ import { findProgram, installPackages } from '#tests/support/programs.mjs';
 
 export const orcaPackages = ['orca', 'at-spi2-core', 'dbus-x11', 'xvfb', 'openbox', 'xdotool', 'procps'];
 
-const isHere = (): boolean =>
+const isInstalled = (): boolean =>
   ['orca', 'dbus-daemon', 'Xvfb', 'openbox', 'xdotool', 'pgrep'].every((name) => findProgram([name])) &&
   findProgram([], ['/usr/libexec/at-spi-bus-launcher']) !== undefined;
 
-/** Installs Orca and its desktop if they are missing and we may do that. Returns whether they are installed now. */
-export const ensureOrca = (): boolean => isHere() || (installPackages(orcaPackages) && isHere());
+/**
+ * Installs Orca and its desktop if they're missing and installing is permitted. Returns whether they're now installed.
+ */
+export const ensureOrca = (): boolean => isInstalled() || (installPackages(orcaPackages) && isInstalled());

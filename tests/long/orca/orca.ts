@@ -1,4 +1,4 @@
-/** Runs the screen reader Orca beside Chromium, sends real keys, and collects what Orca says. */
+/** Runs the Orca screen reader alongside Chromium, sends real key presses, and records what Orca says. */
 import { execFile } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,17 +10,22 @@ import { startDesktop, type Desktop } from './desktop.ts';
 
 export interface Utterance {
   readonly words: string;
-  /** Whether Orca stopped its voice afterwards although no key was pressed, so that a listener would miss the words. */
+  /**
+   * Whether Orca interrupted its own speech afterwards, without a key press, so that a listener would miss these words.
+   */
   isCutOff: boolean;
 }
 
 export interface Orca {
   readonly page: Page;
-  /** What Orca has said since the last key. */
+  /** Returns what Orca has said since the last key press. */
   readonly getUtterances: () => readonly Utterance[];
-  /** All keys so far, each with what Orca said after it. */
+  /** Returns every key pressed so far, each followed by what Orca said in response. */
   readonly transcript: () => string;
-  /** Presses a key, named as xdotool does: `Return`, `space`, `shift+Tab`. Orca sees it first, and may keep it. */
+  /**
+   * Presses a key, given by its xdotool name: `Return`, `space`, `shift+Tab`. Orca receives it first, and may consume
+   * it.
+   */
   readonly press: (key: string) => Promise<void>;
   readonly close: () => Promise<void>;
 }
@@ -28,7 +33,7 @@ export interface Orca {
 export async function startOrca(): Promise<Orca> {
   const desktop = await startDesktop();
   try {
-    const said = await listen(desktop);
+    const utterances = await launchOrca(desktop);
     const { args = [], ...options } = await getLaunchOptions();
     const browser = await chromium.launch({
       ...options,
@@ -36,18 +41,23 @@ export async function startOrca(): Promise<Orca> {
       env: desktop.env,
       args: [...args, '--force-renderer-accessibility', '--window-size=1200,1000'],
     });
-    // Without these, the page would be the phone of the other tests.
-    const screen = { viewport: { width: 1150, height: 800 }, deviceScaleFactor: 1, isMobile: false, hasTouch: false };
-    const page = await browser.newPage({ ...screen, locale: 'en-GB' });
-    const earlier: string[] = [];
-    const lines = () => said.map(({ words, isCutOff }) => `  ${words}${isCutOff ? ' (cut off)' : ''}`);
+    // Override the phone emulation that the other tests use.
+    const desktopOptions = {
+      viewport: { width: 1150, height: 800 },
+      deviceScaleFactor: 1,
+      isMobile: false,
+      hasTouch: false,
+    };
+    const page = await browser.newPage({ ...desktopOptions, locale: 'en-GB' });
+    const transcriptLines: string[] = [];
+    const formatUtterances = () => utterances.map(({ words, isCutOff }) => `  ${words}${isCutOff ? ' (cut off)' : ''}`);
     return {
       page,
-      transcript: () => [...earlier, ...lines()].join('\n'),
-      getUtterances: () => said,
+      transcript: () => [...transcriptLines, ...formatUtterances()].join('\n'),
+      getUtterances: () => utterances,
       press: async (key) => {
-        earlier.push(...lines(), `[${key}]`);
-        said.length = 0;
+        transcriptLines.push(...formatUtterances(), `[${key}]`);
+        utterances.length = 0;
         await promisify(execFile)('xdotool', ['key', key], { env: desktop.env });
       },
       close: () => browser.close().finally(desktop.close),
@@ -59,24 +69,24 @@ export async function startOrca(): Promise<Orca> {
 }
 
 /** Starts Orca and waits for its greeting. The returned list grows as it speaks. */
-function listen({ home, start }: Desktop): Promise<Utterance[]> {
-  const settings = 'orca-customizations.py';
-  cpSync(join(import.meta.dirname, settings), join(home, '.local/share/orca', settings));
+function launchOrca({ home, start }: Desktop): Promise<Utterance[]> {
+  const settingsFile = 'orca-customizations.py';
+  cpSync(join(import.meta.dirname, settingsFile), join(home, '.local/share/orca', settingsFile));
   const { stdout } = start('orca');
-  const said: Utterance[] = [];
-  const complaints: string[] = [];
+  const utterances: Utterance[] = [];
+  const errorLines: string[] = [];
   return new Promise((resolve, reject) => {
     if (!stdout) throw new Error('Orca has no output');
     const lines = createInterface({ input: stdout });
-    // Orca refuses to start while the same user runs another one, and says so here.
-    lines.on('close', () => reject(new Error(`Orca ended before it spoke. ${complaints.join(' ')}`)));
+    // Orca refuses to start if the same user is already running another instance, and prints the reason to stdout.
+    lines.on('close', () => reject(new Error(`Orca ended before it spoke. ${errorLines.join(' ')}`)));
     lines.on('line', (line) => {
-      if (!line.startsWith('{')) return void complaints.push(line);
+      if (!line.startsWith('{')) return void errorLines.push(line);
       const { words = '', isStop } = JSON.parse(line) as { words?: string; isStop?: true };
-      if (isStop) for (const utterance of said) utterance.isCutOff = true;
+      if (isStop) for (const utterance of utterances) utterance.isCutOff = true;
       if (words.trim() === '') return;
-      said.push({ words: words.replaceAll(/\s+/g, ' ').trim(), isCutOff: false });
-      resolve(said);
+      utterances.push({ words: words.replaceAll(/\s+/g, ' ').trim(), isCutOff: false });
+      resolve(utterances);
     });
   });
 }
