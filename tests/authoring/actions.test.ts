@@ -1,4 +1,4 @@
-/** What every action of a step has to do, tried on its sample. */
+/** Contract tests for step actions, which run against each action's sample. */
 import { describe, expect, test } from 'vitest';
 import { getActionAuthoring } from '#authoring/actions.ts';
 import { measureWorkload } from '#authoring/reading-time.ts';
@@ -12,55 +12,60 @@ import { lintFixtureAfter, validFixture } from './fixture.ts';
 import { getLastSampleStep, markedSampleAsks, sampleAsks, buildSampleStep, withSampleStep } from './sample-steps.ts';
 
 describe.each(sampleAsks)('the action $kind', (sample) => {
-  const file = `authoring/actions/${sample.kind}.ts`;
+  const sourcePath = `authoring/actions/${sample.kind}.ts`;
 
   test('has a sample that passes the schema and the content check', () => {
-    expect(stepSchema.safeParse(buildSampleStep(sample)).error?.issues, `mend the sample in ${file}`).toBeUndefined();
+    expect(
+      stepSchema.safeParse(buildSampleStep(sample)).error?.issues,
+      `mend the sample in ${sourcePath}`,
+    ).toBeUndefined();
     const issues = lintFixtureAfter(withSampleStep(sample)).filter((issue) => issue.includes('steps['));
-    expect(issues, `mend the sample or the checks in ${file}`).toEqual([]);
+    expect(issues, `mend the sample or the checks in ${sourcePath}`).toEqual([]);
   });
 
-  test('has a wrong answer exactly if it is marked', () => {
-    expect(getActionAuthoring(sample).wrongAnswers !== null, `mend wrongAnswers in ${file}`).toBe(
+  test('has wrong answers if and only if it is a marked action', () => {
+    expect(getActionAuthoring(sample).wrongAnswers !== null, `mend wrongAnswers in ${sourcePath}`).toBe(
       getActionRules(sample).marking !== null,
     );
   });
 
-  test('counts towards the time of its section', () => {
+  test('counts towards its section’s estimated time', () => {
     const { section, module } = validFixture();
     const { actionSeconds, questionWords } = measureWorkload(
       [{ ...section, guess: undefined, screens: [], steps: [buildSampleStep(sample)] }],
       module,
     );
-    expect(actionSeconds, `mend seconds in ${file}`).toBeGreaterThan(0);
+    expect(actionSeconds, `mend seconds in ${sourcePath}`).toBeGreaterThan(0);
     expect(questionWords).toBeGreaterThan(0);
   });
 
-  test('leaves no stray full stop in a bookmark or in the search', async () => {
+  test('leaves no stray full stop in bookmark or search text', async () => {
     const step = getLastSampleStep((await fixtureContent(withSampleStep(sample)).module('9.1'))!.sections[0]!);
     expect(getStepTexts(step).join(' ')).not.toMatch(/ \.( |$)|\.\.( |$)/);
   });
 });
 
 describe.each(markedSampleAsks)('the marked action $kind', async (sample) => {
-  const file = `src/content/actions/${sample.kind}.ts`;
+  const sourcePath = `src/content/actions/${sample.kind}.ts`;
   const { ask } = getLastSampleStep((await fixtureContent(withSampleStep(sample)).module('9.1'))!.sections[0]!);
   const marking = getActionRules(ask).marking!;
 
-  test('marks its solution as right, and its wrong answer as wrong', () => {
-    expect(marking.isRight(ask, buildStepAnswer(ask, true)), `${file} marks its solution as wrong`).toBe(true);
-    expect(marking.isRight(ask, buildStepAnswer(ask, false)), `${file} marks the wrong answer as right`).toBe(false);
+  test('marks its solution as correct and its wrong answer as incorrect', () => {
+    expect(marking.isRight(ask, buildStepAnswer(ask, true)), `${sourcePath} marks its solution as wrong`).toBe(true);
+    expect(marking.isRight(ask, buildStepAnswer(ask, false)), `${sourcePath} marks the wrong answer as right`).toBe(
+      false,
+    );
   });
 
-  test.each([true, false])('gets an answer back from the log (right: %s)', (isRight) => {
+  test.each([true, false])('round-trips an answer through the log (correct: %s)', (isRight) => {
     const answer = buildStepAnswer(ask, isRight);
     const choice = marking.toLog(answer);
     expect(choice, 'a backup with an empty choice is refused').not.toBe('');
     expect(choice.length, 'a backup with a longer choice is refused').toBeLessThanOrEqual(MAX_IDENTIFIER_CHARACTERS);
-    expect(marking.fromLog(choice, isRight), `in ${file}, fromLog does not undo toLog`).toEqual(answer);
+    expect(marking.fromLog(choice, isRight), `in ${sourcePath}, fromLog does not undo toLog`).toEqual(answer);
   });
 
-  test('tells its right answer with a full stop', () => {
-    expect(describeStepAnswer(ask), `mend told in ${file}`).toMatch(/\w.*[.?]”?$/);
+  test('describes its correct answer with closing punctuation', () => {
+    expect(describeStepAnswer(ask), `mend told in ${sourcePath}`).toMatch(/\w.*[.?]”?$/);
   });
 });

@@ -1,4 +1,7 @@
-/** The changes of our design models name a setting or a placement, and link to its procedure. They never print one. */
+/**
+ * Advice in our design models names a setting or placement and links to the vendor's procedure for changing it. It must
+ * never include the procedure itself.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { describeRemovedRuns } from '#authoring/commands/field.ts';
@@ -8,52 +11,74 @@ import type { Outage } from '#content/outages/outage.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 import type { Source } from '#content/reference/source.ts';
 
-function filesIn<Value>(name: string): readonly Value[] {
-  const folder = `content/distributed-systems/${name}`;
+function readContentFolder<Value>(folderName: string): readonly Value[] {
+  const folder = `content/distributed-systems/${folderName}`;
   return readdirSync(folder).map((file) => JSON.parse(readFileSync(`${folder}/${file}`, 'utf8')) as Value);
 }
 
-const designs = filesIn<DesignText>('designs');
-const sources = filesIn<{ sources: Source[] }>('sources').flatMap((file) => file.sources);
-const pieces = designs.flatMap(({ id, restsOn, advice = [] }) =>
-  advice.map((one) => ({ name: `${id}/${one.id}`, hasMaker: restsOn !== 'protocols', advice: one })),
+const designs = readContentFolder<DesignText>('designs');
+const sources = readContentFolder<{ sources: Source[] }>('sources').flatMap((file) => file.sources);
+/** Every piece of advice in the course. `hasMaker` is true if its model describes a vendor's product. */
+const adviceEntries = designs.flatMap(({ id, restsOn, advice = [] }) =>
+  advice.map((adviceItem) => ({
+    name: `${id}/${adviceItem.id}`,
+    hasMaker: restsOn !== 'protocols',
+    advice: adviceItem,
+  })),
 );
-const textOf = ({ why, price, requires = '', trap = '' }: DesignAdvice): string =>
+const getAdviceText = ({ why, price, requires = '', trap = '' }: DesignAdvice): string =>
   [why, price, requires, trap].join(' ');
-const breaking = (rule: (piece: (typeof pieces)[number]) => boolean): readonly string[] =>
-  pieces.filter((piece) => !rule(piece)).map(({ name }) => name);
+/** Returns the names of the advice entries that break `rule`. */
+const findViolations = (rule: (entry: (typeof adviceEntries)[number]) => boolean): readonly string[] =>
+  adviceEntries.filter((entry) => !rule(entry)).map(({ name }) => name);
 
-const COMMAND =
+/** Matches a shell, Redis or SQL command with arguments, inside backticks. */
+const COMMAND_PATTERN =
   /`(\S+-cli|etcdctl|patronictl|kubectl|nodetool|pg_ctl|pg_basebackup|psql|\S+\.sh|CONFIG|SENTINEL|REPLICAOF|SELECT|CREATE|UPDATE|INSERT|DELETE|ALTER \w+) [^`]+`/;
-const STEP = /\b[Ss]teps? \d|(^|\s)\d\. |\b(Check that|Verify|Wait until|Run this)\b/;
+/** Matches a numbered step, or an instruction to run, check or wait for something. */
+const PROCEDURE_STEP_PATTERN = /\b[Ss]teps? \d|(^|\s)\d\. |\b(Check that|Verify|Wait until|Run this)\b/;
 
-test('no advice has steps, a command or a check of success, and no record follows one', () => {
-  expect(pieces.length).toBeGreaterThan(60);
-  expect(breaking(({ advice }) => !advice.steps && !advice.untriedWhen)).toEqual([]);
-  expect(breaking(({ advice }) => !COMMAND.test(textOf(advice)) && !STEP.test(textOf(advice)))).toEqual([]);
-  expect(filesIn<RecordedRun>('records').flatMap(({ id, followed }) => (followed ? id : []))).toEqual([]);
+test('no advice includes steps, a command or a success check, and no recorded run follows advice', () => {
+  expect(adviceEntries.length).toBeGreaterThan(60);
+  expect(findViolations(({ advice }) => !advice.steps && !advice.untriedWhen)).toEqual([]);
+  expect(
+    findViolations(
+      ({ advice }) =>
+        !COMMAND_PATTERN.test(getAdviceText(advice)) && !PROCEDURE_STEP_PATTERN.test(getAdviceText(advice)),
+    ),
+  ).toEqual([]);
+  expect(readContentFolder<RecordedRun>('records').flatMap(({ id, followed }) => (followed ? id : []))).toEqual([]);
 });
 
-const ORDER =
+/** Matches a sentence or clause that starts with an imperative verb. */
+const IMPERATIVE_PATTERN =
   /(^|[.,] (?:[Ss]o |[Aa]nd )?)(Add|Choose|Drop|Give|Grow|Have|Keep|Let|Make|Move|Never|Promote|Raise|Reassign|Remove|Replace|Restart|Run|Send|Set|Spread|Start|Stop|Switch|Use|Wait) /;
 
-test('no change gives an order, because it describes another set-up', () => {
-  expect(breaking(({ advice }) => !ORDER.test(advice.title) && !ORDER.test(textOf(advice)))).toEqual([]);
+test('advice describes an alternative configuration instead of giving instructions', () => {
+  expect(
+    findViolations(
+      ({ advice }) => !IMPERATIVE_PATTERN.test(advice.title) && !IMPERATIVE_PATTERN.test(getAdviceText(advice)),
+    ),
+  ).toEqual([]);
 });
 
-test('every advice names its trap, and is short enough for a phone', () => {
-  expect(breaking(({ advice }) => advice.trap !== undefined)).toEqual([]);
-  expect(breaking(({ advice }) => markupToPlainText(textOf(advice)).split(/\s+/).length <= 150)).toEqual([]);
+test('every piece of advice names its trap and is short enough for a phone', () => {
+  expect(findViolations(({ advice }) => advice.trap !== undefined)).toEqual([]);
+  expect(findViolations(({ advice }) => markupToPlainText(getAdviceText(advice)).split(/\s+/).length <= 150)).toEqual(
+    [],
+  );
 });
 
-test('advice about a product links to its documentation, and advice about one’s own code has conditions', () => {
-  const isLinked = ({ source }: { readonly source: string }): boolean =>
+test('advice about a product links to its documentation, and advice about the learner’s own code lists its conditions', () => {
+  const isDocumentationLink = ({ source }: { readonly source: string }): boolean =>
     sources.some(({ id, kind, url }) => id === source && kind === 'documentation' && url?.includes('#') === false);
-  expect(breaking(({ hasMaker, advice }) => !hasMaker || advice.procedure?.every(isLinked) === true)).toEqual([]);
-  expect(breaking(({ hasMaker, advice }) => hasMaker || advice.requires !== undefined)).toEqual([]);
+  expect(
+    findViolations(({ hasMaker, advice }) => !hasMaker || advice.procedure?.every(isDocumentationLink) === true),
+  ).toEqual([]);
+  expect(findViolations(({ hasMaker, advice }) => hasMaker || advice.requires !== undefined)).toEqual([]);
 });
 
-test('whatever could lower a count has a clause with which an advice limits its promise', () => {
+test('every assumption has an “as long as” clause that advice can use to qualify its claims', () => {
   const assumptions = designs.flatMap(({ assumes = {} }) => Object.values(assumes).flat());
   expect(assumptions.filter(({ asLongAs }) => asLongAs === undefined).map(({ text }) => text)).toEqual([]);
 });
@@ -67,8 +92,10 @@ test.each<[string, RegExp]>([
   ['cassandra/three-zones', /refuse to drop.*`system_auth`.*decommission/],
   ['cassandra/three-replicas', /start empty.*`system_auth`.*`LOCAL_ONE`.*lock clients out/],
   ['kafka/three-controllers', /both roles is also a broker with data/],
-])('%s keeps its warning', (wanted, warning) => {
-  expect(pieces.flatMap(({ name, advice }) => (name === wanted ? textOf(advice) : [])).join()).toMatch(warning);
+])('the advice %s keeps its warning', (adviceName, warning) => {
+  expect(
+    adviceEntries.flatMap(({ name, advice }) => (name === adviceName ? getAdviceText(advice) : [])).join(),
+  ).toMatch(warning);
 });
 
 test.each([
@@ -76,19 +103,19 @@ test.each([
   ['github-2018', /every commit hangs while the link between the regions is down/],
   ['twilio-2013', /already discarded its own/],
   ['honeycomb-2025', /several hours, all of Honeycomb’s event endpoints/],
-])('the outage %s keeps its warning', (wanted, warning) => {
-  expect(JSON.stringify(filesIn<Outage>('outages').find(({ id }) => id === wanted))).toMatch(warning);
+])('the outage %s keeps its warning', (outageId, warning) => {
+  expect(JSON.stringify(readContentFolder<Outage>('outages').find(({ id }) => id === outageId))).toMatch(warning);
 });
 
-test('Inngest’s outage of 2025 gives up only data that may be lost, and says which advice is ours', () => {
-  const outage = filesIn<Outage>('outages').find(({ id }) => id === 'inngest-2025');
+test('the remedy for Inngest’s 2025 outage only drops expendable data, and the lesson says which advice is ours', () => {
+  const outage = readContentFolder<Outage>('outages').find(({ id }) => id === 'inngest-2025');
   expect(outage?.remedy.options.find(({ isRight }) => isRight)?.why).toMatch(
     /gone for good.*nothing but traces.*cluster with events/,
   );
   expect(outage?.lesson).toMatch(/Our own advice.*drop what does not fit/);
 });
 
-test('npm run field says what has become of a removed run', () => {
+test('npm run field explains what happened to a removed run', () => {
   expect(describeRemovedRuns('.', ['cut-leader', 'redis-switch-on-aof', '--write'])).toEqual([
     expect.stringMatching(/^The run redis-switch-on-aof was removed.*\/design\/redis\//),
   ]);

@@ -1,15 +1,15 @@
-/** The parts of the track that were fixed in advance. The content must contain each of them. */
+/** The requirements for the track that were agreed in advance. `course.test.ts` checks that the content meets them. */
 export const courseBrief = {
   track: { title: 'Distributed Systems', subtitle: 'Foundation Track' },
 
-  /** The four difficulties by name, with words that the text about each of them must contain. */
+  /** The four difficulties. `keeps` lists the phrases that each difficulty's text must contain. */
   difficulties: [
     { name: 'Latency', keeps: ['network call', 'millions of times slower', 'local'] },
     { name: 'Partial failure', keeps: ['fail independently', 'often'] },
     { name: 'No global clock', keeps: ['different machines', 'cannot be reliably ordered'] },
     { name: 'Uncertainty', keeps: ['cannot always tell', 'remote call succeeded'] },
   ],
-  /** Words that the explanation of the four difficulties must contain. */
+  /** Phrases that the detailed explanation of the four difficulties must contain. */
   exactly: [
     '0.5 ms',
     '150 ms',
@@ -22,8 +22,10 @@ export const courseBrief = {
     'can’t order events',
     'Causality',
   ],
+  /** Phrases that the track's opening must contain. */
   opening: ['web server', 'database', 'already', 'distributed', 'availability zones'],
 
+  /** `covers` lists substrings that must appear in the names of the subjects that the module covers. */
   modules: [
     {
       id: '5.1',
@@ -97,6 +99,7 @@ export const courseBrief = {
     { name: 'Observability Toolkit', text: 'Monitor distributed systems', isOnPath: false },
   ],
 
+  /** Each entry is `[name, module ID, meaning]`. */
   keyConcepts: [
     ['Latency', '5.1', 'network calls are slow: physics'],
     ['Partial Failure', '5.1', 'parts fail while others continue'],
@@ -110,6 +113,7 @@ export const courseBrief = {
     ['CRDTs', '5.3', 'conflict-free data structures'],
   ],
 
+  /** Each entry is `[question, reason to ask it]`. */
   questions: [
     ['What if this call fails?', 'design for partial failure'],
     ['What if it’s just slow?', 'can’t distinguish slow from dead'],
@@ -119,6 +123,7 @@ export const courseBrief = {
     ['What’s the failure domain?', 'understand blast radius'],
   ],
 
+  /** For each book and paper, phrases that must appear in its title, author, year or description. */
   books: [
     ['Designing Data-Intensive Applications', 'Martin Kleppmann', '1st edition'],
     ['Distributed Systems for Fun and Profit', 'Mikito Takada', 'free online'],
@@ -130,6 +135,7 @@ export const courseBrief = {
     ['Dynamo: Amazon’s Highly Available Key-value Store', 'DeCandia', '2007'],
   ],
 
+  /** Each entry is `[name, summary]`. */
   recap: [
     ['Systems Thinking', 'see systems as interconnected wholes'],
     ['Reliability Engineering', 'design for failure, measure with slos'],

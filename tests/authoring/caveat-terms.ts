@@ -1,16 +1,18 @@
 import { expect } from 'vitest';
 
 /**
- * A caveat is known by its technical terms, as in `'outbox, unpublished'`. One sentence must have them all, in any order,
- * so the words around them are free. Choose terms that no other sentence of the text has together, or else deleting the
- * caveat would go unnoticed. Whether the sentence is still true is for its reader to judge.
+ * Expects `text` to contain each caveat. A caveat such as `'outbox, unpublished'` is a comma-separated list of
+ * technical terms. One sentence must contain all of them, in any order, so the wording around them can change.
+ *
+ * Choose terms that don't appear together in any other sentence of the text, or deleting the caveat would go unnoticed.
+ * This can't tell whether the sentence is still true, so a person has to judge that.
  */
 export function expectCaveats(text: string, caveats: readonly string[]): void {
   const sentences = text.toLowerCase().split(/(?<=[.?]) /);
-  const isTold = (caveat: string): boolean =>
+  const hasCaveat = (caveat: string): boolean =>
     sentences.some((sentence) => caveat.split(', ').every((term) => sentence.includes(term.toLowerCase())));
   expect(
-    caveats.filter((caveat) => !isTold(caveat)),
+    caveats.filter((caveat) => !hasCaveat(caveat)),
     `No sentence has these terms in: ${text}`,
   ).toEqual([]);
 }

@@ -1,4 +1,7 @@
-/** What makes a recipe safe, and what a command puts at stake, stands where a reader finds it. */
+/**
+ * Checks that the conditions that make a technique safe, and the risks of a command, appear where learners will see
+ * them. Most tables list an ID followed by caveats, in the format that `expectCaveats` describes.
+ */
 import { expect, test } from 'vitest';
 import { allCards, allSections } from '#authoring/course.ts';
 import { normaliseTrap } from '#authoring/legacy-formats/normalise-trap.ts';
@@ -67,7 +70,7 @@ test.each([
   ['a-number-each', 'entry, restart'],
   ['tags-for-additions', 'marks, tags, seen, removed'],
   ['keep-siblings', 'save, Ben’s read, keep both, reject, again'],
-])('the main step %s tells its conditions to a reader who answers rightly', (id, ...caveats) => {
+])('the main step %s states its conditions even to a learner who answers correctly', (id, ...caveats) => {
   const steps = course.modules.flatMap(({ sections }) => sections).flatMap(({ value }) => listMainSteps(value));
   const step = findStepById(steps, id);
   expectCaveats(markupToPlainText(`${step?.text} ${step?.why}`), caveats);
@@ -97,7 +100,7 @@ test.each([
   ['locks-that-expire', 'lock, read, transaction'],
   ['quorums-that-overlap', 'read, write back'],
   ['quorums-that-overlap', 'R + W > N, shares a replica, finished'],
-])('the summary of %s keeps the condition of its recipe, because it is read alone', (id, condition) => {
+])('the summary of %s states when its technique is safe, because it’s read on its own', (id, condition) => {
   const section = allSections(course).find(({ value }) => value.id === id);
   expectCaveats(section?.value.summary?.points.join(' ') ?? '', [condition]);
 });
@@ -116,7 +119,7 @@ test.each([
   ['eventual-consistency', 'one rule, order of arrival', 'writes stop'],
   ['version-vectors', 'ahead, combine', 'two saves, conflict, keep both, reject, read'],
   ['crdts', 'states, order, twice'],
-])('the concept card %s keeps the conditions of its recipe', (id, ...conditions) => {
+])('the concept card %s states when its technique is safe', (id, ...conditions) => {
   const summary = course.concepts.find(({ value }) => value.id === id)?.value.summary;
   expectCaveats(`${summary?.remedy} ${summary?.catch}`, conditions);
 });
@@ -135,7 +138,7 @@ test.each([
     'token, next holder, key',
   ],
   ['how-do-we-handle-conflicts', 'retry, earlier attempt', 'marker, tombstone'],
-])('the row %s of the table of questions keeps the conditions of its advice', (id, ...conditions) => {
+])('row %s of the questions table states the conditions for its advice', (id, ...conditions) => {
   const { examples = [], traps = [] } = course.questions.find(({ value }) => value.id === id)?.value ?? {};
   expectCaveats([...examples, ...traps.map((trap) => normaliseTrap(trap).text)].join(' '), conditions);
 });
@@ -152,7 +155,7 @@ test.each([
   ['no-clock-to-agree-on', 'wall-clock, effect, cause'],
   ['when-the-network-splits', 'cut off, reject, stale'],
   ['quorums-that-overlap', 'R + W > N, same N, quorums'],
-])('the takeaway of %s keeps its condition', (id, condition) => {
+])('the takeaway of %s states its condition', (id, condition) => {
   expectCaveats(allSections(course).find(({ value }) => value.id === id)?.value.takeaway ?? '', [condition]);
 });
 
@@ -161,7 +164,7 @@ test('the CAP theorem does not count an error as availability', () => {
   expectCaveats(explanation, ['availability, every node, non-error response']);
 });
 
-test('the feedback on figure 8 says that a log which is behind loses votes, rather than winning them', () => {
+test('the feedback on figure 8 says that a log that’s behind loses votes rather than winning them', () => {
   const section = allSections(course).find(({ value }) => value.id === 'what-counts-as-committed');
   expectCaveats(JSON.stringify(findStepById(section?.value.steps ?? [], 'figure-eight')?.ask), ['refuse, if, behind']);
 });
@@ -175,10 +178,10 @@ test('the checkout says how to guard against a late decline if an order may get 
 test.each([
   ['doing-it-twice-safely', 'a-retry-finds-started', 'too long, first attempt, died, same key, remembers'],
   ['what-an-acceptor-remembers', 'a-table-of-promises', 'empty result, isn’t final'],
-])('%s#%s keeps its caveat about an attempt whose outcome is unknown', (section, id, condition) => {
-  const found = allSections(course).find(({ value }) => value.id === section)!.value;
-  const step = findStepById(found.steps ?? [], id);
-  const blocks = getSectionBlocks(found).filter((block) => block.id === id);
+])('%s#%s keeps its caveat about an attempt whose outcome is unknown', (sectionId, id, condition) => {
+  const section = allSections(course).find(({ value }) => value.id === sectionId)!.value;
+  const step = findStepById(section.steps ?? [], id);
+  const blocks = getSectionBlocks(section).filter((block) => block.id === id);
   expectCaveats(markupToPlainText([step?.why ?? '', ...blocks.flatMap(getBlockProse)].join(' ')), [condition]);
 });
 
@@ -225,7 +228,7 @@ test.each([
   ['margin-of-two-waits', 'pause, longer'],
   ['several-leaders-conflict-later', 'acknowledges, without the others, partition'],
   ['tail-of-a-hundred', 'independently, 63'],
-])('the back of the card %s keeps the condition of its recipe', (id, condition) => {
+])('the back of the card %s states when its technique is safe', (id, condition) => {
   const card = allCards(course).find(({ value }) => value.id === id)?.value;
   expectCaveats(`${card?.answer} ${card?.note}`, [condition]);
 });
@@ -234,26 +237,23 @@ test.each([
   ['operating-etcd', 'three-steps-to-make-room', 'compaction, member', 'https://etcd.io/'],
   ['changing-the-members', 'no-change-without-a-majority', 'removal, majority', 'https://etcd.io/'],
   ['when-postgresql-says-saved', 'synchronous-commit', 'follower, catch up', 'https://www.postgresql.org/'],
-])(
-  '%s#%s, which once printed a command, says what is at stake and links to the maker',
-  (section, id, danger, maker) => {
-    const blocks = allSections(course).flatMap(({ value }) => (value.id === section ? getSectionBlocks(value) : []));
-    const text = blocks
-      .filter((block) => block.id === id)
-      .flatMap(getBlockProse)
-      .join(' ');
-    expectCaveats(markupToPlainText(text), [danger]);
-    expect(text).toContain(`](${maker}`);
-  },
-);
+])('%s#%s explains the risk and links to the vendor’s documentation', (sectionId, blockId, riskCaveat, vendorUrl) => {
+  const blocks = allSections(course).flatMap(({ value }) => (value.id === sectionId ? getSectionBlocks(value) : []));
+  const text = blocks
+    .filter((block) => block.id === blockId)
+    .flatMap(getBlockProse)
+    .join(' ');
+  expectCaveats(markupToPlainText(text), [riskCaveat]);
+  expect(text).toContain(`](${vendorUrl}`);
+});
 
 test.each([
   ['more-consumers-than-partitions', 'partitions, keys, events'],
   ['commit-after-the-work', 'automatic commits'],
   ['a-poison-message', 'automatic commits, default'],
-])('the step %s says when Kafka behaves otherwise, and not only its fold', (id, caveat) => {
+])('the step %s says in its main text, not just in a collapsed block, when Kafka behaves differently', (id, caveat) => {
   const section = allSections(course).find(({ value }) => value.id === 'consumers-of-a-queue');
-  const step = section?.value.steps?.find((each) => each.id === id);
+  const step = section?.value.steps?.find((candidate) => candidate.id === id);
   expectCaveats(markupToPlainText(`${step?.text} ${step?.why}`), [caveat]);
 });
 
@@ -279,6 +279,6 @@ test.each([
   ['silence-proves-in-which-model', /overdue/],
   ['reports-stop-without-a-crash', /still sending/],
   ['follower-starts-an-election', /heartbeat.*resets/],
-])('the front of %s has what makes its answer the right one', (id, condition) => {
+])('the front of the card %s includes the condition that makes its answer correct', (id, condition) => {
   expect(allCards(course).find(({ value }) => value.id === id)?.value.prompt).toMatch(condition);
 });

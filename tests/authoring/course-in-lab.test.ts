@@ -13,48 +13,53 @@ import { replayAll } from '#simulation/simulator/replay.ts';
 
 const files = readContent(join(import.meta.dirname, '../..'));
 
-/** Every value that stands under this name, anywhere in a file. */
-function named(name: string, json: unknown): readonly unknown[] {
+/** Returns every value stored under `targetKey`, at any depth. */
+function findValuesByKey(targetKey: string, json: unknown): readonly unknown[] {
   if (typeof json !== 'object' || json === null) return [];
-  return Object.entries(json).flatMap(([key, value]) => [...(key === name ? [value] : []), ...named(name, value)]);
+  return Object.entries(json).flatMap(([key, value]) => [
+    ...(key === targetKey ? [value] : []),
+    ...findValuesByKey(targetKey, value),
+  ]);
 }
 
 const figures = files.flatMap(({ path, text }) =>
-  named('simulation', JSON.parse(text)).map((value) => ({ path, figure: simulation.parse(value) })),
+  findValuesByKey('simulation', JSON.parse(text)).map((value) => ({ path, figure: simulation.parse(value) })),
 );
 
-/** What the lab shows after somebody has followed a link to it. */
-function opened(link: string) {
+/** Returns the lab's state after a learner opens the link. */
+function openLabLink(link: string) {
   const settings = parseLabFragment(link.slice(link.indexOf('#')))!;
   const { error, progress } = createLabModel([loadedProtocols.get(settings.protocol)!], settings);
   return { error: error.value, setUp: progress.value?.setUp, run: progress.value?.run };
 }
 
-test('the lab can take over at the end of every figure, with the same moves and faults', () => {
+test('the lab can continue from the end of every figure, with the same moves and faults', () => {
   expect(figures.length).toBeGreaterThan(25);
   for (const { path, figure } of figures) {
-    const drawn = simulate(loadedProtocols.get(figure.protocol)!, figure);
-    if (!drawn.ok) throw new Error(`${path}: ${drawn.error.reason}`);
-    const { error, setUp, run } = opened(buildRunLabLink(drawn.value, figure, drawn.value.events.length));
+    const result = simulate(loadedProtocols.get(figure.protocol)!, figure);
+    if (!result.ok) throw new Error(`${path}: ${result.error.reason}`);
+    const { error, setUp, run } = openLabLink(buildRunLabLink(result.value, figure, result.value.events.length));
     expect(error, path).toBeNull();
     expect(setUp?.faults.length, path).toBeGreaterThanOrEqual(figure.timed?.faults?.length ?? 0);
-    // The link leads to the last event of the diagram, and a clock that ticks after it draws nothing.
-    const left = figure.moves?.slice(run?.currentPath().made.length).filter((move) => !move.endsWith('clock ticks'));
-    expect(left ?? [], path).toEqual([]);
+    // The link stops at the diagram's last event. Clock ticks after that aren't drawn, so they may be left over.
+    const remainingMoves = figure.moves
+      ?.slice(run?.currentPath().made.length)
+      .filter((move) => !move.endsWith('clock ticks'));
+    expect(remainingMoves ?? [], path).toEqual([]);
   }
 });
 
-test('the lab can take over at the end of every puzzle that is played with a protocol', () => {
+test('the lab can continue from the end of every puzzle round that uses a protocol', () => {
   const rounds = files
     .filter(({ path }) => path.includes('/puzzles/'))
     .flatMap(({ text }) => (JSON.parse(text) as { readonly rounds: readonly Round[] }).rounds);
-  const clusters = rounds.filter(({ system }) => loadedProtocols.has(system.protocol));
-  expect(clusters.length).toBeGreaterThan(40);
-  for (const { id, system, truth } of clusters) {
+  const protocolRounds = rounds.filter(({ system }) => loadedProtocols.has(system.protocol));
+  expect(protocolRounds.length).toBeGreaterThan(40);
+  for (const { id, system, truth } of protocolRounds) {
     const game = createGameSync(system);
     if (!game.ok) throw new Error(`${id}: ${game.error.reason}`);
     const { replay } = replayAll(game.value.system, truth?.kind === 'possible' ? truth.path : []);
-    const { error, run } = opened(buildPuzzleLabLink(system, replayToScript(game.value, replay)));
+    const { error, run } = openLabLink(buildPuzzleLabLink(system, replayToScript(game.value, replay)));
     expect(error, id).toBeNull();
     expect(run?.currentPath().made.length, id).toBe(replay.moves.length);
   }

@@ -2,7 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { toContentFiles, type CourseFixture } from './fixture.ts';
 
-/** Writes a small course into `content/ferries/` below `root`. `encode` turns the text of a file into what is saved. */
+/**
+ * Writes the fixture course to `content/ferries/` under `root`. `encode` converts each file's text before it's written.
+ */
 export function writeCourse(
   root: string,
   fixture: CourseFixture,

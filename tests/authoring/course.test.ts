@@ -18,9 +18,9 @@ import { courseBrief } from './brief.ts';
 
 const course = getPinnedCourse();
 
-test('the known mistakes of numeric items explain their own numbers, and are never marked right', () => {
+test('each trap of a numeric item is found by its own value and is never marked correct', () => {
   const items = course.modules.flatMap((module) => module.items.map(({ value }) => value));
-  for (const item of items.filter((each) => each.kind === 'numeric')) {
+  for (const item of items.filter((candidate) => candidate.kind === 'numeric')) {
     for (const trap of item.traps) {
       expect(findTrap(item, trap.value), item.id).toBe(trap);
       expect(markResponse(item, { kind: 'numeric', value: trap.value }).isRight, item.id).toBe(false);
@@ -28,43 +28,43 @@ test('the known mistakes of numeric items explain their own numbers, and are nev
   }
 });
 
-test('a missed question of a check brings back no card of a deeper section, which the learner may not have read', () => {
+test('a missed check question never brings back a card from a deeper section, which the learner may not have read', () => {
   for (const { items, cards, deeper } of course.modules) {
-    const isDeeper = (paragraph: string) => deeper.some(({ value }) => paragraph.startsWith(`${value.id}#`));
-    const deeperCards = cards.filter(({ value }) => isDeeper(value.paragraph)).map(({ value }) => value.id);
-    expect(items.filter(({ value }) => deeperCards.includes(value.card)).map(({ value }) => value.id)).toEqual([]);
+    const isInDeeperSection = (paragraph: string) => deeper.some(({ value }) => paragraph.startsWith(`${value.id}#`));
+    const deeperCardIds = cards.filter(({ value }) => isInDeeperSection(value.paragraph)).map(({ value }) => value.id);
+    expect(items.filter(({ value }) => deeperCardIds.includes(value.card)).map(({ value }) => value.id)).toEqual([]);
   }
 });
 
-describe('what this course promises beyond the content format', () => {
+describe('this course’s own rules, beyond the content format', () => {
   const sections = course ? allSections(course).map(({ value }) => value) : [];
-  const code = sections.flatMap((section) =>
+  const codeBlocks = sections.flatMap((section) =>
     getSectionBlocks(section).flatMap((block) =>
       block.kind === 'code' ? [{ ...block, module: section.module, ref: `${section.id}#${block.id}` }] : [],
     ),
   );
 
-  test('it gets no warning', () => expect(findAdvisoryWarnings(course).map(formatIssue)).toEqual([]));
+  test('the course has no warnings', () => expect(findAdvisoryWarnings(course).map(formatIssue)).toEqual([]));
 
   test.each([
     { id: '5.1', minutes: 35, deeper: 3, cards: 60 },
     { id: '5.2', minutes: 46, deeper: 8, cards: 90 },
     { id: '5.3', minutes: 39, deeper: 3, cards: 70 },
-  ])('module $id warns above $minutes minutes, and has enough deeper sections, cards and questions', (planned) => {
-    const { module, deeper, cards, items } = course.modules.find((each) => each.module.value.id === planned.id)!;
-    expect(module.value.amounts?.minutesWithExercises?.most).toBe(planned.minutes);
-    expect(deeper.length).toBeGreaterThanOrEqual(planned.deeper);
-    expect(cards.length).toBeGreaterThanOrEqual(planned.cards);
+  ])('module $id warns above $minutes minutes, and has enough deeper sections, cards and questions', (plan) => {
+    const { module, deeper, cards, items } = course.modules.find((candidate) => candidate.module.value.id === plan.id)!;
+    expect(module.value.amounts?.minutesWithExercises?.most).toBe(plan.minutes);
+    expect(deeper.length).toBeGreaterThanOrEqual(plan.deeper);
+    expect(cards.length).toBeGreaterThanOrEqual(plan.cards);
     expect(dedupeTwins(items.map(({ value }) => value)).length).toBeGreaterThanOrEqual(30);
   });
 
   test.each(courseBrief.modules)(
-    'module $id has four objectives, and the parts that a small module may leave out',
+    'module $id has at least four objectives, and the fields that a small module may omit',
     ({ id }) => {
-      const module = course.modules.find((each) => each.module.value.id === id)!.module.value;
+      const module = course.modules.find((candidate) => candidate.module.value.id === id)!.module.value;
       expect(module.objectives.length).toBeGreaterThanOrEqual(4);
-      for (const part of ['covers', 'mistakes', 'didYouKnow', 'furtherReading', 'questions'] as const) {
-        expect(module[part]?.length, part).toBeGreaterThan(0);
+      for (const field of ['covers', 'mistakes', 'didYouKnow', 'furtherReading', 'questions'] as const) {
+        expect(module[field]?.length, field).toBeGreaterThan(0);
       }
     },
   );
@@ -73,36 +73,39 @@ describe('what this course promises beyond the content format', () => {
     const readings = sections
       .flatMap(({ steps = [] }) => steps.flatMap(({ ask }) => (ask?.kind === 'dial' ? ask : [])))
       .flatMap(({ positions, readings: names = [] }) =>
-        positions.flatMap(({ values = [] }) => values.map((value, at) => `${value} ${names[at]}`)),
+        positions.flatMap(({ values = [] }) => values.map((value, index) => `${value} ${names[index]}`)),
       );
     expect(readings).not.toEqual([]);
     expect(readings.filter((reading) => /^1 \w+s\b/.test(reading))).toEqual([]);
   });
 
-  test('no puzzle has the format of the first release, which has fewer rules', () => {
+  test('no puzzle uses the first release’s format, which is checked less strictly', () => {
     expect(course.puzzles.filter(({ value }) => value.rounds.some(isLegacyRound)).map(({ file }) => file)).toEqual([]);
   });
 
-  test('only removed things have a digest of the old kind, which would let an edit pass with a warning', () => {
-    const removed = new Set(course.tombstones.map(({ value }) => value.id));
-    const unguarded = Object.entries(course.ledger.value).filter(
-      ([id, { digest }]) => isLegacyDigest(digest) && !removed.has(id),
+  test('only removed content has a legacy digest, which would let an edit through with just a warning', () => {
+    const removedIds = new Set(course.tombstones.map(({ value }) => value.id));
+    const unguardedEntries = Object.entries(course.ledger.value).filter(
+      ([id, { digest }]) => isLegacyDigest(digest) && !removedIds.has(id),
     );
-    expect(unguarded).toEqual([]);
+    expect(unguardedEntries).toEqual([]);
   });
 
-  test.each(['5.1', '5.2'])('every code block of %s says whether it was run or read', (id) => {
-    const own = code.filter(({ module }) => module === id);
-    expect(own).not.toEqual([]);
-    expect(own.filter(({ checked }) => checked === undefined).map(({ ref }) => ref)).toEqual([]);
+  test.each(['5.1', '5.2'])(
+    'every code block in module %s says whether it was checked by running or by reading',
+    (id) => {
+      const moduleBlocks = codeBlocks.filter(({ module }) => module === id);
+      expect(moduleBlocks).not.toEqual([]);
+      expect(moduleBlocks.filter(({ checked }) => checked === undefined).map(({ ref }) => ref)).toEqual([]);
+    },
+  );
+
+  test('the blocks that claim to have been run are exactly those that npm run field runs', () => {
+    const executedRefs = codeBlocks.filter(({ checked }) => checked?.how === 'run').map(({ ref }) => ref);
+    expect(executedRefs.toSorted()).toEqual(allCodeBlockRuns.map(({ block }) => block).toSorted());
   });
 
-  test('the blocks that say that they were run are those that npm run field runs', () => {
-    const run = code.filter(({ checked }) => checked?.how === 'run').map(({ ref }) => ref);
-    expect(run.toSorted()).toEqual(allCodeBlockRuns.map(({ block }) => block).toSorted());
-  });
-
-  test('every section has a drawing and a takeaway, and every module tells its case in frames and warns of long paragraphs', () => {
+  test('every section has a drawing and a takeaway, and every module has an opening case in frames and a paragraph limit', () => {
     expect(sections.filter(({ drawing, takeaway }) => !drawing || !takeaway).map(({ id }) => id)).toEqual([]);
     for (const { module } of course.modules) {
       expect(module.value.openingCase?.frames).toBeDefined();
@@ -110,105 +113,117 @@ describe('what this course promises beyond the content format', () => {
     }
   });
 
-  test('the title of a section has no word that only the right answer to its first question has', () => {
+  test('a section’s title has no word that gives away the answer to its first question', () => {
     const giveaways = sections.flatMap(({ title, guess, steps = [] }) => {
       const { text: facts = '', ask } = steps.find((step) => step.ask && listAskOptions(step.ask).length > 0) ?? {};
       const options = ask ? listAskOptions(ask) : (guess?.options ?? []);
       const prompt = `${facts} ${(ask ?? guess)?.prompt}`;
       expect(options, title).not.toEqual([]);
-      const textsOf = (isRight: boolean) =>
+      const getOptionTexts = (isRight: boolean) =>
         options.filter((option) => (option.isRight ?? false) === isRight).map(({ text }) => text);
-      const right = extractMeaningfulWords(textsOf(true));
-      const elsewhere = extractMeaningfulWords([prompt, ...textsOf(false)]);
-      const words = [...extractMeaningfulWords([title])].filter((word) => right.has(word) && !elsewhere.has(word));
-      return words.map((word) => `${title}: ${word}`);
+      const correctOptionWords = extractMeaningfulWords(getOptionTexts(true));
+      const otherWords = extractMeaningfulWords([prompt, ...getOptionTexts(false)]);
+      const giveawayWords = [...extractMeaningfulWords([title])].filter(
+        (word) => correctOptionWords.has(word) && !otherWords.has(word),
+      );
+      return giveawayWords.map((word) => `${title}: ${word}`);
     });
     expect(giveaways).toEqual([]);
   });
 
-  test('a screen that refers to the opening case offers it again, and a later step retells it with its source', () => {
-    const refers = /opening case|beginning of this module/;
+  test('a screen that refers to the opening case offers it again, and a later step that refers to it cites its source', () => {
+    const caseReferencePattern = /opening case|beginning of this module/;
     const screens = sections.flatMap((section) => section.screens);
-    const referring = screens.filter((each) => refers.test(getScreenBlocks(each).flatMap(getBlockProse).join(' ')));
-    const openers = course.modules.map(({ module }) => module.value.sections[0]);
-    const steps = sections.filter(({ id }) => !openers.includes(id)).flatMap((section) => section.steps ?? []);
+    const referringScreens = screens.filter((screen) =>
+      caseReferencePattern.test(getScreenBlocks(screen).flatMap(getBlockProse).join(' ')),
+    );
+    const firstSectionIds = course.modules.map(({ module }) => module.value.sections[0]);
+    const steps = sections.filter(({ id }) => !firstSectionIds.includes(id)).flatMap((section) => section.steps ?? []);
     expect(steps).not.toEqual([]);
-    expect(steps.flatMap(getStepTexts).filter((text) => refers.test(text) && !text.includes('[@'))).toEqual([]);
-    expect(referring.filter(({ recallsCase }) => !recallsCase).map(({ id }) => id)).toEqual([]);
+    expect(
+      steps.flatMap(getStepTexts).filter((text) => caseReferencePattern.test(text) && !text.includes('[@')),
+    ).toEqual([]);
+    expect(referringScreens.filter(({ recallsCase }) => !recallsCase).map(({ id }) => id)).toEqual([]);
   });
 
-  test('cards and questions do not point at a text that is not in front of the learner', () => {
-    const points = /\b(this|the) (section|lesson|opening case|text above)\b|\bour example\b/i;
-    const asked = course ? [...allCards(course), ...allItems(course)].map(({ value }) => value) : [];
-    expect(asked.filter(({ prompt }) => points.test(prompt)).map(({ id }) => id)).toEqual([]);
+  test('cards and questions don’t refer to text that the learner can’t see', () => {
+    const textReferencePattern = /\b(this|the) (section|lesson|opening case|text above)\b|\bour example\b/i;
+    const cardsAndItems = course ? [...allCards(course), ...allItems(course)].map(({ value }) => value) : [];
+    expect(cardsAndItems.filter(({ prompt }) => textReferencePattern.test(prompt)).map(({ id }) => id)).toEqual([]);
   });
 
-  test('in 5.1, a section or an outage shows the fact of every card', () => {
-    const module = course.modules.find((each) => each.module.value.id === '5.1');
-    const sections = module ? listModuleSections(module).map(({ value }) => value.id) : [];
-    const ids = [...sections, ...course.outages.map(({ value }) => `outage/${value.id}`)];
-    expect(module?.cards.filter(({ value }) => !ids.includes(value.paragraph.split('#')[0] ?? ''))).toEqual([]);
+  test('every card in module 5.1 is taught by a section or an outage', () => {
+    const module = course.modules.find((candidate) => candidate.module.value.id === '5.1');
+    const sectionIds = module ? listModuleSections(module).map(({ value }) => value.id) : [];
+    const pageIds = [...sectionIds, ...course.outages.map(({ value }) => `outage/${value.id}`)];
+    expect(module?.cards.filter(({ value }) => !pageIds.includes(value.paragraph.split('#')[0] ?? ''))).toEqual([]);
   });
 
-  test('only books that are recommended for further reading were not opened', () => {
-    const books = course.track.value.books.map(({ source }) => source);
-    const unopened = course.sources.filter(({ value }) => value.provenance === 'secondary');
-    expect(unopened.map(({ value }) => value.id).filter((id) => !books.includes(id))).toEqual([]);
+  test('the only secondary sources are books recommended for further reading', () => {
+    const bookIds = course.track.value.books.map(({ source }) => source);
+    const secondarySources = course.sources.filter(({ value }) => value.provenance === 'secondary');
+    expect(secondarySources.map(({ value }) => value.id).filter((id) => !bookIds.includes(id))).toEqual([]);
   });
 });
 
-/** Ignores letter case, the shape of apostrophes and a full stop at the end. */
-const spoken = (text: string) => markupToPlainText(text).replaceAll("'", '’').replace(/\.$/, '').toLowerCase();
+/** Strips markup, and removes differences in case, apostrophe style and a final full stop. */
+const normalise = (text: string) => markupToPlainText(text).replaceAll("'", '’').replace(/\.$/, '').toLowerCase();
 
-function expectWords(text: string, words: readonly string[]) {
-  for (const each of words) expect(spoken(text)).toContain(spoken(each));
+function expectPhrases(text: string, phrases: readonly string[]) {
+  for (const phrase of phrases) expect(normalise(text)).toContain(normalise(phrase));
 }
 
-describe('the course contains everything that was fixed in advance', () => {
+describe('the course meets its brief', () => {
   const track = course.track.value;
-  const modules = course.modules.map((each) => each.module.value);
+  const modules = course.modules.map((entry) => entry.module.value);
 
-  test('the track, its opening thought and its four difficulties', () => {
+  test('it has the track’s title, opening and four difficulties', () => {
     expect(track).toMatchObject(courseBrief.track);
-    expectWords(track.opening.join(' '), courseBrief.opening);
-    expectWords(track.exactly.join(' '), courseBrief.exactly);
-    expect(track.difficulties.map((each) => each.name)).toEqual(courseBrief.difficulties.map((each) => each.name));
-    courseBrief.difficulties.forEach(({ keeps }, index) => expectWords(track.difficulties[index]?.text ?? '', keeps));
-  });
-
-  test('the learning path, and where it leads', () => {
-    expect(track.path).toEqual({ ...courseBrief.path, note: expect.stringContaining('starts at 5.1') });
-    const leadsTo = track.leadsTo.map(({ name, text, isOnPath }) => ({ name, text: spoken(text), isOnPath }));
-    expect(leadsTo).toEqual(
-      expect.arrayContaining(courseBrief.leadsTo.map((each) => ({ ...each, text: spoken(each.text) }))),
+    expectPhrases(track.opening.join(' '), courseBrief.opening);
+    expectPhrases(track.exactly.join(' '), courseBrief.exactly);
+    expect(track.difficulties.map((difficulty) => difficulty.name)).toEqual(
+      courseBrief.difficulties.map((difficulty) => difficulty.name),
     );
+    courseBrief.difficulties.forEach(({ keeps }, index) => expectPhrases(track.difficulties[index]?.text ?? '', keeps));
   });
 
-  test.each(courseBrief.modules)(
-    'module $id, its minutes, topics and what it covers',
-    ({ id, title, minutes, topics, covers }) => {
-      const module = modules.find((each) => each.id === id);
-      expect(module).toMatchObject({ title, minutes });
-      expect(module?.topics.map((topic) => spoken(topic).replace(/^the (?!fundamental)/, ''))).toEqual(topics);
-      expectWords(module?.covers.map((each) => each.name).join(' · ') ?? '', covers);
-    },
-  );
-
-  test('the ten key concepts, each with its module and its meaning', () => {
-    const keys = course.concepts.map((each) => each.value).filter((each) => each.isKey);
-    const table = keys.map(({ name, module, meaning }) => [name, module, spoken(meaning)].join(' · '));
-    expect(table).toEqual(
+  test('it has the learning path and the tracks that it leads to', () => {
+    expect(track.path).toEqual({ ...courseBrief.path, note: expect.stringContaining('starts at 5.1') });
+    const leadsTo = track.leadsTo.map(({ name, text, isOnPath }) => ({ name, text: normalise(text), isOnPath }));
+    expect(leadsTo).toEqual(
       expect.arrayContaining(
-        courseBrief.keyConcepts.map(([name, module, meaning]) => [name, module, spoken(meaning)].join(' · ')),
+        courseBrief.leadsTo.map((nextTrack) => ({ ...nextTrack, text: normalise(nextTrack.text) })),
       ),
     );
   });
 
-  const questions = course.questions.map((each) => each.value);
+  test.each(courseBrief.modules)(
+    'module $id has its planned title, minutes, topics and coverage',
+    ({ id, title, minutes, topics, covers }) => {
+      const module = modules.find((candidate) => candidate.id === id);
+      expect(module).toMatchObject({ title, minutes });
+      expect(module?.topics.map((topic) => normalise(topic).replace(/^the (?!fundamental)/, ''))).toEqual(topics);
+      expectPhrases(module?.covers.map((subject) => subject.name).join(' · ') ?? '', covers);
+    },
+  );
 
-  test('the six questions, each with the reason to ask it', () => {
-    expect(questions.map((each) => spoken(each.text))).toEqual(courseBrief.questions.map(([text]) => spoken(text)));
-    courseBrief.questions.forEach(([, why], index) => expectWords(questions[index]?.why ?? '', [why]));
+  test('it has the ten key concepts, each with its module and meaning', () => {
+    const keyConcepts = course.concepts.map((concept) => concept.value).filter((concept) => concept.isKey);
+    const rows = keyConcepts.map(({ name, module, meaning }) => [name, module, normalise(meaning)].join(' · '));
+    expect(rows).toEqual(
+      expect.arrayContaining(
+        courseBrief.keyConcepts.map(([name, module, meaning]) => [name, module, normalise(meaning)].join(' · ')),
+      ),
+    );
+  });
+
+  const questions = course.questions.map((question) => question.value);
+
+  test('it has the six questions, each with the reason to ask it', () => {
+    expect(questions.map((question) => normalise(question.text))).toEqual(
+      courseBrief.questions.map(([text]) => normalise(text)),
+    );
+    courseBrief.questions.forEach(([, why], index) => expectPhrases(questions[index]?.why ?? '', [why]));
   });
 
   test.each(questions)('“$text” has examples, traps, links and an answer in every worked example', (question) => {
@@ -216,48 +231,48 @@ describe('the course contains everything that was fixed in advance', () => {
     for (const list of [question.traps, question.links, question.concepts]) expect(list).not.toEqual([]);
     for (const { value } of course.workedExamples) {
       expect(
-        value.answers.map((each) => each.question),
+        value.answers.map((answer) => answer.question),
         value.id,
       ).toContain(question.id);
     }
   });
 
   test.each(questions)('“$text” is quoted in the prompt or the answer of a card', ({ text }) => {
-    const sides = allCards(course).map(({ value }) => spoken(`${value.prompt} ${value.answer}`));
-    expect(sides.some((side) => side.includes(spoken(text.replace('?', ''))))).toBe(true);
+    const sides = allCards(course).map(({ value }) => normalise(`${value.prompt} ${value.answer}`));
+    expect(sides.some((side) => side.includes(normalise(text.replace('?', ''))))).toBe(true);
   });
 
-  test('no count of the questions is shown beside their table, so that an author can add one', () => {
-    const closing = allSections(course).find(({ value }) => value.id === track.closingSection)?.value;
-    for (const text of [track.questionsIntro, closing?.title, closing?.takeaway]) {
+  test('the text around the questions table doesn’t say how many there are, so that an author can add one', () => {
+    const closingSection = allSections(course).find(({ value }) => value.id === track.closingSection)?.value;
+    for (const text of [track.questionsIntro, closingSection?.title, closingSection?.takeaway]) {
       expect(text).not.toMatch(/\b(six|6)\b/i);
     }
   });
 
-  test('the books and papers, by title and author', () => {
-    const described = (reading: readonly { source: string; text: string }[]) =>
-      reading.map(({ source, text }) => {
-        const found = course.sources.find((each) => each.value.id === source)?.value;
-        return [found?.title, found?.author, found?.year, text].join(' · ');
+  test('it lists the books and papers by title and author', () => {
+    const describeReadingList = (readingList: readonly { source: string; text: string }[]) =>
+      readingList.map(({ source, text }) => {
+        const details = course.sources.find((candidate) => candidate.value.id === source)?.value;
+        return [details?.title, details?.author, details?.year, text].join(' · ');
       });
-    const books = described(track.books);
-    const papers = described(track.papers);
-    const isIn = (list: readonly string[]) => (words: readonly string[]) =>
-      list.some((text) => words.every((word) => spoken(text).includes(spoken(word))));
-    expect(courseBrief.books.filter(isIn(books))).toEqual(courseBrief.books);
-    expect(courseBrief.papers.filter(isIn(papers))).toEqual(courseBrief.papers);
+    const books = describeReadingList(track.books);
+    const papers = describeReadingList(track.papers);
+    const isListedIn = (descriptions: readonly string[]) => (phrases: readonly string[]) =>
+      descriptions.some((text) => phrases.every((phrase) => normalise(text).includes(normalise(phrase))));
+    expect(courseBrief.books.filter(isListedIn(books))).toEqual(courseBrief.books);
+    expect(courseBrief.papers.filter(isListedIn(papers))).toEqual(courseBrief.papers);
   });
 
-  test('the recap of the series and the closing quote', () => {
-    expect(track.recap.map(({ name, text }) => [name, spoken(text)])).toEqual(courseBrief.recap);
-    expect([spoken(track.quote!.text), track.quote!.by]).toEqual([
-      spoken(courseBrief.quote.text),
+  test('it has the series recap and the closing quote', () => {
+    expect(track.recap.map(({ name, text }) => [name, normalise(text)])).toEqual(courseBrief.recap);
+    expect([normalise(track.quote!.text), track.quote!.by]).toEqual([
+      normalise(courseBrief.quote.text),
       courseBrief.quote.by,
     ]);
   });
 
   describe('the puzzles', () => {
-    const puzzles = course.puzzles.map((each) => each.value);
+    const puzzles = course.puzzles.map((puzzle) => puzzle.value);
     const rounds = puzzles.flatMap((puzzle) => puzzle.rounds);
 
     test('there are at least twenty-eight, numbered without gaps, each with at least two rounds', () => {

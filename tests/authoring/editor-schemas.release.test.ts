@@ -7,11 +7,11 @@ import { generateEditorSchemas } from '#authoring/editor-schemas.ts';
 const root = join(import.meta.dirname, '../..');
 const folder = join(root, 'content/schemas');
 
-test('installing the packages in a clone gives editors the same schemas as the build uses', () => {
+test('installing packages in a clone generates the same editor schemas that the build uses', () => {
   rmSync(folder, { recursive: true, force: true });
   const env = { ...process.env, npm_package_resolved: undefined };
   execFileSync(process.execPath, ['build/commands/prepare.mjs'], { cwd: root, env });
 
-  const written = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')] as const);
-  expect(new Map(written)).toEqual(generateEditorSchemas());
+  const generatedFiles = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')] as const);
+  expect(new Map(generatedFiles)).toEqual(generateEditorSchemas());
 });

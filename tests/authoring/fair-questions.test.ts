@@ -3,8 +3,8 @@ import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 const content = createPinnedContent();
 const banks = await Promise.all(['5.1', '5.2', '5.3'].map((id) => content.check(id)));
-const items = new Map(banks.flatMap((bank) => bank?.items ?? []).map((item) => [item.id, item]));
-const main = (await content.deck()).cards.filter(({ isDeeper }) => !isDeeper);
+const itemsById = new Map(banks.flatMap((bank) => bank?.items ?? []).map((item) => [item.id, item]));
+const mainCards = (await content.deck()).cards.filter(({ isDeeper }) => !isDeeper);
 
 test.each([
   ['merge-by-the-average', /Idempotent: x merged with x/],
@@ -14,8 +14,8 @@ test.each([
   ['traffic-after-two-zones-fall-silent', /Kubernetes Service/],
   ['three-votes-against-two', /for a new primary/],
   ['three-sales-plain-writes', /All the reads happen before the first write/],
-])('%s states what its key depends on: %s', (id, terms) => {
-  expect(JSON.stringify(items.get(id))).toMatch(terms);
+])('%s states what its correct answer depends on: %s', (id, terms) => {
+  expect(JSON.stringify(itemsById.get(id))).toMatch(terms);
 });
 
 test.each([
@@ -30,23 +30,23 @@ test.each([
   ['what-three-promises-prove', /highest ballot/],
   ['promoted-on-its-own', /semi-synchronous/],
   ['smallest-r-against-flicker', /unfinished/],
-])('%s grades a main card about its own idea', (id, terms) => {
-  expect(JSON.stringify(main.find((card) => card.id === items.get(id)?.card))).toMatch(terms);
+])('%s grades a main card that covers the same idea', (id, terms) => {
+  expect(JSON.stringify(mainCards.find((card) => card.id === itemsById.get(id)?.card))).toMatch(terms);
 });
 
 test.each([
   ['tail-of-a-hundred', /slowest reply/],
   ['three-roles-in-raft', /Follower, candidate and leader/],
 ])('%s is a main card, and has a basic fact as its answer', (id, terms) => {
-  expect(JSON.stringify(main.find((card) => card.id === id)?.answer)).toMatch(terms);
+  expect(JSON.stringify(mainCards.find((card) => card.id === id)?.answer)).toMatch(terms);
 });
 
-test('every question that counts something in its picture marks the solution there', () => {
-  const counting = [...items.values()].filter(
+test('every question that asks for a count from its picture shows the solution in the picture', () => {
+  const countingItems = [...itemsById.values()].filter(
     ({ kind, picture, prompt }) => picture && (kind === 'numeric' || /how (many|much|often)/i.test(prompt)),
   );
-  expect(counting).not.toEqual([]);
-  expect(counting.filter(({ solution }) => !solution?.picture).map(({ id }) => id)).toEqual([]);
+  expect(countingItems).not.toEqual([]);
+  expect(countingItems.filter(({ solution }) => !solution?.picture).map(({ id }) => id)).toEqual([]);
 });
 
 test('the step on optimistic locking teaches that changes to different fields can be combined', async () => {

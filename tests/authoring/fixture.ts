@@ -20,7 +20,8 @@ import type { Source } from '#content/reference/source.ts';
 import type { Module, SourceQuestion, Track } from '#content/track.ts';
 
 /**
- * A course with one module that follows every rule. It is small, so that a test can plant one error and see it alone.
+ * A one-module course that follows every rule. It's small, so that a test can introduce one error and see only that
+ * error reported.
  */
 export interface CourseFixture {
   track: Track;
@@ -65,39 +66,47 @@ export const fixturePaths = {
 export const checkFolder = `${fixtureFolder}modules/9.1/check/`;
 
 export function toContentFiles(fixture: CourseFixture): ContentFile[] {
-  const module = fixture.module.id;
+  const moduleId = fixture.module.id;
   const contents: Record<keyof typeof fixturePaths, unknown> = {
     track: fixture.track,
     module: fixture.module,
     section: fixture.section,
-    cards: { module, cards: fixture.cards },
-    items: { module, items: fixture.items },
+    cards: { module: moduleId, cards: fixture.cards },
+    items: { module: moduleId, items: fixture.items },
     concepts: { concepts: fixture.concepts },
     questions: { questions: fixture.questions },
     sources: { sources: fixture.sources },
     tombstones: { tombstones: fixture.tombstones },
     released: fixture.released,
   };
-  const puzzles = fixture.puzzles.map((puzzle) => [puzzlePath(puzzle.id), puzzle] as const);
-  const deeper = fixture.deeper.map((section) => [deeperPath(section.id), section] as const);
-  const files = Object.entries(contents).map(
-    ([name, content]) => [fixturePaths[name as keyof typeof fixturePaths].replace('9.1', module), content] as const,
+  const puzzleFiles = fixture.puzzles.map((puzzle) => [puzzlePath(puzzle.id), puzzle] as const);
+  const deeperFiles = fixture.deeper.map((section) => [deeperPath(section.id), section] as const);
+  const fixedFiles = Object.entries(contents).map(
+    ([name, content]) => [fixturePaths[name as keyof typeof fixturePaths].replace('9.1', moduleId), content] as const,
   );
-  const records = fixture.records.map((record) => [recordPath(record.id), record] as const);
-  const reference = fixture.referencePages.map((page) => [referencePath(page.protocol), page] as const);
-  const designs = fixture.designs.map((design) => [designPath(design.id), design] as const);
-  const outages = fixture.outages.map((outage) => [outageFilePath(outage.id), outage] as const);
-  const placed = fixture.drills.map(({ title: _title, ...place }) => place);
-  const drills = placed.length > 0 ? [[`${fixtureFolder}drills.json`, { drills: placed }] as const] : [];
-  return [...files, ...drills, ...deeper, ...puzzles, ...records, ...reference, ...designs, ...outages].map(
-    ([path, content]) => ({
-      path,
-      text: JSON.stringify(content, null, 2),
-    }),
-  );
+  const recordFiles = fixture.records.map((record) => [recordPath(record.id), record] as const);
+  const referenceFiles = fixture.referencePages.map((page) => [referencePath(page.protocol), page] as const);
+  const designFiles = fixture.designs.map((design) => [designPath(design.id), design] as const);
+  const outageFiles = fixture.outages.map((outage) => [outageFilePath(outage.id), outage] as const);
+  const drillPlacements = fixture.drills.map(({ title: _title, ...placement }) => placement);
+  const drillFiles =
+    drillPlacements.length > 0 ? [[`${fixtureFolder}drills.json`, { drills: drillPlacements }] as const] : [];
+  return [
+    ...fixedFiles,
+    ...drillFiles,
+    ...deeperFiles,
+    ...puzzleFiles,
+    ...recordFiles,
+    ...referenceFiles,
+    ...designFiles,
+    ...outageFiles,
+  ].map(([path, content]) => ({
+    path,
+    text: JSON.stringify(content, null, 2),
+  }));
 }
 
-/** No run in the fixture is simulated. */
+/** The fixture has no simulated runs, so it doesn't need a working simulator. */
 export const failingSimulator: RunSimulation = () => failed({ path: '', reason: 'there is no simulator here' });
 
 export function parseFixture(fixture: CourseFixture): Course {
@@ -106,14 +115,14 @@ export function parseFixture(fixture: CourseFixture): Course {
   return course.value;
 }
 
-/** The issues that the linter reports after a test has planted an error, as lines without their remedies. */
-export function lintFixtureAfter(plant: (fixture: CourseFixture) => void): string[] {
+/** Applies `editFixture` to a valid course, and returns the linter's issues as text, without their suggested fixes. */
+export function lintFixtureAfter(editFixture: (fixture: CourseFixture) => void): string[] {
   const fixture = validFixture();
-  plant(fixture);
+  editFixture(fixture);
   return lintCourse(parseFixture(fixture)).map((issue) => formatIssue({ ...issue, remedy: undefined }));
 }
 
-/** Gives a real family of drills a place in this course. */
+/** Places one of the real drill families in the fixture course. */
 export const validDrillFamily = (): DrillFamilySummary => ({
   id: 'compare-vectors',
   title: 'Which logbook is newer?',
@@ -135,11 +144,11 @@ export function validPuzzle(): Puzzle {
     section: 'two-harbours',
     story: ['You are the tide.'],
     cards: ['ferry-needs-two'],
-    rounds: [soundRound()],
+    rounds: [buildRound()],
   };
 }
 
-const soundRound = (): Puzzle['rounds'][number] => ({
+const buildRound = (): Puzzle['rounds'][number] => ({
   id: 'two-ferries',
   ask: 'Let two ferries meet [@harbour-1999].',
   parts: [{ text: '{ferries} have met', when: { atLeast: 2, of: 'ferries' } }],
@@ -195,7 +204,7 @@ export function validRecord(): RecordedRun {
   };
 }
 
-/** The same run with the messages between the servers. */
+/** The same run as `validRecord`, plus the messages between the servers. */
 export const validRecordWithMessages = (): RecordedRun => ({
   ...validRecord(),
   messages: [
@@ -212,24 +221,24 @@ export const validRecordWithMessages = (): RecordedRun => ({
   ],
 });
 
-/** A text of `count` words without any meaning. */
+/** Returns `count` words of meaningless text. */
 export const fillerText = (count: number): string =>
   Array.from({ length: count }, (_, index) => (index % 2 === 0 ? 'tide' : 'wind')).join(' ');
 
 export function getFixtureItem<Kind extends Item['kind']>(fixture: CourseFixture, kind: Kind): ItemOf<Kind> {
-  const found = fixture.items.find((each): each is ItemOf<Kind> => each.kind === kind);
-  if (found === undefined) throw new Error(`The fixture has no ${kind} item.`);
-  return found;
+  const item = fixture.items.find((candidate): candidate is ItemOf<Kind> => candidate.kind === kind);
+  if (item === undefined) throw new Error(`The fixture has no ${kind} item.`);
+  return item;
 }
 
 export function validFixture(): CourseFixture {
   return {
-    track: soundTrack(),
-    module: soundModule(),
-    section: soundSection(),
+    track: buildTrack(),
+    module: buildModule(),
+    section: buildSection(),
     deeper: [],
-    cards: soundCards(),
-    items: [...singles(), ...otherKinds()],
+    cards: buildCards(),
+    items: [...buildSingleChoiceItems(), ...buildOtherItems()],
     concepts: [
       {
         id: 'crossing',
@@ -255,7 +264,7 @@ export function validFixture(): CourseFixture {
         sources: [],
       },
     ],
-    questions: soundQuestions(),
+    questions: buildQuestions(),
     drills: [],
     puzzles: [],
     records: [],
@@ -278,8 +287,8 @@ export function validFixture(): CourseFixture {
   };
 }
 
-const named = (id: string) => ({ id, name: id, text: `What ${id} is.` });
-const run = (): NonNullable<Track['hook']>['run'] => ({
+const buildNamedEntry = (id: string) => ({ id, name: id, text: `What ${id} is.` });
+const buildRun = (): NonNullable<Track['hook']>['run'] => ({
   nodes: [
     { id: 'north', name: 'North' },
     { id: 'south', name: 'South' },
@@ -300,19 +309,19 @@ const run = (): NonNullable<Track['hook']>['run'] => ({
   ],
 });
 
-function soundTrack(): Track {
+function buildTrack(): Track {
   return {
     id: 'ferries',
     title: 'Ferries',
     subtitle: 'A small track',
     opening: ['Two harbours and a ferry.'],
-    difficulties: [named('fog'), named('tide'), named('wind'), named('night')],
+    difficulties: [buildNamedEntry('fog'), buildNamedEntry('tide'), buildNamedEntry('wind'), buildNamedEntry('night')],
     exactly: ['Fog delays a third of all ferries, 120 a year [@harbour-1999].'],
     path: { start: 'START', modules: ['9.1'], end: 'END' },
-    leadsTo: [{ ...named('sailing'), isOnPath: true }],
+    leadsTo: [{ ...buildNamedEntry('sailing'), isOnPath: true }],
     books: [{ source: 'harbour-1999', text: 'A good one.' }],
     papers: [{ source: 'harbour-1999', text: 'The same one.' }],
-    recap: [named('ships')],
+    recap: [buildNamedEntry('ships')],
     quote: { text: 'Ships are safe in harbour.', by: 'A. Pilot', source: 'harbour-1999' },
     hook: {
       prompt: 'Did the ferry arrive?',
@@ -321,16 +330,16 @@ function soundTrack(): Track {
         { id: 'no', text: 'No', why: 'You did not see that either.' },
         { id: 'unknown', text: 'Nobody knows', why: 'There was fog.', isRight: true },
       ],
-      run: run(),
+      run: buildRun(),
       outcome: 'There was fog.',
       startsAt: 'two-harbours',
     },
   };
 }
 
-const objectives = ['name-the-harbour', 'read-the-tide', 'cross-in-fog', 'keep-the-log'];
+const objectiveIds = ['name-the-harbour', 'read-the-tide', 'cross-in-fog', 'keep-the-log'];
 
-function soundModule(): Module {
+function buildModule(): Module {
   return {
     id: '9.1',
     title: 'Crossing',
@@ -340,7 +349,7 @@ function soundModule(): Module {
     summary: 'How to cross.',
     topics: ['water'],
     covers: [{ id: 'water', name: 'Water' }],
-    objectives: objectives.map((id) => ({ id, text: 'Say what it is.' })),
+    objectives: objectiveIds.map((id) => ({ id, text: 'Say what it is.' })),
     sections: ['two-harbours'],
     openingCase: { title: 'A ferry in fog', text: ['A ferry waited for the fog to lift [@harbour-1999].'] },
     mistakes: [{ id: 'fog-is-rare', said: 'Fog is rare.', instead: 'Fog is common.' }],
@@ -351,13 +360,13 @@ function soundModule(): Module {
   };
 }
 
-function soundSection(): Section {
+function buildSection(): Section {
   return {
     id: 'two-harbours',
     module: '9.1',
     title: 'Two harbours',
     covers: ['water'],
-    objectives: [...objectives],
+    objectives: [...objectiveIds],
     concepts: ['crossing'],
     guess: {
       prompt: 'How many harbours does a ferry need?',
@@ -377,7 +386,7 @@ function soundSection(): Section {
             kind: 'figure',
             id: 'letter-and-reply',
             title: 'A letter',
-            ...run(),
+            ...buildRun(),
             shownBefore: 1,
             prediction: {
               prompt: 'Who hears of it?',
@@ -421,7 +430,7 @@ function soundSection(): Section {
   };
 }
 
-function soundCards(): Card[] {
+function buildCards(): Card[] {
   return [
     {
       id: 'ferry-needs-two',
@@ -452,7 +461,7 @@ function soundCards(): Card[] {
   ];
 }
 
-function soundQuestions(): SourceQuestion[] {
+function buildQuestions(): SourceQuestion[] {
   const ids = ['what-if-fog', 'what-if-night', 'what-if-storm', 'what-if-ice', 'what-if-strike', 'what-if-sunday'];
   return ids.map((id) => ({
     id,
@@ -465,7 +474,7 @@ function soundQuestions(): SourceQuestion[] {
   }));
 }
 
-const ferries = [
+const ferryNames = [
   'Aurora',
   'Borealis',
   'Calypso',
@@ -484,11 +493,15 @@ const ferries = [
   'Perseus',
 ];
 
-/** Four items for each objective. The right option is neither the longest nor the shortest. */
-function singles(): Item[] {
-  return ferries.map((ferry, index) => ({
+/** Returns four items for each objective. The correct option is neither the longest nor the shortest. */
+function buildSingleChoiceItems(): Item[] {
+  return ferryNames.map((ferry, index) => ({
     kind: 'single' as const,
-    ...itemBase(`what-${ferry.toLowerCase()}-does`, `Captain of ${ferry}: which order?`, objectives[index % 4] ?? ''),
+    ...buildItemBase(
+      `what-${ferry.toLowerCase()}-does`,
+      `Captain of ${ferry}: which order?`,
+      objectiveIds[index % 4] ?? '',
+    ),
     options: [
       { id: 'ahead', text: 'Engines ahead now', why: 'Right, the quay is free.', isRight: true },
       { id: 'astern', text: 'Engines astern now', why: 'The misconception is haste.' },
@@ -497,7 +510,7 @@ function singles(): Item[] {
   }));
 }
 
-const itemBase = (id: string, prompt: string, objective = 'cross-in-fog') =>
+const buildItemBase = (id: string, prompt: string, objective = 'cross-in-fog') =>
   ({
     id,
     objective,
@@ -508,28 +521,29 @@ const itemBase = (id: string, prompt: string, objective = 'cross-in-fog') =>
     prompt,
   }) as const;
 
-const option = (id: string, isRight = false) => ({
+const buildOption = (id: string, isRight = false) => ({
   id,
   text: `Option ${id}`,
   why: 'Because it is so.',
   ...(isRight && { isRight }),
 });
 
-function otherKinds(): Item[] {
+/** Returns one item of each remaining kind. */
+function buildOtherItems(): Item[] {
   return [
     {
       kind: 'multiple',
-      ...itemBase('which-two-lights', 'Which two lights does a buoy show?'),
-      options: [option('red', true), option('green', true), option('mauve'), option('brown')],
+      ...buildItemBase('which-two-lights', 'Which two lights does a buoy show?'),
+      options: [buildOption('red', true), buildOption('green', true), buildOption('mauve'), buildOption('brown')],
     },
     {
       kind: 'ordering',
-      ...itemBase('steps-of-mooring', 'Order the steps of mooring.'),
-      steps: [option('bow'), option('stern'), option('gangway')],
+      ...buildItemBase('steps-of-mooring', 'Order the steps of mooring.'),
+      steps: [buildOption('bow'), buildOption('stern'), buildOption('gangway')],
     },
     {
       kind: 'matching',
-      ...itemBase('flags-and-words', 'Match flags with meanings.'),
+      ...buildItemBase('flags-and-words', 'Match flags with meanings.'),
       pairs: ['alfa', 'bravo', 'charlie'].map((id) => ({
         id,
         left: id,
@@ -539,7 +553,7 @@ function otherKinds(): Item[] {
     },
     {
       kind: 'numeric',
-      ...itemBase('knots-to-go', 'Compute the speed of the current.'),
+      ...buildItemBase('knots-to-go', 'Compute the speed of the current.'),
       answer: 4,
       tolerance: 0.5,
       unit: 'knots',
@@ -548,25 +562,25 @@ function otherKinds(): Item[] {
     },
     {
       kind: 'cloze',
-      ...itemBase('sides-of-a-ship', 'Facing forward, port is {{left-side}}.'),
-      blanks: [{ id: 'left-side', options: [option('left', true), option('right')] }],
+      ...buildItemBase('sides-of-a-ship', 'Facing forward, port is {{left-side}}.'),
+      blanks: [{ id: 'left-side', options: [buildOption('left', true), buildOption('right')] }],
     },
     {
       kind: 'hot-spot',
-      ...itemBase('where-it-was-lost', 'Point at the loss of the reply.'),
-      run: run(),
+      ...buildItemBase('where-it-was-lost', 'Point at the loss of the reply.'),
+      run: buildRun(),
       spots: [
-        { ...option('sent'), node: 'north', at: 0 },
-        { ...option('read'), node: 'south', at: 4 },
-        { ...option('lost', true), node: 'north', at: 9 },
+        { ...buildOption('sent'), node: 'north', at: 0 },
+        { ...buildOption('read'), node: 'south', at: 4 },
+        { ...buildOption('lost', true), node: 'north', at: 9 },
       ],
     },
     {
       kind: 'predict',
-      ...itemBase('after-the-letter', 'The letter has left. Predict what follows.'),
-      run: run(),
+      ...buildItemBase('after-the-letter', 'The letter has left. Predict what follows.'),
+      run: buildRun(),
       shownBefore: 1,
-      options: [option('silence'), option('reply', true), option('return')],
+      options: [buildOption('silence'), buildOption('reply', true), buildOption('return')],
     },
   ];
 }
@@ -575,31 +589,31 @@ function otherKinds(): Item[] {
 export function addDeeperSection(fixture: CourseFixture): void {
   const id = 'in-the-fog';
   const [card] = fixture.cards;
-  const [, asked] = fixture.items;
-  if (card === undefined || asked?.kind !== 'single') {
+  const [, item] = fixture.items;
+  if (card === undefined || item?.kind !== 'single') {
     throw new Error('The fixture has no card or no question to copy.');
   }
   fixture.module.deeper = [id];
-  fixture.deeper.push({ ...soundSection(), id, title: 'In the fog', recall: ['fog-hides', 'fog-lifts'] });
+  fixture.deeper.push({ ...buildSection(), id, title: 'In the fog', recall: ['fog-hides', 'fog-lifts'] });
   const paragraph = `${id}#two-are-enough`;
   fixture.cards.push(
     { ...card, id: 'fog-hides', paragraph, prompt: 'Fog hides the {{harbour}}.' },
     { ...card, id: 'fog-lifts', paragraph, prompt: 'Fog lifts at {{noon}}.' },
   );
   fixture.items.push(
-    { ...asked, id: 'who-hears-the-horn', card: 'fog-hides', teaches: paragraph, prompt: 'Who can hear a horn?' },
-    { ...asked, id: 'what-radar-shows', card: 'fog-lifts', teaches: paragraph, prompt: 'What appears on radar?' },
+    { ...item, id: 'who-hears-the-horn', card: 'fog-hides', teaches: paragraph, prompt: 'Who can hear a horn?' },
+    { ...item, id: 'what-radar-shows', card: 'fog-lifts', teaches: paragraph, prompt: 'What appears on radar?' },
   );
 }
 
-/** Gives the first question with one right option a twin in which its second option is right, and returns that question. */
-export function addTwin(fixture: CourseFixture, twin: object = {}): ItemOf<'single'> {
-  const first = getFixtureItem(fixture, 'single');
-  const whys = Object.fromEntries(first.options.map(({ id }) => [id, `In the fog, ${id} has its own reason.`]));
-  const changed = { id: 'same-in-fog', fact: 'The day is clear.', instead: 'There is fog.' };
-  return Object.assign(first, {
-    prompt: `The day is clear. ${first.prompt}`,
+/** Gives the first single-choice item a twin whose second option is correct, and returns the original item. */
+export function addTwin(fixture: CourseFixture, twinOverrides: object = {}): ItemOf<'single'> {
+  const item = getFixtureItem(fixture, 'single');
+  const whys = Object.fromEntries(item.options.map(({ id }) => [id, `In the fog, ${id} has its own reason.`]));
+  const changedFact = { id: 'same-in-fog', fact: 'The day is clear.', instead: 'There is fog.' };
+  return Object.assign(item, {
+    prompt: `The day is clear. ${item.prompt}`,
     idea: 'The weather decides the order',
-    twin: { ...changed, right: first.options[1]?.id, whys, ...twin },
+    twin: { ...changedFact, right: item.options[1]?.id, whys, ...twinOverrides },
   });
 }

@@ -1,3 +1,6 @@
+/**
+ * Courses written for earlier releases may quote the simulator's old wording, which is migrated when they're parsed.
+ */
 import { describe, expect, test } from 'vitest';
 import { migrateCondition, migrateSystem, migrateWhatIf } from '#authoring/legacy-wordings/conditions.ts';
 import { migratePartialQuote } from '#authoring/legacy-wordings/quotes.ts';
@@ -18,104 +21,111 @@ import { toContentFiles, validFixture } from './fixture.ts';
 
 const course = loadParsedCourse(repositoryRoot);
 
-/** Reads a puzzle of the course whose first round is changed, and returns it as the app gets it. */
-function read(id: string, change: Partial<Round>, rest: (puzzle: Puzzle) => Partial<Puzzle> = () => ({})) {
+/** Edits one of the course's puzzles, keeping only its first round, and returns the parsed round, repair and issues. */
+function parseEditedPuzzle(
+  id: string,
+  roundOverrides: Partial<Round>,
+  getPuzzleOverrides: (puzzle: Puzzle) => Partial<Puzzle> = () => ({}),
+) {
   const puzzle = course.puzzles.find(({ value }) => value.id === id)?.value;
   assert(puzzle?.rounds[0], `the course has the puzzle ${id}`);
-  const puzzles = [{ ...puzzle, rounds: [{ ...puzzle.rounds[0], ...change }], ...rest(puzzle) }];
-  const parsed = parseCourse(toContentFiles({ ...validFixture(), puzzles }), runSimulation);
-  assert(parsed.ok, 'the puzzle is well formed');
-  const result = parsed.value.puzzles[0]?.value;
+  const puzzles = [{ ...puzzle, rounds: [{ ...puzzle.rounds[0], ...roundOverrides }], ...getPuzzleOverrides(puzzle) }];
+  const parseResult = parseCourse(toContentFiles({ ...validFixture(), puzzles }), runSimulation);
+  assert(parseResult.ok, 'the puzzle is well formed');
+  const parsedPuzzle = parseResult.value.puzzles[0]?.value;
   return {
-    round: result?.rounds[0],
-    repair: result?.repair,
-    issues: checkAllPuzzleGames(parsed.value).map(formatIssue),
+    round: parsedPuzzle?.rounds[0],
+    repair: parsedPuzzle?.repair,
+    issues: checkAllPuzzleGames(parseResult.value).map(formatIssue),
   };
 }
 
-function runOf(simulation: Simulation): Run {
-  const filled = expandRuns({ simulation }, runSimulation);
-  if (!filled.ok) throw new Error(filled.error.map(({ reason }) => reason).join('\n'));
-  return filled.value as Run;
+function simulateRun(simulation: Simulation): Run {
+  const result = expandRuns({ simulation }, runSimulation);
+  if (!result.ok) throw new Error(result.error.map(({ reason }) => reason).join('\n'));
+  return result.value as Run;
 }
 
-const textsOf = (simulation: Simulation): readonly string[] => runOf(simulation).events.map(({ text }) => text);
+const getEventTexts = (simulation: Simulation): readonly string[] =>
+  simulateRun(simulation).events.map(({ text }) => text);
 
 describe('a puzzle', () => {
   test.for([
     ['stored at', 'confirmed by'],
     ['stored', 'confirmed by'],
     ['at nobody', 'confirmed by nobody'],
-  ] as const)('that marks “%s” marks “%s”', ([former, present]) => {
-    const { round, issues } = read('new-then-old', { marks: ['→ nothing', former] });
+  ] as const)('has the old mark “%s” migrated to “%s”', ([oldMark, newMark]) => {
+    const { round, issues } = parseEditedPuzzle('new-then-old', { marks: ['→ nothing', oldMark] });
     expect(issues).toEqual([]);
-    expect(round?.marks).toEqual(['→ nothing', present]);
+    expect(round?.marks).toEqual(['→ nothing', newMark]);
   });
 
-  test('has the marks of its repair reworded too', () => {
-    const { repair } = read('new-then-old', {}, (puzzle) => ({
+  test('has its repair’s marks migrated too', () => {
+    const { repair } = parseEditedPuzzle('new-then-old', {}, (puzzle) => ({
       repair: puzzle.repair && { ...puzzle.repair, marks: ['stored at'] },
     }));
     expect(repair?.marks).toContain('confirmed by');
   });
 
-  test('is still told about a mark that no release had', () => {
-    expect(read('new-then-old', { marks: ['stored by'] }).issues).toEqual([
+  test('still gets an error for a mark that never existed in any release', () => {
+    expect(parseEditedPuzzle('new-then-old', { marks: ['stored by'] }).issues).toEqual([
       expect.stringContaining('no machine says “stored by”'),
     ]);
   });
 
-  test('explains the move that it names by its line, as the first release did', () => {
-    const { round, issues } = read('new-then-old', { why: [{ of: 'Client 1 asks: write x', text: 'It begins.' }] });
+  test('can explain a move by quoting its wording from the first release', () => {
+    const { round, issues } = parseEditedPuzzle('new-then-old', {
+      why: [{ of: 'Client 1 asks: write x', text: 'It begins.' }],
+    });
     expect(issues).toEqual([]);
     expect(round?.why).toEqual([{ of: 'Client 1 writes x', text: 'It begins.' }]);
   });
 });
 
 describe('a figure', () => {
-  const pods = { protocol: 'kubernetes-replica-set' };
+  const podSimulation = { protocol: 'kubernetes-replica-set' };
 
-  test('makes the moves that name a node by its former name, and keeps its own sentences', () => {
+  test('can use a node’s old name in its moves, and keeps its custom narration', () => {
     const says = [{ of: 'Its cache crashes.', text: 'The cache is lost.' }];
-    const simulation = { ...pods, moves: ['Crash Its cache', 'Restart Its cache'], says };
-    expect(textsOf(simulation)).toEqual(expect.arrayContaining(['The cache is lost.', 'Cache starts again.']));
-    expect(runOf(simulation).simulation?.moves).toEqual(['Crash Cache', 'Restart Cache']);
+    const simulation = { ...podSimulation, moves: ['Crash Its cache', 'Restart Its cache'], says };
+    expect(getEventTexts(simulation)).toEqual(expect.arrayContaining(['The cache is lost.', 'Cache starts again.']));
+    expect(simulateRun(simulation).simulation?.moves).toEqual(['Crash Cache', 'Restart Cache']);
   });
 
-  test('has its timed faults', () => {
+  test('can use a node’s old name in its timed faults', () => {
     const timed = { seed: 1, until: 5, faults: [{ at: 1, move: 'Crash Its cache' }] };
-    expect(textsOf({ ...pods, timed })).toContain('Cache crashes.');
+    expect(getEventTexts({ ...podSimulation, timed })).toContain('Cache crashes.');
   });
 
-  test('may give a node its former name back', () => {
+  test('may give a node its old name back', () => {
     const names = ['API server', 'Its cache', 'Controller'];
     const timed = { seed: 1, until: 5, faults: [{ at: 1, move: 'Crash Its cache' }] };
-    expect(textsOf({ ...pods, names, timed })).toContain('Its cache crashes.');
+    expect(getEventTexts({ ...podSimulation, names, timed })).toContain('Its cache crashes.');
   });
 
-  test('counts nth among the steps that had the same sentence', () => {
+  test('counts `nth` among the steps that shared the same old sentence', () => {
     const simulation = {
       protocol: 'quorum-register',
       requests: [[], [], [], [{ kind: 'write', value: 'x' }, { kind: 'read' }]],
       timed: { seed: 1, until: 1000 },
     };
-    const present = textsOf(simulation);
-    const second = present.indexOf('Client 1: writes x back.');
-    expect(present.slice(0, second)).toContain('Client 1: writes x.');
+    const currentTexts = getEventTexts(simulation);
+    const writeBackIndex = currentTexts.indexOf('Client 1: writes x back.');
+    expect(currentTexts.slice(0, writeBackIndex)).toContain('Client 1: writes x.');
     const says = [{ of: 'Client 1: stores x.', nth: 2, text: 'The reader writes.' }];
-    expect(textsOf({ ...simulation, says })).toEqual(present.with(second, 'The reader writes.'));
+    expect(getEventTexts({ ...simulation, says })).toEqual(currentTexts.with(writeBackIndex, 'The reader writes.'));
   });
 
-  test('decides an answer by former words', () => {
+  test('can use old wording to decide which option is correct', () => {
     const options = [{ said: ['Its cache crashes'] }, { unsaid: ['Its cache crashes'] }];
-    expect(resolveCorrectOptions(options, { ...pods, moves: ['Crash Its cache'] }, runSimulation)).toEqual({
+    expect(resolveCorrectOptions(options, { ...podSimulation, moves: ['Crash Its cache'] }, runSimulation)).toEqual({
       ok: true,
       value: [{ isRight: true }, { isRight: false }],
     });
   });
 });
 
-test('a step starts with the moves that it names in former words', () => {
+test('a step can use old wording for its starting moves', () => {
   const system = { protocol: 'raft-steps' };
   const ask = { kind: 'move' as const, prompt: '', system, goal: { breaks: '' }, moves: 1, missed: '' };
   const start = ['S1 is elected by S1, S2', 'S1 appends an entry of its term'];
@@ -126,7 +136,7 @@ test('a step starts with the moves that it names in former words', () => {
   });
 });
 
-test('the names of moves, the faults of the lab and the values in conditions are reworded', () => {
+test('move names, lab faults and values in conditions are migrated', () => {
   const system = { protocol: 'kubernetes-replica-set', moves: ['deliver', 'drop to Its cache'] };
   expect(migrateSystem(system, system).moves).toEqual(['deliver', 'drop to Cache']);
   const whatIf = course.whatIfs.find(({ value }) => value.protocol === system.protocol)?.value;
@@ -139,7 +149,7 @@ test('the names of moves, the faults of the lab and the values in conditions are
   });
 });
 
-test('words that the simulator still says mean only what they say', () => {
+test('a quote isn’t migrated if the simulator still produces it, or if it’s for another protocol', () => {
   const phrases = ['confirmed by A', 'stored twice'];
   expect(migratePartialQuote({ protocol: 'quorum-register' }, 'mark', 'stored', phrases)).toEqual(['stored']);
   expect(migratePartialQuote({ protocol: 'paxos' }, 'mark', 'stored at', phrases)).toEqual(['stored at']);

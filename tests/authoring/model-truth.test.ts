@@ -8,31 +8,31 @@ import { findCausalViolation } from '#tests/support/causal.ts';
 import { checkedModels, isForbiddenByModel, parseRegisterAccesses } from './brute-force-models.ts';
 
 const course = loadParsedCourse(join(import.meta.dirname, '../..'));
-const maps = allSections(course).flatMap(({ value }) =>
+const modelMaps = allSections(course).flatMap(({ value }) =>
   getSectionBlocks(value).filter((block) => block.kind === 'models'),
 );
 
 describe('the maps of consistency models', () => {
-  test('exist', () => expect(maps.length).toBeGreaterThan(0));
+  test('exist', () => expect(modelMaps.length).toBeGreaterThan(0));
 
   test('contain only models that have a checker', () => {
-    for (const { models } of maps) {
+    for (const { models } of modelMaps) {
       expect(models.filter(({ id }) => !checkedModels.has(id)).map(({ id }) => id)).toEqual([]);
     }
   });
 
-  test.each(maps.flatMap(({ models }) => models.map((model) => ({ ...model, models }))))(
-    'say correctly which models forbid the history of $id',
+  test.each(modelMaps.flatMap(({ models }) => models.map((model) => ({ ...model, models }))))(
+    'correctly list the models that forbid the history of $id',
     ({ history, models }) => {
-      const parts = parseRegisterAccesses(history.operations);
-      expect(models.map(({ id }) => id).filter((id) => isForbiddenByModel(id, parts))).toEqual(
+      const accesses = parseRegisterAccesses(history.operations);
+      expect(models.map(({ id }) => id).filter((id) => isForbiddenByModel(id, accesses))).toEqual(
         models.map(({ id }) => id).filter((id) => history.forbiddenBy.includes(id)),
       );
     },
   );
 
-  test('agree with the simulator’s checker of causal consistency', () => {
-    for (const { history } of maps.flatMap(({ models }) => models)) {
+  test('agree with the simulator’s causal consistency checker', () => {
+    for (const { history } of modelMaps.flatMap(({ models }) => models)) {
       const log = parseRegisterAccesses(history.operations).map(({ client, kind, register, value }) => ({
         process: client.charCodeAt(0),
         kind,

@@ -1,4 +1,4 @@
-/** Advice that loses data or hides an outage if one of its conditions is left out. */
+/** Protects advice that would lose data or hide an outage if one of its conditions were left out. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -12,18 +12,25 @@ import { expectCaveats } from './caveat-terms.ts';
 const course = getPinnedCourse();
 const sections = allSections(course).map(({ value }) => value);
 
-function textIn(section: Section, id: string): string {
-  const current = findStepById(section.steps, id)?.id ?? id;
-  const block = getSectionBlocks(section).find((each) => each.id === current);
+function getBlockText(section: Section, id: string): string {
+  const currentId = findStepById(section.steps, id)?.id ?? id;
+  const block = getSectionBlocks(section).find((candidate) => candidate.id === currentId);
   if (block === undefined) return '';
   return block.kind === 'code' ? block.lines.join('\n') : getBlockProse(block).join(' ');
 }
 
-/** Like a link, this follows a block to the step that has replaced it, or to another section of its module. */
-function blockAt(place: string): string {
-  const [module, section, id = ''] = place.split(/[/#]/);
-  const textsIn = (matches: (each: Section) => boolean) => sections.filter(matches).map((each) => textIn(each, id));
-  return textsIn((each) => each.id === section).join('') || textsIn((each) => each.module === module).join('');
+/**
+ * Returns the text at `module/section#block`. Like a link, this follows a block to the step that replaced it, or to
+ * another section in the same module.
+ */
+function findTextAt(location: string): string {
+  const [moduleId, sectionId, blockId = ''] = location.split(/[/#]/);
+  const getTextsFrom = (isMatch: (section: Section) => boolean) =>
+    sections.filter(isMatch).map((section) => getBlockText(section, blockId));
+  return (
+    getTextsFrom((section) => section.id === sectionId).join('') ||
+    getTextsFrom((section) => section.module === moduleId).join('')
+  );
 }
 
 test.each([
@@ -93,14 +100,16 @@ test.each([
   ['5.3/quorums-that-overlap#why-they-meet', 'N replicas, replication factor'],
   ['5.3/quorums-that-overlap#one-is-cheaper', 'QUORUM, majority, replicas'],
   ['5.3/kafka-acknowledgements#three-levels-of-acks', 'shards, partitions'],
-])('%s keeps its conditions', (place, ...caveats) => expectCaveats(blockAt(place), caveats));
+])('%s states its conditions', (location, ...caveats) => expectCaveats(findTextAt(location), caveats));
 
 test.each([
   ['5.2/agreeing-on-one-value#alert-on-no-leader', /failed writes/],
   ['5.1/slow-or-dead#make-the-error-harmless', /attempt number|decline/],
-])('%s leaves out %s, which would mislead there', (place, terms) => expect(blockAt(place)).not.toMatch(terms));
+])('%s doesn’t mention %s, which would be misleading there', (location, terms) =>
+  expect(findTextAt(location)).not.toMatch(terms),
+);
 
-/** Every line of the lessons' files, in which each paragraph, card side and option has a line of its own. */
+/** The lesson files as lines of JSON, formatted so that each paragraph, card side and option is on its own line. */
 const lessonLines = [...course.writtenFiles]
   .filter(([file]) => /distributed-systems\/(modules|concepts|puzzles|track|questions)/.test(file))
   .flatMap(([, json]) => JSON.stringify(filterPinnedJson(json), null, 1).split('\n'));
@@ -110,10 +119,10 @@ test.each([
   ['an answer that forbids retries', /do not retry|not to retry/, /\bkey\b|final answer/],
   ['a round trip between zones', /\d ms between zones/, /\b2 ms/],
   ['a partition of DynamoDB', /DynamoDB.*(?<!network )\bpartition/, /shard/],
-])('wherever the lessons mention %s, they qualify it', (_, claim, condition) => {
-  const mentions = lessonLines.filter((line) => claim.test(line));
+])('wherever the lessons mention %s, they qualify it', (_, claimPattern, conditionPattern) => {
+  const mentions = lessonLines.filter((line) => claimPattern.test(line));
   expect(mentions).not.toEqual([]);
-  expect(mentions.filter((line) => !condition.test(line))).toEqual([]);
+  expect(mentions.filter((line) => !conditionPattern.test(line))).toEqual([]);
 });
 
 test('no lesson counts a quorum’s N in machines, or sets Cassandra’s timestamps by hand', () => {
@@ -121,6 +130,6 @@ test('no lesson counts a quorum’s N in machines, or sets Cassandra’s timesta
 });
 
 test('the page on partial partitions says that our own run did not end like Cloudflare’s outage', () => {
-  const concepts = join(import.meta.dirname, '../../content/distributed-systems/concepts/cap-and-partitions.json');
-  expectCaveats(readFileSync(concepts, 'utf8'), ['Cloudflare, write, run, etcd 3.4']);
+  const conceptsPath = join(import.meta.dirname, '../../content/distributed-systems/concepts/cap-and-partitions.json');
+  expectCaveats(readFileSync(conceptsPath, 'utf8'), ['Cloudflare, write, run, etcd 3.4']);
 });

@@ -1,6 +1,6 @@
 import type { ReferencePage } from '#content/reference/reference-page.ts';
 
-/** A page to look up two-phase commit, for the course of the fixture. */
+/** A reference page about two-phase commit, for the fixture course. */
 export const validReferencePage = (): ReferencePage => ({
   protocol: 'two-phase-commit',
   name: 'Two-phase commit',

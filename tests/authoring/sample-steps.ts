@@ -1,4 +1,4 @@
-/** Puts the sample of each action into the fixture, for the tests that every action has to pass. */
+/** Puts each action's sample into the fixture, for the contract tests that every action has to pass. */
 import { getActionAuthoring, authoringByActionKind } from '#authoring/actions.ts';
 import { getActionRules } from '#content/actions/actions.ts';
 import type { StepAction, Step } from '#content/lessons/step.ts';
@@ -20,7 +20,7 @@ export const buildSampleStep = (ask: StepAction): Step => ({
   ask: structuredClone(ask),
 });
 
-/** Makes the sample the last step of the fixture's section. */
+/** Returns a fixture edit that converts the section to steps and replaces the last one with the sample. */
 export const withSampleStep =
   (ask: StepAction) =>
   (fixture: CourseFixture): void => {

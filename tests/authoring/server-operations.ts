@@ -1,8 +1,11 @@
-/** Recognises what changes the configuration, the members or the stored data of a running server. */
+/** Detects commands that change a running server's configuration, membership or stored data. */
 
-/** What each tool may be told to do, without its options. All else counts as a change, so a new command is caught too. */
-const readsOfTool: Readonly<Record<string, RegExp>> = {
-  // `lock` is how a script takes a lock, and so it is application code.
+/**
+ * The allowed subcommands for each tool, matched after options are removed. Anything else counts as a change, so new
+ * commands are caught too.
+ */
+const allowedCommandsByTool: Readonly<Record<string, RegExp>> = {
+  // `lock` is allowed because it's how a script takes a lock, which makes it application code.
   etcdctl: /^(get|watch|endpoint|member list|alarm list|lease timetolive|snapshot save|lock$)/,
   etcdutl: /^snapshot status/,
   kubectl: /^(get|describe|logs|rollout status)/,
@@ -16,7 +19,7 @@ const readsOfTool: Readonly<Record<string, RegExp>> = {
 };
 
 /** Commands that can be recognised without the name of a tool. */
-const operations: readonly RegExp[] = [
+const operationPatterns: readonly RegExp[] = [
   /\bALTER SYSTEM (SET|RESET)\b|\b(ALTER|CREATE|DROP) (TABLE|EXTENSION|DATABASE|KEYSPACE|ROLE|SUBSCRIPTION)\b/,
   /\balter system (re)?set\b|\bTRUNCATE\b|\b(COMMIT|ROLLBACK) PREPARED '/,
   /\bpg_(promote|reload_conf|(cancel|terminate)_backend|wal_replay_(pause|resume)|(create|drop)_\w*slot)\(/,
@@ -27,32 +30,35 @@ const operations: readonly RegExp[] = [
   /\bcurl\b.*-X ?(PUT|POST|PATCH|DELETE)\b|\brm -/,
 ];
 
-function changesIn(code: string): readonly string[] {
+/** Splits shell code into commands, and returns those that call a known tool with a subcommand that isn't allowed. */
+function findToolChanges(code: string): readonly string[] {
   return code.split(/\n|&&|[|;]|\$\(/).filter((command) => {
     const words = command.trim().split(/\s+/);
-    const start = words.findIndex((word) => Object.hasOwn(readsOfTool, word));
-    const reads = readsOfTool[words[start] ?? ''];
-    const told = words.slice(start + 1).filter((word) => !word.startsWith('-'));
-    return reads !== undefined && told.length > 0 && !reads.test(told.join(' '));
+    const toolIndex = words.findIndex((word) => Object.hasOwn(allowedCommandsByTool, word));
+    const allowedPattern = allowedCommandsByTool[words[toolIndex] ?? ''];
+    const args = words.slice(toolIndex + 1).filter((word) => !word.startsWith('-'));
+    return allowedPattern !== undefined && args.length > 0 && !allowedPattern.test(args.join(' '));
   });
 }
 
-const operationsIn = (text: string): readonly string[] => operations.flatMap((each) => each.exec(text)?.[0] ?? []);
+const matchOperationPatterns = (text: string): readonly string[] =>
+  operationPatterns.flatMap((pattern) => pattern.exec(text)?.[0] ?? []);
 
 export function findOperationsInText(text: string): readonly string[] {
   const inlineCode = [...text.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
-  return [...operationsIn(text), ...inlineCode.flatMap(changesIn)];
+  return [...matchOperationPatterns(text), ...inlineCode.flatMap(findToolChanges)];
 }
 
-/** A manifest or a line of options is as much a change as the command that applies it. */
+/** A YAML manifest or a line of options counts as a change, just like the command that applies it. */
 export function findOperationsInCode(language: string, lines: readonly string[]): readonly string[] {
   const code = lines.join('\n').replaceAll('\\\n', ' ');
   const settings = lines.filter((line) => language === 'yaml' || /^--[a-z]/.test(line));
-  return [...operationsIn(code), ...changesIn(code), ...settings];
+  return [...matchOperationPatterns(code), ...findToolChanges(code), ...settings];
 }
 
-const order =
+const RUNBOOK_INSTRUCTION_PATTERN =
   /(?:^|[.:] |\b(?:so|then|first|and) )(?:restart|promote|restore|defragment|compact|disarm|rebuild|drain) (?:the|one|each|every|all|an?|it|up)\b[^.]*/gi;
 
-/** Sentences that tell the reader to operate a server, as a runbook does. */
-export const findRunbookInstructions = (text: string): readonly string[] => text.match(order) ?? [];
+/** Returns the phrases that tell the reader to operate a server, as a runbook would. */
+export const findRunbookInstructions = (text: string): readonly string[] =>
+  text.match(RUNBOOK_INSTRUCTION_PATTERN) ?? [];

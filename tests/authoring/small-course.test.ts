@@ -1,4 +1,4 @@
-/** The course that the guide tells authors to copy. */
+/** Tests the small example course that the guide tells authors to copy. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { buildContent } from '#authoring/build-content.ts';
@@ -7,24 +7,28 @@ import { formatIssue } from '#authoring/issue.ts';
 import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
 import { listCourseFiles } from '#authoring/parse/read-content.ts';
 
-type Edit = readonly [before: string | RegExp, after: string];
+type Edit = readonly [search: string | RegExp, replacement: string];
 
-const FOLDER = 'examples/moon';
-const strict: Edit = ['"subject":', '"isStrict":true,"subject":'];
+const COURSE_FOLDER = 'examples/moon';
+const strictEdit: Edit = ['"subject":', '"isStrict":true,"subject":'];
 
-/** An edit changes its first match in each file, whose JSON has no spaces between its parts. */
-function checked(...edits: readonly Edit[]) {
-  const files = listCourseFiles(FOLDER).map((name) => {
-    const path = `${FOLDER}/${name}`;
+/**
+ * Applies the edits, and returns the course's errors and warnings. Each edit replaces its first match in every file,
+ * after the JSON has been minified.
+ */
+function checkCourse(...edits: readonly Edit[]) {
+  const files = listCourseFiles(COURSE_FOLDER).map((name) => {
+    const path = `${COURSE_FOLDER}/${name}`;
     const json = JSON.stringify(JSON.parse(readFileSync(path, 'utf8')));
-    return { path, text: edits.reduce((text, [before, after]) => text.replace(before, after), json) };
+    return { path, text: edits.reduce((text, [search, replacement]) => text.replace(search, replacement), json) };
   });
   const { course, issues, warnings } = buildContent('.', files);
-  const advice = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
-  return { errors: issues.map(formatIssue), warnings: [...advice, ...warnings].map(formatIssue) };
+  const advisoryWarnings = course ? filterApplicableIssues(course, findAdvisoryWarnings(course)) : [];
+  return { errors: issues.map(formatIssue), warnings: [...advisoryWarnings, ...warnings].map(formatIssue) };
 }
 
-test('it builds without an error or a warning', () => expect(checked()).toEqual({ errors: [], warnings: [] }));
+test('the example course builds without errors or warnings', () =>
+  expect(checkCourse()).toEqual({ errors: [], warnings: [] }));
 
 test.each<Edit>([
   ['It is night there.', 'It is simply night there!'],
@@ -34,12 +38,12 @@ test.each<Edit>([
   ['where-to-look', 'q10'],
   ['Low in the east', 'Low in the east, just above the horizon'],
 ])('“%s” may become “%s”, unless the course is strict', (...edit) => {
-  expect(checked(edit)).toEqual({ errors: [], warnings: [] });
-  expect(checked(strict, edit).errors.length).toBeGreaterThan(checked(strict).errors.length);
+  expect(checkCourse(edit)).toEqual({ errors: [], warnings: [] });
+  expect(checkCourse(strictEdit, edit).errors.length).toBeGreaterThan(checkCourse(strictEdit).errors.length);
 });
 
-test('a strict course has to write what this one leaves out', () => {
-  const { errors } = checked(strict);
+test('a strict course needs the keys that the example leaves out', () => {
+  const { errors } = checkCourse(strictEdit);
   for (const key of ['hook', 'path.end', 'books', 'objectives', 'ask', 'items[0].style', 'items[0].options']) {
     expect(errors).toContainEqual(expect.stringContaining(`.json: ${key}: `));
   }
@@ -57,33 +61,36 @@ test.each<readonly [string, Edit]>([
   ['a card has an answer', ['{{29.5}}', '29.5']],
   ['an outline needs its planned minutes', ['"sections":', '"status":"outline","sections":']],
   ['with “lanes” and “events”', ['"subject":', '"hook":{},"subject":']],
-])('what would break the app is an error: %s', (words, edit) => {
-  expect(checked(edit).errors).toContainEqual(expect.stringContaining(words));
+])('a mistake that would break the app is an error: %s', (message, edit) => {
+  expect(checkCourse(edit).errors).toContainEqual(expect.stringContaining(message));
 });
 
-test('markup that is not closed gets a warning', () => {
-  expect(checked(['*wanes*', '*wanes'])).toEqual({ errors: [], warnings: [expect.stringContaining('is not closed')] });
+test('unclosed markup gets a warning', () => {
+  expect(checkCourse(['*wanes*', '*wanes'])).toEqual({
+    errors: [],
+    warnings: [expect.stringContaining('is not closed')],
+  });
 });
 
 test.each(['{{c1::29.5}}', '{{c12::29.5::days}}'])(
-  'the numbered gap %s is named, but is only an error in a strict course',
-  (gap) => {
-    const named = expect.stringContaining(`write {{29.5}} instead of ${gap}`);
-    expect(checked(['{{29.5}}', gap])).toEqual({ errors: [], warnings: [named] });
-    expect(checked(strict, ['{{29.5}}', gap]).errors).toContainEqual(named);
+  'the numbered cloze %s is reported, but is only an error in a strict course',
+  (cloze) => {
+    const expectedMessage = expect.stringContaining(`write {{29.5}} instead of ${cloze}`);
+    expect(checkCourse(['{{29.5}}', cloze])).toEqual({ errors: [], warnings: [expectedMessage] });
+    expect(checkCourse(strictEdit, ['{{29.5}}', cloze]).errors).toContainEqual(expectedMessage);
   },
 );
 
-test('a gap may contain two colons', () => {
-  expect(checked(['{{29.5}}', '{{std::vector}}'])).toEqual({ errors: [], warnings: [] });
+test('a cloze may contain two colons', () => {
+  expect(checkCourse(['{{29.5}}', '{{std::vector}}'])).toEqual({ errors: [], warnings: [] });
 });
 
 test('"isStrict": false is the same as leaving it out', () => {
-  expect(checked(['"subject":', '"isStrict":false,"subject":'])).toEqual({ errors: [], warnings: [] });
+  expect(checkCourse(['"subject":', '"isStrict":false,"subject":'])).toEqual({ errors: [], warnings: [] });
 });
 
 test('the message for a missing key says what belongs there', () => {
-  expect(checked(strict).errors).toContainEqual(
+  expect(checkCourse(strictEdit).errors).toContainEqual(
     expect.stringContaining('items[0].style: add this key, with "recall", "scenario", "prediction" or "decision"'),
   );
 });

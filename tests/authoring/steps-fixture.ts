@@ -1,8 +1,8 @@
-/** Turns the section of the fixture into steps, with one of each kind. */
+/** Converts the fixture's section to steps, with one step of each kind. */
 import type { StepAction, StepActionOf, Step } from '#content/lessons/step.ts';
 import { lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from './fixture.ts';
 
-/** The text that the steps replace had four screens, of which the second and the fourth have moved elsewhere. */
+/** The steps replace a text section with four screens, of which the second and fourth have moved elsewhere. */
 export function convertToSteps(fixture: CourseFixture): void {
   fixture.cards.push({
     ...fixture.cards[1]!,
@@ -15,7 +15,16 @@ export function convertToSteps(fixture: CourseFixture): void {
     ...section,
     screens: [],
     savedScreens: 4,
-    steps: [choice(), statement(), oneTarget(), severalTargets(), dial(), prediction(), move(), ownWords()],
+    steps: [
+      buildChooseStep(),
+      buildStatementStep(),
+      buildSingleTargetStep(),
+      buildMultiTargetStep(),
+      buildDialStep(),
+      buildPredictStep(),
+      buildMoveStep(),
+      buildOwnWordsStep(),
+    ],
     atWork: [{ kind: 'paragraph', id: 'aside', text: 'Ask the harbour master [@harbour-1999].' }],
   };
 }
@@ -27,29 +36,29 @@ export function stepsFixture(): CourseFixture {
 }
 
 export function getFixtureStep({ section }: CourseFixture, id: string): Step {
-  const found = section.steps?.find((step) => step.id === id);
-  if (found === undefined) throw new Error(`The fixture has no step ${id}.`);
-  return found;
+  const step = section.steps?.find((candidate) => candidate.id === id);
+  if (step === undefined) throw new Error(`The fixture has no step ${id}.`);
+  return step;
 }
 
-/** The first question of this kind. */
+/** Returns the section's first action of this kind. */
 export function getFixtureAsk<Kind extends StepAction['kind']>(
   { section }: { readonly section: { readonly steps?: readonly Step[] | undefined } },
   kind: Kind,
 ): StepActionOf<Kind> {
-  const found = section.steps?.map(({ ask }) => ask).find((ask): ask is StepActionOf<Kind> => ask?.kind === kind);
-  if (found === undefined) throw new Error(`The fixture has no step of the kind ${kind}.`);
-  return found;
+  const action = section.steps?.map(({ ask }) => ask).find((ask): ask is StepActionOf<Kind> => ask?.kind === kind);
+  if (action === undefined) throw new Error(`The fixture has no step of the kind ${kind}.`);
+  return action;
 }
 
-/** The issues after a test has planted an error in the steps, without the name of the section's file. */
-export const lintStepsAfter = (plant: (fixture: CourseFixture) => unknown): string[] =>
+/** Converts the fixture to steps, applies `editFixture`, and returns the issues without the section's file name. */
+export const lintStepsAfter = (editFixture: (fixture: CourseFixture) => unknown): string[] =>
   lintFixtureAfter((fixture) => {
     convertToSteps(fixture);
-    plant(fixture);
+    editFixture(fixture);
   }).map((issue) => issue.replace(`${fixturePaths.section}: `, ''));
 
-const choice = (): Step => ({
+const buildChooseStep = (): Step => ({
   id: 'how-many',
   screen: 0,
   picture: {
@@ -74,7 +83,7 @@ const choice = (): Step => ({
   after: { meaning: 'Both shores have a harbour.', notes: [{ id: 'count', at: [160, 20], text: '2 harbours' }] },
 });
 
-const statement = (): Step => ({
+const buildStatementStep = (): Step => ({
   id: 'two-are-enough',
   screen: 1,
   replaces: ['long-way', 'fog-of-march'],
@@ -82,7 +91,7 @@ const statement = (): Step => ({
   text: 'A [crossing](concept:crossing) needs **two** harbours.',
 });
 
-const oneTarget = (): Step => ({
+const buildSingleTargetStep = (): Step => ({
   id: 'where-it-lands',
   screen: 1,
   picture: { basedOn: 'two-are-enough', meaning: 'The ferry heads south.' },
@@ -99,7 +108,7 @@ const oneTarget = (): Step => ({
   after: { meaning: 'The island is left behind.', without: ['island'] },
 });
 
-const severalTargets = (): Step => ({
+const buildMultiTargetStep = (): Step => ({
   id: 'who-has-a-quay',
   screen: 1,
   picture: { basedOn: 'how-many', meaning: 'A buoy floats by the route.' },
@@ -117,7 +126,7 @@ const severalTargets = (): Step => ({
   why: 'Both harbours are on land.',
 });
 
-const dial = (): Step => ({
+const buildDialStep = (): Step => ({
   id: 'how-deep',
   screen: 3,
   picture: { meaning: 'The basin is empty.' },
@@ -139,7 +148,7 @@ const dial = (): Step => ({
   after: { meaning: 'The ferry floats.', nodes: [{ id: 'ferry', at: [160, 60] }] },
 });
 
-const prediction = (): Step => ({
+const buildPredictStep = (): Step => ({
   id: 'letter-and-reply',
   screen: 3,
   text: 'North writes to South, and the reply falls overboard.',
@@ -157,7 +166,7 @@ const prediction = (): Step => ({
   why: 'South knows, and North does not.',
 });
 
-const move = (): Step => ({
+const buildMoveStep = (): Step => ({
   id: 'lose-the-receipt',
   screen: 3,
   text: 'A passenger has asked for a ticket.',
@@ -184,7 +193,7 @@ const move = (): Step => ({
   why: 'The shop charges before it replies.',
 });
 
-const ownWords = (): Step => ({
+const buildOwnWordsStep = (): Step => ({
   id: 'why-wait',
   screen: 3,
   ask: {
@@ -195,7 +204,7 @@ const ownWords = (): Step => ({
   },
 });
 
-/** The same steps, followed by a summary. */
+/** Like `convertToSteps`, but also adds a takeaway and a summary. */
 export function convertToStepsWithSummary(fixture: CourseFixture): void {
   convertToSteps(fixture);
   fixture.section.takeaway = 'A ferry joins two harbours.';
@@ -205,7 +214,7 @@ export function convertToStepsWithSummary(fixture: CourseFixture): void {
   };
 }
 
-/** The same steps, of which the last four have moved into the section `deep-water`. */
+/** Like `convertToSteps`, but moves the last four steps into a new section, `deep-water`. */
 export function convertToSplitSection(fixture: CourseFixture): void {
   convertToSteps(fixture);
   const { section } = fixture;
@@ -221,7 +230,7 @@ export function convertToSplitSection(fixture: CourseFixture): void {
   fixture.module.sections.push('deep-water');
 }
 
-/** The same steps, of which the last three are extra. The first of those teaches two cards and one question. */
+/** Like `convertToSteps`, but the last three steps are extra. The first of them teaches two cards and one question. */
 export function convertToStepsWithExtras(fixture: CourseFixture): void {
   convertToSteps(fixture);
   fixture.section.extra = { title: 'The fine print', from: 'letter-and-reply' };

@@ -4,12 +4,12 @@ import { loadParsedCourse } from '#build/compiled-content.ts';
 import { compileFiles } from '#authoring/compile/compile.ts';
 import type { CardFigures, Deck } from '#content/compiled.ts';
 
-test('at least 40 cards of the core have a figure, and the file of figures has exactly those of the deck', () => {
+test('at least 40 core cards have a figure, and the figures file has exactly the deck’s figures', () => {
   const course = loadParsedCourse(join(import.meta.dirname, '../../..'));
   const files = compileFiles(course);
-  const drawn = (files.get('cards') as Deck).cards.filter(({ figureId }) => figureId !== undefined);
-  expect(drawn.filter(({ isDeeper }) => !isDeeper).length).toBeGreaterThanOrEqual(40);
+  const cardsWithFigures = (files.get('cards') as Deck).cards.filter(({ figureId }) => figureId !== undefined);
+  expect(cardsWithFigures.filter(({ isDeeper }) => !isDeeper).length).toBeGreaterThanOrEqual(40);
   expect(Object.keys(files.get('card-figures') as CardFigures).toSorted()).toEqual(
-    drawn.map(({ id }) => id).toSorted(),
+    cardsWithFigures.map(({ id }) => id).toSorted(),
   );
 });

@@ -20,10 +20,14 @@ import {
   type CourseFixture,
 } from '../fixture.ts';
 
-function compiled<File>(name: string, change: (fixture: CourseFixture) => void = () => undefined): File {
+/** Compiles the fixture course after applying `editFixture`, and returns one of the output files. */
+function compileFile<Content>(
+  fileName: string,
+  editFixture: (fixture: CourseFixture) => void = () => undefined,
+): Content {
   const fixture = validFixture();
-  change(fixture);
-  return compileFiles(parseFixture(fixture)).get(name) as File;
+  editFixture(fixture);
+  return compileFiles(parseFixture(fixture)).get(fileName) as Content;
 }
 
 test('a course is compiled into one file for each kind of screen', () => {
@@ -45,7 +49,7 @@ test('a course is compiled into one file for each kind of screen', () => {
   ]);
 });
 
-test('puzzles have an index, and one file for each module with the sources and meanings that they use', () => {
+test('puzzles have an index, plus one file per module with the sources and definitions that they use', () => {
   const fixture = validFixture();
   fixture.puzzles.push(validPuzzle());
   const files = compileFiles(parseFixture(fixture));
@@ -67,21 +71,21 @@ test('a round without a proof is left out, and so is a puzzle without any rounds
   expect(compileFiles(parseFixture(fixture)).has('puzzles')).toBe(false);
 });
 
-test('deeper sections have a file of their own, which devices keep last, and the check does not ask about them', () => {
-  const deeper = compiled<DeeperContent>('optional/deeper-9.1', addDeeperSection);
+test('deeper sections go in their own file, which devices cache last, and are left out of the check', () => {
+  const deeper = compileFile<DeeperContent>('optional/deeper-9.1', addDeeperSection);
   expect(deeper.sections.map(({ id }) => id)).toEqual(['in-the-fog']);
   expect(deeper.recallCards.map(({ id }) => id)).toEqual(['fog-hides', 'fog-lifts']);
   expect(deeper.bank.items.map(({ id }) => id)).toEqual(['who-hears-the-horn', 'what-radar-shows']);
   expect(deeper.sources.map(({ id }) => id)).toEqual(['harbour-1999']);
-  expect(compiled('check-9.1', addDeeperSection)).toEqual(compiled('check-9.1'));
+  expect(compileFile('check-9.1', addDeeperSection)).toEqual(compileFile('check-9.1'));
 
-  const { summary, sections } = compiled<ModuleContent>('module-9.1', addDeeperSection);
+  const { summary, sections } = compileFile<ModuleContent>('module-9.1', addDeeperSection);
   expect(sections.map(({ id }) => id)).toEqual(['two-harbours']);
   expect(summary.deeper).toMatchObject([{ id: 'in-the-fog', title: 'In the fog', cards: 2 }]);
-  expect({ ...summary, deeper: [] }).toEqual(compiled<ModuleContent>('module-9.1').summary);
+  expect({ ...summary, deeper: [] }).toEqual(compileFile<ModuleContent>('module-9.1').summary);
 });
 
-test('recorded runs have a file of their own, which says where the course explains them', () => {
+test('recorded runs go in their own file, which lists where the course explains them', () => {
   const fixture = validFixture();
   const { id, title, system, version, recorded } = validRecord();
   fixture.records.push(validRecord());
@@ -101,28 +105,28 @@ test('recorded runs have a file of their own, which says where the course explai
     meanings: { crossing: 'Going over water' },
     sources: [{ id: 'harbour-1999' }],
   });
-  // What a link to the run says is part of the core course, because the runs themselves arrive later.
+  // The summary shown in a link to the run is in the core files, because the runs themselves are downloaded later.
   const summary = { id, title, system, version, recorded };
   expect(files.get('module-9.1')).toMatchObject({ records: [summary] });
   expect(files.get('concepts')).toMatchObject({ records: [summary] });
 });
 
-test('a recorded run is found by its error messages and by the words that people use at work', () => {
-  const { entries } = compiled<SearchFile>('search', (fixture) => fixture.records.push(validRecord()));
+test('search finds a recorded run by its error messages and by terms that people use at work', () => {
+  const { entries } = compileFile<SearchFile>('search', (fixture) => fixture.records.push(validRecord()));
   const record = entries.find(({ kind }) => kind === 'record');
   const words = `${record?.words} ${record?.keywords?.join(' ')}`.split(' ');
   expect(words).toEqual(expect.arrayContaining(['deadline', 'exceeded', 'split', 'brain']));
   expect(entries.map(({ path }) => path)).toContain('/learn/records/');
 });
 
-test('a module without items has no file for its check', () => {
+test('a module without items has no check file', () => {
   const fixture = validFixture();
   fixture.items = [];
   expect(compileFiles(parseFixture(fixture)).has('check-9.1')).toBe(false);
 });
 
-test('the index of the track sums up its modules and sections', () => {
-  const index = compiled<TrackIndex>('track');
+test('the track index summarises its modules and sections', () => {
+  const index = compileFile<TrackIndex>('track');
   expect(index).toMatchObject({ minutes: 2, keyConcepts: [{ id: 'crossing', name: 'Crossing', module: '9.1' }] });
   expect(index.modules[0]).toMatchObject({
     minutes: 2,
@@ -132,15 +136,15 @@ test('the index of the track sums up its modules and sections', () => {
   });
 });
 
-test('the file of a module has its recall cards, the sources that it cites and the meanings that it links to', () => {
-  const content = compiled<ModuleContent>('module-9.1');
+test('a module’s file has its recall cards, the sources that it cites and the definitions that it links to', () => {
+  const content = compileFile<ModuleContent>('module-9.1');
   expect(content.recallCards.map((card) => card.id)).toEqual(['ferry-needs-two', 'reply-is-lost']);
   expect(content.sources.map((source) => source.id)).toEqual(['harbour-1999']);
   expect(content.meanings).toEqual({ crossing: 'Going over water' });
 });
 
-test('cards are in the order in which they are taught, in whatever order they were written', () => {
-  const deck = compiled<Deck>('cards', (fixture) => fixture.cards.reverse());
+test('cards are sorted in teaching order, regardless of their order in the source', () => {
+  const deck = compileFile<Deck>('cards', (fixture) => fixture.cards.reverse());
   expect(deck.cards.map((card) => [card.id, card.section])).toEqual([
     ['ferry-needs-two', 'two-harbours'],
     ['reply-is-lost', 'two-harbours'],
@@ -148,13 +152,20 @@ test('cards are in the order in which they are taught, in whatever order they we
   ]);
 });
 
-test('a card belongs to the section that teaches it, or if only a concept’s page does, to the first section on that concept', () => {
+test('a card belongs to the section that teaches it, or to its concept’s first section if only the concept page does', () => {
   const course = parseFixture(validFixture());
   const [module] = course.modules;
   const [section] = module?.sections ?? [];
   if (!module || !section) throw new Error('The fixture has a section.');
-  const teaching = (id: string, ...concepts: string[]) => ({ ...section, value: { ...section.value, id, concepts } });
-  const sections = [teaching('before', 'bridge'), teaching('first', 'crossing'), teaching('two-harbours', 'crossing')];
+  const buildSection = (id: string, ...concepts: string[]) => ({
+    ...section,
+    value: { ...section.value, id, concepts },
+  });
+  const sections = [
+    buildSection('before', 'bridge'),
+    buildSection('first', 'crossing'),
+    buildSection('two-harbours', 'crossing'),
+  ];
   const deck = compileFiles({ ...course, modules: [{ ...module, sections }] }).get('cards') as Deck;
   expect(deck.cards.map((card) => [card.id, card.section])).toEqual([
     ['ferry-needs-two', 'two-harbours'],
@@ -164,14 +175,14 @@ test('a card belongs to the section that teaches it, or if only a concept’s pa
 });
 
 test('each pair of look-alikes is listed once', () => {
-  const deck = compiled<Deck>('cards', (fixture) =>
+  const deck = compileFile<Deck>('cards', (fixture) =>
     fixture.concepts[1]?.lookAlikes.push({ concept: 'crossing', difference: 'A crossing is wet.' }),
   );
   expect(deck.lookAlikes).toEqual([['bridge', 'crossing']]);
 });
 
-test('the deck lists only the tombstones of cards', () => {
-  const deck = compiled<Deck>('cards', (fixture) => {
+test('the deck lists tombstones for cards only', () => {
+  const deck = compileFile<Deck>('cards', (fixture) => {
     fixture.tombstones = [
       { id: 'old-card', kind: 'card', reason: 'Wrong.' },
       { id: 'old-item', kind: 'item', reason: 'Wrong.' },
@@ -181,7 +192,7 @@ test('the deck lists only the tombstones of cards', () => {
 });
 
 test('a bank has the major revisions of its cards, and the titles of the sections that teach its items', () => {
-  const bank = compiled<CheckBank>('check-9.1', (fixture) =>
+  const bank = compileFile<CheckBank>('check-9.1', (fixture) =>
     Object.assign(fixture.cards[0] ?? {}, { rev: '3.1', revReason: 'It was wrong.' }),
   );
   expect(bank.cardMajors).toEqual({ 'ferry-needs-two': 3 });
@@ -189,12 +200,15 @@ test('a bank has the major revisions of its cards, and the titles of the section
   expect(bank.concepts).toEqual({ crossing: 'Crossing' });
 });
 
-test('the file of questions has the titles of everything that the questions link to', () => {
-  expect(compiled<QuestionPages>('questions').titles).toEqual({ 'two-harbours': 'Two harbours', crossing: 'Crossing' });
+test('the questions file has the title of everything that the questions link to', () => {
+  expect(compileFile<QuestionPages>('questions').titles).toEqual({
+    'two-harbours': 'Two harbours',
+    crossing: 'Crossing',
+  });
 });
 
 test('search finds sections by their headings and concepts by their aliases', () => {
-  const { entries } = compiled<SearchFile>('search');
+  const { entries } = compileFile<SearchFile>('search');
   expect(entries.find((entry) => entry.kind === 'section')).toMatchObject({
     path: '/learn/9.1/two-harbours/',
     keywords: expect.arrayContaining(['At the quay']),
@@ -206,13 +220,13 @@ test('search finds sections by their headings and concepts by their aliases', ()
 });
 
 test('the `$schema` key, which only editors need, is not compiled', () => {
-  const shipped = compiled<ModuleContent>('module-9.1', (fixture) =>
+  const moduleContent = compileFile<ModuleContent>('module-9.1', (fixture) =>
     Object.assign(fixture.section, { $schema: '../x.json' }),
   );
-  expect(JSON.stringify(shipped)).not.toContain('$schema');
+  expect(JSON.stringify(moduleContent)).not.toContain('$schema');
 });
 
-test('a draft with references that lead nowhere can still be compiled', () => {
+test('a draft with broken references still compiles', () => {
   const fixture = validFixture();
   Object.assign(fixture.items[0] ?? {}, { teaches: 'nowhere#at-all', card: 'no-such-card' });
   Object.assign(fixture.cards[0] ?? {}, { paragraph: 'nowhere#at-all' });

@@ -4,19 +4,19 @@ import { findStepByBlockId, type Lesson } from '#content/lessons/lesson.ts';
 import { validFixture, type CourseFixture } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
-const lessonIn = ({ section, module }: CourseFixture): Lesson => compileLesson(section, module);
+const compileFixtureLesson = ({ section, module }: CourseFixture): Lesson => compileLesson(section, module);
 
-/** The numbers under which the steps are saved, and then that of the cards. */
-const numbersOf = ({ steps, cardsScreen }: Lesson): readonly number[] => [
+/** Returns the screen number that each step is saved under, followed by the number of the cards screen. */
+const getScreenNumbers = ({ steps, cardsScreen }: Lesson): readonly number[] => [
   ...steps.map(({ screen }) => screen),
   cardsScreen,
 ];
 
-test('a text becomes its guess and one step for each screen, and an inserted screen shares the number before it', () => {
+test('a text section becomes a guess plus one step per screen, and an inserted screen shares the previous number', () => {
   const fixture = validFixture();
   fixture.section.guess!.prompt = 'A ferry leaves. How many harbours does it need?';
   fixture.section.screens.splice(1, 0, { ...fixture.section.screens[1]!, id: 'inserted', isInserted: true });
-  const lesson = lessonIn(fixture);
+  const lesson = compileFixtureLesson(fixture);
   expect(lesson.steps).toMatchObject([
     {
       text: 'A ferry leaves.',
@@ -27,26 +27,26 @@ test('a text becomes its guess and one step for each screen, and an inserted scr
     { id: 'inserted' },
     { page: { title: 'On the water' } },
   ]);
-  expect(numbersOf(lesson)).toEqual([0, 1, 1, 2, 3]);
+  expect(getScreenNumbers(lesson)).toEqual([0, 1, 1, 2, 3]);
 });
 
-test('a text that has lost screens keeps its numbers, and a screen stands for the blocks that it replaces', () => {
+test('a text section keeps its numbers after screens are removed, and replaced block IDs lead to their replacement', () => {
   const fixture = validFixture();
   fixture.section.savedScreens = 4;
   Object.assign(fixture.section.screens[1]!, { savedAs: 3, replaces: ['gone'] });
-  const lesson = lessonIn(fixture);
-  expect(numbersOf(lesson)).toEqual([0, 1, 3, 5]);
+  const lesson = compileFixtureLesson(fixture);
+  expect(getScreenNumbers(lesson)).toEqual([0, 1, 3, 5]);
   expect(findStepByBlockId(lesson, 'gone')?.id).toBe('on-the-water');
 });
 
-test('a new step takes the number of its neighbour', () => {
+test('a new step takes its neighbour’s screen number', () => {
   const fixture = stepsFixture();
   fixture.section.steps = [{ id: 'a' }, { id: 'b', screen: 1 }, { id: 'c' }, { id: 'd', screen: 3 }, { id: 'e' }];
-  expect(numbersOf(lessonIn(fixture))).toEqual([1, 1, 1, 3, 3, 5]);
+  expect(getScreenNumbers(compileFixtureLesson(fixture))).toEqual([1, 1, 1, 3, 3, 5]);
 });
 
-test('steps that have replaced no text are saved under their indexes', () => {
+test('steps that don’t replace a text section are saved under their indexes', () => {
   const fixture = stepsFixture();
   Object.assign(fixture.section, { steps: [{ id: 'a' }, { id: 'b' }], savedScreens: undefined });
-  expect(numbersOf(lessonIn(fixture))).toEqual([0, 1, 2]);
+  expect(getScreenNumbers(compileFixtureLesson(fixture))).toEqual([0, 1, 2]);
 });

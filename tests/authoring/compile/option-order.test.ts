@@ -18,56 +18,59 @@ const puzzles = course.modules.flatMap(
 );
 
 const steps = sections.flatMap((section) => section.steps);
-const choicesIn = (asking: typeof steps) =>
-  asking.flatMap(({ ask }) => (ask && 'options' in ask ? [ask.options.map(({ isRight = false }) => isRight)] : []));
-const guesses = choicesIn(steps.filter(({ isGuess }) => isGuess));
-const choices = choicesIn(steps.filter(({ isGuess }) => !isGuess));
-const rightOf = ({ options, answer }: Figure['prediction']) => options.map(({ id }) => id === answer);
-const figures = steps
+/** Returns one array per multiple-choice step, which says whether each of its options is correct. */
+const listCorrectFlags = (stepList: typeof steps) =>
+  stepList.flatMap(({ ask }) => (ask && 'options' in ask ? [ask.options.map(({ isRight = false }) => isRight)] : []));
+const guessFlags = listCorrectFlags(steps.filter(({ isGuess }) => isGuess));
+const stepFlags = listCorrectFlags(steps.filter(({ isGuess }) => !isGuess));
+const getPredictionFlags = ({ options, answer }: Figure['prediction']) => options.map(({ id }) => id === answer);
+const figureFlags = steps
   .flatMap(({ page }) => page?.blocks ?? [])
-  .flatMap((block) => (block.kind === 'figure' ? [rightOf(block.prediction)] : []));
-const rounds = puzzles.flatMap((puzzle) => puzzle.rounds.map(({ prediction }) => rightOf(prediction)));
+  .flatMap((block) => (block.kind === 'figure' ? [getPredictionFlags(block.prediction)] : []));
+const roundFlags = puzzles.flatMap((puzzle) => puzzle.rounds.map(({ prediction }) => getPredictionFlags(prediction)));
 
 test.each([
-  { name: 'guesses', questions: guesses, count: 3 },
-  { name: 'steps', questions: choices, count: 3 },
-  { name: 'predictions in the reading', questions: figures, count: 3 },
-  { name: 'predictions of a puzzle with three options', questions: rounds, count: 3 },
-  { name: 'predictions of a puzzle with two options', questions: rounds, count: 2 },
-])('the right options of the $name appear equally often in every place', ({ questions, count }) => {
-  const asked = questions.filter((options) => options.length === count);
-  expect(asked.length).toBeGreaterThan(20);
+  { name: 'guesses', questions: guessFlags, count: 3 },
+  { name: 'steps', questions: stepFlags, count: 3 },
+  { name: 'predictions in the reading', questions: figureFlags, count: 3 },
+  { name: 'predictions of a puzzle with three options', questions: roundFlags, count: 3 },
+  { name: 'predictions of a puzzle with two options', questions: roundFlags, count: 2 },
+])('correct options are spread evenly across positions in the $name', ({ questions, count }) => {
+  const matchingQuestions = questions.filter((options) => options.length === count);
+  expect(matchingQuestions.length).toBeGreaterThan(20);
   for (let index = 0; index < count; index++) {
-    const share = asked.filter((options) => options[index]).length / asked.length;
+    const share = matchingQuestions.filter((options) => options[index]).length / matchingQuestions.length;
     expect(share).toBeGreaterThan(0.5 / count);
     expect(share).toBeLessThan(1.5 / count);
   }
 });
 
 test('the options of the opening question are in the same order in both files that contain it', () => {
-  const ids = (track: Pick<TrackIndex, 'hook'>) => track.hook!.options.map(({ id }) => id);
-  expect(ids(files.get('track') as TrackIndex)).toEqual(ids((files.get('front') as TrackFrontPage).track));
+  const getOptionIds = (track: Pick<TrackIndex, 'hook'>) => track.hook!.options.map(({ id }) => id);
+  expect(getOptionIds(files.get('track') as TrackIndex)).toEqual(
+    getOptionIds((files.get('front') as TrackFrontPage).track),
+  );
 });
 
-test('the order depends only on ids, so editing a text does not move any option', () => {
-  const orderAfter = (text: string) => {
+test('the order depends only on IDs, so editing an option’s text doesn’t move any option', () => {
+  const getOrderWithText = (text: string) => {
     const fixture = validFixture();
     const [option] = fixture.section.guess!.options;
     if (option) option.text = text;
     const content = compileFiles(parseFixture(fixture)).get('module-9.1') as ModuleContent;
     return getFixtureAsk({ section: content.sections[0]! }, 'choose').options.map(({ id }) => id);
   };
-  expect(orderAfter('Another wording')).toEqual(orderAfter('And yet another one'));
+  expect(getOrderWithText('Another wording')).toEqual(getOrderWithText('And yet another one'));
 });
 
-test('the options of a step are shuffled, unless they are amounts in their order', () => {
+test('a step’s options are shuffled, unless they’re marked as ordered', () => {
   const ids = ['one', 'two', 'three', 'four'];
-  const orderIf = (isOrdered: true | undefined) => {
+  const getOptionOrder = (isOrdered: true | undefined) => {
     const fixture = stepsFixture();
     Object.assign(getFixtureAsk(fixture, 'choose'), { isOrdered, options: ids.map((id) => ({ id, text: id })) });
     const [section] = (compileFiles(parseFixture(fixture)).get('module-9.1') as ModuleContent).sections;
     return getFixtureAsk({ section: section! }, 'choose').options.map(({ id }) => id);
   };
-  expect(orderIf(true)).toEqual(ids);
-  expect(orderIf(undefined)).not.toEqual(ids);
+  expect(getOptionOrder(true)).toEqual(ids);
+  expect(getOptionOrder(undefined)).not.toEqual(ids);
 });

@@ -9,15 +9,15 @@ import { getSectionBlocks } from '#content/lessons/blocks.ts';
 const root = join(import.meta.dirname, '../../..');
 const sections = allSections(loadParsedCourse(root));
 
-test('`npm run field` finds the block of each script, also in a section of steps', () => {
+test('`npm run field` finds each script’s code block, even in a section made of steps', () => {
   for (const { block } of allCodeBlockRuns) expect(loadCodeBlock(root, block).lines).not.toEqual([]);
 });
 
-test('each block that says it was run has a script', () => {
-  const run = sections.flatMap(({ value }) =>
+test('every block that claims to have been run has a script', () => {
+  const executedRefs = sections.flatMap(({ value }) =>
     getSectionBlocks(value).flatMap((block) =>
       block.kind === 'code' && block.checked?.how === 'run' ? `${value.id}#${block.id}` : [],
     ),
   );
-  expect(allCodeBlockRuns.map(({ block }) => block).toSorted()).toEqual(run.toSorted());
+  expect(allCodeBlockRuns.map(({ block }) => block).toSorted()).toEqual(executedRefs.toSorted());
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { describeFactChanges, mergeRecording, type NewRecording } from '#authoring/field/merge-recording.ts';
 import type { RecordedRun } from '#content/figures/record.ts';
 
-const recorded: NewRecording = {
+const recording: NewRecording = {
   id: 'pause',
   system: 'etcd',
   version: '3.4.23',
@@ -15,33 +15,38 @@ const recorded: NewRecording = {
     { atMs: 12, who: 'client', at: 'A', command: 'etcdctl get x', output: ['Error'] },
   ],
 };
-const written = { title: 'A pause', summary: 'A server is paused.', tryIt: ['etcdctl get x'], words: ['timeout'] };
-const { record: fresh } = mergeRecording(null, recorded);
-const kept: RecordedRun = {
-  ...fresh,
-  ...written,
-  steps: fresh.steps.map((step, index) => (index === 2 ? { ...step, says: 'No answer.', marked: [0] } : step)),
+const authoredFields = {
+  title: 'A pause',
+  summary: 'A server is paused.',
+  tryIt: ['etcdctl get x'],
+  words: ['timeout'],
+};
+const { record: initialRecord } = mergeRecording(null, recording);
+const savedRecord: RecordedRun = {
+  ...initialRecord,
+  ...authoredFields,
+  steps: initialRecord.steps.map((step, index) => (index === 2 ? { ...step, says: 'No answer.', marked: [0] } : step)),
 };
 
 describe('a new recording of a run', () => {
-  it('says which facts have changed, appeared or gone', () => {
+  it('reports which facts were changed, added or removed', () => {
     const facts = [
       { id: 'answer', text: 'The write is accepted.' },
       { id: 'result', text: 'The result is new.' },
     ];
-    expect(describeFactChanges(recorded, recorded)).toEqual([]);
-    expect(describeFactChanges(recorded, { facts })).toEqual([
+    expect(describeFactChanges(recording, recording)).toEqual([]);
+    expect(describeFactChanges(recording, { facts })).toEqual([
       'answer: was “The write is refused.”, is “The write is accepted.”',
       'result: was “not there”, is “The result is new.”',
     ]);
-    expect(describeFactChanges({ facts }, recorded)).toContain('result: was “The result is new.”, is “not there”');
+    expect(describeFactChanges({ facts }, recording)).toContain('result: was “The result is new.”, is “not there”');
   });
 
-  it('keeps what people have written, also about the second of two equal commands', () => {
-    const later = recorded.steps.map((step) => ({ ...step, atMs: step.atMs + 100 }));
-    const { record, homeless } = mergeRecording(kept, { ...recorded, steps: later });
+  it('preserves the authors’ text, including a comment on the second of two identical commands', () => {
+    const delayedSteps = recording.steps.map((step) => ({ ...step, atMs: step.atMs + 100 }));
+    const { record, homeless } = mergeRecording(savedRecord, { ...recording, steps: delayedSteps });
     expect(homeless).toEqual([]);
-    expect(record).toMatchObject(written);
+    expect(record).toMatchObject(authoredFields);
     expect(record.steps.map(({ atMs, says, marked }) => [atMs, says, marked])).toEqual([
       [105, undefined, undefined],
       [109, undefined, undefined],
@@ -49,14 +54,19 @@ describe('a new recording of a run', () => {
     ]);
   });
 
-  it('returns a sentence whose step no longer exists, so that it is not lost silently', () => {
-    expect(mergeRecording(kept, { ...recorded, steps: recorded.steps.slice(0, 2) }).homeless).toEqual(['No answer.']);
+  it('returns a comment whose step no longer exists, so that it isn’t silently lost', () => {
+    expect(mergeRecording(savedRecord, { ...recording, steps: recording.steps.slice(0, 2) }).homeless).toEqual([
+      'No answer.',
+    ]);
   });
 
-  it('widens the range of a time, and begins a new one for another version of the server', () => {
-    const slower = { ...recorded, times: [{ id: 'wait', text: 'The client waited for', leastMs: 90, mostMs: 90 }] };
-    expect(mergeRecording(kept, slower).record.times).toMatchObject([{ leastMs: 40, mostMs: 90 }]);
-    expect(mergeRecording(kept, { ...slower, version: '3.5.0' }).record.times).toMatchObject([
+  it('widens a timing’s range, but starts a new range for a different server version', () => {
+    const slowerRecording = {
+      ...recording,
+      times: [{ id: 'wait', text: 'The client waited for', leastMs: 90, mostMs: 90 }],
+    };
+    expect(mergeRecording(savedRecord, slowerRecording).record.times).toMatchObject([{ leastMs: 40, mostMs: 90 }]);
+    expect(mergeRecording(savedRecord, { ...slowerRecording, version: '3.5.0' }).record.times).toMatchObject([
       { leastMs: 90, mostMs: 90 },
     ]);
   });

@@ -1,46 +1,64 @@
 import { describe, expect, it } from 'vitest';
 import { createRaftStreamReader, toRaftMessage } from '#authoring/field/raft-traffic.ts';
 
-const length = (bytes: readonly number[]): number[] => [0, 0, 0, 0, 0, 0, 0, bytes.length];
-/** Each field of a protocol buffer begins with its number and the kind of its value: 0 for numbers, 2 for bytes. */
-const numberField = (field: number, value: number): number[] => [field * 8, value];
-const bytesField = (field: number, value: readonly number[]): number[] => [field * 8 + 2, value.length, ...value];
+/** Encodes the length as a 64-bit big-endian integer. It must be less than 256. */
+const encodeLength = (bytes: readonly number[]): number[] => [0, 0, 0, 0, 0, 0, 0, bytes.length];
+/** A protobuf field starts with its field number times 8, plus its wire type: 0 for a number, or 2 for bytes. */
+const encodeNumberField = (fieldNumber: number, value: number): number[] => [fieldNumber * 8, value];
+const encodeBytesField = (fieldNumber: number, value: readonly number[]): number[] => [
+  fieldNumber * 8 + 2,
+  value.length,
+  ...value,
+];
 
 const headers = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n';
-const response = (body: readonly number[]): Buffer =>
+const buildHttpResponse = (body: readonly number[]): Buffer =>
   Buffer.concat([Buffer.from(`${headers}${body.length.toString(16)}\r\n`), Buffer.from(body), Buffer.from('\r\n')]);
 
 const envelope = { atMs: 7, from: 'B', to: 'C' };
-const read = (stream: string, body: readonly number[], pieceLength: number) => {
-  const reader = createRaftStreamReader(`GET /raft/stream/${stream}/1 HTTP/1.1`)!;
-  const bytes = response(body);
-  const pieces = Array.from({ length: Math.ceil(bytes.length / pieceLength) }, (_, index) =>
-    bytes.subarray(index * pieceLength, (index + 1) * pieceLength),
+const readMessages = (streamName: string, body: readonly number[], chunkSize: number) => {
+  const reader = createRaftStreamReader(`GET /raft/stream/${streamName}/1 HTTP/1.1`)!;
+  const bytes = buildHttpResponse(body);
+  const chunks = Array.from({ length: Math.ceil(bytes.length / chunkSize) }, (_, index) =>
+    bytes.subarray(index * chunkSize, (index + 1) * chunkSize),
   );
-  return pieces.flatMap((piece) => reader.take(piece)).map((message) => toRaftMessage(message, envelope));
+  return chunks.flatMap((chunk) => reader.take(chunk)).map((message) => toRaftMessage(message, envelope));
 };
 
-describe('the Raft messages of etcd', () => {
-  const vote = [...numberField(1, 5), ...numberField(4, 3), ...numberField(5, 2), ...numberField(6, 9)];
-  const entry = numberField(2, 3);
-  const append = [...numberField(1, 3), ...vote.slice(2), ...bytesField(7, entry), ...numberField(8, 9)];
+describe('etcd’s Raft messages', () => {
+  // The `raftpb.Message` fields are 1: type, 4: term, 5: log term, 6: index, 7: entries and 8: commit. Type 5 is a vote
+  // request and type 3 is an append. An entry's field 2 is its term.
+  const voteRequest = [
+    ...encodeNumberField(1, 5),
+    ...encodeNumberField(4, 3),
+    ...encodeNumberField(5, 2),
+    ...encodeNumberField(6, 9),
+  ];
+  const entry = encodeNumberField(2, 3);
+  const appendRequest = [
+    ...encodeNumberField(1, 3),
+    ...voteRequest.slice(2),
+    ...encodeBytesField(7, entry),
+    ...encodeNumberField(8, 9),
+  ];
 
-  it.each([1, 3, 1000])('are read from pieces of %i bytes', (pieceLength) => {
-    expect(read('message', [...length(vote), ...vote], pieceLength)).toEqual([
+  it.each([1, 3, 1000])('are decoded from chunks of %i bytes', (chunkSize) => {
+    expect(readMessages('message', [...encodeLength(voteRequest), ...voteRequest], chunkSize)).toEqual([
       { kind: 'RequestVote', ...envelope, term: 3, lastLogIndex: 9, lastLogTerm: 2 },
     ]);
   });
 
-  it('are completed from the message before if etcd leaves out what is the same', () => {
-    const onlyEntries = [1, ...length([0]), ...length(entry), ...entry, 0, 0, 0, 0, 0, 0, 0, 10];
-    const common = { kind: 'AppendEntries', ...envelope, term: 3, entryTerms: [3] };
-    expect(read('msgapp', [2, ...length(append), ...append, ...onlyEntries], 5)).toEqual([
-      { ...common, prevLogIndex: 9, prevLogTerm: 2, leaderCommit: 9 },
-      { ...common, prevLogIndex: 10, prevLogTerm: 3, leaderCommit: 10 },
+  it('are filled in from the previous message when etcd omits unchanged fields', () => {
+    // The short form is the byte 1, the number of entries (one), each entry with its length, and the commit index (10).
+    const shortMessage = [1, ...encodeLength([0]), ...encodeLength(entry), ...entry, 0, 0, 0, 0, 0, 0, 0, 10];
+    const commonFields = { kind: 'AppendEntries', ...envelope, term: 3, entryTerms: [3] };
+    expect(readMessages('msgapp', [2, ...encodeLength(appendRequest), ...appendRequest, ...shortMessage], 5)).toEqual([
+      { ...commonFields, prevLogIndex: 9, prevLogTerm: 2, leaderCommit: 9 },
+      { ...commonFields, prevLogIndex: 10, prevLogTerm: 3, leaderCommit: 10 },
     ]);
   });
 
-  it('are only looked for in the streams that carry them', () => {
+  it('are only read from Raft streams', () => {
     expect(createRaftStreamReader('GET /version HTTP/1.1')).toBeNull();
   });
 });

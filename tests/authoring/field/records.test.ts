@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { allFieldRuns } from '#authoring/field/all-runs.ts';
 import { recordedRuns } from '../../support/records.ts';
 
-it('keeps one record of the right system for each run that can be recorded', () => {
-  const systems = (all: readonly { readonly id: string; readonly system: string }[]) =>
-    all.map(({ id, system }) => `${system}: ${id}`).toSorted();
-  expect(systems(recordedRuns)).toEqual(systems(allFieldRuns));
+it('every recordable run has exactly one record, for the correct system', () => {
+  const listRunLabels = (runs: readonly { readonly id: string; readonly system: string }[]) =>
+    runs.map(({ id, system }) => `${system}: ${id}`).toSorted();
+  expect(listRunLabels(recordedRuns)).toEqual(listRunLabels(allFieldRuns));
 });
 
-it('explains at least one step of each record', () => {
+it('every record explains at least one of its steps', () => {
   expect(recordedRuns.filter(({ steps }) => !steps.some(({ says }) => says)).map(({ id }) => id)).toEqual([]);
 });

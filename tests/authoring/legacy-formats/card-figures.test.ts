@@ -3,8 +3,8 @@ import { allCards } from '#authoring/course.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { parseFixture, validFixture } from '../fixture.ts';
 
-/** The figure as the app gets it, from a strict course that has no issues. */
-function converted(figure: object) {
+/** Parses a legacy figure in a strict course, expects it to have no lint issues, and returns the converted figure. */
+function convertFigure(figure: object) {
   const fixture = validFixture();
   fixture.track.isStrict = true;
   Object.assign(fixture.cards[0]!, { figure });
@@ -13,7 +13,7 @@ function converted(figure: object) {
   return allCards(course)[0]?.value.figure;
 }
 
-test('a timeline becomes a sequence, even if its names are too wide for a new one', () => {
+test('a timeline becomes a sequence, even if its lane names would be too wide for a new sequence', () => {
   const ferry = 'The ferry of the north';
   const quay = 'Quay';
   const steps = [
@@ -25,7 +25,7 @@ test('a timeline becomes a sequence, even if its names are too wide for a new on
     { kind: 'cut', lane: ferry },
     { kind: 'message', from: ferry, to: quay, label: 'why?', fate: 'lost' },
   ];
-  expect(converted({ kind: 'timeline', meaning: 'A call.', lanes: [ferry, quay], steps })).toMatchObject({
+  expect(convertFigure({ kind: 'timeline', meaning: 'A call.', lanes: [ferry, quay], steps })).toMatchObject({
     kind: 'sequence',
     lanes: [{ label: ferry }, { label: quay }],
     events: [
@@ -42,7 +42,7 @@ test('a timeline becomes a sequence, even if its names are too wide for a new on
 
 test('a grid becomes logs, even if a row has more cells than there are columns', () => {
   const rows = [{ name: 'Ferry', note: 'late', cells: [{ text: 'a' }, { text: 'b', mark: 'removed' }] }];
-  expect(converted({ kind: 'grid', grid: { caption: 'The log', columns: ['1'], rows } })).toMatchObject({
+  expect(convertFigure({ kind: 'grid', grid: { caption: 'The log', columns: ['1'], rows } })).toMatchObject({
     kind: 'logs',
     caption: 'The log',
     columns: [{ label: '1' }],

@@ -8,41 +8,54 @@ import { MAX_PROOF_STATES } from '#simulation/puzzles/prove.ts';
 import { fixturePuzzle, puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
 import { parseFixture, validFixture, validPuzzle, type CourseFixture } from '../fixture.ts';
 
-const [sound] = validPuzzle().rounds;
+const [validRound] = validPuzzle().rounds;
 const hints = ['A nudge.', 'The idea.', 'The first moves.'];
-const first = { parts: undefined, reasons: undefined, live: '{ferries} have met.', hints, hintMoves: 1 };
-const impossible = { kind: 'impossible', depth: 2, digest: 'a', bounds: ['two ferries'], states: 9 };
+/** Overrides that put a round into the first release's format. */
+const legacyFields = { parts: undefined, reasons: undefined, live: '{ferries} have met.', hints, hintMoves: 1 };
+const impossibleTruth = { kind: 'impossible', depth: 2, digest: 'a', bounds: ['two ferries'], states: 9 };
 
-function withRound(round: object): CourseFixture {
+function buildFixtureWithRound(overrides: object): CourseFixture {
   const fixture = validFixture();
-  fixture.puzzles.push(Object.assign(validPuzzle(), { rounds: [{ ...sound, ...round }] }));
+  fixture.puzzles.push(Object.assign(validPuzzle(), { rounds: [{ ...validRound, ...overrides }] }));
   return fixture;
 }
 
-test('a round of the first release keeps all its texts, and gets no reasons', () => {
-  expect(parseFixture(withRound(first)).puzzles[0]?.value.rounds).toEqual([{ ...sound, hints, reasons: [] }]);
+test('a legacy round keeps all its text and gets no reasons', () => {
+  expect(parseFixture(buildFixtureWithRound(legacyFields)).puzzles[0]?.value.rounds).toEqual([
+    { ...validRound, hints, reasons: [] },
+  ]);
 });
 
-test('it follows the rules without reasons, even if it is impossible', () => {
-  expect(lintCourse(parseFixture(withRound({ ...first, truth: impossible }))).map(formatIssue)).toEqual([]);
+test('a legacy round passes the linter without reasons, even if it’s impossible', () => {
+  expect(
+    lintCourse(parseFixture(buildFixtureWithRound({ ...legacyFields, truth: impossibleTruth }))).map(formatIssue),
+  ).toEqual([]);
 });
 
-test('its proof may be longer than a phone repeats', () => {
-  const truth = { ...impossible, states: MAX_PROOF_STATES + 1, sources: 'b' };
+test('a legacy round’s proof may have more states than a phone can re-check', () => {
+  const truth = { ...impossibleTruth, states: MAX_PROOF_STATES + 1, sources: 'b' };
   const { system, goal } = fixturePuzzle.rounds[0] ?? {};
-  expect(checkAllPuzzleGames(parseFixture(withRound({ ...first, live: '', system, goal, truth })))).toEqual([]);
+  expect(
+    checkAllPuzzleGames(parseFixture(buildFixtureWithRound({ ...legacyFields, live: '', system, goal, truth }))),
+  ).toEqual([]);
 });
 
-test('an impossible round with a claim loses its own list of marks, and one with reasons keeps it', () => {
+test('an impossible round drops its list of marks if it has a claim, but keeps it if it has reasons', () => {
   const claim = puzzleWithClaims.rounds[0]?.claim;
-  const ending = { truth: impossible, marks: ['waits'], causes: ['sent'] };
-  const read = (round: object) => parseFixture(withRound({ ...ending, ...round })).puzzles[0]?.value.rounds[0];
-  expect(read({ reasons: undefined, claim })).toEqual({ ...sound, reasons: undefined, claim, truth: impossible });
-  expect(read({})).toMatchObject(ending);
+  const endingFields = { truth: impossibleTruth, marks: ['waits'], causes: ['sent'] };
+  const parseRound = (overrides: object) =>
+    parseFixture(buildFixtureWithRound({ ...endingFields, ...overrides })).puzzles[0]?.value.rounds[0];
+  expect(parseRound({ reasons: undefined, claim })).toEqual({
+    ...validRound,
+    reasons: undefined,
+    claim,
+    truth: impossibleTruth,
+  });
+  expect(parseRound({})).toMatchObject(endingFields);
 });
 
-test('its conversion does not look like an edit', () => {
-  const fixture = withRound(first);
+test('converting a legacy puzzle doesn’t count as an edit', () => {
+  const fixture = buildFixtureWithRound(legacyFields);
   const digest = computeLegacyDigest(fixture.puzzles[0] ?? {});
   fixture.released = { 'both-ways-at-once': { kind: 'puzzle', rev: '1.0', digest } };
   expect(findAdvisoryWarnings(parseFixture(fixture))).toEqual([]);
@@ -52,7 +65,7 @@ test.each([
   ['reasons', { reasons: undefined }],
   ['reasons', { reasons: [] }],
   ['hints', { hints }],
-  ['live', { live: first.live }],
-])('a round in the present format is still refused for its %s', (key, change) => {
-  expect(() => parseFixture(withRound(change))).toThrow(key);
+  ['live', { live: legacyFields.live }],
+])('a round in the current format is still rejected for invalid %s', (key, overrides) => {
+  expect(() => parseFixture(buildFixtureWithRound(overrides))).toThrow(key);
 });

@@ -15,9 +15,11 @@ import {
   type CourseFixture,
 } from '../fixture.ts';
 
-/** Changes every single-choice item. Its first option is the right one. */
-const eachSingle = (fixture: CourseFixture, change: (item: Extract<Item, { kind: 'single' }>, index: number) => void) =>
-  fixture.items.filter((each) => each.kind === 'single').forEach(change);
+/** Applies `edit` to every single-choice item. In the fixture, the first option is always the correct one. */
+const editSingleChoiceItems = (
+  fixture: CourseFixture,
+  edit: (item: Extract<Item, { kind: 'single' }>, index: number) => void,
+) => fixture.items.filter((item) => item.kind === 'single').forEach(edit);
 
 test('a bank needs four items for each objective', () => {
   expect(lintFixtureAfter(({ items }) => items.splice(0, 1))).toEqual([
@@ -26,20 +28,20 @@ test('a bank needs four items for each objective', () => {
 });
 
 test('a bank needs four items for each key concept', () => {
-  expect(lintFixtureAfter(({ items }) => items.slice(3).forEach((each) => (each.concept = 'bridge')))).toEqual([
+  expect(lintFixtureAfter(({ items }) => items.slice(3).forEach((item) => (item.concept = 'bridge')))).toEqual([
     `${checkFolder}: the concept crossing has 3 questions on main steps and needs 4, so add 1 with "concept": "crossing"`,
   ]);
 });
 
 test('at least half of a bank must apply what was learnt', () => {
-  expect(lintFixtureAfter(({ items }) => items.slice(0, 12).forEach((each) => (each.style = 'recall')))).toEqual([
+  expect(lintFixtureAfter(({ items }) => items.slice(0, 12).forEach((item) => (item.style = 'recall')))).toEqual([
     `${checkFolder}: 11 of 23 questions describe a situation and at least half must, so write more whose "style" is "scenario", "prediction" or "decision"`,
   ]);
 });
 
 test('a learner who always picks the longest option must not pass', () => {
   const issues = lintFixtureAfter((fixture) =>
-    eachSingle(fixture, ({ options }, index) =>
+    editSingleChoiceItems(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead, gently' } : {}),
     ),
   );
@@ -51,16 +53,16 @@ test('a learner who always picks the longest option must not pass', () => {
 
 test('a learner who always picks the shortest option must not pass', () => {
   const issues = lintFixtureAfter((fixture) =>
-    eachSingle(fixture, ({ options }, index) =>
+    editSingleChoiceItems(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'Engines ahead' } : {}),
     ),
   );
   expect(issues).toEqual([`${checkFolder}: picking the shortest option scores 52.9 %; it must score less than 45.0 %`]);
 });
 
-test('a learner who always picks the words of the section must not pass', () => {
+test('a learner who always picks the option with the section’s words must not pass', () => {
   const issues = lintFixtureAfter((fixture) =>
-    eachSingle(fixture, ({ options }, index) =>
+    editSingleChoiceItems(fixture, ({ options }, index) =>
       Object.assign(options[0] ?? {}, index < 8 ? { text: 'To two harbours' } : {}),
     ),
   );
@@ -69,9 +71,9 @@ test('a learner who always picks the words of the section must not pass', () => 
   ]);
 });
 
-test('a learner who always avoids the words of the section must not pass', () => {
+test('a learner who always avoids the section’s words must not pass', () => {
   const issues = lintFixtureAfter((fixture) =>
-    eachSingle(fixture, ({ options }, index) => {
+    editSingleChoiceItems(fixture, ({ options }, index) => {
       if (index >= 8) return;
       Object.assign(options[1] ?? {}, { text: 'Astern to harbours' });
       Object.assign(options[2] ?? {}, { text: 'Harbours out now' });
@@ -82,24 +84,24 @@ test('a learner who always avoids the words of the section must not pass', () =>
   ]);
 });
 
-test('an item may not repeat a guess, a recall prompt or a prediction of the reading, or another item', () => {
-  const asked = (prompt: string) =>
+test('an item may not repeat a guess, a recall prompt, a lesson’s prediction or another item', () => {
+  const lintWithPrompt = (prompt: string) =>
     lintFixtureAfter((fixture) => (getFixtureItem(fixture, 'ordering').prompt = prompt));
-  expect(asked('How many **harbours** does the ferry need?')).toEqual([
+  expect(lintWithPrompt('How many **harbours** does the ferry need?')).toEqual([
     `${fixturePaths.items}: items[17].prompt: it asks the same as the guess of two-harbours`,
   ]);
-  expect(asked('North hears nothing. What was lost?')).toEqual([
+  expect(lintWithPrompt('North hears nothing. What was lost?')).toEqual([
     `${fixturePaths.items}: items[17].prompt: it asks the same as the recall card reply-is-lost`,
   ]);
-  expect(asked('Who hears of it?')).toEqual([
+  expect(lintWithPrompt('Who hears of it?')).toEqual([
     `${fixturePaths.items}: items[17].prompt: it asks the same as the prediction of two-harbours#letter-and-reply`,
   ]);
-  expect(asked('Compute the speed of the current.')).toEqual([
+  expect(lintWithPrompt('Compute the speed of the current.')).toEqual([
     `${fixturePaths.items}: items[19].prompt: it asks the same as the item steps-of-mooring`,
   ]);
 });
 
-test('a strategy that cannot tell options apart scores by chance', () => {
+test('a strategy that can’t tell the options apart scores the same as random guessing', () => {
   const { items } = validFixture();
   expect(computeGuesserScore(items, () => 0)).toBeCloseTo(1 / 3);
   expect(
@@ -110,8 +112,8 @@ test('a strategy that cannot tell options apart scores by chance', () => {
   ).toBeCloseTo(1 / 3);
 });
 
-test('a bank without single-choice items has no score for guessing', () => {
-  const items = validFixture().items.filter((each) => each.kind === 'ordering');
+test('a bank without single-choice items has no guessing score', () => {
+  const items = validFixture().items.filter((item) => item.kind === 'ordering');
   expect([computeGuesserScore(items, rankByLength), computeLongestCorrectShare(items)]).toEqual([null, null]);
 });
 
@@ -120,11 +122,14 @@ test.each([
   [10, 7, true],
   [4, 4, false],
 ])(
-  'of %i questions, the longest option is right in %i, and whether that is reported is %s',
-  (size, long, isReported) => {
+  'with %i questions and the longest option correct in %i, an issue is reported: %s',
+  (itemCount, longestCorrectCount, isReported) => {
     const issues = lintFixtureAfter((fixture) => {
-      fixture.items = fixture.items.filter(({ kind }) => kind === 'single').slice(0, size);
-      eachSingle(fixture, ({ options }, index) => (options[index < long ? 0 : 1]!.text = 'Engines ahead, gently'));
+      fixture.items = fixture.items.filter(({ kind }) => kind === 'single').slice(0, itemCount);
+      editSingleChoiceItems(
+        fixture,
+        ({ options }, index) => (options[index < longestCorrectCount ? 0 : 1]!.text = 'Engines ahead, gently'),
+      );
     });
     expect(issues.some((issue) => /picking the longest|is the longest/.test(issue))).toBe(isReported);
   },

@@ -2,21 +2,30 @@ import { describe, expect, test } from 'vitest';
 import { isYesNoQuestion, measureLongestList } from '#authoring/lint/card-rules.ts';
 import { lintFixtureAfter, fixturePaths } from '../fixture.ts';
 
-const issuesOf = (card: object) => lintFixtureAfter(({ cards }) => Object.assign(cards[1] ?? {}, card));
-const at = (path: string, reason: string) => `${fixturePaths.cards}: cards[1].${path}: ${reason}`;
+const lintCard = (overrides: object) => lintFixtureAfter(({ cards }) => Object.assign(cards[1] ?? {}, overrides));
+const formatCardIssue = (path: string, reason: string) => `${fixturePaths.cards}: cards[1].${path}: ${reason}`;
 
 describe('a card must ask for a single fact', () => {
   test.each([
-    [{ prompt: 'A {{ferry}} needs {{two}}.', answer: undefined }, at('prompt', 'a cloze hides one thing, not 2')],
-    [{ prompt: 'A ferry needs {{two}}.' }, at('answer', 'a cloze has its answer in the prompt')],
+    [
+      { prompt: 'A {{ferry}} needs {{two}}.', answer: undefined },
+      formatCardIssue('prompt', 'a cloze hides one thing, not 2'),
+    ],
+    [{ prompt: 'A ferry needs {{two}}.' }, formatCardIssue('answer', 'a cloze has its answer in the prompt')],
     [
       { prompt: 'What does a ferry need?', answer: undefined },
-      at('answer', 'a card has an answer, or one {{blank}} in its prompt'),
+      formatCardIssue('answer', 'a card has an answer, or one {{blank}} in its prompt'),
     ],
-    [{ prompt: 'Is there fog?', answer: 'Only in March.' }, at('prompt', 'do not ask a yes-or-no question')],
-    [{ answer: 'wave '.repeat(21).trim() }, at('answer', '21 words; an answer has at most 20')],
-    [{ answer: 'Fog, tide, wind, ice and night.' }, at('answer', 'a list of 5; at most 4, or a card for each')],
-  ])('%o', (card, issue) => expect(issuesOf(card)).toEqual([issue]));
+    [
+      { prompt: 'Is there fog?', answer: 'Only in March.' },
+      formatCardIssue('prompt', 'do not ask a yes-or-no question'),
+    ],
+    [{ answer: 'wave '.repeat(21).trim() }, formatCardIssue('answer', '21 words; an answer has at most 20')],
+    [
+      { answer: 'Fog, tide, wind, ice and night.' },
+      formatCardIssue('answer', 'a list of 5; at most 4, or a card for each'),
+    ],
+  ])('%o', (overrides, issue) => expect(lintCard(overrides)).toEqual([issue]));
 });
 
 test.each([
@@ -26,7 +35,7 @@ test.each([
   ['Is it slow or dead?', 'Nobody can tell.', false],
   ['What is lost?', 'No one knows.', false],
   ['Who decides?', 'Nodes, by a majority.', false],
-])('whether “%s” with the answer “%s” is a yes-or-no question: %s', (prompt, answer, expected) =>
+])('“%s” with the answer “%s” is a yes-or-no question: %s', (prompt, answer, expected) =>
   expect(isYesNoQuestion(prompt, answer)).toBe(expected),
 );
 
@@ -37,7 +46,7 @@ test.each([
   ['Fog, tide, wind or night.', 4],
   ['Late, because of fog, which lifted.', 1],
   ['fog; tide; wind; night', 4],
-])('“%s” has a list of %i', (text, count) => expect(measureLongestList(text)).toBe(count));
+])('the longest list in “%s” has length %i', (text, count) => expect(measureLongestList(text)).toBe(count));
 
 describe('a sequence must fit below the answer', () => {
   const note = { at: 'ferry', label: 'waits' };
@@ -50,6 +59,6 @@ describe('a sequence must fit below the answer', () => {
   ])('%j', (events, reason) => {
     const lanes = ['ferry', 'harbour'].map((id) => ({ id, label: id }));
     const figure = { kind: 'sequence', meaning: 'The ferry waits.', lanes, events };
-    expect(issuesOf({ figure })).toEqual([expect.stringContaining(reason)]);
+    expect(lintCard({ figure })).toEqual([expect.stringContaining(reason)]);
   });
 });

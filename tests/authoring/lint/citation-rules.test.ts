@@ -2,24 +2,24 @@ import { describe, expect, test } from 'vitest';
 import { findMeasuredNumber, describeUnsourcedNumber as looksMeasured } from '#authoring/lint/measured-numbers.ts';
 import { lintFixtureAfter, fixturePaths, type CourseFixture } from '../fixture.ts';
 
-const block = (fixture: CourseFixture, index: number) => fixture.section.screens[1]?.blocks[index] ?? {};
+const getBlock = (fixture: CourseFixture, index: number) => fixture.section.screens[1]?.blocks[index] ?? {};
 
-describe('a claim must name its source:', () => {
+describe('a source must be cited for', () => {
   const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
     [
       'an incident',
-      (all) => Object.assign(block(all, 1), { text: 'A ferry waited.' }),
+      (fixture) => Object.assign(getBlock(fixture, 1), { text: 'A ferry waited.' }),
       `${fixturePaths.section}: screens[1].blocks[1].text: an incident needs a source, so cite one from sources/ as [@source-id]`,
     ],
     [
       'a number in a list',
-      (all) => Object.assign(block(all, 2), { items: ['The tide rises about 3 m', 'The wind'] }),
+      (fixture) => Object.assign(getBlock(fixture, 2), { items: ['The tide rises about 3 m', 'The wind'] }),
       `${fixturePaths.section}: screens[1].blocks[2]: ${looksMeasured('about 3')}`,
     ],
     [
       'a number in a table',
-      (all) =>
-        Object.assign(block(all, 3), {
+      (fixture) =>
+        Object.assign(getBlock(fixture, 3), {
           head: ['Where', 'Depth'],
           rows: [
             ['Harbour', '12.5 m'],
@@ -75,7 +75,7 @@ describe('a claim must name its source:', () => {
       `${fixturePaths.cards}: cards[1].sources: its paragraph cites harbour-1999, so the card needs a source too`,
     ],
   ];
-  test.each(cases)('%s', (_, plant, issue) => expect(lintFixtureAfter(plant)).toEqual([issue]));
+  test.each(cases)('%s', (_, editFixture, issue) => expect(lintFixtureAfter(editFixture)).toEqual([issue]));
 });
 
 test.each([
@@ -86,7 +86,9 @@ test.each([
   ['The leader sends one every 100 ms by default.', '100 ms by default'],
   ['Roblox was down for 73 hours.', 'Roblox was down for 73'],
   ['Seen on etcd 3.4.23.', '3.4.23'],
-])('“%s” looks measured, because of “%s”', (text, sign) => expect(findMeasuredNumber(text)).toBe(sign));
+])('“%s” looks like a measurement because of “%s”', (text, expectedMatch) =>
+  expect(findMeasuredNumber(text)).toBe(expectedMatch),
+);
 
 test.each([
   'The lock expires after 30 seconds, and Client 2 gets it.',
@@ -96,4 +98,6 @@ test.each([
   'See module 5.2.',
   'At p99.9 over HTTP/2, S3 answers with 409.',
   'Set `limit=10.5`.',
-])('“%s” is an example, or no number at all', (text) => expect(findMeasuredNumber(text)).toBeUndefined());
+])('“%s” has only an example number, or no quantity at all', (text) =>
+  expect(findMeasuredNumber(text)).toBeUndefined(),
+);

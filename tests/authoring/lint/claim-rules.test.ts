@@ -10,101 +10,126 @@ import type { Claim, Round } from '#content/puzzles/puzzle.ts';
 import { puzzleWithClaims } from '#tests/support/fixture-puzzle.ts';
 import { parseFixture, lintFixtureAfter, validFixture, validPuzzle } from '../fixture.ts';
 
-type Claimed = Round & { readonly claim: Claim };
-const [, possible, impossible] = puzzleWithClaims.rounds as unknown as [Claimed, Claimed, Claimed];
+type RoundWithClaim = Round & { readonly claim: Claim };
+const [, possibleRound, impossibleRound] = puzzleWithClaims.rounds as unknown as [
+  RoundWithClaim,
+  RoundWithClaim,
+  RoundWithClaim,
+];
 
-const withClaim = (round: Claimed, change: Partial<Claim>): Claimed => ({
+const withClaim = (round: RoundWithClaim, overrides: Partial<Claim>): RoundWithClaim => ({
   ...round,
-  claim: { ...round.claim, ...change },
+  claim: { ...round.claim, ...overrides },
 });
-const [first, second, third] = possible.claim.rules as [Claim['rules'][0], Claim['rules'][0], Claim['rules'][0]];
+const [firstRule, secondRule, thirdRule] = possibleRound.claim.rules as [
+  Claim['rules'][0],
+  Claim['rules'][0],
+  Claim['rules'][0],
+];
 
-function issuesOf(value: Claimed): string {
+function lintRound(value: RoundWithClaim): string {
   const round = { file: '', path: '', value };
   return [...checkRoundClaim(round, value.claim), ...checkRoundGame(round)].map(formatIssue).join('\n');
 }
 
-test('sound claims have no issues', () => expect([possible, impossible].map(issuesOf)).toEqual(['', '']));
+test('valid claims have no issues', () => expect([possibleRound, impossibleRound].map(lintRound)).toEqual(['', '']));
 
-test.each<[string, Claimed]>([
-  ['a claim needs a good try', { ...possible, nearMiss: undefined }],
-  ['nearMiss[0]: no move says this here', { ...possible, nearMiss: ['The shop closes'] }],
-  ['this try reaches the goal', { ...possible, goal: { atLeast: 1, of: 'charges' } }],
-  ['only a round with a change', { ...possible, change: undefined, rule: 'no keys' }],
-  ['each rule and fact needs a `why`', withClaim(possible, { facts: [{ says: 'Customer' }] })],
-  ['a rule or a fact is right', withClaim(impossible, { facts: [] })],
-  ['not the first entry that fits any target', withClaim(impossible, { facts: [{ says: 'Bank: keys' }] })],
-  ['targets on the board are right; at most two thirds', withClaim(impossible, { facts: [{ says: ':' }] })],
-  ['no message of the try says', withClaim(possible, { evidence: ['refund'] })],
+test.each<[string, RoundWithClaim]>([
+  ['a claim needs a good try', { ...possibleRound, nearMiss: undefined }],
+  ['nearMiss[0]: no move says this here', { ...possibleRound, nearMiss: ['The shop closes'] }],
+  ['this try reaches the goal', { ...possibleRound, goal: { atLeast: 1, of: 'charges' } }],
+  ['only a round with a change', { ...possibleRound, change: undefined, rule: 'no keys' }],
+  ['each rule and fact needs a `why`', withClaim(possibleRound, { facts: [{ says: 'Customer' }] })],
+  ['a rule or a fact is right', withClaim(impossibleRound, { facts: [] })],
+  ['not the first entry that fits any target', withClaim(impossibleRound, { facts: [{ says: 'Bank: keys' }] })],
+  ['targets on the board are right; at most two thirds', withClaim(impossibleRound, { facts: [{ says: ':' }] })],
+  ['no message of the try says', withClaim(possibleRound, { evidence: ['refund'] })],
   [
     'at most one of them may be right',
-    withClaim(impossible, { rules: [{ text: first.text }, { text: second.text }, third] }),
+    withClaim(impossibleRound, { rules: [{ text: firstRule.text }, { text: secondRule.text }, thirdRule] }),
   ],
-  ['times as long as the shortest', withClaim(impossible, { rules: [{ text: 'Keys' }, second, third] })],
-])('the check says “%s”', (said, round) => expect(issuesOf(round)).toContain(said));
+  ['times as long as the shortest', withClaim(impossibleRound, { rules: [{ text: 'Keys' }, secondRule, thirdRule] })],
+])('the linter reports “%s”', (message, round) => expect(lintRound(round)).toContain(message));
 
-const courseWith = (rounds: Round[]): Course => ({
+const buildCourse = (rounds: Round[]): Course => ({
   ...parseFixture(validFixture()),
   puzzles: [{ file: 'puzzle', path: '', value: { ...puzzleWithClaims, rounds } }],
 });
 
-describe('over a whole course', () => {
-  const six = (round: Round): Round[] => Array.from({ length: 6 }, () => round);
-  const said = (rounds: Round[]) =>
-    checkGuessableClaims(courseWith(rounds), {} as LintIndex).map(({ reason }) => reason);
+describe('across a whole course', () => {
+  const repeatSixTimes = (round: Round): Round[] => Array.from({ length: 6 }, () => round);
+  const lintRounds = (rounds: Round[]) =>
+    checkGuessableClaims(buildCourse(rounds), {} as LintIndex).map(({ reason }) => reason);
 
-  test('the right rule is not always the changed one, the longest or the shortest', () => {
-    expect(said([...six(impossible), ...six(possible)])).toEqual([]);
-    expect(said(six(withClaim(impossible, { rules: [first, second, { text: third.text, isChanged: true }] })))).toEqual(
-      [
-        'the longest rule is right in 6 of 6 impossible rounds; at most half',
-        'the changed rule is right in 6 of 6 impossible rounds; at most half',
-      ],
-    );
+  test('the correct rule mustn’t always be the changed one, the longest or the shortest', () => {
+    expect(lintRounds([...repeatSixTimes(impossibleRound), ...repeatSixTimes(possibleRound)])).toEqual([]);
+    expect(
+      lintRounds(
+        repeatSixTimes(
+          withClaim(impossibleRound, { rules: [firstRule, secondRule, { text: thirdRule.text, isChanged: true }] }),
+        ),
+      ),
+    ).toEqual([
+      'the longest rule is right in 6 of 6 impossible rounds; at most half',
+      'the changed rule is right in 6 of 6 impossible rounds; at most half',
+    ]);
   });
 
-  test('in a strict course with guides, the right rule neither echoes the screen nor is the only one that is no budget', () => {
-    const rules = [{ text: 'Each try carries its key' }, { ...second }, { ...third }];
-    const course = courseWith(six({ ...withClaim(impossible, { rules }), guide: {} }));
-    const strict = { ...course, track: { ...course.track, value: { ...course.track.value, isStrict: true as const } } };
-    const saidOf = (each: Course) => checkGuessableClaims(each, {} as LintIndex).map(({ reason }) => reason);
-    expect(saidOf(strict).join()).toMatch(
+  test('in a strict course with guides, the correct rule mustn’t echo the screen or be the only one that isn’t a budget', () => {
+    const rules = [{ text: 'Each try carries its key' }, { ...secondRule }, { ...thirdRule }];
+    const course = buildCourse(repeatSixTimes({ ...withClaim(impossibleRound, { rules }), guide: {} }));
+    const strictCourse = {
+      ...course,
+      track: { ...course.track, value: { ...course.track.value, isStrict: true as const } },
+    };
+    const lintClaims = (targetCourse: Course) =>
+      checkGuessableClaims(targetCourse, {} as LintIndex).map(({ reason }) => reason);
+    expect(lintClaims(strictCourse).join()).toMatch(
       /least budget-like rule is right in 6 of 6.*most familiar rule is right in 6/,
     );
-    expect(saidOf(course).join()).not.toMatch(/budget|familiar/);
-    const withoutGuides = { ...courseWith(six(withClaim(impossible, { rules }))), track: strict.track };
-    expect(saidOf(withoutGuides).join()).not.toMatch(/budget|familiar/);
+    expect(lintClaims(course).join()).not.toMatch(/budget|familiar/);
+    const courseWithoutGuides = {
+      ...buildCourse(repeatSixTimes(withClaim(impossibleRound, { rules }))),
+      track: strictCourse.track,
+    };
+    expect(lintClaims(courseWithoutGuides).join()).not.toMatch(/budget|familiar/);
   });
 
-  test('the changed rule is not only offered where the goal can be reached', () => {
-    const offering = withClaim(possible, { rules: [first, second, { ...third, isChanged: true }] });
-    expect(said([...six(impossible), ...six(offering)])).toEqual([expect.stringContaining('gives them away')]);
+  test('the changed rule mustn’t be offered only in rounds whose goal is reachable', () => {
+    const roundWithChangedRule = withClaim(possibleRound, {
+      rules: [firstRule, secondRule, { ...thirdRule, isChanged: true }],
+    });
+    expect(lintRounds([...repeatSixTimes(impossibleRound), ...repeatSixTimes(roundWithChangedRule)])).toEqual([
+      expect.stringContaining('gives them away'),
+    ]);
   });
 });
 
-test('a round that repeats the solution before it gets a warning, unless it is optional', () => {
-  const again = { ...possible, id: 'again' };
-  expect(findRepeatedRoundWarnings(courseWith([possible, impossible, again]))).toMatchObject([{ path: 'rounds[2]' }]);
-  expect(findRepeatedRoundWarnings(courseWith([possible, { ...again, isOptional: true }]))).toEqual([]);
+test('a round that repeats the previous solution gets a warning, unless it’s optional', () => {
+  const repeatedRound = { ...possibleRound, id: 'again' };
+  expect(findRepeatedRoundWarnings(buildCourse([possibleRound, impossibleRound, repeatedRound]))).toMatchObject([
+    { path: 'rounds[2]' },
+  ]);
+  expect(findRepeatedRoundWarnings(buildCourse([possibleRound, { ...repeatedRound, isOptional: true }]))).toEqual([]);
 });
 
-test('a round for which another stands in has to stay as an extra one', () => {
-  const issuesWith = (old: Partial<Round>) =>
+test('a round that another round replaces must be kept as an extra round', () => {
+  const lintWithReplacedRound = (overrides: Partial<Round>) =>
     lintFixtureAfter(({ puzzles }) => {
       const round = validPuzzle().rounds[0]!;
       puzzles.push({
         ...validPuzzle(),
         rounds: [
           { ...round, id: 'new', replaces: round.id },
-          { ...round, ...old },
+          { ...round, ...overrides },
         ],
       });
     });
-  expect(issuesWith({ isExtra: true })).toEqual([]);
-  expect(issuesWith({})).toEqual([expect.stringContaining('has to stay further down in the list')]);
+  expect(lintWithReplacedRound({ isExtra: true })).toEqual([]);
+  expect(lintWithReplacedRound({})).toEqual([expect.stringContaining('has to stay further down in the list')]);
 });
 
-test('a strict course has no round with reasons', () => {
+test('a strict course rejects a round that has reasons instead of a claim', () => {
   const issues = lintFixtureAfter(({ puzzles, track }) => {
     track.isStrict = true;
     puzzles.push(validPuzzle());

@@ -6,8 +6,8 @@ import type { DesignPages, OutagePages } from '#content/compiled.ts';
 import type { DesignText, LegacyIncident } from '#content/simulations/design.ts';
 import { parseFixture, designPath, lintFixtureAfter, validFixture } from '../fixture.ts';
 
-const file = designPath('retry');
-const sound: DesignText = {
+const designFile = designPath('retry');
+const validDesign: DesignText = {
   id: 'retry',
   title: 'A second ticket',
   summary: 'A passenger books again when the office does not answer.',
@@ -17,49 +17,49 @@ const sound: DesignText = {
   leavesOut: ['The ferry never sinks.'],
   lessons: { twice: 'two-harbours' },
 };
-const issuesWith = (change: Partial<DesignText>) =>
-  lintFixtureAfter(({ designs }) => designs.push({ ...sound, ...change }));
+const lintDesign = (overrides: Partial<DesignText>) =>
+  lintFixtureAfter(({ designs }) => designs.push({ ...validDesign, ...overrides }));
 
-test('sound prose has no issues', () => {
-  expect(issuesWith({})).toEqual([]);
+test('a valid design text has no issues', () => {
+  expect(lintDesign({})).toEqual([]);
 });
 
-test('a model without advice, as earlier courses have it, gets a warning', () => {
-  expect(findAdvisoryWarnings(parseFixture({ ...validFixture(), designs: [sound] })).map(formatIssue)).toEqual([
-    `${file}: advice: this model lists no changes, so its page has no other set-up to compare`,
+test('a model without advice, as in earlier courses, gets a warning', () => {
+  expect(findAdvisoryWarnings(parseFixture({ ...validFixture(), designs: [validDesign] })).map(formatIssue)).toEqual([
+    `${designFile}: advice: this model lists no changes, so its page has no other set-up to compare`,
   ]);
 });
 
-test('a change that says how a team operates, as earlier courses have it, gets a warning', () => {
+test('legacy advice about how a team operates gets a warning', () => {
   const cases = [{ when: {}, set: { restart: 'held' } }];
   const advice = [
     { id: 'hold', title: 'Hold it', against: ['lostData'], cases, why: '[@harbour-1999]', price: 'Slow.' },
   ];
-  const course = parseFixture({ ...validFixture(), designs: [{ ...sound, id: 'redis', advice }] });
+  const course = parseFixture({ ...validFixture(), designs: [{ ...validDesign, id: 'redis', advice }] });
   expect(findAdvisoryWarnings(course).map(formatIssue)).toEqual([
     `${designPath('redis')}: advice[0].cases: a case that sets “restart” says how a team operates its servers, so it is never shown`,
   ]);
 });
 
-test('the prose belongs to a model of the catalog', () => {
-  expect(issuesWith({ id: 'ferry' })).toEqual([
+test('a design text must belong to a model in the catalog', () => {
+  expect(lintDesign({ id: 'ferry' })).toEqual([
     `${designPath('ferry')}: id: there is no model in src/simulation/design/catalog.ts named ferry`,
   ]);
 });
 
-test('a rule needs a source that exists, and a lesson must exist', () => {
-  expect(issuesWith({ rules: ['The office never closes.', 'It opens at six [@gossip].'] })).toEqual([
-    `${file}: rules[1]: there is no source gossip`,
-    `${file}: rules[0]: a rule cites its source, as in [@source-id]`,
+test('a rule must cite an existing source, and a linked lesson must exist', () => {
+  expect(lintDesign({ rules: ['The office never closes.', 'It opens at six [@gossip].'] })).toEqual([
+    `${designFile}: rules[1]: there is no source gossip`,
+    `${designFile}: rules[0]: a rule cites its source, as in [@source-id]`,
   ]);
-  expect(issuesWith({ lessons: { twice: 'three-harbours' } })).toEqual([
-    `${file}: lessons.twice: there is no section three-harbours`,
+  expect(lintDesign({ lessons: { twice: 'three-harbours' } })).toEqual([
+    `${designFile}: lessons.twice: there is no section three-harbours`,
   ]);
 });
 
-test('the compiled prose has its sources and the addresses of its lessons, and a course without any has no file', () => {
+test('a compiled design has its sources and lesson URLs, and a course without designs has no designs file', () => {
   expect(compileFiles(parseFixture(validFixture())).has('optional/designs')).toBe(false);
-  const files = compileFiles(parseFixture({ ...validFixture(), designs: [sound] }));
+  const files = compileFiles(parseFixture({ ...validFixture(), designs: [validDesign] }));
   const { designs, sources } = files.get('optional/designs') as DesignPages;
   expect(designs[0]?.lessons).toEqual({ twice: { path: '/learn/9.1/two-harbours/', title: 'Two harbours' } });
   expect(sources.map(({ id }) => id)).toEqual(['harbour-1999']);
@@ -94,20 +94,20 @@ test.each<[Partial<LegacyIncident>, string]>([
   ],
   [{ assumed: { retries: '1' } }, 'assumed.retries: a setting is either reported or assumed'],
   [{ story: ['A passenger booked again.'] }, 'story: the story cites its report'],
-])('an incident with %j is refused', (change, issue) => {
-  expect(issuesWith({ incidents: [{ ...incident, ...change }] })).toEqual([`${file}: incidents[0].${issue}`]);
+])('an incident with %j is rejected', (overrides, issue) => {
+  expect(lintDesign({ incidents: [{ ...incident, ...overrides }] })).toEqual([`${designFile}: incidents[0].${issue}`]);
 });
 
-test('an incident is sound only once under its id', () => {
-  expect(issuesWith({ incidents: [incident, incident] })).toEqual([
-    `${file}: incidents[1].id: another incident has the id two-tickets`,
+test('two incidents can’t share an ID', () => {
+  expect(lintDesign({ incidents: [incident, incident] })).toEqual([
+    `${designFile}: incidents[1].id: another incident has the id two-tickets`,
   ]);
 });
 
-test('an incident of an earlier release becomes an outage, and the search says which of its changes help', () => {
-  const useless = { change: 'Ask more often.', settings: { retries: '3' }, why: 'Each attempt books a seat.' };
-  const incidents = [{ ...incident, changes: [...incident.changes, useless] }];
-  const files = compileFiles(parseFixture({ ...validFixture(), designs: [{ ...sound, incidents }] }));
+test('a legacy incident becomes an outage, and the solver decides which of its changes help', () => {
+  const uselessChange = { change: 'Ask more often.', settings: { retries: '3' }, why: 'Each attempt books a seat.' };
+  const incidents = [{ ...incident, changes: [...incident.changes, uselessChange] }];
+  const files = compileFiles(parseFixture({ ...validFixture(), designs: [{ ...validDesign, incidents }] }));
   expect((files.get('optional/designs') as DesignPages).designs[0]?.outages).toMatchObject([{ id: 'two-tickets' }]);
   expect((files.get('optional/outages') as OutagePages).outages).toMatchObject([
     {

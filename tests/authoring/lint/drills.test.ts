@@ -3,14 +3,14 @@ import type { DrillFamilySummary } from '#content/compiled.ts';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { addDeeperSection, lintFixtureAfter, validDrillFamily } from '../fixture.ts';
 
-const check = (change: Partial<DrillFamilySummary>) =>
+const lintDrillFamily = (overrides: Partial<DrillFamilySummary>) =>
   lintFixtureAfter((fixture) => {
     addDeeperSection(fixture);
-    fixture.drills.push({ ...validDrillFamily(), ...change });
+    fixture.drills.push({ ...validDrillFamily(), ...overrides });
   });
 
-test('a family that fits the course is compiled into the deck and into the bank of its module', async () => {
-  expect(check({})).toEqual([]);
+test('a valid drill family is compiled into the deck and its module’s bank', async () => {
+  expect(lintDrillFamily({})).toEqual([]);
   const content = fixtureContent(({ drills }) => drills.push({ ...validDrillFamily(), concept: 'bridge' }));
   expect((await content.deck()).drills).toHaveLength(1);
   expect(await content.check('9.1')).toMatchObject({
@@ -21,8 +21,8 @@ test('a family that fits the course is compiled into the deck and into the bank 
   });
 });
 
-test('a deeper section may teach a family that stays out of the checks', () => {
-  expect(check({ teaches: 'in-the-fog#depths', isPracticeOnly: true })).toEqual([]);
+test('a deeper section may teach a practice-only drill family', () => {
+  expect(lintDrillFamily({ teaches: 'in-the-fog#depths', isPracticeOnly: true })).toEqual([]);
 });
 
 test.each<[Partial<DrillFamilySummary>, string]>([
@@ -32,6 +32,6 @@ test.each<[Partial<DrillFamilySummary>, string]>([
   [{ cards: ['reply-is-lost', 'gone'] }, 'cards[1]: there is no card gone'],
   [{ teaches: 'two-harbours#gone' }, 'teaches: no core section of module 9.1 has the paragraph two-harbours#gone'],
   [{ teaches: 'in-the-fog#depths' }, 'teaches: no core section of module 9.1 has the paragraph in-the-fog#depths'],
-])('a family with %j is refused', (change, issue) => {
-  expect(check(change)).toEqual([`content/ferries/drills.json: drills[0].${issue}`]);
+])('a drill family with %j is rejected', (overrides, issue) => {
+  expect(lintDrillFamily(overrides)).toEqual([`content/ferries/drills.json: drills[0].${issue}`]);
 });

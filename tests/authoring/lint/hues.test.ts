@@ -3,30 +3,30 @@ import { expect, test } from 'vitest';
 import { builtInHues, surfaceColours } from '#authoring/hues.ts';
 import { lintFixtureAfter, fixturePaths } from '../fixture.ts';
 
-const withRust = (light: string, dark: string) =>
+const lintCustomHue = (light: string, dark: string) =>
   lintFixtureAfter(({ track, module }) => {
     track.hues = [{ id: 'rust', light, dark }];
     module.hue = 'rust';
   });
 
 test('a module may have a colour that its course defines', () => {
-  expect(withRust('#8a3b12', '#f0a57a')).toEqual([]);
+  expect(lintCustomHue('#8a3b12', '#f0a57a')).toEqual([]);
 });
 
-test('a colour that does not exist is refused with those that do', () => {
+test('an unknown colour is rejected with a list of the valid ones', () => {
   expect(lintFixtureAfter(({ module }) => void (module.hue = 'rust'))).toEqual([
     `${fixturePaths.module}: hue: there is no hue rust; choose one of amber, indigo, teal, plum, or add it to hues in track.json`,
   ]);
 });
 
-test('a colour in which text cannot be read is refused', () => {
-  expect(withRust('#faf8f3', '#15161a')).toEqual([
+test('a colour with too little contrast for text is rejected', () => {
+  expect(lintCustomHue('#faf8f3', '#15161a')).toEqual([
     `${fixturePaths.track}: hues[0].light: its contrast is 1 and text needs 4.5, so choose a darker colour`,
     `${fixturePaths.track}: hues[0].dark: its contrast is 1 and text needs 4.5, so choose a lighter colour`,
   ]);
 });
 
-test('the check knows the same hues and backgrounds as the stylesheet', () => {
+test('the linter uses the same hues and backgrounds as the stylesheet', () => {
   const css = readFileSync('src/view/ui/styles/tokens.css', 'utf8');
   expect([...css.matchAll(/\[data-hue='(\w+)'\]/g)].map(([, name]) => name)).toEqual(builtInHues);
   for (const [index, name] of ['paper', 'sheet', 'sunk'].entries()) {

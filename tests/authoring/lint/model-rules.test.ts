@@ -4,7 +4,7 @@ import { countProseWords } from '#content/lessons/blocks.ts';
 import { measureWorkload } from '#authoring/reading-time.ts';
 import { lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from '../fixture.ts';
 
-const model = (id: string, implies: readonly string[], forbiddenBy: readonly string[]): ConsistencyModel => ({
+const buildModel = (id: string, implies: readonly string[], forbiddenBy: readonly string[]): ConsistencyModel => ({
   id,
   name: id,
   meaning: 'What it promises.',
@@ -21,92 +21,96 @@ const model = (id: string, implies: readonly string[], forbiddenBy: readonly str
   sources: ['harbour-1999'],
 });
 
-const tides = (): ModelsBlock => ({
+const buildModelsBlock = (): ModelsBlock => ({
   kind: 'models',
   id: 'tides-in-order',
   title: 'Tides in order',
-  models: [model('spring', ['half'], []), model('half', ['neap'], ['spring']), model('neap', [], ['half', 'spring'])],
+  models: [
+    buildModel('spring', ['half'], []),
+    buildModel('half', ['neap'], ['spring']),
+    buildModel('neap', [], ['half', 'spring']),
+  ],
 });
 
-const issuesWith = (plant: (models: ConsistencyModel[], fixture: CourseFixture) => void): string[] =>
+const lintModels = (edit: (models: ConsistencyModel[], fixture: CourseFixture) => void): string[] =>
   lintFixtureAfter((fixture) => {
-    const block = tides();
+    const block = buildModelsBlock();
     fixture.section.screens[1]?.blocks.push(block);
-    plant(block.models, fixture);
+    edit(block.models, fixture);
   });
 
-const at = (path: string) => `${fixturePaths.section}: screens[1].blocks[4].models${path}`;
-const operation = (models: ConsistencyModel[], index: number) => models[0]?.history.operations[index] ?? {};
+const formatModelIssue = (pathAndReason: string) =>
+  `${fixturePaths.section}: screens[1].blocks[4].models${pathAndReason}`;
+const getOperation = (models: ConsistencyModel[], index: number) => models[0]?.history.operations[index] ?? {};
 
-test('a map of models that are in order, each with a history, has no issues', () =>
-  expect(issuesWith(() => {})).toEqual([]));
+test('a consistent map of models, each with a history, has no issues', () => expect(lintModels(() => {})).toEqual([]));
 
 describe('a map of models has an issue if', () => {
   test.each<readonly [string, (models: ConsistencyModel[]) => void, readonly string[]]>([
     [
       'a model is there twice',
-      (models) => models.push(model('neap', [], ['half', 'spring'])),
-      [at('[3].id: the id neap is used more than once')],
+      (models) => models.push(buildModel('neap', [], ['half', 'spring'])),
+      [formatModelIssue('[3].id: the id neap is used more than once')],
     ],
     [
       'a model implies one that does not exist',
       ([spring]) => spring?.implies.push('flood'),
-      [at('[0].implies[1]: there is no model flood')],
+      [formatModelIssue('[0].implies[1]: there is no model flood')],
     ],
     [
       'a model implies itself',
       ([, , neap]) => neap?.implies.push('neap'),
-      [at('[2].implies: neap implies itself through other models')],
+      [formatModelIssue('[2].implies: neap implies itself through other models')],
     ],
     [
       'a model that does not exist forbids a history',
       ([spring]) => spring?.history.forbiddenBy.push('flood'),
-      [at('[0].history.forbiddenBy[0]: there is no model flood')],
+      [formatModelIssue('[0].history.forbiddenBy[0]: there is no model flood')],
     ],
     [
       'the next stronger model does not forbid the history',
       ([, half]) => half?.history.forbiddenBy.pop(),
-      [at('[1].history.forbiddenBy: the stronger model spring must forbid it too')],
+      [formatModelIssue('[1].history.forbiddenBy: the stronger model spring must forbid it too')],
     ],
     [
       'a weaker model forbids a history that a stronger one allows',
       ([, half]) => half?.history.forbiddenBy.push('neap'),
-      [at('[1].history.forbiddenBy: neap allows it, because half does')],
+      [formatModelIssue('[1].history.forbiddenBy: neap allows it, because half does')],
     ],
     [
       'an operation ends before it begins',
-      (models) => Object.assign(operation(models, 2), { until: 3 }),
-      [at('[0].history.operations[2].until: it ends before it begins')],
+      (models) => Object.assign(getOperation(models, 2), { until: 3 }),
+      [formatModelIssue('[0].history.operations[2].until: it ends before it begins')],
     ],
     [
       'operations are out of order',
-      (models) => Object.assign(operation(models, 1), { from: 4, until: 5 }),
-      [at('[0].history.operations[2].from: operations must be in the order of their calls')],
+      (models) => Object.assign(getOperation(models, 1), { from: 4, until: 5 }),
+      [formatModelIssue('[0].history.operations[2].from: operations must be in the order of their calls')],
     ],
     [
       'a client does two things at once',
-      (models) => Object.assign(operation(models, 0), { until: 3 }),
-      [at('[0].history.operations[2].from: A asks again before it has its answer')],
+      (models) => Object.assign(getOperation(models, 0), { until: 3 }),
+      [formatModelIssue('[0].history.operations[2].from: A asks again before it has its answer')],
     ],
     [
       'a source does not exist',
       ([spring]) => spring?.sources.push('pilot-2000'),
-      [at('[0].sources[1]: there is no source pilot-2000')],
+      [formatModelIssue('[0].sources[1]: there is no source pilot-2000')],
     ],
     [
       'its text has unbalanced markup',
       ([spring]) => Object.assign(spring ?? {}, { meaning: 'It is *strong.' }),
-      [at('[0].meaning: a * is not closed')],
+      [formatModelIssue('[0].meaning: a * is not closed')],
     ],
-  ])('%s', (_, plant, issues) => expect(issuesWith(plant)).toEqual(issues));
+  ])('%s', (_, edit, issues) => expect(lintModels(edit)).toEqual(issues));
 });
 
-test('a map of models counts as a prediction, and its words count as those of a figure', () => {
+test('a map of models counts as a prediction, and its words count as figure words', () => {
   const { section, module } = validFixture();
-  const before = measureWorkload([section], module);
-  section.screens[1]?.blocks.push(tides());
-  const after = measureWorkload([section], module);
-  expect(after.tasks).toBe(before.tasks + 1);
-  expect(after.figureWords).toBeGreaterThan(before.figureWords);
-  expect(countProseWords([tides()])).toBe(0);
+  const workloadBefore = measureWorkload([section], module);
+  section.screens[1]?.blocks.push(buildModelsBlock());
+  const workloadAfter = measureWorkload([section], module);
+  expect(workloadAfter.tasks).toBe(workloadBefore.tasks + 1);
+  expect(workloadAfter.figureWords).toBeGreaterThan(workloadBefore.figureWords);
+  expect(countProseWords([buildModelsBlock()])).toBe(0);
 });

@@ -12,11 +12,11 @@ import {
   type CourseFixture,
 } from '../fixture.ts';
 
-/** The warnings about a change that must cause no error. */
-function onlyWarningsAfter(plant: (fixture: CourseFixture) => void): string[] {
-  expect(lintFixtureAfter(plant)).toEqual([]);
+/** Expects the edit to cause no errors, and returns the warnings that it causes. */
+function findWarningsAfter(editFixture: (fixture: CourseFixture) => void): string[] {
+  expect(lintFixtureAfter(editFixture)).toEqual([]);
   const fixture = validFixture();
-  plant(fixture);
+  editFixture(fixture);
   return findAdvisoryWarnings(parseFixture(fixture)).map(formatIssue);
 }
 
@@ -39,11 +39,11 @@ const cases: readonly (readonly [string, (fixture: CourseFixture) => void, strin
 ];
 
 describe('a complete module must have', () => {
-  test.each(cases)('%s', (_, plant, issue) => expect(lintFixtureAfter(plant)).toEqual([issue]));
+  test.each(cases)('%s', (_, editFixture, issue) => expect(lintFixtureAfter(editFixture)).toEqual([issue]));
 });
 
 test('a module that takes longer than planned gets warnings', () => {
-  const warnings = onlyWarningsAfter(({ module }) => {
+  const warnings = findWarningsAfter(({ module }) => {
     module.minutes = { least: 0, most: 0 };
     module.amounts = { minutesWithExercises: { least: 0, most: 1 } };
   });
@@ -79,33 +79,33 @@ test('a screen may be short', () => {
   expect(issues).toEqual([]);
 });
 
-test('long paragraphs get a warning only if module.json asks for it, and then folded ones and the case do too', () => {
-  const lengthen = ({ section, module }: CourseFixture) => {
+test('long paragraphs get a warning only if module.json sets a limit, which also covers collapsed ones and the opening case', () => {
+  const addLongParagraphs = ({ section, module }: CourseFixture) => {
     Object.assign(section.screens[0] ?? {}, { atWork: [{ kind: 'paragraph', id: 'aside', text: fillerText(151) }] });
     module.openingCase?.text.push(fillerText(150), fillerText(152));
   };
-  expect(onlyWarningsAfter(lengthen)).toEqual([]);
-  const issues = onlyWarningsAfter((fixture) => {
-    lengthen(fixture);
+  expect(findWarningsAfter(addLongParagraphs)).toEqual([]);
+  const warnings = findWarningsAfter((fixture) => {
+    addLongParagraphs(fixture);
     fixture.module.amounts = { wordsOfParagraph: { least: 0, most: 150 } };
   });
-  expect(issues.toSorted()).toEqual([
+  expect(warnings.toSorted()).toEqual([
     `${fixturePaths.module}: openingCase: 152 words; a paragraph of the core should have at most 150`,
     `${fixturePaths.section}: aside: 151 words; a paragraph of the core should have at most 150`,
   ]);
 });
 
-describe('a question that readers answer in their own words', () => {
+describe('a question that learners answer in their own words', () => {
   const points = ['tide', 'wind'].map((id) => ({ id, text: `The ${id}.` }));
   const question = { kind: 'own-words', id: 'why-wait', prompt: 'Why wait?', points, card: 'fog-is-thick' } as const;
-  const ask = (place: 'push' | 'unshift', card: string) =>
+  const ask = (insertMethod: 'push' | 'unshift', card: string) =>
     lintFixtureAfter(({ section, cards }) => {
-      const [first] = cards;
-      if (first) cards.push({ ...first, id: 'fog-is-thick', prompt: 'Fog is {{thick}}.' });
-      section.screens[1]?.blocks[place]({ ...question, card });
+      const [firstCard] = cards;
+      if (firstCard) cards.push({ ...firstCard, id: 'fog-is-thick', prompt: 'Fog is {{thick}}.' });
+      section.screens[1]?.blocks[insertMethod]({ ...question, card });
     });
 
-  test('comes last on its screen', () => {
+  test('must come last on its screen', () => {
     expect(ask('push', 'fog-is-thick')).toEqual([]);
     expect(ask('unshift', 'fog-is-thick')).toEqual([
       `${fixturePaths.section}: screens[1]: a question to answer in one’s own words comes last, because what follows it could give the answer`,
@@ -118,12 +118,12 @@ describe('a question that readers answer in their own words', () => {
   });
 });
 
-test('a module.json of an earlier release, with `isRewritten`, is still valid', () => {
+test('a legacy module.json with `isRewritten` is still valid', () => {
   expect(lintFixtureAfter(({ module }) => Object.assign(module, { isRewritten: true }))).toEqual([]);
 });
 
-test('a module gets a warning for each amount that differs from its module.json', () => {
-  const issues = onlyWarningsAfter(({ module }) => {
+test('a module gets a warning for each amount outside the range in its module.json', () => {
+  const warnings = findWarningsAfter(({ module }) => {
     module.amounts = {
       sections: { least: 6, most: 7 },
       words: { least: 3200, most: 4300 },
@@ -133,22 +133,22 @@ test('a module gets a warning for each amount that differs from its module.json'
       ownWords: { least: 2, most: 3 },
     };
   });
-  const at = fixturePaths.module;
-  expect(issues).toEqual([
-    `${at}: sections: 1 core sections; the module plans 6 to 7`,
-    `${at}: 131 words of running text in the core; the module plans 3200 to 4300`,
-    `${at}: deeper: 0 deeper sections; the module plans at least 3`,
-    `${at}: 3 cards; the module plans at least 60`,
-    `${at}: 23 check items; the module plans at least 30`,
-    `${at}: 0 questions in the core to answer in one’s own words; the module plans 2 to 3`,
+  const modulePath = fixturePaths.module;
+  expect(warnings).toEqual([
+    `${modulePath}: sections: 1 core sections; the module plans 6 to 7`,
+    `${modulePath}: 131 words of running text in the core; the module plans 3200 to 4300`,
+    `${modulePath}: deeper: 0 deeper sections; the module plans at least 3`,
+    `${modulePath}: 3 cards; the module plans at least 60`,
+    `${modulePath}: 23 check items; the module plans at least 30`,
+    `${modulePath}: 0 questions in the core to answer in one’s own words; the module plans 2 to 3`,
   ]);
 });
 
 describe('a deeper section', () => {
-  test('does not count towards the minutes and amounts of its module', () => {
+  test('doesn’t count towards its module’s minutes and amounts', () => {
     expect(lintFixtureAfter(addDeeperSection)).toEqual([]);
   });
-  test('cannot cover a topic in place of the core', () => {
+  test('can’t cover a topic on behalf of the core sections', () => {
     const issues = lintFixtureAfter((fixture) => {
       addDeeperSection(fixture);
       fixture.module.covers.push({ id: 'ice', name: 'Ice' });
@@ -158,7 +158,7 @@ describe('a deeper section', () => {
       `${fixturePaths.module}: covers[1]: no section covers ice, so add it to a section’s "covers", or remove it here`,
     ]);
   });
-  test('asks at least two questions of its own', () => {
+  test('needs at least two questions of its own', () => {
     const issues = lintFixtureAfter((fixture) => {
       addDeeperSection(fixture);
       fixture.items.pop();
@@ -167,7 +167,7 @@ describe('a deeper section', () => {
       `${deeperPath('in-the-fog')}: 1 questions teach from this section; a deeper section needs 2, so add some in check/ whose "teaches" starts with in-the-fog#`,
     ]);
   });
-  test('must be named in module.json', () => {
+  test('must be listed in module.json', () => {
     const issues = lintFixtureAfter((fixture) => {
       addDeeperSection(fixture);
       delete fixture.module.deeper;
@@ -191,7 +191,7 @@ test('an outline may be incomplete, but its key concepts need enough cards to be
 });
 
 describe('a concept', () => {
-  test('belongs to a key concept, unless it is one', () => {
+  test('must belong to a key concept, unless it is one', () => {
     expect(lintFixtureAfter(({ concepts }) => delete concepts[1]?.below)).toEqual([
       `${fixturePaths.concepts}: concepts[1].below: a concept that is not a key concept must belong to one, so add "below" with that one’s id`,
     ]);
@@ -204,7 +204,7 @@ describe('a concept', () => {
       lintFixtureAfter(({ concepts }) => concepts[1]?.lookAlikes.push({ concept: 'bridge', difference: 'None.' })),
     ).toEqual([`${fixturePaths.concepts}: concepts[1].lookAlikes: a concept cannot be its own look-alike`]);
   });
-  test('needs two cards if it is a key concept, so that its level means something', () => {
+  test('needs two cards if it’s a key concept, so that its level is meaningful', () => {
     const issues = lintFixtureAfter(({ cards }) => cards.slice(1).forEach((card) => (card.concept = 'bridge')));
     expect(issues).toEqual([
       `${fixturePaths.concepts}: concepts[0]: 1 card on the key concept crossing; it needs at least 2, so add 1 with "concept": "crossing" in modules/9.1/cards/`,

@@ -4,93 +4,96 @@ import { lintFixtureAfter, getFixtureItem, fixturePaths, type CourseFixture } fr
 const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
   [
     'single choice has one right option',
-    (all) => Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { isRight: true }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'single').options[1] ?? {}, { isRight: true }),
     'items[0].options: exactly one option must be right, not 2',
   ],
   [
     'a prediction has one right option',
-    (all) => Object.assign(getFixtureItem(all, 'predict').options[1] ?? {}, { isRight: false }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'predict').options[1] ?? {}, { isRight: false }),
     'items[22].options: exactly one option must be right, not 0',
   ],
   [
     'a hot spot has one right place',
-    (all) => Object.assign(getFixtureItem(all, 'hot-spot').spots[0] ?? {}, { isRight: true }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'hot-spot').spots[0] ?? {}, { isRight: true }),
     'items[21].spots: exactly one option must be right, not 2',
   ],
   [
     'a blank has one right word',
-    (all) => Object.assign(getFixtureItem(all, 'cloze').blanks[0]?.options[1] ?? {}, { isRight: true }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'cloze').blanks[0]?.options[1] ?? {}, { isRight: true }),
     'items[20].blanks[0].options: exactly one option must be right, not 2',
   ],
   [
     'multiple choice has two right options',
-    (all) => Object.assign(getFixtureItem(all, 'multiple').options[1] ?? {}, { isRight: false }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'multiple').options[1] ?? {}, { isRight: false }),
     'items[16].options: at least two options are right and at least one is wrong',
   ],
   [
     'multiple choice has a wrong option',
-    (all) => getFixtureItem(all, 'multiple').options.forEach((option) => Object.assign(option, { isRight: true })),
+    (fixture) =>
+      getFixtureItem(fixture, 'multiple').options.forEach((option) => Object.assign(option, { isRight: true })),
     'items[16].options: at least two options are right and at least one is wrong',
   ],
   [
     'a cloze names its blanks',
-    (all) => (getFixtureItem(all, 'cloze').prompt = 'Port is {{left}}.'),
+    (fixture) => (getFixtureItem(fixture, 'cloze').prompt = 'Port is {{left}}.'),
     'items[20].prompt: the prompt holds each blank once, as {{blank-id}}, and no other',
   ],
   [
     'matching has a different right-hand side for each pair',
-    (all) => Object.assign(getFixtureItem(all, 'matching').pairs[1] ?? {}, { right: 'Means **alfa**' }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'matching').pairs[1] ?? {}, { right: 'Means **alfa**' }),
     'items[18].pairs: two of them have the same text',
   ],
   [
     'a spare does not match anything',
-    (all) =>
-      Object.assign(getFixtureItem(all, 'matching'), {
+    (fixture) =>
+      Object.assign(getFixtureItem(fixture, 'matching'), {
         spares: [{ id: 'delta', right: 'Means **alfa**', why: 'No flag means that.' }],
       }),
     'items[18].spares[0]: a spare has an id and a text that no pair has',
   ],
   [
     'a spare explains itself',
-    (all) =>
-      Object.assign(getFixtureItem(all, 'matching'), { spares: [{ id: 'delta', right: 'means delta', why: 'No.' }] }),
+    (fixture) =>
+      Object.assign(getFixtureItem(fixture, 'matching'), {
+        spares: [{ id: 'delta', right: 'means delta', why: 'No.' }],
+      }),
     'items[18].spares[0].why: say in at least 4 words why this is right or wrong',
   ],
   [
     'a known mistake does not count as right',
-    (all) => Object.assign(getFixtureItem(all, 'numeric').traps[0] ?? {}, { value: 4.4 }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'numeric').traps[0] ?? {}, { value: 4.4 }),
     'items[19].traps[0]: this wrong answer would count as right',
   ],
   [
     'every option explains itself',
-    (all) => Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { why: 'Wrong.' }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'single').options[1] ?? {}, { why: 'Wrong.' }),
     'items[0].options[1].why: say in at least 4 words why this is right or wrong',
   ],
   [
     'every blank’s option explains itself',
-    (all) => Object.assign(getFixtureItem(all, 'cloze').blanks[0]?.options[1] ?? {}, { why: 'No.' }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'cloze').blanks[0]?.options[1] ?? {}, { why: 'No.' }),
     'items[20].blanks[0].options[1].why: say in at least 4 words why this is right or wrong',
   ],
   [
     'options have similar lengths',
-    (all) =>
-      Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { text: 'Engines astern, and now, and fast' }),
+    (fixture) =>
+      Object.assign(getFixtureItem(fixture, 'single').options[1] ?? {}, { text: 'Engines astern, and now, and fast' }),
     'items[0].options: the longest option is 2.20 times as long as the shortest; at most 1.6',
   ],
   [
     'options have different texts',
-    (all) => Object.assign(getFixtureItem(all, 'single').options[1] ?? {}, { text: 'Anchors out **now**' }),
+    (fixture) => Object.assign(getFixtureItem(fixture, 'single').options[1] ?? {}, { text: 'Anchors out **now**' }),
     'items[0].options: two of them have the same text',
   ],
 ];
 
-describe('the options of an item', () => {
-  test.each(cases)('%s', (_, plant, issue) =>
-    expect(lintFixtureAfter(plant)).toEqual([`${fixturePaths.items}: ${issue}`]),
+describe('an item’s options', () => {
+  test.each(cases)('%s', (_, editFixture, issue) =>
+    expect(lintFixtureAfter(editFixture)).toEqual([`${fixturePaths.items}: ${issue}`]),
   );
 });
 
-test('a guess and the opening question have exactly one right option', () => {
+test('a guess and the opening question must have exactly one correct option', () => {
   expect(
     lintFixtureAfter(({ section }) =>
       section.guess!.options.forEach((option) => Object.assign(option, { isRight: true })),
@@ -108,10 +111,10 @@ test('a guess and the opening question have exactly one right option', () => {
 });
 
 test('an option that refers to the others must be worded so that it stays last', () => {
-  const issuesWith = (text: string) =>
+  const lintOptionText = (text: string) =>
     lintFixtureAfter(({ section }) => Object.assign(section.guess!.options[0] ?? {}, { text }));
-  expect(issuesWith('Both of these')).toEqual([]);
+  expect(lintOptionText('Both of these')).toEqual([]);
   for (const text of ['Do both of these', 'Later than in the first option']) {
-    expect(issuesWith(text)).toEqual([expect.stringContaining(`guess.options: “${text}” refers to other options`)]);
+    expect(lintOptionText(text)).toEqual([expect.stringContaining(`guess.options: “${text}” refers to other options`)]);
   }
 });

@@ -12,8 +12,8 @@ const question = {
     { id: 'tide', text: 'The tide', why: 'The water was high.' },
   ],
 };
-const frame = (caption: string) => ({ caption, drawing: { meaning: 'Open water.', nodes: [] } });
-const sound: LegacyOutage = {
+const buildFrame = (caption: string) => ({ caption, drawing: { meaning: 'Open water.', nodes: [] } });
+const legacyOutage: LegacyOutage = {
   id: 'late-ferry',
   title: 'The harbour, 1999: a late ferry',
   summary: 'The ferry does not come.',
@@ -21,21 +21,28 @@ const sound: LegacyOutage = {
   section: 'two-harbours',
   symptoms: ['The quay stayed empty [@harbour-1999].'],
   cause: question,
-  frames: [frame('Fog came up.'), frame('The ferry waited.')],
+  frames: [buildFrame('Fog came up.'), buildFrame('The ferry waited.')],
   remedy: question,
   lesson: 'Allow for fog.',
   card: 'allow-for-fog',
 };
+/** Returns a fixture edit that adds the legacy outage and its card. */
 const withOutage =
-  (change: Partial<LegacyOutage> = {}) =>
+  (overrides: Partial<LegacyOutage> = {}) =>
   ({ outages, cards }: CourseFixture) => {
-    outages.push({ ...sound, ...change });
-    const about = { concept: 'crossing', paragraph: 'outage/late-ferry#lesson', sources: [] };
-    cards.push({ ...about, id: 'allow-for-fog', angle: 'why', prompt: 'What makes a ferry late?', answer: 'Fog.' });
+    outages.push({ ...legacyOutage, ...overrides });
+    const cardFields = { concept: 'crossing', paragraph: 'outage/late-ferry#lesson', sources: [] };
+    cards.push({
+      ...cardFields,
+      id: 'allow-for-fog',
+      angle: 'why',
+      prompt: 'What makes a ferry late?',
+      answer: 'Fog.',
+    });
   };
-const file = outageFilePath('late-ferry');
+const outageFile = outageFilePath('late-ferry');
 
-test('an outage needs no design model, and no section brings its card into the reviews', () => {
+test('an outage needs no design model, and its card doesn’t belong to any section', () => {
   expect(lintFixtureAfter(withOutage())).toEqual([]);
   const fixture = validFixture();
   withOutage()(fixture);
@@ -54,20 +61,20 @@ test.each<[Partial<LegacyOutage>, string]>([
     { remedy: { ...question, options: question.options.map((option) => ({ ...option, isRight: true })) } },
     'remedy.options: exactly one option must be right, not 2',
   ],
-])('the content check refuses %j', (change, issue) => {
-  expect(lintFixtureAfter(withOutage(change))).toContain(`${file}: ${issue}`);
+])('the content check rejects a legacy outage with %j', (overrides, issue) => {
+  expect(lintFixtureAfter(withOutage(overrides))).toContain(`${outageFile}: ${issue}`);
 });
 
-const pagesOf = (fixture: CourseFixture) =>
+const compileOutages = (fixture: CourseFixture) =>
   (compileFiles(parseFixture(fixture)).get('optional/outages') as OutagePages).outages;
 
-test('an outage in frames, as earlier releases wrote it, keeps all its words in their order', () => {
+test('a legacy outage made of frames keeps all its text, in order', () => {
   const fixture = validFixture();
   withOutage()(fixture);
-  expect(pagesOf(fixture)).toMatchObject([
+  expect(compileOutages(fixture)).toMatchObject([
     {
       moments: [
-        { texts: sound.symptoms },
+        { texts: legacyOutage.symptoms },
         { question: { id: 'cause', prompt: question.prompt } },
         { texts: ['Fog came up.'], drawing: { meaning: 'Open water.' } },
         { texts: ['The ferry waited.'] },
@@ -86,12 +93,12 @@ const diagnosis = {
   prompt: question.prompt,
   options: question.options.map((option) => ({ ...option, seenAt: 'ferry' })),
 };
-const onCall: Outage = {
+const onCallOutage: Outage = {
   id: 'late-ferry',
-  title: sound.title,
-  summary: sound.summary,
-  words: sound.words,
-  section: sound.section,
+  title: legacyOutage.title,
+  summary: legacyOutage.summary,
+  words: legacyOutage.words,
+  section: legacyOutage.section,
   diagram: {
     parts: [
       { id: 'quay', name: 'Quay', at: [40, 70] },
@@ -103,15 +110,15 @@ const onCall: Outage = {
   diagnosis,
   remedy: { id: 'what-now', ...moment, ...question },
   story: [moment],
-  lesson: sound.lesson,
+  lesson: legacyOutage.lesson,
 };
 
 test('an outage without enough evidence asks only for the remedy', () => {
-  const stagesOf = (outage: Outage) =>
-    pagesOf({ ...validFixture(), outages: [outage] })[0]?.moments.map(({ stage }) => stage);
-  expect(lintFixtureAfter(({ outages }) => void outages.push(onCall))).toEqual([]);
-  expect(stagesOf(onCall)).toEqual(['alert', 'diagnosis', 'remedy', 'story']);
-  expect(stagesOf({ ...onCall, diagnosis: undefined })).toEqual(['alert', 'remedy', 'story']);
+  const getStages = (outage: Outage) =>
+    compileOutages({ ...validFixture(), outages: [outage] })[0]?.moments.map(({ stage }) => stage);
+  expect(lintFixtureAfter(({ outages }) => void outages.push(onCallOutage))).toEqual([]);
+  expect(getStages(onCallOutage)).toEqual(['alert', 'diagnosis', 'remedy', 'story']);
+  expect(getStages({ ...onCallOutage, diagnosis: undefined })).toEqual(['alert', 'remedy', 'story']);
 });
 
 test.each<[Partial<Outage>, string]>([
@@ -127,6 +134,8 @@ test.each<[Partial<Outage>, string]>([
     'diagnosis.options[0].seenAt: tug has no evidence',
   ],
   [{ model: { id: 'redis', settings: {}, note: 'It stands in.' } }, 'model.id: the course has no design model redis'],
-])('the content check refuses an outage with %j', (change, issue) => {
-  expect(lintFixtureAfter(({ outages }) => void outages.push({ ...onCall, ...change }))).toContain(`${file}: ${issue}`);
+])('the content check rejects an outage with %j', (overrides, issue) => {
+  expect(lintFixtureAfter(({ outages }) => void outages.push({ ...onCallOutage, ...overrides }))).toContain(
+    `${outageFile}: ${issue}`,
+  );
 });

@@ -4,11 +4,16 @@ import { lintCourse } from '#authoring/lint/lint-course.ts';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { parseFixture, validFixture, validPuzzle } from '../fixture.ts';
 
-type Edit = (puzzle: Puzzle, round: Round, excess: number) => void;
+/** Sets one piece of text to its length limit, plus `excess` words or characters. */
+type LengthEdit = (puzzle: Puzzle, round: Round, excess: number) => void;
 
-const writeWords = (count: number): string => Array.from({ length: count }, () => 'ferry').join(' ');
+const buildFillerText = (count: number): string => Array.from({ length: count }, () => 'ferry').join(' ');
 
-function findLengthIssues(edit: Edit, excess: number, { isStrict = true, isRanked = true } = {}): readonly string[] {
+function findLengthIssues(
+  edit: LengthEdit,
+  excess: number,
+  { isStrict = true, isRanked = true } = {},
+): readonly string[] {
   const fixture = validFixture();
   if (isStrict) fixture.track.isStrict = true;
   const puzzle = validPuzzle();
@@ -19,28 +24,28 @@ function findLengthIssues(edit: Edit, excess: number, { isStrict = true, isRanke
   return issues.filter((issue) => issue.includes('and the limit is'));
 }
 
-describe.each<[string, Edit, RegExp]>([
+describe.each<[string, LengthEdit, RegExp]>([
   [
     'an intro',
-    (puzzle, _, excess) => (puzzle.intro = writeWords(35 + excess)),
+    (puzzle, _, excess) => (puzzle.intro = buildFillerText(35 + excess)),
     /intro: the round opens with 36 words.*Keep the facts/,
   ],
   [
     'a story and rules without an intro',
     (puzzle, round, excess) => {
-      puzzle.story = [writeWords(20)];
-      round.rules = writeWords(15 + excess);
+      puzzle.story = [buildFillerText(20)];
+      round.rules = buildFillerText(15 + excess);
     },
     /intro: the round opens with 36 words.*Add an intro/,
   ],
   [
     'a change',
-    (_, round, excess) => (round.change = writeWords(35 + excess)),
+    (_, round, excess) => (round.change = buildFillerText(35 + excess)),
     /rounds\[0\]\.change: the round opens with 36 words.*Keep the facts/,
   ],
   [
     'a goal',
-    (_, round, excess) => (round.ask = writeWords(12 + excess)),
+    (_, round, excess) => (round.ask = buildFillerText(12 + excess)),
     /rounds\[0\]\.ask: the goal has 13 words.*Say what/,
   ],
   [
@@ -48,13 +53,13 @@ describe.each<[string, Edit, RegExp]>([
     (_, round, excess) => (round.prediction.prompt = `*${'x'.repeat(71 + excess)}*?`),
     /rounds\[0\]\.prediction\.prompt: the guess has 73 characters.*Ask one/,
   ],
-])('the length of %s', (_, edit, message) => {
+])('the length of %s', (_name, edit, message) => {
   test('is limited in a strict course, and the message says what to do', () => {
     expect(findLengthIssues(edit, 0)).toEqual([]);
     expect(findLengthIssues(edit, 1)).toEqual([expect.stringMatching(message)]);
   });
 
-  test('is free in other courses, and in a strict one written for an earlier release', () => {
+  test('is unlimited in a non-strict course, and in a strict one written for an earlier release', () => {
     expect(findLengthIssues(edit, 1, { isStrict: false })).toEqual([]);
     expect(findLengthIssues(edit, 1, { isRanked: false })).toEqual([]);
   });

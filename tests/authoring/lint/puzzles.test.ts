@@ -2,32 +2,32 @@ import { describe, expect, test } from 'vitest';
 import type { Puzzle, Round } from '#content/puzzles/puzzle.ts';
 import { lintFixtureAfter, puzzlePath, validPuzzle } from '../fixture.ts';
 
-const file = puzzlePath('both-ways-at-once');
+const puzzleFile = puzzlePath('both-ways-at-once');
 
-const impossible: Round['truth'] = { kind: 'impossible', states: 1, depth: 0, digest: 'd', bounds: ['one ferry'] };
+const impossibleTruth: Round['truth'] = { kind: 'impossible', states: 1, depth: 0, digest: 'd', bounds: ['one ferry'] };
 
-/** The issues of a course with one puzzle, after a test has planted an error in it. */
-const issuesOf = (plant: (puzzle: Puzzle, round: Round) => void) =>
+/** Adds one puzzle to the fixture course, applies `edit` to it, and returns the linter's issues. */
+const lintPuzzle = (edit: (puzzle: Puzzle, round: Round) => void) =>
   lintFixtureAfter(({ puzzles }) => {
     const puzzle = validPuzzle();
-    plant(puzzle, puzzle.rounds[0] as Round);
+    edit(puzzle, puzzle.rounds[0] as Round);
     puzzles.push(puzzle);
   });
 
-test('a course may have a puzzle or none', () => {
+test('a course is valid with or without puzzles', () => {
   expect(lintFixtureAfter(() => undefined)).toEqual([]);
-  expect(issuesOf(() => undefined)).toEqual([]);
+  expect(lintPuzzle(() => undefined)).toEqual([]);
 });
 
-test('in an impossible round, one of the reasons is true, so nothing is wrong with it', () =>
+test('an impossible round is valid if exactly one of its reasons is true', () =>
   expect(
-    issuesOf((_, round) => {
-      round.truth = impossible;
+    lintPuzzle((_, round) => {
+      round.truth = impossibleTruth;
       delete round.reasons![2]?.why;
     }),
   ).toEqual([]));
 
-describe('a mistake in a puzzle is reported:', () => {
+describe('the linter reports a mistake in a puzzle:', () => {
   const cases: readonly (readonly [string, (puzzle: Puzzle, round: Round) => void, string])[] = [
     ['its module', (puzzle) => (puzzle.module = '9.2'), 'section: there is no section two-harbours in module 9.2'],
     [
@@ -90,13 +90,13 @@ describe('a mistake in a puzzle is reported:', () => {
     ],
     [
       'an impossible round without a true reason',
-      (_, round) => (round.truth = impossible),
+      (_, round) => (round.truth = impossibleTruth),
       'rounds[0].reasons: this round cannot be solved, so exactly one reason is true and has no `why`, not 0',
     ],
     [
       'an impossible round with two true reasons',
       (_, round) => {
-        round.truth = impossible;
+        round.truth = impossibleTruth;
         for (const reason of round.reasons!.slice(2)) delete reason.why;
       },
       'rounds[0].reasons: this round cannot be solved, so exactly one reason is true and has no `why`, not 2',
@@ -112,7 +112,7 @@ describe('a mistake in a puzzle is reported:', () => {
       'rounds[0].traps[0].text: no “Oops”',
     ],
   ];
-  test.each(cases)('%s', (_, plant, said) => expect(issuesOf(plant)).toEqual([`${file}: ${said}`]));
+  test.each(cases)('%s', (_, edit, issue) => expect(lintPuzzle(edit)).toEqual([`${puzzleFile}: ${issue}`]));
 
   test('two puzzles with the same number', () => {
     const issues = lintFixtureAfter(({ puzzles }) => {

@@ -16,24 +16,24 @@ import {
   type CourseFixture,
 } from '../fixture.ts';
 
-const record = validRecord().id;
+const recordId = validRecord().id;
 
-/** The issues that are left when the course has a recorded run, and a test has planted an error. */
-const issuesWithRecord = (plant: (fixture: CourseFixture) => void) =>
+/** Adds a recorded run to the fixture course, applies `editFixture`, and returns the linter's issues. */
+const lintWithRecord = (editFixture: (fixture: CourseFixture) => void) =>
   lintFixtureAfter((fixture) => {
     fixture.records.push(validRecord());
-    plant(fixture);
+    editFixture(fixture);
   });
 
-const first = <Thing>(things: readonly Thing[]): Thing => {
-  const [thing] = things;
-  if (thing === undefined) throw new Error('The fixture has at least one of each.');
-  return thing;
+const getFirst = <Value>(values: readonly Value[]): Value => {
+  const [value] = values;
+  if (value === undefined) throw new Error('The fixture has at least one of each.');
+  return value;
 };
 
-type Ask = NonNullable<Extract<Section['screens'][number]['blocks'][number], { kind: 'record' }>['ask']>;
+type RecordAsk = NonNullable<Extract<Section['screens'][number]['blocks'][number], { kind: 'record' }>['ask']>;
 
-const ask = (change: Partial<Ask> = {}): Ask => ({
+const ask = (overrides: Partial<RecordAsk> = {}): RecordAsk => ({
   title: 'A cut',
   prompt: 'Does the old leader take the write?',
   options: [
@@ -42,102 +42,105 @@ const ask = (change: Partial<Ask> = {}): Ask => ({
   ],
   answer: 'waits',
   shownBefore: 2,
-  ...change,
+  ...overrides,
 });
 
-test('a sound record, and everything that may name it, has no issues', () => {
+test('a valid record has no issues, wherever it’s referenced', () => {
   expect(
-    issuesWithRecord((fixture) => {
-      for (const thing of [first(fixture.cards), first(fixture.items), first(fixture.concepts)]) {
-        Object.assign(thing, { records: [record] });
+    lintWithRecord((fixture) => {
+      for (const referrer of [getFirst(fixture.cards), getFirst(fixture.items), getFirst(fixture.concepts)]) {
+        Object.assign(referrer, { records: [recordId] });
       }
-      Object.assign(fixture.section.screens[0]?.blocks[0] ?? {}, { records: [record] });
-      fixture.section.screens[1]?.blocks.push({ kind: 'record', id: record, ask: ask() });
+      Object.assign(fixture.section.screens[0]?.blocks[0] ?? {}, { records: [recordId] });
+      fixture.section.screens[1]?.blocks.push({ kind: 'record', id: recordId, ask: ask() });
     }),
   ).toEqual([]);
 });
 
-describe('a record that does not exist is reported in', () => {
+describe('a reference to an unknown record is reported in', () => {
   const cases: readonly (readonly [string, (fixture: CourseFixture) => object, string])[] = [
     [
       'a paragraph',
-      ({ section }) => first(first(section.screens).blocks),
+      ({ section }) => getFirst(getFirst(section.screens).blocks),
       `${fixturePaths.section}: screens[0].blocks[0]`,
     ],
-    ['a card', ({ cards }) => first(cards), `${fixturePaths.cards}: cards[0]`],
-    ['a question', ({ items }) => first(items), `${fixturePaths.items}: items[0]`],
-    ['a concept', ({ concepts }) => first(concepts), `${fixturePaths.concepts}: concepts[0]`],
+    ['a card', ({ cards }) => getFirst(cards), `${fixturePaths.cards}: cards[0]`],
+    ['a question', ({ items }) => getFirst(items), `${fixturePaths.items}: items[0]`],
+    ['a concept', ({ concepts }) => getFirst(concepts), `${fixturePaths.concepts}: concepts[0]`],
   ];
-  test.each(cases)('%s', (_, of, place) => {
-    const issues = issuesWithRecord((fixture) => Object.assign(of(fixture), { records: [record, 'lost'] }));
-    expect(issues).toEqual([`${place}.records[1]: there is no record lost`]);
+  test.each(cases)('%s', (_, getReferrer, location) => {
+    const issues = lintWithRecord((fixture) => Object.assign(getReferrer(fixture), { records: [recordId, 'lost'] }));
+    expect(issues).toEqual([`${location}.records[1]: there is no record lost`]);
   });
 
-  test('a block that shows it', () => {
+  test('a record block', () => {
     const issues = lintFixtureAfter(({ section }) => section.screens[1]?.blocks.push({ kind: 'record', id: 'lost' }));
     expect(issues).toEqual([`${fixturePaths.section}: screens[1].blocks[4].id: there is no record lost`]);
   });
 });
 
-describe('a text that quotes a fact', () => {
-  const quote = (fixture: CourseFixture, fact: string) => {
+describe('text that quotes a recorded fact', () => {
+  const quoteFact = (fixture: CourseFixture, factId: string) => {
     fixture.records.push(validRecord());
-    fixture.module.summary = `Why not? {record:${record}/${fact}}`;
+    fixture.module.summary = `Why not? {record:${recordId}/${factId}}`;
   };
 
-  test('says what the record says', () => {
+  test('is expanded to the fact’s text', () => {
     const fixture = validFixture();
-    quote(fixture, 'write');
+    quoteFact(fixture, 'write');
     expect(parseFixture(fixture).modules[0]?.module.value.summary).toBe('Why not? The lonely write timed out.');
   });
 
   test('is reported if the record has no such fact', () => {
-    expect(lintFixtureAfter((fixture) => quote(fixture, 'read'))).toEqual([
-      `${fixturePaths.module}: summary: no record has the fact {record:${record}/read}`,
+    expect(lintFixtureAfter((fixture) => quoteFact(fixture, 'read'))).toEqual([
+      `${fixturePaths.module}: summary: no record has the fact {record:${recordId}/read}`,
     ]);
   });
 });
 
 test('a number needs no other source if a record supports its paragraph', () => {
-  const issues = (records: object) =>
-    issuesWithRecord(({ section }) =>
-      Object.assign(first(first(section.screens).blocks), { text: 'An election took about 900 ms.', ...records }),
+  const lintParagraph = (extraFields: object) =>
+    lintWithRecord(({ section }) =>
+      Object.assign(getFirst(getFirst(section.screens).blocks), {
+        text: 'An election took about 900 ms.',
+        ...extraFields,
+      }),
     );
-  expect(issues({})).toEqual([expect.stringContaining('“about 900” looks measured, so name its source')]);
-  expect(issues({ records: [record] })).toEqual([]);
+  expect(lintParagraph({})).toEqual([expect.stringContaining('“about 900” looks measured, so name its source')]);
+  expect(lintParagraph({ records: [recordId] })).toEqual([]);
 });
 
 describe('a question about a run', () => {
-  const issues = (change: Partial<Ask>, shown = validRecord()) =>
+  const lintAsk = (overrides: Partial<RecordAsk>, record = validRecord()) =>
     lintFixtureAfter((fixture) => {
-      fixture.records.push(shown);
-      fixture.section.screens[1]?.blocks.push({ kind: 'record', id: record, ask: ask(change) });
+      fixture.records.push(record);
+      fixture.section.screens[1]?.blocks.push({ kind: 'record', id: recordId, ask: ask(overrides) });
     });
-  const place = `${fixturePaths.section}: screens[1].blocks[4].ask`;
+  const location = `${fixturePaths.section}: screens[1].blocks[4].ask`;
 
-  test('has one of its options as the answer', () => {
-    expect(issues({ answer: 'lost' })).toEqual([`${place}.answer: there is no option lost`]);
+  test('must have one of its options as the answer', () => {
+    expect(lintAsk({ answer: 'lost' })).toEqual([`${location}.answer: there is no option lost`]);
   });
 
-  test('comes before the last step, or before the last event if the run is drawn as a diagram', () => {
-    expect(issues({ shownBefore: 4 })).toEqual([`${place}.shownBefore: nothing is left to predict`]);
+  test('must come before the last step, or before the last event if the run is drawn as a diagram', () => {
+    expect(lintAsk({ shownBefore: 4 })).toEqual([`${location}.shownBefore: nothing is left to predict`]);
     // The diagram has one command at the new leader, and two messages.
-    expect(issues({ shownBefore: 2 }, validRecordWithMessages())).toEqual([]);
-    expect(issues({ shownBefore: 3 }, validRecordWithMessages())).toEqual([
-      `${place}.shownBefore: nothing is left to predict`,
+    expect(lintAsk({ shownBefore: 2 }, validRecordWithMessages())).toEqual([]);
+    expect(lintAsk({ shownBefore: 3 }, validRecordWithMessages())).toEqual([
+      `${location}.shownBefore: nothing is left to predict`,
     ]);
   });
 });
 
-test('a record in a file of another name is reported', () => {
+test('a record whose file name doesn’t match its ID is reported', () => {
   const fixture = validFixture();
   fixture.records.push(validRecord());
-  const moved = recordPath('elsewhere');
+  const wrongPath = recordPath('elsewhere');
   const files = toContentFiles(fixture).map((file) =>
-    file.path === recordPath(record) ? { ...file, path: moved } : file,
+    file.path === recordPath(recordId) ? { ...file, path: wrongPath } : file,
   );
   const course = parseCourse(files, failingSimulator);
   expect(course.ok && lintCourse(course.value).map(formatIssue)).toEqual([
-    `${moved}: id: the file of this record must be called ${record}.json`,
+    `${wrongPath}: id: the file of this record must be called ${recordId}.json`,
   ]);
 });

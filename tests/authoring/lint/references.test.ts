@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { lintFixtureAfter, fixturePaths, type CourseFixture } from '../fixture.ts';
 
-const figureOf = (fixture: CourseFixture) => fixture.section.screens[0]?.blocks[1] ?? {};
+const getFigure = (fixture: CourseFixture) => fixture.section.screens[0]?.blocks[1] ?? {};
 
-describe('an id that does not exist is reported:', () => {
+describe('a reference to an unknown ID is reported:', () => {
   const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
     [
       'a module on the path',
@@ -88,7 +88,7 @@ describe('an id that does not exist is reported:', () => {
     ],
     [
       'a figure’s source',
-      (fixture) => Object.assign(figureOf(fixture), { sources: ['lost'] }),
+      (fixture) => Object.assign(getFigure(fixture), { sources: ['lost'] }),
       `${fixturePaths.section}: screens[0].blocks[1].sources[0]: there is no source lost`,
     ],
     [
@@ -152,7 +152,7 @@ describe('an id that does not exist is reported:', () => {
       `${fixturePaths.cards}: cards[1].note: there is no source lost`,
     ],
   ];
-  test.each(cases)('%s', (_, plant, issue) => expect(lintFixtureAfter(plant)).toContain(issue));
+  test.each(cases)('%s', (_, editFixture, issue) => expect(lintFixtureAfter(editFixture)).toContain(issue));
 });
 
 test('a card whose paragraph does not exist is reported', () => {
@@ -161,7 +161,7 @@ test('a card whose paragraph does not exist is reported', () => {
   ).toEqual([`${fixturePaths.cards}: cards[2].paragraph: there is no paragraph concept/crossing#lost`]);
 });
 
-describe('an id must be', () => {
+describe('an ID must be', () => {
   const cases: readonly (readonly [string, (fixture: CourseFixture) => void, string])[] = [
     [
       'unique in its section',
@@ -189,5 +189,5 @@ describe('an id must be', () => {
       `${fixturePaths.section}: screens[1].blocks[0].id: the id paragraph-2 names a position; it should describe the content`,
     ],
   ];
-  test.each(cases)('%s', (_, plant, issue) => expect(lintFixtureAfter(plant)).toEqual([issue]));
+  test.each(cases)('%s', (_, editFixture, issue) => expect(lintFixtureAfter(editFixture)).toEqual([issue]));
 });

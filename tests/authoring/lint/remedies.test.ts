@@ -1,10 +1,11 @@
+/** Checks the remedy in each lint message, which tells the author how to fix the issue. */
 import { expect, test } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
 import { lintCourse } from '#authoring/lint/lint-course.ts';
 import { parseFixture, validFixture, type CourseFixture } from '../fixture.ts';
 
-const singlesOf = ({ items }: CourseFixture) => items.filter((item) => item.kind === 'single');
-const guessable = singlesOf(validFixture())
+const getSingleChoiceItems = ({ items }: CourseFixture) => items.filter((item) => item.kind === 'single');
+const guessableIds = getSingleChoiceItems(validFixture())
   .slice(0, 8)
   .map(({ id }) => id);
 
@@ -13,16 +14,16 @@ test.each<[string, (fixture: CourseFixture) => unknown]>([
   ['Did you mean “two-harbours#two-are-enough”?', ({ cards }) => (cards[0]!.paragraph = 'two-harbours#two-are-enuf')],
   ['You can use “two-are-enough”, ', ({ cards }) => (cards[0]!.paragraph = 'two-harbours#lost')],
   ['You can use “name-the-harbour”, ', ({ items }) => (items[0]!.objective = 'lost')],
-  ['or lengthen “Go”', (fixture) => (singlesOf(fixture)[0]!.options[0]!.text = 'Go')],
+  ['or lengthen “Go”', (fixture) => (getSingleChoiceItems(fixture)[0]!.options[0]!.text = 'Go')],
   [
-    `in some of these: ${guessable.join(', ')}`,
+    `in some of these: ${guessableIds.join(', ')}`,
     (fixture) =>
-      singlesOf(fixture)
+      getSingleChoiceItems(fixture)
         .slice(0, 8)
         .forEach(({ options }) => (options[0]!.text = 'To two harbours')),
   ],
-])('a message says what to write: %s', (remedy, plant) => {
+])('the message suggests a fix: %s', (remedy, editFixture) => {
   const fixture = validFixture();
-  plant(fixture);
+  editFixture(fixture);
   expect(lintCourse(parseFixture(fixture)).map(formatIssue)).toContainEqual(expect.stringContaining(remedy));
 });

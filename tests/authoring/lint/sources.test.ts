@@ -4,7 +4,7 @@ import { findAdvisoryWarnings } from '#authoring/lint/warnings.ts';
 import type { Source } from '#content/reference/source.ts';
 import { parseFixture, lintFixtureAfter, fixturePaths, validFixture, type CourseFixture } from '../fixture.ts';
 
-const pilot: Source = {
+const pilotSource: Source = {
   id: 'pilot-2000',
   title: 'The Pilot’s Almanac',
   author: 'Ada Quay',
@@ -14,23 +14,23 @@ const pilot: Source = {
   provenance: 'primary',
 };
 
-/** None of these changes is an error. */
-function warningsAfter(change: (fixture: CourseFixture) => void): string[] {
-  expect(lintFixtureAfter(change)).toEqual([]);
+/** Expects the edit to cause no errors, and returns the warnings that it causes. */
+function findWarningsAfter(editFixture: (fixture: CourseFixture) => void): string[] {
+  expect(lintFixtureAfter(editFixture)).toEqual([]);
   const fixture = validFixture();
-  change(fixture);
+  editFixture(fixture);
   return findAdvisoryWarnings(parseFixture(fixture)).map(formatIssue);
 }
 
-test('a source that is not in the file of its kind gets a warning', () => {
-  expect(warningsAfter(({ sources }) => sources.push({ ...pilot, kind: 'paper' }))).toEqual([
+test('a source in the wrong file for its kind gets a warning', () => {
+  expect(findWarningsAfter(({ sources }) => sources.push({ ...pilotSource, kind: 'paper' }))).toEqual([
     `${fixturePaths.sources}: sources[1].kind: a source of the kind paper belongs in sources/papers.json`,
   ]);
 });
 
-test('sources that are not sorted by id get a warning', () => {
-  expect(warningsAfter(({ sources }) => sources.push(pilot))).toEqual([]);
-  expect(warningsAfter(({ sources }) => sources.unshift(pilot))).toEqual([
+test('sources that aren’t sorted by ID get a warning', () => {
+  expect(findWarningsAfter(({ sources }) => sources.push(pilotSource))).toEqual([]);
+  expect(findWarningsAfter(({ sources }) => sources.unshift(pilotSource))).toEqual([
     `${fixturePaths.sources}: sources[1].id: harbour-1999 comes before pilot-2000, because the ids are in alphabetical order`,
   ]);
 });

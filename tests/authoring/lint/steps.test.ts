@@ -4,61 +4,65 @@ import type { Step } from '#content/lessons/step.ts';
 import { parseFixture, fillerText, validFixture, type CourseFixture } from '../fixture.ts';
 import { getFixtureAsk, getFixtureStep, lintStepsAfter, stepsFixture } from '../steps-fixture.ts';
 
-type Planted = readonly [issue: string, plant: (fixture: CourseFixture) => unknown];
+type IssueCase = readonly [issue: string, editFixture: (fixture: CourseFixture) => unknown];
 
-function expectEach(planted: readonly Planted[]): void {
-  test.each(planted)('%s', (issue, plant) => expect(lintStepsAfter(plant)).toEqual([issue]));
+/** Declares one test per case, which expects the edit to cause exactly that issue. */
+function testIssueCases(cases: readonly IssueCase[]): void {
+  test.each(cases)('%s', (issue, editFixture) => expect(lintStepsAfter(editFixture)).toEqual([issue]));
 }
 
-const change = (id: string, keys: Partial<Step>) => (fixture: CourseFixture) =>
-  Object.assign(getFixtureStep(fixture, id), keys);
-const copyOf = (fixture: CourseFixture, from: string, id: string): Step => ({
-  ...getFixtureStep(fixture, from),
-  id,
+/** Returns a fixture edit that sets `fields` on the step. */
+const editStep = (id: string, fields: Partial<Step>) => (fixture: CourseFixture) =>
+  Object.assign(getFixtureStep(fixture, id), fields);
+const copyStep = (fixture: CourseFixture, sourceId: string, newId: string): Step => ({
+  ...getFixtureStep(fixture, sourceId),
+  id: newId,
   replaces: undefined,
 });
-const statement = (fixture: CourseFixture, id: string) => copyOf(fixture, 'two-are-enough', id);
-const keep = ({ section }: CourseFixture, ...ids: string[]) =>
+/** Copies the fixture's step that has no action. */
+const copyStatementStep = (fixture: CourseFixture, id: string) => copyStep(fixture, 'two-are-enough', id);
+const keepOnlySteps = ({ section }: CourseFixture, ...ids: string[]) =>
   (section.steps = section.steps?.filter(({ id }) => ids.includes(id)));
 
-test('the steps of the fixture follow every rule', () => expect(lintStepsAfter(() => {})).toEqual([]));
+test('the fixture’s steps follow every rule', () => expect(lintStepsAfter(() => {})).toEqual([]));
 
-describe('the pace of a section:', () =>
-  expectEach([
+describe('a section’s pacing:', () =>
+  testIssueCases([
     [
       'steps: two steps in three need an action, so add an "ask" to more of them',
       (fixture) => {
-        keep(fixture, 'how-many', 'two-are-enough', 'letter-and-reply')?.push({
-          ...statement(fixture, 'again'),
+        keepOnlySteps(fixture, 'how-many', 'two-are-enough', 'letter-and-reply')?.push({
+          ...copyStatementStep(fixture, 'again'),
           screen: 3,
         });
       },
     ],
     [
       'steps: three steps in a row have no action, so add an "ask" to one',
-      (fixture) => fixture.section.steps?.splice(2, 0, statement(fixture, 'one'), statement(fixture, 'two')),
+      (fixture) =>
+        fixture.section.steps?.splice(2, 0, copyStatementStep(fixture, 'one'), copyStatementStep(fixture, 'two')),
     ],
     [
       'steps: a section needs more than multiple choice, so give one step an "ask" of the kind "point", "dial", "predict" or "move"',
       (fixture) => {
-        keep(fixture, 'how-many', 'two-are-enough', 'why-wait');
+        keepOnlySteps(fixture, 'how-many', 'two-are-enough', 'why-wait');
         getFixtureStep(fixture, 'how-many').replaces = ['letter-and-reply'];
       },
     ],
   ]));
 
-test('many steps and many words are only warnings', () => {
+test('too many steps or words only cause warnings', () => {
   const fixture = stepsFixture();
   getFixtureStep(fixture, 'how-deep').text = fillerText(65);
-  fixture.section.steps?.push(...['a', 'b', 'c', 'd', 'e'].map((id) => copyOf(fixture, 'lose-the-receipt', id)));
-  expect(lintStepsAfter((each) => (each.section = fixture.section))).toEqual([]);
+  fixture.section.steps?.push(...['a', 'b', 'c', 'd', 'e'].map((id) => copyStep(fixture, 'lose-the-receipt', id)));
+  expect(lintStepsAfter((target) => (target.section = fixture.section))).toEqual([]);
   expect(findStepWarnings(parseFixture(fixture)).map(({ reason }) => reason)).toEqual([
     expect.stringMatching(/^13 main steps; a section has at most 12/),
     expect.stringMatching(/^71 words with the question/),
   ]);
 });
 
-test('only a strict course needs a reason for every wrong answer, and has no words as targets', () => {
+test('only a strict course needs a reason for every wrong answer and forbids text-only targets', () => {
   const issues = lintStepsAfter(({ track }) => (track.isStrict = true)).filter((issue) => issue.includes('.ask'));
   expect(issues).toEqual([
     'steps[3].ask: the wrong answer “buoy” needs a “why”, which says what would happen',
@@ -70,45 +74,49 @@ test('only a strict course needs a reason for every wrong answer, and has no wor
   ]);
 });
 
-const blank = { meaning: 'Nothing.' };
+const blankPicture = { meaning: 'Nothing.' };
 
-describe('the parts of a step:', () => {
-  expectEach([
-    ['steps[4].text: every step has a text, unless it asks for own words', change('how-deep', { text: undefined })],
-    ['steps[7].text: every step has a text, unless it asks for own words', change('why-wait', { text: 'Think.' })],
-    ['steps[4].why: add a “why” beside “ask”, which explains the right answer', change('how-deep', { why: undefined })],
+describe('a step’s fields:', () => {
+  testIssueCases([
+    ['steps[4].text: every step has a text, unless it asks for own words', editStep('how-deep', { text: undefined })],
+    ['steps[7].text: every step has a text, unless it asks for own words', editStep('why-wait', { text: 'Think.' })],
+    [
+      'steps[4].why: add a “why” beside “ask”, which explains the right answer',
+      editStep('how-deep', { why: undefined }),
+    ],
     [
       'steps[1].why: this step has no right answer to explain, so remove its “why”',
-      change('two-are-enough', { why: 'It is so.' }),
+      editStep('two-are-enough', { why: 'It is so.' }),
     ],
-    ['steps[4].picture: a step needs a picture', change('how-deep', { picture: undefined, after: undefined })],
+    ['steps[4].picture: a step needs a picture', editStep('how-deep', { picture: undefined, after: undefined })],
     [
       'steps[5].picture: the run or the stage is the picture of this step',
-      change('letter-and-reply', { picture: blank }),
+      editStep('letter-and-reply', { picture: blankPicture }),
     ],
     [
       'steps[6].picture: the run or the stage is the picture of this step',
-      change('lose-the-receipt', { picture: blank }),
+      editStep('lose-the-receipt', { picture: blankPicture }),
     ],
-    ['steps[1].after: there is no answer or picture to change', change('two-are-enough', { after: blank })],
-    ['steps[5].after: there is no answer or picture to change', change('letter-and-reply', { after: blank })],
+    ['steps[1].after: there is no answer or picture to change', editStep('two-are-enough', { after: blankPicture })],
+    ['steps[5].after: there is no answer or picture to change', editStep('letter-and-reply', { after: blankPicture })],
   ]);
 
-  test('70 words are allowed', () => expect(lintStepsAfter(change('how-deep', { text: fillerText(64) }))).toEqual([]));
+  test('70 words are allowed', () =>
+    expect(lintStepsAfter(editStep('how-deep', { text: fillerText(64) }))).toEqual([]));
 });
 
-const allAre = (answers: readonly object[], isRight: true | undefined) =>
+const setAllIsRight = (answers: readonly object[], isRight: true | undefined) =>
   answers.forEach((answer) => Object.assign(answer, { isRight }));
 
-describe('the answers of a step:', () => {
-  expectEach([
+describe('a step’s answers:', () => {
+  testIssueCases([
     [
       'steps[0].ask: 2 of 2 answers are right; set "isRight": true on exactly one',
-      (fixture) => allAre(getFixtureAsk(fixture, 'choose').options, true),
+      (fixture) => setAllIsRight(getFixtureAsk(fixture, 'choose').options, true),
     ],
     [
       'steps[2].ask: 0 of 2 answers are right; set "isRight": true on exactly one',
-      (fixture) => allAre(getFixtureAsk(fixture, 'point').targets, undefined),
+      (fixture) => setAllIsRight(getFixtureAsk(fixture, 'point').targets, undefined),
     ],
     [
       'steps[3].ask: 2 of 3 answers are right; set "isRight": true on exactly one',
@@ -116,11 +124,11 @@ describe('the answers of a step:', () => {
     ],
     [
       'steps[2].ask: 2 of 2 answers are right; set "isRight": true on some, but not on all',
-      (fixture) => allAre(Object.assign(getFixtureAsk(fixture, 'point'), { isSeveral: true }).targets, true),
+      (fixture) => setAllIsRight(Object.assign(getFixtureAsk(fixture, 'point'), { isSeveral: true }).targets, true),
     ],
     [
       'steps[4].ask: 0 of 4 answers are right; set "isRight": true on some, but not on all',
-      (fixture) => allAre(getFixtureAsk(fixture, 'dial').positions, undefined),
+      (fixture) => setAllIsRight(getFixtureAsk(fixture, 'dial').positions, undefined),
     ],
     [
       'steps[4].ask: the dial must not start at the answer',
@@ -137,14 +145,14 @@ describe('the answers of a step:', () => {
     ],
   ]);
 
-  test('two answers cannot have the same id', () => {
+  test('two answers can’t share an ID', () => {
     const issues = lintStepsAfter((fixture) =>
       Object.assign(getFixtureAsk(fixture, 'choose').options[0]!, { id: 'two' }),
     );
     expect(issues).toEqual([expect.stringMatching(/^steps\[0\]\.ask.*two/)]);
   });
 
-  test('the run of a prediction has to be possible', () => {
+  test('a prediction’s run must be possible', () => {
     const issues = lintStepsAfter((fixture) =>
       Object.assign(getFixtureAsk(fixture, 'predict').run.events[0]!, { to: 'east' }),
     );
@@ -154,20 +162,23 @@ describe('the answers of a step:', () => {
 
 const ferry = { id: 'ferry', at: [10, 10] as [number, number] };
 
-describe('the picture of a step:', () =>
-  expectEach([
+describe('a step’s picture:', () =>
+  testIssueCases([
     [
       'steps[4].picture: no earlier step why-wait has a picture',
-      change('how-deep', { picture: { ...blank, basedOn: 'why-wait' } }),
+      editStep('how-deep', { picture: { ...blankPicture, basedOn: 'why-wait' } }),
     ],
-    ['steps[0].picture: there is no part ferry', change('how-many', { after: { ...blank, without: ['ferry'] } })],
+    [
+      'steps[0].picture: there is no part ferry',
+      editStep('how-many', { after: { ...blankPicture, without: ['ferry'] } }),
+    ],
     [
       'steps[4].picture: two parts have the id ferry',
-      change('how-deep', { picture: { ...blank, nodes: [ferry], crosses: [ferry] } }),
+      editStep('how-deep', { picture: { ...blankPicture, nodes: [ferry], crosses: [ferry] } }),
     ],
     [
       'steps[0].picture: a wire ends at south, which is no node',
-      change('how-many', { after: { ...blank, without: ['south'] } }),
+      editStep('how-many', { after: { ...blankPicture, without: ['south'] } }),
     ],
     [
       'steps[4].picture: there is no part tide',
@@ -179,33 +190,33 @@ describe('the picture of a step:', () =>
     ],
   ]));
 
-describe('what points at a step:', () => {
-  const pointAt = (block: string) =>
+describe('references to and from a step:', () => {
+  const lintCardReference = (blockId: string) =>
     lintStepsAfter(({ cards }) =>
-      Object.assign(cards[0]!, { paragraph: `two-harbours#${block}`, sources: ['harbour-1999'] }),
+      Object.assign(cards[0]!, { paragraph: `two-harbours#${blockId}`, sources: ['harbour-1999'] }),
     );
 
-  test('a card may name a paragraph that a step has replaced, but nothing in "At work"', () => {
-    expect(pointAt('long-way')).toEqual([]);
-    expect(pointAt('aside')).toEqual([expect.stringContaining('two-harbours#aside is folded')]);
-    expect(pointAt('nowhere')).toEqual([expect.stringContaining('two-harbours#nowhere')]);
+  test('a card may refer to a paragraph that a step has replaced, but not to anything in “At work”', () => {
+    expect(lintCardReference('long-way')).toEqual([]);
+    expect(lintCardReference('aside')).toEqual([expect.stringContaining('two-harbours#aside is folded')]);
+    expect(lintCardReference('nowhere')).toEqual([expect.stringContaining('two-harbours#nowhere')]);
   });
 
-  test.each(['long-way', 'how-many', 'aside'])('the id %s cannot lead to a second place', (id) => {
-    expect(lintStepsAfter(change('how-deep', { replaces: [id] }))).toEqual([expect.stringMatching(`^steps.*${id}`)]);
+  test.each(['long-way', 'how-many', 'aside'])('the ID %s can’t lead to a second location', (id) => {
+    expect(lintStepsAfter(editStep('how-deep', { replaces: [id] }))).toEqual([expect.stringMatching(`^steps.*${id}`)]);
   });
 
-  test('the sources and concepts in the words of a step have to exist', () => {
-    expect(lintStepsAfter(change('how-deep', { why: 'It floats [@lost].' }))).toEqual([
+  test('the sources and concepts in a step’s text must exist', () => {
+    expect(lintStepsAfter(editStep('how-deep', { why: 'It floats [@lost].' }))).toEqual([
       expect.stringMatching(/^steps\[4\]\.why: .*lost/),
     ]);
-    expect(lintStepsAfter(change('how-deep', { text: 'Mind the [keel](concept:keel).' }))).toEqual([
+    expect(lintStepsAfter(editStep('how-deep', { text: 'Mind the [keel](concept:keel).' }))).toEqual([
       expect.stringMatching(/^steps\[4\]\.text: .*keel/),
     ]);
   });
 });
 
-describe('a section is either steps or a text:', () => {
+describe('a section is made of either steps or text screens:', () => {
   const { guess, screens } = validFixture().section;
   const { atWork, steps = [] } = stepsFixture().section;
   test.each([
@@ -215,9 +226,9 @@ describe('a section is either steps or a text:', () => {
     ['guess: a section without steps opens with a guess', validFixture, { guess: undefined }],
     ['screens: a section without steps has at least two screens', validFixture, { screens: screens.slice(1) }],
     ['atWork: in a section without steps, atWork belongs to a screen', validFixture, { atWork }],
-  ])('%s', (issue, sound, keys) => {
-    const fixture = sound();
-    Object.assign(fixture.section, keys);
+  ])('%s', (issue, buildFixture, fields) => {
+    const fixture = buildFixture();
+    Object.assign(fixture.section, fields);
     expect(() => parseFixture(fixture)).toThrow(issue);
   });
 });

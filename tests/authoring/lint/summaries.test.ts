@@ -7,20 +7,20 @@ import { buildNextLedger } from '#authoring/release/releases.ts';
 import { parseFixture, lintFixtureAfter, validFixture, type CourseFixture } from '../fixture.ts';
 import { convertToSteps, convertToSplitSection, convertToStepsWithSummary } from '../steps-fixture.ts';
 
-type Plant = (fixture: CourseFixture) => unknown;
+type FixtureEdit = (fixture: CourseFixture) => unknown;
 
-function courseAfter(...plants: readonly Plant[]) {
+function buildCourse(...edits: readonly FixtureEdit[]) {
   const fixture = validFixture();
-  for (const plant of plants) plant(fixture);
+  for (const edit of edits) edit(fixture);
   return parseFixture(fixture);
 }
 
-function issuesOf(rule: LintRule, ...plants: readonly Plant[]): string {
-  const course = courseAfter(...plants);
+function lintWithRule(rule: LintRule, ...edits: readonly FixtureEdit[]): string {
+  const course = buildCourse(...edits);
   return rule(course, buildLintIndex(course)).map(formatIssue).join('\n');
 }
 
-const strict: Plant = ({ track }) => (track.isStrict = true);
+const makeStrict: FixtureEdit = ({ track }) => (track.isStrict = true);
 
 test('a module whose sections all have a summary needs no takeaways', () => {
   const issues = lintFixtureAfter((fixture) => {
@@ -30,36 +30,39 @@ test('a module whose sections all have a summary needs no takeaways', () => {
   expect(issues).toEqual([]);
 });
 
-test.each<[string, Plant]>([
+test.each<[string, FixtureEdit]>([
   ['needs a takeaway', ({ section }) => delete section.takeaway],
   ['has no basedOn', ({ section }) => Object.assign(section.summary!.picture, { basedOn: 'how-many' })],
   ['is the address of the summary', ({ section }) => (section.steps![0]!.replaces = ['summary'])],
   ['summary.points[3]', ({ section }) => section.summary!.points.push('It takes about 10 minutes.')],
-])('a summary is refused with “%s”', (words, plant) => {
-  expect(issuesOf(checkSummaries, convertToStepsWithSummary, plant)).toContain(words);
+])('an invalid summary is rejected with “%s”', (message, edit) => {
+  expect(lintWithRule(checkSummaries, convertToStepsWithSummary, edit)).toContain(message);
 });
 
-test('only a strict course needs summaries, and it then has no takeaways beside them', () => {
-  expect(issuesOf(checkSummaries, convertToSteps)).toBe('');
-  expect(issuesOf(checkSummaries, strict)).toBe('');
-  expect(issuesOf(checkSummaries, convertToSteps, strict)).toContain(
+test('only a strict course needs summaries, and it can’t have module takeaways as well', () => {
+  expect(lintWithRule(checkSummaries, convertToSteps)).toBe('');
+  expect(lintWithRule(checkSummaries, makeStrict)).toBe('');
+  expect(lintWithRule(checkSummaries, convertToSteps, makeStrict)).toContain(
     'needs a "takeaway" of one sentence, and a "summary"',
   );
-  expect(issuesOf(checkSummaries, convertToStepsWithSummary, strict)).toContain('takeaways: the revision sheet');
-});
-
-test('an edit of a summary changes the digest of its section', () => {
-  const digestAfter = (...plants: readonly Plant[]) => buildNextLedger(courseAfter(...plants))['two-harbours']?.digest;
-  expect(digestAfter(convertToStepsWithSummary, ({ section }) => section.summary!.points.reverse())).not.toBe(
-    digestAfter(convertToStepsWithSummary),
+  expect(lintWithRule(checkSummaries, convertToStepsWithSummary, makeStrict)).toContain(
+    'takeaways: the revision sheet',
   );
 });
 
-test('a second half follows its first half, and shares no step with it', () => {
-  const issuesOfSplit = (plant: Plant) => issuesOf(checkSplitSections, convertToSplitSection, plant);
-  expect(issuesOfSplit(() => {})).toBe('');
-  expect(issuesOfSplit(({ module }) => module.sections.reverse())).toContain('the first comes earlier');
-  expect(issuesOfSplit(({ section }) => (section.steps![0]!.replaces = ['how-deep']))).toContain(
+test('editing a summary changes its section’s digest', () => {
+  const computeSectionDigest = (...edits: readonly FixtureEdit[]) =>
+    buildNextLedger(buildCourse(...edits))['two-harbours']?.digest;
+  expect(computeSectionDigest(convertToStepsWithSummary, ({ section }) => section.summary!.points.reverse())).not.toBe(
+    computeSectionDigest(convertToStepsWithSummary),
+  );
+});
+
+test('the second half of a split section must follow the first, and share no step ID with it', () => {
+  const lintSplitSection = (edit: FixtureEdit) => lintWithRule(checkSplitSections, convertToSplitSection, edit);
+  expect(lintSplitSection(() => {})).toBe('');
+  expect(lintSplitSection(({ module }) => module.sections.reverse())).toContain('the first comes earlier');
+  expect(lintSplitSection(({ section }) => (section.steps![0]!.replaces = ['how-deep']))).toContain(
     'how-deep is also used',
   );
 });

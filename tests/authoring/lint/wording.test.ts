@@ -15,23 +15,24 @@ describe('no text may contain phrases that the course avoids:', () => {
     ]);
   });
 
-  test('the rule also holds for titles and labels', () => {
+  test('the rule also applies to titles and labels', () => {
     expect(lintFixtureAfter(({ section }) => Object.assign(section, { title: 'Fog!' }))).toEqual([
       `${fixturePaths.section}: title: no exclamation marks`,
     ]);
   });
 
-  test('the rule does not hold for code', () => {
+  test('the rule doesn’t apply to code', () => {
     expect(lintFixtureAfter(({ module }) => (module.summary = 'Write `!ready`.'))).toEqual([]);
   });
 });
 
 describe('no option may contain phrases that give the answer away:', () => {
-  const withOptions = (...texts: readonly string[]) =>
+  const lintOptions = (...texts: readonly string[]) =>
     lintFixtureAfter((fixture) => {
       getFixtureItem(fixture, 'single').options.forEach((option, index) => (option.text = texts[index] ?? option.text));
     });
-  const at = (index: number, reason: string) => `${fixturePaths.items}: items[0].options[${index}].text: ${reason}`;
+  const formatOptionIssue = (index: number, reason: string) =>
+    `${fixturePaths.items}: items[0].options[${index}].text: ${reason}`;
 
   test.each([
     ['All of the above', 'no “all of the above” or similar options'],
@@ -41,9 +42,9 @@ describe('no option may contain phrases that give the answer away:', () => {
     ['It is never so now', 'no “never” in an option'],
     ['It is not unsafe', 'no double negative'],
     ['It cannot not stop', 'no double negative'],
-  ])('%s', (text, reason) => expect(withOptions('Engines ahead', text)).toEqual([at(1, reason)]));
+  ])('%s', (text, reason) => expect(lintOptions('Engines ahead', text)).toEqual([formatOptionIssue(1, reason)]));
 
-  test('the rule also holds for predictions', () => {
+  test('the rule also applies to predictions', () => {
     expect(
       lintFixtureAfter((fixture) =>
         Object.assign(getFixtureItem(fixture, 'predict').options[0] ?? {}, { text: 'Never heard' }),
@@ -58,7 +59,7 @@ describe('no option may contain phrases that give the answer away:', () => {
       getFixtureItem(fixture, 'single').prompt = prompt;
       Object.assign(getFixtureItem(fixture, 'single').options[2] ?? {}, { text: 'What has no keel' });
     });
-    expect(issues).toEqual([at(2, 'no double negative: the question already asks what is not true')]);
+    expect(issues).toEqual([formatOptionIssue(2, 'no double negative: the question already asks what is not true')]);
   });
 
   test('a question may ask for what is true in one place but not in another', () => {
@@ -70,15 +71,15 @@ describe('no option may contain phrases that give the answer away:', () => {
   });
 });
 
-test('a text with unbalanced markup is reported', () => {
+test('text with unbalanced markup is reported', () => {
   expect(lintFixtureAfter(({ module }) => (module.summary = 'Half **bold.'))).toEqual([
     `${fixturePaths.module}: summary: a * is not closed`,
   ]);
 });
 
 describe('a line break', () => {
-  const rejected = [expect.stringContaining('line breaks are not understood')];
-  const places: Record<string, (text: string) => readonly string[]> = {
+  const lineBreakIssues = [expect.stringContaining('line breaks are not understood')];
+  const lintersByLocation: Record<string, (text: string) => readonly string[]> = {
     'a block': (text) =>
       lintFixtureAfter(({ section }) => Object.assign(section.screens[1]?.blocks[0] ?? {}, { text })),
     '“At work” after steps': (text) =>
@@ -87,13 +88,16 @@ describe('a line break', () => {
       lintFixtureAfter(({ concepts }) => concepts[0]?.explanation.push({ id: 'retry', text })),
   };
 
-  test.each(Object.entries(places))('in %s is only allowed as a blank line between paragraphs', (_, issuesOf) => {
-    expect(issuesOf('You wait.\n\nYou retry.')).toEqual([]);
-    expect(issuesOf('You wait.\nYou retry.')).toEqual(rejected);
-    expect(issuesOf('**You wait.\n\nYou retry.**')).toEqual(rejected);
-  });
+  test.each(Object.entries(lintersByLocation))(
+    'in %s is only allowed as a blank line between paragraphs',
+    (_, lintText) => {
+      expect(lintText('You wait.\n\nYou retry.')).toEqual([]);
+      expect(lintText('You wait.\nYou retry.')).toEqual(lineBreakIssues);
+      expect(lintText('**You wait.\n\nYou retry.**')).toEqual(lineBreakIssues);
+    },
+  );
 
-  test('is rejected in a text that is shown as one paragraph', () => {
-    expect(lintFixtureAfter(({ module }) => (module.summary = 'You wait.\n\nYou retry.'))).toEqual(rejected);
+  test('is rejected in text that’s shown as a single paragraph', () => {
+    expect(lintFixtureAfter(({ module }) => (module.summary = 'You wait.\n\nYou retry.'))).toEqual(lineBreakIssues);
   });
 });

@@ -9,11 +9,11 @@ import { parseCourse } from '#authoring/parse/parse.ts';
 import type { WorkedExample } from '#content/reference/worked-example.ts';
 import { toContentFiles, fillerText, fixtureFolder, failingSimulator, validFixture } from '../fixture.ts';
 
-const file = `${fixtureFolder}worked-examples.json`;
-const first = `${file}: workedExamples[0]`;
+const examplesFile = `${fixtureFolder}worked-examples.json`;
+const firstExampleLocation = `${examplesFile}: workedExamples[0]`;
 const questionIds = validFixture().questions.map(({ id }) => id);
 
-function soundExample(): WorkedExample {
+function buildExample(): WorkedExample {
   return {
     id: 'harbour-desk',
     title: 'A harbour desk',
@@ -22,105 +22,111 @@ function soundExample(): WorkedExample {
   };
 }
 
-const parsed = (...workedExamples: readonly unknown[]) =>
+const parseWithExamples = (...workedExamples: readonly unknown[]) =>
   parseCourse(
-    [...toContentFiles(validFixture()), { path: file, text: JSON.stringify({ workedExamples }) }],
+    [...toContentFiles(validFixture()), { path: examplesFile, text: JSON.stringify({ workedExamples }) }],
     failingSimulator,
   );
 
-function courseWith(change: (example: WorkedExample) => void) {
-  const example = soundExample();
-  change(example);
-  const course = parsed(example);
+function buildCourse(editExample: (example: WorkedExample) => void) {
+  const example = buildExample();
+  editExample(example);
+  const course = parseWithExamples(example);
   if (!course.ok) throw new Error(course.error.map(formatIssue).join('\n'));
   return course.value;
 }
 
-const issuesAfter = (change: (example: WorkedExample) => void): readonly string[] =>
-  lintCourse(courseWith(change)).map((issue) => formatIssue({ ...issue, remedy: undefined }));
+const lintExample = (editExample: (example: WorkedExample) => void): readonly string[] =>
+  lintCourse(buildCourse(editExample)).map((issue) => formatIssue({ ...issue, remedy: undefined }));
 
-/** Ends the second answer with this text, and makes the answer long enough. */
-const saying = (text: string) => (example: WorkedExample) => {
+/** Returns an edit that sets the second answer to `text`, preceded by enough filler to reach the minimum length. */
+const endAnswerWith = (text: string) => (example: WorkedExample) => {
   const answer = example.answers[1];
   if (answer) answer.text = `${fillerText(45)} ${text}`;
 };
 
-test('a sound example has no issues, and a course needs none', () => {
-  expect(issuesAfter(() => {})).toEqual([]);
+test('a valid example has no issues, and examples are optional', () => {
+  expect(lintExample(() => {})).toEqual([]);
   expect(parseCourse(toContentFiles(validFixture()), failingSimulator).ok).toBe(true);
 });
 
-test('a question to ask with only its required keys adds no issue or warning to a strict course', () => {
-  const reportWith = (...added: readonly object[]) => {
+test('adding a question with only its required keys causes no issue or warning in a strict course', () => {
+  const lintWithQuestions = (...extraQuestions: readonly object[]) => {
     const fixture = validFixture();
     Object.assign(fixture, {
       track: { ...fixture.track, isStrict: true },
-      questions: [...fixture.questions, ...added],
+      questions: [...fixture.questions, ...extraQuestions],
     });
-    const examples = { path: file, text: JSON.stringify({ workedExamples: [soundExample()] }) };
-    const course = parseCourse([...toContentFiles(fixture), examples], failingSimulator);
+    const examplesContent = { path: examplesFile, text: JSON.stringify({ workedExamples: [buildExample()] }) };
+    const course = parseCourse([...toContentFiles(fixture), examplesContent], failingSimulator);
     if (!course.ok) throw new Error(course.error.map(formatIssue).join('\n'));
     return [...lintCourse(course.value), ...findAdvisoryWarnings(course.value)].map(formatIssue);
   };
-  expect(reportWith({ id: 'what-if-full', text: 'What if it’s full?', why: 'Every ferry has a limit.' })).toEqual(
-    reportWith(),
-  );
+  expect(
+    lintWithQuestions({ id: 'what-if-full', text: 'What if it’s full?', why: 'Every ferry has a limit.' }),
+  ).toEqual(lintWithQuestions());
 });
 
 test('an answer to an unknown question is rejected', () => {
-  expect(issuesAfter(({ answers }) => void answers.push({ question: 'lost', text: fillerText(50) }))).toEqual([
-    `${first}.answers[${questionIds.length}].question: there is no question lost`,
+  expect(lintExample(({ answers }) => void answers.push({ question: 'lost', text: fillerText(50) }))).toEqual([
+    `${firstExampleLocation}.answers[${questionIds.length}].question: there is no question lost`,
   ]);
 });
 
 test('an example answers each question once, in the order of the questions', () => {
-  const wrong = (ids: readonly string[]) =>
-    `${first}.answers: answer each question once, in this order: ${ids.join(', ')}`;
-  expect(issuesAfter(({ answers }) => void answers.reverse())).toEqual([wrong(questionIds)]);
-  expect(issuesAfter(({ answers }) => void (answers[0] = { ...answers[0], ...answers[1] } as never))).toEqual([
-    wrong(questionIds.slice(1)),
+  const formatOrderIssue = (ids: readonly string[]) =>
+    `${firstExampleLocation}.answers: answer each question once, in this order: ${ids.join(', ')}`;
+  expect(lintExample(({ answers }) => void answers.reverse())).toEqual([formatOrderIssue(questionIds)]);
+  expect(lintExample(({ answers }) => void (answers[0] = { ...answers[0], ...answers[1] } as never))).toEqual([
+    formatOrderIssue(questionIds.slice(1)),
   ]);
 });
 
 test('an answer has between 40 and 70 words', () => {
-  const withWords = (count: number) =>
-    issuesAfter(({ answers }) => void (answers[2] && (answers[2].text = fillerText(count))));
-  expect(withWords(40)).toEqual([]);
-  expect(withWords(39)).toEqual([`${first}.answers[2].text: 39 words; 40 to 70`]);
-  expect(withWords(71)).toEqual([`${first}.answers[2].text: 71 words; 40 to 70`]);
+  const lintAnswerLength = (wordCount: number) =>
+    lintExample(({ answers }) => void (answers[2] && (answers[2].text = fillerText(wordCount))));
+  expect(lintAnswerLength(40)).toEqual([]);
+  expect(lintAnswerLength(39)).toEqual([`${firstExampleLocation}.answers[2].text: 39 words; 40 to 70`]);
+  expect(lintAnswerLength(71)).toEqual([`${firstExampleLocation}.answers[2].text: 71 words; 40 to 70`]);
 });
 
 test('a measured number needs a source, and the source must exist', () => {
-  expect(issuesAfter(saying('It takes about 12 days.'))).toEqual([
-    `${first}.answers[1].text: ${describeUnsourcedNumber('about 12')}`,
+  expect(lintExample(endAnswerWith('It takes about 12 days.'))).toEqual([
+    `${firstExampleLocation}.answers[1].text: ${describeUnsourcedNumber('about 12')}`,
   ]);
-  expect(issuesAfter(saying('It takes about 12 days [@harbour-1999].'))).toEqual([]);
-  expect(issuesAfter(saying('It takes long [@nobody].'))).toEqual([
-    `${first}.answers[1].text: there is no source nobody`,
+  expect(lintExample(endAnswerWith('It takes about 12 days [@harbour-1999].'))).toEqual([]);
+  expect(lintExample(endAnswerWith('It takes long [@nobody].'))).toEqual([
+    `${firstExampleLocation}.answers[1].text: there is no source nobody`,
   ]);
-  expect(issuesAfter((example) => void (example.system = 'It sells about 40 places a day.'))).toEqual([
-    `${first}.system: ${describeUnsourcedNumber('about 40')}`,
-  ]);
-});
-
-test('the rules for wording and links also hold for examples', () => {
-  expect(issuesAfter(saying('You simply wait.'))).toEqual([`${first}.answers[1].text: no “simply”`]);
-  expect(issuesAfter((example) => void (example.title = 'A desk!'))).toEqual([`${first}.title: no exclamation marks`]);
-  expect(issuesAfter(saying('See [tides](concept:tides).'))).toEqual([
-    `${first}.answers[1].text: there is no concept tides`,
+  expect(lintExample((example) => void (example.system = 'It sells about 40 places a day.'))).toEqual([
+    `${firstExampleLocation}.system: ${describeUnsourcedNumber('about 40')}`,
   ]);
 });
 
-test('the id of an example is unique and does not name a position', () => {
-  const named = parsed({ ...soundExample(), id: 'crossing' });
-  expect(named.ok ? [] : named.error.map(formatIssue)).toEqual([expect.stringMatching(/the id crossing is also used/)]);
-  expect(issuesAfter((example) => void (example.id = 'question-1'))).toEqual([
-    `${first}.id: the id question-1 names a position; it should describe the content`,
+test('the wording and link rules also apply to examples', () => {
+  expect(lintExample(endAnswerWith('You simply wait.'))).toEqual([
+    `${firstExampleLocation}.answers[1].text: no “simply”`,
+  ]);
+  expect(lintExample((example) => void (example.title = 'A desk!'))).toEqual([
+    `${firstExampleLocation}.title: no exclamation marks`,
+  ]);
+  expect(lintExample(endAnswerWith('See [tides](concept:tides).'))).toEqual([
+    `${firstExampleLocation}.answers[1].text: there is no concept tides`,
   ]);
 });
 
-test('the page of questions gets the examples, with the meanings and sources that they use', () => {
-  const course = courseWith(saying('A [crossing](concept:crossing) takes long [@harbour-1999].'));
+test('an example’s ID must be unique and can’t name a position', () => {
+  const result = parseWithExamples({ ...buildExample(), id: 'crossing' });
+  expect(result.ok ? [] : result.error.map(formatIssue)).toEqual([
+    expect.stringMatching(/the id crossing is also used/),
+  ]);
+  expect(lintExample((example) => void (example.id = 'question-1'))).toEqual([
+    `${firstExampleLocation}.id: the id question-1 names a position; it should describe the content`,
+  ]);
+});
+
+test('the questions page includes the examples, with the definitions and sources that they use', () => {
+  const course = buildCourse(endAnswerWith('A [crossing](concept:crossing) takes long [@harbour-1999].'));
   const pages = compileFiles(course).get('questions') as QuestionPages;
   expect(pages.workedExamples.map(({ id }) => id)).toEqual(['harbour-desk']);
   expect(pages.meanings).toEqual({ crossing: 'Going over water' });
@@ -128,12 +134,17 @@ test('the page of questions gets the examples, with the meanings and sources tha
 });
 
 test.each([
-  [true, [soundExample()]],
+  [true, [buildExample()]],
   [false, []],
-])('whether the table and the search offer a design review follows the worked examples: %s', (isOffered, examples) => {
-  const course =
-    examples.length > 0 ? parsed(...examples) : parseCourse(toContentFiles(validFixture()), failingSimulator);
-  const files = course.ok ? compileFiles(course.value) : undefined;
-  expect(files?.get('questions')).toMatchObject({ offersReviews: isOffered });
-  expect(JSON.stringify(files?.get('search')).includes('/questions/review/')).toBe(isOffered);
-});
+])(
+  'the questions table and search offer a design review only if there are worked examples: %s',
+  (isOffered, examples) => {
+    const course =
+      examples.length > 0
+        ? parseWithExamples(...examples)
+        : parseCourse(toContentFiles(validFixture()), failingSimulator);
+    const files = course.ok ? compileFiles(course.value) : undefined;
+    expect(files?.get('questions')).toMatchObject({ offersReviews: isOffered });
+    expect(JSON.stringify(files?.get('search')).includes('/questions/review/')).toBe(isOffered);
+  },
+);

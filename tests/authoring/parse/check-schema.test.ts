@@ -13,32 +13,35 @@ import { section } from '#content/lessons/section.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
-function errorsOf(schema: z.ZodType, json: unknown): readonly string[] {
-  const checked = checkSchema(schema, JSON.parse(JSON.stringify(json)));
-  return checked.ok ? [] : checked.error.map((error) => formatIssue({ file: '', ...error }));
+function findSchemaErrors(schema: z.ZodType, json: unknown): readonly string[] {
+  const result = checkSchema(schema, JSON.parse(JSON.stringify(json)));
+  return result.ok ? [] : result.error.map((error) => formatIssue({ file: '', ...error }));
 }
 
-const web = { id: 'web', at: [60, 70], label: 'web' };
-const database = { id: 'db', at: [260, 70], label: 'DB' };
+const webNode = { id: 'web', at: [60, 70], label: 'web' };
+const databaseNode = { id: 'db', at: [260, 70], label: 'DB' };
 const options = [
   { id: 'one-day', text: 'One day' },
   { id: 'two-days', text: 'Two days', isRight: true },
 ];
 const ask = { kind: 'choose', prompt: 'How long?', options };
 
-/** The errors of a section whose first step has these keys. */
-function errorsOfStep(keys: object): readonly string[] {
-  const { section: sound } = stepsFixture();
-  return errorsOf(section, { ...sound, steps: [{ id: 'shop', text: 'Facts.', ask, ...keys }, ...(sound.steps ?? [])] });
+/** Returns the schema errors for a section whose first step has `fields` applied to it. */
+function findStepErrors(fields: object): readonly string[] {
+  const { section: validSection } = stepsFixture();
+  return findSchemaErrors(section, {
+    ...validSection,
+    steps: [{ id: 'shop', text: 'Facts.', ask, ...fields }, ...(validSection.steps ?? [])],
+  });
 }
 
-const pictureWith = (node: object, wires: readonly object[] = []) => ({
-  picture: { meaning: 'Two machines.', nodes: [{ ...web, ...node }, database], wires },
+const buildPictureFields = (nodeOverrides: object, wires: readonly object[] = []) => ({
+  picture: { meaning: 'Two machines.', nodes: [{ ...webNode, ...nodeOverrides }, databaseNode], wires },
 });
 
-describe('an author is told about', () => {
-  test('a missing key, with what it is for', () => {
-    expect(errorsOf(section, { ...stepsFixture().section, concepts: undefined })).toEqual([
+describe('the error message explains', () => {
+  test('a missing key, and what it’s for', () => {
+    expect(findSchemaErrors(section, { ...stepsFixture().section, concepts: undefined })).toEqual([
       'concepts: “concepts” is missing. It must be a list in [ ] of texts. What it is for: The ids of the concepts that this is about.',
     ]);
   });
@@ -46,24 +49,28 @@ describe('an author is told about', () => {
   test.for<readonly [string, object, string]>([
     [
       'a missing pair',
-      pictureWith({ at: undefined }),
+      buildPictureFields({ at: undefined }),
       'steps[0].picture.nodes[0].at: in step “shop”, node “web”: “at” is missing. It must be a pair of numbers, written like [1, 2].',
     ],
     [
       'half a pair',
-      pictureWith({ at: [60] }),
+      buildPictureFields({ at: [60] }),
       '“at” must be a pair of numbers, written like [1, 2], but it is a list of 1 entry.',
     ],
     [
       'three numbers',
-      pictureWith({ at: [1, 2, 3] }),
+      buildPictureFields({ at: [1, 2, 3] }),
       '“at” must be a pair of numbers, written like [1, 2], but it is a list of 3 entries.',
     ],
-    ['a pair as an object', pictureWith({ at: { x: 1, y: 2 } }), 'but it is an object with “x” and “y”.'],
-    ['a number out of range', pictureWith({ at: [400, 70] }), 'entry 1 of “at” must be at most 320, but it is 400'],
+    ['a pair as an object', buildPictureFields({ at: { x: 1, y: 2 } }), 'but it is an object with “x” and “y”.'],
+    [
+      'a number out of range',
+      buildPictureFields({ at: [400, 70] }),
+      'entry 1 of “at” must be at most 320, but it is 400',
+    ],
     [
       'a number in quotes',
-      pictureWith({ at: [60, '70'] }),
+      buildPictureFields({ at: [60, '70'] }),
       'entry 2 of “at” must be a number, but it is the text “70”.',
     ],
     [
@@ -84,7 +91,7 @@ describe('an author is told about', () => {
       { ask: 'How long?' },
       '“ask” must be an object in { } with the key “kind”, but it is the text “How long?”.',
     ],
-    ['a wrong value of a few', pictureWith({ state: 'dwon' }), 'Did you mean “down”?'],
+    ['a wrong value of a few', buildPictureFields({ state: 'dwon' }), 'Did you mean “down”?'],
     [
       'false for a flag',
       { ask: { ...ask, isOrdered: false } },
@@ -103,17 +110,21 @@ describe('an author is told about', () => {
     ],
     [
       'the id that ends a wire',
-      pictureWith({}, [{ from: 'web', to: 'D B' }]),
+      buildPictureFields({}, [{ from: 'web', to: 'D B' }]),
       '“to” is the text “D B”, but an id is lower-case words',
     ],
-    ['the point that ends a wire', pictureWith({}, [{ from: 'web', to: [5] }]), '“to” must be a pair of numbers'],
+    [
+      'the point that ends a wire',
+      buildPictureFields({}, [{ from: 'web', to: [5] }]),
+      '“to” must be a pair of numbers',
+    ],
     [
       'an end that is neither',
-      pictureWith({}, [{ from: 'web', to: 5 }]),
+      buildPictureFields({}, [{ from: 'web', to: 5 }]),
       '“to” must be a text in quotes, or a pair of numbers',
     ],
-  ])('%s', ([, keys, words]) => {
-    expect(errorsOfStep(keys)).toEqual([expect.stringContaining(words)]);
+  ])('%s', ([, fields, message]) => {
+    expect(findStepErrors(fields)).toEqual([expect.stringContaining(message)]);
   });
 
   test.for<readonly [unknown, string]>([
@@ -124,29 +135,29 @@ describe('an author is told about', () => {
       { not: {} },
       '“not” must be an object in { } with “all”, or with “any”, or with “not”, or with “atLeast” and “of”, ',
     ],
-  ])('only the form of a condition that was meant: %j', ([json, words]) => {
-    expect(errorsOf(condition, json)).toEqual([expect.stringContaining(words)]);
+  ])('only the intended form of a condition: %j', ([json, message]) => {
+    expect(findSchemaErrors(condition, json)).toEqual([expect.stringContaining(message)]);
   });
 
-  test('a text that is too long, a date, an address, and a key that is no id', () => {
+  test('a string that’s too long, an invalid date, an invalid URL, and a key that isn’t an ID', () => {
     const schema = z.strictObject({ name: z.string().max(3), day: z.iso.date(), url: z.url() });
-    expect(errorsOf(schema, { name: 'four', day: '1 May', url: 'example.org' })).toEqual([
+    expect(findSchemaErrors(schema, { name: 'four', day: '1 May', url: 'example.org' })).toEqual([
       'name: “name” must have at most 3 characters, but it has 4',
       'day: “day” must be a date, such as 2024-03-31, but it is the text “1 May”.',
       'url: “url” must be a whole address, such as https://example.org/page, but it is the text “example.org”.',
     ]);
-    expect(errorsOf(ledger, { 'No Id': {} })).toEqual([
+    expect(findSchemaErrors(ledger, { 'No Id': {} })).toEqual([
       'No Id: “No Id” cannot be a key here, because an id is lower-case words joined by dashes',
     ]);
   });
 
-  test('a slip inside a simulation, with its step', () => {
+  test('a mistake inside a simulation, and which step it’s in', () => {
     const steps = [{ id: 'crash', ask: { run: { simulation: { protocol: 'raft', moves: 'Crash A' } } } }];
-    const parsed = parseCourse(
+    const result = parseCourse(
       [{ path: 'content/a/modules/1.1/sections/a.json', text: JSON.stringify({ steps }) }],
       runSimulation,
     );
-    expect(parsed.ok ? [] : parsed.error.map(formatIssue)).toContainEqual(
+    expect(result.ok ? [] : result.error.map(formatIssue)).toContainEqual(
       expect.stringContaining(
         'steps[0].ask.run.simulation.moves: in step “crash”: “moves” must be a list in [ ] of texts',
       ),
@@ -154,20 +165,22 @@ describe('an author is told about', () => {
   });
 });
 
-const RAW =
+/** Matches Zod's default messages, and other text that suggests an error has no proper wording. */
+const RAW_ERROR_PATTERN =
   /Invalid|Unrecognized|Too (small|big)|expected \S+, received|no message|another kind of value|undefined|\[object/;
 
-const keysIn = (json: unknown): readonly KeyPath[] =>
+const listKeyPaths = (json: unknown): readonly KeyPath[] =>
   typeof json === 'object' && json !== null
     ? Object.entries(json).flatMap(([name, value]) => {
         const key = Array.isArray(json) ? Number(name) : name;
-        return [[key], ...keysIn(value).map((rest) => [key, ...rest])];
+        return [[key], ...listKeyPaths(value).map((subPath) => [key, ...subPath])];
       })
     : [];
 
-type Damage = (parent: object, key: PropertyKey) => unknown;
+type Corruption = (parent: object, key: PropertyKey) => unknown;
 
-const damages: readonly Damage[] = [
+/** Ways to corrupt a key: delete it, misspell it, wrap its value in an array, or replace its value. */
+const corruptions: readonly Corruption[] = [
   (parent, key) => (Array.isArray(parent) ? parent.splice(Number(key), 1) : Reflect.deleteProperty(parent, key)),
   (parent, key) =>
     Reflect.set(parent, `${String(key)}s`, getMember(parent, key)) && Reflect.deleteProperty(parent, key),
@@ -189,35 +202,42 @@ const damages: readonly Damage[] = [
     {},
     { kind: 'odd' },
   ].map(
-    (value): Damage =>
+    (value): Corruption =>
       (parent, key) =>
         Reflect.set(parent, key, value),
   ),
 ];
 
-test('whatever is damaged in a file of the course, no error is in the words of zod', () => {
+test('however a course file is corrupted, no error uses Zod’s default wording', () => {
   const files = readContent(repositoryRoot).filter(({ path }) => path.endsWith('.json'));
-  const kinds = [...new Set(files.map(({ path }) => kindOf(path)))].map((kind) =>
-    files.filter(({ path }) => kindOf(path) === kind),
+  const filesByKind = [...new Set(files.map(({ path }) => getFileKind(path)))].map((kind) =>
+    files.filter(({ path }) => getFileKind(path) === kind),
   );
-  const anyFile = fc.constantFrom(...kinds).chain((kind) => fc.constantFrom(...kind));
-  let refused = 0;
+  const anyFile = fc.constantFrom(...filesByKind).chain((filesOfKind) => fc.constantFrom(...filesOfKind));
+  let rejectedCount = 0;
   fc.assert(
-    fc.property(anyFile, fc.noBias(fc.nat()), fc.constantFrom(...damages), ({ path, text }, choice, damage) => {
-      const json: unknown = JSON.parse(text);
-      // The requests and options of a protocol have no schema.
-      const all = keysIn(json).filter((keys) => !/\brequests\b|\boptions\.\D/.test(keys.join('.')));
-      const keys = all[choice % all.length] ?? [];
-      damage(keys.slice(0, -1).reduce(getMember, json) as object, keys.at(-1) ?? '');
-      const parsed = parseCourse([{ path, text: JSON.stringify(json) }], runSimulation);
-      const lines = (parsed.ok ? [] : parsed.error).filter(({ file }) => file === path).map(formatIssue);
-      if (lines.length > 0) refused++;
-      expect(lines.filter((line) => RAW.test(line))).toEqual([]);
-    }),
+    fc.property(
+      anyFile,
+      fc.noBias(fc.nat()),
+      fc.constantFrom(...corruptions),
+      ({ path, text }, pathChoice, corrupt) => {
+        const json: unknown = JSON.parse(text);
+        // Skip a protocol's requests and options, because they have no schema.
+        const keyPaths = listKeyPaths(json).filter(
+          (candidate) => !/\brequests\b|\boptions\.\D/.test(candidate.join('.')),
+        );
+        const keyPath = keyPaths[pathChoice % keyPaths.length] ?? [];
+        corrupt(keyPath.slice(0, -1).reduce(getMember, json) as object, keyPath.at(-1) ?? '');
+        const result = parseCourse([{ path, text: JSON.stringify(json) }], runSimulation);
+        const messages = (result.ok ? [] : result.error).filter(({ file }) => file === path).map(formatIssue);
+        if (messages.length > 0) rejectedCount++;
+        expect(messages.filter((message) => RAW_ERROR_PATTERN.test(message))).toEqual([]);
+      },
+    ),
     { seed: 1, numRuns: 300, endOnFailure: true },
   );
-  expect(refused).toBeGreaterThan(150);
+  expect(rejectedCount).toBeGreaterThan(150);
 });
 
-/** Such as `cards`, or `track.json`. */
-const kindOf = (path: string): string => path.replace(/modules\/[^/]+\//, '').split('/')[2] ?? '';
+/** Returns the kind of content that a file holds, such as `cards` or `track.json`. */
+const getFileKind = (path: string): string => path.replace(/modules\/[^/]+\//, '').split('/')[2] ?? '';

@@ -17,12 +17,12 @@ const runSimulation: RunSimulation = ({ protocol }) =>
   protocol === 'raft' ? ok(run) : failed({ path: 'protocol', reason: `there is no protocol ${protocol}` });
 const script = { protocol: 'raft', moves: ['Crash A', 'Restart A'] };
 
-function check(json: unknown, expected: ReturnType<typeof expandRuns>) {
+function expectExpansion(json: unknown, expected: ReturnType<typeof expandRuns>) {
   expect(expandRuns(json, runSimulation)).toEqual(expected);
 }
 
-test('a simulation gets its nodes and events beside it, wherever it is in the file', () => {
-  check(
+test('nodes and events are added next to a simulation, wherever it is in the file', () => {
+  expectExpansion(
     { blocks: [{ id: 'cut', simulation: script, again: { title: 'Again', simulation: script } }] },
     ok({
       blocks: [{ id: 'cut', simulation: script, ...run, again: { title: 'Again', simulation: script, ...run } }],
@@ -30,12 +30,13 @@ test('a simulation gets its nodes and events beside it, wherever it is in the fi
   );
 });
 
-test('written lanes and events become the nodes and events that earlier releases wrote', () => {
+test('hand-written lanes and events are converted to the nodes and events that earlier releases used', () => {
   const lanes = run.nodes.map(({ id, name }) => ({ id, label: name }));
   const link = { from: 'n0', to: 'n1' };
   const label = 'x';
   const until = 9;
-  const pairs = [
+  // Each pair is `[event as authored, event after expansion]`.
+  const eventPairs = [
     [
       { ...link, label, arrives: 2, state: 'lost' },
       { kind: 'message', ...link, label, arrives: 2, isLost: true },
@@ -65,35 +66,35 @@ test('written lanes and events become the nodes and events that earlier releases
       { kind: 'clock', node: 'n0', shows: '12:05' },
     ],
   ];
-  const events = pairs.map(([written]) => ({ time: 1, text: 'It happens.', ...written }));
-  const drawn = pairs.map(([, event]) => ({ at: 1, text: 'It happens.', ...event }));
-  check({ run: { lanes, events } }, ok({ run: { nodes: run.nodes, events: drawn } }));
+  const events = eventPairs.map(([sourceEvent]) => ({ time: 1, text: 'It happens.', ...sourceEvent }));
+  const expectedEvents = eventPairs.map(([, event]) => ({ at: 1, text: 'It happens.', ...event }));
+  expectExpansion({ run: { lanes, events } }, ok({ run: { nodes: run.nodes, events: expectedEvents } }));
   const reason = expect.stringContaining('Did you mean “lost”?') as string;
-  const misspelt = events.with(0, { ...events[0]!, state: 'lots' } as (typeof events)[number]);
-  check({ run: { lanes, events: misspelt } }, failed([{ path: 'run.events[0].state', reason }]));
+  const misspeltEvents = events.with(0, { ...events[0]!, state: 'lots' } as (typeof events)[number]);
+  expectExpansion({ run: { lanes, events: misspeltEvents } }, failed([{ path: 'run.events[0].state', reason }]));
 });
 
 test('everything else stays as the author wrote it', () => {
-  const written = { id: 'a', list: [1, 'two', null, { run }, { add: { lanes: [], events: [] } }] };
-  check(written, ok(written));
+  const json = { id: 'a', list: [1, 'two', null, { run }, { add: { lanes: [], events: [] } }] };
+  expectExpansion(json, ok(json));
 });
 
-test('a simulation that cannot be run is reported with its place', () => {
-  check(
+test('a simulation that can’t run is reported with its location', () => {
+  expectExpansion(
     { blocks: [{}, { simulation: { ...script, protocol: 'rafts' } }] },
     failed([{ path: 'blocks[1].simulation.protocol', reason: 'there is no protocol rafts' }]),
   );
 });
 
 test('a simulation needs either moves or a seed', () => {
-  check(
+  expectExpansion(
     { simulation: { protocol: 'raft' } },
     failed([{ path: 'simulation', reason: 'a run has either moves or a seed' }]),
   );
 });
 
-test('an author may not write the events of a simulation by hand', () => {
-  check(
+test('an author may not write a simulation’s events by hand', () => {
+  expectExpansion(
     { simulation: script, events: [] },
     failed([
       { path: 'simulation', reason: 'a simulation adds its lanes and events itself, so do not write them here' },

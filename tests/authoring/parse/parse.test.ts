@@ -11,60 +11,64 @@ import {
   type CourseFixture,
 } from '../fixture.ts';
 
-function errorsOf(files: readonly ContentFile[]): string[] {
+function findParseErrors(files: readonly ContentFile[]): string[] {
   const course = parseCourse(files, failingSimulator);
   return course.ok ? [] : course.error.map(formatIssue);
 }
 
-/** The errors after a test has changed the text of one file of the fixture. */
-function errorsWith(name: keyof typeof fixturePaths, change: (text: string) => string): string[] {
-  return errorsOf(
+/** Returns the parse errors after editing the raw text of one of the fixture's files. */
+function findErrorsAfterTextEdit(name: keyof typeof fixturePaths, editText: (text: string) => string): string[] {
+  return findParseErrors(
     toContentFiles(validFixture()).map((file) =>
-      file.path === fixturePaths[name] ? { ...file, text: change(file.text) } : file,
+      file.path === fixturePaths[name] ? { ...file, text: editText(file.text) } : file,
     ),
   );
 }
 
-function errorsAfter(plant: (fixture: CourseFixture) => void): string[] {
+function findErrorsAfterFixtureEdit(editFixture: (fixture: CourseFixture) => void): string[] {
   const fixture = validFixture();
-  plant(fixture);
-  return errorsOf(toContentFiles(fixture));
+  editFixture(fixture);
+  return findParseErrors(toContentFiles(fixture));
 }
 
 test('well-formed files become a course', () => {
   const course = parseCourse(toContentFiles(validFixture()), failingSimulator);
   expect(
     course.ok &&
-      course.value.modules.map((each) => [
-        each.module.value.id,
-        each.sections.length,
-        each.cards.length,
-        each.items.length,
+      course.value.modules.map((entry) => [
+        entry.module.value.id,
+        entry.sections.length,
+        entry.cards.length,
+        entry.items.length,
       ]),
   ).toEqual([['9.1', 1, 3, 23]]);
 });
 
-test('everything in a course knows its file and its path there', () => {
+test('every parsed entry records its file and its path within that file', () => {
   const course = parseCourse(toContentFiles(validFixture()), failingSimulator);
   expect(course.ok && course.value.modules[0]?.cards[2]).toMatchObject({ file: fixturePaths.cards, path: 'cards[2]' });
 });
 
 test('invalid JSON is reported with its line', () => {
-  expect(errorsWith('sources', (text) => text.replace('"author"', 'author'))[0]).toMatch(
+  expect(findErrorsAfterTextEdit('sources', (text) => text.replace('"author"', 'author'))[0]).toMatch(
     /sources\/books\.json: line 6: the key author needs double quotes/,
   );
-  expect(errorsWith('sources', (text) => text.replace('1999,', 'x1999,'))[0]).toMatch(
+  expect(findErrorsAfterTextEdit('sources', (text) => text.replace('1999,', 'x1999,'))[0]).toMatch(
     /sources\/books\.json: line 7: “x1999” stands outside a text/,
   );
-  expect(errorsWith('sources', (text) => text.slice(0, -4))[0]).toMatch(/sources\/books\.json: line 1\d: /);
+  expect(findErrorsAfterTextEdit('sources', (text) => text.slice(0, -4))[0]).toMatch(
+    /sources\/books\.json: line 1\d: /,
+  );
 });
 
 test('invalid JSON in a small file is also reported with its line', () => {
-  expect(errorsWith('released', () => '{\n"a": x}')[0]).toMatch(/released\.json: line 2: “x” stands outside a text/);
+  expect(findErrorsAfterTextEdit('released', () => '{\n"a": x}')[0]).toMatch(
+    /released\.json: line 2: “x” stands outside a text/,
+  );
 });
 
 test('all errors are reported at once, each with its path', () => {
-  const errors = errorsAfter((fixture) => {
+  const errors = findErrorsAfterFixtureEdit((fixture) => {
     Object.assign(fixture.cards[1] ?? {}, { angle: 'sideways', extra: true });
     Object.assign(fixture.concepts[0] ?? {}, { name: 7 });
     fixture.questions.length = 0;
@@ -79,28 +83,32 @@ test('all errors are reported at once, each with its path', () => {
   ]);
 });
 
-test('a value that fits no member of a union is reported with what each member expects', () => {
-  const errors = errorsAfter((fixture) => Object.assign(fixture.questions[0]?.links[0] ?? {}, { to: 'No Such Place' }));
+test('a value that matches no member of a union is reported with what each member expects', () => {
+  const errors = findErrorsAfterFixtureEdit((fixture) =>
+    Object.assign(fixture.questions[0]?.links[0] ?? {}, { to: 'No Such Place' }),
+  );
   expect(errors).toEqual([
     `${fixturePaths.questions}: questions[0].links[0].to: in question “what-if-fog”: “to” is the text “No Such Place”, but a paragraph is named section-id#block-id or concept/concept-id#paragraph-id, or an id is lower-case words joined by dashes`,
   ]);
 });
 
-test('a duplicate id is reported with the place that already uses it, even if that is something of another kind', () => {
-  expect(errorsAfter((fixture) => Object.assign(fixture.cards[1] ?? {}, { id: 'two-harbours' }))).toEqual([
+test('a duplicate ID is reported with the file that already uses it, even for a different kind of content', () => {
+  expect(
+    findErrorsAfterFixtureEdit((fixture) => Object.assign(fixture.cards[1] ?? {}, { id: 'two-harbours' })),
+  ).toEqual([
     `${fixturePaths.cards}: cards[1].id: the id two-harbours is also used by ${fixturePaths.section}. Give a different id to whichever you added last, because a released id can’t change.`,
   ]);
 });
 
-test('a file in the folder of another module is rejected', () => {
-  expect(errorsAfter((fixture) => Object.assign(fixture.section, { module: '9.2' }))).toEqual([
+test('a file in another module’s folder is rejected', () => {
+  expect(findErrorsAfterFixtureEdit((fixture) => Object.assign(fixture.section, { module: '9.2' }))).toEqual([
     `${fixturePaths.section}: module: the file says 9.2 but is in the folder of 9.1. Write "9.1" here, or move the file.`,
   ]);
 });
 
-test('a file where no content belongs is reported, and so is a missing one', () => {
+test('a file at an unexpected path is reported, and so is a missing file', () => {
   const files = toContentFiles(validFixture()).filter((file) => file.path !== fixturePaths.track);
-  expect(errorsOf([...files, { path: `${fixtureFolder}notes.json`, text: '{}' }])).toEqual([
+  expect(findParseErrors([...files, { path: `${fixtureFolder}notes.json`, text: '{}' }])).toEqual([
     `${fixtureFolder}notes.json: no kind of content belongs at this path`,
     `${fixtureFolder}track.json: the file is missing`,
   ]);

@@ -18,12 +18,12 @@ beforeEach(() => {
   };
 });
 
-function titled(title: string) {
+function buildFixtureWithTitle(title: string) {
   const fixture = validFixture();
   fixture.track.title = title;
   return fixture;
 }
-const titleRead = () => buildContent(root).course?.track.value.title;
+const readTitle = () => buildContent(root).course?.track.value.title;
 
 test.each<[string, (text: string) => string | Buffer]>([
   ['UTF-8 with a byte order mark and CRLF', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
@@ -31,22 +31,22 @@ test.each<[string, (text: string) => string | Buffer]>([
   ['UTF-16 BE', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ['UTF-16 LE without a byte order mark', (text) => Buffer.from(text, 'utf16le')],
   ['UTF-16 BE without a byte order mark', (text) => Buffer.from(text, 'utf16le').swap16()],
-])('a course that is saved in %s compiles to the same files', (_, encode) => {
-  writeCourse(root, titled('Fähren ⛴ 🌊'));
-  const clean = buildContent(root);
-  writeCourse(root, titled('Fähren ⛴ 🌊'), encode);
-  expect(clean.issues).toEqual([]);
-  expect(buildContent(root).files).toEqual(clean.files);
+])('a course saved as %s compiles to the same files', (_, encode) => {
+  writeCourse(root, buildFixtureWithTitle('Fähren ⛴ 🌊'));
+  const baseline = buildContent(root);
+  writeCourse(root, buildFixtureWithTitle('Fähren ⛴ 🌊'), encode);
+  expect(baseline.issues).toEqual([]);
+  expect(buildContent(root).files).toEqual(baseline.files);
 });
 
-test('a file in a code page is refused with the line, instead of being read with wrong letters', () => {
-  writeCourse(root, titled('Fähren'), (text) => Buffer.from(text, 'latin1'));
+test('a Latin-1 file is rejected with a line number, instead of being decoded incorrectly', () => {
+  writeCourse(root, buildFixtureWithTitle('Fähren'), (text) => Buffer.from(text, 'latin1'));
   expect(buildContent(root).issues.map(formatIssue)).toEqual([
     `${fixturePaths.track}: line 3: this is not UTF-8; save the file as UTF-8`,
   ]);
 });
 
-test('the hidden files that macOS puts beside others are left alone', () => {
+test('the hidden metadata files that macOS creates are ignored', () => {
   writeCourse(root, validFixture());
   writeFileSync(join(root, fixtureFolder, '._track.json'), Buffer.from([0, 5, 22, 7]));
   expect(buildContent(root).issues).toEqual([]);
@@ -54,36 +54,36 @@ test('the hidden files that macOS puts beside others are left alone', () => {
 
 describe('with two courses in content/', () => {
   beforeEach(() => {
-    writeCourse(root, titled('Barges'));
+    writeCourse(root, buildFixtureWithTitle('Barges'));
     renameSync(join(root, fixtureFolder), join(root, 'content/barges'));
-    writeCourse(root, titled('Ferries'));
+    writeCourse(root, buildFixtureWithTitle('Ferries'));
   });
 
-  test('COURSE chooses one by its name or by its path', () => {
-    for (const chosen of ['barges', 'content/barges/', join(root, 'content/barges')]) {
-      vi.stubEnv('COURSE', chosen);
-      expect(titleRead()).toBe('Barges');
+  test('COURSE selects one by name or by path', () => {
+    for (const courseName of ['barges', 'content/barges/', join(root, 'content/barges')]) {
+      vi.stubEnv('COURSE', courseName);
+      expect(readTitle()).toBe('Barges');
     }
   });
 
-  test('the course on distributed systems is the default', () => {
+  test('the distributed systems course is the default', () => {
     renameSync(join(root, 'content/barges'), join(root, 'content/distributed-systems'));
-    expect(titleRead()).toBe('Barges');
+    expect(readTitle()).toBe('Barges');
   });
 
-  test('it is an error to name none, or a folder without a course', () => {
-    expect(titleRead).toThrow('There are several courses (barges, ferries), so choose one with COURSE=<folder>.');
+  test('it’s an error if COURSE is unset or names a folder without a course', () => {
+    expect(readTitle).toThrow('There are several courses (barges, ferries), so choose one with COURSE=<folder>.');
     vi.stubEnv('COURSE', 'rafts');
-    expect(titleRead).toThrow(`there is none in ${join(root, 'rafts')} or ${join(root, 'content/rafts')}`);
+    expect(readTitle).toThrow(`there is none in ${join(root, 'rafts')} or ${join(root, 'content/rafts')}`);
   });
 
-  test('the hash behind the build id and the cache follows the chosen course, wherever it lies', () => {
-    const hashOf = (chosen: string) => (vi.stubEnv('COURSE', chosen), hashWithCourse(root, []));
+  test('the hash for the build ID and cache depends on the selected course’s content, but not its location', () => {
+    const hashCourse = (courseName: string) => (vi.stubEnv('COURSE', courseName), hashWithCourse(root, []));
     cpSync(join(root, fixtureFolder), join(root, 'copy'), { recursive: true });
-    expect(hashOf('barges')).not.toBe(hashOf('ferries'));
-    expect(hashOf('copy')).toBe(hashOf('ferries'));
-    writeCourse(root, titled('Ferries, again'));
-    expect(hashOf('copy')).not.toBe(hashOf('ferries'));
+    expect(hashCourse('barges')).not.toBe(hashCourse('ferries'));
+    expect(hashCourse('copy')).toBe(hashCourse('ferries'));
+    writeCourse(root, buildFixtureWithTitle('Ferries, again'));
+    expect(hashCourse('copy')).not.toBe(hashCourse('ferries'));
   });
 });
 
@@ -93,58 +93,59 @@ test.each([
   ['http://example.org/', false],
   ['javascript:alert(1)', false],
   ['course@example.org', false],
-])('whether mistakes can be reported to %s is %s', (address, isValid) => {
+])('%s is a valid URL for reporting mistakes: %s', (url, isValid) => {
   const fixture = validFixture();
-  fixture.track.reportTo = address;
+  fixture.track.reportTo = url;
   writeCourse(root, fixture);
   const track = buildContent(root).files.find(({ name }) => name === 'track');
-  expect(track?.json.includes(`"reportTo":"${address}"`) ?? false).toBe(isValid);
+  expect(track?.json.includes(`"reportTo":"${url}"`) ?? false).toBe(isValid);
 });
 
-describe('what the build would leave out', () => {
+describe('content that the build would ignore', () => {
   const cardsFolder = fixturePaths.cards.replace(/[^/]+$/, '');
-  const found = () => {
+  const findProblems = () => {
     const { issues, warnings } = buildContent(root);
     return { errors: issues.map(formatIssue), warnings: warnings.map(formatIssue) };
   };
-  const misnamed = (path: string) => expect.stringContaining(`${path}: this file is ignored, because its name`);
+  const matchMisnamedFile = (path: string) =>
+    expect.stringContaining(`${path}: this file is ignored, because its name`);
 
   test.each(['more.json.txt', 'more.JSON', 'more.jsonc', 'more.json5', 'more.json.rtf', 'more.csv', 'more'])(
     'the file %s gets a warning',
     (name) => {
       writeCourse(root, validFixture());
       writeFileSync(join(root, cardsFolder, name), '{}');
-      expect(found()).toEqual({ errors: [], warnings: [misnamed(cardsFolder + name)] });
+      expect(findProblems()).toEqual({ errors: [], warnings: [matchMisnamedFile(cardsFolder + name)] });
     },
   );
 
-  test('backups, notes and the table behind a JSON file get none', () => {
+  test('backups, notes and a JSON file’s source CSV get no warning', () => {
     writeCourse(root, validFixture());
     const leftovers = ['a.json~', 'a.json.bak', 'a.json.orig', 'a.json.swp', '#a.json#', '.DS_Store', 'notes.md'];
     for (const name of leftovers) writeFileSync(join(root, cardsFolder, name), '{');
     writeFileSync(join(root, fixturePaths.cards.replace(/json$/, 'csv')), 'a,b');
-    expect(found()).toEqual({ errors: [], warnings: [] });
+    expect(findProblems()).toEqual({ errors: [], warnings: [] });
   });
 
-  test('it is an error in a strict course', () => {
+  test('a misnamed file or a duplicate key is an error in a strict course', () => {
     const fixture = validFixture();
     fixture.track.isStrict = true;
     writeCourse(root, fixture, (text) => text.replace('"isStrict"', '"isStrict": true, "isStrict"'));
     writeFileSync(join(root, fixtureFolder, 'questions.json.txt'), '{}');
-    expect(found()).toEqual({
+    expect(findProblems()).toEqual({
       errors: [
-        misnamed(`${fixtureFolder}/questions.json.txt`.replace('//', '/')),
+        matchMisnamedFile(`${fixtureFolder}/questions.json.txt`.replace('//', '/')),
         expect.stringContaining('the earlier “isStrict” is ignored'),
       ],
       warnings: [],
     });
   });
 
-  test('two entries that have run together get one warning, with both lines', () => {
+  test('two entries that were merged by accident get one warning, with both line numbers', () => {
     writeCourse(root, validFixture());
     const entries = '{ "tombstones": [{\n"id": "a", "kind": "card", "reason": "Old.",\n"id": "b", "kind": "card"\n}] }';
     writeFileSync(join(root, fixtureFolder, 'tombstones.json'), entries);
-    expect(found().warnings).toEqual([
+    expect(findProblems().warnings).toEqual([
       expect.stringContaining(
         'tombstones.json: tombstones[0]: line 3: “id” already stands in line 2, so the earlier “id” and “kind” are ignored; if a new entry begins here, put “}, {” before it',
       ),

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeJsonSyntaxError } from '#authoring/parse/syntax-error.ts';
 
-/** Puts the text into the second line of a file. */
-const inFile = (text: string): string => `{\n${text}\n}`;
+/** Wraps the text in braces, so that it starts on line 2 of a JSON file. */
+const wrapInObject = (text: string): string => `{\n${text}\n}`;
 
 test.each([
   ['"a": “b”', 'line 2: a curly quote'],
@@ -37,19 +37,23 @@ test.each([
   ['"a": [{ "b": 1,\n{ "b": 2 }]', 'line 3: the “{” of line 2 is still open at this “{”'],
   ['"a": {', 'line 3: the file ends, but the “{” of line 1 is still open; a “}” is missing'],
   ['"a": 1 }', 'line 3: the JSON has ended in line 2, but more follows'],
-])('the mistake in %j is named', (text, cause) => expect(describeJsonSyntaxError(inFile(text))).toContain(cause));
+])('the syntax error in %j is explained', (text, cause) =>
+  expect(describeJsonSyntaxError(wrapInObject(text))).toContain(cause),
+);
 
 test.each([
   [' \n', 'line 1: the file is empty'],
   ['```json\n{}\n```', 'line 1: remove the lines with ```'],
   ['{\\rtf1\\ansi}', 'line 1: this file is rich text'],
-])('the file %j is explained as a whole', (text, cause) => expect(describeJsonSyntaxError(text)).toContain(cause));
+])('a problem with the whole file %j is explained', (text, cause) =>
+  expect(describeJsonSyntaxError(text)).toContain(cause),
+);
 
-test('a line is named exactly if the text is not JSON', () => {
-  const json = inFile('"a": [1.5, true, { "b": "c\\n" }],\n"d": null');
-  const slip = fc.constantFrom('', ...'"\\/*,:{}[]\n\t\f\u00A0\u2028”0-e.'.split(''));
-  const property = fc.property(fc.nat(json.length), fc.nat(3), slip, (start, length, added) => {
-    const text = json.slice(0, start) + added + json.slice(start + length);
+test('an error with a line number is returned if and only if the text isn’t valid JSON', () => {
+  const json = wrapInObject('"a": [1.5, true, { "b": "c\\n" }],\n"d": null');
+  const anyTypo = fc.constantFrom('', ...'"\\/*,:{}[]\n\t\f\u00A0\u2028”0-e.'.split(''));
+  const property = fc.property(fc.nat(json.length), fc.nat(3), anyTypo, (start, deletedLength, insertedText) => {
+    const text = json.slice(0, start) + insertedText + json.slice(start + deletedLength);
     expect(/^line \d+: \S/.test(describeJsonSyntaxError(text) ?? '')).toBe(!isJson(text));
   });
   fc.assert(property, { seed: 1, numRuns: 2000 });

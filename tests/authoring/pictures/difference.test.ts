@@ -22,20 +22,23 @@ test.each([
   ['network', { 'west.nodes': ['a', 'b'] }, 'b', 'west: A', 'west: A, B'],
   ['network', { 'b.tone': 'bad' }, 'b', 'Before.', 'After.'],
   ['bars', { 'x.value': 5 }, 'x', 'X: 0 ms', 'X: 5 ms'],
-] as const)('in a %s picture, the change %j is found and named', (kind, set, part, fact, instead) => {
-  const changed = applyPictureChange(pictures[kind], { meaning: 'After.', set }) as Picture;
-  expect(comparePictures(pictures[kind], changed).difference).toEqual({ parts: [part], fact, instead });
+] as const)('in a %s picture, the change %j is detected and described', (kind, set, part, fact, instead) => {
+  const changedPicture = applyPictureChange(pictures[kind], { meaning: 'After.', set }) as Picture;
+  expect(comparePictures(pictures[kind], changedPicture).difference).toEqual({ parts: [part], fact, instead });
 });
 
-const sequenceOf = (...labels: string[]): Picture => ({
+const buildSequence = (...labels: string[]): Picture => ({
   kind: 'sequence',
   meaning: labels.join(', '),
   lanes: servers,
   events: labels.map((label) => ({ at: 'a', label })),
 });
 
-test('an inserted event without an id is outlined, and those after it are not', () => {
-  const { picture, difference } = comparePictures(sequenceOf('read', 'read'), sequenceOf('write', 'read', 'read'));
+test('an inserted event without an ID is outlined, but the events after it aren’t', () => {
+  const { picture, difference } = comparePictures(
+    buildSequence('read', 'read'),
+    buildSequence('write', 'read', 'read'),
+  );
   const { events } = picture as PictureOf<'sequence'>;
   expect(events.map(({ id = '' }) => difference.parts.includes(id))).toEqual([true, false, false]);
 });

@@ -1,4 +1,4 @@
-/** Repeats the search of every figure, as the reader's device does it or as `npm run prove` did. */
+/** Reruns the figures' searches, in the same way as the learner's device or `npm run prove`. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createViolationTest, searchExample } from '#authoring/prove/evidence.ts';
@@ -12,34 +12,37 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 const root = join(import.meta.dirname, '../../..');
 const results = readFigureResults(root);
 const claims = loadFigureClaims(root);
-const isStored = ({ simulation }: FigureClaim): boolean => findStoredAnswer(simulation) !== undefined;
-const distinct = (some: readonly FigureClaim[]) => [
-  ...new Map(some.map((each) => [computeClaimFingerprint(each), each])).values(),
+const hasStoredAnswer = ({ simulation }: FigureClaim): boolean => findStoredAnswer(simulation) !== undefined;
+const dedupeClaims = (claimList: readonly FigureClaim[]) => [
+  ...new Map(claimList.map((claim) => [computeClaimFingerprint(claim), claim])).values(),
 ];
-const stored = distinct(claims.filter(isStored));
-const leftToPhones = distinct(claims.filter((claim) => !isStored(claim)));
+const storedClaims = dedupeClaims(claims.filter(hasStoredAnswer));
+const onDeviceClaims = dedupeClaims(claims.filter((claim) => !hasStoredAnswer(claim)));
 
-// An answer is stored because its search is long, so none of these is cheap enough for a submission.
-test.each(sampleUntilRelease(stored, 0))('the stored answer in $section is what a search finds ($key)', (claim) => {
-  const { kind, states } = results[claim.key]!;
-  expect(searchExample(claim.example, createViolationTest(claim.example), states + 1)).toMatchObject({
-    kind: kind === 'holds' ? 'impossible' : 'found',
-    states,
-  });
-});
+// An answer is stored because its search is slow, so the sample size is 0 and submissions skip all of these.
+test.each(sampleUntilRelease(storedClaims, 0))(
+  'the stored answer in $section matches a fresh search ($key)',
+  (claim) => {
+    const { kind, states } = results[claim.key]!;
+    expect(searchExample(claim.example, createViolationTest(claim.example), states + 1)).toMatchObject({
+      kind: kind === 'holds' ? 'impossible' : 'found',
+      states,
+    });
+  },
+);
 
-test.each(sampleUntilRelease(leftToPhones, 4, ({ key }) => results[key]!.states <= 3_000))(
-  'a phone settles the question in $section by itself ($key)',
+test.each(sampleUntilRelease(onDeviceClaims, 4, ({ key }) => results[key]!.states <= 3_000))(
+  'a phone can answer the question in $section by itself ($key)',
   async ({ key, simulation }) => {
-    const steps = searchProtocol({
+    const search = searchProtocol({
       ...simulation,
       shown: listFigureMoves(simulation),
       limit: MAX_DEVICE_SEARCH_WORLDS,
     } as ProtocolSearchRequest);
-    let step = await steps.next();
-    while (!step.done) step = await steps.next();
+    let result = await search.next();
+    while (!result.done) result = await search.next();
     const { kind, states } = results[key]!;
-    expect(step.value).toMatchObject(
+    expect(result.value).toMatchObject(
       kind === 'holds'
         ? { kind, states, hasFewerFaults: false }
         : { kind, ...(simulation.breaks !== undefined && { invariant: simulation.breaks }) },

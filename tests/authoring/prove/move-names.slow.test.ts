@@ -12,12 +12,12 @@ test.each(puzzles.map((puzzle) => [puzzle.value.id, puzzle] as const))(
   },
 );
 
-test('a misspelt move is refused with the names that there are, because a proof would call its round impossible', () => {
+test('a misspelt move is rejected with the valid names, because a proof would otherwise call its round impossible', () => {
   const [puzzle] = puzzles;
   if (!puzzle) throw new Error('The course has no puzzle.');
-  const [first, ...others] = puzzle.value.rounds;
-  const misspelt = { ...first!, system: { ...first!.system, moves: ['delivr'] } };
-  const issues = checkMoveNames({ ...puzzle, value: { ...puzzle.value, rounds: [misspelt, ...others] } });
+  const [firstRound, ...otherRounds] = puzzle.value.rounds;
+  const misspeltRound = { ...firstRound!, system: { ...firstRound!.system, moves: ['delivr'] } };
+  const issues = checkMoveNames({ ...puzzle, value: { ...puzzle.value, rounds: [misspeltRound, ...otherRounds] } });
   expect(issues.map(({ reason }) => reason)).toContainEqual(
     expect.stringMatching(/^no move is called “delivr”; there are \w/),
   );

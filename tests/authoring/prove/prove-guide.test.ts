@@ -9,66 +9,79 @@ import type { ProvenRound } from '#content/compiled.ts';
 import type { Guide } from '#content/puzzles/puzzle-guide.ts';
 import { guidedPuzzle, fixtureGuides } from '#tests/support/fixture-puzzle.ts';
 
-const [possible, impossible] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
+const [possibleRound, impossibleRound] = guidedPuzzle.rounds as [ProvenRound, ProvenRound];
 
-function playOf(round: ProvenRound, change: Guide = {}) {
+function buildPlay(round: ProvenRound, overrides: Guide = {}) {
   const game = createGameSync(round.system);
   if (!game.ok) throw new Error(game.error.reason);
-  return { round: { ...round, guide: { ...round.guide, ...change } }, game: game.value, start: [] };
+  return { round: { ...round, guide: { ...round.guide, ...overrides } }, game: game.value, start: [] };
 }
-const check = (round: ProvenRound, change?: Guide) => proveGuide(playOf(round, change), 1000);
+const proveWithGuide = (round: ProvenRound, overrides?: Guide) => proveGuide(buildPlay(round, overrides), 1000);
 
-test('a sound guide gets a proof with its fewest taps and the share of losing moves that it explains', () => {
-  expect(check(possible).proof).toMatchObject({ path: [0, 0, 1, 1], alongSolutions: [1, 1] });
-  expect(check(possible, { mistakes: [] }).proof).toMatchObject({ alongSolutions: [0, 1] });
-  expect(check(impossible).errors).toEqual([]);
+test('a valid guide gets a proof with its fewest taps and the share of losing moves that it explains', () => {
+  expect(proveWithGuide(possibleRound).proof).toMatchObject({ path: [0, 0, 1, 1], alongSolutions: [1, 1] });
+  expect(proveWithGuide(possibleRound, { mistakes: [] }).proof).toMatchObject({ alongSolutions: [0, 1] });
+  expect(proveWithGuide(impossibleRound).errors).toEqual([]);
 });
 
-const [pay, timeOut] = fixtureGuides.twice.actions;
-const early = { after: ['Customer’s request to pay 20 (try 1) reaches Shop'], why: 'Too early.' };
-const everything = { ...pay!, moves: [...pay!.moves, ...timeOut!.moves, 'Customer’s {request} reaches Shop'] };
+const [payAction, timeOutAction] = fixtureGuides.twice.actions;
+const prematureMistake = { after: ['Customer’s request to pay 20 (try 1) reaches Shop'], why: 'Too early.' };
+const oneTapAction = {
+  ...payAction!,
+  moves: [...payAction!.moves, ...timeOutAction!.moves, 'Customer’s {request} reaches Shop'],
+};
 
 test.each<[string, ProvenRound, Guide]>([
-  ['“Too early.” calls a winnable position lost', possible, { mistakes: [early] }],
-  ['the buttons on the board can’t solve the round', possible, { actions: [pay!] }],
-  ['a single tap solves the round', possible, { actions: [everything] }],
-  ['no mistake explains why nearMiss fails', impossible, { mistakes: [] }],
-  ['a mistake ends nearMiss early', impossible, { mistakes: [early] }],
-  ['can’t reach the mistake of nearMiss', impossible, { more: ['Customer’s request times out'] }],
-])('the solver says “%s”', (said, round, change) => {
-  const { errors, proof } = check(round, change);
-  expect(errors).toContainEqual(expect.stringContaining(said));
+  ['“Too early.” calls a winnable position lost', possibleRound, { mistakes: [prematureMistake] }],
+  ['the buttons on the board can’t solve the round', possibleRound, { actions: [payAction!] }],
+  ['a single tap solves the round', possibleRound, { actions: [oneTapAction] }],
+  ['no mistake explains why nearMiss fails', impossibleRound, { mistakes: [] }],
+  ['a mistake ends nearMiss early', impossibleRound, { mistakes: [prematureMistake] }],
+  ['can’t reach the mistake of nearMiss', impossibleRound, { more: ['Customer’s request times out'] }],
+])('the solver reports “%s”', (message, round, overrides) => {
+  const { errors, proof } = proveWithGuide(round, overrides);
+  expect(errors).toContainEqual(expect.stringContaining(message));
   expect(proof).toBeUndefined();
 });
 
 test('a false alarm is printed with the moves that still win', () => {
-  const play = playOf(possible, { mistakes: [early] });
+  const play = buildPlay(possibleRound, { mistakes: [prematureMistake] });
   expect(formatGuideReport(play, proveGuide(play, 1000)).join('\n')).toMatch(
     /still won by: Customer’s request times out \//,
   );
 });
 
-const proven = { ...possible, guideProof: check(possible).proof };
-const issuesOf = (round: ProvenRound) =>
+const provenRound = { ...possibleRound, guideProof: proveWithGuide(possibleRound).proof };
+const lintRound = (round: ProvenRound) =>
   checkPuzzleGames({ file: 'puzzle', path: '', value: { ...guidedPuzzle, rounds: [round] } }).map(formatIssue);
-const withMistake = (change: object) => ({
-  ...proven,
-  guide: { ...fixtureGuides.twice, mistakes: [{ ...fixtureGuides.twice.mistakes[0]!, ...change }] },
+const buildRoundWithMistake = (overrides: object) => ({
+  ...provenRound,
+  guide: { ...fixtureGuides.twice, mistakes: [{ ...fixtureGuides.twice.mistakes[0]!, ...overrides }] },
 });
 
-test('the build asks for a new check when a guide’s rules change, but not when it is reworded', () => {
-  expect(issuesOf(withMistake({ why: 'In other words.' }))).toEqual([]);
-  expect(issuesOf(withMistake({ lacks: ['anything'] }))).toEqual([expect.stringContaining('run npm run prove')]);
+test('the build asks for a new proof when a guide’s rules change, but not when it’s reworded', () => {
+  expect(lintRound(buildRoundWithMistake({ why: 'In other words.' }))).toEqual([]);
+  expect(lintRound(buildRoundWithMistake({ lacks: ['anything'] }))).toEqual([
+    expect.stringContaining('run npm run prove'),
+  ]);
 });
 
-test('the build names an unknown observation, and a highlight that nothing says', () => {
-  expect(issuesOf(withMistake({ when: { is: 1, of: 'refunds' } }))[0]).toContain('“refunds” is not observed');
-  expect(issuesOf({ ...proven, timeline: { highlights: ['Shop: refunds'] } })).toEqual([
+test('the build reports an unknown observation, and a highlight that matches nothing', () => {
+  expect(lintRound(buildRoundWithMistake({ when: { is: 1, of: 'refunds' } }))[0]).toContain(
+    '“refunds” is not observed',
+  );
+  expect(lintRound({ ...provenRound, timeline: { highlights: ['Shop: refunds'] } })).toEqual([
     expect.stringMatching(/nothing says “Shop: refunds”; there are Customer: pays 20/),
   ]);
 });
 
-test('a round’s mistakes come before its puzzle’s, and its other keys replace them', () => {
-  const { guide } = mergeSharedGuide(possible, { guide: { actions: [], counter: '', mistakes: [early] } });
-  expect(guide).toEqual({ ...fixtureGuides.twice, counter: '', mistakes: [...fixtureGuides.twice.mistakes, early] });
+test('a round’s mistakes come before its puzzle’s, and its other guide keys override the puzzle’s', () => {
+  const { guide } = mergeSharedGuide(possibleRound, {
+    guide: { actions: [], counter: '', mistakes: [prematureMistake] },
+  });
+  expect(guide).toEqual({
+    ...fixtureGuides.twice,
+    counter: '',
+    mistakes: [...fixtureGuides.twice.mistakes, prematureMistake],
+  });
 });

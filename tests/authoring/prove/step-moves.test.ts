@@ -6,7 +6,7 @@ import { getFixtureAsk, convertToSteps, stepsFixture } from '../steps-fixture.ts
 
 const ask = getFixtureAsk(stepsFixture(), 'move');
 
-test('the build gives a step its shortest solution, however many moves the reader has', async () => {
+test('the build gives a step its shortest solution, however many moves the learner is allowed', async () => {
   const [section] = (await fixtureContent(convertToSteps).module('9.1'))?.sections ?? [];
   const { solution } = getFixtureAsk({ section: section! }, 'move');
   expect(solution?.map(({ sentence }) => sentence)).toEqual([
@@ -29,6 +29,6 @@ test.each<[RegExp, Partial<StepActionOf<'move'>>]>([
     /^there are more than 3000 ways/,
     { system: { protocol: 'raft', size: 5 }, start: [], goal: { atLeast: 2, of: 'leaders' }, moves: 4 },
   ],
-])('a step is refused with %s', (reason, keys) => {
-  expect(solveMoveStep({ ...ask, ...keys })).toEqual({ ok: false, error: expect.stringMatching(reason) });
+])('a step is rejected with %s', (reason, overrides) => {
+  expect(solveMoveStep({ ...ask, ...overrides })).toEqual({ ok: false, error: expect.stringMatching(reason) });
 });

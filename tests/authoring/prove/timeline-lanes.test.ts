@@ -4,13 +4,13 @@ import { checkAllPuzzleGames } from '#authoring/prove/puzzle-issues.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 import { parseFixture, validFixture, validPuzzle } from '../fixture.ts';
 
-test('a lane that is no machine of the puzzle is reported with the names that exist', () => {
+test('a lane that isn’t one of the puzzle’s machines is reported with the valid names', () => {
   const fixture = validFixture();
   const puzzle = validPuzzle();
   const rounds = [{ ...puzzle.rounds[0], system: fixturePuzzle.rounds[0]?.system }];
   fixture.puzzles.push(Object.assign(puzzle, { rounds, timeline: { lanes: ['Customer', 'Store'] } }));
-  const lines = checkAllPuzzleGames(parseFixture(fixture)).map(formatIssue);
-  expect(lines.filter((line) => line.includes('timeline.lanes'))).toEqual([
+  const issues = checkAllPuzzleGames(parseFixture(fixture)).map(formatIssue);
+  expect(issues.filter((issue) => issue.includes('timeline.lanes'))).toEqual([
     expect.stringContaining('there is no machine “Store”; there are Shop, Customer'),
   ]);
 });

@@ -1,4 +1,4 @@
-/** Holds the formulas to published values, and the simulation to the formulas. */
+/** Checks the queueing formulas against published values, and the simulation against the formulas. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeExactMetrics } from '#authoring/queue/formulas.ts';
@@ -7,42 +7,48 @@ import type { QueueParameters } from '#authoring/queue/queues-file.ts';
 import { simulateQueue } from '#authoring/queue/simulation.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
-const one = (perSecond: number): QueueParameters => ({ perSecond, workers: 1, workMs: 10 });
+const singleWorkerQueue = (perSecond: number): QueueParameters => ({ perSecond, workers: 1, workMs: 10 });
 
-/** `share` is how far a run of this length may be from the value, which is furthest near full load. */
-const known: readonly [name: string, QueueParameters, figure: string, value: number, seconds: number, share: number][] =
+/** `tolerance` is the relative error allowed for a run of this length. Runs vary most near full load. */
+const knownResults: readonly [
+  name: string,
+  QueueParameters,
+  metric: string,
+  expected: number,
+  seconds: number,
+  tolerance: number,
+][] = [
+  ['M/M/1 at 50 %', singleWorkerQueue(50), 'latency', 20, 2000, 0.03],
+  ['M/M/1 at 90 %', singleWorkerQueue(90), 'latency', 100, 6000, 0.08],
+  ['M/M/1 at 95 %', singleWorkerQueue(95), 'latency', 200, 10_000, 0.12],
+  ['the tail of M/M/1 at 90 %', singleWorkerQueue(90), 'p99', 460.5, 30_000, 0.12],
+  ['Little’s law for M/M/1 at 90 %', singleWorkerQueue(90), 'inside', 9, 6000, 0.08],
+  ['M/D/1 at 90 %', { ...singleWorkerQueue(90), isWorkFixed: true }, 'latency', 55, 6000, 0.06],
+  ['Erlang C for 5 workers at half load', { perSecond: 250, workers: 5, workMs: 10 }, 'delayed', 13.04, 800, 0.06],
+  ['Erlang C for 10 workers at half load', { perSecond: 500, workers: 10, workMs: 10 }, 'delayed', 3.61, 800, 0.08],
   [
-    ['M/M/1 at 50 %', one(50), 'latency', 20, 2000, 0.03],
-    ['M/M/1 at 90 %', one(90), 'latency', 100, 6000, 0.08],
-    ['M/M/1 at 95 %', one(95), 'latency', 200, 10_000, 0.12],
-    ['the tail of M/M/1 at 90 %', one(90), 'p99', 460.5, 30_000, 0.12],
-    ['Little’s law for M/M/1 at 90 %', one(90), 'inside', 9, 6000, 0.08],
-    ['M/D/1 at 90 %', { ...one(90), isWorkFixed: true }, 'latency', 55, 6000, 0.06],
-    ['Erlang C for 5 workers at half load', { perSecond: 250, workers: 5, workMs: 10 }, 'delayed', 13.04, 800, 0.06],
-    ['Erlang C for 10 workers at half load', { perSecond: 500, workers: 10, workMs: 10 }, 'delayed', 3.61, 800, 0.08],
-    [
-      'Erlang B for 10 workers and a load of 8',
-      { perSecond: 100, workers: 10, workMs: 80, limit: 0 },
-      'rejected',
-      12.17,
-      2000,
-      0.04,
-    ],
-  ];
+    'Erlang B for 10 workers and a load of 8',
+    { perSecond: 100, workers: 10, workMs: 80, limit: 0 },
+    'rejected',
+    12.17,
+    2000,
+    0.04,
+  ],
+];
 
-test.each(known)('%s has its known value by the formula', (_, queue, figure, value) => {
-  expect(computeExactMetrics(queue)![figure]).toBeCloseTo(value, 1);
+test.each(knownResults)('the formula gives the known value for %s', (_, queue, metric, expected) => {
+  expect(computeExactMetrics(queue)![metric]).toBeCloseTo(expected, 1);
 });
 
-test.each(sampleUntilRelease(known, 3, ([, { perSecond }, , , seconds]) => perSecond * seconds <= 200_000))(
+test.each(sampleUntilRelease(knownResults, 3, ([, { perSecond }, , , seconds]) => perSecond * seconds <= 200_000))(
   '%s comes close to its known value in a long run',
-  (_, queue, figure, value, seconds, share) => {
-    const figures = computeRunMetrics(queue, simulateQueue(queue, 1, seconds), 1);
-    expect(Math.abs(figures[figure]! / value - 1)).toBeLessThan(share);
+  (_, queue, metric, expected, seconds, tolerance) => {
+    const metrics = computeRunMetrics(queue, simulateQueue(queue, 1, seconds), 1);
+    expect(Math.abs(metrics[metric]! / expected - 1)).toBeLessThan(tolerance);
   },
 );
 
-const storm: QueueParameters = {
+const retryStorm: QueueParameters = {
   perSecond: 280,
   workers: 30,
   workMs: 100,
@@ -65,14 +71,17 @@ test.each<[string, Partial<QueueParameters>, sent: number, goodput: number]>([
   ['a load of 140', { perSecond: 140 }, 140, 140],
   ['a later cut to 140', { laterPerSecond: 140 }, 280, 0],
   ['a later cut to 140 and an emptied queue', { laterPerSecond: 140, isEmptied: true }, 140, 140],
-])('minutes after a stall with %s, the shop ends in the state that its load predicts', (_, change, sent, goodput) => {
-  const queue = { ...storm, ...change };
-  const figures = computeRunMetrics(queue, simulateQueue(queue, 1, 300), 0.1);
-  expect(Math.abs(figures['sent']! - sent)).toBeLessThanOrEqual(sent * 0.04);
-  expect(Math.abs(figures['goodput']! - goodput)).toBeLessThanOrEqual(goodput === 0 ? 0 : 3 + goodput * 0.04);
-});
+])(
+  'minutes after a stall with %s, the shop settles into the state that its load predicts',
+  (_, overrides, sent, goodput) => {
+    const queue = { ...retryStorm, ...overrides };
+    const metrics = computeRunMetrics(queue, simulateQueue(queue, 1, 300), 0.1);
+    expect(Math.abs(metrics['sent']! - sent)).toBeLessThanOrEqual(sent * 0.04);
+    expect(Math.abs(metrics['goodput']! - goodput)).toBeLessThanOrEqual(goodput === 0 ? 0 : 3 + goodput * 0.04);
+  },
+);
 
-const queues = fc.record(
+const anyQueue = fc.record(
   {
     perSecond: fc.integer({ min: 1, max: 60 }),
     workers: fc.integer({ min: 1, max: 4 }),
@@ -89,9 +98,9 @@ const queues = fc.record(
 );
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-test('a seed always gives the same run, in which no attempt is lost and no limit is passed', () => {
+test('a seed always gives the same run, which accounts for every attempt and never exceeds a limit', () => {
   fc.assert(
-    fc.property(queues, fc.nat(), (queue, seed) => {
+    fc.property(anyQueue, fc.nat(), (queue, seed) => {
       const run = simulateQueue(queue, seed, 30);
       expect(simulateQueue(queue, seed, 30).sent).toEqual(run.sent);
       const [sent, rejected, finished] = [run.sent, run.rejected, run.finished].map((counts) =>

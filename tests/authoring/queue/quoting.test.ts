@@ -1,4 +1,4 @@
-/** Follows a queue from its parameters through the command to the course that is built. */
+/** Follows a queue from its parameters, through `npm run prove -- --queues`, to the built course. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { writeCourse } from '../course-on-disk.ts';
 import { fixtureFolder, fixturePaths } from '../fixture.ts';
 import { stepsFixture } from '../steps-fixture.ts';
 
-const QUEUES = `${fixtureFolder}queues.json`;
+const QUEUES_PATH = `${fixtureFolder}queues.json`;
 const queues = [
   { id: 'half', perSecond: 50, workers: 1, workMs: 10 },
   { id: 'busy', like: 'half', perSecond: 80 },
@@ -48,19 +48,19 @@ const step = {
 };
 
 let root = '';
-const printed: string[] = [];
-const text = (path: string) => readFileSync(join(root, path), 'utf8');
+const loggedErrors: string[] = [];
+const readText = (path: string) => readFileSync(join(root, path), 'utf8');
 const prove = () => updateQueueResults(root, readContent(root));
-const parsed = () => parseCourse(readContent(root), runSimulation, stepsFixture().drills);
+const parseCourseOnDisk = () => parseCourse(readContent(root), runSimulation, stepsFixture().drills);
 
-function edit(path: string, before: string | RegExp, after: string): void {
-  const compact = JSON.stringify(JSON.parse(text(path)));
-  expect(compact).toMatch(before);
-  writeFileSync(join(root, path), compact.replace(before, after));
+function editFile(path: string, search: string | RegExp, replacement: string): void {
+  const minifiedJson = JSON.stringify(JSON.parse(readText(path)));
+  expect(minifiedJson).toMatch(search);
+  writeFileSync(join(root, path), minifiedJson.replace(search, replacement));
 }
 
-function refusal(): string {
-  const course = parsed();
+function getBuildErrors(): string {
+  const course = parseCourseOnDisk();
   return course.ok ? '' : course.error.map(formatIssue).join('\n');
 }
 
@@ -69,10 +69,10 @@ beforeEach(() => {
   const fixture = stepsFixture();
   fixture.section.steps!.unshift(step as never);
   writeCourse(root, fixture);
-  writeFileSync(join(root, QUEUES), JSON.stringify({ queues }));
-  printed.length = 0;
+  writeFileSync(join(root, QUEUES_PATH), JSON.stringify({ queues }));
+  loggedErrors.length = 0;
   vi.spyOn(console, 'log').mockImplementation(() => {});
-  vi.spyOn(console, 'error').mockImplementation((line) => printed.push(line));
+  vi.spyOn(console, 'error').mockImplementation((line) => loggedErrors.push(line));
 });
 
 afterEach(() => {
@@ -80,11 +80,13 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-test('a step gets its figures, charts and answer from the model, and nothing else of it reaches a device', () => {
-  expect(refusal()).toContain(`${QUEUES}: queues[0].result: it is missing or stale; run npm run prove -- --queues`);
+test('a step gets its numbers, charts and answer from the model, and nothing else about the model reaches a device', () => {
+  expect(getBuildErrors()).toContain(
+    `${QUEUES_PATH}: queues[0].result: it is missing or stale; run npm run prove -- --queues`,
+  );
   expect(prove()).toBe(true);
-  const course = parsed();
-  if (!course.ok) throw new Error(refusal());
+  const course = parseCourseOnDisk();
+  if (!course.ok) throw new Error(getBuildErrors());
   const curve = [10, 10.5, 11.1, 11.8, 12.5, 13.3, 14.3, 15.4, 16.7, 18.2, 20, ...Array(10).fill(0)];
   expect(allSections(course.value).find(({ value }) => value.steps)!.value.steps![0]).toMatchObject({
     text: 'In our model, boarding takes 20 ms.',
@@ -97,7 +99,7 @@ test('a step gets its figures, charts and answer from the model, and nothing els
       ],
     },
   });
-  expect(text(fixturePaths.section)).toContain('{queue:half/latency}');
+  expect(readText(fixturePaths.section)).toContain('{queue:half/latency}');
   expect(JSON.stringify([...compileFiles(course.value)])).not.toMatch(/"claims"|"wanted"|\{queue:|workMs/);
 });
 
@@ -114,20 +116,20 @@ test.each([
     '"latency":[50,40,50]',
     /^[^\n]*queues\[1]\.result: it is missing or stale[^\n]*$/,
   ],
-])('the build refuses %s until it is proven again', (_, before, after, reason) => {
+])('the build rejects %s until it’s proven again', (_, search, replacement, reason) => {
   prove();
-  edit(QUEUES, before, after);
-  expect(refusal()).toMatch(reason);
+  editFile(QUEUES_PATH, search, replacement);
+  expect(getBuildErrors()).toMatch(reason);
   expect(prove()).toBe(true);
-  expect(refusal()).toBe('');
+  expect(getBuildErrors()).toBe('');
 });
 
-test('the build refuses a stored answer that the model no longer gives', () => {
+test('the build rejects a stored answer that the model no longer gives', () => {
   prove();
-  edit(fixturePaths.section, 'busy/latency < 60', 'busy/latency < 40');
-  expect(refusal()).toContain('steps[0].ask: the model gives another answer than “isRight”');
+  editFile(fixturePaths.section, 'busy/latency < 60', 'busy/latency < 40');
+  expect(getBuildErrors()).toContain('steps[0].ask: the model gives another answer than “isRight”');
   prove();
-  const { positions } = JSON.parse(text(fixturePaths.section)).steps[0].ask;
+  const { positions } = JSON.parse(readText(fixturePaths.section)).steps[0].ask;
   expect(positions.map(({ isRight }: { isRight?: true }) => isRight)).toEqual([true, undefined, undefined]);
 });
 
@@ -136,11 +138,11 @@ test.each([
   ['busy/latency <= 60', /a claim is written like/],
   ['bussy/latency < 60', /queues.json has no queue bussy/],
   ['busy/goodput > 1', /the queue busy has no figure goodput; its figures are capacity/],
-])('both the command and the build refuse the claim %s', (claim, reason) => {
-  edit(fixturePaths.section, 'busy/latency < 60', claim);
+])('both the command and the build reject the claim %s', (claim, reason) => {
+  editFile(fixturePaths.section, 'busy/latency < 60', claim);
   expect(prove()).toBe(false);
-  expect(printed.join()).toMatch(reason);
-  expect(refusal()).toMatch(reason);
+  expect(loggedErrors.join()).toMatch(reason);
+  expect(getBuildErrors()).toMatch(reason);
 });
 
 test.each([
@@ -157,11 +159,11 @@ test.each([
     /has no figure latency-by-load/,
   ],
   [fixturePaths.section, '"claims":["full/latency < 60"],', '', /so “full” needs “claims” too/],
-  [QUEUES, '"like":"half"', '"like":"full"', /queues\[1]: there is no queue full before this one/],
-  [QUEUES, '"like":"half",', '', /queues\[1]: a queue needs perSecond, workers and workMs/],
-  [QUEUES, '"id":"busy"', '"id":"half"', /the id half is already taken/],
-])('in %s, a slip from %s to %s is explained', (path, before, after, reason) => {
+  [QUEUES_PATH, '"like":"half"', '"like":"full"', /queues\[1]: there is no queue full before this one/],
+  [QUEUES_PATH, '"like":"half",', '', /queues\[1]: a queue needs perSecond, workers and workMs/],
+  [QUEUES_PATH, '"id":"busy"', '"id":"half"', /the id half is already taken/],
+])('in %s, mistakenly changing %s to %s is explained', (path, search, replacement, reason) => {
   prove();
-  edit(path, before, after);
-  expect(refusal()).toMatch(reason);
+  editFile(path, search, replacement);
+  expect(getBuildErrors()).toMatch(reason);
 });

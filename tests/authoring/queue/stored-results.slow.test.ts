@@ -6,7 +6,7 @@ import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const { queues } = queuesFile.parse(JSON.parse(readFileSync('content/distributed-systems/queues.json', 'utf8')));
 
-// This finds a change of the model whose version was not raised, which the build cannot see.
-test.each(sampleUntilRelease(queues, 4))('the model still gives what is stored for the queue $id', (queue) => {
+// Catches a change to the model that didn't bump its version, which the build can't detect.
+test.each(sampleUntilRelease(queues, 4))('the model still gives the stored result for the queue $id', (queue) => {
   expect(computeQueueResult(resolveQueueParameters(queues, queue) as QueueParameters)).toEqual(queue.result);
 });

@@ -18,17 +18,18 @@ import {
   type CourseFixture,
 } from '../fixture.ts';
 
-function released(prepare: (fixture: CourseFixture) => void, read = parseFixture): CourseFixture {
+/** Builds a fixture, applies `prepare`, and records the result in its ledger as if it had been released. */
+function buildReleasedFixture(prepare: (fixture: CourseFixture) => void, parse = parseFixture): CourseFixture {
   const fixture = validFixture();
   prepare(fixture);
-  fixture.released = buildNextLedger(read(fixture));
+  fixture.released = buildNextLedger(parse(fixture));
   return fixture;
 }
 
-const editedIds = (course: Course) => findUnversionedEdits(course).map(({ value }) => value.id);
+const findEditedIds = (course: Course) => findUnversionedEdits(course).map(({ value }) => value.id);
 
-/** Reads a course with a simulator whose runs end in this sentence. */
-const simulatedAs =
+/** Returns a course parser with a fake simulator, whose runs all end with the sentence `text`. */
+const createParserWithEnding =
   (text: string) =>
   (fixture: CourseFixture): Course => {
     const runSimulation: RunSimulation = () =>
@@ -48,65 +49,65 @@ const simulatedAs =
   };
 
 describe('a digest covers only what the author wrote', () => {
-  test('another run of the same simulation is no edit, but another simulation is', () => {
+  test('different output from the same simulation isn’t an edit, but changing the simulation is', () => {
     const simulation = { protocol: 'raft', moves: ['Crash A', 'Restart A'] };
-    const fixture = released(({ section }) => {
+    const fixture = buildReleasedFixture(({ section }) => {
       const blocks = section.screens?.flatMap((screen) => screen.blocks);
       const figure = blocks?.find(({ kind }) => kind === 'figure') ?? {};
       Object.assign(figure, { nodes: undefined, events: undefined, simulation });
-    }, simulatedAs('A starts again.'));
-    expect(editedIds(simulatedAs('A restarts.')(fixture))).toEqual([]);
+    }, createParserWithEnding('A starts again.'));
+    expect(findEditedIds(createParserWithEnding('A restarts.')(fixture))).toEqual([]);
     simulation.moves.push('Crash B');
-    expect(editedIds(simulatedAs('A starts again.')(fixture))).toEqual([fixture.section.id]);
+    expect(findEditedIds(createParserWithEnding('A starts again.')(fixture))).toEqual([fixture.section.id]);
   });
 
-  test('a quoted fact that a new run has changed is no edit', () => {
+  test('a change to a quoted fact in a new recording isn’t an edit', () => {
     const record = validRecord();
-    const fixture = released(({ records, cards }) => {
+    const fixture = buildReleasedFixture(({ records, cards }) => {
       records.push(record);
       Object.assign(cards[1] ?? {}, { answer: `{record:${record.id}/write}` });
     });
     record.facts = [{ id: 'write', text: 'The lonely write failed.' }];
-    expect(editedIds(parseFixture(fixture))).toEqual([]);
+    expect(findEditedIds(parseFixture(fixture))).toEqual([]);
   });
 
-  test('what a command writes into the file is left out', () => {
-    const ran = (version: string, how = 'run') =>
+  test('fields that a command writes into the file are ignored', () => {
+    const digestCheckedBlock = (version: string, how = 'run') =>
       computeReleaseDigest('section', { blocks: [{ checked: { how, version } }] });
-    expect(ran('etcd 3.4')).toBe(ran('etcd 3.6'));
-    expect(ran('etcd 3.4', 'read')).not.toBe(ran('etcd 3.6', 'read'));
-    const proven = (states: number) =>
+    expect(digestCheckedBlock('etcd 3.4')).toBe(digestCheckedBlock('etcd 3.6'));
+    expect(digestCheckedBlock('etcd 3.4', 'read')).not.toBe(digestCheckedBlock('etcd 3.6', 'read'));
+    const digestProvenPuzzle = (states: number) =>
       computeReleaseDigest('puzzle', {
         repair: { choices: [{ goodTruth: { states } }], kit: { proofs: { [states]: {} } } },
       });
-    expect(proven(1)).toBe(proven(2));
+    expect(digestProvenPuzzle(1)).toBe(digestProvenPuzzle(2));
   });
 
-  test('a twin is edited with its question, but the question is not edited with its twin', () => {
-    const fixture = released(addTwin);
+  test('editing a question also counts as editing its twin, but not the other way round', () => {
+    const fixture = buildReleasedFixture(addTwin);
     const question = getFixtureItem(fixture, 'single');
     Object.assign(question.twin ?? {}, { instead: 'There is thick fog.' });
-    expect(editedIds(parseFixture(fixture))).toEqual(['same-in-fog']);
+    expect(findEditedIds(parseFixture(fixture))).toEqual(['same-in-fog']);
     fixture.released = buildNextLedger(parseFixture(fixture));
     question.rev = '1.1';
-    expect(editedIds(parseFixture(fixture))).toEqual([]);
+    expect(findEditedIds(parseFixture(fixture))).toEqual([]);
     question.prompt += ' Think twice.';
-    expect(editedIds(parseFixture(fixture))).toEqual(['same-in-fog']);
+    expect(findEditedIds(parseFixture(fixture))).toEqual(['same-in-fog']);
   });
 });
 
-describe('a digest of the old kind', () => {
-  function courseWith(digest: (card: object) => string): Course {
+describe('a legacy digest', () => {
+  function buildCourse(computeDigest: (card: object) => string): Course {
     const fixture = validFixture();
-    fixture.released = { 'reply-is-lost': { kind: 'card', rev: '1.0', digest: digest(fixture.cards[1] ?? {}) } };
+    fixture.released = { 'reply-is-lost': { kind: 'card', rev: '1.0', digest: computeDigest(fixture.cards[1] ?? {}) } };
     return parseFixture(fixture);
   }
 
   test('gives no warning while it matches', () =>
-    expect(findAdvisoryWarnings(courseWith(computeLegacyDigest))).toEqual([]));
+    expect(findAdvisoryWarnings(buildCourse(computeLegacyDigest))).toEqual([]));
 
   test('gives only a warning if it does not match', () => {
-    const course = courseWith(() => '0123456789abcdef');
+    const course = buildCourse(() => '0123456789abcdef');
     expect(checkRevisions(course)).toEqual([]);
     expect(findAdvisoryWarnings(course)).toMatchObject([{ file: fixturePaths.cards, path: 'cards[1].rev' }]);
   });

@@ -24,58 +24,58 @@ beforeEach(() => {
   };
 });
 
-const textOf = (path: string) => readFileSync(join(root, path), 'utf8');
-const edit = (path: string, from: string, to: string) =>
-  writeFileSync(join(root, path), textOf(path).replace(from, to));
-const revisions = () => buildContent(root).course?.modules[0]?.cards.map(({ value }) => value.rev);
+const readText = (path: string) => readFileSync(join(root, path), 'utf8');
+const editFile = (path: string, search: string, replacement: string) =>
+  writeFileSync(join(root, path), readText(path).replace(search, replacement));
+const readCardRevisions = () => buildContent(root).course?.modules[0]?.cards.map(({ value }) => value.rev);
 
-test('a release raises the minor revision of each edited card, and of no other', () => {
-  edit(fixturePaths.cards, 'The letter or the reply.', 'Either of the two.');
-  edit(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+test('a release bumps the minor revision of edited cards only', () => {
+  editFile(fixturePaths.cards, 'The letter or the reply.', 'Either of the two.');
+  editFile(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
   expect(release(root)).toBe(0);
-  expect(revisions()).toEqual(['1.9', '1.10', '1.10']);
+  expect(readCardRevisions()).toEqual(['1.9', '1.10', '1.10']);
   expect(buildContent(root).issues).toEqual([]);
-  const released = readContent(root);
+  const contentAfterRelease = readContent(root);
   expect(release(root)).toBe(0);
-  expect(readContent(root)).toEqual(released);
+  expect(readContent(root)).toEqual(contentAfterRelease);
 });
 
-test('a first revision is added as one line, and the rest of the file is as the formatter lays it out', () => {
-  edit(fixturePaths.section, 'At the quay', 'On the quay');
-  writeContentFile(join(root, 'formatted.json'), textOf(fixturePaths.section));
+test('the first revision is added as one line, and the rest of the file matches the formatter’s output', () => {
+  editFile(fixturePaths.section, 'At the quay', 'On the quay');
+  writeContentFile(join(root, 'formatted.json'), readText(fixturePaths.section));
   release(root);
-  const withRevision = textOf('formatted.json').replace('"two-harbours",', '"two-harbours",\n  "rev": "1.1",');
-  expect(textOf(fixturePaths.section)).toBe(withRevision);
+  const expectedText = readText('formatted.json').replace('"two-harbours",', '"two-harbours",\n  "rev": "1.1",');
+  expect(readText(fixturePaths.section)).toBe(expectedText);
 });
 
-test('a revision that the author has raised is kept', () => {
-  edit(fixturePaths.cards, '"1.9"', '"2.0", "revReason": "It asks for something else."');
-  edit(fixturePaths.cards, '{{two}}', '{{both}}');
+test('a revision that the author has already bumped is kept', () => {
+  editFile(fixturePaths.cards, '"1.9"', '"2.0", "revReason": "It asks for something else."');
+  editFile(fixturePaths.cards, '{{two}}', '{{both}}');
   expect(release(root)).toBe(0);
-  expect(revisions()).toEqual(['2.0', '1.9', '1.9']);
+  expect(readCardRevisions()).toEqual(['2.0', '1.9', '1.9']);
 });
 
-test('a digest of the old kind is replaced without a new revision, and the next edit is noticed', () => {
-  const ledger = textOf(fixturePaths.released);
+test('a legacy digest is replaced without a new revision, and the next edit is detected', () => {
+  const ledger = readText(fixturePaths.released);
   writeFileSync(join(root, fixturePaths.released), ledger.replaceAll(/written-\w+/g, '0123456789abcdef'));
   expect(buildContent(root).issues).toEqual([]);
   expect(release(root)).toBe(0);
-  expect(revisions()).toEqual(['1.9', '1.9', '1.9']);
-  expect(textOf(fixturePaths.released)).toBe(ledger);
-  edit(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+  expect(readCardRevisions()).toEqual(['1.9', '1.9', '1.9']);
+  expect(readText(fixturePaths.released)).toBe(ledger);
+  editFile(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
   expect(buildContent(root).issues).toMatchObject([{ reason: expect.stringContaining('it was edited since') }]);
 });
 
-test('a flaw that would not stop a build does not stop a release either', () => {
-  edit(fixturePaths.module, '"hue": "teal"', '"hue": "rust"');
-  edit(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
+test('an issue that wouldn’t block a build doesn’t block a release either', () => {
+  editFile(fixturePaths.module, '"hue": "teal"', '"hue": "rust"');
+  editFile(fixturePaths.cards, 'Why is there a ferry?', 'Why does a ferry run?');
   expect(release(root)).toBe(0);
   expect(buildContent(root).issues).toMatchObject([{ path: 'hue' }]);
 });
 
-test('nothing is written while the content has another issue', () => {
-  edit(fixturePaths.cards, 'The letter or the reply.', 'Either of the two [@gossip].');
-  const before = readContent(root);
+test('nothing is written while the content has a blocking issue', () => {
+  editFile(fixturePaths.cards, 'The letter or the reply.', 'Either of the two [@gossip].');
+  const contentBefore = readContent(root);
   expect(release(root)).toBe(1);
-  expect(readContent(root)).toEqual(before);
+  expect(readContent(root)).toEqual(contentBefore);
 });
