@@ -12,7 +12,7 @@ import {
 } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 2, 1, 12), offset: 0 };
-const keep = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+const keepConcept = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 const { add, put } = IDBObjectStore.prototype;
 
 beforeEach(resetIndexedDb);
@@ -22,7 +22,7 @@ afterEach(() => {
 });
 
 /** Opens the database as another tab would. The connection stays open even if a newer version wants to upgrade. */
-function otherTab(version: number): Promise<IDBDatabase> {
+function openInOtherTab(version: number): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.open('progress', version);
     request.onsuccess = () => resolve(request.result);
@@ -30,117 +30,122 @@ function otherTab(version: number): Promise<IDBDatabase> {
   });
 }
 
-/** Lets `after` writes succeed and the next `times` writes fail. A store writes the log first, and then the rows. */
-function atNextWrite(mishap: (store: IDBObjectStore) => void, { times = 1, after = 0 } = {}): void {
-  let written = 0;
-  const failing = (write: typeof add) =>
-    function (this: IDBObjectStore, ...given: Parameters<typeof add>) {
-      written++;
-      if (written > after && written <= after + times) mishap(this);
-      return write.apply(this, given);
+/**
+ * Lets `after` writes succeed, then calls `fail` during each of the next `times` writes. A store writes the log first,
+ * and then the rows.
+ */
+function injectWriteFailure(fail: (store: IDBObjectStore) => void, { times = 1, after = 0 } = {}): void {
+  let writeCount = 0;
+  const wrapWrite = (write: typeof add) =>
+    function (this: IDBObjectStore, ...args: Parameters<typeof add>) {
+      writeCount++;
+      if (writeCount > after && writeCount <= after + times) fail(this);
+      return write.apply(this, args);
     };
-  Object.assign(IDBObjectStore.prototype, { add: failing(add), put: failing(put) });
+  Object.assign(IDBObjectStore.prototype, { add: wrapWrite(add), put: wrapWrite(put) });
 }
 
-/** Aborts the transaction from outside, as a browser does. */
-function endWith(store: IDBObjectStore, errorName: string): void {
+/** Aborts the transaction with this error, as the browser itself would. `_abort` is internal to fake-indexeddb. */
+function abortTransaction(store: IDBObjectStore, errorName: string): void {
   const { transaction } = store as unknown as { transaction: { _abort: (name: string) => void } };
   queueMicrotask(() => transaction._abort(errorName));
 }
 
 function loseConnection(store: IDBObjectStore): void {
   forceCloseDatabase(store.transaction.db as never);
-  endWith(store, 'AbortError');
+  abortTransaction(store, 'AbortError');
 }
 
-test('the store says that it is blocked while another tab keeps an older version open', async () => {
-  const other = await otherTab(1);
+test('the store reports that it is blocked while another tab keeps an older version open', async () => {
+  const otherConnection = await openInOtherTab(1);
   const dependencies = fakeDatabaseDependencies();
   const store = openTestStore(dependencies);
-  const outcome = store.summary();
+  const pendingSummary = store.summary();
   dependencies.passTime();
-  expect(await unwrapError(outcome)).toEqual({ kind: 'blocked' });
-  other.close();
+  expect(await unwrapError(pendingSummary)).toEqual({ kind: 'blocked' });
+  otherConnection.close();
   indexedDB.deleteDatabase('progress');
   expect(await unwrapValue(store.summary())).toMatchObject({ events: 0 });
 });
 
 test('a database without a log gets one, whatever else is in it', async () => {
-  (await otherTab(1)).close();
+  (await openInOtherTab(1)).close();
   expect(await unwrapValue(openTestStore().summary())).toMatchObject({ events: 0 });
 });
 
-test('a database of a newer version is left as it is, and the error names both versions', async () => {
-  (await otherTab(999_999)).close();
-  expect(await unwrapError(openTestStore().append([keep('lease')], time))).toEqual({
+test('a database from a newer version is left unchanged, and the error names both versions', async () => {
+  (await openInOtherTab(999_999)).close();
+  expect(await unwrapError(openTestStore().append([keepConcept('lease')], time))).toEqual({
     kind: 'newer',
     found: 999_999,
     known: databaseVersion,
   });
-  expect((await otherTab(999_999)).version).toBe(999_999);
+  expect((await openInOtherTab(999_999)).version).toBe(999_999);
 });
 
 test('the log can still be read after a newer version has upgraded the database, so that a backup can be saved', async () => {
   const store = openTestStore();
-  const written = await unwrapValue(store.append([keep('lease')], time));
-  (await otherTab(databaseVersion + 1000)).close();
+  const writtenEvents = await unwrapValue(store.append([keepConcept('lease')], time));
+  (await openInOtherTab(databaseVersion + 1000)).close();
   expect(await unwrapError(store.rows('concept'))).toMatchObject({ kind: 'newer' });
-  expect(await unwrapValue(store.events())).toEqual(written);
+  expect(await unwrapValue(store.events())).toEqual(writtenEvents);
   expect(await unwrapValue(store.summary())).toMatchObject({ events: 1 });
-  expect((await otherTab(databaseVersion + 1000)).version).toBe(databaseVersion + 1000);
+  expect((await openInOtherTab(databaseVersion + 1000)).version).toBe(databaseVersion + 1000);
 });
 
 test('a log that a newer version stores in another format is not read', async () => {
-  (await otherTab(999_999)).close();
+  (await openInOtherTab(999_999)).close();
   expect(await unwrapError(openTestStore().events())).toMatchObject({ kind: 'newer', found: 999_999 });
 });
 
-test('if the browser has no storage or denies access to it, the store says so', async () => {
+test('if the browser has no storage or denies access to it, the store returns a denied error', async () => {
   globalThis.indexedDB = undefined as unknown as IDBFactory;
   expect(await unwrapError(openTestStore().summary())).toEqual({ kind: 'denied' });
-  const refusing = (name: string) =>
+  const createFailingFactory = (name: string) =>
     ({
       open: () => {
         throw new DOMException('', name);
       },
     }) as unknown as IDBFactory;
-  globalThis.indexedDB = refusing('SecurityError');
-  expect(await unwrapError(openTestStore().append([keep('lease')], time))).toEqual({ kind: 'denied' });
-  globalThis.indexedDB = refusing('InvalidStateError');
+  globalThis.indexedDB = createFailingFactory('SecurityError');
+  expect(await unwrapError(openTestStore().append([keepConcept('lease')], time))).toEqual({ kind: 'denied' });
+  globalThis.indexedDB = createFailingFactory('InvalidStateError');
   expect(await unwrapError(openTestStore().rows('card'))).toEqual({ kind: 'denied' });
 });
 
 test('if the disk is full, nothing is half written, and the same answer can be given again', async () => {
   const store = openTestStore();
-  await unwrapValue(store.append([keep('lease')], time));
-  atNextWrite(
-    (log) => {
-      throw new DOMException(log.name, 'QuotaExceededError');
+  await unwrapValue(store.append([keepConcept('lease')], time));
+  injectWriteFailure(
+    (objectStore) => {
+      throw new DOMException(objectStore.name, 'QuotaExceededError');
     },
     { after: 1 },
   );
-  expect(await unwrapError(store.append([keep('quorum'), keep('fencing')], time))).toEqual({ kind: 'quota' });
+  expect(await unwrapError(store.append([keepConcept('quorum'), keepConcept('fencing')], time))).toEqual({
+    kind: 'quota',
+  });
   expect(await unwrapValue(store.summary())).toMatchObject({ events: 1 });
   expect(await unwrapValue(store.rows('concept'))).toHaveLength(1);
-  const [event] = await unwrapValue(store.append([keep('quorum')], time));
+  const [event] = await unwrapValue(store.append([keepConcept('quorum')], time));
   expect(event?.seq).toBe(2);
 });
 
-test('a disk that is full only when the transaction ends is not mistaken for a lost connection', async () => {
+test('running out of disk space at the end of a transaction is not mistaken for a lost connection', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
-  atNextWrite((log) => {
-    endWith(log, 'QuotaExceededError');
+  injectWriteFailure((objectStore) => {
+    abortTransaction(objectStore, 'QuotaExceededError');
   });
-  expect(await unwrapError(store.append([keep('quorum')], time))).toEqual({ kind: 'quota' });
+  expect(await unwrapError(store.append([keepConcept('quorum')], time))).toEqual({ kind: 'quota' });
   expect(await unwrapValue(store.events())).toEqual([]);
 });
 
 test('if the connection is lost while an answer is written, the store reconnects and writes the answer once', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
-  atNextWrite(loseConnection);
-  const [event] = await unwrapValue(store.append([keep('quorum')], time));
+  injectWriteFailure(loseConnection);
+  const [event] = await unwrapValue(store.append([keepConcept('quorum')], time));
   expect(await unwrapValue(store.events())).toEqual([event]);
   expect(await unwrapValue(store.row('concept', 'quorum'))).toEqual({
     concept: 'quorum',
@@ -151,51 +156,51 @@ test('if the connection is lost while an answer is written, the store reconnects
 
 test('if the database is deleted while it is in use, the store opens it again and announces the new log', async () => {
   const logs: StoreSummary[] = [];
-  let onSecond = (): void => {};
-  const second = new Promise<void>((resolve) => {
-    onSecond = resolve;
+  let resolveReopened = (): void => {};
+  const reopened = new Promise<void>((resolve) => {
+    resolveReopened = resolve;
   });
   const dependencies = fakeDatabaseDependencies();
   const store = openTestStore({
     ...dependencies,
     onOpened: (log) => {
       logs.push(log);
-      if (logs.length === 2) onSecond();
+      if (logs.length === 2) resolveReopened();
     },
   });
-  const [event] = await unwrapValue(store.append([keep('lease')], time));
+  const [event] = await unwrapValue(store.append([keepConcept('lease')], time));
   await new Promise((resolve) => {
     indexedDB.deleteDatabase('progress').onsuccess = resolve;
   });
   dependencies.passTime();
-  await second;
+  await reopened;
   expect(logs[0]).toMatchObject({ device: event?.device, events: 0 });
   expect(logs[1]?.device).not.toBe(event?.device);
 });
 
-test('if the connection is lost again after reconnecting, the store says that it was lost', async () => {
+test('if the connection is lost again after reconnecting, the store returns a lost error', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
-  atNextWrite(loseConnection, { times: 2 });
-  expect(await unwrapError(store.append([keep('quorum')], time))).toEqual({ kind: 'lost' });
+  injectWriteFailure(loseConnection, { times: 2 });
+  expect(await unwrapError(store.append([keepConcept('quorum')], time))).toEqual({ kind: 'lost' });
   expect(await unwrapValue(store.events())).toEqual([]);
 });
 
-test("a programmer's error is thrown, and whatever was half written is rolled back", async () => {
+test('a programming error is thrown, and any partial writes are rolled back', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
-  atNextWrite(
+  injectWriteFailure(
     () => {
       throw new TypeError('a mistake');
     },
     { after: 1 },
   );
-  await expect(store.append([keep('lease'), keep('quorum')], time)).rejects.toThrow('a mistake');
+  await expect(store.append([keepConcept('lease'), keepConcept('quorum')], time)).rejects.toThrow('a mistake');
   expect(await unwrapValue(store.events())).toEqual([]);
-  await expect(store.append([keep('lease')], { at: Number.NaN, offset: 0 })).rejects.toThrow('a real time');
+  await expect(store.append([keepConcept('lease')], { at: Number.NaN, offset: 0 })).rejects.toThrow('a real time');
 });
 
-test('a store that was closed answers every call with an error', async () => {
+test('a closed store returns an error for every call', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
   store.close();

@@ -7,8 +7,8 @@ import { historyArbitrary } from '#tests/support/histories.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 
 const head = { id: 'phone-3-x', device: 'phone', seq: 3, at: 1000, offset: -480, tick: 1000 };
-const kept = { ...head, kind: 'conceptKept', concept: 'lease' };
-const graded = {
+const keptEvent = { ...head, kind: 'conceptKept', concept: 'lease' };
+const gradedEvent = {
   ...head,
   kind: 'cardGraded',
   card: 'lease',
@@ -20,7 +20,7 @@ const graded = {
   memoryBefore: 'x',
   retention: 0.9,
 };
-const answered = {
+const answeredEvent = {
   ...head,
   kind: 'checkAnswered',
   attempt: 'first',
@@ -39,23 +39,23 @@ test('every event that the app writes is unchanged after a round trip through JS
   fc.assert(
     fc.property(historyArbitrary, ({ all }) => {
       for (const event of all) {
-        const line: unknown = JSON.parse(JSON.stringify(event));
-        expect(validateEvent(line)).toEqual({ ok: true, value: event });
+        const parsedEvent: unknown = JSON.parse(JSON.stringify(event));
+        expect(validateEvent(parsedEvent)).toEqual({ ok: true, value: event });
       }
     }),
   );
 });
 
-test.each(Object.values(sampleItems))('an answer to a $kind question is recognized', (item) => {
+test.each(Object.values(sampleItems))('an answer to a $kind question is recognised', (item) => {
   for (const isRight of [true, false]) {
-    const event = { ...answered, response: buildItemResponse(item, isRight) };
+    const event = { ...answeredEvent, response: buildItemResponse(item, isRight) };
     expect(validateEvent(event)).toEqual({ ok: true, value: event });
     expect(isKnownEvent(event)).toBe(true);
   }
 });
 
-test('an answer to a kind of question that only a newer version knows is kept, but this version does not count it', () => {
-  const event = { ...answered, response: { kind: 'faulty-line', line: 7 } };
+test('an answer to a question kind from a newer version is valid, but is not treated as a known event', () => {
+  const event = { ...answeredEvent, response: { kind: 'faulty-line', line: 7 } };
   expect(validateEvent(event)).toEqual({ ok: true, value: event });
   expect(isKnownEvent(event)).toBe(false);
 });
@@ -63,7 +63,7 @@ test('an answer to a kind of question that only a newer version knows is kept, b
 test('an event of an unknown kind is kept if its common fields are valid, and unknown fields are kept too', () => {
   for (const event of [
     { ...head, kind: 'cardSung', tune: [1, { loud: true }] },
-    { ...kept, because: 'why not' },
+    { ...keptEvent, because: 'why not' },
   ]) {
     expect(validateEvent(event)).toEqual({ ok: true, value: event });
   }
@@ -73,13 +73,13 @@ test.each([
   ['a text', 'hello', 'anything saved by Quorum'],
   ['nothing', null, 'anything saved by Quorum'],
   ['a list', [], 'anything saved by Quorum'],
-  ['an event without an id', { ...kept, id: undefined }, 'the id of the device that saved it is missing'],
-  ['an id of another shape', { ...kept, id: 'phone' }, 'the id of the device that saved it cannot be read'],
-  ['an id of another device', { ...kept, id: 'laptop-3-x' }, 'the id of the device that saved it cannot be read'],
-  ['an id of another seq', { ...kept, id: 'phone-4-x' }, 'the id of the device that saved it cannot be read'],
+  ['an event without an id', { ...keptEvent, id: undefined }, 'the id of the device that saved it is missing'],
+  ['an id of another shape', { ...keptEvent, id: 'phone' }, 'the id of the device that saved it cannot be read'],
+  ['an id of another device', { ...keptEvent, id: 'laptop-3-x' }, 'the id of the device that saved it cannot be read'],
+  ['an id of another seq', { ...keptEvent, id: 'phone-4-x' }, 'the id of the device that saved it cannot be read'],
   [
     'a seq that no device reaches',
-    { ...kept, id: 'phone-999999999999999-x', seq: 999_999_999_999_999 },
+    { ...keptEvent, id: 'phone-999999999999999-x', seq: 999_999_999_999_999 },
     'the id of the device that saved it is impossible',
   ],
   [
@@ -87,30 +87,34 @@ test.each([
     { ...head, kind: 'clockCorrected', seen: 'all' },
     'the id of the device that saved it cannot be read',
   ],
-  ['a time before 1970', { ...kept, at: -1, tick: 5 }, 'its time is impossible'],
-  ['a time after the last date', { ...kept, at: 9e15 }, 'its time is impossible'],
-  ['an offset of no time zone', { ...kept, offset: 5000 }, 'its time is impossible'],
-  ['a tick before its time', { ...kept, tick: 999 }, 'its time is impossible'],
-  ['a tick years after its time', { ...kept, tick: 1000 + 2 * 86_400_000 }, 'its time is impossible'],
+  ['a time before 1970', { ...keptEvent, at: -1, tick: 5 }, 'its time is impossible'],
+  ['a time after the last date', { ...keptEvent, at: 9e15 }, 'its time is impossible'],
+  ['an offset of no time zone', { ...keptEvent, offset: 5000 }, 'its time is impossible'],
+  ['a tick before its time', { ...keptEvent, tick: 999 }, 'its time is impossible'],
+  ['a tick years after its time', { ...keptEvent, tick: 1000 + 2 * 86_400_000 }, 'its time is impossible'],
   ['a known kind that lacks its subject', { ...head, kind: 'conceptKept' }, 'a name is missing'],
-  ['an unknown grade', { ...graded, grade: 'perfect' }, 'it contains a card review, but the result cannot be read'],
-  ['a due day that is no day', { ...graded, dueDay: 1e12 }, 'a date is impossible'],
-  ['an answer without a response', answered, 'the answer is missing'],
-  ['an answer that chose nothing', { ...answered, response: { kind: 'single' } }, 'the answer is missing'],
+  [
+    'an unknown grade',
+    { ...gradedEvent, grade: 'perfect' },
+    'it contains a card review, but the result cannot be read',
+  ],
+  ['a due day that is no day', { ...gradedEvent, dueDay: 1e12 }, 'a date is impossible'],
+  ['an answer without a response', answeredEvent, 'the answer is missing'],
+  ['an answer that chose nothing', { ...answeredEvent, response: { kind: 'single' } }, 'the answer is missing'],
   [
     'an answer that chose a number',
-    { ...answered, response: { kind: 'single', chosen: 7 } },
+    { ...answeredEvent, response: { kind: 'single', chosen: 7 } },
     'the answer cannot be read',
   ],
-  ['a retention that no interval has', { ...graded, retention: 1 }, 'the schedule is impossible'],
-  ['a name without end', { ...kept, concept: 'x'.repeat(201) }, 'a name is too long'],
+  ['a retention that no interval has', { ...gradedEvent, retention: 1 }, 'the schedule is impossible'],
+  ['a name without end', { ...keptEvent, concept: 'x'.repeat(201) }, 'a name is too long'],
 ])('%s is rejected, with the reason', (_name, value, reason) => {
   expect(validateEvent(value)).toEqual({ ok: false, error: expect.stringContaining(reason) });
 });
 
-test('an event with several mistakes is rejected with all the reasons at once', () => {
-  const checked = validateEvent({ ...graded, grade: 'perfect', major: 0 });
-  expect(checked.ok ? '' : checked.error).toMatch(/but a detail is impossible and the result cannot be read$/);
+test('an event with several invalid fields is rejected with all the reasons at once', () => {
+  const result = validateEvent({ ...gradedEvent, grade: 'perfect', major: 0 });
+  expect(result.ok ? '' : result.error).toMatch(/but a detail is impossible and the result cannot be read$/);
 });
 
 test('data that is nested too deeply is rejected before it can do harm', () => {
@@ -122,14 +126,14 @@ test('data that is nested too deeply is rejected before it can do harm', () => {
   });
 });
 
-test('whichever field is damaged, the reason has only plain words', () => {
-  const reasons = Object.keys(graded)
+test('whichever field is damaged, the reason is in plain English', () => {
+  const reasons = Object.keys(gradedEvent)
     .flatMap((field) =>
       [undefined, null, '', 'x'.repeat(300), -1e20, 0.5, [], {}].map((value) =>
-        validateEvent({ ...graded, [field]: value }),
+        validateEvent({ ...gradedEvent, [field]: value }),
       ),
     )
-    .flatMap((checked) => (checked.ok ? [] : [checked.error]));
-  expect(reasons.length).toBeGreaterThan(Object.keys(graded).length);
+    .flatMap((result) => (result.ok ? [] : [result.error]));
+  expect(reasons.length).toBeGreaterThan(Object.keys(gradedEvent).length);
   for (const reason of reasons) expect(reason).toMatch(/^it contains [a-z ]+, but [a-z ]+$/);
 });

@@ -12,9 +12,10 @@ import { fakeServices } from '#tests/support/fake-services.tsx';
 import { resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
 
 const page = new EventTarget();
-const leave = (persisted = true) => page.dispatchEvent(Object.assign(new Event('pagehide'), { persisted }));
-const comeBack = () => page.dispatchEvent(new Event('pageshow'));
-const write = (store = openTestStore()) =>
+/** `persisted` is true if the page is frozen in the back/forward cache, and false if it's closed for good. */
+const leavePage = (persisted = true) => page.dispatchEvent(Object.assign(new Event('pagehide'), { persisted }));
+const returnToPage = () => page.dispatchEvent(new Event('pageshow'));
+const writeEvent = (store = openTestStore()) =>
   store.append([{ kind: 'conceptKept', concept: 'quorum' }], { at: 1, offset: 0 });
 
 beforeEach(() => {
@@ -22,22 +23,25 @@ beforeEach(() => {
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
 });
 afterEach(() => {
-  comeBack();
+  returnToPage();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
 
-/** Leaves the page during the next request of this kind, and resolves with how its transaction has ended. */
-function leaveDuring(method: 'add' | 'clear' | 'get' | 'getAll', persisted = true): Promise<string> {
-  const request = IDBObjectStore.prototype[method];
+/**
+ * Leaves the page during the next call to `method`. Resolves with how that transaction ended: 'abort' or 'complete'.
+ */
+function leavePageDuring(method: 'add' | 'clear' | 'get' | 'getAll', persisted = true): Promise<string> {
+  const originalMethod = IDBObjectStore.prototype[method];
   return new Promise((resolve) => {
     vi.spyOn(IDBObjectStore.prototype, method).mockImplementationOnce(function (
       this: IDBObjectStore,
-      ...given: unknown[]
+      ...args: unknown[]
     ) {
-      for (const end of ['abort', 'complete']) this.transaction.addEventListener(end, () => resolve(end));
-      queueMicrotask(() => leave(persisted));
-      return Reflect.apply(request, this, given);
+      for (const eventType of ['abort', 'complete'])
+        this.transaction.addEventListener(eventType, () => resolve(eventType));
+      queueMicrotask(() => leavePage(persisted));
+      return Reflect.apply(originalMethod, this, args);
     });
   });
 }
@@ -45,54 +49,57 @@ function leaveDuring(method: 'add' | 'clear' | 'get' | 'getAll', persisted = tru
 test.each([
   ['opening the log', 'get', () => openTestStore().rows('puzzle'), ok([])],
   ['reading the log', 'getAll', () => openTestStore().events(), ok([])],
-  ['writing to the log', 'add', () => write(), ok([expect.objectContaining({ seq: 1 })])],
+  ['writing to the log', 'add', () => writeEvent(), ok([expect.objectContaining({ seq: 1 })])],
   ['reading the images', 'getAll', () => openImageStore('images').sizes(), ok(new Map())],
   ['reading the files of sync', 'getAll', () => openKnownFiles('sync').countStored(), ok(0)],
   ['reading unfinished work', 'get', () => readUnfinishedWork('work'), undefined],
-] as const)('%s is aborted when the page is frozen, and succeeds after Back', async (_name, method, work, result) => {
-  const ending = leaveDuring(method);
-  const working = work();
-  expect(await ending).toBe('abort');
-  comeBack();
-  expect(await working).toEqual(result);
-});
+] as const)(
+  '%s is aborted when the page is frozen, and succeeds after Back',
+  async (_name, method, operation, expected) => {
+    const transactionOutcome = leavePageDuring(method);
+    const pendingResult = operation();
+    expect(await transactionOutcome).toBe('abort');
+    returnToPage();
+    expect(await pendingResult).toEqual(expected);
+  },
+);
 
 test('a page that is closed for good lets its write finish', async () => {
-  const ending = leaveDuring('add', false);
-  await unwrapValue(write());
-  expect(await ending).toBe('complete');
+  const transactionOutcome = leavePageDuring('add', false);
+  await unwrapValue(writeEvent());
+  expect(await transactionOutcome).toBe('complete');
 });
 
-test('a page that was left begins no transaction until it is back', async () => {
+test('a frozen page starts no transaction until the learner returns to it', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
-  const begin = vi.spyOn(IDBDatabase.prototype, 'transaction');
-  leave();
-  const reading = store.rows('puzzle');
+  const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  leavePage();
+  const pendingRows = store.rows('puzzle');
   await new Promise(setImmediate);
-  expect(begin).not.toHaveBeenCalled();
-  comeBack();
-  expect(await reading).toEqual(ok([]));
+  expect(transactionSpy).not.toHaveBeenCalled();
+  returnToPage();
+  expect(await pendingRows).toEqual(ok([]));
 });
 
-test('a worker is terminated when its page is frozen, and a new one answers after Back', async () => {
+test('a worker is terminated when its page is frozen, and a new one responds after Back', async () => {
   const terminate = vi.fn();
-  const answers: ((answer: string) => void)[] = [];
-  const asking = askStorageWorker<never, never, string>(
+  const resolvers: ((answer: string) => void)[] = [];
+  const pendingAnswer = askStorageWorker<never, never, string>(
     () => ({ postMessage: () => {}, addEventListener: () => {}, terminate }),
-    (_worker, resolve) => void answers.push(resolve),
+    (_worker, resolve) => void resolvers.push(resolve),
   );
-  leave();
+  leavePage();
   await new Promise(setImmediate);
   expect(terminate).toHaveBeenCalledOnce();
-  expect(answers).toHaveLength(1);
-  comeBack();
-  await expect.poll(() => answers).toHaveLength(2);
-  answers[1]?.('second');
-  expect(await asking).toBe('second');
+  expect(resolvers).toHaveLength(1);
+  returnToPage();
+  await expect.poll(() => resolvers).toHaveLength(2);
+  resolvers[1]?.('second');
+  expect(await pendingAnswer).toBe('second');
 });
 
-test('a restore reports its result although the browser has taken its lock away', async () => {
+test('a restore reports its result even if the browser has revoked its lock', async () => {
   const request = (_name: string, _options: LockOptions, run: () => Promise<unknown>) => {
     void run();
     return Promise.reject(new DOMException('The page was frozen.', 'AbortError'));
@@ -105,53 +112,53 @@ test('a restore reports its result although the browser has taken its lock away'
   expect(restore).toHaveBeenCalledOnce();
 });
 
-const interrupted = failed({ kind: 'interrupted' });
-const anImport = { kind: 'import', fileName: 'deck.csv', imageIds: [] } as const;
+const interruptedResult = failed({ kind: 'interrupted' });
+const importWork = { kind: 'import', fileName: 'deck.csv', imageIds: [] } as const;
 
-test('a deletion that was interrupted says so after Back, and leaves what was saved since', async () => {
+test('an interrupted deletion reports the interruption after Back, and leaves the log intact', async () => {
   const progress = openTestStore();
-  await unwrapValue(write(progress));
-  const ending = leaveDuring('clear');
-  const deleting = deleteEverything({ ...fakeServices(), progress }, false);
-  expect(await ending).toBe('abort');
-  comeBack();
-  expect(await deleting).toEqual({ isGood: false, words: expect.stringContaining('interrupted') });
+  await unwrapValue(writeEvent(progress));
+  const transactionOutcome = leavePageDuring('clear');
+  const pendingDeletion = deleteEverything({ ...fakeServices(), progress }, false);
+  expect(await transactionOutcome).toBe('abort');
+  returnToPage();
+  expect(await pendingDeletion).toEqual({ isGood: false, words: expect.stringContaining('interrupted') });
   expect(await unwrapValue(progress.events())).toHaveLength(1);
-  await unwrapValue(write(progress));
+  await unwrapValue(writeEvent(progress));
 });
 
-test('a deletion that is left while it makes its last copy does not start after Back', async () => {
+test('if the page is left during the final snapshot, the deletion does not start after Back', async () => {
   const services = fakeServices();
-  await unwrapValue(write(services.progress));
-  const take = async () => leave() && comeBack();
+  await unwrapValue(writeEvent(services.progress));
+  const take = async () => leavePage() && returnToPage();
   const outcome = await deleteEverything({ ...services, snapshots: { ...services.snapshots, take } }, false);
   expect(outcome.words).toContain('interrupted');
   expect(await unwrapValue(services.progress.events())).toHaveLength(1);
 });
 
-test('an import that was interrupted is not repeated after Back, and leaves its note', async () => {
+test('an interrupted import is not repeated after Back, and is recorded as unfinished work', async () => {
   const store = openTestStore();
   await unwrapValue(store.summary());
-  const ending = leaveDuring('add');
-  const importing = withInterruptionTracking(anImport, () => write(store));
-  expect(await ending).toBe('abort');
-  comeBack();
-  expect(await importing).toEqual(interrupted);
+  const transactionOutcome = leavePageDuring('add');
+  const pendingImport = withInterruptionTracking(importWork, () => writeEvent(store));
+  expect(await transactionOutcome).toBe('abort');
+  returnToPage();
+  expect(await pendingImport).toEqual(interruptedResult);
   expect(await store.events()).toEqual(ok([]));
-  expect(await readUnfinishedWork(storageName('workDatabase'))).toEqual(anImport);
+  expect(await readUnfinishedWork(storageName('workDatabase'))).toEqual(importWork);
 });
 
-test('an import that was left between two steps starts no worker and removes no image after Back', async () => {
+test('if the page is left between two steps of an import, it starts no worker and removes no image after Back', async () => {
   const images = openImageStore('images');
   await unwrapValue(images.add([{ id: 'shared', type: 'image/png', bytes: new Uint8Array(1) }]));
-  const start = vi.fn();
-  const result = await withInterruptionTracking(anImport, async () => {
-    leave();
-    comeBack();
-    await askStorageWorker(start, () => {});
+  const startWorker = vi.fn();
+  const result = await withInterruptionTracking(importWork, async () => {
+    leavePage();
+    returnToPage();
+    await askStorageWorker(startWorker, () => {});
     return images.remove(['shared']);
   });
-  expect(result).toEqual(interrupted);
-  expect(start).not.toHaveBeenCalled();
+  expect(result).toEqual(interruptedResult);
+  expect(startWorker).not.toHaveBeenCalled();
   expect([...(await unwrapValue(images.sizes())).keys()]).toEqual(['shared']);
 });

@@ -1,27 +1,31 @@
 import { expect, test } from 'vitest';
 import { readFileImports } from '#build/import-graph.ts';
 
-/** A file and everything that it imports statically. Imports of types are left out, because they load nothing. */
-function loadedWith(file: string): ReadonlySet<string> {
-  const seen = new Set([file]);
-  for (const each of seen) {
-    if (!each.startsWith('src/')) continue;
-    for (const { to, isType, isDynamic } of readFileImports('.', each)) if (!isType && !isDynamic) seen.add(to);
+/**
+ * Returns a file and everything that it imports statically, directly or indirectly. Type imports are skipped, because
+ * they load nothing.
+ */
+function findLoadedFiles(entryFile: string): ReadonlySet<string> {
+  const visitedFiles = new Set([entryFile]);
+  for (const importer of visitedFiles) {
+    if (!importer.startsWith('src/')) continue;
+    for (const { to, isType, isDynamic } of readFileImports('.', importer))
+      if (!isType && !isDynamic) visitedFiles.add(to);
   }
-  return seen;
+  return visitedFiles;
 }
 
 test('reading progress loads neither the reducers nor the scheduler nor zod', () => {
-  const loaded = [...loadedWith('src/device/storage/indexeddb-store.ts')];
-  expect(loaded.filter((file) => !file.startsWith('src/'))).toEqual(['idb']);
-  expect(loaded.filter((file) => /projection\.|projections\.|replay\.|scheduling\/|event-schema/.test(file))).toEqual(
-    [],
-  );
+  const loadedFiles = [...findLoadedFiles('src/device/storage/indexeddb-store.ts')];
+  expect(loadedFiles.filter((file) => !file.startsWith('src/'))).toEqual(['idb']);
+  expect(
+    loadedFiles.filter((file) => /projection\.|projections\.|replay\.|scheduling\/|event-schema/.test(file)),
+  ).toEqual([]);
 });
 
 test('appending loads the reducers, but it loads the scheduler (FSRS) only when a card is graded', () => {
-  const loaded = loadedWith('src/device/storage/append-events.ts');
-  expect(loaded.has('src/study/progress/projections/projections.ts')).toBe(true);
-  expect(loaded.has('src/study/scheduling/fsrs.ts')).toBe(false);
-  expect(loaded.has('ts-fsrs')).toBe(false);
+  const loadedFiles = findLoadedFiles('src/device/storage/append-events.ts');
+  expect(loadedFiles.has('src/study/progress/projections/projections.ts')).toBe(true);
+  expect(loadedFiles.has('src/study/scheduling/fsrs.ts')).toBe(false);
+  expect(loadedFiles.has('ts-fsrs')).toBe(false);
 });

@@ -28,31 +28,31 @@ const HOUR_MS = 3_600_000;
 
 afterEach(() => void vi.restoreAllMocks());
 
-async function expectReplayed(store: ProgressStore): Promise<void> {
+async function expectRowsMatchReplay(store: ProgressStore): Promise<void> {
   const rows = await Promise.all([...allSubjectKinds].map((kind) => unwrapValue(store.rows(kind))));
-  const replayed = replayLog(await unwrapValue(store.events()), fsrs);
-  const sorted = (values: readonly unknown[]) => values.map((row) => JSON.stringify(row)).sort();
-  expect(sorted(rows.flat())).toEqual(sorted([...replayed.values()]));
+  const replayedRows = replayLog(await unwrapValue(store.events()), fsrs);
+  const serialiseAndSort = (values: readonly unknown[]) => values.map((row) => JSON.stringify(row)).sort();
+  expect(serialiseAndSort(rows.flat())).toEqual(serialiseAndSort([...replayedRows.values()]));
 }
 
-const good = buildGradeEvent([], 'any', 'good', START_MS);
+const goodGrade = buildGradeEvent([], 'any', 'good', START_MS);
 
-/** The grades with the seqs `from` to `to` of a device that grades one of 500 cards every hour. */
-const gradesOf = (device: string, from: number, to: number): readonly LogEvent[] =>
+/** Builds the events with seqs `from` to `to` inclusive, for a device that grades one of 500 cards every hour. */
+const buildGrades = (device: string, from: number, to: number): readonly LogEvent[] =>
   Array.from({ length: to - from + 1 }, (_, index) => {
     const seq = from + index;
     const at = START_MS + seq * HOUR_MS;
-    return { ...good, card: `card-${seq % 500}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
+    return { ...goodGrade, card: `card-${seq % 500}`, id: `${device}-${seq}-n`, device, seq, at, offset: 0, tick: at };
   });
 
-/** Counts the events that are read from the log from now on, by the mode of their transaction. */
+/** Starts counting the events that are read from the log, by transaction mode. `onRead` is called after each read. */
 function countReads(onRead: () => void = () => {}): Record<string, number> {
   const counts: Record<string, number> = { readonly: 0, readwrite: 0 };
   for (const source of [IDBObjectStore.prototype, IDBIndex.prototype]) {
     // oxlint-disable-next-line typescript/unbound-method -- it is applied to its object below
     const { getAll } = source;
-    vi.spyOn(source, 'getAll').mockImplementation(function (this: IDBObjectStore | IDBIndex, ...asked) {
-      const request = getAll.apply(this, asked);
+    vi.spyOn(source, 'getAll').mockImplementation(function (this: IDBObjectStore | IDBIndex, ...args) {
+      const request = getAll.apply(this, args);
       request.addEventListener('success', () => {
         const { mode } = ('objectStore' in this ? this.objectStore : this).transaction;
         counts[mode] = (counts[mode] ?? 0) + request.result.flatMap((record) => record.events ?? []).length;
@@ -64,42 +64,46 @@ function countReads(onRead: () => void = () => {}): Record<string, number> {
   return counts;
 }
 
-test('when each device delivers its events in small parts, the rows are always those of a replay', async () => {
-  const parts = fc.array(fc.record({ device: fc.nat(2), size: fc.integer({ min: 1, max: 4 }) }), { minLength: 30 });
+test('when each device delivers its events in small chunks, the rows always match a replay of the log', async () => {
+  const turnsArbitrary = fc.array(fc.record({ device: fc.nat(2), size: fc.integer({ min: 1, max: 4 }) }), {
+    minLength: 30,
+  });
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, parts, async ({ all }, turns) => {
+    fc.asyncProperty(historyArbitrary, turnsArbitrary, async ({ all }, turns) => {
       resetIndexedDb();
       const store = openTestStore();
-      const waiting = [0, 1, 2].map((number) => all.filter(({ device }) => device === `device${number}`));
+      const undeliveredEvents = [0, 1, 2].map((deviceNumber) =>
+        all.filter(({ device }) => device === `device${deviceNumber}`),
+      );
       for (const { device, size } of turns) {
-        const part = waiting[device]?.splice(0, size) ?? [];
-        if (part.length === 0) continue;
-        expect((await unwrapValue(store.merge(part))).added).toBe(part.length);
-        await expectReplayed(store);
+        const chunk = undeliveredEvents[device]?.splice(0, size) ?? [];
+        if (chunk.length === 0) continue;
+        expect((await unwrapValue(store.merge(chunk))).added).toBe(chunk.length);
+        await expectRowsMatchReplay(store);
       }
-      const [last] = await unwrapValue(
+      const [lastEvent] = await unwrapValue(
         store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
       );
-      expect(sortEvents(await unwrapValue(store.events())).at(-1)).toEqual(last);
+      expect(sortEvents(await unwrapValue(store.events())).at(-1)).toEqual(lastEvent);
     }),
     { numRuns: chooseSweepSize(30, 100) },
   );
 });
 
-test('a day of another device is merged without reading the log', async () => {
+test('a day’s events from another device are merged without reading the log', async () => {
   resetIndexedDb();
   const store = openTestStore();
-  await unwrapValue(store.merge(gradesOf('phone', 1, 4000)));
+  await unwrapValue(store.merge(buildGrades('phone', 1, 4000)));
   const reads = countReads();
-  expect((await unwrapValue(store.merge(gradesOf('phone', 4001, 4100)))).added).toBe(100);
+  expect((await unwrapValue(store.merge(buildGrades('phone', 4001, 4100)))).added).toBe(100);
   expect(reads).toEqual({ readonly: 0, readwrite: 0 });
-  await expectReplayed(store);
+  await expectRowsMatchReplay(store);
 });
 
 test('an undo that arrived before its grade still counts, even with an earlier tick', async () => {
   resetIndexedDb();
   const store = openTestStore();
-  const [grade] = gradesOf('phone', 1, 1) as readonly [LogEvent];
+  const [grade] = buildGrades('phone', 1, 1) as readonly [LogEvent];
   const head = { id: 'laptop-1-n', device: 'laptop', seq: 1, at: 5, offset: 0, tick: 5 };
   const undo = { ...head, kind: 'gradeUndone', target: grade.id, card: 'card-1', day: Math.floor(grade.at / 864e5) };
   await unwrapValue(store.merge([undo]));
@@ -107,149 +111,157 @@ test('an undo that arrived before its grade still counts, even with an earlier t
   expect(await unwrapValue(store.row('card', 'card-1'))).toBeUndefined();
 });
 
-test('a grade is stored in the middle of a large merge, whose transaction does not read the log', async () => {
+test('a grade can be stored in the middle of a large merge, whose write transaction does not re-read the log', async () => {
   resetIndexedDb();
   const store = openTestStore();
-  await unwrapValue(store.merge(gradesOf('phone', 1, 4000)));
-  const done: string[] = [];
-  let grading: Promise<unknown> | undefined;
+  await unwrapValue(store.merge(buildGrades('phone', 1, 4000)));
+  const finishOrder: string[] = [];
+  let pendingGrade: Promise<unknown> | undefined;
   const reads = countReads(() => {
-    grading ??= store
-      .append([{ ...good, card: 'card-7' }], { at: START_MS + 5000 * HOUR_MS, offset: 0 })
-      .then(() => done.push('grade'));
+    pendingGrade ??= store
+      .append([{ ...goodGrade, card: 'card-7' }], { at: START_MS + 5000 * HOUR_MS, offset: 0 })
+      .then(() => finishOrder.push('grade'));
   });
-  await unwrapValue(store.merge(gradesOf('laptop', 1, 3500)));
-  done.push('merge');
-  expect(done).toEqual(['grade', 'merge']);
+  await unwrapValue(store.merge(buildGrades('laptop', 1, 3500)));
+  finishOrder.push('merge');
+  expect(finishOrder).toEqual(['grade', 'merge']);
   expect(reads['readwrite']).toBe(1);
   expect((await unwrapValue(store.summary())).events).toBe(7501);
-  await expectReplayed(store);
+  await expectRowsMatchReplay(store);
 });
 
-test('a grade that comes after a merge has read the whole log still counts in the rows that the merge writes', async () => {
+test('a grade that arrives after a merge has read the whole log still counts in the rows that the merge writes', async () => {
   resetIndexedDb();
   const store = openTestStore();
-  await unwrapValue(store.merge(gradesOf('phone', 1, 20)));
-  const gradingAfterRead = (connection: Connection) =>
+  await unwrapValue(store.merge(buildGrades('phone', 1, 20)));
+  const withGradeAfterRead = (connection: Connection) =>
     ({
       get: connection.get.bind(connection),
       transaction: connection.transaction.bind(connection),
       getAll: async (name: 'log', range: IDBKeyRange | null, count: number) => {
         const batches = await connection.getAll(name, range, count);
         const time = { at: START_MS + 5000 * HOUR_MS, offset: 0 };
-        if (batches.length === 0) await unwrapValue(store.append([{ ...good, card: 'card-7' }], time));
+        if (batches.length === 0) await unwrapValue(store.append([{ ...goodGrade, card: 'card-7' }], time));
         return batches;
       },
     }) as Connection;
   const options = fakeDatabaseDependencies();
   const { run, close } = createSharedConnection('progress', options, async () => {});
   await unwrapValue(
-    run((connection) => mergeEvents(gradingAfterRead(connection), gradesOf('laptop', 1, 3500), options)).finally(close),
+    run((connection) => mergeEvents(withGradeAfterRead(connection), buildGrades('laptop', 1, 3500), options)).finally(
+      close,
+    ),
   );
   expect((await unwrapValue(store.summary())).events).toBe(3521);
-  await expectReplayed(store);
+  await expectRowsMatchReplay(store);
 });
 
-test('two large merges at once give the union', async () => {
+test('two concurrent large merges produce the union of their events', async () => {
   resetIndexedDb();
   const store = openTestStore();
   const reports = await Promise.all(
-    [1, 101].map((from) => unwrapValue(store.merge(gradesOf('phone', from, from + 199)))),
+    [1, 101].map((from) => unwrapValue(store.merge(buildGrades('phone', from, from + 199)))),
   );
   expect(reports.map(({ added }) => added)).toEqual([200, 100]);
   expect(await unwrapValue(store.events())).toHaveLength(300);
-  await expectReplayed(store);
+  await expectRowsMatchReplay(store);
 });
 
-/** Merges into the log of `openStore`, and calls `afterStep` between two transactions. */
-function inSteps(events: readonly LogEvent[], afterStep: (fraction: number) => void, stepSize?: number) {
+/** Merges into the database that `openTestStore` opens, and calls `afterStep` between transactions. */
+function runMergeInSteps(events: readonly LogEvent[], afterStep: (fraction: number) => void, stepSize?: number) {
   const options = { ...fakeDatabaseDependencies(), onProgress: afterStep };
   const { run, close } = createSharedConnection('progress', options, async () => {});
   return run((connection) => mergeInSteps(connection, events, options, stepSize)).finally(close);
 }
 
-test('a merge in steps gives the union and its rows, whichever events the log had before', async () => {
+test('a merge in steps produces the union of the events and the matching rows, whichever events the log already had', async () => {
   await fc.assert(
-    fc.asyncProperty(historyArbitrary, fc.infiniteStream(fc.boolean()), async ({ all }, isKnownBefore) => {
+    fc.asyncProperty(historyArbitrary, fc.infiniteStream(fc.boolean()), async ({ all }, coinFlips) => {
       resetIndexedDb();
       const store = openTestStore();
-      const before = all.filter(() => isKnownBefore.next().value);
-      // These grades are about the same cards and fill several batches, so that there are several steps.
+      const existingEvents = all.filter(() => coinFlips.next().value);
+      // These grades are for the same cards and fill several batches, so that the merge takes several steps.
       const cards = all.flatMap((event) => ('card' in event ? [event.card] : []));
-      const filling = gradesOf('filler', 1, 250).map((event, at) => ({ ...event, card: cards[at % 9] ?? 'other' }));
-      await unwrapValue(store.merge(before));
-      const { added } = await unwrapValue(inSteps([...all, ...filling], () => {}, 1));
-      expect(added).toBe(all.length - before.length + filling.length);
-      expect(await unwrapValue(store.events())).toEqual(sortEvents([...all, ...filling]));
-      await expectReplayed(store);
+      const fillerGrades = buildGrades('filler', 1, 250).map((event, index) => ({
+        ...event,
+        card: cards[index % 9] ?? 'other',
+      }));
+      await unwrapValue(store.merge(existingEvents));
+      const { added } = await unwrapValue(runMergeInSteps([...all, ...fillerGrades], () => {}, 1));
+      expect(added).toBe(all.length - existingEvents.length + fillerGrades.length);
+      expect(await unwrapValue(store.events())).toEqual(sortEvents([...all, ...fillerGrades]));
+      await expectRowsMatchReplay(store);
       expect((await unwrapValue(store.merge(all.slice(-1)))).added).toBe(0);
-      const [last] = await unwrapValue(
+      const [lastEvent] = await unwrapValue(
         store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
       );
-      expect((await unwrapValue(store.events())).at(-1)).toEqual(last);
+      expect((await unwrapValue(store.events())).at(-1)).toEqual(lastEvent);
     }),
     { numRuns: 30 },
   );
 });
 
-test('between the steps of a merge, grades are stored and another merge may change the log', async () => {
+test('between the steps of a merge, grades can be stored and another merge can change the log', async () => {
   resetIndexedDb();
   const store = openTestStore();
   const time = { at: START_MS + 5000 * HOUR_MS, offset: 0 };
-  await unwrapValue(store.append([good], time));
-  const sizes: Promise<number>[] = [];
-  let restoring: Promise<unknown> | undefined;
+  await unwrapValue(store.append([goodGrade], time));
+  const logSizes: Promise<number>[] = [];
+  let pendingMerge: Promise<unknown> | undefined;
   await unwrapValue(
-    inSteps(
-      gradesOf('phone', 1, 3000),
+    runMergeInSteps(
+      buildGrades('phone', 1, 3000),
       (fraction) => {
-        const graded = unwrapValue(store.append([{ ...good, card: 'card-99' }], time));
-        sizes.push(graded.then(() => unwrapValue(store.summary())).then(({ events }) => events));
-        if (fraction > 0.3) restoring ??= unwrapValue(store.merge(gradesOf('laptop', 1, 10)));
+        const pendingAppend = unwrapValue(store.append([{ ...goodGrade, card: 'card-99' }], time));
+        logSizes.push(pendingAppend.then(() => unwrapValue(store.summary())).then(({ events }) => events));
+        if (fraction > 0.3) pendingMerge ??= unwrapValue(store.merge(buildGrades('laptop', 1, 10)));
       },
       1,
     ),
   );
-  await Promise.all([restoring, ...sizes]);
-  expect(await sizes[0]).toBeLessThan(3000);
-  expect((await unwrapValue(store.summary())).events).toBe(3011 + sizes.length);
-  expect(await unwrapValue(store.events())).toHaveLength(3011 + sizes.length);
-  await expectReplayed(store);
+  await Promise.all([pendingMerge, ...logSizes]);
+  expect(await logSizes[0]).toBeLessThan(3000);
+  expect((await unwrapValue(store.summary())).events).toBe(3011 + logSizes.length);
+  expect(await unwrapValue(store.events())).toHaveLength(3011 + logSizes.length);
+  await expectRowsMatchReplay(store);
 });
 
-test('a merge in steps that is cut off leaves a sound log, and the next one adds the rest', async () => {
+test('an interrupted merge in steps leaves a consistent log, and the next merge adds the rest', async () => {
   resetIndexedDb();
   const store = openTestStore();
-  const grades = gradesOf('phone', 1, 3000);
+  const grades = buildGrades('phone', 1, 3000);
   await unwrapError(
-    inSteps(grades, () => {
+    runMergeInSteps(grades, () => {
       throw new DOMException('The disk is full', 'QuotaExceededError');
     }),
   );
   const { events } = await unwrapValue(store.summary());
   expect(events).toBeGreaterThan(0);
-  await expectReplayed(store);
-  expect(await unwrapValue(inSteps(grades, () => {}))).toEqual({ added: 3000 - events });
+  await expectRowsMatchReplay(store);
+  expect(await unwrapValue(runMergeInSteps(grades, () => {}))).toEqual({ added: 3000 - events });
   expect(await unwrapValue(store.events())).toEqual(grades);
-  await expectReplayed(store);
+  await expectRowsMatchReplay(store);
 });
 
-test('a first sync writes each row once, and a device that has cards gets the events in steps', async () => {
+test('a first sync writes each row once, and a device that already has cards merges in steps', async () => {
   resetIndexedDb();
   const store = openTestStore();
   await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
   const log = openSyncedLog({ ...fakeDatabaseDependencies(), name: 'progress' });
   const writes = watchRowWrites();
-  await unwrapValue(log.merge(gradesOf('phone', 1, 2000), () => {}));
-  expect(writes).toHaveLength(replayLog(gradesOf('phone', 1, 2000), fsrs).size);
-  await expectReplayed(store);
-  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
-  await unwrapValue(log.merge(gradesOf('laptop', 1, 1000), () => {}));
-  expect(transactions.mock.calls.filter(([, mode]) => mode === 'readwrite').length).toBeGreaterThan(1);
+  await unwrapValue(log.merge(buildGrades('phone', 1, 2000), () => {}));
+  expect(writes).toHaveLength(replayLog(buildGrades('phone', 1, 2000), fsrs).size);
+  await expectRowsMatchReplay(store);
+  const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  await unwrapValue(log.merge(buildGrades('laptop', 1, 1000), () => {}));
+  expect(transactionSpy.mock.calls.filter(([, mode]) => mode === 'readwrite').length).toBeGreaterThan(1);
 });
 
-test('a merge may fill the log, but is refused if it would exceed the limit', () => {
-  const stored = Array.from<LogEvent>({ length: MAX_LOG_EVENTS - 1 }).fill(gradesOf('phone', 1, 1)[0]!);
-  expect(selectNewEvents(stored, gradesOf('laptop', 1, 1)).ok).toBe(true);
-  expect(selectNewEvents(stored, gradesOf('laptop', 1, 2))).toEqual({ ok: false, error: { kind: 'too-many-events' } });
+test('a merge may fill the log, but is rejected if it would exceed the limit', () => {
+  const storedEvents = Array.from<LogEvent>({ length: MAX_LOG_EVENTS - 1 }).fill(buildGrades('phone', 1, 1)[0]!);
+  expect(selectNewEvents(storedEvents, buildGrades('laptop', 1, 1)).ok).toBe(true);
+  expect(selectNewEvents(storedEvents, buildGrades('laptop', 1, 2))).toEqual({
+    ok: false,
+    error: { kind: 'too-many-events' },
+  });
 });

@@ -22,12 +22,12 @@ import { sortEvents } from '#study/progress/log/event-order.ts';
 import { createShippedDatabase, shippedSchemas } from './shipped-schemas.ts';
 
 test.each(shippedSchemas)(
-  'a database of schema $schema keeps its device and every event, and its rows are computed anew',
-  async (shipped) => {
+  'a database with schema $schema keeps its device ID and every event, and its rows are rebuilt',
+  async (shippedSchema) => {
     await fc.assert(
       fc.asyncProperty(historyArbitrary, async ({ all }) => {
         resetIndexedDb();
-        await createShippedDatabase(shipped, 'progress', all);
+        await createShippedDatabase(shippedSchema, 'progress', all);
         const store = openTestStore();
         expect(await unwrapValue(store.events())).toEqual(sortEvents(all));
         expect(await unwrapValue(store.summary())).toEqual({ events: all.length, device: 'veteran' });
@@ -42,7 +42,7 @@ test.each(shippedSchemas)(
   },
 );
 
-test('the upgrade of an older database waits until the old log has been read', async () => {
+test('an older database is not upgraded until `beforeUpgrade` has read the old log', async () => {
   const [schema] = shippedSchemas;
   const [{ all } = { all: [] }] = fc.sample(historyArbitrary, 1);
   if (schema === undefined || all.length === 0) throw new Error('there is something to upgrade');
@@ -63,7 +63,7 @@ test('the upgrade of an older database waits until the old log has been read', a
   expect(beforeUpgrade).toHaveBeenCalledTimes(1);
 });
 
-test('an upgrade that fails leaves the old log as it was, and the next upgrade keeps every event', async () => {
+test('a failed upgrade leaves the old log unchanged, and the next upgrade keeps every event', async () => {
   const [schema] = shippedSchemas;
   const log = Array.from({ length: 250 }, (_, index) =>
     buildNextEvent([], `device${index}`, { kind: 'conceptKept', concept: `concept-${index}` }, index),
@@ -72,10 +72,10 @@ test('an upgrade that fails leaves the old log as it was, and the next upgrade k
   resetIndexedDb();
   await createShippedDatabase(schema, 'progress', log);
   const { add } = IDBObjectStore.prototype;
-  let written = 0;
-  IDBObjectStore.prototype.add = function (this: IDBObjectStore, ...given: Parameters<typeof add>) {
-    if (++written === 2) throw new DOMException('', 'QuotaExceededError');
-    return add.apply(this, given);
+  let writeCount = 0;
+  IDBObjectStore.prototype.add = function (this: IDBObjectStore, ...args: Parameters<typeof add>) {
+    if (++writeCount === 2) throw new DOMException('', 'QuotaExceededError');
+    return add.apply(this, args);
   } as typeof add;
   try {
     expect(await unwrapError(openTestStore().summary())).toEqual({ kind: 'quota' });
@@ -86,7 +86,7 @@ test('an upgrade that fails leaves the old log as it was, and the next upgrade k
   expect(await unwrapValue(openTestStore().events())).toEqual(sortEvents(log));
 });
 
-test('an upgrade that a worker reports as blocked is not tried again on the page', async () => {
+test('an upgrade that a worker reports as blocked is not retried on the page', async () => {
   const schema = shippedSchemas[0]!;
   resetIndexedDb();
   await createShippedDatabase(schema, 'progress', []);
@@ -95,7 +95,7 @@ test('an upgrade that a worker reports as blocked is not tried again on the page
   expect(await indexedDB.databases()).toEqual([{ name: 'progress', version: schema.version }]);
 });
 
-test('an upgrade ends at once if the learner leaves the page, so that the next page can open the database', async () => {
+test('an upgrade is aborted as soon as the learner leaves the page, so that the next page can open the database', async () => {
   const [schema] = shippedSchemas;
   const log = [buildNextEvent([], 'phone', { kind: 'conceptKept', concept: 'lease' }, 0)];
   if (schema === undefined) throw new Error('no schema ever shipped');
@@ -103,8 +103,8 @@ test('an upgrade ends at once if the learner leaves the page, so that the next p
   await createShippedDatabase(schema, 'progress', log);
   const dependencies = fakeDatabaseDependencies();
   const { add } = IDBObjectStore.prototype;
-  IDBObjectStore.prototype.add = function (this: IDBObjectStore, ...given: Parameters<typeof add>) {
-    const request = add.apply(this, given);
+  IDBObjectStore.prototype.add = function (this: IDBObjectStore, ...args: Parameters<typeof add>) {
+    const request = add.apply(this, args);
     dependencies.leave();
     return request;
   } as typeof add;
@@ -119,13 +119,13 @@ test('an upgrade ends at once if the learner leaves the page, so that the next p
 
 test('a large log is stored in a few batches with a few index entries', () => {
   const log = Array.from({ length: 6000 }, (_, index) => {
-    const at = Math.floor(index / 100) * 86_400_000 + index;
-    const grade = buildGradeEvent([], `card-${(index * 7) % 300}`, 'good', at);
-    return { ...buildNextEvent([], 'veteran', grade, at), id: `veteran-${index + 1}-n`, seq: index + 1 };
+    const timeMs = Math.floor(index / 100) * 86_400_000 + index;
+    const grade = buildGradeEvent([], `card-${(index * 7) % 300}`, 'good', timeMs);
+    return { ...buildNextEvent([], 'veteran', grade, timeMs), id: `veteran-${index + 1}-n`, seq: index + 1 };
   });
   const batches = packBatches(log);
   expect(batches).toHaveLength(60);
-  expect(batches.reduce((entries, { subjects }) => entries + subjects.length, 0)).toBeLessThan(400);
+  expect(batches.reduce((total, { subjects }) => total + subjects.length, 0)).toBeLessThan(400);
   expect(sortEvents(unpackBatches(batches))).toEqual(sortEvents(log));
 });
 
@@ -137,5 +137,6 @@ test('on a first visit there is nothing to upgrade', async () => {
 });
 
 test('the list of shipped schemas ends with the current one', async () => {
+  // The database version is the schema version times 1000, plus the projection version.
   expect(Math.floor(databaseVersion / 1000)).toBe(shippedSchemas.at(-1)?.schema);
 });

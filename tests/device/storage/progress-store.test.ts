@@ -17,7 +17,7 @@ import { createTokenCounter, unwrapError, resetIndexedDb, openTestStore, unwrapV
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
 const DAY_MS = 86_400_000;
-const DAY = toStudyDay({ at: NOON_MS, offset: 0 });
+const TODAY = toStudyDay({ at: NOON_MS, offset: 0 });
 const noon = { at: NOON_MS, offset: 0 };
 
 const implementations: readonly (readonly [string, () => ProgressStore])[] = [
@@ -31,104 +31,107 @@ const implementations: readonly (readonly [string, () => ProgressStore])[] = [
   ],
 ];
 
-/** Every row of the store, as its kind and its JSON. */
-async function allRows(store: ProgressStore): Promise<ReadonlySet<string>> {
-  const all = await Promise.all(
+/** Returns every row in the store, each as its kind followed by its JSON. */
+async function readAllRows(store: ProgressStore): Promise<ReadonlySet<string>> {
+  const rowsPerKind = await Promise.all(
     [...allSubjectKinds].map(async (kind) =>
       (await unwrapValue(store.rows(kind))).map((row) => `${kind} ${JSON.stringify(row)}`),
     ),
   );
-  return new Set(all.flat());
+  return new Set(rowsPerKind.flat());
 }
 
-function replayed(log: readonly LogEvent[]): ReadonlySet<string> {
+/** Returns the rows that a replay of the log produces, in the same format as `readAllRows`. */
+function replayRows(log: readonly LogEvent[]): ReadonlySet<string> {
   return new Set(
     Array.from(replayLog(log, fsrs), ([subject, row]) => `${subject.split(':')[0]} ${JSON.stringify(row)}`),
   );
 }
 
-/** Grades a card as a screen would, from what the store knows about it. */
-async function grade(
+/** Grades a card as a screen would, based on the card's history in the store. */
+async function gradeCard(
   store: ProgressStore,
   card: string,
-  given: 'again' | 'good',
-  at: number,
-  changes: Partial<EventBody> = {},
+  grade: 'again' | 'good',
+  timeMs: number,
+  overrides: Partial<EventBody> = {},
 ) {
-  const body = buildGradeEvent(await unwrapValue(store.events()), card, given, at);
-  return unwrapValue(store.append([{ ...body, ...changes } as EventBody], { at, offset: 0 }));
+  const body = buildGradeEvent(await unwrapValue(store.events()), card, grade, timeMs);
+  return unwrapValue(store.append([{ ...body, ...overrides } as EventBody], { at: timeMs, offset: 0 }));
 }
 
 /**
- * The event without its head, ready to be appended by another store. `given` maps the id of each earlier event to the
- * id that the other store gave it, because an undo names its target by id.
+ * Strips an event's head fields, so that another store can append it. An undo refers to its target by ID, so `newIds`
+ * maps each earlier event's ID to the ID that the other store gave it.
  */
-function withTarget(event: LogEvent, given: ReadonlyMap<string, string>): EventBody {
-  const head = new Set(['id', 'device', 'seq', 'at', 'offset', 'tick']);
-  const body = Object.fromEntries(Object.entries(event).filter(([key]) => !head.has(key))) as EventBody;
-  return body.kind === 'gradeUndone' ? { ...body, target: given.get(body.target) ?? body.target } : body;
+function toEventBody(event: LogEvent, newIds: ReadonlyMap<string, string>): EventBody {
+  const headFields = new Set(['id', 'device', 'seq', 'at', 'offset', 'tick']);
+  const body = Object.fromEntries(Object.entries(event).filter(([key]) => !headFields.has(key))) as EventBody;
+  return body.kind === 'gradeUndone' ? { ...body, target: newIds.get(body.target) ?? body.target } : body;
 }
 
-describe.each(implementations)('a store %s', (_name, create) => {
-  test('gives the history of a card without undone grades, and begins it again after a revision or a reset', async () => {
-    const store = create();
+describe.each(implementations)('a store %s', (_name, createStore) => {
+  test('returns a card’s history without undone grades, and restarts it after a major revision or a reset', async () => {
+    const store = createStore();
     const card = 'lease';
-    const history = async () => (await unwrapValue(store.cardHistories(['other', card]))).get(card);
-    expect(await history()).toEqual([]);
-    await grade(store, 'other', 'good', NOON_MS);
-    await grade(store, card, 'again', NOON_MS);
-    const first = {
-      day: DAY,
+    const readHistory = async () => (await unwrapValue(store.cardHistories(['other', card]))).get(card);
+    expect(await readHistory()).toEqual([]);
+    await gradeCard(store, 'other', 'good', NOON_MS);
+    await gradeCard(store, card, 'again', NOON_MS);
+    const firstEntry = {
+      day: TODAY,
       grade: 'again',
       stability: (await unwrapValue(store.row('card', card)))?.memory?.stability,
     };
-    const later = { at: NOON_MS + DAY_MS, offset: 0 };
-    const [second] = await grade(store, card, 'good', later.at);
-    expect(await history()).toMatchObject([first, { day: DAY + 1, grade: 'good' }]);
-    await unwrapValue(store.append([{ kind: 'gradeUndone', target: second?.id ?? '', card, day: DAY + 1 }], later));
-    expect(await history()).toEqual([first]);
-    await grade(store, card, 'good', later.at, { major: 2 });
-    await grade(store, card, 'again', later.at, { major: 1 });
-    expect(await history()).toMatchObject([{ grade: 'good' }]);
-    await unwrapValue(store.append([{ kind: 'cardReset', card }], later));
-    expect(await history()).toEqual([]);
+    const nextDay = { at: NOON_MS + DAY_MS, offset: 0 };
+    const [secondGrade] = await gradeCard(store, card, 'good', nextDay.at);
+    expect(await readHistory()).toMatchObject([firstEntry, { day: TODAY + 1, grade: 'good' }]);
+    await unwrapValue(
+      store.append([{ kind: 'gradeUndone', target: secondGrade?.id ?? '', card, day: TODAY + 1 }], nextDay),
+    );
+    expect(await readHistory()).toEqual([firstEntry]);
+    await gradeCard(store, card, 'good', nextDay.at, { major: 2 });
+    await gradeCard(store, card, 'again', nextDay.at, { major: 1 });
+    expect(await readHistory()).toMatchObject([{ grade: 'good' }]);
+    await unwrapValue(store.append([{ kind: 'cardReset', card }], nextDay));
+    expect(await readHistory()).toEqual([]);
   });
 
   test('writes events only once, however often they are appended with the same token', async () => {
-    const store = create();
+    const store = createStore();
     const bodies: readonly EventBody[] = [
       { kind: 'conceptKept', concept: 'lease' },
       { kind: 'conceptKept', concept: 'quorum' },
     ];
-    const first = await unwrapValue(store.append(bodies, noon, 'k3y'));
+    const originalEvents = await unwrapValue(store.append(bodies, noon, 'k3y'));
     await unwrapValue(store.append([{ kind: 'conceptDropped', concept: 'lease' }], { at: NOON_MS + 5, offset: 0 }));
-    expect(await unwrapValue(store.append(bodies, noon, 'k3y'))).toEqual(first);
+    expect(await unwrapValue(store.append(bodies, noon, 'k3y'))).toEqual(originalEvents);
     expect(await unwrapValue(store.events())).toHaveLength(3);
     expect(await unwrapValue(store.row('concept', 'lease'))).toEqual({ concept: 'lease', isKept: false });
   });
 
-  test('recognizes a token even if the events came back in a restore, among many others', async () => {
-    const lost = create();
-    const others = Array.from({ length: 250 }, (_, index): EventBody => ({
+  test('recognises a token even if its events came back in a restore, among many others', async () => {
+    const originalStore = createStore();
+    const otherBodies = Array.from({ length: 250 }, (_, index): EventBody => ({
       kind: 'conceptKept',
       concept: `concept-${index}`,
     }));
-    await unwrapValue(lost.append(others, noon));
+    await unwrapValue(originalStore.append(otherBodies, noon));
     const time = { at: NOON_MS + 5000, offset: 0 };
     const bodies: readonly EventBody[] = [
       { kind: 'conceptDropped', concept: 'concept-200' },
       { kind: 'conceptDropped', concept: 'concept-7' },
     ];
-    const first = await unwrapValue(lost.append(bodies, time, 'k3y'));
-    await unwrapValue(lost.append(others, { at: NOON_MS + 9000, offset: 0 }));
-    const store = create();
-    await unwrapValue(store.merge(await unwrapValue(lost.events())));
-    expect(await unwrapValue(store.append(bodies, time, 'k3y'))).toEqual(first);
+    const originalEvents = await unwrapValue(originalStore.append(bodies, time, 'k3y'));
+    await unwrapValue(originalStore.append(otherBodies, { at: NOON_MS + 9000, offset: 0 }));
+    const store = createStore();
+    await unwrapValue(store.merge(await unwrapValue(originalStore.events())));
+    expect(await unwrapValue(store.append(bodies, time, 'k3y'))).toEqual(originalEvents);
     expect(await unwrapValue(store.summary())).toMatchObject({ events: 502 });
   });
 
-  test('gives each event an id, the next seq, and a tick after all earlier ones', async () => {
-    const store = create();
+  test('gives each event an ID, the next seq, and a tick after all earlier ones', async () => {
+    const store = createStore();
     const { device } = await unwrapValue(store.summary());
     const [first, second] = await unwrapValue(
       store.append(
@@ -151,38 +154,40 @@ describe.each(implementations)('a store %s', (_name, create) => {
   });
 
   test('writes one clock correction after the clock was a year ahead, so that the next change wins', async () => {
-    const store = create();
-    const keep: EventBody = { kind: 'conceptKept', concept: 'lease' };
-    const drop: EventBody = { kind: 'conceptDropped', concept: 'lease' };
-    const ahead = await unwrapValue(store.append([keep, keep], { at: NOON_MS + 365 * DAY_MS, offset: 0 }));
-    const dropped = await unwrapValue(store.append([drop], noon, 'k3y'));
-    expect(dropped).toMatchObject([{ seq: 4, tick: NOON_MS + 1, kind: 'conceptDropped' }]);
-    expect(await unwrapValue(store.append([drop], noon, 'k3y'))).toEqual(dropped);
+    const store = createStore();
+    const keepEvent: EventBody = { kind: 'conceptKept', concept: 'lease' };
+    const dropEvent: EventBody = { kind: 'conceptDropped', concept: 'lease' };
+    const futureEvents = await unwrapValue(
+      store.append([keepEvent, keepEvent], { at: NOON_MS + 365 * DAY_MS, offset: 0 }),
+    );
+    const dropEvents = await unwrapValue(store.append([dropEvent], noon, 'k3y'));
+    expect(dropEvents).toMatchObject([{ seq: 4, tick: NOON_MS + 1, kind: 'conceptDropped' }]);
+    expect(await unwrapValue(store.append([dropEvent], noon, 'k3y'))).toEqual(dropEvents);
     expect((await unwrapValue(store.row('concept', 'lease')))?.isKept).toBe(false);
-    const later = await unwrapValue(store.append([keep], { at: NOON_MS + DAY_MS, offset: 0 }));
-    expect(later).toMatchObject([{ seq: 5, tick: NOON_MS + DAY_MS }]);
+    const laterEvents = await unwrapValue(store.append([keepEvent], { at: NOON_MS + DAY_MS, offset: 0 }));
+    expect(laterEvents).toMatchObject([{ seq: 5, tick: NOON_MS + DAY_MS }]);
     const log = await unwrapValue(store.events());
-    expect(log[0]).toMatchObject({ kind: 'clockCorrected', seen: [{ device: dropped[0]?.device, seq: 2 }] });
-    expect(log.slice(1)).toEqual([...ahead, ...dropped, ...later]);
+    expect(log[0]).toMatchObject({ kind: 'clockCorrected', seen: [{ device: dropEvents[0]?.device, seq: 2 }] });
+    expect(log.slice(1)).toEqual([...futureEvents, ...dropEvents, ...laterEvents]);
   });
 
   test('keeps events that are appended together in order, even if the log is ahead of the clock', async () => {
-    const store = create();
+    const store = createStore();
     await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'lease' }], { at: NOON_MS + DAY_MS, offset: 0 }));
-    const reached = (screen: number): EventBody => ({
+    const buildReachedEvent = (screen: number): EventBody => ({
       kind: 'sectionReached',
       section: 'leases',
       module: '5.2',
       screen,
     });
-    await unwrapValue(store.append([1, 2, 3].map(reached), noon));
+    await unwrapValue(store.append([1, 2, 3].map(buildReachedEvent), noon));
     expect((await unwrapValue(store.row('section', 'leases')))?.screen).toBe(3);
   });
 
-  test('continues the stored rows when hundreds of subjects change at once, and leaves the others alone', async () => {
-    const store = create();
-    await grade(store, 'card-300', 'good', NOON_MS);
-    await grade(store, 'card-300-between', 'good', NOON_MS);
+  test('updates the existing rows when hundreds of subjects change at once, and leaves other rows unchanged', async () => {
+    const store = createStore();
+    await gradeCard(store, 'card-300', 'good', NOON_MS);
+    await gradeCard(store, 'card-300-between', 'good', NOON_MS);
     const cards = Array.from({ length: 600 }, (_, index) => `card-${index}`);
     await unwrapValue(
       store.append(
@@ -199,14 +204,14 @@ describe.each(implementations)('a store %s', (_name, create) => {
   });
 
   test('has no row for a subject without events', async () => {
-    const store = create();
+    const store = createStore();
     expect(await unwrapValue(store.row('card', 'lease'))).toBeUndefined();
     expect(await unwrapValue(store.rows('card'))).toEqual([]);
-    expect(await unwrapValue(store.dueCounts(DAY, DAY + 9))).toEqual(new Map());
+    expect(await unwrapValue(store.dueCounts(TODAY, TODAY + 9))).toEqual(new Map());
   });
 
-  test('refuses an event that is too long for a backup', async () => {
-    const store = create();
+  test('rejects an event that is too long for a backup', async () => {
+    const store = createStore();
     const error = await unwrapError(
       store.append([{ kind: 'cardReworded', card: 'lease', prompt: 'x'.repeat(100_000), answer: '' }], noon),
     );
@@ -214,13 +219,13 @@ describe.each(implementations)('a store %s', (_name, create) => {
     expect(await unwrapValue(store.summary())).toMatchObject({ events: 0 });
   });
 
-  test('counts the due cards of each day, including those that the learner was sure about and got wrong', async () => {
-    const store = create();
-    await grade(store, 'late', 'good', NOON_MS, { dueDay: DAY + 5 });
-    await grade(store, 'early', 'good', NOON_MS, { dueDay: DAY + 3 });
-    await grade(store, 'early-too', 'good', NOON_MS, { dueDay: DAY + 3 });
-    await grade(store, 'later', 'good', NOON_MS, { dueDay: DAY + 6 });
-    const outcome = { ...buildGradeEvent([], 'sure', 'again', NOON_MS), dueDay: DAY + 4 };
+  test('counts the cards due on each day, including those that the learner was sure about but got wrong', async () => {
+    const store = createStore();
+    await gradeCard(store, 'late', 'good', NOON_MS, { dueDay: TODAY + 5 });
+    await gradeCard(store, 'early', 'good', NOON_MS, { dueDay: TODAY + 3 });
+    await gradeCard(store, 'early-too', 'good', NOON_MS, { dueDay: TODAY + 3 });
+    await gradeCard(store, 'later', 'good', NOON_MS, { dueDay: TODAY + 6 });
+    const outcome = { ...buildGradeEvent([], 'sure', 'again', NOON_MS), dueDay: TODAY + 4 };
     await unwrapValue(
       store.append(
         [
@@ -243,35 +248,35 @@ describe.each(implementations)('a store %s', (_name, create) => {
       ),
     );
     await unwrapValue(store.append([{ kind: 'cardSuspended', card: 'never-graded' }], noon));
-    expect(await unwrapValue(store.dueCounts(DAY + 3, DAY + 5))).toEqual(
+    expect(await unwrapValue(store.dueCounts(TODAY + 3, TODAY + 5))).toEqual(
       new Map([
-        [DAY + 3, 2],
-        [DAY + 4, 1],
-        [DAY + 5, 1],
+        [TODAY + 3, 2],
+        [TODAY + 4, 1],
+        [TODAY + 5, 1],
       ]),
     );
-    expect(await unwrapValue(store.dueCounts(DAY + 5, DAY + 3))).toEqual(new Map());
+    expect(await unwrapValue(store.dueCounts(TODAY + 5, TODAY + 3))).toEqual(new Map());
   });
 
-  test('lists every imported card, and among the touched ones only those that the learner has changed', async () => {
-    const store = create();
-    const memory = { stability: 9, difficulty: 5, lastDay: DAY - 1, dueDay: DAY + 3 };
+  test('has a row for every imported card, but only lists a card as touched once the learner has changed it', async () => {
+    const store = createStore();
+    const memory = { stability: 9, difficulty: 5, lastDay: TODAY - 1, dueDay: TODAY + 3 };
     const cards = Array.from({ length: 1001 }, (_, index) => ({ card: `own.k${index}.front`, memory }));
-    for (const some of [cards.slice(0, 500), cards.slice(500)]) {
-      await unwrapValue(store.append([{ kind: 'schedulesImported', cards: some }], noon));
+    for (const chunk of [cards.slice(0, 500), cards.slice(500)]) {
+      await unwrapValue(store.append([{ kind: 'schedulesImported', cards: chunk }], noon));
     }
     for (const card of ['own.k1.front', 'never-graded']) {
       await unwrapValue(store.append([{ kind: 'cardSuspended', card }], noon));
     }
-    await grade(store, 'lease', 'good', NOON_MS, { dueDay: DAY + 3 });
-    const touched = await unwrapValue(store.touchedCards());
-    expect(touched.map(({ card }) => card).sort()).toEqual(['lease', 'never-graded', 'own.k1.front']);
+    await gradeCard(store, 'lease', 'good', NOON_MS, { dueDay: TODAY + 3 });
+    const touchedRows = await unwrapValue(store.touchedCards());
+    expect(touchedRows.map(({ card }) => card).sort()).toEqual(['lease', 'never-graded', 'own.k1.front']);
     expect(new Set((await unwrapValue(store.rows('card'))).map(({ card }) => card)).size).toBe(1003);
-    expect(await unwrapValue(store.dueCounts(DAY, DAY + 9))).toEqual(new Map([[DAY + 3, 2]]));
+    expect(await unwrapValue(store.dueCounts(TODAY, TODAY + 9))).toEqual(new Map([[TODAY + 3, 2]]));
   });
 
-  test.each(writingKinds)('counts a writing of the kind %s while it waits for a choice', async (of) => {
-    const store = create();
+  test.each(writingKinds)('counts a writing of kind %s while it has an unresolved conflict', async (of) => {
+    const store = createStore();
     const write = (version: string, edit: object) =>
       unwrapValue(store.append([{ kind: 'textsWritten', of, version, edits: [{ key: 'k', ...edit }] }], noon));
     const counts = [];
@@ -289,74 +294,74 @@ describe.each(implementations)('a store %s', (_name, create) => {
   });
 
   test('has the same rows after an undo as if the grade had never been given', async () => {
-    const store = create();
-    await grade(store, 'lease', 'good', NOON_MS);
-    const before = await allRows(store);
-    const [event] = await grade(store, 'lease', 'again', NOON_MS + DAY_MS);
-    expect(await allRows(store)).not.toEqual(before);
-    const undo: EventBody = { kind: 'gradeUndone', target: event?.id ?? '', card: 'lease', day: DAY + 1 };
+    const store = createStore();
+    await gradeCard(store, 'lease', 'good', NOON_MS);
+    const rowsBefore = await readAllRows(store);
+    const [event] = await gradeCard(store, 'lease', 'again', NOON_MS + DAY_MS);
+    expect(await readAllRows(store)).not.toEqual(rowsBefore);
+    const undo: EventBody = { kind: 'gradeUndone', target: event?.id ?? '', card: 'lease', day: TODAY + 1 };
     await unwrapValue(store.append([undo], { at: NOON_MS + DAY_MS + 1000, offset: 0 }));
-    expect(await allRows(store)).toEqual(before);
+    expect(await readAllRows(store)).toEqual(rowsBefore);
     expect(await unwrapValue(store.summary())).toMatchObject({ events: 3 });
   });
 
-  test('has the rows that a replay of its log gives, whatever is appended', async () => {
+  test('has rows that match a replay of its log, whatever is appended', async () => {
     await fc.assert(
       fc.asyncProperty(historyArbitrary, async ({ all }) => {
-        const store = create();
-        const given = new Map<string, string>();
-        const happened = all.filter(({ kind }) => kind !== 'clockCorrected');
-        for (const event of happened) {
-          const [recorded] = await unwrapValue(
-            store.append([withTarget(event, given)], { at: event.at, offset: event.offset }),
+        const store = createStore();
+        const newIds = new Map<string, string>();
+        const learnerEvents = all.filter(({ kind }) => kind !== 'clockCorrected');
+        for (const event of learnerEvents) {
+          const [appendedEvent] = await unwrapValue(
+            store.append([toEventBody(event, newIds)], { at: event.at, offset: event.offset }),
           );
-          given.set(event.id, recorded?.id ?? '');
+          newIds.set(event.id, appendedEvent?.id ?? '');
         }
         const log = await unwrapValue(store.events());
-        expect(log.filter(({ kind }) => kind !== 'clockCorrected')).toHaveLength(happened.length);
-        expect(await allRows(store)).toEqual(replayed(log));
+        expect(log.filter(({ kind }) => kind !== 'clockCorrected')).toHaveLength(learnerEvents.length);
+        expect(await readAllRows(store)).toEqual(replayRows(log));
         store.close();
       }),
       { numRuns: 30 },
     );
   });
 
-  test('has the rows that a replay of all events gives, in whatever order and pieces they are merged', async () => {
+  test('has rows that match a replay of all events, whatever order and chunk size they are merged in', async () => {
     await fc.assert(
-      fc.asyncProperty(shuffledEventsArbitrary, fc.integer({ min: 1, max: 9 }), async (events, piece) => {
-        const store = create();
-        for (let from = 0; from < events.length; from += piece) {
-          await unwrapValue(store.merge(events.slice(from, from + piece)));
+      fc.asyncProperty(shuffledEventsArbitrary, fc.integer({ min: 1, max: 9 }), async (events, chunkSize) => {
+        const store = createStore();
+        for (let from = 0; from < events.length; from += chunkSize) {
+          await unwrapValue(store.merge(events.slice(from, from + chunkSize)));
         }
         expect(await unwrapValue(store.events())).toEqual(sortEvents(events));
-        expect(await allRows(store)).toEqual(replayed(events));
+        expect(await readAllRows(store)).toEqual(replayRows(events));
         store.close();
       }),
       { numRuns: 30 },
     );
   });
 
-  test('removes exactly the events that a merge added, and keeps everything from before and after it', async () => {
+  test('undoes a merge by removing exactly the events that it added, and keeps everything from before and after it', async () => {
     await fc.assert(
-      fc.asyncProperty(historyArbitrary, async ({ logs: [own = [], other = []] }) => {
-        const store = create();
-        await unwrapValue(store.merge(own));
-        const { addedIds } = await unwrapValue(store.merge(other));
-        const [since] = await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'since' }], noon));
+      fc.asyncProperty(historyArbitrary, async ({ logs: [ownLog = [], otherLog = []] }) => {
+        const store = createStore();
+        await unwrapValue(store.merge(ownLog));
+        const { addedIds } = await unwrapValue(store.merge(otherLog));
+        const [laterEvent] = await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'since' }], noon));
         await unwrapValue(store.takeBack(addedIds));
-        const gone = new Set(addedIds);
+        const removedIds = new Set(addedIds);
         const log = await unwrapValue(store.events());
-        expect(new Set(log.map(({ id }) => id).filter((id) => !gone.has(id)))).toEqual(
+        expect(new Set(log.map(({ id }) => id).filter((id) => !removedIds.has(id)))).toEqual(
           new Set(log.map(({ id }) => id)),
         );
-        expect(log).toEqual(expect.arrayContaining([...own, since]));
+        expect(log).toEqual(expect.arrayContaining([...ownLog, laterEvent]));
         expect(await unwrapValue(store.summary())).toMatchObject({ events: log.length });
-        expect(await allRows(store)).toEqual(replayed(log));
+        expect(await readAllRows(store)).toEqual(replayRows(log));
         // Even if the removed events were from the future, the next event comes last, and a backup accepts it.
-        const [next] = await unwrapValue(store.append([{ kind: 'conceptDropped', concept: 'since' }], noon));
-        expect((await unwrapValue(store.events())).at(-1)).toEqual(next);
-        expect(next && validateEvent(next)).toMatchObject({ ok: true });
-        expect(await unwrapValue(store.merge(other))).toMatchObject({ added: addedIds.length });
+        const [nextEvent] = await unwrapValue(store.append([{ kind: 'conceptDropped', concept: 'since' }], noon));
+        expect((await unwrapValue(store.events())).at(-1)).toEqual(nextEvent);
+        expect(nextEvent && validateEvent(nextEvent)).toMatchObject({ ok: true });
+        expect(await unwrapValue(store.merge(otherLog))).toMatchObject({ added: addedIds.length });
         store.close();
       }),
       { numRuns: 30 },
@@ -364,7 +369,7 @@ describe.each(implementations)('a store %s', (_name, create) => {
   });
 
   test('merges a large log', async () => {
-    const store = create();
+    const store = createStore();
     const source = createMemoryStore(() => 'elsewhere');
     const bodies = Array.from({ length: 300 }, (_, index): EventBody => ({
       kind: 'conceptKept',
@@ -381,7 +386,7 @@ describe.each(implementations)('a store %s', (_name, create) => {
     });
   });
 
-  const known: LogEvent = {
+  const knownEvent: LogEvent = {
     id: 'other-1-n',
     device: 'other',
     seq: 1,
@@ -392,35 +397,42 @@ describe.each(implementations)('a store %s', (_name, create) => {
     concept: 'lease',
   };
 
-  test('reports what a merge added, and keeps events of kinds that it does not know', async () => {
-    const store = create();
-    const unknown: LogEvent = { ...known, id: 'other-2-n', seq: 2, kind: 'cardSung' };
-    expect(await unwrapValue(store.merge([known, unknown, known]))).toMatchObject({
+  test('reports what a merge added, and keeps events of unknown kinds', async () => {
+    const store = createStore();
+    const unknownEvent: LogEvent = { ...knownEvent, id: 'other-2-n', seq: 2, kind: 'cardSung' };
+    expect(await unwrapValue(store.merge([knownEvent, unknownEvent, knownEvent]))).toMatchObject({
       added: 2,
       alreadyInLog: 0,
       ofUnknownKind: 1,
     });
-    expect(await unwrapValue(store.merge([unknown]))).toMatchObject({ added: 0, alreadyInLog: 1, ofUnknownKind: 0 });
-    expect(await unwrapValue(store.events())).toEqual([known, unknown]);
+    expect(await unwrapValue(store.merge([unknownEvent]))).toMatchObject({
+      added: 0,
+      alreadyInLog: 1,
+      ofUnknownKind: 0,
+    });
+    expect(await unwrapValue(store.events())).toEqual([knownEvent, unknownEvent]);
   });
 
-  test('changes nothing if two merged events, or one of them and the log, have the same id but differ', async () => {
-    const store = create();
-    const fresh: LogEvent = { ...known, id: 'other-2-n', seq: 2 };
-    await unwrapValue(store.merge([known]));
-    const changed = { ...known, concept: 'quorum' };
-    expect(await unwrapError(store.merge([fresh, changed]))).toEqual({ kind: 'conflict', ids: ['other-1-n'] });
-    expect(await unwrapError(store.merge([fresh, { ...fresh, at: 4 }]))).toEqual({
+  test('changes nothing if a merged event has the same ID as a different event in the merge or in the log', async () => {
+    const store = createStore();
+    const newEvent: LogEvent = { ...knownEvent, id: 'other-2-n', seq: 2 };
+    await unwrapValue(store.merge([knownEvent]));
+    const conflictingEvent = { ...knownEvent, concept: 'quorum' };
+    expect(await unwrapError(store.merge([newEvent, conflictingEvent]))).toEqual({
+      kind: 'conflict',
+      ids: ['other-1-n'],
+    });
+    expect(await unwrapError(store.merge([newEvent, { ...newEvent, at: 4 }]))).toEqual({
       kind: 'conflict',
       ids: ['other-2-n'],
     });
-    expect(await unwrapValue(store.events())).toEqual([known]);
+    expect(await unwrapValue(store.events())).toEqual([knownEvent]);
   });
 
-  test('never uses a seq twice, even if a merge brings back events of its own', async () => {
-    const store = create();
+  test('never reuses a seq, even if a merge brings back this device’s own events', async () => {
+    const store = createStore();
     const { device } = await unwrapValue(store.summary());
-    const own: LogEvent = {
+    const ownEvent: LogEvent = {
       id: `${device}-7-old`,
       device,
       seq: 7,
@@ -430,15 +442,15 @@ describe.each(implementations)('a store %s', (_name, create) => {
       kind: 'conceptKept',
       concept: 'lease',
     };
-    await unwrapValue(store.merge([own]));
+    await unwrapValue(store.merge([ownEvent]));
     const [event] = await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'quorum' }], noon));
     expect(event?.seq).toBe(8);
   });
 
-  test('takes a new device id if a forged event has used its id with a seq that no device reaches', async () => {
-    const store = create();
-    const keep: EventBody = { kind: 'conceptKept', concept: 'lease' };
-    await unwrapValue(store.append([keep], noon));
+  test('switches to a new device ID if a forged event uses its ID with an impossibly high seq', async () => {
+    const store = createStore();
+    const keepEvent: EventBody = { kind: 'conceptKept', concept: 'lease' };
+    await unwrapValue(store.append([keepEvent], noon));
     const { device } = await unwrapValue(store.summary());
     const head = { id: `${device}-${MAX_SEQ}-x`, device, seq: MAX_SEQ, at: 5, offset: 0, tick: 5 };
     await unwrapValue(store.merge([{ ...head, kind: 'conceptKept', concept: 'quorum' }]));
@@ -449,7 +461,7 @@ describe.each(implementations)('a store %s', (_name, create) => {
   });
 
   test('uses only seqs above those in a clock correction, so that the correction never applies to later events', async () => {
-    const store = create();
+    const store = createStore();
     const { device } = await unwrapValue(store.summary());
     const correction = { id: 'z-1-x', device: 'z', seq: 1, at: 5, offset: 0, tick: 5, kind: 'clockCorrected' } as const;
     await unwrapValue(store.merge([{ ...correction, seen: [{ device, seq: 7 }] }]));
@@ -457,24 +469,24 @@ describe.each(implementations)('a store %s', (_name, create) => {
     expect(event?.seq).toBe(8);
   });
 
-  test('deletes everything, and then has a new device id', async () => {
-    const store = create();
+  test('deletes everything, and then has a new device ID', async () => {
+    const store = createStore();
     const { device } = await unwrapValue(store.summary());
-    await grade(store, 'lease', 'good', NOON_MS);
+    await gradeCard(store, 'lease', 'good', NOON_MS);
     await unwrapValue(store.deleteEverything());
-    const after = await unwrapValue(store.summary());
-    expect(after.events).toBe(0);
-    expect(after.device).not.toBe(device);
-    expect(await allRows(store)).toEqual(new Set());
-    expect(await grade(store, 'lease', 'good', NOON_MS)).toMatchObject([{ seq: 1, device: after.device }]);
+    const summaryAfter = await unwrapValue(store.summary());
+    expect(summaryAfter.events).toBe(0);
+    expect(summaryAfter.device).not.toBe(device);
+    expect(await readAllRows(store)).toEqual(new Set());
+    expect(await gradeCard(store, 'lease', 'good', NOON_MS)).toMatchObject([{ seq: 1, device: summaryAfter.device }]);
   });
 
   test('tells its listeners which kinds of subjects have changed, until they unsubscribe', async () => {
-    const store = create();
-    const heard: (readonly SubjectKind[])[] = [];
-    const stop = store.subscribe((kinds) => heard.push([...kinds].sort()));
-    await grade(store, 'lease', 'good', NOON_MS);
-    const other: LogEvent = {
+    const store = createStore();
+    const notifications: (readonly SubjectKind[])[] = [];
+    const unsubscribe = store.subscribe((kinds) => notifications.push([...kinds].sort()));
+    await gradeCard(store, 'lease', 'good', NOON_MS);
+    const otherDeviceEvent: LogEvent = {
       id: 'other-1-n',
       device: 'other',
       seq: 1,
@@ -485,17 +497,17 @@ describe.each(implementations)('a store %s', (_name, create) => {
       name: 'theme',
       value: 'dark',
     };
-    await unwrapValue(store.merge([other]));
-    await unwrapValue(store.merge([other]));
-    stop();
+    await unwrapValue(store.merge([otherDeviceEvent]));
+    await unwrapValue(store.merge([otherDeviceEvent]));
+    unsubscribe();
     await unwrapValue(store.deleteEverything());
-    expect(heard).toEqual([['card', 'day'], ['settings']]);
+    expect(notifications).toEqual([['card', 'day'], ['settings']]);
   });
 
-  test('writes every event exactly once if several calls record at the same time', async () => {
-    const store = create();
-    const keep = (concept: string) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], noon));
-    const events = (await Promise.all(['lease', 'quorum', 'fencing'].map(keep))).flat();
+  test('writes every event exactly once if several appends run at the same time', async () => {
+    const store = createStore();
+    const keepConcept = (concept: string) => unwrapValue(store.append([{ kind: 'conceptKept', concept }], noon));
+    const events = (await Promise.all(['lease', 'quorum', 'fencing'].map(keepConcept))).flat();
     expect(new Set(events.map(({ seq }) => seq))).toEqual(new Set([1, 2, 3]));
     expect(new Set(events.map(({ tick }) => tick)).size).toBe(3);
     const rows: readonly RowsByKind['concept'][] = await unwrapValue(store.rows('concept'));

@@ -1,12 +1,12 @@
 /**
- * Every schema of the database that was ever released. The tests create a database with each of them and open it with
- * the current code. Add a schema here when it is released, and never change it afterwards.
+ * Every database schema that has ever been released. The tests create a database with each one and open it with the
+ * current code. Add a schema here when it's released, and never change it afterwards.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
 
 export interface ShippedSchema {
   readonly schema: number;
-  /** The version number that it had in IndexedDB. */
+  /** The IndexedDB version number that the schema was released with. */
   readonly version: number;
   readonly create: (database: IDBDatabase, events: readonly LogEvent[]) => void;
 }

@@ -7,37 +7,39 @@ const time = { at: Date.UTC(2026, 2, 1, 12), offset: 0 };
 beforeEach(resetIndexedDb);
 afterEach(() => vi.restoreAllMocks());
 
-async function openedStore() {
+async function openStore() {
   const store = openTestStore();
   await unwrapValue(store.summary());
   return { store, write: () => store.append([{ kind: 'conceptKept', concept: 'quorum' }], time) };
 }
 
-test('a write resolves only after its transaction has committed, and asks for a commit that reaches the disk', async () => {
-  const { write } = await openedStore();
-  const happened: string[] = [];
-  const { transaction } = IDBDatabase.prototype;
+test('a write uses strict durability, and resolves only after its transaction has committed', async () => {
+  const { write } = await openStore();
+  const timeline: string[] = [];
+  const { transaction: originalTransaction } = IDBDatabase.prototype;
   vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementation(function (
     this: IDBDatabase,
     stores,
     mode,
     options,
   ) {
-    const begun = transaction.call(this, stores, mode, options);
-    if (mode === 'readwrite') begun.addEventListener('complete', () => happened.push(`${options?.durability} commit`));
-    return begun;
+    const newTransaction = originalTransaction.call(this, stores, mode, options);
+    if (mode === 'readwrite')
+      newTransaction.addEventListener('complete', () => timeline.push(`${options?.durability} commit`));
+    return newTransaction;
   });
   await unwrapValue(write());
-  happened.push('resolved');
-  expect(happened).toEqual(['strict commit', 'resolved']);
+  timeline.push('resolved');
+  expect(timeline).toEqual(['strict commit', 'resolved']);
 });
 
 test('a write fails if the disk turns out to be full after its last request has succeeded', async () => {
-  const { store, write } = await openedStore();
+  const { store, write } = await openStore();
   const { put } = IDBObjectStore.prototype;
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (this: IDBObjectStore, value, key) {
     const request = put.call(this, value, key);
-    // The head of the log is written last. A browser aborts with an error of its own, which only this method can do.
+    // The log's head is written last. Only fake-indexeddb's internal `_abort` can abort with a specific error, as a
+    // browser does.
     const transaction = this.transaction as unknown as { _abort: (name: string) => void };
     if (key === 'head') {
       request.addEventListener('success', () => setImmediate(() => transaction._abort('QuotaExceededError')));

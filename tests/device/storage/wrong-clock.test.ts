@@ -1,6 +1,6 @@
 /**
- * The clock of a device can be wrong by hours or years, and be corrected later. Whatever a learner did last must win
- * all the same, and no card may be kept away until a day that is years ahead.
+ * A device's clock can be wrong by hours or years, and be corrected later. The learner's latest action must still win,
+ * and no card may be postponed until a day that's years ahead.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const NOW_MS = Date.UTC(2026, 2, 1, 12);
 
-/** How wrong the clock is. */
+/** How far the clock is from the true time, in ms. */
 const clockErrors = [
   ['2 days ahead', 2 * DAY_MS],
   ['a year ahead', 365 * DAY_MS],
@@ -28,18 +28,19 @@ const clockErrors = [
   ['a year behind', -365 * DAY_MS],
 ] as const;
 
-interface Change {
+interface ChangeCase {
   readonly name: string;
   readonly first: EventBody;
   readonly last: EventBody;
+  /** The kind and key of the row that both events change. */
   readonly row: readonly [SubjectKind, string];
-  /** What the row must contain after `last`. */
+  /** The fields that the row must have after `last`. */
   readonly said: Partial<RowsByKind[SubjectKind]>;
 }
 
-const place = { section: 'leases', module: '5.2' };
-const tried = { puzzle: 'shop', round: 'silence', hints: 0, wrongClaims: 0, rung: 'alone' } as const;
-const changes: readonly Change[] = [
+const sectionFields = { section: 'leases', module: '5.2' };
+const attemptFields = { puzzle: 'shop', round: 'silence', hints: 0, wrongClaims: 0, rung: 'alone' } as const;
+const changeCases: readonly ChangeCase[] = [
   {
     name: 'a setting',
     first: { kind: 'settingChanged', name: 'theme', value: 'dark' },
@@ -56,8 +57,8 @@ const changes: readonly Change[] = [
   },
   {
     name: 'the place in a section',
-    first: { kind: 'sectionReached', ...place, screen: 7 },
-    last: { kind: 'sectionReached', ...place, screen: 2 },
+    first: { kind: 'sectionReached', ...sectionFields, screen: 7 },
+    last: { kind: 'sectionReached', ...sectionFields, screen: 2 },
     row: ['section', 'leases'],
     said: { screen: 2 },
   },
@@ -77,8 +78,8 @@ const changes: readonly Change[] = [
   },
   {
     name: 'a puzzle that was left open',
-    first: { kind: 'puzzleAttempted', ...tried, path: [1, 2, 3] },
-    last: { kind: 'puzzleAttempted', ...tried, path: [0] },
+    first: { kind: 'puzzleAttempted', ...attemptFields, path: [1, 2, 3] },
+    last: { kind: 'puzzleAttempted', ...attemptFields, path: [0] },
     row: ['puzzle', 'shop'],
     said: { rounds: { silence: { open: { path: [0] } } } } as unknown as Partial<RowsByKind['puzzle']>,
   },
@@ -91,18 +92,18 @@ const changes: readonly Change[] = [
   },
 ];
 
-describe.each(clockErrors)('with a clock %s', (_name, wrongMs) => {
-  test.each(changes)(
+describe.each(clockErrors)('with a clock %s', (_name, clockErrorMs) => {
+  test.each(changeCases)(
     '$name: the last change wins, whether it is made while the clock is wrong or after it was corrected',
     async (change) => {
       resetIndexedDb();
       const store = openTestStore();
       const write = (body: EventBody, at: number) => unwrapValue(store.append([body], { at, offset: 0 }));
-      await write(change.first, NOW_MS + wrongMs);
+      await write(change.first, NOW_MS + clockErrorMs);
       await write(change.last, NOW_MS + 1000);
       expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.said);
       await write(change.first, NOW_MS + 2000);
-      await write(change.last, NOW_MS + wrongMs + 3000);
+      await write(change.last, NOW_MS + clockErrorMs + 3000);
       expect(await unwrapValue(store.row(...change.row))).toMatchObject(change.said);
       store.close();
     },
@@ -111,77 +112,80 @@ describe.each(clockErrors)('with a clock %s', (_name, wrongMs) => {
   test('a card graded with the wrong clock can be graded again once the clock is right, and returns tomorrow if forgotten', async () => {
     const store = createMemoryStore(createTokenCounter());
     const today = toStudyDay({ at: NOW_MS, offset: 0 });
-    await grade(store, 'good', NOW_MS - 30 * DAY_MS);
-    await grade(store, 'good', NOW_MS + wrongMs);
-    const wrong = await unwrapValue(store.row('card', 'lease'));
-    if (wrongMs > DAY_MS) expect(wrong && getNextShowDay(wrong, today)).toBeLessThanOrEqual(today);
-    await grade(store, 'again', NOW_MS + 1000);
+    await gradeCard(store, 'good', NOW_MS - 30 * DAY_MS);
+    await gradeCard(store, 'good', NOW_MS + clockErrorMs);
+    const rowAfterWrongClock = await unwrapValue(store.row('card', 'lease'));
+    if (clockErrorMs > DAY_MS)
+      expect(rowAfterWrongClock && getNextShowDay(rowAfterWrongClock, today)).toBeLessThanOrEqual(today);
+    await gradeCard(store, 'again', NOW_MS + 1000);
     expect(await unwrapValue(store.row('card', 'lease'))).toMatchObject({ dueDay: today + 1 });
   });
 });
 
-async function grade(store: ProgressStore, given: 'again' | 'good', at: number): Promise<void> {
+async function gradeCard(store: ProgressStore, grade: 'again' | 'good', at: number): Promise<void> {
   const now = { at, offset: 0 };
   const preview = await unwrapValue(previewGrades({ progress: store, clock: { now: () => now } }, 'lease', 1));
-  await unwrapValue(store.append([createCardGradedEvent(preview, given, 'review', 4000)], now));
+  await unwrapValue(store.append([createCardGradedEvent(preview, grade, 'review', 4000)], now));
 }
 
-const steps = fc.array(
+const stepsArbitrary = fc.array(
   fc.record({
     device: fc.nat(1),
     action: fc.constantFrom('choose', 'choose', 'grade', 'merge'),
     hoursLater: fc.constantFrom(0.01, 5, 30, 400),
-    /** How wrong the clock of the device is during this step. */
+    /** How many days ahead the device's clock is during this step. A negative value means that it's behind. */
     wrongDays: fc.constantFrom(0, 0, 0.5, 2, 365, 3650, -2, -365),
   }),
   { maxLength: 25 },
 );
 
-test('even if clocks jump by years, a change wins over all changes that its device had seen, and no card is kept away for years', async () => {
+test('even if clocks jump by years, a change wins over all changes that its device had seen, and no card is postponed for years', async () => {
   await fc.assert(
-    fc.asyncProperty(steps, async (taken) => {
+    fc.asyncProperty(stepsArbitrary, async (steps) => {
       const newToken = createTokenCounter();
       const stores = [createMemoryStore(newToken), createMemoryStore(newToken)] as const;
-      const merge = async () => {
+      const mergeBothWays = async () => {
         for (const [from, to] of [stores, stores.toReversed()]) {
           await unwrapValue(to?.merge(await unwrapValue(from?.events())));
         }
       };
-      let trueMs = NOW_MS;
-      let choice = 0;
-      /** The last choice on each device, by true time. A merge gives both devices the choice that won. */
-      const chosen = [0, 0];
-      for (const { device, action, hoursLater, wrongDays } of taken) {
-        trueMs += hoursLater * HOUR_MS;
+      let trueTimeMs = NOW_MS;
+      let latestChoice = 0;
+      /** Each device's latest choice of the setting, by true time. A merge gives both devices the choice that won. */
+      const choiceByDevice = [0, 0];
+      for (const { device, action, hoursLater, wrongDays } of steps) {
+        trueTimeMs += hoursLater * HOUR_MS;
         const store = stores[device] ?? stores[0];
-        const at = Math.round(trueMs + wrongDays * DAY_MS);
+        const at = Math.round(trueTimeMs + wrongDays * DAY_MS);
         if (action === 'grade') {
-          await grade(store, 'good', at);
+          await gradeCard(store, 'good', at);
         } else if (action === 'choose') {
-          chosen[device] = ++choice;
+          choiceByDevice[device] = ++latestChoice;
           await unwrapValue(
-            store.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: choice }], { at, offset: 0 }),
+            store.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: latestChoice }], { at, offset: 0 }),
           );
-          expect((await unwrapValue(store.row('settings', 'all')))?.newCardsPerDay).toBe(choice);
+          expect((await unwrapValue(store.row('settings', 'all')))?.newCardsPerDay).toBe(latestChoice);
         } else {
-          await merge();
-          const rows = await Promise.all(stores.map((one) => unwrapValue(one.row('settings', 'all'))));
+          await mergeBothWays();
+          const rows = await Promise.all(stores.map((deviceStore) => unwrapValue(deviceStore.row('settings', 'all'))));
           expect(rows[0]).toEqual(rows[1]);
           const winner = rows[0]?.newCardsPerDay ?? 0;
-          // If both devices chose something since the last merge, either choice may win, because neither knew of the
-          // other. If only one of them did, its choice has to win.
-          expect(chosen).toContain(winner);
-          chosen.fill(winner);
+          // If both devices have changed the setting since the last merge, either choice may win, because neither
+          // device knew about the other's. If only one device changed it, that choice must win.
+          expect(choiceByDevice).toContain(winner);
+          choiceByDevice.fill(winner);
         }
       }
-      await merge();
-      const [row, other] = await Promise.all(stores.map((one) => unwrapValue(one.row('card', 'lease'))));
-      expect(row).toEqual(other);
+      await mergeBothWays();
+      const [row, otherRow] = await Promise.all(
+        stores.map((deviceStore) => unwrapValue(deviceStore.row('card', 'lease'))),
+      );
+      expect(row).toEqual(otherRow);
       if (row === undefined) return;
-      const today = toStudyDay({ at: trueMs, offset: 0 });
-      await grade(stores[0], 'again', trueMs);
-      const after = await unwrapValue(stores[0].row('card', 'lease'));
-      expect(after && getNextShowDay(after, today)).toBe(today + 1);
+      const today = toStudyDay({ at: trueTimeMs, offset: 0 });
+      await gradeCard(stores[0], 'again', trueTimeMs);
+      const rowAfterMiss = await unwrapValue(stores[0].row('card', 'lease'));
+      expect(rowAfterMiss && getNextShowDay(rowAfterMiss, today)).toBe(today + 1);
     }),
     { numRuns: 60 },
   );

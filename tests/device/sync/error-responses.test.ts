@@ -1,6 +1,7 @@
 /**
- * Maps each refusal to its cause. The answers are played back here, so no request leaves the process. Each group says
- * where its answers come from, and only those marked "recorded" were seen on a real server by this project.
+ * Checks that each error response is mapped to the right cause. The responses are replayed here, so no request leaves
+ * the process. Each group gives the source of its responses, and only those marked "recorded" were captured from a real
+ * server by this project.
  */
 import { describe, expect, test } from 'vitest';
 import { describeSyncProblem } from '#view/features/sync/sync-error-messages.ts';
@@ -11,20 +12,26 @@ import type { RemoteError } from '#device/sync/remote.ts';
 import { unwrapError } from '#tests/support/stores.ts';
 import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
 
-type Call = 'list' | 'read' | 'write';
-/** With a bucket, the message begins with the error's code and a colon. */
-type Refusal = readonly [situation: string, call: Call, status: number, message: string, cause: RemoteError['kind']];
+type RemoteMethod = 'list' | 'read' | 'write';
+/** For a bucket, `message` starts with the S3 error code and a colon. */
+type ErrorCase = readonly [
+  situation: string,
+  method: RemoteMethod,
+  status: number,
+  message: string,
+  cause: RemoteError['kind'],
+];
 
 const repository = { api: 'https://git.example/api/v1', repository: 'you/progress', token: 'the-token' };
 const bucket = { address: 'https://s3.example/b', region: 'auto', accessKeyId: 'the-id', secret: 'the-secret' };
-const accesses: Readonly<Record<RemoteAccess['kind'], RemoteAccess>> = {
+const accessByKind: Readonly<Record<RemoteAccess['kind'], RemoteAccess>> = {
   github: { kind: 'github', ...repository, api: 'https://api.github.com' },
   gitea: { kind: 'gitea', ...repository },
   s3: { kind: 's3', ...bucket },
 };
 
 // prettier-ignore
-const groups: readonly (readonly [source: string, kind: RemoteAccess['kind'], refusals: readonly Refusal[]])[] = [
+const caseGroups: readonly (readonly [source: string, kind: RemoteAccess['kind'], cases: readonly ErrorCase[]])[] = [
   ['recorded from Gitea 1.25.5', 'gitea', [
     ['a wrong token', 'list', 401, 'invalid username, password or token', 'bad-token'],
     ['a missing repository', 'list', 404, 'not found', 'not-found'],
@@ -91,44 +98,56 @@ const groups: readonly (readonly [source: string, kind: RemoteAccess['kind'], re
   ]],
 ];
 
-function refusedWith(kind: RemoteAccess['kind'], call: Call, status: number, body: string): Promise<RemoteError> {
-  const remote = openRemote(accesses[kind], { ...loopbackNetwork, fetch: async () => new Response(body, { status }) });
-  const calls = {
+function getErrorForResponse(
+  kind: RemoteAccess['kind'],
+  method: RemoteMethod,
+  status: number,
+  body: string,
+): Promise<RemoteError> {
+  const remote = openRemote(accessByKind[kind], {
+    ...loopbackNetwork,
+    fetch: async () => new Response(body, { status }),
+  });
+  const methods = {
     list: remote.list,
     read: () => remote.read({ name: 'a.bin', version: 'v', bytes: 1 }),
     write: () => remote.write('a.bin', Uint8Array.of(1), null),
   };
-  return unwrapError<RemoteError>(calls[call]());
+  return unwrapError<RemoteError>(methods[method]());
 }
 
-describe.each(groups)('%s', (_source, kind, refusals) => {
-  test.each(refusals)('%s', async (_situation, call, status, message, cause) => {
-    const [, code, said = ''] = (kind === 's3' ? /^(\w+): (.*)/ : /()(.*)/s).exec(message) ?? [];
-    const xml = `<Error><Code>${code}</Code><Message>${said}</Message></Error>`;
-    const refusal = await refusedWith(kind, call, status, kind === 's3' ? xml : JSON.stringify({ message }));
-    expect(refusal.kind).toBe(cause);
-    expect(refusal.serverMessage ?? '').toBe(said.replace(/\s+/g, ' '));
-    const isCalledPassing = /usually temporary|can continue after that/.test(
-      describeSyncProblem(refusal, accesses[kind], true),
+describe.each(caseGroups)('%s', (_source, kind, errorCases) => {
+  test.each(errorCases)('%s', async (_situation, method, status, message, cause) => {
+    // Only S3 messages start with a code. For the other remotes, `()` captures an empty code.
+    const [, code, serverMessage = ''] = (kind === 's3' ? /^(\w+): (.*)/ : /()(.*)/s).exec(message) ?? [];
+    const xml = `<Error><Code>${code}</Code><Message>${serverMessage}</Message></Error>`;
+    const error = await getErrorForResponse(kind, method, status, kind === 's3' ? xml : JSON.stringify({ message }));
+    expect(error.kind).toBe(cause);
+    expect(error.serverMessage ?? '').toBe(serverMessage.replace(/\s+/g, ' '));
+    const isDescribedAsTransient = /usually temporary|can continue after that/.test(
+      describeSyncProblem(error, accessByKind[kind], true),
     );
-    expect(isCalledPassing).toBe(isTransientProblem(refusal));
+    expect(isDescribedAsTransient).toBe(isTransientProblem(error));
   });
 });
 
-test.each(['github', 'gitea', 's3'] as const)('the error page of a proxy before %s is an outage', async (kind) => {
-  expect(await refusedWith(kind, 'list', 502, '<h1>Bad Gateway</h1>')).toEqual({ kind: 'busy', status: 502 });
+test.each(['github', 'gitea', 's3'] as const)(
+  'an error page from a proxy in front of %s is treated as an outage',
+  async (kind) => {
+    expect(await getErrorForResponse(kind, 'list', 502, '<h1>Bad Gateway</h1>')).toEqual({ kind: 'busy', status: 502 });
+  },
+);
+
+test.each(['gitea', 's3'] as const)('a proxy in front of %s can reject an upload as too large', async (kind) => {
+  expect(await getErrorForResponse(kind, 'write', 413, '<h1>Too Large</h1>')).toEqual({ kind: 'upload-too-large' });
 });
 
-test.each(['gitea', 's3'] as const)('a proxy before %s can refuse an upload for its size', async (kind) => {
-  expect(await refusedWith(kind, 'write', 413, '<h1>Too Large</h1>')).toEqual({ kind: 'upload-too-large' });
-});
-
-test('the message of a server is cut short, stands on one line and never repeats a secret', async () => {
-  const said = async (message: unknown) =>
-    (await refusedWith('gitea', 'list', 401, JSON.stringify({ message }))).serverMessage;
-  expect(await said('No token\n[sha: the-token]\u202e')).toBe('No token [sha: …]');
-  expect(await said('x'.repeat(100_000))).toHaveLength(241);
-  expect(await said({ not: 'a text' })).toBeUndefined();
+test('a server’s message is truncated, put on one line, and never includes a secret', async () => {
+  const getServerMessage = async (message: unknown) =>
+    (await getErrorForResponse('gitea', 'list', 401, JSON.stringify({ message }))).serverMessage;
+  expect(await getServerMessage('No token\n[sha: the-token]\u202e')).toBe('No token [sha: …]');
+  expect(await getServerMessage('x'.repeat(100_000))).toHaveLength(241);
+  expect(await getServerMessage({ not: 'a text' })).toBeUndefined();
   const xml = '<Error><Message>No such key: the-id, &lt;the-secret&gt;</Message></Error>';
-  expect((await refusedWith('s3', 'list', 403, xml)).serverMessage).toBe('No such key: …, <…>');
+  expect((await getErrorForResponse('s3', 'list', 403, xml)).serverMessage).toBe('No such key: …, <…>');
 });

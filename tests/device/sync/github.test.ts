@@ -1,4 +1,4 @@
-/** The differences of GitHub that its documentation describes, against a fake server on loopback. */
+/** Tests the GitHub-specific behaviour that its documentation describes, against a fake server on loopback. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { SyncNetwork } from '#device/sync/http.ts';
 import { openRemote } from '#device/sync/open-remote.ts';
@@ -11,7 +11,7 @@ import { testRemoteContract } from '#tests/support/sync/remote-contract.ts';
 import { loopbackNetwork } from '#tests/support/sync/storage-server.ts';
 import { createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
 
-describe('the contract', () => testRemoteContract(startFakeGitHub));
+describe('the Remote contract', () => testRemoteContract(startFakeGitHub));
 
 const NOW_MS = Date.UTC(2026, 2, 2);
 let github: FakeGitHub;
@@ -20,25 +20,37 @@ beforeAll(async () => {
 });
 afterAll(() => github.stop());
 
-async function remoteWith(interfere: FakeGitHub['intercept'], network: Partial<SyncNetwork> = {}) {
-  github.intercept = interfere;
+async function openInterceptedRemote(intercept: FakeGitHub['intercept'], network: Partial<SyncNetwork> = {}) {
+  github.intercept = intercept;
   return openRemote((await github.newStorage()).access, { ...loopbackNetwork, nowMs: () => NOW_MS, ...network });
 }
 
-const usedUp = (seconds: number) => ({
+const buildExhaustedLimitHeaders = (secondsUntilReset: number) => ({
   'x-ratelimit-remaining': '0',
-  'x-ratelimit-reset': `${NOW_MS / 1000 + seconds}`,
+  'x-ratelimit-reset': `${NOW_MS / 1000 + secondsUntilReset}`,
 });
-const limit = (seconds: number): RemoteError => ({ kind: 'rate-limit', waitMs: seconds * 1000 });
+const buildRateLimitError = (waitSeconds: number): RemoteError => ({ kind: 'rate-limit', waitMs: waitSeconds * 1000 });
 
 test.each<[string, FakeReply, RemoteError]>([
-  ['a used-up limit lasts until its reset', { status: 403, headers: usedUp(600) }, limit(600)],
-  ['a wrong clock cannot make that longer than an hour', { status: 429, headers: usedUp(90_000) }, limit(3600)],
-  ['a secondary limit lasts as long as it says', { status: 403, headers: { 'retry-after': '120' } }, limit(120)],
+  [
+    'a used-up limit lasts until its reset',
+    { status: 403, headers: buildExhaustedLimitHeaders(600) },
+    buildRateLimitError(600),
+  ],
+  [
+    'a wrong clock cannot make that longer than an hour',
+    { status: 429, headers: buildExhaustedLimitHeaders(90_000) },
+    buildRateLimitError(3600),
+  ],
+  [
+    'a secondary limit lasts as long as it says',
+    { status: 403, headers: { 'retry-after': '120' } },
+    buildRateLimitError(120),
+  ],
   [
     'or a minute if it names no time',
     { status: 403, body: { message: 'A secondary rate limit.' } },
-    { ...limit(60), serverMessage: 'A secondary rate limit.' },
+    { ...buildRateLimitError(60), serverMessage: 'A secondary rate limit.' },
   ],
   [
     'any other 403 is a missing permission',
@@ -62,42 +74,42 @@ test.each<[string, FakeReply, RemoteError]>([
   ],
   ['a failing server is tried again', { status: 502 }, { kind: 'busy', status: 502 }],
   ['an endless answer is cut off', { status: 200, body: 'x'.repeat(10_000_001) }, { kind: 'too-large' }],
-])('%s', async (_title, answer, error) => {
-  expect(await unwrapError((await remoteWith(() => answer)).list())).toEqual(error);
+])('%s', async (_title, reply, error) => {
+  expect(await unwrapError((await openInterceptedRemote(() => reply)).list())).toEqual(error);
 });
 
-test('a public repository is refused', async () => {
-  const remote = await remoteWith(() => ({ status: 200, body: { private: false, default_branch: 'main' } }));
+test('a public repository is rejected', async () => {
+  const remote = await openInterceptedRemote(() => ({ status: 200, body: { private: false, default_branch: 'main' } }));
   expect(await remote.check?.()).toEqual({ ok: false, error: { kind: 'public-repository' } });
 });
 
 test('the files are found on the default branch if HEAD is not accepted as a tree', async () => {
-  const remote = await remoteWith(({ url }) => (url?.includes('/HEAD') ? { status: 404 } : undefined));
+  const remote = await openInterceptedRemote(({ url }) => (url?.includes('/HEAD') ? { status: 404 } : undefined));
   await unwrapValue(remote.write('a.bin', Uint8Array.of(1), null));
   expect(await unwrapValue(remote.list())).toHaveLength(1);
 });
 
 test('writes are a second apart, bypass the cache, and send only headers that CORS allows', async () => {
-  const waits: number[] = [];
-  const sent: RequestInit[] = [];
-  const remote = await remoteWith(() => undefined, {
-    wait: async (ms) => void waits.push(ms),
+  const waitsMs: number[] = [];
+  const sentRequests: RequestInit[] = [];
+  const remote = await openInterceptedRemote(() => undefined, {
+    wait: async (ms) => void waitsMs.push(ms),
     fetch: (url, init) => {
-      sent.push(init);
+      sentRequests.push(init);
       return loopbackNetwork.fetch(url, init);
     },
   });
   for (const name of ['a.bin', 'b.bin', 'c.bin']) await unwrapValue(remote.write(name, Uint8Array.of(1), null));
-  expect(waits).toEqual([1000, 1000]);
-  expect(sent[0]).toMatchObject({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
-  expect(Object.keys(sent[0]?.headers ?? {})).toEqual(['authorization', 'accept', 'content-type']);
+  expect(waitsMs).toEqual([1000, 1000]);
+  expect(sentRequests[0]).toMatchObject({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
+  expect(Object.keys(sentRequests[0]?.headers ?? {})).toEqual(['authorization', 'accept', 'content-type']);
 });
 
 test('nothing is uploaded once the repository has been made public', async () => {
-  const device = await createSyncingDevice(await remoteWith(() => undefined));
+  const device = await createSyncingDevice(await openInterceptedRemote(() => undefined));
   await unwrapValue(device.sync());
-  const isPublic = { status: 200, body: { private: false, default_branch: 'main' } };
-  github.intercept = ({ url = '' }) => (/progress-\d+$/.test(url) ? isPublic : undefined);
+  const publicRepositoryReply = { status: 200, body: { private: false, default_branch: 'main' } };
+  github.intercept = ({ url = '' }) => (/progress-\d+$/.test(url) ? publicRepositoryReply : undefined);
   github.requests.length = 0;
   await device.keep('lease');
   expect(await unwrapError(device.sync())).toEqual({ kind: 'public-repository' });
@@ -105,7 +117,7 @@ test('nothing is uploaded once the repository has been made public', async () =>
 });
 
 test('files are downloaded one at a time', async () => {
-  const remote = await remoteWith(() => undefined);
+  const remote = await openInterceptedRemote(() => undefined);
   for (let count = 0; count < 3; count++) await unwrapValue((await createSyncingDevice(remote)).sync());
   const steps: string[] = [];
   const read: typeof remote.read = (file) => {
@@ -116,20 +128,23 @@ test('files are downloaded one at a time', async () => {
   expect(steps.join(' ')).toBe('begin end begin end begin end');
 });
 
-test('many pictures go in files of at most 1 MB, with at most six commits in any minute', async () => {
+test('many images are uploaded in files of at most 1 MB, with at most six commits in any minute', async () => {
   let nowMs = 0;
-  const writesMs: number[] = [];
+  const writeTimesMs: number[] = [];
   const { access } = await github.newStorage();
-  github.intercept = ({ method }) => void (method === 'PUT' && writesMs.push(nowMs));
+  github.intercept = ({ method }) => void (method === 'PUT' && writeTimesMs.push(nowMs));
   const network = { ...loopbackNetwork, wait: async (ms: number) => void (nowMs += ms) };
   const device = await createSyncingDevice(openRemote(access, network), { network });
   await device.writeCard('many', await Promise.all(Array.from({ length: 16 }, (_, seed) => testImage(seed, 720, 720))));
-  // The app opens the storage anew for each sync.
+  // The app reopens the remote for each sync.
   const syncAgain = () =>
     sync({ ...device.parts, remote: openRemote(access, network) }, { isThorough: false, nowMs: 0 });
   while ((await unwrapValue(syncAgain())).images?.hasMore);
   const files = await unwrapValue(device.parts.remote.list());
   expect(files).toHaveLength(17);
   expect(Math.max(...files.map(({ bytes }) => bytes))).toBeLessThanOrEqual(1_000_000);
-  for (const from of writesMs) expect(writesMs.filter((at) => at >= from && at < from + 60_000).length).toBeLessThan(7);
+  for (const windowStartMs of writeTimesMs)
+    expect(
+      writeTimesMs.filter((timeMs) => timeMs >= windowStartMs && timeMs < windowStartMs + 60_000).length,
+    ).toBeLessThan(7);
 });

@@ -6,13 +6,13 @@ import { unwrapValue } from '#tests/support/stores.ts';
 import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
 
-const CARDS = 20_000;
+const CARD_COUNT = 20_000;
 
 test('an import of 20,000 cards reaches the other device, and the next answer does not send it again', async () => {
   const remote = createMemoryRemote();
   const laptop = await createSyncingDevice(remote);
   const phone = await createSyncingDevice(remote);
-  const edits = Array.from({ length: CARDS }, (_, index) =>
+  const edits = Array.from({ length: CARD_COUNT }, (_, index) =>
     buildWritingEdit(`own-${index}`, undefined, {
       prompt: `Frage ${index}: 合意とは何か`,
       answer: `Antwort ${index} `.repeat(20),
@@ -24,7 +24,7 @@ test('an import of 20,000 cards reaches the other device, and the next answer do
   for (const device of [laptop, phone, laptop]) await unwrapValue(device.sync());
   expect(remote.files.size).toBeGreaterThan(3);
   for (const { content } of remote.files.values()) expect(content.length).toBeLessThan(MAX_SYNC_DOWNLOAD_BYTES);
-  expect(await unwrapValue(phone.store.rows('ownCard'))).toHaveLength(CARDS);
+  expect(await unwrapValue(phone.store.rows('ownCard'))).toHaveLength(CARD_COUNT);
   expect(getFieldText(await unwrapValue(phone.store.row('ownCard', 'own-19999')), 'prompt')).toBe(
     'Frage 19999: 合意とは何か',
   );

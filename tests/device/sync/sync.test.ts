@@ -10,8 +10,11 @@ import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 import { createMemoryRemote } from '#tests/support/sync/memory-remote.ts';
 import { buildPastGrades, buildSyncKey, MORNING_MS, createSyncingDevice } from '#tests/support/sync/syncing-device.ts';
 
-/** Two devices that are in step, after each has recorded one event. */
-async function pair() {
+/**
+ * Sets up two devices that are in sync, after each has recorded one event. `putOther` stores `otherFile`, an encrypted
+ * file from a third device.
+ */
+async function setUpSyncedDevices() {
   const remote = createMemoryRemote();
   const phone = await createSyncingDevice(remote);
   const laptop = await createSyncingDevice(remote);
@@ -26,29 +29,29 @@ async function pair() {
   return { remote, phone, laptop, phoneFile, laptopFile, otherFile, putOther };
 }
 
-const lines = (events: readonly object[]): string => events.map((event) => `${JSON.stringify(event)}\n`).join('');
+const toJsonLines = (events: readonly object[]): string => events.map((event) => `${JSON.stringify(event)}\n`).join('');
 
 test('a sync with nothing new only lists the files', async () => {
-  const { remote, phone } = await pair();
+  const { remote, phone } = await setUpSyncedDevices();
   expect(await unwrapValue(phone.sync())).toEqual({ received: 0, sent: 0, stored: 2, troubles: [] });
   expect(remote.calls).toEqual(['list']);
 });
 
 test('a new event costs one small write and one read, however long the log is', async () => {
-  const { remote, phone, laptop, phoneFile } = await pair();
+  const { remote, phone, laptop, phoneFile } = await setUpSyncedDevices();
   await unwrapValue(phone.store.merge(buildPastGrades(3000)));
   for (const device of [phone, laptop]) await unwrapValue(device.sync());
   remote.calls.length = 0;
   await phone.keep('lease');
   for (const device of [phone, laptop]) await unwrapValue(device.sync());
-  const next = phoneFile.replace('-1.bin', '-2.bin');
-  expect(remote.calls).toEqual(['list', `write ${next}`, 'list', `read ${next}`]);
-  expect(remote.files.get(next)?.content.length).toBeLessThan(300);
+  const nextFile = phoneFile.replace('-1.bin', '-2.bin');
+  expect(remote.calls).toEqual(['list', `write ${nextFile}`, 'list', `read ${nextFile}`]);
+  expect(remote.files.get(nextFile)?.content.length).toBeLessThan(300);
   expect(await laptop.events()).toEqual(await phone.events());
 });
 
-test('a full log stops the sync with its own problem, which needs the learner, and no file is marked as read', async () => {
-  const { phone, laptop } = await pair();
+test('a full log stops the sync with a specific problem that needs attention, and no file is marked as read', async () => {
+  const { phone, laptop } = await setUpSyncedDevices();
   await phone.keep('lease');
   await unwrapValue(phone.sync());
   const log = { ...laptop.parts.log, merge: async () => failed({ kind: 'too-many-events' } as const) };
@@ -58,18 +61,19 @@ test('a full log stops the sync with its own problem, which needs the learner, a
   expect(await unwrapValue(laptop.sync())).toMatchObject({ received: 1 });
 });
 
-test('a file shows nothing of its events, and does not open under another name', async () => {
-  const { remote, laptop, phoneFile, otherFile } = await pair();
+test('a file reveals nothing about its events, and cannot be decrypted under another name', async () => {
+  const { remote, laptop, phoneFile, otherFile } = await setUpSyncedDevices();
   const content = remote.files.get(phoneFile)?.content ?? new Uint8Array();
-  for (const telltale of [Buffer.from('concept'), Buffer.of(0x1f, 0x8b, 8, 0)]) {
-    expect(Buffer.from(content).includes(telltale)).toBe(false);
+  // The second marker is a gzip header, which would mean that the file was only compressed.
+  for (const plaintextMarker of [Buffer.from('concept'), Buffer.of(0x1f, 0x8b, 8, 0)]) {
+    expect(Buffer.from(content).includes(plaintextMarker)).toBe(false);
   }
   remote.put(otherFile, content);
   expect((await unwrapValue(laptop.sync())).troubles).toEqual([{ name: otherFile, trouble: 'damaged' }]);
 });
 
-test('whichever byte of a file is damaged, the others say so and its own device writes it again', async () => {
-  const { remote, phone, laptop, phoneFile } = await pair();
+test('whichever byte of a file is damaged, other devices report it and the device that wrote it uploads it again', async () => {
+  const { remote, phone, laptop, phoneFile } = await setUpSyncedDevices();
   const log = await phone.events();
   for (const index of [0, 4, 5, 20, 50]) {
     const content = remote.files.get(phoneFile)?.content.slice() ?? new Uint8Array();
@@ -78,31 +82,31 @@ test('whichever byte of a file is damaged, the others say so and its own device 
     expect((await unwrapValue(laptop.sync())).troubles).toEqual([{ name: phoneFile, trouble: 'damaged' }]);
     for (const device of [phone, laptop]) expect((await unwrapValue(device.sync())).troubles).toEqual([]);
   }
-  const newcomer = await createSyncingDevice(remote);
-  await unwrapValue(newcomer.sync());
-  for (const device of [phone, laptop, newcomer]) expect(await device.events()).toEqual(log);
+  const newDevice = await createSyncingDevice(remote);
+  await unwrapValue(newDevice.sync());
+  for (const device of [phone, laptop, newDevice]) expect(await device.events()).toEqual(log);
 });
 
-test('a file beyond a limit or of a newer format is named, and everything else is synced', async () => {
-  const { remote, phone, laptop, otherFile, putOther } = await pair();
-  const troubleOfPhone = async () => (await unwrapValue(phone.sync())).troubles.map(({ trouble }) => trouble);
+test('a file that exceeds a limit or has a newer format is reported, and everything else is synced', async () => {
+  const { remote, phone, laptop, otherFile, putOther } = await setUpSyncedDevices();
+  const syncPhoneAndListProblems = async () => (await unwrapValue(phone.sync())).troubles.map(({ trouble }) => trouble);
   remote.put(otherFile, new Uint8Array(MAX_SYNC_DOWNLOAD_BYTES + 1));
-  expect(await troubleOfPhone()).toEqual(['too-large']);
+  expect(await syncPhoneAndListProblems()).toEqual(['too-large']);
   expect(remote.calls).toEqual(['list']);
   await putOther('\n'.repeat(MAX_DECOMPRESSED_FILE_BYTES + 1));
-  expect(await troubleOfPhone()).toEqual(['too-large']);
+  expect(await syncPhoneAndListProblems()).toEqual(['too-large']);
   remote.put(otherFile, new TextEncoder().encode('QSYN\u0002 and more'));
   await laptop.keep('lease');
   await unwrapValue(laptop.sync());
-  expect(await troubleOfPhone()).toEqual(['newer-format']);
+  expect(await syncPhoneAndListProblems()).toEqual(['newer-format']);
   expect(await phone.events()).toHaveLength(3);
 });
 
-test('events of a newer version are kept and passed on, and lines that are no events are read again later', async () => {
-  const { remote, phone, otherFile, putOther } = await pair();
-  const [first, second] = buildPastGrades(2, 'other');
-  const future = { ...first, kind: 'dreamRecorded', dream: { of: 'leases' } };
-  await putOther(`${lines([future, { ...second, grade: 'superb' }])}not JSON\n`);
+test('events from a newer version are kept and passed on, and a thorough sync re-reads a file with invalid lines', async () => {
+  const { remote, phone, otherFile, putOther } = await setUpSyncedDevices();
+  const [firstGrade, secondGrade] = buildPastGrades(2, 'other');
+  const futureEvent = { ...firstGrade, kind: 'dreamRecorded', dream: { of: 'leases' } };
+  await putOther(`${toJsonLines([futureEvent, { ...secondGrade, grade: 'superb' }])}not JSON\n`);
   expect(await unwrapValue(phone.sync())).toMatchObject({
     received: 1,
     troubles: [{ name: otherFile, trouble: 'partly' }],
@@ -113,48 +117,52 @@ test('events of a newer version are kept and passed on, and lines that are no ev
   expect(remote.calls).toEqual(['list', 'list', `read ${otherFile}`]);
   remote.files.clear();
   await unwrapValue(phone.sync());
-  const newcomer = await createSyncingDevice(remote);
-  await unwrapValue(newcomer.sync());
-  expect(await newcomer.events()).toContainEqual(future);
+  const newDevice = await createSyncingDevice(remote);
+  await unwrapValue(newDevice.sync());
+  expect(await newDevice.events()).toContainEqual(futureEvent);
 });
 
-test('a file cannot change an event that the log has', async () => {
-  const { phone, putOther } = await pair();
-  const [restored, fresh] = buildPastGrades(2) as [LogEvent, LogEvent];
-  await unwrapValue(phone.store.merge([restored]));
-  await putOther(lines([{ ...restored, grade: 'again' }, fresh]));
+test('a file cannot change an event that is already in the log', async () => {
+  const { phone, putOther } = await setUpSyncedDevices();
+  const [restoredEvent, newEvent] = buildPastGrades(2) as [LogEvent, LogEvent];
+  await unwrapValue(phone.store.merge([restoredEvent]));
+  await putOther(toJsonLines([{ ...restoredEvent, grade: 'again' }, newEvent]));
   expect((await unwrapValue(phone.sync())).received).toBe(1);
-  expect(await phone.events()).toEqual(expect.arrayContaining([restored, fresh]));
+  expect(await phone.events()).toEqual(expect.arrayContaining([restoredEvent, newEvent]));
 });
 
-test('a device with another key writes nothing, and files of other programs are ignored', async () => {
-  const { remote, phone } = await pair();
+test('a device with a different key writes nothing, and other programs’ files are ignored', async () => {
+  const { remote, phone } = await setUpSyncedDevices();
   remote.put('README.md', new Uint8Array(3));
-  const stranger = await createSyncingDevice(remote, { key: await importSyncKey(buildSyncKey(2)) });
-  expect(await unwrapError(stranger.sync())).toEqual({ kind: 'wrong-key' });
+  const wrongKeyDevice = await createSyncingDevice(remote, { key: await importSyncKey(buildSyncKey(2)) });
+  expect(await unwrapError(wrongKeyDevice.sync())).toEqual({ kind: 'wrong-key' });
   expect((await unwrapValue(phone.sync())).troubles).toEqual([]);
   expect(remote.calls).toEqual(['list', 'list']);
 });
 
-test('a log that the browser has emptied is filled again', async () => {
-  const { phone, laptop } = await pair();
+test('a log that the browser has emptied is refilled from the remote', async () => {
+  const { phone, laptop } = await setUpSyncedDevices();
   await unwrapValue(phone.store.deleteEverything());
   await unwrapValue(phone.sync());
   expect(await phone.events()).toEqual(await laptop.events());
 });
 
-test('a restore counts as uploaded as soon as the upload begins, even if its answer is lost', async () => {
-  const { remote, phone } = await pair();
+test('restored events count as uploaded as soon as the upload starts, even if its response is lost', async () => {
+  const { remote, phone } = await setUpSyncedDevices();
   const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
-  const lost = async () => failed({ kind: 'unreachable' } as const);
-  await unwrapError(sync({ ...phone.parts, remote: { ...remote, list: lost } }, { isThorough: false, nowMs: 0 }));
+  const failUnreachable = async () => failed({ kind: 'unreachable' } as const);
+  await unwrapError(
+    sync({ ...phone.parts, remote: { ...remote, list: failUnreachable } }, { isThorough: false, nowMs: 0 }),
+  );
   expect(await unwrapValue(phone.parts.knownFiles.hasAnyEvent(addedIds))).toBe(false);
-  await unwrapError(sync({ ...phone.parts, remote: { ...remote, write: lost } }, { isThorough: false, nowMs: 0 }));
+  await unwrapError(
+    sync({ ...phone.parts, remote: { ...remote, write: failUnreachable } }, { isThorough: false, nowMs: 0 }),
+  );
   expect(await unwrapValue(phone.parts.knownFiles.hasAnyEvent(addedIds))).toBe(true);
 });
 
-test('a thorough sync notices events that left the log behind its back', async () => {
-  const { phone, laptop } = await pair();
+test('a thorough sync notices events that were removed from the log outside sync', async () => {
+  const { phone, laptop } = await setUpSyncedDevices();
   const { addedIds } = await unwrapValue(phone.store.merge(buildPastGrades(5)));
   await unwrapValue(phone.sync());
   await unwrapValue(phone.store.takeBack(addedIds));
@@ -167,20 +175,20 @@ test('a thorough sync notices events that left the log behind its back', async (
 test.each([
   ['remembers it', false],
   ['has forgotten its files and reads them again', true],
-])('a closed file is never written again by a device that %s', async (_, hasForgotten) => {
-  const { remote, phone, laptop, phoneFile } = await pair();
+])('a file that is full is never rewritten by a device that %s', async (_, hasForgotten) => {
+  const { remote, phone, laptop, phoneFile } = await setUpSyncedDevices();
   await unwrapValue(phone.store.merge(buildPastGrades(1000)));
   await unwrapValue(phone.sync());
-  const closed = remote.files.get(phoneFile);
+  const closedFile = remote.files.get(phoneFile);
   if (hasForgotten) await unwrapValue(phone.parts.knownFiles.clear());
   remote.calls.length = 0;
   for (const concept of ['lease', 'fencing']) {
     await phone.keep(concept);
     await unwrapValue(phone.sync());
   }
-  const next = phoneFile.replace('-1.bin', '-2.bin');
-  expect(remote.calls.filter((call) => call.startsWith('write'))).toEqual([`write ${next}`, `write ${next}`]);
-  expect(remote.files.get(phoneFile)).toEqual(closed);
+  const nextFile = phoneFile.replace('-1.bin', '-2.bin');
+  expect(remote.calls.filter((call) => call.startsWith('write'))).toEqual([`write ${nextFile}`, `write ${nextFile}`]);
+  expect(remote.files.get(phoneFile)).toEqual(closedFile);
   await unwrapValue(laptop.sync());
   expect(await laptop.events()).toEqual(await phone.events());
 });

@@ -4,7 +4,7 @@ import { proveRoundInSlices, type RoundProofResult, type PathRequest } from '#de
 import { createSearcher, type SearchReply } from '#device/workers/protocol-search.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
-async function proofOf(
+async function proveRound(
   { system, goal }: Pick<ProvenRound, 'system' | 'goal'>,
   limit = 50_000,
 ): Promise<RoundProofResult> {
@@ -17,7 +17,7 @@ async function proofOf(
 
 test('the worker finds the same proof that is stored with each round', async () => {
   for (const round of fixturePuzzle.rounds) {
-    const proof = await proofOf(round);
+    const proof = await proveRound(round);
     const { truth } = round;
     if (truth.kind === 'impossible') {
       const { states, depth, digest } = truth;
@@ -29,32 +29,32 @@ test('the worker finds the same proof that is stored with each round', async () 
   }
 });
 
-test('a search with too many states gives no result, and a puzzle that cannot be set up says why', async () => {
+test('a search with too many states gives an unknown result, and a puzzle that cannot be set up says why', async () => {
   const [round] = fixturePuzzle.rounds as [ProvenRound];
-  expect(await proofOf(round, 2)).toMatchObject({ kind: 'unknown', limit: 2 });
-  const failed = await proofOf({ ...round, system: { protocol: 'ferries' } });
-  expect(failed).toMatchObject({
+  expect(await proveRound(round, 2)).toMatchObject({ kind: 'unknown', limit: 2 });
+  const failure = await proveRound({ ...round, system: { protocol: 'ferries' } });
+  expect(failure).toMatchObject({
     kind: 'failed',
     why: expect.stringContaining('there is no protocol ferries') as string,
   });
 });
 
-test('the worker for searches also proves puzzles', async () => {
+test('the search worker also proves puzzles', async () => {
   const [round] = fixturePuzzle.rounds as [ProvenRound];
   const replies: SearchReply[] = [];
   await createSearcher((reply) => replies.push(reply))({ system: round.system, goal: round.goal, limit: 100 });
   expect(replies.at(-1)).toMatchObject({ kind: 'answer', answer: { kind: 'possible' } });
 });
 
-test('the worker also finds the way on from the position of a player, and says why it cannot begin', async () => {
+test('the worker also finds a path from a player’s position to the goal, and reports a search that cannot start', async () => {
   const [{ system, goal }] = fixturePuzzle.rounds as [ProvenRound];
-  const answerTo = async (changes: Partial<PathRequest>) => {
+  const getLastReply = async (overrides: Partial<PathRequest>) => {
     const replies: SearchReply[] = [];
-    const question = { system, goal, limit: 100, made: [], ...changes };
-    await createSearcher((reply) => replies.push(structuredClone(reply)))(question);
+    const request = { system, goal, limit: 100, made: [], ...overrides };
+    await createSearcher((reply) => replies.push(structuredClone(reply)))(request);
     return replies.at(-1);
   };
-  expect(await answerTo({ made: [0] })).toEqual({ kind: 'answer', answer: { kind: 'open', path: [0, 1] } });
-  expect(await answerTo({ made: [0, 0, 0] })).toEqual({ kind: 'answer', answer: { kind: 'lost', openUntil: 2 } });
-  expect(await answerTo({ system: { protocol: 'ferries' } })).toMatchObject({ answer: { kind: 'failed' } });
+  expect(await getLastReply({ made: [0] })).toEqual({ kind: 'answer', answer: { kind: 'open', path: [0, 1] } });
+  expect(await getLastReply({ made: [0, 0, 0] })).toEqual({ kind: 'answer', answer: { kind: 'lost', openUntil: 2 } });
+  expect(await getLastReply({ system: { protocol: 'ferries' } })).toMatchObject({ answer: { kind: 'failed' } });
 });

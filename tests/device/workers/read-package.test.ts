@@ -1,3 +1,8 @@
+/**
+ * Test cards use Anki's column names and codes. `type` is 1 for learning and 2 for review, `queue` is -1 for suspended
+ * and -2 for buried, `ivl` is the interval in days, and a review card's `due` counts days from the collection's
+ * creation.
+ */
 import fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
@@ -21,10 +26,11 @@ import { packageImportTime, readPackageBytes } from '#tests/support/read-package
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const today = toStudyDay(packageImportTime);
-const read = (...notes: TestAnkiNote[]) => unwrapValue(readPackageBytes(buildAnkiPackage(notes)));
-const lines = async (...notes: TestAnkiNote[]) =>
-  (await read(...notes)).cards.map(({ text }) => `${text.prompt} ${text.isReversed ? '↔' : '→'} ${text.answer}`);
-const typed = (front: string, back: string, isCloze = false): TestNoteType => ({
+const readNotes = (...notes: TestAnkiNote[]) => unwrapValue(readPackageBytes(buildAnkiPackage(notes)));
+const readCardLines = async (...notes: TestAnkiNote[]) =>
+  (await readNotes(...notes)).cards.map(({ text }) => `${text.prompt} ${text.isReversed ? '↔' : '→'} ${text.answer}`);
+/** Builds a note type with the fields A, B and C, and a single template. */
+const buildNoteType = (front: string, back: string, isCloze = false): TestNoteType => ({
   name: 'Own',
   isCloze,
   fields: ['A', 'B', 'C'],
@@ -32,15 +38,15 @@ const typed = (front: string, back: string, isCloze = false): TestNoteType => ({
 });
 
 test.each([1, 2, 3])(
-  'a package of generation %i gives its notes, decks, pictures and schedules, and no placeholder',
+  'a package of generation %i yields its notes, decks, images and schedules, and ignores the placeholder database',
   async (generation) => {
-    const due = { type: 2, due: today + 40 - ANKI_CREATION_DAY, ivl: 50, factor: 2500 };
+    const reviewSchedule = { type: 2, due: today + 40 - ANKI_CREATION_DAY, ivl: 50, factor: 2500 };
     const notes = [
       {
         guid: 'a',
         fields: ['<b>Lease</b>?', '<img src="my%20lock.png">'],
         tags: 'k8s ops',
-        cards: [{ deck: 'Ops::On call', ...due }],
+        cards: [{ deck: 'Ops::On call', ...reviewSchedule }],
       },
       { type: reversedNoteType, fields: ['Hund', 'dog'] },
       { type: clozeNoteType, fields: ['{{c1::etcd}} uses {{c2::Raft}}', 'More'], cards: [{}, { queue: -1 }] },
@@ -107,8 +113,8 @@ test.each([
   ['{{A}}<p style="display: none">{{B}}</p>', '{{B}}<br>{{C}}', 'a → b\nc'],
   ['{{A}}<script>check("{{B}}")</script>', '{{B}}<br>{{C}}', 'a → b\nc'],
   ['{{A}}', '{{B}}'.repeat(21), `a → ${'b'.repeat(20)}`],
-])('the template %j with %j gives its card', async (front, back, card) => {
-  expect(await lines({ type: typed(front, back), fields: ['a', 'b', 'c'] })).toEqual([card]);
+])('the front template %j and back template %j produce the expected card', async (front, back, expectedLine) => {
+  expect(await readCardLines({ type: buildNoteType(front, back), fields: ['a', 'b', 'c'] })).toEqual([expectedLine]);
 });
 
 test.each([
@@ -118,45 +124,58 @@ test.each([
   ['.card2 .x, body > .x { display: none }', 'a\nb → b'],
   ['#it { display: block } .x { display: none }', 'a\nb → b'],
   ['#it { display: block } .x { display: none !important }', 'a → b'],
-])('the styles %j of a note type hide what a browser hides', async (css, card) => {
-  const type = { ...typed('{{A}}<div><p class="z x" id=it>{{B}}</p></div>', '{{FrontSide}}<hr id=answer>{{B}}'), css };
+])('the note type’s CSS %j hides the same content as it would in a browser', async (css, expectedLine) => {
+  const type = {
+    ...buildNoteType('{{A}}<div><p class="z x" id=it>{{B}}</p></div>', '{{FrontSide}}<hr id=answer>{{B}}'),
+    css,
+  };
   for (const generation of [1, 3]) {
     const { cards } = await unwrapValue(
       readPackageBytes(buildAnkiPackage([{ type, fields: ['a', 'b', ''] }], generation)),
     );
-    expect(cards.map(({ text }) => `${text.prompt} → ${text.answer}`.replace('\n\n', '\n'))).toEqual([card]);
+    expect(cards.map(({ text }) => `${text.prompt} → ${text.answer}`.replace('\n\n', '\n'))).toEqual([expectedLine]);
   }
 });
 
-test('gaps, filters and pictures are read as Anki reads them', async () => {
-  const hiding = { ...typed('{{cloze:A}}<div class=x>{{B}}</div>', '{{cloze:A}}', true), css: '.x{display:none}' };
+test('clozes, template filters and images are read as Anki reads them', async () => {
+  const hidingNoteType = {
+    ...buildNoteType('{{cloze:A}}<div class=x>{{B}}</div>', '{{cloze:A}}', true),
+    css: '.x{display:none}',
+  };
   expect(
-    await lines(
-      { type: hiding, fields: ['{{c1::etcd}} stores', 'etcd stores', ''] },
+    await readCardLines(
+      { type: hidingNoteType, fields: ['{{c1::etcd}} stores', 'etcd stores', ''] },
       {
-        type: typed('{{cloze:A}}', '{{cloze:A}}<br>{{cloze-only:A}}', true),
+        type: buildNoteType('{{cloze:A}}', '{{cloze:A}}<br>{{cloze-only:A}}', true),
         fields: ['{{c1,::a}} {{c1::b}} c', '', ''],
       },
-      { type: typed('{{text:A}}', '{{B}}'), fields: ['<style>p{}</style><b>a</b>', 'b', ''] },
+      { type: buildNoteType('{{text:A}}', '{{B}}'), fields: ['<style>p{}</style><b>a</b>', 'b', ''] },
       { type: { ...basicNoteType, name: 'Basic (no image occlusion)' }, fields: ['a', 'b'] },
     ),
   ).toEqual(['{{c1::etcd}} stores → ', '{{c1::a}} {{c1::b}} c → a, b', 'a → b', 'a → b']);
-  const late = await read({ type: clozeNoteType, fields: ['{{c600::a}}', ''], cards: [{ ord: 499, queue: -1 }] });
-  expect([late.cards[0]?.schedules, late.remarks]).toEqual([[{ part: 600, memory: null, isSuspended: true }], []]);
-  const pictures = { 'a b.png': createNoisePng(1), 'c.png': createNoisePng(2), 'd.png': new Uint8Array(5_000_001) };
+  const highClozeResult = await readNotes({
+    type: clozeNoteType,
+    fields: ['{{c600::a}}', ''],
+    cards: [{ ord: 499, queue: -1 }],
+  });
+  expect([highClozeResult.cards[0]?.schedules, highClozeResult.remarks]).toEqual([
+    [{ part: 600, memory: null, isSuspended: true }],
+    [],
+  ]);
+  const mediaFiles = { 'a b.png': createNoisePng(1), 'c.png': createNoisePng(2), 'd.png': new Uint8Array(5_000_001) };
   const notes = [{ fields: ['<img src="a&nbsp;b.png">', '<object data="c.png"></object><img src=d.png>'] }];
-  expect(await unwrapValue(readPackageBytes(buildAnkiPackage(notes, 1, pictures)))).toMatchObject({
+  expect(await unwrapValue(readPackageBytes(buildAnkiPackage(notes, 1, mediaFiles)))).toMatchObject({
     images: [{ name: 'a b.png' }, { name: 'c.png' }],
     largeImages: ['d.png'],
   });
 });
 
-test('further templates become separate texts, and only those for which Anki has a card', async () => {
+test('additional templates become separate card texts, but only if Anki has a card for them', async () => {
   const type = {
     ...basicNoteType,
     templates: [...basicNoteType.templates, ['Why {{Back}}?', '{{Front}}'], ['Never', '{{Back}}']],
   } as const;
-  const { cards } = await read(
+  const { cards } = await readNotes(
     { guid: 'g', type, fields: ['a', 'b'], cards: [{}, {}] },
     { type: reversedNoteType, fields: ['c', 'd'], cards: [{}] },
   );
@@ -167,30 +186,30 @@ test('further templates become separate texts, and only those for which Anki has
   ]);
 });
 
-test('gaps in several fields do not give each other away, and signs of a gap in another note type stay text', async () => {
-  const type = typed('{{cloze:A}}{{cloze:B}}', '{{cloze:A}}{{cloze:B}}{{#c2}}{{C}}{{/c2}}', true);
-  expect(await lines({ type, fields: ['{{c1::x}} y', 'x {{c2::y}}', 'two'], cards: [{}, {}] })).toEqual([
+test('clozes in different fields do not give each other away, and cloze syntax in a non-cloze note type stays as text', async () => {
+  const type = buildNoteType('{{cloze:A}}{{cloze:B}}', '{{cloze:A}}{{cloze:B}}{{#c2}}{{C}}{{/c2}}', true);
+  expect(await readCardLines({ type, fields: ['{{c1::x}} y', 'x {{c2::y}}', 'two'], cards: [{}, {}] })).toEqual([
     '{{c1::x}} y → ',
     'x {{c2::y}} → two',
   ]);
-  const { cards } = await read({ fields: ['Is {{c1::this}} a gap?', 'Only in {{c1::Cloze}}'] });
+  const { cards } = await readNotes({ fields: ['Is {{c1::this}} a gap?', 'Only in {{c1::Cloze}}'] });
   expect(cards.map(({ text }) => [listCardVariants(text), text.answer])).toEqual([
     [['front'], 'Only in {{c1::Cloze}}'],
   ]);
 });
 
-test('whatever cannot be shown is named', async () => {
-  const { remarks } = await read(
+test('there is a warning for everything that cannot be shown', async () => {
+  const { remarks } = await readNotes(
     { fields: ['Say[sound:a.mp3]', '<img src=gone.png>b'] },
     { fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - ANKI_CREATION_DAY }] },
     { fields: ['Hear', '[sound:b.mp3]'] },
     { type: clozeNoteType, fields: ['{{c1::image-occlusion:rect:left=1}}', ''] },
-    { type: typed('{{A}}<script>x()</script>', '{{B}}'), fields: ['a', 'b', ''] },
+    { type: buildNoteType('{{A}}<script>x()</script>', '{{B}}'), fields: ['a', 'b', ''] },
     { type: clozeNoteType, fields: ['No gap', ''], cards: [{}, {}] },
     { type: clozeNoteType, fields: ['{{c2::One}} is left', ''], cards: [{}, {}, {}] },
-    { type: typed('Which port does {{C}} use?', '{{B}}'), fields: ['a', 'b', ''] },
-    { type: typed('{{A}}', '{{B}}'), fields: ['a', 'b', 'Source'] },
-    { type: typed('{{A}}', '{{B}}'), fields: ['a', 'b', 'Source'] },
+    { type: buildNoteType('Which port does {{C}} use?', '{{B}}'), fields: ['a', 'b', ''] },
+    { type: buildNoteType('{{A}}', '{{B}}'), fields: ['a', 'b', 'Source'] },
+    { type: buildNoteType('{{A}}', '{{B}}'), fields: ['a', 'b', 'Source'] },
     { fields: ['a<span hidden>secret</span>', '<font color=green>TCP</font> <font color=#f00>UDP</font>'] },
     { fields: ['<font color=blue>Hund</font>', 'dog'] },
     { fields: ['<font color=red>Katze</font>', 'cat'] },
@@ -212,7 +231,7 @@ test('whatever cannot be shown is named', async () => {
   ]);
 });
 
-const seconds = packageImportTime.at / 1000;
+const importTimeSeconds = packageImportTime.at / 1000;
 test.each<[string, TestAnkiCard, object]>([
   [
     'with FSRS',
@@ -242,7 +261,7 @@ test.each<[string, TestAnkiCard, object]>([
   ],
   [
     'in its learning steps',
-    { type: 1, due: seconds + 600, data: `{"lrt":${seconds}}` },
+    { type: 1, due: importTimeSeconds + 600, data: `{"lrt":${importTimeSeconds}}` },
     { lastDay: today, dueDay: today },
   ],
   [
@@ -255,13 +274,13 @@ test.each<[string, TestAnkiCard, object]>([
     { type: 2, due: today + 400 - ANKI_CREATION_DAY, ivl: 1 },
     { stability: 20, dueDay: today + 400 },
   ],
-])('a card %s keeps its place', async (_, card, memory) => {
-  const { cards, decks } = await read({ fields: ['a', 'b'], cards: [card] });
+])('a card %s keeps its schedule', async (_, card, memory) => {
+  const { cards, decks } = await readNotes({ fields: ['a', 'b'], cards: [card] });
   expect([cards[0]?.schedules, decks]).toMatchObject([[{ memory, isSuspended: false }], [{ name: 'Default' }]]);
 });
 
-test('a card that was only given a due date has no memory', async () => {
-  const { cards } = await read({ fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - ANKI_CREATION_DAY }] });
+test('a card that was only given a due date has no memory state', async () => {
+  const { cards } = await readNotes({ fields: ['a', 'b'], cards: [{ type: 2, due: today + 60 - ANKI_CREATION_DAY }] });
   expect(cards[0]?.schedules).toEqual([]);
 });
 
@@ -270,25 +289,31 @@ test.each<[string, TestAnkiCard, number]>([
   ['was reset after its review', { reviewedAt: 1000, resetAt: 2000 }, 0],
   ['was reviewed after a reset', { resetAt: 1000, reviewedAt: 2000 }, 1],
   ['was reviewed', { reviewedAt: 1000 }, 1],
-])('without FSRS, a postponed card that %s has a memory only from a review', async (_, history, memories) => {
-  const card = {
-    type: 2,
-    due: today + 60 - ANKI_CREATION_DAY,
-    ivl: 60,
-    factor: 2500,
-    movedAt: packageImportTime.at,
-    ...history,
-  };
-  const { cards, remarks } = await read({ fields: ['a', 'b'], cards: [card] });
-  expect(cards[0]?.schedules).toHaveLength(memories);
-  expect(remarks.filter(({ kind }) => kind === 'schedule')).toHaveLength(1 - memories);
-});
+])(
+  'without FSRS, a postponed card that %s has a memory state only if a review supports it',
+  async (_, history, memoryCount) => {
+    const card = {
+      type: 2,
+      due: today + 60 - ANKI_CREATION_DAY,
+      ivl: 60,
+      factor: 2500,
+      movedAt: packageImportTime.at,
+      ...history,
+    };
+    const { cards, remarks } = await readNotes({ fields: ['a', 'b'], cards: [card] });
+    expect(cards[0]?.schedules).toHaveLength(memoryCount);
+    expect(remarks.filter(({ kind }) => kind === 'schedule')).toHaveLength(1 - memoryCount);
+  },
+);
 
-test('a field with gaps on the back is shown only for those gaps', async () => {
-  const type = typed('{{cloze:A}}', '{{cloze:A}}<br>{{cloze:B}}', true);
-  const note = (back: string) => ({ type, fields: ['{{c1::x}} {{c2::y}}', back, ''], cards: [{}, {}] });
-  expect(await lines(note('{{c1::one}}'))).toEqual(['{{c1::x}} {{c0::y}} → one', '{{c0::x}} {{c2::y}} → ']);
-  expect(await lines(note('{{c1::one}} {{c2::two}}'))).toEqual(['{{c1::x}} {{c2::y}} → one two']);
+test('a field with clozes on the back is shown only for those clozes', async () => {
+  const type = buildNoteType('{{cloze:A}}', '{{cloze:A}}<br>{{cloze:B}}', true);
+  const buildNote = (back: string) => ({ type, fields: ['{{c1::x}} {{c2::y}}', back, ''], cards: [{}, {}] });
+  expect(await readCardLines(buildNote('{{c1::one}}'))).toEqual([
+    '{{c1::x}} {{c0::y}} → one',
+    '{{c0::x}} {{c2::y}} → ',
+  ]);
+  expect(await readCardLines(buildNote('{{c1::one}} {{c2::two}}'))).toEqual(['{{c1::x}} {{c2::y}} → one two']);
 });
 
 test.each([
@@ -297,11 +322,11 @@ test.each([
   '<font color=blue>SELECT</font> * <font color=blue>FROM</font> t WHERE a = <font color=red>1</font>',
   'So:<br><font color=blue>spec</font>:<br>&nbsp; <font color=blue>replicas</font>: <font color=red>3</font>',
   '<div class=gutter>17</div><pre>a</pre><div class=gutter>18</div><pre>b</pre>',
-])('the colours and line numbers of the code %j are no loss', async (code) => {
-  expect((await read({ fields: ['Write it', code] })).remarks).toEqual([]);
+])('dropping the colours and line numbers of the code %j causes no warning', async (code) => {
+  expect((await readNotes({ fields: ['Write it', code] })).remarks).toEqual([]);
 });
 
-test('a review belongs to the day that Anki counted it for', () => {
+test('a review is dated using Anki’s rollover hour', () => {
   const card = {
     id: 1,
     flag: 0,
@@ -314,17 +339,18 @@ test('a review belongs to the day that Anki counted it for', () => {
     factor: 0,
     data: '',
   };
-  const early = { ...card, lastReviewAt: packageImportTime.at - 6 * 3_600_000 };
-  const lastDay = (rolloverHour: number) =>
+  const earlyMorningCard = { ...card, lastReviewAt: packageImportTime.at - 6 * 3_600_000 };
+  const getLastDay = (rolloverHour: number) =>
     convertAnkiSchedule(
-      early,
+      earlyMorningCard,
       { firstDay: today, rolloverHour, deckNames: new Map(), noteTypes: new Map() },
       packageImportTime,
     )?.lastDay;
-  expect([lastDay(4), lastDay(7)]).toEqual([today, today - 1]);
+  expect([getLastDay(4), getLastDay(7)]).toEqual([today, today - 1]);
 });
 
-test('whatever its templates, each field of a note is on its card or named, and a hidden one is not in the question', async () => {
+test('with any templates, each field of a note is either on its card or in a warning, and a hidden field is not in the question', async () => {
+  // Each wrapper is HTML to put around a field, which replaces the `%`. The last three hide the field.
   const wrappers = [
     '%',
     '%',
@@ -333,13 +359,14 @@ test('whatever its templates, each field of a note is on its card or named, and 
     '<p class=x>%</p>',
     '<i style="display:none"><u>%</u></i>',
   ];
-  const piece = fc.tuple(fc.constantFrom('A', 'B', 'C'), fc.constantFrom(...wrappers));
-  const written = (pieces: readonly (readonly [string, string])[]) =>
-    pieces.map(([field, wrapper]) => wrapper.replace('%', `{{${field}}}`)).join(' ');
-  const isShown = ([, wrapper]: readonly [string, string]) => wrapper.length < 9;
-  const pieces = fc.array(piece, { maxLength: 3 });
-  const starts = fc.constantFrom('', '{{FrontSide}}', '{{FrontSide}}<hr id=answer>', '<hr id=answer>');
-  const reading = { decks: new Set([0]), findImage: async () => undefined, now: packageImportTime };
+  const placementArbitrary = fc.tuple(fc.constantFrom('A', 'B', 'C'), fc.constantFrom(...wrappers));
+  const buildTemplate = (placements: readonly (readonly [string, string])[]) =>
+    placements.map(([field, wrapper]) => wrapper.replace('%', `{{${field}}}`)).join(' ');
+  // The wrappers that don't hide their field happen to be the short ones.
+  const isVisible = ([, wrapper]: readonly [string, string]) => wrapper.length < 9;
+  const placementsArbitrary = fc.array(placementArbitrary, { maxLength: 3 });
+  const backStartArbitrary = fc.constantFrom('', '{{FrontSide}}', '{{FrontSide}}<hr id=answer>', '<hr id=answer>');
+  const readOptions = { decks: new Set([0]), findImage: async () => undefined, now: packageImportTime };
   const cards = [
     {
       id: 1,
@@ -356,32 +383,44 @@ test('whatever its templates, each field of a note is on its card or named, and 
     },
   ];
   await fc.assert(
-    fc.asyncProperty(pieces, starts, pieces, async (asked, start, told) => {
-      const templates = [{ name: '', front: `{{A}} ${written(asked)}`, back: start + written(told) }];
-      const type = { name: '', isCloze: false, css: '.x{display:none}', fields: ['A', 'B', 'C'], templates };
-      const collection = { firstDay: 0, rolloverHour: 4, deckNames: new Map(), noteTypes: new Map([[0, type]]) };
-      const note = { guid: 'g', type: 0, tags: '', fields: ['wAw', 'wBw', 'wCw'], cards };
-      const found = await readNoteCards(note, 1, { ...reading, collection });
-      const { prompt = '', answer = '' } = (found.cards[0] ?? found.remarks[0]?.card)?.text ?? {};
-      for (const field of type.fields) {
-        const has = (some: typeof asked) => some.some((each) => each[0] === field && isShown(each));
-        expect(prompt.includes(`w${field}w`)).toBe(field === 'A' || has(asked));
-        if (start.includes('answer') && has(told)) expect(answer).toContain(`w${field}w`);
-        const isNamed = found.remarks.some(({ kind, detail }) => kind === 'noAnswer' || detail === field);
-        expect(isNamed || (prompt + answer).includes(`w${field}w`)).toBe(true);
-      }
-    }),
+    fc.asyncProperty(
+      placementsArbitrary,
+      backStartArbitrary,
+      placementsArbitrary,
+      async (frontPlacements, backStart, backPlacements) => {
+        const templates = [
+          {
+            name: '',
+            front: `{{A}} ${buildTemplate(frontPlacements)}`,
+            back: backStart + buildTemplate(backPlacements),
+          },
+        ];
+        const type = { name: '', isCloze: false, css: '.x{display:none}', fields: ['A', 'B', 'C'], templates };
+        const collection = { firstDay: 0, rolloverHour: 4, deckNames: new Map(), noteTypes: new Map([[0, type]]) };
+        const note = { guid: 'g', type: 0, tags: '', fields: ['wAw', 'wBw', 'wCw'], cards };
+        const noteResult = await readNoteCards(note, 1, { ...readOptions, collection });
+        const { prompt = '', answer = '' } = (noteResult.cards[0] ?? noteResult.remarks[0]?.card)?.text ?? {};
+        for (const field of type.fields) {
+          const showsField = (placements: typeof frontPlacements) =>
+            placements.some((placement) => placement[0] === field && isVisible(placement));
+          expect(prompt.includes(`w${field}w`)).toBe(field === 'A' || showsField(frontPlacements));
+          if (backStart.includes('answer') && showsField(backPlacements)) expect(answer).toContain(`w${field}w`);
+          const isReported = noteResult.remarks.some(({ kind, detail }) => kind === 'noAnswer' || detail === field);
+          expect(isReported || (prompt + answer).includes(`w${field}w`)).toBe(true);
+        }
+      },
+    ),
     { seed: 1, numRuns: 300 },
   );
 });
 
-test('only the chosen decks are read, and they must not have too many cards together', async () => {
-  const many = {
+test('only the selected decks are read, and their combined number of cards is limited', async () => {
+  const largeNote = {
     type: clozeNoteType,
     fields: ['{{c1::a}}', ''],
     cards: Array.from({ length: 20_000 }, () => ({ deck: 'Large' })),
   };
-  const bytes = buildAnkiPackage([{ fields: ['a', 'b'], cards: [{ deck: 'Small' }] }, many], 1);
+  const bytes = buildAnkiPackage([{ fields: ['a', 'b'], cards: [{ deck: 'Small' }] }, largeNote], 1);
   expect(await unwrapValue(readPackageBytes(bytes))).toMatchObject({
     isTooMany: true,
     cards: [],
@@ -393,38 +432,41 @@ test('only the chosen decks are read, and they must not have too many cards toge
   });
 });
 
-const notes = [{ fields: ['<img src=a.png>', 'b'] }, { type: clozeNoteType, fields: ['{{c1::a}}', ''] }];
-const whole = buildAnkiPackage(notes, 3, { 'a.png': createNoisePng(1) });
+const sampleNotes = [{ fields: ['<img src=a.png>', 'b'] }, { type: clozeNoteType, fields: ['{{c1::a}}', ''] }];
+const intactPackage = buildAnkiPackage(sampleNotes, 3, { 'a.png': createNoisePng(1) });
 
 test.each([
-  ['cut off', whole.subarray(0, -30), 'damagedPackage'],
+  ['cut off', intactPackage.subarray(0, -30), 'damagedPackage'],
   [
     'with a changed byte in a picture',
-    Buffer.from(whole.toString('latin1').replace('IDAT', 'IDAX'), 'latin1'),
+    Buffer.from(intactPackage.toString('latin1').replace('IDAT', 'IDAX'), 'latin1'),
     'damagedPackage',
   ],
   [
     'without its real database',
-    zipSync({ meta: Uint8Array.of(8, 3), 'collection.anki2': buildAnkiDatabase(notes, false) }),
+    zipSync({ meta: Uint8Array.of(8, 3), 'collection.anki2': buildAnkiDatabase(sampleNotes, false) }),
     'damagedPackage',
   ],
-  ['of a later generation', zipSync({ ...unzipSync(whole), meta: Uint8Array.of(8, 4) }), 'newerPackage'],
+  ['of a later generation', zipSync({ ...unzipSync(intactPackage), meta: Uint8Array.of(8, 4) }), 'newerPackage'],
   ['that is another ZIP file', zipSync({ 'notes.txt': new Uint8Array(3) }), 'notPackage'],
-])('a package %s is refused', async (_, bytes, error) => {
+])('a package %s is rejected', async (_, bytes, error) => {
   expect(await readPackageBytes(bytes)).toEqual({ ok: false, error });
 });
 
-test('a database with any bytes changed is read or refused, and gives only schedules that the log accepts', async () => {
+test('a database with random bytes changed is either read or rejected, and only yields schedules that the log accepts', async () => {
   const database = buildAnkiDatabase(
-    [...notes, { fields: ['a', 'b'], cards: [{ type: 2, due: 1900, ivl: 9, data: '{"s":3,"d":4}' }] }],
+    [...sampleNotes, { fields: ['a', 'b'], cards: [{ type: 2, due: 1900, ivl: 9, data: '{"s":3,"d":4}' }] }],
     true,
   );
-  const filled = [...database.keys()].filter((at) => database[at] !== 0);
-  const changes = fc.array(fc.tuple(fc.constantFrom(...filled), fc.nat(255)), { minLength: 1, maxLength: 4 });
+  const nonZeroOffsets = [...database.keys()].filter((offset) => database[offset] !== 0);
+  const byteChangesArbitrary = fc.array(fc.tuple(fc.constantFrom(...nonZeroOffsets), fc.nat(255)), {
+    minLength: 1,
+    maxLength: 4,
+  });
   await fc.assert(
-    fc.asyncProperty(changes, async (pairs) => {
+    fc.asyncProperty(byteChangesArbitrary, async (byteChanges) => {
       const bytes = database.slice();
-      for (const [at, byte] of pairs) bytes[at] = byte;
+      for (const [offset, byte] of byteChanges) bytes[offset] = byte;
       const result = await readPackageBytes(zipSync({ 'collection.anki21': bytes }, { level: 0 }));
       const memories = result.ok
         ? result.value.cards.flatMap(({ schedules = [] }) => schedules.flatMap(({ memory }) => memory ?? []))
@@ -441,50 +483,60 @@ test('a database with any bytes changed is read or refused, and gives only sched
   );
 });
 
-/** Flips a byte, cuts the end off, or swaps two stretches. */
-const damages = fc.tuple(fc.constantFrom('flip', 'cut', 'swap'), fc.nat(), fc.nat());
-function damaged(bytes: Uint8Array, [kind, one, other]: readonly [string, number, number]) {
+/**
+ * A way to damage a file: flip a bit, truncate the file, or swap two ranges of up to 8 bytes. The two numbers pick the
+ * positions.
+ */
+const damageArbitrary = fc.tuple(fc.constantFrom('flip', 'cut', 'swap'), fc.nat(), fc.nat());
+function applyDamage(bytes: Uint8Array, [kind, firstSeed, secondSeed]: readonly [string, number, number]) {
   const copy = Uint8Array.from(bytes);
-  const filled = [...bytes.keys()].filter((at) => bytes[at] !== 0);
-  const here = filled[one % filled.length] ?? 0;
-  const there = filled[other % filled.length] ?? 0;
-  if (kind === 'cut') return copy.subarray(0, here);
-  if (kind === 'flip') return copy.fill((bytes[here] ?? 0) ^ (1 << (other % 8)), here, here + 1);
-  const length = Math.min(8, bytes.length - Math.max(here, there));
-  copy.set(bytes.subarray(here, here + length), there);
-  copy.set(bytes.subarray(there, there + length), here);
+  const nonZeroOffsets = [...bytes.keys()].filter((offset) => bytes[offset] !== 0);
+  const firstOffset = nonZeroOffsets[firstSeed % nonZeroOffsets.length] ?? 0;
+  const secondOffset = nonZeroOffsets[secondSeed % nonZeroOffsets.length] ?? 0;
+  if (kind === 'cut') return copy.subarray(0, firstOffset);
+  if (kind === 'flip')
+    return copy.fill((bytes[firstOffset] ?? 0) ^ (1 << (secondSeed % 8)), firstOffset, firstOffset + 1);
+  const length = Math.min(8, bytes.length - Math.max(firstOffset, secondOffset));
+  copy.set(bytes.subarray(firstOffset, firstOffset + length), secondOffset);
+  copy.set(bytes.subarray(secondOffset, secondOffset + length), firstOffset);
   return copy;
 }
 
-const latest = unzipSync(whole);
-const oldest = unzipSync(buildAnkiPackage(notes, 1, { 'a.png': createNoisePng(1) }));
-/** The archive around the damaged entry is sound, so that its checksums do not end the reading. */
-const inEntry =
-  (entries: typeof latest, name: string, length = Infinity) =>
+const latestEntries = unzipSync(intactPackage);
+const oldestEntries = unzipSync(buildAnkiPackage(sampleNotes, 1, { 'a.png': createNoisePng(1) }));
+/**
+ * Returns a function that damages the first `length` bytes of one entry, and then builds a valid ZIP file, so that the
+ * archive's checksums don't stop the damage from reaching the parser.
+ */
+const createEntryDamager =
+  (entries: typeof latestEntries, name: string, length = Infinity) =>
   (damage: [string, number, number]) => {
     const bytes = entries[name] ?? new Uint8Array();
-    const start = damaged(bytes.subarray(0, length), damage);
-    return zipSync({ ...entries, [name]: Buffer.concat([start, bytes.subarray(length)]) }, { level: 0 });
+    const damagedPrefix = applyDamage(bytes.subarray(0, length), damage);
+    return zipSync({ ...entries, [name]: Buffer.concat([damagedPrefix, bytes.subarray(length)]) }, { level: 0 });
   };
 
 test.each([
-  ['the ZIP file', (damage: [string, number, number]) => damaged(whole, damage)],
-  ['the head of a zstd frame', inEntry(latest, 'collection.anki21b', 9)],
-  ['the frame of a picture', inEntry(latest, '0')],
-  ['the list of media in Protocol Buffers', inEntry(latest, 'media')],
-  ['the name of the generation', inEntry(latest, 'meta')],
-  ['the list of media in JSON', inEntry(oldest, 'media')],
-  ['a database with its note types in JSON', inEntry(oldest, 'collection.anki2')],
-  ['a database with its note types in Protocol Buffers', inEntry(latest, 'collection.anki21b')],
-])('a package with damage in %s is read or refused, and never shows its placeholder', async (_, packageWith) => {
-  let refused = 0;
-  await fc.assert(
-    fc.asyncProperty(damages, async (damage) => {
-      const result = await readPackageBytes(packageWith(damage));
-      refused += Number(!result.ok);
-      expect(JSON.stringify(result)).toMatch(/^\{"ok":true(?!.*Placeholder)|"(?:damaged|not|newer)Package"/);
-    }),
-    { seed: 1, numRuns: 40 },
-  );
-  expect(refused).toBeGreaterThan(0);
-});
+  ['the ZIP file', (damage: [string, number, number]) => applyDamage(intactPackage, damage)],
+  ['the head of a zstd frame', createEntryDamager(latestEntries, 'collection.anki21b', 9)],
+  ['the frame of a picture', createEntryDamager(latestEntries, '0')],
+  ['the list of media in Protocol Buffers', createEntryDamager(latestEntries, 'media')],
+  ['the name of the generation', createEntryDamager(latestEntries, 'meta')],
+  ['the list of media in JSON', createEntryDamager(oldestEntries, 'media')],
+  ['a database with its note types in JSON', createEntryDamager(oldestEntries, 'collection.anki2')],
+  ['a database with its note types in Protocol Buffers', createEntryDamager(latestEntries, 'collection.anki21b')],
+])(
+  'a package with damage in %s is either read or rejected, and never shows its placeholder note',
+  async (_, buildDamagedPackage) => {
+    let rejectedCount = 0;
+    await fc.assert(
+      fc.asyncProperty(damageArbitrary, async (damage) => {
+        const result = await readPackageBytes(buildDamagedPackage(damage));
+        rejectedCount += Number(!result.ok);
+        expect(JSON.stringify(result)).toMatch(/^\{"ok":true(?!.*Placeholder)|"(?:damaged|not|newer)Package"/);
+      }),
+      { seed: 1, numRuns: 40 },
+    );
+    expect(rejectedCount).toBeGreaterThan(0);
+  },
+);

@@ -7,63 +7,63 @@ import type { StoreSummary } from '#device/services/study/progress-service.ts';
 
 beforeEach(() => localStorage.clear());
 
-const old = { device: 'old', events: 127 };
-const fresh = { device: 'fresh', events: 0 };
+const oldLog = { device: 'old', events: 127 };
+const freshLog = { device: 'fresh', events: 0 };
 
-/** Opens a page that finds `log` in the database. */
-function visit(log?: StoreSummary) {
+/** Simulates opening a page that finds `log` in the database. Without `log`, the database hasn't been read yet. */
+function openPage(log?: StoreSummary) {
   const wasEmptied = signal(false);
-  const known = createLogLossDetector(wasEmptied, readFirstPaint().isReturning === true);
-  if (log) known.compareLog(log);
-  return { ...known, wasEmptied };
+  const detector = createLogLossDetector(wasEmptied, readFirstPaint().isReturning === true);
+  if (log) detector.compareLog(log);
+  return { ...detector, wasEmptied };
 }
 
 test('if the log is still there, the storage does not count as emptied', () => {
-  expect(visit(old).wasEmptied.value).toBe(false);
-  expect(visit({ ...old, events: 128 }).wasEmptied.value).toBe(false);
+  expect(openPage(oldLog).wasEmptied.value).toBe(false);
+  expect(openPage({ ...oldLog, events: 128 }).wasEmptied.value).toBe(false);
 });
 
-test('a database that is emptied while the app is open is noticed at once, and also after new answers', () => {
-  const known = visit(old);
-  known.compareLog(fresh);
-  expect(known.wasEmptied.value).toBe(true);
-  expect(visit({ ...fresh, events: 3 }).wasEmptied.value).toBe(true);
+test('a database that is emptied while the app is open is detected at once, and still is after new answers', () => {
+  const detector = openPage(oldLog);
+  detector.compareLog(freshLog);
+  expect(detector.wasEmptied.value).toBe(true);
+  expect(openPage({ ...freshLog, events: 3 }).wasEmptied.value).toBe(true);
 });
 
 test('a learner who has accepted the new log is not warned again', () => {
-  visit(old);
-  visit(fresh).acceptLog();
-  expect(visit(fresh).wasEmptied.value).toBe(false);
-  expect(visit(old).wasEmptied.value).toBe(true);
+  openPage(oldLog);
+  openPage(freshLog).acceptLog();
+  expect(openPage(freshLog).wasEmptied.value).toBe(false);
+  expect(openPage(oldLog).wasEmptied.value).toBe(true);
 });
 
-test('if a merge gives the log another id, the storage does not count as emptied', () => {
-  visit(old).acceptLog({ device: 'renamed', events: 128 });
-  expect(visit({ device: 'renamed', events: 128 }).wasEmptied.value).toBe(false);
+test('if a merge gives the log a new device ID, the storage does not count as emptied', () => {
+  openPage(oldLog).acceptLog({ device: 'renamed', events: 128 });
+  expect(openPage({ device: 'renamed', events: 128 }).wasEmptied.value).toBe(false);
 });
 
 test('if the learner deletes everything, there is no warning', () => {
-  const known = visit(old);
-  known.forgetLog();
+  const detector = openPage(oldLog);
+  detector.forgetLog();
   saveFirstPaint({ isReturning: false });
-  expect(visit(fresh).wasEmptied.value).toBe(false);
+  expect(openPage(freshLog).wasEmptied.value).toBe(false);
 });
 
 test('a first visit gets no warning, even if its first answer comes before the database is read', () => {
-  const known = visit();
+  const detector = openPage();
   saveFirstPaint({ isReturning: true });
-  known.compareLog(fresh);
-  expect(known.wasEmptied.value).toBe(false);
+  detector.compareLog(freshLog);
+  expect(detector.wasEmptied.value).toBe(false);
 });
 
-test('a database that is emptied during the first visit is noticed if the learner has already done something', () => {
-  const known = visit(fresh);
+test('a database that is emptied during the first visit is detected if the learner has already studied', () => {
+  const detector = openPage(freshLog);
   saveFirstPaint({ isReturning: true });
-  known.compareLog({ device: 'another', events: 0 });
-  expect(known.wasEmptied.value).toBe(true);
+  detector.compareLog({ device: 'another', events: 0 });
+  expect(detector.wasEmptied.value).toBe(true);
 });
 
-test('a returning learner is warned about an empty log, even if its id was never remembered', () => {
+test('a returning learner is warned about an empty log, even if its device ID was never saved', () => {
   saveFirstPaint({ isReturning: true });
-  expect(visit(fresh).wasEmptied.value).toBe(true);
+  expect(openPage(freshLog).wasEmptied.value).toBe(true);
 });

@@ -6,9 +6,9 @@ import { buildReviewLogCsv } from '#device/services/backup/review-log-csv.ts';
 import { exportCards } from '#device/services/cards/card-export.ts';
 import { replayCardRow, buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
-const at = Date.UTC(2026, 2, 1, 12);
+const NOON_MS = Date.UTC(2026, 2, 1, 12);
 
-const card = (id: string, words: Partial<DeckCard>): DeckCard => ({
+const buildDeckCard = (id: string, overrides: Partial<DeckCard>): DeckCard => ({
   id,
   concept: 'lease',
   keyConcept: 'lease',
@@ -17,29 +17,29 @@ const card = (id: string, words: Partial<DeckCard>): DeckCard => ({
   angle: 'definition',
   prompt: 'What?',
   module: '5.2',
-  ...words,
+  ...overrides,
 });
 
-test('the deck is exported as notes with ids and without note types, so that Anki imports it in any language', () => {
+test('the deck is exported as Basic notes with IDs and no note type column, so that Anki imports it in any language', () => {
   const log: LogEvent[] = [];
   for (const body of [
     { kind: 'cardReworded', card: 'mine', prompt: 'My\twords', answer: 'Two\nlines' },
     { kind: 'cardSuspended', card: 'mine' },
   ] as const) {
-    log.push(buildNextEvent(log, 'a', body, at));
+    log.push(buildNextEvent(log, 'a', body, NOON_MS));
   }
-  const mine = replayCardRow(log, 'mine');
+  const editedRow = replayCardRow(log, 'mine');
   const text = exportCards(
     [
-      card('what', {
+      buildDeckCard('what', {
         prompt: 'What is a *lease*?',
         answer: 'A **lock** that ends [by itself](concept:lease) when `t < now` [@gray-1989].',
         note: 'See [more](https://example.org/a?b=1&c=2).',
       }),
-      card('gap', { prompt: 'A lease is {{a lock that ends}}.' }),
-      card('mine', { answer: 'Course words' }),
+      buildDeckCard('gap', { prompt: 'A lease is {{a lock that ends}}.' }),
+      buildDeckCard('mine', { answer: 'Course words' }),
     ],
-    new Map(mine && [['mine', mine]]),
+    new Map(editedRow && [['mine', editedRow]]),
   ).buildText(new Map());
   expect(text.split('\n')).toEqual([
     '#separator:tab',
@@ -57,10 +57,23 @@ test('the deck is exported as notes with ids and without note types, so that Ank
 
 test('the review log has one line for each grade and marks the grades that were undone', () => {
   const log: LogEvent[] = [];
-  const first = buildNextEvent(log, 'a', { ...buildGradeEvent(log, 'lease', 'good', at), dueDay: 20_516 }, at, 60);
-  log.push(first);
-  log.push(buildNextEvent(log, 'a', { kind: 'gradeUndone', target: first.id, card: 'lease', day: 20_513 }, at + 1000));
-  const { grade, dueDay, memoryBefore, retention } = buildGradeEvent([], '=cmd,"x"', 'again', at);
+  const firstGrade = buildNextEvent(
+    log,
+    'a',
+    { ...buildGradeEvent(log, 'lease', 'good', NOON_MS), dueDay: 20_516 },
+    NOON_MS,
+    60,
+  );
+  log.push(firstGrade);
+  log.push(
+    buildNextEvent(
+      log,
+      'a',
+      { kind: 'gradeUndone', target: firstGrade.id, card: 'lease', day: 20_513 },
+      NOON_MS + 1000,
+    ),
+  );
+  const { grade, dueDay, memoryBefore, retention } = buildGradeEvent([], '=cmd,"x"', 'again', NOON_MS);
   log.push(
     buildNextEvent(
       log,
@@ -79,7 +92,7 @@ test('the review log has one line for each grade and marks the grades that were 
         major: 2,
         outcome: { grade, dueDay, memoryBefore, retention },
       },
-      at + 2000,
+      NOON_MS + 2000,
     ),
   );
   expect(buildReviewLogCsv(log).split('\r\n')).toEqual([
@@ -90,9 +103,9 @@ test('the review log has one line for each grade and marks the grades that were 
   ]);
 });
 
-test('the review log also has the grade that a prediction before a puzzle gave its card', () => {
-  const { grade, memoryBefore, retention } = buildGradeEvent([], 'lease', 'good', at);
-  const predicted = {
+test('the review log also includes the grade that a card got from a prediction before a puzzle', () => {
+  const { grade, memoryBefore, retention } = buildGradeEvent([], 'lease', 'good', NOON_MS);
+  const prediction = {
     kind: 'puzzlePredicted',
     puzzle: 'two-harbours',
     round: 'silence',
@@ -102,9 +115,14 @@ test('the review log also has the grade that a prediction before a puzzle gave i
     card: 'lease',
     major: 1,
   } as const;
-  const log: LogEvent[] = [buildNextEvent([], 'a', { ...predicted, outcome: null }, at)];
+  const log: LogEvent[] = [buildNextEvent([], 'a', { ...prediction, outcome: null }, NOON_MS)];
   log.push(
-    buildNextEvent(log, 'a', { ...predicted, outcome: { grade, dueDay: 20_516, memoryBefore, retention } }, at + 1000),
+    buildNextEvent(
+      log,
+      'a',
+      { ...prediction, outcome: { grade, dueDay: 20_516, memoryBefore, retention } },
+      NOON_MS + 1000,
+    ),
   );
   expect(buildReviewLogCsv(log).split('\r\n').slice(1)).toEqual([
     'a-2-n,2026-03-01T12:00:01.000Z,0,2026-03-01,lease,1,puzzle,good,2026-03-04,,false',
@@ -112,8 +130,8 @@ test('the review log also has the grade that a prediction before a puzzle gave i
   ]);
 });
 
-test('whatever the name of a card, a spreadsheet in any language never takes a cell for a formula', () => {
-  const piece = fc.constantFrom(
+test('no card name can make a spreadsheet in any locale treat a cell as a formula', () => {
+  const characterArbitrary = fc.constantFrom(
     '=',
     '+',
     '-',
@@ -134,10 +152,11 @@ test('whatever the name of a card, a spreadsheet in any language never takes a c
     '1',
   );
   fc.assert(
-    fc.property(fc.array(piece, { minLength: 1, maxLength: 8 }), (pieces) => {
-      const name = pieces.join('');
-      const csv = buildReviewLogCsv([buildNextEvent([], 'a', buildGradeEvent([], name, 'good', at), at)]);
+    fc.property(fc.array(characterArbitrary, { minLength: 1, maxLength: 8 }), (characters) => {
+      const name = characters.join('');
+      const csv = buildReviewLogCsv([buildNextEvent([], 'a', buildGradeEvent([], name, 'good', NOON_MS), NOON_MS)]);
       const [, row = ''] = csv.split(/revision.*\r\n/);
+      // Spreadsheets split on different separators, depending on the locale and import settings.
       for (const separator of [/[;\r\n]/, /[,\r\n]/, /[\t\r\n]/, /[|\r\n]/]) {
         for (const cell of row.split(separator)) expect(cell).not.toMatch(/^[\s"]*[=+\-@＝＋－＠]/);
       }

@@ -9,7 +9,7 @@ test.each([
   '- First\n  ```\n  Map<K, V>\n  ```',
   'Like this:\n\n    List<Order> orders;\n    Set<Id> ids;',
   'If a < b, see [the docs](https://example.org/a).',
-])('code stays as it was typed: %j', (text) => {
+])('code is left unchanged: %j', (text) => {
   expect(sanitiseMarkdown(text)).toBe(text);
 });
 
@@ -23,11 +23,11 @@ test.each([
   'A paragraph\n    <img src=x>',
   '[a](b`c) <img src=x> `',
   'a | b\n--|--\n`c | <img src=x>`',
-])('what only looks like code cannot load anything: %j', (text) => {
+])('text that only looks like code cannot load an image: %j', (text) => {
   expect(sanitiseMarkdown(text)).not.toContain('<img');
 });
 
-test('a fence that is never closed does not swallow the next question', () => {
+test('an unclosed code fence does not swallow the next question', () => {
   expect(sanitiseMarkdown('```\ncode')).not.toContain('```');
 });
 
@@ -43,8 +43,8 @@ test.each([
   ['[x]\n\n[x]: javascript:a', '[x]\n\n[x]\\: javascript:a'],
   ['> [x]:\n> javascript:a', '> [x]\\:\n> javascript:a'],
   ['<javascript:a>', '&lt;javascript:a>'],
-])('%j is no link any more', (text, harmless) => {
-  expect(sanitiseMarkdown(text)).toBe(harmless);
+])('%j is no longer a link', (text, expected) => {
+  expect(sanitiseMarkdown(text)).toBe(expected);
 });
 
 test.each([
@@ -60,14 +60,14 @@ test.each([
   ['## Open risks\n> # Quoted\n##### Deep\n#hashtag', '#### Open risks\n> ### Quoted\n###### Deep\n#hashtag'],
   ['Open risks\n---\n\n---', 'Open risks\n\\---\n\n---'],
   ['```sh\n# A comment\n```', '```sh\n# A comment\n```'],
-])('%j adds no heading of the level that the export uses', (text, harmless) => {
-  expect(sanitiseMarkdown(text)).toBe(harmless);
+])('%j adds no heading at a level that the export uses', (text, expected) => {
+  expect(sanitiseMarkdown(text)).toBe(expected);
 });
 
-test('indented code at the start of a text stays code', () => {
+test('indented code at the start of the text becomes a fenced code block', () => {
   expect(sanitiseMarkdown('\n    if a<b:\n      c()\n\nSo.')).toBe('```\nif a<b:\n  c()\n```\nSo.');
 });
 
-test('a phrase stays on its line, where a fence would protect nothing', () => {
+test('inline text is kept on one line, so a code fence cannot protect its HTML', () => {
   expect(sanitiseInlineMarkdown('~~~\n<img src=x>\n~~~')).toBe('&#126;~~ &lt;img src=x> &#126;~~');
 });

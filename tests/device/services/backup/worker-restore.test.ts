@@ -10,8 +10,11 @@ const request: RestoreRequest = { file: 'a backup', database: 'quorum', channel:
 const report = { added: 3, addedIds: ['a', 'b', 'c'], alreadyInLog: 0, ofUnknownKind: 0, leftOut: [], missing: 0 };
 const clock = { now: () => ({ at: 1e12, offset: 0 }) };
 
-/** A worker that answers with these messages, or that fails. */
-function workerSaying(replies: readonly RestoreReply[] | 'error') {
+/**
+ * Returns a fake worker that responds to a request with `replies`, or with an error event. It records the requests in
+ * `asked`.
+ */
+function createFakeWorker(replies: readonly RestoreReply[] | 'error') {
   const listeners = new Map<string, (event: { readonly data: RestoreReply }) => void>();
   const worker = {
     asked: [] as RestoreRequest[],
@@ -19,8 +22,8 @@ function workerSaying(replies: readonly RestoreReply[] | 'error') {
     addEventListener: (type: string, listener: (event: { readonly data: RestoreReply }) => void) => {
       listeners.set(type, listener);
     },
-    postMessage: (asked: RestoreRequest) => {
-      worker.asked.push(asked);
+    postMessage: (receivedRequest: RestoreRequest) => {
+      worker.asked.push(receivedRequest);
       queueMicrotask(() => {
         if (replies === 'error') listeners.get('error')?.({ data: { kind: 'progress', fraction: 0 } });
         else for (const data of replies) listeners.get('message')?.({ data });
@@ -33,26 +36,26 @@ function workerSaying(replies: readonly RestoreReply[] | 'error') {
   return worker as RestoreWorker & typeof worker;
 }
 
-test('a worker restores the backup, reports how far it is, and is terminated at the end', async () => {
-  const worker = workerSaying([
+test('a worker restores the backup, reports its progress, and is terminated at the end', async () => {
+  const worker = createFakeWorker([
     { kind: 'progress', fraction: 0.5 },
     { kind: 'restored', restored: ok(report) },
   ]);
-  const heard: number[] = [];
-  const restored = await restoreInWorker(
+  const fractions: number[] = [];
+  const result = await restoreInWorker(
     request,
-    (fraction) => heard.push(fraction),
+    (fraction) => fractions.push(fraction),
     () => worker,
   );
-  expect(restored).toEqual(ok(report));
-  expect(heard).toEqual([0.5]);
+  expect(result).toEqual(ok(report));
+  expect(fractions).toEqual([0.5]);
   expect(worker.asked).toEqual([request]);
   expect(worker.isTerminated).toBe(true);
 });
 
 test('if there is no worker, or if it fails, the page restores the backup itself', async () => {
   expect(await restoreInWorker(request, () => {}, null)).toBeNull();
-  const broken = workerSaying('error');
+  const failingWorker = createFakeWorker('error');
   const source = createMemoryStore(createTokenCounter());
   await unwrapValue(source.append([{ kind: 'conceptKept', concept: 'lease' }], { at: 1e12, offset: 0 }));
   const { text } = await unwrapValue(createBackupService({ progress: source, clock }).exportBackup());
@@ -60,9 +63,9 @@ test('if there is no worker, or if it fails, the page restores the backup itself
   const backup = createBackupService({
     progress,
     clock,
-    restoreInWorker: (file, onProgress) => restoreInWorker({ ...request, file }, onProgress, () => broken),
+    restoreInWorker: (file, onProgress) => restoreInWorker({ ...request, file }, onProgress, () => failingWorker),
   });
   expect(await unwrapValue(backup.restore(text))).toMatchObject({ added: 1 });
-  expect(broken.isTerminated).toBe(true);
+  expect(failingWorker.isTerminated).toBe(true);
   expect(await unwrapValue(progress.rows('concept'))).toHaveLength(1);
 });

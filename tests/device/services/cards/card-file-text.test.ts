@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { MAX_IMPORT_FILE_BYTES } from '#study/card-files/limits.ts';
 import { readFileText } from '#device/services/cards/card-file-text.ts';
 
-const text = 'Frage;Antwort\nGröße?;Très grand';
-const read = (bytes: Buffer | string, name = 'cards.csv') => readFileText(new File([Buffer.from(bytes)], name));
+const csvText = 'Frage;Antwort\nGröße?;Très grand';
+const readAsFile = (bytes: Buffer | string, name = 'cards.csv') => readFileText(new File([Buffer.from(bytes)], name));
 
 test.each([
-  ['UTF-8', Buffer.from(text)],
-  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${text}`)],
-  ['UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
-  ['UTF-16 without a BOM', Buffer.from(text, 'utf16le')],
-  ['big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
-  ['Windows-1252', Buffer.from(text, 'latin1')],
-])('%s gives the same text', async (_, bytes) => {
-  expect(await read(bytes)).toMatchObject({ value: { text } });
+  ['UTF-8', Buffer.from(csvText)],
+  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${csvText}`)],
+  ['UTF-16', Buffer.from(`\uFEFF${csvText}`, 'utf16le')],
+  ['UTF-16 without a BOM', Buffer.from(csvText, 'utf16le')],
+  ['big-endian UTF-16', Buffer.from(`\uFEFF${csvText}`, 'utf16le').swap16()],
+  ['Windows-1252', Buffer.from(csvText, 'latin1')],
+])('a file encoded as %s is decoded correctly', async (_, bytes) => {
+  expect(await readAsFile(bytes)).toMatchObject({ value: { text: csvText } });
 });
 
 test.each([
@@ -30,8 +30,8 @@ test.each([
   ['quorum.json', '{\n  "format": "quorum-backup"\n}', 'backup'],
   ['1a2b3c4d-phone-1.bin', 'QSYN\x01random bytes', 'syncFile'],
   ['1a2b3c4d-0123456789abcdef.img', 'QIMG\x01random bytes', 'syncFile'],
-])('%s is recognised', async (name, start, error) => {
-  expect(await read(start, name)).toEqual({ ok: false, error });
+])('%s is rejected with an error that identifies its format', async (name, contents, error) => {
+  expect(await readAsFile(contents, name)).toEqual({ ok: false, error });
 });
 
 test.each([
@@ -42,10 +42,10 @@ test.each([
   '<?xml version="1.0"?> | A declaration',
   '%PDF\tThe start of a PDF',
   '{"a": 1}\tAn object',
-])('%j is read, although its first question is how another format begins', async (text) => {
-  expect(await read(text, 'cards.txt')).toMatchObject({ ok: true, value: { text } });
+])('%j is read, even though its first question looks like the start of another format', async (text) => {
+  expect(await readAsFile(text, 'cards.txt')).toMatchObject({ ok: true, value: { text } });
 });
 
-test('a file that is too large is refused', async () => {
-  expect(await read(Buffer.alloc(MAX_IMPORT_FILE_BYTES + 1, 'a'))).toEqual({ ok: false, error: 'tooLarge' });
+test('a file that is too large is rejected', async () => {
+  expect(await readAsFile(Buffer.alloc(MAX_IMPORT_FILE_BYTES + 1, 'a'))).toEqual({ ok: false, error: 'tooLarge' });
 });

@@ -22,87 +22,94 @@ import { testImage } from '#tests/support/images.ts';
 import { readCardLines, importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
-const frontOf = (prompt: string) =>
+const exportFrontHtml = (prompt: string) =>
   escapeForSpreadsheet(ownCardToAnkiNote('key', { ...emptyCardText, markup: 'markdown', prompt }).front);
 
-test('a formatted side is HTML for Anki, and reads back exactly unless somebody has edited that', () => {
-  const front = frontOf('A {{c1::**b**}} $c$');
+test('a formatted side is exported to Anki as HTML, and its Markdown round-trips unless the HTML has been edited', () => {
+  const front = exportFrontHtml('A {{c1::**b**}} $c$');
   expect(front).toContain('><p>A {{c1::<strong>b</strong>}} \\(c\\)</p></div>');
   expect(front.match(/\{\{/g)).toHaveLength(1);
   expect(extractEmbeddedMarkdown(front.replace('<p>A', '<p>The'))).toBeNull();
-  const pieces = fc.array(fc.constantFrom(...'"&<>=-;,|\n\t\r \u0001😀', '&#10;', '[sound:a]', '</div>', '```\n'));
+  const fragmentsArbitrary = fc.array(
+    fc.constantFrom(...'"&<>=-;,|\n\t\r \u0001😀', '&#10;', '[sound:a]', '</div>', '```\n'),
+  );
   fc.assert(
     fc.property(
-      pieces,
-      (parts) => void expect(extractEmbeddedMarkdown(frontOf(`*${parts.join('')}`))).toBe(`*${parts.join('')}`),
+      fragmentsArbitrary,
+      (fragments) =>
+        void expect(extractEmbeddedMarkdown(exportFrontHtml(`*${fragments.join('')}`))).toBe(`*${fragments.join('')}`),
     ),
     { seed: 1, numRuns: 500 },
   );
 });
 
-test('a long text with 999 gaps is written for Anki once, and not once for each gap', () => {
+test('a long card text with 999 clozes is exported to Anki once, rather than once per cloze', () => {
   const prompt = Array.from({ length: 999 }, (_, index) => `{{c${index + 1}::word}} and some words more `).join('');
   const text = { ...emptyCardText, prompt };
   const file = exportCards(
-    listCardVariants(text).map((part) => ({ id: ownCardId('key', part), text, concept: '', module: '' })),
+    listCardVariants(text).map((variant) => ({ id: ownCardId('key', variant), text, concept: '', module: '' })),
     new Map(),
   ).buildText(new Map());
   expect(file).toContain('{{c999::word}}');
   expect(file.length).toBeLessThan(2 * prompt.length);
 });
 
-const [one, two, unused] = await Promise.all([testImage(1), testImage(2), testImage(3)]);
-function device() {
+const [firstImage, secondImage, unusedImage] = await Promise.all([testImage(1), testImage(2), testImage(3)]);
+function createDevice() {
   const services = fakeServices();
+  /** Returns the IDs of the images stored on this device. */
   const idsHere = async () => [...(await unwrapValue(services.images.sizes())).keys()];
   return { ...services, backup: createBackupService(services), idsHere };
 }
-async function savedBackup() {
-  const laptop = device();
-  await laptop.images.add([one, two, unused]);
+/** Backs up a laptop that has one card with two images, and a third image that no card uses. */
+async function createZipBackup() {
+  const laptop = createDevice();
+  await laptop.images.add([firstImage, secondImage, unusedImage]);
   await importCards(laptop, [
-    incomingCard({ markup: 'markdown', prompt: imageMarkdown(one.id), answer: imageMarkdown(two.id) }),
+    incomingCard({ markup: 'markdown', prompt: imageMarkdown(firstImage.id), answer: imageMarkdown(secondImage.id) }),
   ]);
   const file = await unwrapValue(createBackupFile(laptop));
   const zip = file.content as Blob;
   return { laptop, file, zip, entries: unzipSync(new Uint8Array(await zip.arrayBuffer())) };
 }
 
-test('a backup without pictures is the text that it always was', async () => {
-  expect(await unwrapValue(createBackupFile(device()))).toMatchObject({
+test('a backup without images is still a plain text file', async () => {
+  expect(await unwrapValue(createBackupFile(createDevice()))).toMatchObject({
     name: 'quorum-ferries-2026-11-22.jsonl',
     content: expect.any(String),
   });
 });
 
-test('a backup with pictures is a ZIP file around the unchanged text, and restores both', async () => {
-  const { laptop, file, zip, entries } = await savedBackup();
+test('a backup with images is a ZIP file that contains the same text, and both are restored', async () => {
+  const { laptop, file, zip, entries } = await createZipBackup();
   expect(file).toMatchObject({ name: 'quorum-ferries-2026-11-22.zip', images: 2 });
   const { name, text } = await unwrapValue(laptop.backup.exportBackup());
-  expect(new Set(Object.keys(entries))).toEqual(new Set([`pictures/${one.id}.png`, `pictures/${two.id}.png`, name]));
+  expect(new Set(Object.keys(entries))).toEqual(
+    new Set([`pictures/${firstImage.id}.png`, `pictures/${secondImage.id}.png`, name]),
+  );
   expect(new TextDecoder().decode(entries[name])).toBe(text);
-  const phone = device();
+  const phone = createDevice();
   expect(await unwrapValue(inspectBackupFile(phone, zip))).toMatchObject({ images: 2 });
   await unwrapValue(restoreBackupFile(phone, zip, () => {}));
-  expect(await unwrapValue(phone.images.get(two.id))).toEqual(two);
+  expect(await unwrapValue(phone.images.get(secondImage.id))).toEqual(secondImage);
   expect(await unwrapValue(phone.progress.events())).toEqual(await unwrapValue(laptop.progress.events()));
 });
 
-test('a backup that was packed again restores, and a damaged picture costs only itself', async () => {
-  const { entries } = await savedBackup();
-  entries[`pictures/${one.id}.png`]![50]! ^= 1;
-  const packed = new Blob([
+test('a backup that was zipped again can be restored, and only its damaged image is lost', async () => {
+  const { entries } = await createZipBackup();
+  entries[`pictures/${firstImage.id}.png`]![50]! ^= 1;
+  const repackedZip = new Blob([
     zipSync({ '__MACOSX/._quorum.jsonl': Uint8Array.of(0), folder: entries }) as Uint8Array<ArrayBuffer>,
   ]);
-  expect((await unwrapValue(restoreBackupFile(device(), packed, () => {}))).images).toEqual({
-    added: [two.id],
+  expect((await unwrapValue(restoreBackupFile(createDevice(), repackedZip, () => {}))).images).toEqual({
+    added: [secondImage.id],
     damaged: 1,
   });
 });
 
-test('a backup that is cut off, or finds no room for its pictures or its log, changes nothing', async () => {
-  const { zip } = await savedBackup();
-  const phone = device();
+test('a restore changes nothing if the backup is truncated, or if there is no space for its images or its log', async () => {
+  const { zip } = await createZipBackup();
+  const phone = createDevice();
   expect(await unwrapError(restoreBackupFile(phone, zip.slice(0, -200), () => {}))).toEqual({
     kind: 'archive-damaged',
   });
@@ -114,76 +121,90 @@ test('a backup that is cut off, or finds no room for its pictures or its log, ch
   expect([await phone.idsHere(), await unwrapValue(phone.progress.events())]).toEqual([[], []]);
 });
 
-const zipOf = (entries: Parameters<typeof zipSync>[0]) => new Blob([zipSync(entries) as Uint8Array<ArrayBuffer>]);
+const buildZip = (entries: Parameters<typeof zipSync>[0]) => new Blob([zipSync(entries) as Uint8Array<ArrayBuffer>]);
 
-test('a backup with backslashes in its names restores like a clean one', async () => {
-  const { entries } = await savedBackup();
-  const renamed = Object.entries(entries).map(([name, bytes]) => [`quorum/${name}`.replaceAll('/', '\\'), bytes]);
-  const restored = await unwrapValue(restoreBackupFile(device(), zipOf(Object.fromEntries(renamed)), () => {}));
-  expect(new Set(restored.images.added)).toEqual(new Set([one.id, two.id]));
-  expect(restored.absent.count).toBe(0);
+test('a backup with backslashes in its paths is restored as normal', async () => {
+  const { entries } = await createZipBackup();
+  const renamedEntries = Object.entries(entries).map(([name, bytes]) => [
+    `quorum/${name}`.replaceAll('/', '\\'),
+    bytes,
+  ]);
+  const report = await unwrapValue(
+    restoreBackupFile(createDevice(), buildZip(Object.fromEntries(renamedEntries)), () => {}),
+  );
+  expect(new Set(report.images.added)).toEqual(new Set([firstImage.id, secondImage.id]));
+  expect(report.absent.count).toBe(0);
 });
 
-test('a restore counts the pictures that neither the file nor the device has', async () => {
-  const { file, entries } = await savedBackup();
-  const phone = device();
-  const absentFrom = async (chosen: Blob) => (await unwrapValue(inspectBackupFile(phone, chosen))).absent;
-  expect(await absentFrom(new Blob([file.text]))).toEqual({ count: 2, source: 'text' });
-  delete entries[`pictures/${one.id}.png`];
-  expect(await absentFrom(zipOf(entries))).toEqual({ count: 1, source: 'archive' });
-  await phone.images.add([two]);
+test('a restore counts the images that are neither in the file nor on the device', async () => {
+  const { file, entries } = await createZipBackup();
+  const phone = createDevice();
+  const findMissingImages = async (chosenFile: Blob) =>
+    (await unwrapValue(inspectBackupFile(phone, chosenFile))).absent;
+  expect(await findMissingImages(new Blob([file.text]))).toEqual({ count: 2, source: 'text' });
+  delete entries[`pictures/${firstImage.id}.png`];
+  expect(await findMissingImages(buildZip(entries))).toEqual({ count: 1, source: 'archive' });
+  await phone.images.add([secondImage]);
   expect((await unwrapValue(restoreBackupFile(phone, file.text, () => {}))).absent).toEqual({
     count: 1,
     source: 'copy',
   });
 });
 
-test('the pictures of a deleted card are not called missing', async () => {
-  const { laptop } = await savedBackup();
+test('a deleted card’s images are not reported as missing', async () => {
+  const { laptop } = await createZipBackup();
   const deletions = (await unwrapValue(laptop.progress.rows('ownCard'))).map(buildDeleteEdit);
   await unwrapValue(
     laptop.progress.append(buildTextsWrittenEvents('ownCard', deletions, 'deleted'), laptop.clock.now()),
   );
   const { text } = await unwrapValue(laptop.backup.exportBackup());
-  expect((await unwrapValue(inspectBackupFile(device(), new Blob([text])))).absent.count).toBe(0);
+  expect((await unwrapValue(inspectBackupFile(createDevice(), new Blob([text])))).absent.count).toBe(0);
 });
 
-/** Changes a field of the last entry in a ZIP file's directory. */
+/**
+ * Returns a copy of the ZIP file with a 32-bit field changed in the last entry of its central directory. `offset` is in
+ * bytes from the start of that entry.
+ */
 async function withDirectoryField(zip: Blob, offset: number, value: number): Promise<Blob> {
   const bytes = Buffer.from(await zip.arrayBuffer());
   bytes.writeUInt32LE(value, bytes.lastIndexOf('PK\x01\x02') + offset);
   return new Blob([bytes]);
 }
-const FLAGS_AT = 8;
-const UNPACKED_SIZE_AT = 24;
-const ENCRYPTED = 1;
+const FLAGS_OFFSET = 8;
+const UNCOMPRESSED_SIZE_OFFSET = 24;
+const ENCRYPTED_FLAG = 1;
 
-test('an archive that cannot be restored is refused with its cause', async () => {
-  const { zip, file } = await savedBackup();
+test('an archive that cannot be restored is rejected with the reason', async () => {
+  const { zip, file } = await createZipBackup();
   const text = new TextEncoder().encode(file.text);
-  const small = zipOf({ 'quorum.jsonl': text });
-  const causes: readonly (readonly [Blob, RegExp])[] = [
-    [zipOf({ 'quorum.zip': new Uint8Array(await zip.arrayBuffer()) }), /contains another ZIP file \(quorum.zip\)/],
-    [zipOf({ 'a.jsonl': text, 'old/b.jsonl': text }), /contains 2 backups \(a.jsonl, b.jsonl\)/],
-    [zipOf({ 'letter.doc': text }), /has no file ending in “.jsonl”/],
-    [await withDirectoryField(small, FLAGS_AT, ENCRYPTED), /is password-protected/],
-    [await withDirectoryField(small, UNPACKED_SIZE_AT, 401e6), /is 401 MB, and a Quorum backup can be at most 400 MB/],
+  const smallZip = buildZip({ 'quorum.jsonl': text });
+  const cases: readonly (readonly [Blob, RegExp])[] = [
+    [buildZip({ 'quorum.zip': new Uint8Array(await zip.arrayBuffer()) }), /contains another ZIP file \(quorum.zip\)/],
+    [buildZip({ 'a.jsonl': text, 'old/b.jsonl': text }), /contains 2 backups \(a.jsonl, b.jsonl\)/],
+    [buildZip({ 'letter.doc': text }), /has no file ending in “.jsonl”/],
+    [await withDirectoryField(smallZip, FLAGS_OFFSET, ENCRYPTED_FLAG), /is password-protected/],
+    [
+      await withDirectoryField(smallZip, UNCOMPRESSED_SIZE_OFFSET, 401e6),
+      /is 401 MB, and a Quorum backup can be at most 400 MB/,
+    ],
     [zip.slice(0, -200), /damaged or incomplete/],
   ];
-  for (const [chosen, cause] of causes) {
-    expect(describeRestoreError(await unwrapError(inspectBackupFile(device(), chosen)))).toMatch(cause);
+  for (const [chosenFile, expectedMessage] of cases) {
+    expect(describeRestoreError(await unwrapError(inspectBackupFile(createDevice(), chosenFile)))).toMatch(
+      expectedMessage,
+    );
   }
 });
 
-test('an import of cards names a backup and a password, instead of taking them for a bad package', async () => {
-  const { zip } = await savedBackup();
+test('a card import recognises a backup or a password-protected file, instead of reporting a damaged package', async () => {
+  const { zip } = await createZipBackup();
   expect(await unwrapError(openImportSource([new File([zip], 'a.zip')]))).toBe('backup');
-  const locked = await withDirectoryField(zip, FLAGS_AT, ENCRYPTED);
-  expect(await unwrapError(openImportSource([new File([locked], 'a.apkg')]))).toBe('encrypted');
+  const encryptedZip = await withDirectoryField(zip, FLAGS_OFFSET, ENCRYPTED_FLAG);
+  expect(await unwrapError(openImportSource([new File([encryptedZip], 'a.apkg')]))).toBe('encrypted');
 });
 
-test('a colleague imports a shared file with the same Markdown and pictures, and its owner finds nothing to change', async () => {
-  const { laptop } = await savedBackup();
+test('a colleague who imports a shared file gets the same Markdown and images, and re-importing it changes nothing for its owner', async () => {
+  const { laptop } = await createZipBackup();
   await importCards(laptop, [
     incomingCard({ markup: 'markdown', prompt: '| a |\n|---|\n| {{c1::$x^2$}} "b" |' }),
     incomingCard({ prompt: '# of nodes?', answer: 'a*b*c <p>' }),
@@ -196,7 +217,7 @@ test('a colleague imports a shared file with the same Markdown and pictures, and
   const { name, content } = await unwrapValue(
     buildFileWithImages(laptop.images, images, 'quorum-cards.txt', buildText),
   );
-  const importOn = async (services: ReturnType<typeof device>) => {
+  const importSharedFile = async (services: ReturnType<typeof createDevice>) => {
     const model = createImportModel(services);
     await model.open([new File([content], name)]);
     const step = model.step.value;
@@ -205,9 +226,9 @@ test('a colleague imports a shared file with the same Markdown and pictures, and
     await model.apply(step, step.preview.plan);
     return step.preview.plan.texts.map(({ outcome }) => outcome.kind);
   };
-  const colleague = device();
-  await importOn(colleague);
+  const colleague = createDevice();
+  await importSharedFile(colleague);
   expect(await readCardLines(colleague)).toEqual(await readCardLines(laptop));
-  expect(new Set(await colleague.idsHere())).toEqual(new Set([one.id, two.id]));
-  expect(await importOn(laptop)).toEqual(['unchanged', 'unchanged', 'unchanged']);
+  expect(new Set(await colleague.idsHere())).toEqual(new Set([firstImage.id, secondImage.id]));
+  expect(await importSharedFile(laptop)).toEqual(['unchanged', 'unchanged', 'unchanged']);
 });

@@ -1,4 +1,4 @@
-/** Files that earlier releases misread are imported again. `stored` has the cards that their parsers made of each. */
+/** Tests re-importing files that earlier releases misread. Hex strings such as 7d2b3e56 are those releases' commits. */
 import { describe, expect, test } from 'vitest';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { ownCardId } from '#content/own-cards/own-card-id.ts';
@@ -12,19 +12,23 @@ import { readPackageBytes } from '#tests/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendGrade } from '#tests/support/studying.ts';
 
-interface Misread {
+interface MisreadFile {
   readonly name: string;
   readonly text: string;
   readonly markup: CardText['markup'];
-  /** The last item is the index of the card that each of them becomes. */
-  readonly stored: readonly (readonly [identity: string, prompt: string, answer: string, becomes: number])[];
+  /**
+   * The cards that the earlier release stored for this file. `cardIndex` locates the corrected card in `cards`.
+   */
+  readonly stored: readonly (readonly [identity: string, prompt: string, answer: string, cardIndex: number])[];
+  /** The cards that the current parser reads, as "question → answer". */
   readonly cards: readonly string[];
 }
 
-const fold = (question: string, answer: string): string =>
+const buildDetailsHtml = (question: string, answer: string): string =>
   `<details>\n<summary>${question}</summary>\n\n${answer}\n</details>\n\n`;
 
-const withSameKeys: readonly Misread[] = [
+/** For these files, the current parser produces the same card keys as the earlier release did. */
+const filesWithSameKeys: readonly MisreadFile[] = [
   {
     name: 'questions without a question mark',
     text: 'Name one?\n\nRaft\n\n\nName a log.\n\nWAL\n\n\nName one?\n\nPaxos\n\n\nA leader crashes.\n\nWhat next?\n\nAn election.',
@@ -60,9 +64,9 @@ const withSameKeys: readonly Misread[] = [
   {
     name: 'labelled folds',
     text: [
-      fold('<strong>Q:</strong> Name one', '**A:** Raft'),
-      fold('<strong>Q:</strong> Name one', '**A:** Paxos'),
-      fold('<strong>Q:</strong> Lease?', '**A:** A lock'),
+      buildDetailsHtml('<strong>Q:</strong> Name one', '**A:** Raft'),
+      buildDetailsHtml('<strong>Q:</strong> Name one', '**A:** Paxos'),
+      buildDetailsHtml('<strong>Q:</strong> Lease?', '**A:** A lock'),
     ].join(''),
     markup: 'markdown',
     stored: [
@@ -74,7 +78,7 @@ const withSameKeys: readonly Misread[] = [
   },
   {
     name: 'folds whose labels begin a line',
-    text: fold('\nQ: Lease?\n', 'A: A lock') + fold('\nQ: Quorum?\n', 'A: Most'),
+    text: buildDetailsHtml('\nQ: Lease?\n', 'A: A lock') + buildDetailsHtml('\nQ: Quorum?\n', 'A: Most'),
     markup: 'markdown',
     stored: [
       ['Lease?\n</summary>', 'Lease?', 'A lock\n\n\n<details>\n<summary>', 0],
@@ -82,7 +86,7 @@ const withSameKeys: readonly Misread[] = [
     ],
     cards: ['Lease? → A lock', 'Quorum? → Most'],
   },
-  // The rest are from 7d2b3e56.
+  // The remaining files were misread by release 7d2b3e56.
   {
     name: 'folds in the questions of a text export',
     text: '#html:true\n<details><summary>Name one</summary>Raft</details>\tRaft\n<details><summary>Name one</summary>Paxos</details>\tPaxos',
@@ -197,7 +201,8 @@ const withSameKeys: readonly Misread[] = [
   },
 ];
 
-const withOtherKeys: readonly Misread[] = [
+/** For these files, a fresh import produces different card keys from the earlier release. */
+const filesWithDifferentKeys: readonly MisreadFile[] = [
   {
     name: 'pasted JSON objects',
     text: '[\n{"id": 1, "question": "Lease?", "answer": "A lock"},\n{"id": 2, "question": "Quorum?", "answer": "Most"}\n]',
@@ -240,134 +245,148 @@ const withOtherKeys: readonly Misread[] = [
   },
 ];
 
-const storedCardsOf = ({ stored, markup }: Misread): readonly IncomingCard[] =>
+const buildStoredCards = ({ stored, markup }: MisreadFile): readonly IncomingCard[] =>
   stored.map(([identity, prompt, answer]) => incomingCard({ markup, prompt, answer }, `\n${identity}`));
 
-const cardsOf = async (text: string): Promise<readonly IncomingCard[]> =>
+const parseCards = async (text: string): Promise<readonly IncomingCard[]> =>
   (await unwrapValue(readCardFileText(text))).cards;
 
-async function keysOf(
+async function importAndGetKeys(
   cards: readonly IncomingCard[],
   services: FakeServices = fakeServices(),
 ): Promise<readonly string[]> {
   return (await importCards(services, cards)).texts.map(({ key }) => key);
 }
 
-describe.each([...withSameKeys, ...withOtherKeys])('a file with $name', (file) => {
-  test('corrects its cards, adds no duplicates, and keeps schedules and edits', async () => {
+describe.each([...filesWithSameKeys, ...filesWithDifferentKeys])('a file with $name', (file) => {
+  test('corrects its cards when re-imported, adds no duplicates, and keeps schedules and edits', async () => {
     const services = fakeServices();
-    const first = await importCards(services, storedCardsOf(file));
-    for (const { key } of first.texts) await appendGrade(services, ownCardId(key, 'front'));
+    const firstImport = await importCards(services, buildStoredCards(file));
+    for (const { key } of firstImport.texts) await appendGrade(services, ownCardId(key, 'front'));
     const [, prompt = ''] = file.stored.at(-1) ?? [];
     await editCard(services, prompt, { answer: 'My words', tags: 'mine' });
-    const mine = (await unwrapValue(services.progress.rows('ownCard'))).find(
+    const editedRow = (await unwrapValue(services.progress.rows('ownCard'))).find(
       (row) => getFieldText(row, 'tags') === 'mine',
     );
-    const edited = file.stored[first.texts.findIndex(({ key }) => key === mine?.key)]?.[3];
-    expect(edited).toBeDefined();
+    const editedIndex = file.stored[firstImport.texts.findIndex(({ key }) => key === editedRow?.key)]?.[3];
+    expect(editedIndex).toBeDefined();
     const schedules = await unwrapValue(services.progress.rows('card'));
-    const expected = file.cards.map((card, at) => (at === edited ? card.replace(/ → .*/s, ' → My words #mine') : card));
+    const expected = file.cards.map((card, index) =>
+      index === editedIndex ? card.replace(/ → .*/s, ' → My words #mine') : card,
+    );
 
-    const cards = await cardsOf(file.text);
-    const again = await importCards(services, cards, 'mine', 'team.csv', first.import.id);
+    const cards = await parseCards(file.text);
+    const secondImport = await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id);
     expect(await readCardLines(services)).toEqual(expected.toSorted());
-    expect(file.stored.map(([, , , becomes]) => again.texts[becomes]?.key)).toEqual(first.texts.map(({ key }) => key));
+    expect(file.stored.map(([, , , cardIndex]) => secondImport.texts[cardIndex]?.key)).toEqual(
+      firstImport.texts.map(({ key }) => key),
+    );
     expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);
 
-    expect(await importCards(services, cards, 'mine', 'team.csv', first.import.id)).toMatchObject({
+    expect(await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id)).toMatchObject({
       added: 0,
       updated: 0,
     });
     expect(await readCardLines(services)).toEqual(expected.toSorted());
   });
 
-  test('changes no stored card until the learner says that it is the same file', async () => {
+  test('changes no stored card until the learner confirms that it is the same file', async () => {
     const services = fakeServices();
-    await importCards(services, storedCardsOf(file));
-    expect(await importCards(services, await cardsOf(file.text))).toMatchObject({
+    await importCards(services, buildStoredCards(file));
+    expect(await importCards(services, await parseCards(file.text))).toMatchObject({
       updated: 0,
       doubt: { needsAnswer: true },
     });
   });
 });
 
-test.each(withSameKeys)('a file with $name gets the same keys on a device that was not updated', async (file) => {
-  const keys = await keysOf(await cardsOf(file.text));
-  expect(file.stored.map(([, , , becomes]) => keys[becomes])).toEqual(await keysOf(storedCardsOf(file)));
-});
+test.each(filesWithSameKeys)(
+  'a file with $name gets the same keys as on a device that still runs the earlier release',
+  async (file) => {
+    const keys = await importAndGetKeys(await parseCards(file.text));
+    expect(file.stored.map(([, , , cardIndex]) => keys[cardIndex])).toEqual(
+      await importAndGetKeys(buildStoredCards(file)),
+    );
+  },
+);
 
-test('JSON gets the same keys however it is laid out, and the same as a sheet of its cards', async () => {
+test('JSON gets the same keys however it is formatted, and the same keys as a CSV file of the same cards', async () => {
   const cards = [{ question: 'Lease?', answer: 'A lock' }];
   for (const text of [JSON.stringify(cards), JSON.stringify(cards, null, 2)]) {
-    expect(await keysOf(await cardsOf(text))).toEqual(await keysOf(await cardsOf('Lease?,A lock')));
+    expect(await importAndGetKeys(await parseCards(text))).toEqual(
+      await importAndGetKeys(await parseCards('Lease?,A lock')),
+    );
   }
 });
 
 test('a row with a custom separator keeps its card when its answer changes', async () => {
   const services = fakeServices();
-  const first = await importCards(services, await cardsOf('Lease---a lock, timed\nQuorum---most, always'));
-  const newer = await cardsOf('Lease---a grant, timed\nQuorum---a majority');
-  await importCards(services, newer, 'mine', 'team.csv', first.import.id);
+  const firstImport = await importCards(services, await parseCards('Lease---a lock, timed\nQuorum---most, always'));
+  const newerCards = await parseCards('Lease---a grant, timed\nQuorum---a majority');
+  await importCards(services, newerCards, 'mine', 'team.csv', firstImport.import.id);
   expect(await readCardLines(services)).toEqual(['Lease → a grant, timed', 'Quorum → a majority']);
 });
 
-test('a package whose folds 7d2b3e56 left open keeps its keys, schedules and edits', async () => {
-  const stored = [
+test('a package whose <details> elements 7d2b3e56 imported as expanded keeps its keys, schedules and edits', async () => {
+  const storedCards = [
     incomingCard({ prompt: 'Lease?\nA lock', answer: 'A lock', isReversed: true }, 'a'),
     incomingCard({ prompt: '{{c1::Raft}} elects\nSee Raft' }, 'b'),
   ];
   const notes = [
-    { guid: 'a', type: reversedNoteType, fields: [fold('Lease?', 'A lock'), 'A lock'], cards: [{}, {}] },
-    { guid: 'b', type: clozeNoteType, fields: [fold('{{c1::Raft}} elects', 'See Raft'), ''] },
+    { guid: 'a', type: reversedNoteType, fields: [buildDetailsHtml('Lease?', 'A lock'), 'A lock'], cards: [{}, {}] },
+    { guid: 'b', type: clozeNoteType, fields: [buildDetailsHtml('{{c1::Raft}} elects', 'See Raft'), ''] },
   ];
   const { cards } = await unwrapValue(readPackageBytes(buildAnkiPackage(notes)));
   const services = fakeServices();
-  const first = await importCards(services, stored);
-  const [lease = '', raft = ''] = first.texts.map(({ key }) => key);
-  for (const card of [ownCardId(lease, 'back'), ownCardId(raft, 1)]) await appendGrade(services, card);
+  const firstImport = await importCards(services, storedCards);
+  const [leaseKey = '', raftKey = ''] = firstImport.texts.map(({ key }) => key);
+  for (const card of [ownCardId(leaseKey, 'back'), ownCardId(raftKey, 1)]) await appendGrade(services, card);
   await editCard(services, 'Lease?\nA lock', { answer: 'My words' });
   const schedules = await unwrapValue(services.progress.rows('card'));
 
-  expect(await importCards(services, cards, 'mine', 'team.csv', first.import.id)).toMatchObject({
+  expect(await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id)).toMatchObject({
     added: 0,
     updated: 3,
   });
   expect(await readCardLines(services)).toEqual(['Lease? → My words', '{{c1::Raft}} elects → See Raft']);
   expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);
-  expect(await keysOf(cards)).toEqual([lease, raft]);
+  expect(await importAndGetKeys(cards)).toEqual([leaseKey, raftKey]);
 });
 
 test('a card below a numbered heading keeps its key from 7d2b3e56, and loses the number in its tag', async () => {
   const services = fakeServices();
   const text = { markup: 'markdown', prompt: 'Who leads?', answer: 'One', tags: ['Raft::Card-1'] } as const;
-  const first = await importCards(services, [incomingCard(text, 'Raft::Card-1\nWho leads?')]);
-  const cards = await cardsOf('# Raft\n## Card 1\n### Who leads?\nOne');
-  await importCards(services, cards, 'mine', 'team.csv', first.import.id);
+  const firstImport = await importCards(services, [incomingCard(text, 'Raft::Card-1\nWho leads?')]);
+  const cards = await parseCards('# Raft\n## Card 1\n### Who leads?\nOne');
+  await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id);
   expect(await readCardLines(services)).toEqual(['Who leads? → One #Raft']);
-  expect(await keysOf(cards)).toEqual(first.texts.map(({ key }) => key));
+  expect(await importAndGetKeys(cards)).toEqual(firstImport.texts.map(({ key }) => key));
 });
 
-test('unrelated chat replies share no key, although 7d2b3e56 read the same question in both', async () => {
-  const reply = (q: string): string => `Cards:\n\`\`\`json\n[\n{"id": 1, "q": "${q}", "a": "So"}\n]\n\`\`\``;
-  expect(await keysOf(await cardsOf(reply('Why?')))).not.toEqual(await keysOf(await cardsOf(reply('How?'))));
+test('unrelated chat replies get different keys, even though 7d2b3e56 read the same question from both', async () => {
+  const buildChatReply = (question: string): string =>
+    `Cards:\n\`\`\`json\n[\n{"id": 1, "q": "${question}", "a": "So"}\n]\n\`\`\``;
+  expect(await importAndGetKeys(await parseCards(buildChatReply('Why?')))).not.toEqual(
+    await importAndGetKeys(await parseCards(buildChatReply('How?'))),
+  );
 });
 
 test.each([
   ['FRONTSIDE;BACKSIDE\nOwl;Hoots\nGull;Cries', 'Gull'],
   ['BACKSIDE;FRONTSIDE\nHoots;Owl\nCries;Gull', 'Cries'],
-])('%j, whose header c0e35a39 stored as a card, keeps its keys, schedules and edits', async (text, edited) => {
+])('%j, whose header c0e35a39 stored as a card, keeps its keys, schedules and edits', async (text, editedPrompt) => {
   const rows = text.split('\n').map((row) => row.split(';'));
-  const stored = rows.map(([prompt = '', answer = '']) => incomingCard({ prompt, answer }, `\n${prompt}`));
+  const storedCards = rows.map(([prompt = '', answer = '']) => incomingCard({ prompt, answer }, `\n${prompt}`));
   const services = fakeServices();
-  const first = await importCards(services, stored);
-  for (const { key } of first.texts) await appendGrade(services, ownCardId(key, 'front'));
-  await editCard(services, edited, { answer: 'My words' });
+  const firstImport = await importCards(services, storedCards);
+  for (const { key } of firstImport.texts) await appendGrade(services, ownCardId(key, 'front'));
+  await editCard(services, editedPrompt, { answer: 'My words' });
   const schedules = await unwrapValue(services.progress.rows('card'));
 
-  const cards = await cardsOf(text);
-  const again = await importCards(services, cards, 'mine', 'team.csv', first.import.id);
-  expect(again).toMatchObject({ added: 0, unmatched: [{ prompt: rows[0]?.[0] }] });
+  const cards = await parseCards(text);
+  const secondImport = await importCards(services, cards, 'mine', 'team.csv', firstImport.import.id);
+  expect(secondImport).toMatchObject({ added: 0, unmatched: [{ prompt: rows[0]?.[0] }] });
   expect(await readCardLines(services)).toEqual([rows[0]?.join(' → '), 'Gull → My words', 'Owl → Hoots']);
   expect(await unwrapValue(services.progress.rows('card'))).toEqual(schedules);
-  expect(await keysOf(cards)).toEqual(first.texts.slice(1).map(({ key }) => key));
+  expect(await importAndGetKeys(cards)).toEqual(firstImport.texts.slice(1).map(({ key }) => key));
 });

@@ -1,4 +1,9 @@
-/** A question identifies a card only within its own import, and two texts are compared as they were written. */
+/**
+ * A question identifies a card only within its own import, and card texts are compared exactly as they were written.
+ *
+ * In these tests, "Yes" and "No" are the learner's answers when asked whether a file is a newer version of an earlier
+ * import. A plan's `doubt` describes that question.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeChecksum } from '#base/checksum.ts';
@@ -30,47 +35,56 @@ import { readPackageBytes } from '#tests/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { type ImportContext, planImport } from '#device/workers/import/plan-import.ts';
 
-type Said = Pick<ImportContext, 'continues' | 'updates'>;
-const NO: Said = { continues: '' };
+type LearnerChoice = Pick<ImportContext, 'continues' | 'updates'>;
+const ANSWER_NO: LearnerChoice = { continues: '' };
 
-const cards = (...lines: string[]) =>
+/** Builds cards from lines of the form "question → answer". */
+const buildCards = (...lines: string[]) =>
   lines.map((line) => line.split(' → ')).map(([prompt, answer = '']) => incomingCard({ prompt: prompt!, answer }));
-const notes = async (...given: TestAnkiNote[]) => (await unwrapValue(readPackageBytes(buildAnkiPackage(given)))).cards;
+const readAnkiNotes = async (...notes: TestAnkiNote[]) =>
+  (await unwrapValue(readPackageBytes(buildAnkiPackage(notes)))).cards;
 
-function plan(services: FakeServices, name: string, file: readonly IncomingCard[], said: Said = {}) {
-  const stamp = { name, ...said, now: services.clock.now(), version: createVersionId(services) };
-  return unwrapValue(planImport(services.progress, file, stamp, async () => {}));
+function planFile(services: FakeServices, name: string, file: readonly IncomingCard[], choice: LearnerChoice = {}) {
+  const context = { name, ...choice, now: services.clock.now(), version: createVersionId(services) };
+  return unwrapValue(planImport(services.progress, file, context, async () => {}));
 }
 
-/** Leaves every tick as the preview has set it. */
-async function take(...given: Parameters<typeof plan>) {
-  const offered = await plan(...given);
-  const planned = unpairTexts(offered, findUnpairedKeys(offered, new Map()));
-  await unwrapValue(applyImport(given[0], planned));
-  const keys = planned.texts.map(({ key }) => key);
-  return { ...planned, ...countCardsByOutcome(planned.texts), keys, yes: { continues: planned.import.id } };
+/**
+ * Plans and applies an import, with the preview's default choice for each reworded pair. The result's `yes` is the
+ * `LearnerChoice` that says a later file is a newer version of this one.
+ */
+async function importFile(...args: Parameters<typeof planFile>) {
+  const proposedPlan = await planFile(...args);
+  const finalPlan = unpairTexts(proposedPlan, findUnpairedKeys(proposedPlan, new Map()));
+  await unwrapValue(applyImport(args[0], finalPlan));
+  const keys = finalPlan.texts.map(({ key }) => key);
+  return { ...finalPlan, ...countCardsByOutcome(finalPlan.texts), keys, yes: { continues: finalPlan.import.id } };
 }
 
-const append = (services: FakeServices, bodies: readonly EventBody[]) =>
+const appendEvents = (services: FakeServices, bodies: readonly EventBody[]) =>
   unwrapValue(services.progress.append(bodies, services.clock.now()));
-const writings = async ({ progress }: FakeServices) =>
+const readOwnCardRows = async ({ progress }: FakeServices) =>
   (await unwrapValue(progress.rows('ownCard'))).filter(hasWritingContent);
-const review = async (services: FakeServices, key = '') =>
-  append(services, [
+const gradeCard = async (services: FakeServices, key = '') =>
+  appendEvents(services, [
     createCardGradedEvent(await unwrapValue(previewGrades(services, `own.${key}.front`, 1)), 'good', 'review', 3000),
   ]);
 
-async function remove(services: FakeServices, id: string): Promise<void> {
+async function removeImport(services: FakeServices, id: string): Promise<void> {
   const list = await unwrapValue(readCardList(services));
-  const removed = list.imports.find((each) => each.id === id)!;
-  await append(services, buildRemovalChange(removed, list).events(createVersionId(services)));
+  const deckImport = list.imports.find((candidate) => candidate.id === id)!;
+  await appendEvents(services, buildRemovalChange(deckImport, list).events(createVersionId(services)));
 }
 
-function twoDevices() {
+function createTwoDevices() {
   const phone = fakeServices();
-  let token = 0;
-  const later = { at: phone.clock.now().at + 3_600_000, offset: 0 };
-  const laptop = { ...phone, progress: createMemoryStore(() => `laptop${++token}`), clock: { now: () => later } };
+  let tokenCount = 0;
+  const anHourLater = { at: phone.clock.now().at + 3_600_000, offset: 0 };
+  const laptop = {
+    ...phone,
+    progress: createMemoryStore(() => `laptop${++tokenCount}`),
+    clock: { now: () => anHourLater },
+  };
   const sync = async () => unwrapValue(phone.progress.merge(await unwrapValue(laptop.progress.events())));
   return { phone, laptop, sync };
 }
@@ -79,99 +93,122 @@ const FRENCH = ['cat → le chat', 'dog → le chien'];
 const GERMAN = ['cat → die Katze', 'dog → der Hund'];
 const BOTH = [...FRENCH, ...GERMAN].toSorted();
 
-async function withFrench() {
+async function setUpFrenchDeck() {
   const services = fakeServices();
-  return { services, french: await take(services, 'french.csv', cards(...FRENCH)) };
+  return { services, french: await importFile(services, 'french.csv', buildCards(...FRENCH)) };
 }
 
 test.each([
   ['german.csv', {}],
   ['french.csv', {}],
-  ['german.csv', NO],
-])('%s with the same questions changes no answer unless the learner says yes (%j)', async (name, said) => {
-  const { services, french } = await withFrench();
-  const german = await take(services, name, cards(...GERMAN), said);
-  expect([await readCardLines(services), german.doubt?.needsAnswer]).toEqual([BOTH, said === NO ? undefined : true]);
-  expect(await take(services, name, cards(...GERMAN))).toMatchObject({ unchanged: 2, keys: german.keys });
-  expect(await take(services, 'french.csv', cards(...FRENCH))).toMatchObject({ unchanged: 2, keys: french.keys });
-  await remove(services, german.import.id);
+  ['german.csv', ANSWER_NO],
+])('%s with the same questions changes no answer unless the learner says Yes (%j)', async (name, choice) => {
+  const { services, french } = await setUpFrenchDeck();
+  const german = await importFile(services, name, buildCards(...GERMAN), choice);
+  expect([await readCardLines(services), german.doubt?.needsAnswer]).toEqual([
+    BOTH,
+    choice === ANSWER_NO ? undefined : true,
+  ]);
+  expect(await importFile(services, name, buildCards(...GERMAN))).toMatchObject({ unchanged: 2, keys: german.keys });
+  expect(await importFile(services, 'french.csv', buildCards(...FRENCH))).toMatchObject({
+    unchanged: 2,
+    keys: french.keys,
+  });
+  await removeImport(services, german.import.id);
   expect(await readCardLines(services)).toEqual(FRENCH);
 });
 
-test('a card that collided is updated, reworded and updated again, and the other deck never notices', async () => {
-  const { services } = await withFrench();
-  const german = await take(services, 'german.csv', cards(...GERMAN), NO);
-  for (const dog of ['dog → ein Hund', 'a dog → ein Hund', 'a dog → Hund', 'a dog → der Köter']) {
-    const file = cards(GERMAN[0]!, dog);
-    expect(await take(services, 'german.csv', file, german.yes)).toMatchObject({ updated: 1, keys: german.keys });
-    expect((await plan(services, 'german.csv', file)).doubt).toBeUndefined();
-    expect(await readCardLines(services)).toEqual([...FRENCH, GERMAN[0]!, dog].toSorted());
+test('a card whose key collided can be updated, reworded and updated again without affecting the other deck', async () => {
+  const { services } = await setUpFrenchDeck();
+  const german = await importFile(services, 'german.csv', buildCards(...GERMAN), ANSWER_NO);
+  for (const dogLine of ['dog → ein Hund', 'a dog → ein Hund', 'a dog → Hund', 'a dog → der Köter']) {
+    const file = buildCards(GERMAN[0]!, dogLine);
+    expect(await importFile(services, 'german.csv', file, german.yes)).toMatchObject({ updated: 1, keys: german.keys });
+    expect((await planFile(services, 'german.csv', file)).doubt).toBeUndefined();
+    expect(await readCardLines(services)).toEqual([...FRENCH, GERMAN[0]!, dogLine].toSorted());
   }
-  // Its first words are another card by now, although its key was made from them.
-  expect(await take(services, 'old.csv', cards(...GERMAN), NO)).toMatchObject({ added: 1, unchanged: 1 });
+  // The original wording now counts as a different card, even though this card's key was derived from it.
+  expect(await importFile(services, 'old.csv', buildCards(...GERMAN), ANSWER_NO)).toMatchObject({
+    added: 1,
+    unchanged: 1,
+  });
 });
 
-test('a card of a removed import gives its schedule to no other deck, and comes back with its own file', async () => {
-  const { services, french } = await withFrench();
-  await remove(services, french.import.id);
-  expect(await take(services, 'german.csv', cards(...GERMAN))).toMatchObject({ added: 2 });
-  expect(await take(services, 'french.csv', cards(...FRENCH), NO)).toMatchObject({ restored: 2, keys: french.keys });
+test('a removed import’s card does not pass its schedule to another deck, and is restored by its own file', async () => {
+  const { services, french } = await setUpFrenchDeck();
+  await removeImport(services, french.import.id);
+  expect(await importFile(services, 'german.csv', buildCards(...GERMAN))).toMatchObject({ added: 2 });
+  expect(await importFile(services, 'french.csv', buildCards(...FRENCH), ANSWER_NO)).toMatchObject({
+    restored: 2,
+    keys: french.keys,
+  });
 });
 
-test('after a mistaken "No", an update still changes the cards that have the schedules', async () => {
+test('after a mistaken No, an update still changes the original cards, which have the schedules', async () => {
   const services = fakeServices();
-  const first = await take(services, 'a.csv', cards('Lease? → A lock', 'What is a qourum? → Most'));
-  const newer = cards('Lease? → A timed lock', 'What is a quorum? → Most');
-  await remove(services, (await take(services, 'b.csv', newer, NO)).import.id);
-  expect(await take(services, 'b.csv', newer, first.yes)).toMatchObject({ updated: 2, keys: first.keys });
-  expect(await take(services, 'b.csv', newer)).toMatchObject({ unchanged: 2, keys: first.keys });
+  const firstImport = await importFile(services, 'a.csv', buildCards('Lease? → A lock', 'What is a qourum? → Most'));
+  const newerVersion = buildCards('Lease? → A timed lock', 'What is a quorum? → Most');
+  await removeImport(services, (await importFile(services, 'b.csv', newerVersion, ANSWER_NO)).import.id);
+  expect(await importFile(services, 'b.csv', newerVersion, firstImport.yes)).toMatchObject({
+    updated: 2,
+    keys: firstImport.keys,
+  });
+  expect(await importFile(services, 'b.csv', newerVersion)).toMatchObject({ unchanged: 2, keys: firstImport.keys });
 });
 
-test('an undo takes the colliding cards away, and an edited card is still known by its row', async () => {
-  const { services, french } = await withFrench();
+test('an undo removes the colliding cards, and an edited card is still matched by its original row', async () => {
+  const { services, french } = await setUpFrenchDeck();
   await editCard(services, 'dog', { answer: 'mon chien' });
-  await unwrapValue(undoImport(services, await take(services, 'german.csv', cards(...GERMAN), NO)));
-  expect(await take(services, 'copy.csv', cards(...FRENCH))).toMatchObject({ added: 0, kept: 1, keys: french.keys });
+  await unwrapValue(undoImport(services, await importFile(services, 'german.csv', buildCards(...GERMAN), ANSWER_NO)));
+  expect(await importFile(services, 'copy.csv', buildCards(...FRENCH))).toMatchObject({
+    added: 0,
+    kept: 1,
+    keys: french.keys,
+  });
   expect(await readCardLines(services)).toEqual(['cat → le chat', 'dog → mon chien']);
 });
 
 test.each([
   ['another question', ['Port? → 6379']],
   ['other answers', GERMAN],
-])('Update asks again about a file that has only %s', async (_, lines) => {
-  const { services, french } = await withFrench();
+])('the Update action asks for confirmation if the file has only %s', async (_, lines) => {
+  const { services, french } = await setUpFrenchDeck();
   const updates = french.import.id;
-  const asked = await plan(services, 'other.csv', cards(...lines), { updates });
-  expect(asked.doubt).toMatchObject({ id: updates, hasMatch: false, needsAnswer: true });
-  expect([asked.import.id === updates, countCardsByOutcome(asked.texts).updated]).toEqual([false, 0]);
-  const taken = await plan(services, 'other.csv', cards(FRENCH[0]!, 'dog → un chien'), { updates });
-  expect([taken.doubt, taken.continuedName, countCardsByOutcome(taken.texts).updated]).toEqual([
+  const unconfirmedPlan = await planFile(services, 'other.csv', buildCards(...lines), { updates });
+  expect(unconfirmedPlan.doubt).toMatchObject({ id: updates, hasMatch: false, needsAnswer: true });
+  expect([unconfirmedPlan.import.id === updates, countCardsByOutcome(unconfirmedPlan.texts).updated]).toEqual([
+    false,
+    0,
+  ]);
+  const confirmedPlan = await planFile(services, 'other.csv', buildCards(FRENCH[0]!, 'dog → un chien'), { updates });
+  expect([confirmedPlan.doubt, confirmedPlan.continuedName, countCardsByOutcome(confirmedPlan.texts).updated]).toEqual([
     undefined,
     'French',
     1,
   ]);
 });
 
-test('the same question with the same answer is one card, which no import strips of its tags or its reverse', async () => {
+test('the same question with the same answer is one card, and no import removes its tags or its reverse card', async () => {
   const services = fakeServices();
   const text = { prompt: 'dog', answer: 'le chien' };
-  const first = await take(services, 'a.csv', [incomingCard({ ...text, tags: ['a'], isReversed: true })]);
-  const others = [
+  const firstImport = await importFile(services, 'a.csv', [incomingCard({ ...text, tags: ['a'], isReversed: true })]);
+  const otherFiles = [
     [incomingCard({ ...text, tags: ['b'] })],
     [incomingCard({ ...text, markup: 'markdown' }, 'Animals\ndog')],
-    await notes({ guid: 'g', fields: ['dog', 'le chien'] }),
+    await readAnkiNotes({ guid: 'g', fields: ['dog', 'le chien'] }),
   ];
-  for (const file of others) expect((await take(services, 'b.md', file, NO)).keys).toEqual(first.keys);
+  for (const file of otherFiles)
+    expect((await importFile(services, 'b.md', file, ANSWER_NO)).keys).toEqual(firstImport.keys);
   expect(await readCardLines(services)).toEqual(['dog → le chien #a #b']);
-  expect((await writings(services)).map((row) => getFieldText(row, 'reversed'))).toEqual(['yes']);
+  expect((await readOwnCardRows(services)).map((row) => getFieldText(row, 'reversed'))).toEqual(['yes']);
 });
 
-test('an update leaves a card that another import holds to that import', async () => {
+test('an update does not change a card that another import also contains', async () => {
   const services = fakeServices();
-  const french = await take(services, 'french.csv', cards('taxi → taxi', 'cat → le chat'));
-  await take(services, 'german.csv', cards('taxi → taxi'), NO);
-  await take(services, 'french.csv', cards('taxi → le taxi', 'cat → le chat'), french.yes);
-  await remove(services, french.import.id);
+  const french = await importFile(services, 'french.csv', buildCards('taxi → taxi', 'cat → le chat'));
+  await importFile(services, 'german.csv', buildCards('taxi → taxi'), ANSWER_NO);
+  await importFile(services, 'french.csv', buildCards('taxi → le taxi', 'cat → le chat'), french.yes);
+  await removeImport(services, french.import.id);
   expect(await readCardLines(services)).toEqual(['taxi → taxi']);
 });
 
@@ -181,41 +218,61 @@ test.each([
   ['a - b', 'b - a'],
   ['if a:\n  b\n  c', 'if a:\n  b\nc'],
   ['{{c1::a}}', '{{c1::A}}'],
-])('the answers %j and %j are two cards, also in Markdown', async (one, other) => {
-  for (const markup of ['', 'markdown'] as const) {
-    const services = fakeServices();
-    await take(services, 'a.md', [incomingCard({ markup, prompt: 'How?', answer: one })]);
-    expect(await take(services, 'a.md', [incomingCard({ markup, prompt: 'How?', answer: other })])).toMatchObject({
-      added: 1,
-    });
-  }
-});
+])(
+  'the answers %j and %j make two different cards, in both plain text and Markdown',
+  async (firstAnswer, secondAnswer) => {
+    for (const markup of ['', 'markdown'] as const) {
+      const services = fakeServices();
+      await importFile(services, 'a.md', [incomingCard({ markup, prompt: 'How?', answer: firstAnswer })]);
+      expect(
+        await importFile(services, 'a.md', [incomingCard({ markup, prompt: 'How?', answer: secondAnswer })]),
+      ).toMatchObject({
+        added: 1,
+      });
+    }
+  },
+);
 
-test('a note changes its own card by its id, but a text export’s card only with the learner’s word', async () => {
-  const { services, french } = await withFrench();
-  const dog = (answer: string, guid = 'g') => notes({ guid, fields: ['dog', answer] });
-  expect(await take(services, 'german.apkg', await dog('Hund'))).toMatchObject({ added: 1, doubt: { changed: 1 } });
-  expect(await take(services, 'v2.apkg', await dog('der Hund'))).toMatchObject({ updated: 1 });
-  expect(await take(services, 'french.apkg', await dog('un chien', 'h'), french.yes)).toMatchObject({ updated: 1 });
+test('an Anki note updates its own card by ID, but only updates a card from a text export if the learner says Yes', async () => {
+  const { services, french } = await setUpFrenchDeck();
+  const readDogNote = (answer: string, guid = 'g') => readAnkiNotes({ guid, fields: ['dog', answer] });
+  expect(await importFile(services, 'german.apkg', await readDogNote('Hund'))).toMatchObject({
+    added: 1,
+    doubt: { changed: 1 },
+  });
+  expect(await importFile(services, 'v2.apkg', await readDogNote('der Hund'))).toMatchObject({ updated: 1 });
+  expect(await importFile(services, 'french.apkg', await readDogNote('un chien', 'h'), french.yes)).toMatchObject({
+    updated: 1,
+  });
   expect(await readCardLines(services)).toEqual(['cat → le chat', 'dog → der Hund', 'dog → un chien']);
 });
 
-const withGuids = (...lines: string[]) =>
-  cards(...lines).map((card, at) => ({ ...card, identity: `${at + 1}`, hasId: true }));
+/** Like `buildCards`, but gives the cards the GUIDs 1, 2, 3 and so on, so that different decks collide. */
+const buildCardsWithGuids = (...lines: string[]) =>
+  buildCards(...lines).map((card, index) => ({ ...card, identity: `${index + 1}`, hasId: true }));
 const RAFT = ['Who appends? → The leader', 'A term? → A period', 'How many vote? → Most'];
 const DNS = ['Which port? → 53', 'A CNAME? → An alias'];
 
-test('after "No", a deck with the same guids changes no card of the other, and neither do its later versions', async () => {
+test('after a No, a deck with the same GUIDs changes none of the other deck’s cards, and neither do its later versions', async () => {
   const services = fakeServices();
-  const raft = await take(services, 'raft.csv', withGuids(...RAFT));
-  const dns = await take(services, 'dns.csv', withGuids(...DNS), NO);
+  const raft = await importFile(services, 'raft.csv', buildCardsWithGuids(...RAFT));
+  const dns = await importFile(services, 'dns.csv', buildCardsWithGuids(...DNS), ANSWER_NO);
   expect(dns).toMatchObject({ added: 2, updated: 0 });
   expect(dns.keys.map((key) => key.split('-')[0])).toEqual(raft.keys.slice(0, 2));
-  expect(await take(services, 'dns.csv', withGuids(...DNS, 'Mail? → MX'))).toMatchObject({ added: 1, unchanged: 2 });
-  const newer = ['Who answers? → The leader', DNS[1]!, 'Mail? → MX'];
-  expect(await take(services, 'dns.csv', withGuids(...newer), dns.yes)).toMatchObject({ added: 0, updated: 1 });
-  expect(await readCardLines(services)).toEqual([...RAFT, ...newer].toSorted());
-  expect(await take(services, 'raft.csv', withGuids(...RAFT))).toMatchObject({ unchanged: 3, keys: raft.keys });
+  expect(await importFile(services, 'dns.csv', buildCardsWithGuids(...DNS, 'Mail? → MX'))).toMatchObject({
+    added: 1,
+    unchanged: 2,
+  });
+  const newerVersion = ['Who answers? → The leader', DNS[1]!, 'Mail? → MX'];
+  expect(await importFile(services, 'dns.csv', buildCardsWithGuids(...newerVersion), dns.yes)).toMatchObject({
+    added: 0,
+    updated: 1,
+  });
+  expect(await readCardLines(services)).toEqual([...RAFT, ...newerVersion].toSorted());
+  expect(await importFile(services, 'raft.csv', buildCardsWithGuids(...RAFT))).toMatchObject({
+    unchanged: 3,
+    keys: raft.keys,
+  });
 });
 
 test.each([
@@ -224,109 +281,128 @@ test.each([
   ['french.csv', [FRENCH[0]!, ...DNS], true],
   ['french.csv', [FRENCH[0]!, 'dog → un chien'], false],
 ])(
-  'the learner can say no before the guids of %s change cards to %j (must answer: %s)',
+  'the learner can say No before the GUIDs in %s change cards to %j (must answer: %s)',
   async (name, lines, needsAnswer) => {
     const services = fakeServices();
-    await take(services, 'french.csv', withGuids(...FRENCH));
-    expect((await plan(services, name, withGuids(...lines))).doubt).toMatchObject({ needsAnswer, changed: 0 });
+    await importFile(services, 'french.csv', buildCardsWithGuids(...FRENCH));
+    expect((await planFile(services, name, buildCardsWithGuids(...lines))).doubt).toMatchObject({
+      needsAnswer,
+      changed: 0,
+    });
   },
 );
 
-test('a file with the name and one card of an import only joins it unasked if it has all of its cards', async () => {
-  const { services } = await withFrench();
-  const other = await plan(services, 'french.csv', cards(FRENCH[0]!, ...DNS));
-  expect(other).toMatchObject({ doubt: { lacking: 1, needsAnswer: true }, unmatched: [] });
-  const grown = await plan(services, 'french.csv', cards(...FRENCH, ...DNS));
-  expect([other.continuedName, grown.continuedName, grown.doubt]).toEqual([undefined, 'French', undefined]);
+test('a file that shares its name and a card with an import joins it without asking only if it has all of that import’s cards', async () => {
+  const { services } = await setUpFrenchDeck();
+  const partialPlan = await planFile(services, 'french.csv', buildCards(FRENCH[0]!, ...DNS));
+  expect(partialPlan).toMatchObject({ doubt: { lacking: 1, needsAnswer: true }, unmatched: [] });
+  const supersetPlan = await planFile(services, 'french.csv', buildCards(...FRENCH, ...DNS));
+  expect([partialPlan.continuedName, supersetPlan.continuedName, supersetPlan.doubt]).toEqual([
+    undefined,
+    'French',
+    undefined,
+  ]);
 });
 
-test('the second template of a note is known by its id too', async () => {
+test('a note’s second template is matched by ID too', async () => {
   const services = fakeServices();
   const templates = [
     ['{{Front}}', '{{Back}}'],
     ['In German: {{Back}}', '{{Front}}'],
   ] as const;
-  const note = (word: string) => notes({ guid: 'g', type: { ...reversedNoteType, templates }, fields: [word, 'dog'] });
-  await take(services, 'a.apkg', await note('Hunt'));
-  expect(await take(services, 'b.apkg', await note('Hund'))).toMatchObject({ added: 0, updated: 2 });
+  const readNote = (word: string) =>
+    readAnkiNotes({ guid: 'g', type: { ...reversedNoteType, templates }, fields: [word, 'dog'] });
+  await importFile(services, 'a.apkg', await readNote('Hunt'));
+  expect(await importFile(services, 'b.apkg', await readNote('Hund'))).toMatchObject({ added: 0, updated: 2 });
 });
 
-test('a text export matches its package in either order, also without its pictures', async () => {
-  const picture = `![](image:${'a'.repeat(32)})`;
+test('a text export and its package match whichever is imported first, even if the export has no images', async () => {
+  const imageMarkdown = `![](image:${'a'.repeat(32)})`;
   const row = { ...incomingCard({ prompt: 'Ring?', answer: 'Round' }), lacksPictures: true };
-  const note = (answer: string) => ({
+  const buildNoteCard = (answer: string) => ({
     ...incomingCard({ markup: 'markdown', prompt: 'Ring?', answer }, 'g'),
     formerIdentities: [row.identity],
   });
-  for (const [first, second] of [
-    [row, note(`**Round** ${picture}`)],
-    [note('**Round**'), row],
+  for (const [firstCard, secondCard] of [
+    [row, buildNoteCard(`**Round** ${imageMarkdown}`)],
+    [buildNoteCard('**Round**'), row],
   ] as const) {
     const services = fakeServices();
-    const { keys } = await take(services, 'one', [first]);
-    expect((await take(services, 'other', [second])).keys).toEqual(keys);
+    const { keys } = await importFile(services, 'one', [firstCard]);
+    expect((await importFile(services, 'other', [secondCard])).keys).toEqual(keys);
   }
 });
 
-const faults = (...answers: string[]) => cards(...answers.map((answer) => `Name a fault → ${answer}`));
-const numbered = (...answers: string[]) => cards(...answers.map((answer, at) => `${at + 1}. Name a fault → ${answer}`));
-const withOneId = (...answers: string[]) =>
-  faults(...answers).map((card) => ({ ...card, identity: 'guid', hasId: true }));
+const buildFaultCards = (...answers: string[]) => buildCards(...answers.map((answer) => `Name a fault → ${answer}`));
+const buildNumberedFaultCards = (...answers: string[]) =>
+  buildCards(...answers.map((answer, index) => `${index + 1}. Name a fault → ${answer}`));
+const buildFaultCardsWithSameGuid = (...answers: string[]) =>
+  buildFaultCards(...answers).map((card) => ({ ...card, identity: 'guid', hasId: true }));
 
-test.each([faults, numbered, withOneId])(
-  'repeated questions keep their answers wherever they stand (%#)',
-  async (file) => {
+test.each([buildFaultCards, buildNumberedFaultCards, buildFaultCardsWithSameGuid])(
+  'cards with the same question stay matched to their answers when the rows move (%#)',
+  async (buildFile) => {
     const services = fakeServices();
-    const first = await take(services, 'faults.csv', file('A crash', 'A lost message', 'A clock jump'));
-    const [crash, lost, jump] = first.keys;
-    const grown = await take(
+    const firstImport = await importFile(
       services,
       'faults.csv',
-      file('A full disk', 'A crash', 'A lost message', 'A clock jump'),
-      first.yes,
+      buildFile('A crash', 'A lost message', 'A clock jump'),
     );
-    expect([grown.added, grown.keys.slice(1)]).toEqual([1, [crash, lost, jump]]);
-    const replaced = await take(
+    const [crashKey, lostMessageKey, clockJumpKey] = firstImport.keys;
+    const secondImport = await importFile(
       services,
       'faults.csv',
-      file('A clock jump', 'A fire', 'A crash', 'A full disk'),
-      first.yes,
+      buildFile('A full disk', 'A crash', 'A lost message', 'A clock jump'),
+      firstImport.yes,
     );
-    expect(replaced).toMatchObject({ added: 1, keys: [jump, expect.any(String), crash, grown.keys[0]] });
-    expect(replaced.unmatched.flatMap((text) => text.cards)).toEqual([`own.${lost}.front`]);
+    expect([secondImport.added, secondImport.keys.slice(1)]).toEqual([1, [crashKey, lostMessageKey, clockJumpKey]]);
+    const thirdImport = await importFile(
+      services,
+      'faults.csv',
+      buildFile('A clock jump', 'A fire', 'A crash', 'A full disk'),
+      firstImport.yes,
+    );
+    expect(thirdImport).toMatchObject({
+      added: 1,
+      keys: [clockJumpKey, expect.any(String), crashKey, secondImport.keys[0]],
+    });
+    expect(thirdImport.unmatched.flatMap((text) => text.cards)).toEqual([`own.${lostMessageKey}.front`]);
   },
 );
 
-test('a first import has the keys of the releases, and two devices give a colliding card the same key', async () => {
-  const { phone, laptop, sync } = twoDevices();
-  const { keys } = await take(phone, 'faults.csv', faults('A crash', 'A fire'));
-  expect(keys).toEqual([0, 1].map((number) => computeChecksum(`${number} \nName a fault`)));
-  await take(phone, 'french.csv', cards(...FRENCH));
-  await take(laptop, 'french.csv', cards(...FRENCH));
-  await take(laptop, 'spanish.csv', cards('dog → el perro'), NO);
-  for (const device of [phone, laptop]) await take(device, 'german.csv', cards(...GERMAN), NO);
+test('a first import gets the same keys as in earlier releases, and two devices give a colliding card the same key', async () => {
+  const { phone, laptop, sync } = createTwoDevices();
+  const { keys } = await importFile(phone, 'faults.csv', buildFaultCards('A crash', 'A fire'));
+  expect(keys).toEqual([0, 1].map((occurrence) => computeChecksum(`${occurrence} \nName a fault`)));
+  await importFile(phone, 'french.csv', buildCards(...FRENCH));
+  await importFile(laptop, 'french.csv', buildCards(...FRENCH));
+  await importFile(laptop, 'spanish.csv', buildCards('dog → el perro'), ANSWER_NO);
+  for (const device of [phone, laptop]) await importFile(device, 'german.csv', buildCards(...GERMAN), ANSWER_NO);
   await sync();
-  expect([(await writings(phone)).length, (await writings(phone)).some(hasWritingConflict)]).toEqual([7, false]);
+  expect([(await readOwnCardRows(phone)).length, (await readOwnCardRows(phone)).some(hasWritingConflict)]).toEqual([
+    7,
+    false,
+  ]);
   expect((await unwrapValue(readCardList(phone))).imports).toHaveLength(4);
 });
 
 test.each(['le chien', 'der Hund'])(
-  'if two devices met in one key and %j was chosen, the other file adds its card',
+  'if two devices used the same key and the learner chose %j, re-importing the other file adds its card',
   async (answer) => {
-    const { phone, laptop, sync } = twoDevices();
-    await take(phone, 'french.csv', cards('dog → le chien'));
-    await take(laptop, 'german.csv', cards('dog → der Hund'));
+    const { phone, laptop, sync } = createTwoDevices();
+    await importFile(phone, 'french.csv', buildCards('dog → le chien'));
+    await importFile(laptop, 'german.csv', buildCards('dog → der Hund'));
     await sync();
-    await append(
+    await appendEvents(
       phone,
       buildTextsWrittenEvents(
         'ownCard',
-        [buildConflictResolutionEdit((await writings(phone))[0]!, { answer })],
+        [buildConflictResolutionEdit((await readOwnCardRows(phone))[0]!, { answer })],
         'chosen',
       ),
     );
-    await take(phone, 'german.csv', cards('dog → der Hund'));
-    await take(phone, 'french.csv', cards('dog → le chien'));
+    await importFile(phone, 'german.csv', buildCards('dog → der Hund'));
+    await importFile(phone, 'french.csv', buildCards('dog → le chien'));
     expect(await readCardLines(phone)).toEqual(['dog → der Hund', 'dog → le chien']);
   },
 );
@@ -336,25 +412,34 @@ test.each([
   ['More than half', false],
   ['Most', true],
 ])(
-  'a recorded pair wins over an older release’s blank duplicate (now %j, duplicate reviewed: %s)',
+  'a recorded pair wins over an older release’s duplicate unless that was reviewed (answer: %j, reviewed: %s)',
   async (answer, isReviewed) => {
     const services = fakeServices();
-    const first = await take(services, 'a.md', cards('What is a qourum? → Most'));
-    await take(services, 'a.md', cards('What is a quorum? → Most'), first.yes);
-    const duplicate = computeChecksum('0 \nWhat is a quorum?');
+    const firstImport = await importFile(services, 'a.md', buildCards('What is a qourum? → Most'));
+    await importFile(services, 'a.md', buildCards('What is a quorum? → Most'), firstImport.yes);
+    const duplicateKey = computeChecksum('0 \nWhat is a quorum?');
     const texts = { prompt: 'What is a quorum?', answer: 'Most', import: 'a.md' };
-    await append(
+    await appendEvents(
       services,
-      buildTextsWrittenEvents('ownCard', [buildWritingEdit(duplicate, undefined, texts)], 'older'),
+      buildTextsWrittenEvents('ownCard', [buildWritingEdit(duplicateKey, undefined, texts)], 'older'),
     );
-    await append(services, buildImportChangedEvents(first.import, 'older', 'holds', [duplicate]));
-    if (isReviewed) await review(services, duplicate);
-    const { keys, unmatched } = await take(services, 'a.md', cards(`What is a quorum? → ${answer}`), first.yes);
-    const [kept, away] = isReviewed ? [duplicate, first.keys[0]] : [first.keys[0], duplicate];
-    expect([keys, unmatched.flatMap((text) => text.cards)]).toEqual([[kept], [`own.${away}.front`]]);
+    await appendEvents(services, buildImportChangedEvents(firstImport.import, 'older', 'holds', [duplicateKey]));
+    if (isReviewed) await gradeCard(services, duplicateKey);
+    const { keys, unmatched } = await importFile(
+      services,
+      'a.md',
+      buildCards(`What is a quorum? → ${answer}`),
+      firstImport.yes,
+    );
+    const [matchedKey, unmatchedKey] = isReviewed
+      ? [duplicateKey, firstImport.keys[0]]
+      : [firstImport.keys[0], duplicateKey];
+    expect([keys, unmatched.flatMap((text) => text.cards)]).toEqual([[matchedKey], [`own.${unmatchedKey}.front`]]);
   },
 );
 
+// "ticked" means that the preview offers the two as one reworded card and selects that by default. "unticked" means
+// that it offers the pair, but leaves it unselected.
 test.each([
   ['git branch -d → Deletes a merged branch', 'git branch -D → Forces the deletion', 'no pair'],
   ['ls -a → Lists', 'ls -A → Lists', 'no pair'],
@@ -380,32 +465,32 @@ test.each([
   ['1.2 Quorum? → Most', '(3) Quorum? → Most', 'ticked'],
   ['2 + 2? → 4', '3 + 2? → 4', 'unticked'],
   ['3 nodes tolerate? → One', '4 nodes tolerate? → One', 'no pair'],
-])('%j and %j: %s', async (old, next, expected) => {
+])('the preview for %j followed by %j shows: %s', async (oldLine, newLine, expected) => {
   const services = fakeServices();
-  const { yes } = await take(services, 'a.csv', cards(old));
-  const offered = await plan(services, 'a.csv', cards(next), yes);
-  const tick = findUnpairedKeys(offered, new Map()).size > 0 ? 'unticked' : 'ticked';
-  expect(offered.texts[0]?.mine === undefined ? 'no pair' : listRewordedTexts(offered).length > 0 && tick).toBe(
-    expected,
-  );
+  const { yes } = await importFile(services, 'a.csv', buildCards(oldLine));
+  const proposedPlan = await planFile(services, 'a.csv', buildCards(newLine), yes);
+  const checkboxState = findUnpairedKeys(proposedPlan, new Map()).size > 0 ? 'unticked' : 'ticked';
+  expect(
+    proposedPlan.texts[0]?.mine === undefined ? 'no pair' : listRewordedTexts(proposedPlan).length > 0 && checkboxState,
+  ).toBe(expected);
 });
 
-test('without the learner’s word no answer is ever lost, every row has its card, and no card is there twice', async () => {
-  const line = fc.tuple(fc.constantFrom('a', 'b', '1. c', '2. c'), fc.constantFrom('x', 'X', 'y', 'z'));
-  const step = fc.record({
+test('unless the learner says Yes, no answer is ever lost, every row gets a card, and no card is duplicated', async () => {
+  const rowArbitrary = fc.tuple(fc.constantFrom('a', 'b', '1. c', '2. c'), fc.constantFrom('x', 'X', 'y', 'z'));
+  const stepArbitrary = fc.record({
     name: fc.constantFrom('one', 'two'),
-    rows: fc.array(line, { maxLength: 5 }),
+    rows: fc.array(rowArbitrary, { maxLength: 5 }),
     isNo: fc.boolean(),
   });
-  const law = fc.asyncProperty(fc.array(step, { maxLength: 6 }), async (steps) => {
+  const property = fc.asyncProperty(fc.array(stepArbitrary, { maxLength: 6 }), async (steps) => {
     const services = fakeServices();
-    const all = new Set<string>();
+    const importedLines = new Set<string>();
     for (const { name, rows, isNo } of steps) {
       const lines = rows.map((row) => row.join(' → '));
-      await take(services, name, cards(...lines), isNo ? NO : {});
-      for (const each of lines) all.add(each);
-      expect(await readCardLines(services)).toEqual([...all].toSorted());
+      await importFile(services, name, buildCards(...lines), isNo ? ANSWER_NO : {});
+      for (const line of lines) importedLines.add(line);
+      expect(await readCardLines(services)).toEqual([...importedLines].toSorted());
     }
   });
-  await fc.assert(law, { seed: 1, numRuns: 100 });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
 });

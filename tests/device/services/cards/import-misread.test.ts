@@ -1,4 +1,7 @@
-/** The readers and the planner together, also with the cards that earlier releases have stored for the same files. */
+/**
+ * Tests the parsers and the import planner together, including against cards that earlier releases stored for the same
+ * files. Hex strings such as 46c97dbb are those releases' commits.
+ */
 import { expect, test } from 'vitest';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import type { CardText } from '#content/own-cards/own-card.ts';
@@ -11,21 +14,22 @@ import { readCardLines, incomingCard } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { planImport } from '#device/workers/import/plan-import.ts';
 
-const HTML = '#separator:tab\n#html:true\n';
-const overlined = (html: string): string => `<span style="text-decoration: overline">${html}</span>`;
-const read = async (text: string) =>
-  (await (text.startsWith(HTML) ? readGuessedTableCards(text) : readMarkdownText(text)))?.cards ?? [];
+const HTML_EXPORT_HEADER = '#separator:tab\n#html:true\n';
+const addOverline = (html: string): string => `<span style="text-decoration: overline">${html}</span>`;
+const parseCards = async (text: string) =>
+  (await (text.startsWith(HTML_EXPORT_HEADER) ? readGuessedTableCards(text) : readMarkdownText(text)))?.cards ?? [];
 
-/** Leaves every tick as the preview has set it. */
-async function take(services: FakeServices, cards: readonly IncomingCard[], continues = '') {
-  const stamp = { name: 'deck', continues, now: services.clock.now(), version: createVersionId(services) };
-  const offered = await unwrapValue(planImport(services.progress, cards, stamp, async () => {}));
-  const plan = unpairTexts(offered, findUnpairedKeys(offered, new Map()));
+/** Plans and applies an import, with the preview's default choice for each reworded pair. */
+async function importFile(services: FakeServices, cards: readonly IncomingCard[], continues = '') {
+  const context = { name: 'deck', continues, now: services.clock.now(), version: createVersionId(services) };
+  const proposedPlan = await unwrapValue(planImport(services.progress, cards, context, async () => {}));
+  const plan = unpairTexts(proposedPlan, findUnpairedKeys(proposedPlan, new Map()));
   await unwrapValue(applyImport(services, plan));
   return { id: plan.import.id, keys: plan.texts.map(({ key }) => key), ...countCardsByOutcome(plan.texts) };
 }
 
-const storedAs = (line: string, markup: CardText['markup'] = 'markdown'): IncomingCard => {
+/** Builds a card as an earlier release stored it, from a line of the form "question → answer". */
+const buildStoredCard = (line: string, markup: CardText['markup'] = 'markdown'): IncomingCard => {
   const [prompt = '', answer = ''] = line.split(' → ');
   return incomingCard({ markup, prompt, answer });
 };
@@ -52,17 +56,20 @@ test.each([
     ['Count? → `ls', 'Count? → `ps'],
   ],
   [
-    `${HTML}Which?\t${overlined('A')} or B\nWhich?\t<input type="checkbox" checked> Raft`,
+    `${HTML_EXPORT_HEADER}Which?\t${addOverline('A')} or B\nWhich?\t<input type="checkbox" checked> Raft`,
     ['Which? → A or B', 'Which? → Raft'],
   ],
 ])('repeated questions whose answers were misread keep their cards (%#)', async (file, lines) => {
   const services = fakeServices();
-  const { id, keys } = await take(
+  const { id, keys } = await importFile(
     services,
-    lines.map((line) => storedAs(line, file.startsWith(HTML) ? '' : 'markdown')),
+    lines.map((line) => buildStoredCard(line, file.startsWith(HTML_EXPORT_HEADER) ? '' : 'markdown')),
   );
-  const reversed = (await read(file)).toReversed();
-  expect(await take(services, reversed, id)).toMatchObject({ updated: lines.length, keys: keys.toReversed() });
+  const reversedCards = (await parseCards(file)).toReversed();
+  expect(await importFile(services, reversedCards, id)).toMatchObject({
+    updated: lines.length,
+    keys: keys.toReversed(),
+  });
 });
 
 test.each([
@@ -70,37 +77,40 @@ test.each([
   ['`ls | wc`', '`ls | sort`'],
   ['logs/', 'logs/*'],
   ['☑ Raft', '☐ Raft'],
-])('among repeated questions, the answer %j is no misreading of %j', async (old, next) => {
+])('among repeated questions, the answer %j is not treated as a misreading of %j', async (oldAnswer, newAnswer) => {
   const services = fakeServices();
-  const fileWith = (answer: string) => read(`Q: Name one\nA: ${answer}\n\nQ: Name one\nA: Another`);
-  const { id } = await take(services, await fileWith(old));
-  expect(await take(services, await fileWith(next), id)).toMatchObject({ added: 1, updated: 0 });
+  const parseFileWithAnswer = (answer: string) => parseCards(`Q: Name one\nA: ${answer}\n\nQ: Name one\nA: Another`);
+  const { id } = await importFile(services, await parseFileWithAnswer(oldAnswer));
+  expect(await importFile(services, await parseFileWithAnswer(newAnswer), id)).toMatchObject({ added: 1, updated: 0 });
 });
 
 test.each([
-  [`${HTML}It is {{c1::${overlined('A')} or B}}\t`, 'It is {{c1::A or B}}'],
+  [`${HTML_EXPORT_HEADER}It is {{c1::${addOverline('A')} or B}}\t`, 'It is {{c1::A or B}}'],
   ['Q: It stops if {{c1::i==n or a==b}}\nA: So', 'It stops if {{c1::i<mark>n or a</mark>b}} → So'],
-])('a gap that was misread keeps its number, and so its schedule (%#)', async (file, line) => {
+])('a cloze that was misread keeps its number, and therefore its schedule (%#)', async (file, line) => {
   const services = fakeServices();
-  const cards = await read(file);
-  const { id } = await take(services, [{ ...storedAs(line), identity: cards[0]!.identity }]);
-  expect(await take(services, cards, id)).toMatchObject({ updated: 1 });
+  const cards = await parseCards(file);
+  const { id } = await importFile(services, [{ ...buildStoredCard(line), identity: cards[0]!.identity }]);
+  expect(await importFile(services, cards, id)).toMatchObject({ updated: 1 });
   expect(await readCardLines(services)).toEqual([expect.stringContaining('{{c1::')]);
 });
 
-test('a question that is only digits is no id, so another deck does not overwrite its card', async () => {
+test('a question that is all digits is not treated as an ID, so another deck does not overwrite its card', async () => {
   const services = fakeServices();
   for (const answer of ['`ls | wc`', '`ps | wc`']) {
-    await take(services, await read(`# Shell\n## Exits\n| Answer | Question |\n|---|---|\n| ${answer} | 141 |`));
+    await importFile(
+      services,
+      await parseCards(`# Shell\n## Exits\n| Answer | Question |\n|---|---|\n| ${answer} | 141 |`),
+    );
   }
   expect(await readCardLines(services)).toEqual(['141 → `ls | wc` #Exits', '141 → `ps | wc` #Exits']);
 });
 
-test('another deck with the same card leaves its emphasis alone', async () => {
+test('importing another deck with the same card does not change the card’s emphasis', async () => {
   const services = fakeServices();
-  await take(services, await read('Q: Who did it?\nA: **I** did'));
-  for (const file of ['Q: Who did it?\nA: I *did*', `${HTML}Who did it?\tI did`]) {
-    expect(await take(services, await read(file))).toMatchObject({ unchanged: 1 });
+  await importFile(services, await parseCards('Q: Who did it?\nA: **I** did'));
+  for (const file of ['Q: Who did it?\nA: I *did*', `${HTML_EXPORT_HEADER}Who did it?\tI did`]) {
+    expect(await importFile(services, await parseCards(file))).toMatchObject({ unchanged: 1 });
   }
   expect(await readCardLines(services)).toEqual(['Who did it? → **I** did']);
 });
@@ -117,23 +127,27 @@ test.each([
 ])('rows that 46c97dbb misread keep their cards, and get the same keys on a new device (%#)', async (file, lines) => {
   const services = fakeServices();
   const { cards } = await readGuessedTableCards(file);
-  const { id, keys } = await take(
+  const { id, keys } = await importFile(
     services,
-    lines.map((line) => storedAs(line, '')),
+    lines.map((line) => buildStoredCard(line, '')),
   );
-  expect(await take(services, cards.toReversed(), id)).toMatchObject({ updated: 3, keys: keys.toReversed() });
-  expect((await take(fakeServices(), cards)).keys).toEqual(keys);
+  expect(await importFile(services, cards.toReversed(), id)).toMatchObject({ updated: 3, keys: keys.toReversed() });
+  expect((await importFile(fakeServices(), cards)).keys).toEqual(keys);
 });
 
 test.each([
   ['# Lease?', 'Lock\n\n# Quorum?\n\n. . .\n\nMajority'],
   ['# Deck\n\n## Lease?', 'Lock\n\n## Quorum?\n\n. . .\n\nMajority'],
   ['# Name one', 'Lock\n\n# Name one\n\n. . .\n\nMajority'],
-])('slides that ca97bc10 read as one card leave that card to the first of them (%#)', async (prompt, answer) => {
+])('when ca97bc10 read several slides as one card, the first slide keeps that card (%#)', async (prompt, answer) => {
   const services = fakeServices();
-  const cards = await read(`${prompt}\n\n. . .\n\n${answer}`);
-  const { id, keys } = await take(services, [storedAs(`${prompt} → ${answer}`)]);
-  expect(await take(services, cards, id)).toMatchObject({ updated: 1, added: 1, keys: [keys[0], expect.any(String)] });
-  expect(await take(services, cards, id)).toMatchObject({ unchanged: 2 });
+  const cards = await parseCards(`${prompt}\n\n. . .\n\n${answer}`);
+  const { id, keys } = await importFile(services, [buildStoredCard(`${prompt} → ${answer}`)]);
+  expect(await importFile(services, cards, id)).toMatchObject({
+    updated: 1,
+    added: 1,
+    keys: [keys[0], expect.any(String)],
+  });
+  expect(await importFile(services, cards, id)).toMatchObject({ unchanged: 2 });
   expect(await readCardLines(services)).toHaveLength(2);
 });

@@ -1,4 +1,4 @@
-/** A newer file updates the import that it continues, and pairs the cards that it has reworded. */
+/** A newer version of a file updates its earlier import, and reworded rows are paired with their existing cards. */
 import { expect, test } from 'vitest';
 import type { IncomingCard } from '#study/card-files/file-card.ts';
 import { buildDeckImports, emptyImportsRow } from '#study/progress/decks/imports.ts';
@@ -15,12 +15,13 @@ import { readCardLines, deleteCard, editCard, incomingCard } from '#tests/suppor
 import { unwrapValue } from '#tests/support/stores.ts';
 import { planImport } from '#device/workers/import/plan-import.ts';
 
-const cards = (...lines: string[]) =>
+/** Builds Markdown cards from lines of the form "question → answer". */
+const buildCards = (...lines: string[]) =>
   lines
     .map((line) => line.split(' → '))
     .map(([prompt, answer = '']) => incomingCard({ markup: 'markdown', prompt: prompt!, answer }));
 
-const plan = (services: FakeServices, file: readonly IncomingCard[], continues?: string, name = 'locks.md') =>
+const planFile = (services: FakeServices, file: readonly IncomingCard[], continues?: string, name = 'locks.md') =>
   unwrapValue(
     planImport(
       services.progress,
@@ -30,19 +31,19 @@ const plan = (services: FakeServices, file: readonly IncomingCard[], continues?:
     ),
   );
 
-async function take(...given: Parameters<typeof plan>) {
-  const planned = await plan(...given);
-  await unwrapValue(applyImport(given[0], planned));
-  return planned;
+async function importFile(...args: Parameters<typeof planFile>) {
+  const importPlan = await planFile(...args);
+  await unwrapValue(applyImport(args[0], importPlan));
+  return importPlan;
 }
 
-async function withImport(file: readonly IncomingCard[]) {
+async function setUpImport(file: readonly IncomingCard[]) {
   const services = fakeServices();
-  const first = await take(services, file);
-  return { services, id: first.import.id, keys: first.texts.map(({ key }) => key) };
+  const firstImport = await importFile(services, file);
+  return { services, id: firstImport.import.id, keys: firstImport.texts.map(({ key }) => key) };
 }
 
-async function sizesOfImports({ progress }: FakeServices) {
+async function readImportSizes({ progress }: FakeServices) {
   const writings = await unwrapValue(progress.rows('ownCard'));
   const row = await unwrapValue(progress.row('imports', 'all'));
   return buildDeckImports(writings, row ?? emptyImportsRow).map(({ keys }) => keys.size);
@@ -50,10 +51,10 @@ async function sizesOfImports({ progress }: FakeServices) {
 
 const LEASE = 'What is a lease? → A lock that ends.';
 const TYPO = 'Why does a lok need a token? → An old holder may still write.';
-const MENDED = 'Why does a lock need a token? → An old holder may still write.';
+const TYPO_FIXED = 'Why does a lock need a token? → An old holder may still write.';
 
 test.each([
-  [TYPO, MENDED, true],
+  [TYPO, TYPO_FIXED, true],
   ['What is a qourum? → Most', 'What is a quorum? → Most', true],
   ['What is a WAL? → A log', 'What is a WAL, in short? → A log', true],
   ['Why fence? → An old holder may still write.', 'Why do locks need a fence? → An old holder may still write.', true],
@@ -67,90 +68,95 @@ test.each([
   ['Does sync wait? → It does', 'Does async wait? → It does', false],
   ['What does 301 mean? → The page has moved away', 'What does 302 mean? → The page has moved away', false],
   ['Is R + W > N safe? → Yes', 'Is R + W < N safe? → No', false],
-])('%j and %j are one card: %s', async (old, next, isPair) => {
-  const { services, id, keys } = await withImport(cards(old));
-  const { texts } = await plan(services, cards(next), id);
+])('%j and %j are the same card: %s', async (oldLine, newLine, isPair) => {
+  const { services, id, keys } = await setUpImport(buildCards(oldLine));
+  const { texts } = await planFile(services, buildCards(newLine), id);
   expect(texts[0]?.key === keys[0]).toBe(isPair);
 });
 
-test('reworded cards are only paired once the learner has said which import the file continues', async () => {
-  const { services, id } = await withImport(cards(LEASE, TYPO));
-  const unasked = await plan(services, cards(LEASE, MENDED));
-  expect(unasked).toMatchObject({ doubt: { id, reworded: 1, needsAnswer: true } });
-  expect(countCardsByOutcome(unasked.texts)).toMatchObject({ added: 1, updated: 0 });
-  const apart = await plan(services, cards(LEASE, MENDED), '');
-  expect([apart.import.id === id, apart.unmatched]).toEqual([false, []]);
-  await take(services, cards(LEASE, MENDED), id);
-  expect([await readCardLines(services), await sizesOfImports(services)]).toEqual([[LEASE, MENDED], [2]]);
+test('reworded cards are only paired once the learner has said which import the file updates', async () => {
+  const { services, id } = await setUpImport(buildCards(LEASE, TYPO));
+  const unconfirmedPlan = await planFile(services, buildCards(LEASE, TYPO_FIXED));
+  expect(unconfirmedPlan).toMatchObject({ doubt: { id, reworded: 1, needsAnswer: true } });
+  expect(countCardsByOutcome(unconfirmedPlan.texts)).toMatchObject({ added: 1, updated: 0 });
+  const separateDeckPlan = await planFile(services, buildCards(LEASE, TYPO_FIXED), '');
+  expect([separateDeckPlan.import.id === id, separateDeckPlan.unmatched]).toEqual([false, []]);
+  await importFile(services, buildCards(LEASE, TYPO_FIXED), id);
+  expect([await readCardLines(services), await readImportSizes(services)]).toEqual([[LEASE, TYPO_FIXED], [2]]);
 });
 
-test('a pair is remembered, so the same file makes no duplicate without being asked about', async () => {
-  const { services, id } = await withImport(cards(LEASE, TYPO));
-  await take(services, cards(LEASE, MENDED), id);
-  const again = await plan(services, cards(LEASE, MENDED));
-  expect([countCardsByOutcome(again.texts).unchanged, again.doubt]).toEqual([2, undefined]);
+test('a pair is remembered, so the same file creates no duplicate and needs no confirmation', async () => {
+  const { services, id } = await setUpImport(buildCards(LEASE, TYPO));
+  await importFile(services, buildCards(LEASE, TYPO_FIXED), id);
+  const secondPlan = await planFile(services, buildCards(LEASE, TYPO_FIXED));
+  expect([countCardsByOutcome(secondPlan.texts).unchanged, secondPlan.doubt]).toEqual([2, undefined]);
 });
 
 test('an undo forgets the pair', async () => {
-  const { services, id } = await withImport(cards(TYPO));
-  await unwrapValue(undoImport(services, await take(services, cards(MENDED), id)));
+  const { services, id } = await setUpImport(buildCards(TYPO));
+  await unwrapValue(undoImport(services, await importFile(services, buildCards(TYPO_FIXED), id)));
   expect(await readCardLines(services)).toEqual([TYPO]);
-  expect(countCardsByOutcome((await plan(services, cards(MENDED))).texts).added).toBe(1);
+  expect(countCardsByOutcome((await planFile(services, buildCards(TYPO_FIXED))).texts).added).toBe(1);
 });
 
-test('a card is compared with what its file said, whatever the learner has made of it', async () => {
-  const { services, id, keys } = await withImport(cards(TYPO));
+test('a row is compared with the previously imported text, however the learner has edited the card', async () => {
+  const { services, id, keys } = await setUpImport(buildCards(TYPO));
   await editCard(services, 'Why does a lok need a token?', { prompt: 'Mine?', answer: 'Mine' });
-  const versions = [MENDED, 'Why does a lock really need a token? → An old holder may still write to the disk.'];
+  const versions = [TYPO_FIXED, 'Why does a lock really need a token? → An old holder may still write to the disk.'];
   for (const version of [
     ...versions,
     'Why does a lock really need a token now? → An old holder may write to the disk.',
   ]) {
-    expect((await take(services, cards(version), id)).texts[0]?.key).toBe(keys[0]);
+    expect((await importFile(services, buildCards(version), id)).texts[0]?.key).toBe(keys[0]);
   }
   expect(await readCardLines(services)).toEqual(['Mine? → Mine']);
 });
 
 test('a deleted card stays deleted when it is reworded', async () => {
-  const { services, id } = await withImport(cards(LEASE, TYPO));
+  const { services, id } = await setUpImport(buildCards(LEASE, TYPO));
   await deleteCard(services, 'Why does a lok need a token?');
-  await take(services, cards(LEASE, MENDED), id);
-  expect((await plan(services, cards(LEASE, MENDED))).doubt?.needsAnswer).toBe(true);
-  await take(services, cards(LEASE, MENDED), id);
+  await importFile(services, buildCards(LEASE, TYPO_FIXED), id);
+  expect((await planFile(services, buildCards(LEASE, TYPO_FIXED))).doubt?.needsAnswer).toBe(true);
+  await importFile(services, buildCards(LEASE, TYPO_FIXED), id);
   expect(await readCardLines(services)).toEqual([LEASE]);
 });
 
-test('a parted pair gives a new card, and leaves the old one as it is', async () => {
-  const { services, id, keys } = await withImport(cards(TYPO));
-  const offered = await plan(services, cards(MENDED), id);
-  expect(listRewordedTexts(offered)).toHaveLength(1);
-  await unwrapValue(applyImport(services, unpairTexts(offered, new Set(keys))));
-  expect([await readCardLines(services), await sizesOfImports(services)]).toEqual([[MENDED, TYPO], [2]]);
+test('separating a pair adds a new card, and leaves the old one unchanged', async () => {
+  const { services, id, keys } = await setUpImport(buildCards(TYPO));
+  const proposedPlan = await planFile(services, buildCards(TYPO_FIXED), id);
+  expect(listRewordedTexts(proposedPlan)).toHaveLength(1);
+  await unwrapValue(applyImport(services, unpairTexts(proposedPlan, new Set(keys))));
+  expect([await readCardLines(services), await readImportSizes(services)]).toEqual([[TYPO_FIXED, TYPO], [2]]);
 });
 
-test('pairing never touches a card that another import holds', async () => {
-  const { services, id } = await withImport(cards(LEASE, TYPO));
-  await take(services, cards(TYPO, 'Term? → An epoch'), '', 'raft.md');
-  await take(services, cards(LEASE, MENDED), id);
-  expect(await readCardLines(services)).toEqual(['Term? → An epoch', LEASE, MENDED, TYPO]);
+test('pairing never changes a card that another import contains', async () => {
+  const { services, id } = await setUpImport(buildCards(LEASE, TYPO));
+  await importFile(services, buildCards(TYPO, 'Term? → An epoch'), '', 'raft.md');
+  await importFile(services, buildCards(LEASE, TYPO_FIXED), id);
+  expect(await readCardLines(services)).toEqual(['Term? → An epoch', LEASE, TYPO_FIXED, TYPO]);
 });
 
-test('a card that only stands under another heading is found without a question', async () => {
-  const under = (topic: string) => [incomingCard({ prompt: 'Lease?', answer: 'A lock' }, `${topic}\nLease?`)];
-  const { services, keys } = await withImport(under('Locks'));
-  expect(await plan(services, under('Leases'))).toMatchObject({ texts: [{ key: keys[0] }], unmatched: [] });
+test('a card that has only moved under another heading is matched without asking the learner', async () => {
+  const buildFileUnderHeading = (topic: string) => [
+    incomingCard({ prompt: 'Lease?', answer: 'A lock' }, `${topic}\nLease?`),
+  ];
+  const { services, keys } = await setUpImport(buildFileUnderHeading('Locks'));
+  expect(await planFile(services, buildFileUnderHeading('Leases'))).toMatchObject({
+    texts: [{ key: keys[0] }],
+    unmatched: [],
+  });
 });
 
-test('a card that the file no longer has is only put away if the learner wants that', async () => {
-  const { services, id, keys } = await withImport(cards(LEASE, TYPO));
-  const isAway = async () =>
+test('a card that is no longer in the file is only suspended if the learner asks', async () => {
+  const { services, id, keys } = await setUpImport(buildCards(LEASE, TYPO));
+  const isSuspended = async () =>
     (await unwrapValue(services.progress.row('card', `own.${keys[1]}.front`)))?.isSuspended === true;
-  const offered = await take(services, cards(LEASE), id);
-  expect(await isAway()).toBe(false);
-  await unwrapValue(applyImport(services, suspendUnmatchedCards(offered)));
-  expect(await isAway()).toBe(true);
-  await unwrapValue(undoImport(services, suspendUnmatchedCards(offered)));
-  expect(await isAway()).toBe(false);
+  const updatePlan = await importFile(services, buildCards(LEASE), id);
+  expect(await isSuspended()).toBe(false);
+  await unwrapValue(applyImport(services, suspendUnmatchedCards(updatePlan)));
+  expect(await isSuspended()).toBe(true);
+  await unwrapValue(undoImport(services, suspendUnmatchedCards(updatePlan)));
+  expect(await isSuspended()).toBe(false);
 });
 
 test.each([
@@ -161,21 +167,29 @@ test.each([
   ['Use {{c1::-d}}', 'Use {{c1::-D}}', 'Use {{c2::-D}}'],
   ['So {{c1::R > W}}', 'So {{c1::W > R}}', 'So {{c2::W > R}}'],
   ['Is {{c1::\\(x^2\\)}}', 'Is {{c1::$x^2$}}', 'Is {{c1::$x^2$}}'],
-])('a gap keeps its number only with its answer: %s, then %s', async (old, next, stored) => {
-  const note = (prompt: string) => [incomingCard({ prompt }, 'guid')];
-  const { services } = await withImport(note(old));
-  await take(services, note(next));
-  expect(await readCardLines(services)).toEqual([`${stored} → `]);
-  expect(countCardsByOutcome((await plan(services, note(next))).texts)).toMatchObject({ updated: 0, kept: 0 });
-});
+])(
+  'a cloze keeps its number only if it keeps its answer: %s, then %s',
+  async (oldPrompt, newPrompt, expectedPrompt) => {
+    const buildNoteFile = (prompt: string) => [incomingCard({ prompt }, 'guid')];
+    const { services } = await setUpImport(buildNoteFile(oldPrompt));
+    await importFile(services, buildNoteFile(newPrompt));
+    expect(await readCardLines(services)).toEqual([`${expectedPrompt} → `]);
+    expect(countCardsByOutcome((await planFile(services, buildNoteFile(newPrompt))).texts)).toMatchObject({
+      updated: 0,
+      kept: 0,
+    });
+  },
+);
 
-test('a file that comes without its pictures takes none away', async () => {
-  const picture = `![](image:${'a'.repeat(32)})`;
-  const ring = (answer: string, lacksPictures: boolean) => [
+test('re-importing a file without its images does not remove them from the cards', async () => {
+  const imageMarkdown = `![](image:${'a'.repeat(32)})`;
+  const buildRingFile = (answer: string, lacksPictures: boolean) => [
     { ...incomingCard({ markup: 'markdown', prompt: 'Ring?', answer }), lacksPictures },
   ];
-  const { services, id } = await withImport(ring(`Clockwise ${picture} round`, false));
-  expect(countCardsByOutcome((await plan(services, ring('Clockwise  round', true))).texts).unchanged).toBe(1);
-  await take(services, ring('To the right', true), id);
-  expect(await readCardLines(services)).toEqual([`Ring? → To the right\n\n${picture}`]);
+  const { services, id } = await setUpImport(buildRingFile(`Clockwise ${imageMarkdown} round`, false));
+  expect(countCardsByOutcome((await planFile(services, buildRingFile('Clockwise  round', true))).texts).unchanged).toBe(
+    1,
+  );
+  await importFile(services, buildRingFile('To the right', true), id);
+  expect(await readCardLines(services)).toEqual([`Ring? → To the right\n\n${imageMarkdown}`]);
 });

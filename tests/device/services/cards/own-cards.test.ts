@@ -1,4 +1,7 @@
-/** Own cards from the import to the queue: identity, undoing, merging, and their share of the day's new cards. */
+/**
+ * Follows the learner's own cards from import to the review queue: identity, undo, merging, and their share of the
+ * day's new cards.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
@@ -22,49 +25,49 @@ import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(30));
-const read: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-const queued = async (services: FakeServices) =>
+const sectionReadEvent: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
+const readQueuedIds = async (services: FakeServices) =>
   getReviewQueue(await unwrapValue(readCollection(services))).entries.map(({ card }) => card);
-const mine = async (services: FakeServices) =>
+const readOwnCards = async (services: FakeServices) =>
   filterCards(await unwrapValue(readCardList(services)), { ...emptyCardFilter, from: 'mine' }).flatMap(({ card }) =>
     'text' in card ? [card] : [],
   );
-const share = (ids: readonly string[]) => ({
+const countBySource = (ids: readonly string[]) => ({
   own: ids.filter(isOwnCardId).length,
   course: ids.filter((id) => !isOwnCardId(id)).length,
 });
 
-test('a text gives a card for each number of its gaps, and two if it is reversed', async () => {
+test('a card text produces one card per cloze number, or two cards if it is reversed', async () => {
   const services = fakeServices(content);
   const plan = await importCards(services, [
     incomingCard({ prompt: '{{c1::a}} {{c3::b}} {{c1::c}}' }),
     incomingCard({ prompt: 'Hund', answer: 'dog', isReversed: true }),
   ]);
   expect(plan.added).toBe(4);
-  expect((await mine(services)).map(({ id }) => id.split('.').at(-1))).toEqual(['1', '3', 'front', 'back']);
-  expect((await queued(services)).map((id) => id.split('.').at(-1))).toEqual(['1', 'front']);
+  expect((await readOwnCards(services)).map(({ id }) => id.split('.').at(-1))).toEqual(['1', '3', 'front', 'back']);
+  expect((await readQueuedIds(services)).map((id) => id.split('.').at(-1))).toEqual(['1', 'front']);
 });
 
 test('importing again keeps schedules, adds no event for unchanged rows, and can be undone', async () => {
   const services = fakeServices(content);
-  const first = await importCards(services, numberedCards(2));
-  const id = (await mine(services))[0]?.id ?? '';
+  const firstImport = await importCards(services, numberedCards(2));
+  const id = (await readOwnCards(services))[0]?.id ?? '';
   await appendGrade(services, id);
-  const before = await unwrapValue(services.progress.row('card', id));
-  const { length } = await unwrapValue(services.progress.events());
+  const rowBefore = await unwrapValue(services.progress.row('card', id));
+  const { length: eventCount } = await unwrapValue(services.progress.events());
   expect(await importCards(services, numberedCards(2))).toMatchObject({ added: 0, updated: 0, unchanged: 2 });
-  expect(await unwrapValue(services.progress.events())).toHaveLength(length);
+  expect(await unwrapValue(services.progress.events())).toHaveLength(eventCount);
 
-  const newer = [incomingCard({ prompt: 'Mine 1?', answer: 'Better.' }), ...numberedCards(3).slice(1)];
-  const plan = await importCards(services, newer, 'mine', 'team.csv', first.import.id);
+  const newerCards = [incomingCard({ prompt: 'Mine 1?', answer: 'Better.' }), ...numberedCards(3).slice(1)];
+  const plan = await importCards(services, newerCards, 'mine', 'team.csv', firstImport.import.id);
   expect(plan).toMatchObject({ added: 1, updated: 1, unchanged: 1 });
-  expect((await mine(services)).find((card) => card.id === id)?.text.answer).toBe('Better.');
+  expect((await readOwnCards(services)).find((card) => card.id === id)?.text.answer).toBe('Better.');
   await unwrapValue(undoImport(services, plan));
-  expect((await mine(services)).map(({ text }) => text.answer)).toEqual(['Own 1.', 'Own 2.']);
-  expect(await unwrapValue(services.progress.row('card', id))).toEqual(before);
+  expect((await readOwnCards(services)).map(({ text }) => text.answer)).toEqual(['Own 1.', 'Own 2.']);
+  expect(await unwrapValue(services.progress.row('card', id))).toEqual(rowBefore);
 });
 
-test('rows that share a question but differ are all kept, and exact repeats and huge rows are named', async () => {
+test('rows with the same question but different answers are all kept, and exact duplicates and huge rows are reported', async () => {
   const services = fakeServices(content);
   const rows = ['insert', 'at the start', 'insert', 'x'.repeat(100_000)].map((answer) =>
     incomingCard({ prompt: 'i', answer }),
@@ -73,55 +76,55 @@ test('rows that share a question but differ are all kept, and exact repeats and 
   expect(await importCards(services, rows)).toMatchObject({ added: 0, unchanged: 2 });
 });
 
-test('the list of ids and the texts agree after any imports, undos and deletions', async () => {
-  const text = fc.record({
+test('the list of card IDs matches the card texts after any imports, undos and deletions', async () => {
+  const textArbitrary = fc.record({
     prompt: fc.constantFrom('plain', '{{c1::a}} {{c2::b}}', '{{c2::b}}'),
     answer: fc.constantFrom('x', 'y'),
     isReversed: fc.boolean(),
   });
-  const step = fc.record({
-    cards: fc.array(fc.tuple(text, fc.constantFrom('a', 'b', 'c')), { maxLength: 3 }),
+  const stepArbitrary = fc.record({
+    cards: fc.array(fc.tuple(textArbitrary, fc.constantFrom('a', 'b', 'c')), { maxLength: 3 }),
     after: fc.constantFrom('keep', 'undo', 'delete'),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 6 }), async (steps) => {
+    fc.asyncProperty(fc.array(stepArbitrary, { maxLength: 6 }), async (steps) => {
       const services = fakeServices(content);
       for (const { cards, after } of steps) {
         const plan = await importCards(
           services,
-          cards.map(([each, identity]) => incomingCard(each, identity)),
+          cards.map(([text, identity]) => incomingCard(text, identity)),
         );
-        const [first] = await mine(services);
+        const [firstCard] = await readOwnCards(services);
         if (after === 'undo') await unwrapValue(undoImport(services, plan));
-        if (after === 'delete' && first) {
+        if (after === 'delete' && firstCard) {
           await appendTestEvents(
             services,
-            ...buildTextsWrittenEvents('ownCard', [buildDeleteEdit(first.writing)], createVersionId(services)),
+            ...buildTextsWrittenEvents('ownCard', [buildDeleteEdit(firstCard.writing)], createVersionId(services)),
           );
         }
       }
       const { ownCards } = await unwrapValue(readCollection(services));
-      expect(ownCards.toSorted()).toEqual((await mine(services)).map(({ id }) => id).toSorted());
+      expect(ownCards.toSorted()).toEqual((await readOwnCards(services)).map(({ id }) => id).toSorted());
     }),
     { seed: 1, numRuns: 60 },
   );
 });
 
-test('if two devices edit a card, both texts are kept and the card stays in the reviews', async () => {
+test('if two devices edit a card, both versions are kept and the card stays in the review queue', async () => {
   const phone = fakeServices(content);
-  let token = 0;
-  const laptop = { ...fakeServices(content), progress: createMemoryStore(() => `laptop${++token}`) };
+  let tokenCount = 0;
+  const laptop = { ...fakeServices(content), progress: createMemoryStore(() => `laptop${++tokenCount}`) };
   await importCards(phone, numberedCards(1));
   await unwrapValue(laptop.progress.merge(await unwrapValue(phone.progress.events())));
   for (const [device, answer] of [
     [phone, 'phone'],
     [laptop, 'laptop'],
   ] as const) {
-    const edits = (await mine(device)).map(({ writing }) => buildWritingEdit(writing.key, writing, { answer }));
+    const edits = (await readOwnCards(device)).map(({ writing }) => buildWritingEdit(writing.key, writing, { answer }));
     await appendTestEvents(device, ...buildTextsWrittenEvents('ownCard', edits, answer));
   }
   await unwrapValue(phone.progress.merge(await unwrapValue(laptop.progress.events())));
-  const [card] = await mine(phone);
+  const [card] = await readOwnCards(phone);
   expect(card && hasWritingConflict(card.writing)).toBe(true);
   expect(
     card &&
@@ -129,61 +132,64 @@ test('if two devices edit a card, both texts are kept and the card stays in the 
         .map(({ text }) => text)
         .toSorted(),
   ).toEqual(['laptop', 'phone']);
-  expect(await queued(phone)).toEqual([card?.id]);
+  expect(await readQueuedIds(phone)).toEqual([card?.id]);
 });
 
-test('the course and the own cards share the new cards of a day, also across two reviews', async () => {
+test('course cards and own cards share the day’s new cards, even across two reviews', async () => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
-  expect(share(await queued(services))).toEqual({ own: 10, course: 0 });
-  await appendTestEvents(services, read);
-  expect(share(await queued(services))).toEqual({ own: 5, course: 5 });
-  for (const id of (await queued(services)).filter(isOwnCardId).slice(0, 4)) await appendGrade(services, id);
-  expect(share(await queued(services))).toEqual({ own: 1, course: 5 });
+  expect(countBySource(await readQueuedIds(services))).toEqual({ own: 10, course: 0 });
+  await appendTestEvents(services, sectionReadEvent);
+  expect(countBySource(await readQueuedIds(services))).toEqual({ own: 5, course: 5 });
+  for (const id of (await readQueuedIds(services)).filter(isOwnCardId).slice(0, 4)) await appendGrade(services, id);
+  expect(countBySource(await readQueuedIds(services))).toEqual({ own: 1, course: 5 });
 });
 
-test('a card that is written by hand does not wait behind an import, and the queue reads no texts', async () => {
+test('a handwritten card is not queued behind an import, and building the queue reads no card texts', async () => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
   await appendTestEvents(
     services,
     ...buildTextsWrittenEvents('ownCard', [buildWritingEdit('hand', undefined, { prompt: 'Q', answer: 'A' })], 'one'),
   );
-  const kinds: string[] = [];
+  const rowKindsRead: string[] = [];
   const { row, rows } = services.progress;
   const progress: FakeServices['progress'] = {
     ...services.progress,
-    row: (kind, key) => (kinds.push(kind), row(kind, key)),
-    rows: (kind) => (kinds.push(kind), rows(kind)),
+    row: (kind, key) => (rowKindsRead.push(kind), row(kind, key)),
+    rows: (kind) => (rowKindsRead.push(kind), rows(kind)),
   };
-  expect(await queued({ ...services, progress })).toContain('own.hand.front');
-  expect(kinds).not.toContain('ownCard');
+  expect(await readQueuedIds({ ...services, progress })).toContain('own.hand.front');
+  expect(rowKindsRead).not.toContain('ownCard');
 });
 
 test.each([
   ['', { own: 5, course: 15 }],
   ['9.1', { own: 5, course: 15 }],
   ['9.2', { own: 5, course: 5 }],
-])('"Ready by" tomorrow for %j hurries only the cards that it applies to', async (module, expected) => {
-  const services = fakeServices(content);
-  await importCards(services, numberedCards(50));
-  await appendTestEvents(
-    services,
-    read,
-    { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 1 },
-    { kind: 'settingChanged', name: 'readyByModule', value: module },
-  );
-  expect(share(await queued(services))).toEqual(expected);
-});
+])(
+  'setting "Ready by" to tomorrow for module %j only speeds up the cards that it applies to',
+  async (module, expected) => {
+    const services = fakeServices(content);
+    await importCards(services, numberedCards(50));
+    await appendTestEvents(
+      services,
+      sectionReadEvent,
+      { kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 1 },
+      { kind: 'settingChanged', name: 'readyByModule', value: module },
+    );
+    expect(countBySource(await readQueuedIds(services))).toEqual(expected);
+  },
+);
 
-test('the export for Anki has a line for each own text under its released id, and the text stays text', async () => {
+test('the Anki export has one line per card text, under the ID format that earlier releases used, and escapes its HTML', async () => {
   const services = fakeServices(content);
   await importCards(services, [
     incomingCard({ prompt: '<img src=x> & `List<T>`?', answer: 'a\n"b"', tags: ['java'] }, 'quorum-own.one'),
     incomingCard({ prompt: '{{c1::a}} {{c2::b}}' }, 'quorum-own.two'),
   ]);
   expect(
-    exportCards(await mine(services), new Map())
+    exportCards(await readOwnCards(services), new Map())
       .buildText(new Map())
       .split('\n')
       .filter((line) => line.startsWith('quorum')),

@@ -4,8 +4,11 @@ import { createHttpContentService } from '#device/services/content/http-content.
 
 const files = { track: '1a', 'module-5.1': '2b' };
 
-/** A network whose answers contain the requested URL. The first requests fail in the given ways. */
-function network(failures: readonly ('offline' | 'missing' | 'not JSON')[] = []) {
+/**
+ * Creates a content service on a fake network, whose responses contain the requested URL. The first requests fail as
+ * listed in `failures`. `asked` records every requested URL.
+ */
+function createFakeNetwork(failures: readonly ('offline' | 'missing' | 'not JSON')[] = []) {
   const asked: string[] = [];
   const fetch = async (url: string) => {
     const failure = failures[asked.push(url) - 1];
@@ -16,16 +19,16 @@ function network(failures: readonly ('offline' | 'missing' | 'not JSON')[] = [])
   return { asked, content: createHttpContentService({ files, base: '/quorum/', fetch }) };
 }
 
-test('a file is fetched once from below the base path, even if it is needed several times', async () => {
-  const { asked, content } = network();
-  const [one, other] = await Promise.all([content.track(), content.track()]);
-  expect(await content.track()).toBe(one);
-  expect(other).toBe(one);
+test('a file under the base path is fetched only once, even if it is needed several times', async () => {
+  const { asked, content } = createFakeNetwork();
+  const [firstResult, secondResult] = await Promise.all([content.track(), content.track()]);
+  expect(await content.track()).toBe(firstResult);
+  expect(secondResult).toBe(firstResult);
   expect(asked).toEqual(['/quorum/content/track-1a.json']);
 });
 
 test('a module that is not in the track is undefined, and nothing is fetched for it', async () => {
-  const { asked, content } = network();
+  const { asked, content } = createFakeNetwork();
   expect(await content.module('9.9')).toBeUndefined();
   expect(await content.check('5.1')).toBeUndefined();
   expect(asked).toEqual([]);
@@ -36,7 +39,7 @@ describe('a file that cannot be fetched', () => {
   test.each(['offline', 'missing', 'not JSON'] as const)(
     'is unavailable when %s, and is fetched again the next time',
     async (failure) => {
-      const { asked, content } = network([failure]);
+      const { asked, content } = createFakeNetwork([failure]);
       await expect(content.track()).rejects.toThrow(ContentUnavailable);
       expect(await content.track()).toEqual({ from: '/quorum/content/track-1a.json' });
       expect(asked).toHaveLength(2);

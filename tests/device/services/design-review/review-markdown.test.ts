@@ -20,21 +20,21 @@ import { designReviewMarkdown } from '#device/services/design-review/review-mark
 import { summariseDesignReview, type DesignReviewQuestion } from '#device/services/design-review/review-summary.ts';
 import { WITHDRAWN_ADVICE_WARNING } from '#device/services/design-review/withdrawn-advice.ts';
 
-const at = Date.UTC(2026, 2, 1, 12);
-const markdown = (row: WritingRow, asked: readonly DesignReviewQuestion[]) =>
-  designReviewMarkdown(row, asked, (path) => `https://quorum.example${path}`);
+const NOON_MS = Date.UTC(2026, 2, 1, 12);
+const exportMarkdown = (row: WritingRow, reviewQuestions: readonly DesignReviewQuestion[]) =>
+  designReviewMarkdown(row, reviewQuestions, (path) => `https://quorum.example${path}`);
 
-const review = (texts: FieldTexts, savedAt = at) =>
+const buildReview = (texts: FieldTexts, savedAt = NOON_MS) =>
   applyWritingEdit(createEmptyWriting('shop'), { key: 'shop', texts }, 'v', savedAt);
 
 const retryTrap = { id: 'retry', text: '“We retry.” Twice.' };
 const failedTrap = { id: 'failed', text: '“It failed.” Did it?' };
 
-test('the learner’s own text cannot run or load anything in a preview of the Markdown', () => {
-  const question = { traps: [] };
+test('the learner’s text cannot run or load anything in a Markdown preview', () => {
+  const baseQuestion = { traps: [] };
   const answers = { failure: 'If a < b, **retry**. <img src="https://a.example/1"> \\<b> ![x](https://a.example/2)' };
-  const text = markdown(review({ system: '<script>x</script> ![[x]]', ...answers }), [
-    { ...question, id: 'failure', text: 'What if this call fails?' },
+  const text = exportMarkdown(buildReview({ system: '<script>x</script> ![[x]]', ...answers }), [
+    { ...baseQuestion, id: 'failure', text: 'What if this call fails?' },
   ]);
   expect(text).toContain('# Design review: &lt;script>x&lt;/script> &#33;[[x]]');
   expect(text).toContain(
@@ -42,11 +42,11 @@ test('the learner’s own text cannot run or load anything in a preview of the M
   );
 });
 
-test('a design review is exported as Markdown and only counts the questions that are not answered yet', () => {
-  const question = { traps: [] };
-  const text = markdown(review({ system: 'The shop', failure: ' It retries.\n' }), [
-    { ...question, id: 'failure', text: 'What if this call fails?' },
-    { ...question, id: 'twice', text: 'What if it happens twice?' },
+test('a design review is exported as Markdown, which counts the unanswered questions instead of listing them', () => {
+  const baseQuestion = { traps: [] };
+  const text = exportMarkdown(buildReview({ system: 'The shop', failure: ' It retries.\n' }), [
+    { ...baseQuestion, id: 'failure', text: 'What if this call fails?' },
+    { ...baseQuestion, id: 'twice', text: 'What if it happens twice?' },
   ]);
   expect(text).toBe(`# Design review: The shop
 
@@ -60,14 +60,14 @@ It retries.
 `);
 });
 
-test('a design review has the date of the learner’s own calendar', () => {
+test('a design review is dated in the learner’s time zone', () => {
   vi.stubEnv('TZ', 'America/Los_Angeles');
   onTestFinished(() => void vi.unstubAllEnvs());
-  const evening = Date.parse('2026-03-01T18:00:00-08:00');
-  expect(markdown(review({ system: 'Shop' }, evening), [])).toContain('Last saved 2026-03-01');
+  const eveningMs = Date.parse('2026-03-01T18:00:00-08:00');
+  expect(exportMarkdown(buildReview({ system: 'Shop' }, eveningMs), [])).toContain('Last saved 2026-03-01');
 });
 
-const asked = [
+const questions = [
   {
     id: 'fails',
     text: 'Fails?',
@@ -77,7 +77,7 @@ const asked = [
   { id: 'slow', text: 'Slow?', traps: [], findings: ['pause'] },
   { id: 'domain', text: 'Domain?', traps: [], findings: ['lostZone'] },
 ];
-const setUp: SavedDesignConfig = {
+const savedConfig: SavedDesignConfig = {
   title: 'A retried call',
   path: '/design/retry/#retries=3&v=1',
   revision: 99,
@@ -102,71 +102,77 @@ const setUp: SavedDesignConfig = {
     { headline: 'Up to three faults cannot lose it.', topics: ['doneTwice'], path: '', details: [] },
   ],
 };
-const holding = (held: unknown, more: FieldTexts = {}) =>
-  review({ [configField(setUp.path)]: JSON.stringify(held), ...more });
+/** Builds a review with `config` saved in it. The type is `unknown` so that tests can pass invalid configurations. */
+const buildReviewWithConfig = (config: unknown, extraFields: FieldTexts = {}) =>
+  buildReview({ [configField(savedConfig.path)]: JSON.stringify(config), ...extraFields });
 
-test('a risk relates to the question of its first topic, and is listed even if no question asks for it', () => {
-  expect(summariseDesignReview(holding(setUp), asked).risks.map(({ question }) => question)).toEqual([
-    'slow',
-    undefined,
-  ]);
+test('a risk is linked to the question for its first topic, and is listed even if no question covers it', () => {
+  expect(
+    summariseDesignReview(buildReviewWithConfig(savedConfig), questions).risks.map(({ question }) => question),
+  ).toEqual(['slow', undefined]);
 });
 
-test('the export opens with a table that has each risk once, and only accepting a risk closes it', () => {
-  const answered = { fails: 'We retry three times, so it is safe.', slow: 'No idea.', domain: 'Fine.' };
-  expect(markdown(holding(setUp, answered), asked)).toMatch(/\*\*2 open risks\..*unfinished, with 2 unchecked traps/);
-  const marks = {
+test('the export starts with a table that lists each risk once, and only accepting a risk closes it', () => {
+  const answers = { fails: 'We retry three times, so it is safe.', slow: 'No idea.', domain: 'Fine.' };
+  expect(exportMarkdown(buildReviewWithConfig(savedConfig, answers), questions)).toMatch(
+    /\*\*2 open risks\..*unfinished, with 2 unchecked traps/,
+  );
+  const decisions = {
     [acceptedField('/design/retry/run/?question=a')]: RISK_ACCEPTED,
     [trapField(retryTrap)]: TRAP_APPLIES,
     [trapField(failedTrap)]: TRAP_RULED_OUT,
   };
-  const text = markdown(holding(setUp, { ...answered, ...marks }), asked);
-  const [, count, table, note] = text.split('\n\n');
-  expect(count).toContain('**2 open risks, 1 accepted.**');
+  const text = exportMarkdown(buildReviewWithConfig(savedConfig, { ...answers, ...decisions }), questions);
+  const [, riskCount, table, note] = text.split('\n\n');
+  expect(riskCount).toContain('**2 open risks, 1 accepted.**');
   expect(table?.split('\n').slice(2)).toEqual([
     '| 1 | A retried call · Loss or damage | [One fault can do it twice.](<https://quorum.example/design/retry/run/?question=a>) | A replay needs no fault. |  | Accepted |',
     '| 2 | A retried call · Loss or damage | [Two faults can stop it.](<https://quorum.example/design/retry/run/?question=b>) |  |  | **Open** |',
     '| 3 | Trap that applies | “We retry.” | Twice. |  | **Open** |',
   ]);
   expect(note).toMatch(/doesn’t try every kind of fault.*It was never run/);
-  const once = ['do it twice', 'stop it', 'cannot lose it', 'We retry.”', 'It failed.”', 'Use a key'];
-  for (const words of [...once, ...setUp.settings, ...setUp.limits]) expect(text.split(words), words).toHaveLength(2);
+  const uniquePhrases = ['do it twice', 'stop it', 'cannot lose it', 'We retry.”', 'It failed.”', 'Use a key'];
+  // Splitting on a phrase gives two parts if it appears exactly once.
+  for (const phrase of [...uniquePhrases, ...savedConfig.settings, ...savedConfig.limits])
+    expect(text.split(phrase), phrase).toHaveLength(2);
   expect(text).not.toContain('no longer asks');
 });
 
-test('a risk only gets the options of its own configuration that were found to help on their own', () => {
+test('a risk only lists options from its own configuration that were found to help on their own', () => {
   const advice = ['Key', 'Key + Queue'].map((title) => ({ title, details: [], steps: [] }));
   const findings = [
     'In the model, the verdict is better with “Key + Queue” (but it gets easier to stop).',
     'The count also depends on “Key”.',
     'What helps: “Key” together with “Cache”.',
-  ].map((detail) => ({ ...setUp.findings[0], details: [detail] }));
-  const held = { ...setUp, findings, advice };
-  const row = holding(held, { [configField('other')]: JSON.stringify(held) });
-  const letters = summariseDesignReview(row, asked).risks.map(({ options }) =>
+  ].map((detail) => ({ ...savedConfig.findings[0], details: [detail] }));
+  const config = { ...savedConfig, findings, advice };
+  const row = buildReviewWithConfig(config, { [configField('other')]: JSON.stringify(config) });
+  const letters = summariseDesignReview(row, questions).risks.map(({ options }) =>
     options.map(({ letter }) => letter).join(),
   );
   expect(letters).toEqual(['B', '', '', 'D', '', '']);
-  expect(markdown(row, asked)).toContain(
+  expect(exportMarkdown(row, questions)).toContain(
     'Option D: Key + Queue\n\nA retried call (2): does better on risk 4 in the model, but it gets easier to stop.',
   );
 });
 
-test('a set-up from a damaged backup is left out, and its words cannot become HTML or lead out of the app', () => {
-  for (const held of [
+test('a configuration from a damaged backup is skipped, and its text cannot inject HTML or link outside the app', () => {
+  for (const invalidConfig of [
     null,
     5,
-    { ...setUp, findings: [null] },
-    { ...setUp, findings: [{ ...setUp.findings[0], title: 5 }] },
-    { ...setUp, path: '//evil.example/' },
-    { ...setUp, path: '/design/>)' },
+    { ...savedConfig, findings: [null] },
+    { ...savedConfig, findings: [{ ...savedConfig.findings[0], title: 5 }] },
+    { ...savedConfig, path: '//evil.example/' },
+    { ...savedConfig, path: '/design/>)' },
   ]) {
-    expect(summariseDesignReview(holding(held), asked).setUps).toEqual([]);
+    expect(summariseDesignReview(buildReviewWithConfig(invalidConfig), questions).setUps).toEqual([]);
   }
-  expect(markdown(holding({ ...setUp, title: '<img src=x>\n# Approved' }), asked)).not.toMatch(/<img|^# Approved/m);
+  expect(
+    exportMarkdown(buildReviewWithConfig({ ...savedConfig, title: '<img src=x>\n# Approved' }), questions),
+  ).not.toMatch(/<img|^# Approved/m);
 });
 
-test('open risks are ranked: loss, outages and passing effects, each with the fewest faults first', () => {
+test('open risks are ranked as loss, then outages, then temporary effects, each with the fewest faults first', () => {
   const findings = [
     ['outage', 3],
     ['passing', 0],
@@ -181,94 +187,119 @@ test('open risks are ranked: loss, outages and passing effects, each with the fe
     rank,
     faults,
   }));
-  const { risks } = summariseDesignReview(holding({ ...setUp, findings }), asked);
+  const { risks } = summariseDesignReview(buildReviewWithConfig({ ...savedConfig, findings }), questions);
   expect(risks.map(({ text }) => text)).toEqual(['loss 1', 'loss 2', 'outage 1', 'outage 3', 'passing 0']);
 });
 
-test('a set-up from before a correction of its model keeps its words, and says first that they are out of date', () => {
-  const { revision: _, ...older } = setUp;
-  const text = markdown(holding(older), asked);
+test('a configuration saved before its model was corrected keeps its text, below a warning that it is out of date', () => {
+  const { revision: _, ...outdatedConfig } = savedConfig;
+  const text = exportMarkdown(buildReviewWithConfig(outdatedConfig), questions);
   expect(text).toMatch(/\*\*A retried call: These findings are out of date.*\n\n\| # /);
   expect(text).toContain('| A retried call · Out of date | [One fault can do it twice.]');
   expect(text).toContain('- (Out of date) Up to three faults');
-  expect(markdown(holding(setUp), asked)).not.toMatch(/out of date/i);
+  expect(exportMarkdown(buildReviewWithConfig(savedConfig), questions)).not.toMatch(/out of date/i);
 });
 
-test('adding a set-up again opens an accepted risk again only if it now reads differently', () => {
-  const findings = setUp.findings.map((one) => ({ ...one, headline: one.headline.replace('Two faults', 'One fault') }));
-  const texts = buildAddConfigFields({ ...setUp, findings }, holding(setUp));
-  expect(Object.keys(texts)).toEqual([acceptedField('/design/retry/run/?question=b'), configField(setUp.path)]);
+test('re-adding a configuration reopens an accepted risk only if the risk’s wording has changed', () => {
+  const findings = savedConfig.findings.map((finding) => ({
+    ...finding,
+    headline: finding.headline.replace('Two faults', 'One fault'),
+  }));
+  const texts = buildAddConfigFields({ ...savedConfig, findings }, buildReviewWithConfig(savedConfig));
+  expect(Object.keys(texts)).toEqual([acceptedField('/design/retry/run/?question=b'), configField(savedConfig.path)]);
   expect(texts[acceptedField('/design/retry/run/?question=b')]).toBe('');
-  const accepted = holding(setUp, Object.fromEntries(findings.map(({ path }) => [acceptedField(path), RISK_ACCEPTED])));
-  expect(countReopenedRisks({ ...setUp, findings }, accepted)).toBe(1);
-  expect(countReopenedRisks({ ...setUp, findings }, holding(setUp))).toBe(0);
-  expect(countReopenedRisks(setUp, accepted)).toBe(0);
+  const acceptedReview = buildReviewWithConfig(
+    savedConfig,
+    Object.fromEntries(findings.map(({ path }) => [acceptedField(path), RISK_ACCEPTED])),
+  );
+  expect(countReopenedRisks({ ...savedConfig, findings }, acceptedReview)).toBe(1);
+  expect(countReopenedRisks({ ...savedConfig, findings }, buildReviewWithConfig(savedConfig))).toBe(0);
+  expect(countReopenedRisks(savedConfig, acceptedReview)).toBe(0);
 });
 
-test('a set-up that an earlier release filed with steps opens, and is exported without that advice', () => {
+test('a configuration that an earlier release saved with step-by-step advice still opens, and is exported without that advice', () => {
   const details = ['The price: It is slow.', 'The steps were tried on Redis 8.8.0 with data.'];
   const advice = [{ title: 'Flush', details, steps: [{ text: 'Run it.', command: 'CONFIG REWRITE' }] }];
-  const helps = 'What helps: “Flush”. On a running system, follow the steps that are listed with the set-up.';
-  const findings = setUp.findings.map((finding) => ({ ...finding, details: [helps] }));
-  const text = markdown(holding({ ...setUp, revision: 2, findings, advice }), asked);
+  const helpDetail = 'What helps: “Flush”. On a running system, follow the steps that are listed with the set-up.';
+  const findings = savedConfig.findings.map((finding) => ({ ...finding, details: [helpDetail] }));
+  const text = exportMarkdown(buildReviewWithConfig({ ...savedConfig, revision: 2, findings, advice }), questions);
   expect(text).toContain(WITHDRAWN_ADVICE_WARNING);
   expect(text).not.toMatch(/Flush|Run it|CONFIG|with data|the steps/);
-  expect(summariseDesignReview(holding({ ...setUp, advice: [{ title: 5 }] }), asked).setUps).toEqual([]);
+  expect(
+    summariseDesignReview(buildReviewWithConfig({ ...savedConfig, advice: [{ title: 5 }] }), questions).setUps,
+  ).toEqual([]);
 });
 
 test.each(['a | <b>', '`a|b` \\|', 'a\n\n# b', '](javascript:x) ![a](https://a.example)', '[a `', 'a\\'])(
   'the stored text %j stays inside its table cell',
   (text) => {
-    const findings = [text, `${text}. ${text}`].map((headline) => ({ ...setUp.findings[0], headline }));
-    const html = new MarkdownIt({ html: true }).render(markdown(holding({ ...setUp, title: text, findings }), []));
+    const findings = [text, `${text}. ${text}`].map((headline) => ({ ...savedConfig.findings[0], headline }));
+    const html = new MarkdownIt({ html: true }).render(
+      exportMarkdown(buildReviewWithConfig({ ...savedConfig, title: text, findings }), []),
+    );
     expect(html.match(/<td><a href="https:\/\/quorum.*<\/a><\/td>\n.*\n<td><\/td>\n<td><strong>Open/g)).toHaveLength(2);
     expect(html).not.toMatch(/<b>|<img|<h1>b/);
   },
 );
 
-test('a set-up that an earlier release filed no longer calls a risk too remote, and says who excluded a fault', () => {
-  const excluded = 'The search has ruled out a long pause.';
+test('a configuration from an earlier release no longer calls a risk too remote, and says who excluded a fault', () => {
+  const legacyExclusion = 'The search has ruled out a long pause.';
   const details = [
     'It stops.',
     'This takes several faults at once, which is too remote to be worth the price of a change.',
   ];
-  const findings = [{ ...setUp.findings[1], headline: `Two faults can stop it. ${excluded}`, details }];
-  const text = markdown(holding({ ...setUp, revision: 2, limits: [excluded], findings }), asked);
+  const findings = [{ ...savedConfig.findings[1], headline: `Two faults can stop it. ${legacyExclusion}`, details }];
+  const text = exportMarkdown(
+    buildReviewWithConfig({ ...savedConfig, revision: 2, limits: [legacyExclusion], findings }),
+    questions,
+  );
   expect(text).not.toMatch(/remote|has ruled out/);
   expect(text).toContain('| You excluded a long pause from the search. |');
   expect(text).toContain('**Risk 1:** It stops.');
 });
 
-test('withdrawn advice goes with one sentence, while the other advice and the findings stay', () => {
-  const held = 'Restart a crashed master only after the failover';
-  const kept = 'Flush every write to the disk';
-  const advice = [held, kept].map((title) => ({ title, details: [`About “${title}”.`], steps: [] }));
+test('withdrawn advice is replaced by a single warning, and the other advice and the findings are kept', () => {
+  const withdrawnTitle = 'Restart a crashed master only after the failover';
+  const remainingTitle = 'Flush every write to the disk';
+  const advice = [withdrawnTitle, remainingTitle].map((title) => ({
+    title,
+    details: [`About “${title}”.`],
+    steps: [],
+  }));
   const details = [
     'It is lost.',
-    `What helps: “${held}”. Read what gets worse first.`,
+    `What helps: “${withdrawnTitle}”. Read what gets worse first.`,
     'We do not recommend “Hurry”, which would help but make it easier to lose a write.',
     'No change on our list helps. In the model, another choice for “Who is promoted” helps.',
   ];
-  const text = markdown(holding({ ...setUp, findings: [{ ...setUp.findings[0], details }], advice }), asked);
+  const text = exportMarkdown(
+    buildReviewWithConfig({ ...savedConfig, findings: [{ ...savedConfig.findings[0], details }], advice }),
+    questions,
+  );
   expect(text.split(WITHDRAWN_ADVICE_WARNING)).toHaveLength(2);
   expect(text).not.toMatch(/Restart a crashed|do not recommend|Who is promoted|out of date/);
   expect(text).toMatch(/Flush every write to the disk.*It is lost\./s);
-  expect(markdown(holding({ ...setUp, advice: advice.slice(1) }), asked)).not.toContain(WITHDRAWN_ADVICE_WARNING);
+  expect(exportMarkdown(buildReviewWithConfig({ ...savedConfig, advice: advice.slice(1) }), questions)).not.toContain(
+    WITHDRAWN_ADVICE_WARNING,
+  );
 });
 
-test('a paragraph that several comparisons share is printed once, and the others say where', () => {
+test('a paragraph that several options share is printed once, and the other options refer to it', () => {
   const advice = ['WAIT', 'Zones + WAIT'].map((title) => ({
     title,
     details: [`${title} differs.`, 'It helps.', 'A trap.'],
     steps: [],
   }));
-  const text = markdown(holding({ ...setUp, advice }), asked);
+  const text = exportMarkdown(buildReviewWithConfig({ ...savedConfig, advice }), questions);
   expect(text.split('A trap.')).toHaveLength(2);
   expect(text).toContain('listed under option A.**\n\n- Zones + WAIT differs.\n- It helps.');
 });
 
-test('today’s unseen losses are listed whenever a configuration was saved, and qualify the count of risks', () => {
-  const text = markdown(holding({ ...setUp, path: '/design/redis/#restart=held&v=1', findings: [] }), asked);
+test('the current list of losses outside the model is shown however old the configuration is, and qualifies the risk count', () => {
+  const text = exportMarkdown(
+    buildReviewWithConfig({ ...savedConfig, path: '/design/redis/#restart=held&v=1', findings: [] }),
+    questions,
+  );
   expect(text).toContain('**No risks recorded.** That doesn’t count data loss outside the model.');
   expect(text).toContain(`## Data loss outside the model\n\n- ${listUnseenLosses('redis', { restart: 'held' })[0]}`);
 });
@@ -280,7 +311,8 @@ test('an option groups its paragraphs by label, with the pitfall and its link di
     'Before you change this: Read (https://a.example/b).',
     'Cost: Time.',
   ];
-  expect(markdown(holding({ ...setUp, advice: [{ title: 'Three', details }] }), asked)).toContain(`
+  expect(exportMarkdown(buildReviewWithConfig({ ...savedConfig, advice: [{ title: 'Three', details }] }), questions))
+    .toContain(`
 - **What differs:** 1 → 3.
 - **Before you change this:** Read ([a.example](https://a.example/b)).
 - **Cost:**

@@ -4,82 +4,83 @@ import { saveFirstPaint } from '#device/services/device/first-paint.ts';
 import { chooseStorageNames, storageName } from '#device/services/device/storage-names.ts';
 import { runBootScript } from '#tests/support/boot-script.ts';
 
-/** The name of the database that the deployment at `base` opens. */
-async function databaseAt(base: string): Promise<string> {
+/** Returns the name of the database that the deployment at `base` opens. */
+async function chooseDatabaseName(base: string): Promise<string> {
   await chooseStorageNames(base);
   return storageName('database');
 }
 
-const host = 'https://learn.example';
+const origin = 'https://learn.example';
 
-/** Puts service workers with these scopes on the device. All are Quorum's and have its shell, except for `/blog/`. */
-function registered(...scopes: readonly string[]): void {
+/** Fakes service workers with these scopes. Each one is Quorum's and has cached its app shell, except for `/blog/`. */
+function stubServiceWorkers(...scopes: readonly string[]): void {
   vi.stubGlobal('navigator', {
-    serviceWorker: { getRegistrations: () => Promise.resolve(scopes.map((scope) => ({ scope: host + scope }))) },
+    serviceWorker: { getRegistrations: () => Promise.resolve(scopes.map((scope) => ({ scope: origin + scope }))) },
   });
-  const shells = scopes.filter((scope) => scope !== '/blog/').map((scope) => `${host}${scope}shell.html`);
+  const shellUrls = scopes.filter((scope) => scope !== '/blog/').map((scope) => `${origin}${scope}shell.html`);
   vi.stubGlobal('caches', {
-    match: (url: string) => Promise.resolve(shells.includes(url) ? new Response('<title>Quorum</title>') : undefined),
+    match: (url: string) =>
+      Promise.resolve(shellUrls.includes(url) ? new Response('<title>Quorum</title>') : undefined),
   });
 }
 
-const hasDatabases = (...names: readonly string[]) =>
+const stubDatabases = (...names: readonly string[]) =>
   vi.stubGlobal('indexedDB', { databases: () => Promise.resolve(names.map((name) => ({ name, version: 1 }))) });
 
-/** Leaves the traces of an older version, which used only the plain names. */
-const visitedByAnOldVersion = () => localStorage.setItem('quorum.first', '{"isReturning":true}');
+/** Saves a value as an older version would have, which always used the plain storage names (without a base path). */
+const simulateLegacyVisit = () => localStorage.setItem('quorum.first', '{"isReturning":true}');
 
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.unstubAllGlobals());
 
 test('the first deployment on a host uses the plain names, and a second one gets names of its own', async () => {
-  expect(await databaseAt('/quorum/')).toBe('quorum');
-  expect(await databaseAt('/quorum-next/')).toBe('quorum/quorum-next/');
-  registered('/quorum/', '/quorum-next/');
-  expect(await databaseAt('/quorum/')).toBe('quorum');
-  expect(await databaseAt('/quorum-next/')).toBe('quorum/quorum-next/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum/quorum-next/');
+  stubServiceWorkers('/quorum/', '/quorum-next/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum/quorum-next/');
 });
 
 test('a deployment at the root of a host and one below it do not share names either', async () => {
-  expect(await databaseAt('/quorum/')).toBe('quorum');
-  expect(await databaseAt('/')).toBe('quorum/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
+  expect(await chooseDatabaseName('/')).toBe('quorum/');
 });
 
 test('a log from an old version belongs to the deployment whose service worker is on the device', async () => {
-  visitedByAnOldVersion();
-  registered('/quorum/');
-  expect(await databaseAt('/quorum-next/')).toBe('quorum/quorum-next/');
-  registered('/quorum/', '/quorum-next/');
-  expect(await databaseAt('/quorum-next/')).toBe('quorum/quorum-next/');
-  expect(await databaseAt('/quorum/')).toBe('quorum');
+  simulateLegacyVisit();
+  stubServiceWorkers('/quorum/');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum/quorum-next/');
+  stubServiceWorkers('/quorum/', '/quorum-next/');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum/quorum-next/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
 });
 
 test('a log from an old version is found even if the browser has no service workers', async () => {
-  visitedByAnOldVersion();
+  simulateLegacyVisit();
   vi.stubGlobal('navigator', {});
-  expect(await databaseAt('/quorum/')).toBe('quorum');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
 });
 
 test('a log from an old version is found even if only another project has a service worker', async () => {
-  visitedByAnOldVersion();
-  registered('/blog/');
-  expect(await databaseAt('/quorum/')).toBe('quorum');
+  simulateLegacyVisit();
+  stubServiceWorkers('/blog/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
 });
 
 test('two deployments still find their own logs if localStorage is lost, whichever is opened first', async () => {
-  hasDatabases('quorum', 'quorum/quorum-next/');
-  registered('/quorum/', '/quorum-next/');
-  expect(await databaseAt('/quorum-next/')).toBe('quorum/quorum-next/');
-  expect(await databaseAt('/quorum/')).toBe('quorum');
+  stubDatabases('quorum', 'quorum/quorum-next/');
+  stubServiceWorkers('/quorum/', '/quorum-next/');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum/quorum-next/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
   localStorage.clear();
-  expect(await databaseAt('/quorum/')).toBe('quorum');
-  expect(await databaseAt('/quorum-next/')).toBe('quorum/quorum-next/');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum/quorum-next/');
 });
 
 test('if the browser denies storage, the app starts with the plain names', async () => {
-  expect(await databaseAt('/quorum/')).toBe('quorum');
+  expect(await chooseDatabaseName('/quorum/')).toBe('quorum');
   vi.stubGlobal('localStorage', undefined);
-  expect(await databaseAt('/quorum-next/')).toBe('quorum');
+  expect(await chooseDatabaseName('/quorum-next/')).toBe('quorum');
 });
 
 test('the first paint of each deployment uses the theme that was chosen there', async () => {

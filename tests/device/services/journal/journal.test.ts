@@ -4,14 +4,14 @@ import { fakeStorage } from '#tests/support/fake-storage.ts';
 import { createTokenCounter } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 10, 22), offset: 60 };
-const kept = (concept: string) => [{ kind: 'conceptKept', concept }] as const;
+const buildKeptEvents = (concept: string) => [{ kind: 'conceptKept', concept }] as const;
 const newToken = createTokenCounter();
 
-/** A browser with storage that its tabs share and that can be full. */
-function browser() {
+/** Creates a fake browser whose tabs share one storage. After `fill(true)`, writes fail until `fill(false)`. */
+function createFakeBrowser() {
   const storage = fakeStorage();
   let isFull = false;
-  const limited = () => ({
+  const getLimitedStorage = () => ({
     ...storage,
     length: storage.length,
     setItem: (key: string, value: string) => {
@@ -21,38 +21,38 @@ function browser() {
   });
   return {
     storage,
-    openTab: () => createJournal({ name: 'quorum.journal', storage: limited, newToken }),
-    fill: (full: boolean) => void (isFull = full),
+    openTab: () => createJournal({ name: 'quorum.journal', storage: getLimitedStorage, newToken }),
+    fill: (shouldBeFull: boolean) => void (isFull = shouldBeFull),
   };
 }
 
-test('every tab can read a new entry at once, and sees all entries in the order in which they were added', () => {
-  const { openTab } = browser();
-  const one = openTab();
-  const other = openTab();
-  one.add(kept('lease'), time);
+test('every tab can read a new entry at once, and sees all entries in the order they were added', () => {
+  const { openTab } = createFakeBrowser();
+  const firstTab = openTab();
+  const secondTab = openTab();
+  firstTab.add(buildKeptEvents('lease'), time);
   // The clock was set back in between.
-  other.add(kept('quorum'), { ...time, at: 5 });
-  one.add(kept('fencing'), time);
+  secondTab.add(buildKeptEvents('quorum'), { ...time, at: 5 });
+  firstTab.add(buildKeptEvents('fencing'), time);
   const concepts = openTab()
     .entries()
     .map(({ events }) => events[0]);
-  expect(concepts).toEqual(['lease', 'quorum', 'fencing'].flatMap(kept));
-  expect(other.entries()).toEqual(one.entries());
+  expect(concepts).toEqual(['lease', 'quorum', 'fencing'].flatMap(buildKeptEvents));
+  expect(secondTab.entries()).toEqual(firstTab.entries());
 });
 
 test('any tab can remove an entry', () => {
-  const { openTab } = browser();
-  const entry = openTab().add(kept('lease'), time);
+  const { openTab } = createFakeBrowser();
+  const entry = openTab().add(buildKeptEvents('lease'), time);
   openTab().remove(entry);
   expect(openTab().entries()).toEqual([]);
 });
 
-test('if the device is full, an entry waits in memory and is stored once there is room', () => {
-  const { openTab, fill } = browser();
+test('if storage is full, an entry is kept in memory and saved once there is space', () => {
+  const { openTab, fill } = createFakeBrowser();
   const journal = openTab();
   fill(true);
-  const entry = journal.add(kept('lease'), time);
+  const entry = journal.add(buildKeptEvents('lease'), time);
   expect([journal.entries(), openTab().entries(), journal.survivesReload()]).toEqual([[entry], [], false]);
   fill(false);
   expect(journal.survivesReload()).toBe(true);
@@ -61,24 +61,24 @@ test('if the device is full, an entry waits in memory and is stored once there i
 });
 
 test('if the browser denies storage, the journal works in memory', () => {
-  const denied = () => {
+  const denyStorage = () => {
     throw new DOMException('denied', 'SecurityError');
   };
-  const journal = createJournal({ name: 'quorum.journal', storage: denied, newToken });
-  const entry = journal.add(kept('lease'), time);
+  const journal = createJournal({ name: 'quorum.journal', storage: denyStorage, newToken });
+  const entry = journal.add(buildKeptEvents('lease'), time);
   expect([journal.entries(), journal.survivesReload()]).toEqual([[entry], false]);
   journal.remove(entry);
   expect([journal.entries(), journal.survivesReload()]).toEqual([[], true]);
 });
 
 test('entries that this version cannot read stay until everything is deleted', () => {
-  const { storage, openTab } = browser();
+  const { storage, openTab } = createFakeBrowser();
   storage.setItem('quorum.journal.later', JSON.stringify({ format: 2, token: 'later', done: [] }));
   storage.setItem('quorum.journal.broken', '{"format":1,');
   storage.setItem('quorum.journal.empty', 'null');
   storage.setItem('another.app', 'its own');
   const journal = openTab();
-  const entry = journal.add(kept('lease'), time);
+  const entry = journal.add(buildKeptEvents('lease'), time);
   expect(journal.entries()).toMatchObject([entry]);
   journal.remove(entry);
   expect(storage.length).toBe(4);
@@ -86,8 +86,8 @@ test('entries that this version cannot read stay until everything is deleted', (
   expect([storage.length, storage.getItem('another.app')]).toEqual([1, 'its own']);
 });
 
-test('the format of version 1 can still be read', () => {
-  const { storage, openTab } = browser();
+test('an entry in format version 1 can still be read', () => {
+  const { storage, openTab } = createFakeBrowser();
   storage.setItem(
     'quorum.journal.abc',
     '{"format":1,"token":"abc","place":3,"at":1795305600000,"offset":60,"events":[{"kind":"recallAnswered","card":"ferry","major":1,"grade":"good","elapsedMs":900}]}',

@@ -3,20 +3,21 @@ import type { SearchOptions } from '#device/services/simulation/search-service.t
 import { runSearch, type SearchWorker } from '#device/services/simulation/worker-search.ts';
 import { createSearcher, type ProtocolSearchRequest, type SearchReply } from '#device/workers/protocol-search.ts';
 
-const question: ProtocolSearchRequest = { protocol: 'two-phase-commit', limit: 50_000 };
-const idle: SearchOptions = { onProgress: () => {}, signal: new AbortController().signal };
+const request: ProtocolSearchRequest = { protocol: 'two-phase-commit', limit: 50_000 };
+const defaultOptions: SearchOptions = { onProgress: () => {}, signal: new AbortController().signal };
 
 /**
- * Runs the worker's program on this thread. Messages are cloned, as between threads, and stop once it is terminated.
+ * Runs the worker's code on this thread. Messages are cloned, as they are between threads, and replies stop once the
+ * worker is terminated.
  */
-function localWorker(): SearchWorker & { isTerminated: boolean } {
-  let hear = (_event: { readonly data: SearchReply }): void => {};
-  const answerQuestion = createSearcher((reply) => !worker.isTerminated && hear({ data: structuredClone(reply) }));
+function createLocalWorker(): SearchWorker & { isTerminated: boolean } {
+  let onMessage = (_event: { readonly data: SearchReply }): void => {};
+  const handleRequest = createSearcher((reply) => !worker.isTerminated && onMessage({ data: structuredClone(reply) }));
   const worker = {
     isTerminated: false,
-    postMessage: (asked: ProtocolSearchRequest) => void answerQuestion(structuredClone(asked)),
-    addEventListener: (type: string, listener: typeof hear) => {
-      if (type === 'message') hear = listener;
+    postMessage: (message: ProtocolSearchRequest) => void handleRequest(structuredClone(message)),
+    addEventListener: (type: string, listener: typeof onMessage) => {
+      if (type === 'message') onMessage = listener;
     },
     terminate: () => {
       worker.isTerminated = true;
@@ -34,44 +35,50 @@ const failingWorker: SearchWorker = {
 };
 
 test('a search in a worker gives the same answer as on this thread, reports its progress, and terminates the worker', async () => {
-  const worker = localWorker();
-  const told: number[] = [];
-  const answer = await runSearch(question, { ...idle, onProgress: ({ states }) => told.push(states) }, () => worker);
+  const worker = createLocalWorker();
+  const stateCounts: number[] = [];
+  const answer = await runSearch(
+    request,
+    { ...defaultOptions, onProgress: ({ states }) => stateCounts.push(states) },
+    () => worker,
+  );
   expect(answer).toMatchObject({ kind: 'holds', states: 4682 });
-  expect(told).toHaveLength(2);
+  expect(stateCounts).toHaveLength(2);
   expect(worker.isTerminated).toBe(true);
-  expect(await runSearch(question, idle, null)).toEqual(answer);
+  expect(await runSearch(request, defaultOptions, null)).toEqual(answer);
 });
 
 test('if the worker cannot be started, or if it fails, the search runs on this thread', async () => {
-  const refuse = () => {
+  const failToStart = () => {
     throw new Error('refused');
   };
-  expect(await runSearch(question, idle, refuse)).toMatchObject({ kind: 'holds' });
-  expect(await runSearch(question, idle, () => failingWorker)).toMatchObject({ kind: 'holds' });
+  expect(await runSearch(request, defaultOptions, failToStart)).toMatchObject({ kind: 'holds' });
+  expect(await runSearch(request, defaultOptions, () => failingWorker)).toMatchObject({ kind: 'holds' });
 });
 
 test.each([
-  ['in a worker', localWorker],
+  ['in a worker', createLocalWorker],
   ['on this thread', null],
-])('a search %s stops when it is aborted, and reports nothing more', async (_, start) => {
+])('a search %s stops when it is aborted, and reports nothing more', async (_, startWorker) => {
   const controller = new AbortController();
-  const told: number[] = [];
+  const stateCounts: number[] = [];
   const onProgress = ({ states }: { readonly states: number }) => {
-    told.push(states);
+    stateCounts.push(states);
     controller.abort();
   };
-  expect(await runSearch(question, { onProgress, signal: controller.signal }, start)).toEqual({ kind: 'stopped' });
-  expect(told).toHaveLength(1);
+  expect(await runSearch(request, { onProgress, signal: controller.signal }, startWorker)).toEqual({ kind: 'stopped' });
+  expect(stateCounts).toHaveLength(1);
 });
 
-test('a search that was aborted before it began starts no worker', async () => {
-  const worker = localWorker();
-  let started = 0;
-  const start = () => {
-    started++;
+test('a search that is already aborted does not start a worker', async () => {
+  const worker = createLocalWorker();
+  let startCount = 0;
+  const startWorker = () => {
+    startCount++;
     return worker;
   };
-  expect(await runSearch(question, { ...idle, signal: AbortSignal.abort() }, start)).toEqual({ kind: 'stopped' });
-  expect(started).toBe(0);
+  expect(await runSearch(request, { ...defaultOptions, signal: AbortSignal.abort() }, startWorker)).toEqual({
+    kind: 'stopped',
+  });
+  expect(startCount).toBe(0);
 });

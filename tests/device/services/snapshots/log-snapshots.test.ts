@@ -9,13 +9,13 @@ import { createTokenCounter, unwrapValue } from '#tests/support/stores.ts';
 const DAY_MS = 86_400_000;
 let now = { at: Date.UTC(2026, 2, 18, 8, 30), offset: 60 };
 const clock = { now: () => now };
-const passDays = (days: number) => {
+const advanceDays = (days: number) => {
   now = { ...now, at: now.at + days * DAY_MS };
 };
 
-const keep = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
+const keepConcept = (concept: string): EventBody => ({ kind: 'conceptKept', concept });
 
-function device() {
+function createDevice() {
   const progress = createMemoryStore(createTokenCounter());
   const backup = createBackupService({ progress, clock });
   const cache = createMemorySnapshotCache();
@@ -27,88 +27,94 @@ function device() {
   };
 }
 
-let one: ReturnType<typeof device>;
+let device: ReturnType<typeof createDevice>;
 beforeEach(() => {
-  one = device();
+  device = createDevice();
 });
-const append = (concept: string) => unwrapValue(one.progress.append([keep(concept)], now));
+const appendEvent = (concept: string) => unwrapValue(device.progress.append([keepConcept(concept)], now));
 
-test('a copy has the text of a backup, and says when and why it was made', async () => {
-  await append('lease');
-  const { text } = await unwrapValue(one.backup.exportBackup());
-  expect(await one.snapshots.take('restore')).toBe(true);
-  const [copy, ...others] = await one.snapshots.list();
-  expect(others).toEqual([]);
-  expect(copy).toMatchObject({ at: now.at, reason: 'restore', device: 'token1', events: 1 });
-  expect(copy && (await one.snapshots.read(copy))).toBe(text);
-});
-
-test('a copy that an earlier version kept uncompressed can still be read', async () => {
-  await one.cache.put('/snapshot?at=1&reason=weekly&device=a&events=1&digest=b', new Response('plain text'));
-  const [copy] = await one.snapshots.list();
-  expect(copy && (await one.snapshots.read(copy))).toBe('plain text');
+test('a snapshot contains the text of a backup, and records when and why it was taken', async () => {
+  await appendEvent('lease');
+  const { text } = await unwrapValue(device.backup.exportBackup());
+  expect(await device.snapshots.take('restore')).toBe(true);
+  const [snapshot, ...otherSnapshots] = await device.snapshots.list();
+  expect(otherSnapshots).toEqual([]);
+  expect(snapshot).toMatchObject({ at: now.at, reason: 'restore', device: 'token1', events: 1 });
+  expect(snapshot && (await device.snapshots.read(snapshot))).toBe(text);
 });
 
-test('an empty log is not copied', async () => {
-  expect(await one.snapshots.take('deletion')).toBe(true);
-  expect(await one.snapshots.list()).toEqual([]);
+test('a snapshot that an earlier version saved uncompressed can still be read', async () => {
+  await device.cache.put('/snapshot?at=1&reason=weekly&device=a&events=1&digest=b', new Response('plain text'));
+  const [snapshot] = await device.snapshots.list();
+  expect(snapshot && (await device.snapshots.read(snapshot))).toBe('plain text');
 });
 
-test('a copy is made once a week, and only if the log has changed', async () => {
-  const weekly = async () => {
-    await one.snapshots.takeWeekly();
-    return (await one.snapshots.list()).length;
+test('no snapshot is taken of an empty log', async () => {
+  expect(await device.snapshots.take('deletion')).toBe(true);
+  expect(await device.snapshots.list()).toEqual([]);
+});
+
+test('a snapshot is taken once a week, and only if the log has changed', async () => {
+  const takeWeeklyAndCount = async () => {
+    await device.snapshots.takeWeekly();
+    return (await device.snapshots.list()).length;
   };
-  await append('lease');
-  expect(await weekly()).toBe(1);
-  await append('quorum');
-  passDays(6);
-  expect(await weekly()).toBe(1);
-  passDays(1);
-  expect(await weekly()).toBe(2);
-  passDays(30);
-  expect(await weekly()).toBe(2);
+  await appendEvent('lease');
+  expect(await takeWeeklyAndCount()).toBe(1);
+  await appendEvent('quorum');
+  advanceDays(6);
+  expect(await takeWeeklyAndCount()).toBe(1);
+  advanceDays(1);
+  expect(await takeWeeklyAndCount()).toBe(2);
+  advanceDays(30);
+  expect(await takeWeeklyAndCount()).toBe(2);
 });
 
-test('there is no weekly copy if one was just made before an upgrade of the database', async () => {
-  await append('lease');
+test('no weekly snapshot is taken if one was just taken before a database upgrade', async () => {
+  await appendEvent('lease');
+  // `summary` opens the database, so simulate the snapshot that an upgrade would take at that point.
   const summary = async () => {
-    if ((await one.snapshots.list()).length === 0) await one.snapshots.take('upgrade');
-    passDays(0.01);
-    return one.progress.summary();
+    if ((await device.snapshots.list()).length === 0) await device.snapshots.take('upgrade');
+    advanceDays(0.01);
+    return device.progress.summary();
   };
-  await createSnapshotService({ ...one, progress: { summary }, clock, openCache: async () => one.cache }).takeWeekly();
-  expect(await one.snapshots.list()).toMatchObject([{ reason: 'upgrade' }]);
+  await createSnapshotService({
+    ...device,
+    progress: { summary },
+    clock,
+    openCache: async () => device.cache,
+  }).takeWeekly();
+  expect(await device.snapshots.list()).toMatchObject([{ reason: 'upgrade' }]);
 });
 
-test('the same log is never kept twice, so that repeated attempts to restore do not push out older copies', async () => {
-  await append('lease');
-  await one.snapshots.take('week');
-  passDays(1);
-  await one.snapshots.take('restore');
-  expect(await one.snapshots.list()).toMatchObject([{ at: now.at, reason: 'restore' }]);
+test('the same log is never saved twice, so that repeated restores do not evict older snapshots', async () => {
+  await appendEvent('lease');
+  await device.snapshots.take('week');
+  advanceDays(1);
+  await device.snapshots.take('restore');
+  expect(await device.snapshots.list()).toMatchObject([{ at: now.at, reason: 'restore' }]);
 });
 
-test('if the device is full, the caller is told that no copy was made', async () => {
-  await append('lease');
-  one.cache.fill();
-  expect(await one.snapshots.take('deletion')).toBe(false);
-  await one.snapshots.takeWeekly();
-  expect(await one.snapshots.list()).toEqual([]);
+test('if the device is full, the caller is told that no snapshot was taken', async () => {
+  await appendEvent('lease');
+  device.cache.fill();
+  expect(await device.snapshots.take('deletion')).toBe(false);
+  await device.snapshots.takeWeekly();
+  expect(await device.snapshots.list()).toEqual([]);
 });
 
-test('if the browser denies access to the cache, there are no copies, but nothing breaks', async () => {
-  await append('lease');
+test('if the browser denies access to the cache, there are no snapshots, but nothing breaks', async () => {
+  await appendEvent('lease');
   const openCache = () => Promise.reject(new DOMException('Denied', 'SecurityError'));
-  const snapshots = createSnapshotService({ ...one, clock, openCache });
+  const snapshots = createSnapshotService({ ...device, clock, openCache });
   expect(await snapshots.take('restore')).toBe(false);
   expect(await snapshots.list()).toEqual([]);
   await snapshots.removeAll();
 });
 
-test('all copies can be removed', async () => {
-  await append('lease');
-  await one.snapshots.take('restore');
-  await one.snapshots.removeAll();
-  expect(await one.snapshots.list()).toEqual([]);
+test('all snapshots can be removed', async () => {
+  await appendEvent('lease');
+  await device.snapshots.take('restore');
+  await device.snapshots.removeAll();
+  expect(await device.snapshots.list()).toEqual([]);
 });

@@ -2,28 +2,28 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { selectSnapshotsToDelete, type Snapshot } from '#device/services/snapshots/snapshot.ts';
 
-/** Copies of up to four logs, oldest first. No two copies have the same events. */
-const copies = fc
+/** Snapshots of up to four logs, oldest first. No two snapshots have the same events. */
+const snapshotsArbitrary = fc
   .array(fc.tuple(fc.constantFrom('restore', 'upgrade', 'deletion', 'week'), fc.nat({ max: 3 })), { maxLength: 20 })
-  .map((drawn) =>
-    drawn.map(([reason, log], at): Snapshot => ({
+  .map((pairs) =>
+    pairs.map(([reason, logNumber], at): Snapshot => ({
       at,
       reason,
-      device: `log${log}`,
+      device: `log${logNumber}`,
       events: at,
       digest: `events of ${at}`,
     })),
   );
 
-test('at most five copies are kept, among them the last one of each log and the last one from before a restore', () => {
+test('at most five snapshots are kept, including the latest of each log and the latest from before a restore', () => {
   fc.assert(
-    fc.property(copies, (all) => {
-      const outdated = selectSnapshotsToDelete(all);
-      expect(all.length - outdated.length).toBe(Math.min(5, all.length));
-      for (const one of all) {
-        const isLastOfLog = one === all.findLast(({ device }) => device === one.device);
-        const isLastBeforeRestore = one === all.findLast(({ reason }) => reason === 'restore');
-        if (isLastOfLog || isLastBeforeRestore) expect(outdated).not.toContain(one);
+    fc.property(snapshotsArbitrary, (snapshots) => {
+      const snapshotsToDelete = selectSnapshotsToDelete(snapshots);
+      expect(snapshots.length - snapshotsToDelete.length).toBe(Math.min(5, snapshots.length));
+      for (const snapshot of snapshots) {
+        const isLastOfLog = snapshot === snapshots.findLast(({ device }) => device === snapshot.device);
+        const isLastBeforeRestore = snapshot === snapshots.findLast(({ reason }) => reason === 'restore');
+        if (isLastOfLog || isLastBeforeRestore) expect(snapshotsToDelete).not.toContain(snapshot);
       }
     }),
   );

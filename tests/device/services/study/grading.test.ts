@@ -8,14 +8,15 @@ import { createCardGradedEvent, getMemoryBeforeGrade, previewGrades } from '#dev
 import { fakeServices } from '#tests/support/fake-services.tsx';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-const steps = fc.array(
+const stepsArbitrary = fc.array(
   fc.record({
     days: fc.constantFrom(0, 0, 1, 2, 9, 60, 400),
-    /** Setting the clock back by less than a day does not change the order of the log, nor the promised day. */
+    /** Setting the clock back by less than a day changes neither the log's order nor the previewed due day. */
     hours: fc.constantFrom(0, 5, 14, -20),
     card: fc.constantFrom('fog', 'tide', 'wind'),
     grade: fc.constantFrom(...grades),
     major: fc.constantFrom(1, 1, 1, 2),
+    /** An extra event to append before the grade, if any. */
     also: fc.constantFrom<EventBody | null>(
       null,
       null,
@@ -27,11 +28,11 @@ const steps = fc.array(
   { minLength: 1, maxLength: 12 },
 );
 
-test('a card is due on the day that the button promised, whatever happened before', async () => {
+test('a card is due on the day that the grade button showed, whatever happened before', async () => {
   await fc.assert(
-    fc.asyncProperty(steps, async (history) => {
+    fc.asyncProperty(stepsArbitrary, async (steps) => {
       const services = fakeServices();
-      for (const { days, hours, card, grade, major, also } of history) {
+      for (const { days, hours, card, grade, major, also } of steps) {
         services.advanceTime({ days, ms: hours * 3_600_000 });
         if (also) await services.progress.append([also], services.clock.now());
         const preview = await unwrapValue(previewGrades(services, card, major));
@@ -49,8 +50,8 @@ test('a card is due on the day that the button promised, whatever happened befor
 
 test('a card with a new major revision counts as new', async () => {
   const services = fakeServices();
-  const first = await unwrapValue(previewGrades(services, 'fog', 1));
-  await services.progress.append([createCardGradedEvent(first, 'easy', 'review', 3000)], services.clock.now());
+  const preview = await unwrapValue(previewGrades(services, 'fog', 1));
+  await services.progress.append([createCardGradedEvent(preview, 'easy', 'review', 3000)], services.clock.now());
   services.advanceTime({ days: 30 });
   const row = await unwrapValue(services.progress.row('card', 'fog'));
   expect(getMemoryBeforeGrade('fog', 1, row).memory).not.toBeNull();
@@ -63,37 +64,39 @@ test('a card with a new major revision counts as new', async () => {
   });
 });
 
-test('if the card cannot be read, there is an error and no promised day', async () => {
+test('if the card cannot be read, previewing its grades returns an error', async () => {
   const services = fakeServices();
   services.breakStorage({ kind: 'lost' });
   expect(await previewGrades(services, 'fog', 1)).toEqual({ ok: false, error: { kind: 'lost' } });
 });
 
-test('Good gives an often missed card two days, except as a retry, and old grades replay as they did', async () => {
+test('Good gives a frequently missed card two days, except on a retry, and old grades replay unchanged', async () => {
   const services = fakeServices();
-  const preview = () => unwrapValue(previewGrades(services, 'ferry-needs-two', 1));
+  const readPreview = () => unwrapValue(previewGrades(services, 'ferry-needs-two', 1));
   for (let day = 0; day < 5; day++) {
     services.advanceTime({ days: 1 });
     await services.progress.append(
-      [createCardGradedEvent(await preview(), 'again', 'review', 0)],
+      [createCardGradedEvent(await readPreview(), 'again', 'review', 0)],
       services.clock.now(),
     );
   }
-  const retry = await preview();
-  expect(retry.dueDays.good - retry.today).toBe(1);
+  const retryPreview = await readPreview();
+  expect(retryPreview.dueDays.good - retryPreview.today).toBe(1);
   services.advanceTime({ days: 1 });
-  const due = await preview();
-  expect(Object.values(due.dueDays).map((day) => day - due.today)).toEqual([1, 1, 2, 3]);
-  const good = {
-    ...createCardGradedEvent(due, 'good', 'review', 0),
+  const nextDayPreview = await readPreview();
+  expect(Object.values(nextDayPreview.dueDays).map((day) => day - nextDayPreview.today)).toEqual([1, 1, 2, 3]);
+  const goodEvent = {
+    ...createCardGradedEvent(nextDayPreview, 'good', 'review', 0),
     ...services.clock.now(),
     id: '',
     device: '',
     seq: 0,
     tick: 0,
   };
-  const old = { ...good, dueDay: due.today + 1 };
-  const conflicting = { ...good, memoryBefore: 'other' };
-  const replayed = [good, old, conflicting].map((event) => cardProjection.on.cardGraded!(due.row!, event, fsrs));
-  expect(replayed.map(({ dueDay }) => dueDay! - due.today)).toEqual([2, 1, 1]);
+  const legacyEvent = { ...goodEvent, dueDay: nextDayPreview.today + 1 };
+  const conflictingEvent = { ...goodEvent, memoryBefore: 'other' };
+  const replayedRows = [goodEvent, legacyEvent, conflictingEvent].map((event) =>
+    cardProjection.on.cardGraded!(nextDayPreview.row!, event, fsrs),
+  );
+  expect(replayedRows.map(({ dueDay }) => dueDay! - nextDayPreview.today)).toEqual([2, 1, 1]);
 });

@@ -6,30 +6,38 @@ import { createMemoryStore } from '#tests/support/memory-store.ts';
 import { createTokenCounter, unwrapError, unwrapValue } from '#tests/support/stores.ts';
 
 const time = { at: Date.UTC(2026, 10, 22), offset: 0 };
-const kept: EventBody = { kind: 'conceptKept', concept: 'crossing' };
-/** Waits until all settled promises have called their listeners. */
-const settle = () => new Promise((resolve) => setImmediate(resolve));
+const keptEvent: EventBody = { kind: 'conceptKept', concept: 'crossing' };
+/** Waits until the callbacks of all settled promises have run. */
+const flushPromises = () => new Promise((resolve) => setImmediate(resolve));
 
-/** A lazy store whose loading the test can let succeed or fail. */
-function lazily() {
+/**
+ * Creates a lazy store whose loading the test controls. `come` makes the latest load succeed, `fail` makes it fail, and
+ * `loads` counts the attempts.
+ */
+function setUpLazyStore() {
   const store = createMemoryStore(createTokenCounter());
-  const loads: { resolve: (store: ProgressStore) => void; reject: (error: Error) => void }[] = [];
-  const progress = createLazyProgressStore(() => new Promise((resolve, reject) => loads.push({ resolve, reject })));
+  const pendingLoads: { resolve: (store: ProgressStore) => void; reject: (error: Error) => void }[] = [];
+  const progress = createLazyProgressStore(
+    () => new Promise((resolve, reject) => pendingLoads.push({ resolve, reject })),
+  );
   return {
     progress,
     store,
-    loads: () => loads.length,
-    come: () => loads.at(-1)?.resolve(store),
-    fail: () => loads.at(-1)?.reject(new Error('no such chunk')),
+    loads: () => pendingLoads.length,
+    come: () => pendingLoads.at(-1)?.resolve(store),
+    fail: () => pendingLoads.at(-1)?.reject(new Error('no such chunk')),
   };
 }
 
-test('the store is loaded at the first call, and only once for all calls', async () => {
-  const { progress, loads, come } = lazily();
+test('the store is loaded on the first call, and only once for all calls', async () => {
+  const { progress, loads, come } = setUpLazyStore();
   expect(loads()).toBe(0);
-  const both = Promise.all([unwrapValue(progress.append([kept], time)), unwrapValue(progress.rows('card'))]);
+  const pendingCalls = Promise.all([
+    unwrapValue(progress.append([keptEvent], time)),
+    unwrapValue(progress.rows('card')),
+  ]);
   come();
-  expect((await both)[0]).toHaveLength(1);
+  expect((await pendingCalls)[0]).toHaveLength(1);
   expect(loads()).toBe(1);
   expect((await unwrapValue(progress.summary())).events).toBe(1);
   expect(await unwrapValue(progress.row('concept', 'crossing'))).toEqual({
@@ -45,49 +53,49 @@ test('the store is loaded at the first call, and only once for all calls', async
   expect((await unwrapValue(progress.summary())).events).toBe(0);
 });
 
-test('a listener that subscribes before the store is loaded is told of its changes', async () => {
-  const { progress, come } = lazily();
-  const heard: string[] = [];
-  const stop = progress.subscribe((kinds) => heard.push(...kinds));
+test('a listener that subscribes before the store is loaded is notified of its changes', async () => {
+  const { progress, come } = setUpLazyStore();
+  const changedKinds: string[] = [];
+  const unsubscribe = progress.subscribe((kinds) => changedKinds.push(...kinds));
   come();
-  await progress.append([kept], time);
-  expect(heard).toEqual(['concept']);
-  stop();
-  await progress.append([kept], time);
-  expect(heard).toEqual(['concept']);
+  await progress.append([keptEvent], time);
+  expect(changedKinds).toEqual(['concept']);
+  unsubscribe();
+  await progress.append([keptEvent], time);
+  expect(changedKinds).toEqual(['concept']);
 });
 
-test('a listener that unsubscribes before the store is loaded is told nothing', async () => {
-  const { progress, come } = lazily();
-  const heard: string[] = [];
-  progress.subscribe((kinds) => heard.push(...kinds))();
+test('a listener that unsubscribes before the store is loaded is never notified', async () => {
+  const { progress, come } = setUpLazyStore();
+  const changedKinds: string[] = [];
+  progress.subscribe((kinds) => changedKinds.push(...kinds))();
   come();
-  await progress.append([kept], time);
-  await settle();
-  expect(heard).toEqual([]);
+  await progress.append([keptEvent], time);
+  await flushPromises();
+  expect(changedKinds).toEqual([]);
 });
 
 test('if the store cannot be loaded, the call fails, and the next call loads it again and keeps all listeners', async () => {
-  const { progress, loads, come, fail } = lazily();
-  const heard: string[] = [];
-  progress.subscribe((kinds) => heard.push(...kinds));
-  const first = unwrapError(progress.append([kept], time));
+  const { progress, loads, come, fail } = setUpLazyStore();
+  const changedKinds: string[] = [];
+  progress.subscribe((kinds) => changedKinds.push(...kinds));
+  const firstCall = unwrapError(progress.append([keptEvent], time));
   fail();
-  expect(await first).toEqual({ kind: 'unknown', message: 'Error: no such chunk' });
-  await settle();
-  const second = unwrapValue(progress.append([kept], time));
+  expect(await firstCall).toEqual({ kind: 'unknown', message: 'Error: no such chunk' });
+  await flushPromises();
+  const secondCall = unwrapValue(progress.append([keptEvent], time));
   expect(loads()).toBe(2);
   come();
-  await second;
-  expect(heard).toEqual(['concept']);
+  await secondCall;
+  expect(changedKinds).toEqual(['concept']);
 });
 
 test('closing a store that was never loaded does nothing', async () => {
-  const { progress, fail } = lazily();
+  const { progress, fail } = setUpLazyStore();
   progress.close();
   const summary = progress.summary();
   progress.close();
   fail();
   expect((await summary).ok).toBe(false);
-  await settle();
+  await flushPromises();
 });

@@ -6,15 +6,15 @@ import { replayInWorker, type ReplayWorker } from '#device/services/study/worker
 import { createRebuilder, type RebuildReply } from '#device/workers/log-replay.ts';
 import { buildNextEvent, buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
 
-/** Runs the worker's program on this thread. Messages are cloned, as they are between threads. */
-function localWorker(): ReplayWorker & { isTerminated: boolean } {
-  let hear = (_event: { readonly data: RebuildReply }): void => {};
-  const handleRequest = createRebuilder((reply) => queueMicrotask(() => hear({ data: structuredClone(reply) })));
+/** Runs the worker's code on this thread. Messages are cloned, as they are between threads. */
+function createLocalWorker(): ReplayWorker & { isTerminated: boolean } {
+  let onMessage = (_event: { readonly data: RebuildReply }): void => {};
+  const handleRequest = createRebuilder((reply) => queueMicrotask(() => onMessage({ data: structuredClone(reply) })));
   const worker = {
     isTerminated: false,
     postMessage: (request: Parameters<typeof handleRequest>[0]) => handleRequest(structuredClone(request)),
-    addEventListener: (type: string, listener: typeof hear) => {
-      if (type === 'message') hear = listener;
+    addEventListener: (type: string, listener: typeof onMessage) => {
+      if (type === 'message') onMessage = listener;
     },
     terminate: () => {
       worker.isTerminated = true;
@@ -26,34 +26,34 @@ function localWorker(): ReplayWorker & { isTerminated: boolean } {
 test('a replay in a worker gives the same rows as a replay on this thread', async () => {
   await fc.assert(
     fc.asyncProperty(historyArbitrary, async ({ all }) => {
-      expect(await replayInWorker(all, () => {}, localWorker)).toEqual(replayLog(all, fsrs));
+      expect(await replayInWorker(all, () => {}, createLocalWorker)).toEqual(replayLog(all, fsrs));
     }),
     { numRuns: 30 },
   );
 });
 
-test('a long log is sent in slices with progress reported, and the worker is terminated at the end', async () => {
-  const at = Date.UTC(2026, 2, 1, 12);
-  const body = buildGradeEvent([], 'lease', 'good', at);
+test('a long log is sent in chunks, progress is reported, and the worker is terminated at the end', async () => {
+  const startMs = Date.UTC(2026, 2, 1, 12);
+  const body = buildGradeEvent([], 'lease', 'good', startMs);
   const log = Array.from({ length: 11_000 }, (_, index) => ({
-    ...buildNextEvent([], 'a', { ...body, card: `card-${index}` }, at + index),
+    ...buildNextEvent([], 'a', { ...body, card: `card-${index}` }, startMs + index),
     id: `a-${index + 1}-n`,
   }));
-  const worker = localWorker();
-  const told: number[] = [];
+  const worker = createLocalWorker();
+  const fractions: number[] = [];
   const rows = await replayInWorker(
     log,
-    (fraction) => told.push(fraction),
+    (fraction) => fractions.push(fraction),
     () => worker,
   );
   expect(rows?.size).toBe(11_001);
-  expect(told).toEqual([5000 / 11_000, 10_000 / 11_000]);
+  expect(fractions).toEqual([5000 / 11_000, 10_000 / 11_000]);
   expect(worker.isTerminated).toBe(true);
 });
 
-test('if there is no worker, or if it fails, the caller learns that it has to replay the log itself', async () => {
+test('if there is no worker, or if it fails, the result is null so that the caller replays the log itself', async () => {
   expect(await replayInWorker([], () => {}, null)).toBeNull();
-  const failing: ReplayWorker = {
+  const failingWorker: ReplayWorker = {
     postMessage: () => {},
     addEventListener: (type: string, listener: unknown) => {
       if (type === 'error') queueMicrotask(listener as () => void);
@@ -64,7 +64,7 @@ test('if there is no worker, or if it fails, the caller learns that it has to re
     await replayInWorker(
       [],
       () => {},
-      () => failing,
+      () => failingWorker,
     ),
   ).toBeNull();
 });

@@ -5,35 +5,37 @@ import { toAccessFields, type AccessFields, parseAccessFields } from '#device/se
 import type { Pairing, RemoteAccess } from '#device/sync/pairing.ts';
 
 const key = btoa('k'.repeat(32));
-const repository = {
+const repositoryAccess = {
   kind: 'github',
   api: 'https://api.github.com',
   repository: 'you/progress',
   token: 'a_token',
 } as const;
-const bucket = {
+const bucketAccess = {
   kind: 's3',
   address: 'https://s3.example/b',
   region: 'auto',
   accessKeyId: 'id',
   secret: 'a/b+c',
 } as const;
-const pairings: readonly Pairing[] = [repository, bucket, { ...bucket, folder: 'my%20apps' }].map((access) => ({
-  key,
-  access,
-}));
-const code = encodeSyncCode({ key, access: repository });
+const pairings: readonly Pairing[] = [repositoryAccess, bucketAccess, { ...bucketAccess, folder: 'my%20apps' }].map(
+  (access) => ({
+    key,
+    access,
+  }),
+);
+const code = encodeSyncCode({ key, access: repositoryAccess });
 
-test('a code reads back, also in lines, in quotes and among other text', () => {
+test('a code round-trips, even if it is wrapped over several lines, quoted or surrounded by other text', () => {
   for (const pairing of pairings) {
     const text = encodeSyncCode(pairing);
-    for (const saved of [text, `\uFEFFMy code:\r\n“${text.replace(/.{30}/g, '$&\r\n  ')}”`, `${text}\nkeep it`]) {
-      expect(decodeSyncCode(saved)).toEqual({ ok: true, value: pairing });
+    for (const pastedText of [text, `\uFEFFMy code:\r\n“${text.replace(/.{30}/g, '$&\r\n  ')}”`, `${text}\nkeep it`]) {
+      expect(decodeSyncCode(pastedText)).toEqual({ ok: true, value: pairing });
     }
   }
 });
 
-test('a code of this version stays readable', () => {
+test('a code in the QUORUM1 format stays readable', () => {
   expect(
     decodeSyncCode(
       'QUORUM1.YTJ0cmEydHJhMnRyYTJ0cmEydHJhMnRyYTJ0cmEydHJhMnRyYTJ0cmEycz0gZ2l0aHViIGh0dHBzOi8vYXBpLmdpdGh1Yi5jb20geW91L3Byb2dyZXNzIGFfdG9rZW4.1hm2akarh7h',
@@ -41,15 +43,15 @@ test('a code of this version stays readable', () => {
   ).toEqual({ ok: true, value: pairings[0] });
 });
 
-test('only the code of a bucket with a folder needs a newer app than the first one', () => {
+test('only the code for a bucket with a folder uses the newer QUORUM2 format', () => {
   expect(pairings.map((pairing) => encodeSyncCode(pairing).slice(0, 8))).toEqual(['QUORUM1.', 'QUORUM1.', 'QUORUM2.']);
 });
 
-test('a code that is cut short or has a typo is refused', () => {
+test('a code that is truncated or has a typo is rejected', () => {
   fc.assert(
     fc.property(fc.integer({ min: 8, max: code.length - 1 }), (index) => {
-      const typo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);
-      for (const text of [code.slice(0, index), typo])
+      const codeWithTypo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);
+      for (const text of [code.slice(0, index), codeWithTypo])
         expect(decodeSyncCode(text)).toEqual({ ok: false, error: 'damaged' });
     }),
   );
@@ -58,16 +60,16 @@ test('a code that is cut short or has a typo is refused', () => {
 test.each([
   ['https://example.org', 'not-a-code'],
   [code.replace('QUORUM1', 'QUORUM3'), 'newer'],
-  [encodeSyncCode({ key, access: { ...repository, api: 'http://git.example' } }), 'insecure'],
-  [encodeSyncCode({ key, access: { ...repository, repository: '../..' } }), 'damaged'],
-  [encodeSyncCode({ key, access: { ...bucket, folder: '../other' } }), 'damaged'],
-  [encodeSyncCode({ key, access: { ...bucket, folder: '%ff' } }), 'damaged'],
-  [encodeSyncCode({ key: 'c2hvcnQ=', access: repository }), 'damaged'],
-])('%s is refused as %s', (text, error) => {
+  [encodeSyncCode({ key, access: { ...repositoryAccess, api: 'http://git.example' } }), 'insecure'],
+  [encodeSyncCode({ key, access: { ...repositoryAccess, repository: '../..' } }), 'damaged'],
+  [encodeSyncCode({ key, access: { ...bucketAccess, folder: '../other' } }), 'damaged'],
+  [encodeSyncCode({ key, access: { ...bucketAccess, folder: '%ff' } }), 'damaged'],
+  [encodeSyncCode({ key: 'c2hvcnQ=', access: repositoryAccess }), 'damaged'],
+])('%s is rejected as %s', (text, error) => {
   expect(decodeSyncCode(text)).toEqual({ ok: false, error });
 });
 
-const typed = (kind: RemoteAccess['kind'], fields: Partial<AccessFields>) =>
+const parseFormFields = (kind: RemoteAccess['kind'], fields: Partial<AccessFields>) =>
   parseAccessFields(kind, { address: '', region: '', accessKeyId: 'id', secret: ' a_token\n', ...fields });
 
 test.each([
@@ -84,12 +86,12 @@ test.each([
   'https://api.github.com/repos/you/progress',
   'git clone https://github.com/you/progress.git',
   'gh repo clone you/progress',
-])('"%s" names the repository on GitHub', (address) => {
-  expect(typed('github', { address })).toEqual({ ok: true, value: repository });
+])('"%s" is parsed as the GitHub repository', (address) => {
+  expect(parseFormFields('github', { address })).toEqual({ ok: true, value: repositoryAccess });
 });
 
 test.each(['https://git.example', 'https://example.org/tools/git'])(
-  'any page of a repository at %s names it',
+  'the URL of any page in a repository at %s identifies that repository',
   (site) => {
     const pages = [
       '',
@@ -100,35 +102,43 @@ test.each(['https://git.example', 'https://example.org/tools/git'])(
       '/issues/3',
       '/_edit/main/a',
     ];
-    const addresses = [...pages.map((page) => `${site}/you/progress${page}`), `${site}/api/v1/repos/you/progress/tags`];
-    for (const address of addresses) {
-      expect(typed('gitea', { address })).toMatchObject({
+    const urls = [...pages.map((page) => `${site}/you/progress${page}`), `${site}/api/v1/repos/you/progress/tags`];
+    for (const address of urls) {
+      expect(parseFormFields('gitea', { address })).toMatchObject({
         value: { api: `${site}/api/v1`, repository: 'you/progress' },
       });
     }
   },
 );
 
-const inGitea = { api: 'https://git.example/api/v1', repository: 'you/progress' };
-const atAmazon = 'https://my-bucket.s3.eu-west-1.amazonaws.com';
+const giteaLocation = { api: 'https://git.example/api/v1', repository: 'you/progress' };
+const amazonBucketUrl = 'https://my-bucket.s3.eu-west-1.amazonaws.com';
 
 test.each([
   ['s3://my-bucket', '', 'https://my-bucket.s3.amazonaws.com', 'us-east-1'],
-  ['s3://my-bucket/my apps/', 'eu-west-1', `${atAmazon}/my%20apps`, 'eu-west-1'],
+  ['s3://my-bucket/my apps/', 'eu-west-1', `${amazonBucketUrl}/my%20apps`, 'eu-west-1'],
   ['s3://my.bucket', 'eu-west-1', 'https://s3.eu-west-1.amazonaws.com/my.bucket', 'eu-west-1'],
-  ['arn:aws:s3:::my-bucket/quorum/*', 'eu-west-1', `${atAmazon}/quorum`, 'eu-west-1'],
-  ['https://console.aws.amazon.com/s3/buckets/my-bucket?region=eu-west-1&prefix=a/', '', `${atAmazon}/a`, 'eu-west-1'],
-])('with a key from Amazon, %s and the region %j lead to %s', (address, region, meant, meantRegion) => {
-  expect(typed('s3', { address, region, accessKeyId: 'AKIAEXAMPLE' })).toMatchObject({
-    value: { address: meant, region: meantRegion },
-  });
-});
+  ['arn:aws:s3:::my-bucket/quorum/*', 'eu-west-1', `${amazonBucketUrl}/quorum`, 'eu-west-1'],
+  [
+    'https://console.aws.amazon.com/s3/buckets/my-bucket?region=eu-west-1&prefix=a/',
+    '',
+    `${amazonBucketUrl}/a`,
+    'eu-west-1',
+  ],
+])(
+  'with an Amazon access key, %s and the region %j resolve to %s',
+  (address, region, expectedAddress, expectedRegion) => {
+    expect(parseFormFields('s3', { address, region, accessKeyId: 'AKIAEXAMPLE' })).toMatchObject({
+      value: { address: expectedAddress, region: expectedRegion },
+    });
+  },
+);
 
 test.each<[RemoteAccess['kind'], string, object]>([
-  ['gitea', 'ssh://git@git.example:2222/you/progress.git', inGitea],
-  ['gitea', 'forgejo@git.example:you/progress.git', inGitea],
+  ['gitea', 'ssh://git@git.example:2222/you/progress.git', giteaLocation],
+  ['gitea', 'forgejo@git.example:you/progress.git', giteaLocation],
   ['gitea', 'https://git.example/you/wiki', { repository: 'you/wiki' }],
-  ['github', 'https://git.example/you/progress/tree/main', { ...inGitea, api: 'https://git.example/api/v3' }],
+  ['github', 'https://git.example/you/progress/tree/main', { ...giteaLocation, api: 'https://git.example/api/v3' }],
   ['s3', 'https://s3.fr-par.scw.cloud/b', { region: 'fr-par' }],
   ['s3', 'https://b.s3.gra.io.cloud.ovh.net', { region: 'gra' }],
   ['s3', 'https://b.fsn1.your-objectstorage.com', { region: 'fsn1' }],
@@ -145,10 +155,10 @@ test.each<[RemoteAccess['kind'], string, object]>([
     { address: 'https://my-bucket.s3.eu-west-1.amazonaws.com', region: 'eu-west-1' },
   ],
   ['s3', 'https://storage.example/my-bucket', { region: 'us-east-1' }],
-])('%s at %s is understood, and can be edited again', (kind, address, expected) => {
-  const access = typed(kind, { address });
-  expect(access).toMatchObject({ ok: true, value: expected });
-  if (access.ok) expect(typed(kind, { ...toAccessFields(access.value), secret: 'a_token' })).toEqual(access);
+])('the %s remote at %s is parsed, and round-trips through the form', (kind, address, expected) => {
+  const result = parseFormFields(kind, { address });
+  expect(result).toMatchObject({ ok: true, value: expected });
+  if (result.ok) expect(parseFormFields(kind, { ...toAccessFields(result.value), secret: 'a_token' })).toEqual(result);
 });
 
 test.each<[RemoteAccess['kind'], Partial<AccessFields>, string]>([
@@ -166,34 +176,44 @@ test.each<[RemoteAccess['kind'], Partial<AccessFields>, string]>([
   ['s3', { address: 's3://my-bucket' }, 'address no-server'],
   ['github', { address: 'you/progress', secret: 'to…ken' }, 'secret malformed'],
   ['s3', { address: 'https://storage.example/b', accessKeyId: ' ' }, 'accessKeyId missing'],
-])('%s with %j is refused: %s', (kind, fields, error) => {
-  const access = typed(kind, fields);
-  expect(access.ok || access.error.map(({ field, kind: why }) => `${field} ${why}`)).toEqual([error]);
+])('%s with %j is rejected: %s', (kind, fields, error) => {
+  const result = parseFormFields(kind, fields);
+  expect(result.ok || result.error.map(({ field, kind: errorKind }) => `${field} ${errorKind}`)).toEqual([error]);
 });
 
-const changed = (earlier: RemoteAccess, fields: Partial<AccessFields>) =>
-  parseAccessFields(earlier.kind, { ...toAccessFields(earlier), ...fields }, earlier);
+/** Parses the form for existing access details, after the learner has changed only `fields`. */
+const editAccess = (previousAccess: RemoteAccess, fields: Partial<AccessFields>) =>
+  parseAccessFields(previousAccess.kind, { ...toAccessFields(previousAccess), ...fields }, previousAccess);
 
-test('an empty field keeps the secret on the same server, and for the same access key', () => {
-  expect(changed(repository, { address: 'you/renamed' })).toMatchObject({
-    value: { ...repository, repository: 'you/renamed' },
+test('leaving the secret empty keeps the saved one, but only for the same server and access key', () => {
+  expect(editAccess(repositoryAccess, { address: 'you/renamed' })).toMatchObject({
+    value: { ...repositoryAccess, repository: 'you/renamed' },
   });
-  expect(changed(bucket, { address: 'https://s3.example/c' })).toMatchObject({ value: { secret: bucket.secret } });
+  expect(editAccess(bucketAccess, { address: 'https://s3.example/c' })).toMatchObject({
+    value: { secret: bucketAccess.secret },
+  });
   for (const address of ['https://s3.example.org/b', 'https://s3.example:8443/b']) {
-    expect(changed(bucket, { address })).toMatchObject({ error: [{ field: 'secret', kind: 'other-server' }] });
+    expect(editAccess(bucketAccess, { address })).toMatchObject({ error: [{ field: 'secret', kind: 'other-server' }] });
   }
-  expect(changed(repository, { address: 'git.example/you/progress' })).toMatchObject({
+  expect(editAccess(repositoryAccess, { address: 'git.example/you/progress' })).toMatchObject({
     error: [{ kind: 'other-server' }],
   });
-  expect(changed(bucket, { accessKeyId: 'other' })).toMatchObject({ error: [{ field: 'secret', kind: 'missing' }] });
+  expect(editAccess(bucketAccess, { accessKeyId: 'other' })).toMatchObject({
+    error: [{ field: 'secret', kind: 'missing' }],
+  });
 });
 
-test('an address that is left as it is keeps its meaning', () => {
-  const wiki = { kind: 'gitea', api: 'https://example.org/git/api/v1', repository: 'you/wiki', token: 't' } as const;
-  expect(typed('gitea', { address: 'https://example.org/git/you/wiki.git', secret: 't' })).toMatchObject({
-    value: wiki,
+test('a URL that is left unchanged in the form keeps its meaning', () => {
+  const wikiAccess = {
+    kind: 'gitea',
+    api: 'https://example.org/git/api/v1',
+    repository: 'you/wiki',
+    token: 't',
+  } as const;
+  expect(parseFormFields('gitea', { address: 'https://example.org/git/you/wiki.git', secret: 't' })).toMatchObject({
+    value: wikiAccess,
   });
-  for (const access of [wiki, { ...bucket, folder: 'apps' }]) {
-    expect(changed(access, {})).toEqual({ ok: true, value: access });
+  for (const access of [wikiAccess, { ...bucketAccess, folder: 'apps' }]) {
+    expect(editAccess(access, {})).toEqual({ ok: true, value: access });
   }
 });

@@ -14,27 +14,28 @@ test.each<[SyncProblem, boolean, boolean]>([
   [{ kind: 'busy', status: 502 }, false, true],
   [{ kind: 'no-worker' }, false, true],
   [{ kind: 'offline' }, false, false],
-])('%j needs the learner when it repeats: %s, and after three days: %s', (problem, atOnce, later) => {
-  const statuses = [{ at: 0 }, { at: 3 * DAY_MS - 1, since: 0 }, { at: 3 * DAY_MS, since: 0 }];
-  expect(statuses.map((times) => syncNeedsAttention({ failed: { problem, ...times, isRepeated: true } }))).toEqual([
-    atOnce,
-    atOnce,
-    later,
-  ]);
-});
+])(
+  '%j needs attention as soon as it repeats: %s, and after three days: %s',
+  (problem, isUrgent, needsAttentionLater) => {
+    const failureTimes = [{ at: 0 }, { at: 3 * DAY_MS - 1, since: 0 }, { at: 3 * DAY_MS, since: 0 }];
+    expect(
+      failureTimes.map((times) => syncNeedsAttention({ failed: { problem, ...times, isRepeated: true } })),
+    ).toEqual([isUrgent, isUrgent, needsAttentionLater]);
+  },
+);
 
-test('only what the device has found out itself needs the learner after one sync', () => {
+test('after a single failed sync, only problems that the device detected itself need attention', () => {
   const kinds = ['bad-token', 'forbidden', 'moved', 'storage-full', 'public-repository', 'wrong-key'] as const;
-  const needed = kinds.filter((kind) => syncNeedsAttention({ failed: { problem: { kind }, at: 0 } }));
-  expect(needed).toEqual(['public-repository', 'wrong-key']);
+  const needingAttention = kinds.filter((kind) => syncNeedsAttention({ failed: { problem: { kind }, at: 0 } }));
+  expect(needingAttention).toEqual(['public-repository', 'wrong-key']);
 });
 
-test('a file needs the learner only if its progress stays away until they act', () => {
+test('a problem with a file needs attention only if its progress cannot be synced until the learner acts', () => {
   const worked = { at: 0, build: '', received: 0, sent: 0, stored: 0 };
   const troubles = ['newer-format', 'other-key', 'damaged', 'partly', 'too-large'] as const;
-  const needed = troubles.filter((trouble) =>
+  const needingAttention = troubles.filter((trouble) =>
     syncNeedsAttention({ worked: { ...worked, troubles: [{ name: 'a', trouble }] } }),
   );
-  expect(needed).toEqual(['newer-format', 'other-key']);
+  expect(needingAttention).toEqual(['newer-format', 'other-key']);
   for (const text of [null, '{', 'null']) expect(syncNeedsAttention(parseSyncStatus(text))).toBe(false);
 });

@@ -3,24 +3,24 @@ import { reloadOnMissingChunk } from '#device/services/updates/chunk-reload.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
-test('a chunk of a version that is gone reloads the page once, but never during a card or a check', async () => {
-  const stored = new Map<string, string>();
+test('a missing chunk from an outdated version reloads the page once, but never during a card or a check', async () => {
+  const sessionValues = new Map<string, string>();
   const reload = vi.fn<() => void>();
   let onMissingChunk = async () => {};
-  let isHeld = true;
+  let isLearnerBusy = true;
   vi.stubGlobal('addEventListener', (_type: string, listener: typeof onMissingChunk) => (onMissingChunk = listener));
   vi.stubGlobal('document', { querySelector: () => ({ href: '/assets/start.js' }) });
   vi.stubGlobal('fetch', async () => new Response(null, { status: 404 }));
   vi.stubGlobal('location', { reload });
   vi.stubGlobal('sessionStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: stored.set.bind(stored),
+    getItem: (key: string) => sessionValues.get(key) ?? null,
+    setItem: sessionValues.set.bind(sessionValues),
   });
-  reloadOnMissingChunk(() => isHeld);
+  reloadOnMissingChunk(() => isLearnerBusy);
 
   await onMissingChunk();
   expect(reload).not.toHaveBeenCalled();
-  isHeld = false;
+  isLearnerBusy = false;
   await onMissingChunk();
   await onMissingChunk();
   expect(reload).toHaveBeenCalledOnce();

@@ -15,49 +15,49 @@ beforeEach(() => {
 const buildCourse = (ids: readonly string[], text = 'The ferry is back.'): ContentService =>
   fixtureContent(({ track }) => (track.updateNotes = ids.map((id) => ({ id, text }))));
 
-/** Returns the ids of the notes that Today would show. */
-async function start(content: ContentService): Promise<readonly string[]> {
+/** Simulates starting the app, and returns the IDs of the notes that Today would show. */
+async function startApp(content: ContentService): Promise<readonly string[]> {
   await loadUpdateNotes(content);
   return unseenUpdateNotes.value.map(({ id }) => id);
 }
 
-test('a learner from before there were notes gets all of them, until they dismiss them', async () => {
+test('a learner who started before update notes existed sees all of them, until they dismiss them', async () => {
   const course = buildCourse(['bridge', 'ferry']);
-  expect(await start(course)).toEqual(['bridge', 'ferry']);
-  expect(await start(course)).toEqual(['bridge', 'ferry']);
+  expect(await startApp(course)).toEqual(['bridge', 'ferry']);
+  expect(await startApp(course)).toEqual(['bridge', 'ferry']);
   dismissUpdateNotes(unseenUpdateNotes.value);
-  expect(await start(course)).toEqual([]);
+  expect(await startApp(course)).toEqual([]);
 });
 
-test('a new learner only gets the notes that are added later, including those of skipped releases', async () => {
+test('a new learner only sees the notes that are added later, including those from releases they skipped', async () => {
   skipUpdateNotes();
-  expect(await start(buildCourse(['ferry']))).toEqual([]);
-  expect(await start(buildCourse(['tunnel', 'bridge', 'ferry']))).toEqual(['tunnel', 'bridge']);
+  expect(await startApp(buildCourse(['ferry']))).toEqual([]);
+  expect(await startApp(buildCourse(['tunnel', 'bridge', 'ferry']))).toEqual(['tunnel', 'bridge']);
 });
 
-test('a course without notes shows none, and its first note reaches those who started before it', async () => {
-  expect(await start(fixtureContent())).toEqual([]);
+test('a course without notes shows none, and its first note is shown to learners who started earlier', async () => {
+  expect(await startApp(fixtureContent())).toEqual([]);
   skipUpdateNotes();
-  await start(fixtureContent());
-  expect(await start(buildCourse(['ferry']))).toEqual(['ferry']);
+  await startApp(fixtureContent());
+  expect(await startApp(buildCourse(['ferry']))).toEqual(['ferry']);
 });
 
 test('a dismissed note stays dismissed if it is reworded, or removed and put back', async () => {
   for (const id of ['ferry', 'bridge']) {
-    await start(buildCourse([id]));
+    await startApp(buildCourse([id]));
     dismissUpdateNotes(unseenUpdateNotes.value);
   }
-  expect(await start(buildCourse(['bridge', 'ferry'], 'In other words.'))).toEqual([]);
+  expect(await startApp(buildCourse(['bridge', 'ferry'], 'In other words.'))).toEqual([]);
 });
 
-test('a new learner gets no note even if the notes could not be loaded at the first start', async () => {
+test('a new learner sees no notes, even if the notes could not be loaded on the first start', async () => {
   const course = buildCourse(['ferry']);
   skipUpdateNotes();
-  await start({ ...course, updateNotes: () => Promise.reject(new ContentUnavailable('update-notes')) });
-  expect(await start(course)).toEqual([]);
+  await startApp({ ...course, updateNotes: () => Promise.reject(new ContentUnavailable('update-notes')) });
+  expect(await startApp(course)).toEqual([]);
 });
 
-test.each(['{', '7'])('the invalid stored value %s counts as no note seen', async (text) => {
+test.each(['{', '7'])('the invalid stored value %s means that no notes have been seen', async (text) => {
   writeWebStorage('localStorage', 'seenUpdateNotes', text);
-  expect(await start(buildCourse(['ferry']))).toEqual(['ferry']);
+  expect(await startApp(buildCourse(['ferry']))).toEqual(['ferry']);
 });
