@@ -3,7 +3,7 @@
  * is too slow and too large for that, so this file only strips common syntax with a regex. It may drop an asterisk that
  * the card does show.
  */
-import { hasMarkdownSyntax } from './markdown-escapes.ts';
+import { hasMarkdownSyntax } from './markdown-syntax.ts';
 import type { CardText } from './own-card.ts';
 
 const LINK_LABEL = String.raw`(?:\\.|[^[\]\\])*`;

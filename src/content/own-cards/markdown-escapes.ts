@@ -1,8 +1,5 @@
-/** Escapes text so that a Markdown card shows it literally, and detects whether text contains Markdown syntax. */
-import type { CardText } from './own-card.ts';
-
-const combinePatterns = (flags: string, ...patterns: readonly RegExp[]): RegExp =>
-  new RegExp(patterns.map(({ source }) => source).join('|'), flags);
+/** Escapes text so that a Markdown card shows it literally. */
+import { combinePatterns, PLAIN_TEXT_CODE_PATTERN } from './markdown-syntax.ts';
 
 const INLINE_SYNTAX = combinePatterns(
   'gu',
@@ -33,12 +30,6 @@ export const escapeMarkdown = (text: string): string =>
     .replaceAll(/^(?<number>\d{1,9})(?<mark>[.)])(?=\s|$)/gm, '$<number>\\$<mark>')
     .replaceAll(/^[ \t]/gm, (space) => `&#${space.charCodeAt(0)};`);
 
-/**
- * Matches fenced and inline code in a plain-text card. A fenced block can name its language on the first line, and the
- * match includes the line breaks around it.
- */
-export const PLAIN_TEXT_CODE_PATTERN = /(?<fence>\n?```[\w+#-]*\n)(?<block>[^]*?)\n?```\n?|`(?<code>[^`\n]+)`/g;
-
 /** Converts a plain-text card to Markdown that looks the same and has the same clozes. */
 export function plainTextToMarkdown(text: string): string {
   let markdown = '';
@@ -53,23 +44,3 @@ export function plainTextToMarkdown(text: string): string {
   }
   return markdown + escapeMarkdown(text.slice(offset));
 }
-
-const MARKDOWN_SYNTAX = combinePatterns(
-  'imu',
-  /[\\`*[|$]|~~/, // An escape, code, emphasis, a link, a table, a formula or strikethrough.
-  /(?:^|[^\p{L}\p{N}_])_/u, // An underscore at the start of a word.
-  /<[^\s=]|&#?\w{1,32};/, // A tag or an entity.
-  /https?:\/\//, // A URL, which becomes a link.
-  // A block can start at the beginning of a line, or after a cloze's `::`.
-  /(?:^|::)[ \t>#]/, // An indent, a block quote or a heading.
-  /(?:^|::)(?:[-+=:]{1,3}(?:\s|$)|[-+=:]{4})/, // A bullet, a rule or an underline.
-  /(?:^|::)\d{1,9}[.)](?:\s|$)/, // A numbered item.
-);
-
-/**
- * Whether `text` could render differently as Markdown than as plain text. If not, it can be shown without the parser.
- */
-export const hasMarkdownSyntax = (text: string): boolean => MARKDOWN_SYNTAX.test(text);
-
-export const hasFormatting = ({ markup, prompt, answer }: Pick<CardText, 'markup' | 'prompt' | 'answer'>): boolean =>
-  markup === 'markdown' && (hasMarkdownSyntax(prompt) || hasMarkdownSyntax(answer));

@@ -2,7 +2,7 @@
  * Converts an own card's text to the content of its sides. The result is plain data, so the text never becomes HTML.
  */
 import { type ClozeNode, fillClozes, parseClozes } from './clozes.ts';
-import { hasMarkdownSyntax, PLAIN_TEXT_CODE_PATTERN } from './markdown-escapes.ts';
+import { hasMarkdownSyntax, PLAIN_TEXT_CODE_PATTERN } from './markdown-syntax.ts';
 import { type CardVariant, getOwnCardVariant } from './own-card-id.ts';
 import type { OwnCard } from './own-card.ts';
 

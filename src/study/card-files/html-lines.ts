@@ -123,8 +123,9 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
     collector.lines.length = 0;
     return;
   }
-  if (context.within !== 'code' && STRUCTURAL_BLOCK_PATTERN.test(name))
+  if (context.within !== 'code' && STRUCTURAL_BLOCK_PATTERN.test(name)) {
     return collector.addLine({ kind: 'block', element: node, look: textStyle });
+  }
   // A text export doesn't include the CSS rule that preserved the spaces in multi-line code.
   if (name === 'code' && parentStyle.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
     return collector.addLine({ kind: 'block', element: node, look: { ...textStyle, preservedWhitespace: 'spaces' } });
@@ -134,8 +135,9 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
     else if (isBlockTag(name)) collector.endLine();
   };
   addBoundary();
-  for (const child of name === 'rt' ? ['(', ...children, ')'] : children)
+  for (const child of name === 'rt' ? ['(', ...children, ')'] : children) {
     layOutNode(child, textStyle, context, collector);
+  }
   addBoundary();
 }
 
@@ -146,8 +148,9 @@ function buildAtomicRun(
   context: FieldContext,
 ): LineRun | undefined {
   const clozeText = attributes['data-cloze'];
-  if (clozeText !== undefined)
+  if (clozeText !== undefined) {
     return { kind, marks, text: restoreExportedCloze(clozeText, extractVerbatimText(children)) };
+  }
   if (name === 'anki-mathjax') {
     const formula = extractVerbatimText(children).replaceAll(/\s+/g, ' ').trim();
     const delimiter = attributes['block'] === 'true' ? '$$' : '$';
@@ -177,8 +180,9 @@ export function extractVerbatimText(nodes: readonly HtmlNode[]): string {
     if (typeof node === 'string') return void chunks.push({ text: node.replaceAll(/\r\n?/g, '\n') });
     if (isHiddenElement(node)) return;
     const clozeText = node.attributes['data-cloze'];
-    if (clozeText !== undefined)
+    if (clozeText !== undefined) {
       return void chunks.push({ text: restoreExportedCloze(clozeText, extractVerbatimText(node.children)) });
+    }
     if (node.name === 'br') chunks.push({ text: '\n' });
     if (isBlockTag(node.name)) breakLine();
     for (const child of node.children) visit(child);

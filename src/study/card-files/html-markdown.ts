@@ -137,8 +137,9 @@ function buildBlockChunks(block: BlockLine, context: FieldContext): readonly Chu
   const chunks = linesToChunks(layOutBlockLines(block, context), context);
   const text = joinChunks(chunks);
   if (name === 'blockquote') return [{ text: text && text.replaceAll(/^/gm, '> '), isBlock: true, margin }];
-  if (text === '' || text.includes('\n') || chunks.some(({ isBlock }) => isBlock))
+  if (text === '' || text.includes('\n') || chunks.some(({ isBlock }) => isBlock)) {
     return [PARAGRAPH_BREAK, ...chunks, PARAGRAPH_BREAK];
+  }
   return [{ text: `${'#'.repeat(Number(name[1]))} ${text.replace(/ #(?=#*$)/, ' \\#')}`, isBlock: true, margin }];
 }
 

@@ -1,6 +1,6 @@
 /** Converts one of the learner's own cards to an Anki note that imports back as exactly the same text. */
 import { OWN_CARD_GUID_PREFIX } from '#content/own-cards/own-card-id.ts';
-import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
+import { hasFormatting } from '#content/own-cards/markdown-syntax.ts';
 import { type CardText, listPromptVariants } from '#content/own-cards/own-card.ts';
 import { embedMarkdown } from './embedded-markdown.ts';
 import { parseField, VERBATIM_PREFIX } from './html-text.ts';

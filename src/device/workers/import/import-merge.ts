@@ -85,8 +85,9 @@ function mergeFields({ last, typed, ...originals }: MergeVersions, file: FieldTe
     if (computeChecksum(originals.mine[field] ?? '') === last.checksums[field]) texts[field] = fileValue;
     else if (fileValue === '' || !typed.has(originals.file[field] ?? '')) conflicts[field] = fileValue;
   }
-  if ([texts, { ...texts, ...conflicts }].every(isValidCard) || !isValidCard(file) || !isValidCard(mine))
+  if ([texts, { ...texts, ...conflicts }].every(isValidCard) || !isValidCard(file) || !isValidCard(mine)) {
     return { texts, conflicts };
+  }
   // The changes are incompatible, for example because one version removes the clozes and the other removes the answer.
   const { prompt = '', answer = '', reversed = '' } = file;
   return { texts: { ...mine, tags: texts['tags'] ?? '' }, conflicts: { ...conflicts, prompt, answer, reversed } };

@@ -3,7 +3,8 @@ import { measureCardLength, MAX_CARD_CHARACTERS } from '#content/own-cards/card-
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { hasFormatting, hasMarkdownSyntax, plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
+import { plainTextToMarkdown } from '#content/own-cards/markdown-escapes.ts';
+import { hasFormatting, hasMarkdownSyntax } from '#content/own-cards/markdown-syntax.ts';
 import { type MarkupNode, parseMarkup } from '#content/text/markup.ts';
 import { type CardText, emptyCardText } from '#content/own-cards/own-card.ts';
 import { MAX_OWN_WORDS_CHARACTERS } from '#study/progress/log/log-limits.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { hasMarkdownSyntax } from '#content/own-cards/markdown-escapes.ts';
+import { hasMarkdownSyntax } from '#content/own-cards/markdown-syntax.ts';
 import { diffCardSides, type SideVersion } from '#content/own-cards/own-card-diff.ts';
 import styles from './card-side-diff.module.css';
 import { OwnCardSide } from './own-card-side.tsx';

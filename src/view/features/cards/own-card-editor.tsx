@@ -3,7 +3,7 @@ import { formatCount } from '#base/plural.ts';
 import { measureCardLength, MAX_CARD_CHARACTERS } from '#content/own-cards/card-limit.ts';
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 import type { Deck } from '#content/compiled.ts';
-import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
+import { hasFormatting } from '#content/own-cards/markdown-syntax.ts';
 import { type CardVariant, ownCardId } from '#content/own-cards/own-card-id.ts';
 import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { listPromptVariants, listCardVariants, type CardText } from '#content/own-cards/own-card.ts';

@@ -1,4 +1,4 @@
-import { hasFormatting } from '#content/own-cards/markdown-escapes.ts';
+import { hasFormatting } from '#content/own-cards/markdown-syntax.ts';
 import type { StudyCard } from '#device/services/cards/study-card.ts';
 import { loadMarkdownRenderer } from './own-card-side.tsx';
 
