@@ -3,14 +3,14 @@ import type { FaultBudget, RunConfig } from '#simulation/simulator/world.ts';
 import { createToyProtocol } from './toy-protocol.ts';
 
 export type ProbeEffect = NodeEffect<string, string, string>;
-type Event = NodeEvent<string, string, readonly ProbeEffect[]>;
+type ProbeEvent = NodeEvent<string, string, readonly ProbeEffect[]>;
 
 /**
- * Writes down on disk every event that it gets, and counts in memory its steps since it booted. A request is the list
- * of effects that the node then asks for, so a test can make it do anything.
+ * A protocol for testing the simulator. Each node persists every event it receives, and keeps an in-memory count of its
+ * steps since it booted. A request is a list of effects for the node to emit, so a test can make it do anything.
  */
 export type ProbeProtocol = Protocol<
-  readonly (Event & { clock: number })[],
+  readonly (ProbeEvent & { clock: number })[],
   number,
   string,
   string,
@@ -22,12 +22,12 @@ const probe: ProbeProtocol = {
   name: 'Probe',
   newDisk: () => [],
   boot: () => ({ volatile: 0, effects: [{ kind: 'setTimer', timer: 'boot', least: 10, most: 10 }] }),
-  step: (seen, steps, event, { clock }) => ({
-    durable: [...seen, { ...event, clock }],
-    volatile: steps + 1,
+  step: (eventLog, stepCount, event, { clock }) => ({
+    durable: [...eventLog, { ...event, clock }],
+    volatile: stepCount + 1,
     effects: event.kind === 'request' ? event.request : [],
   }),
-  // No test of the probe reads a label.
+  // These labels are placeholders, because the probe's tests never read them.
   labels: createToyProtocol().labels as never,
 };
 
@@ -41,15 +41,15 @@ export const twoOfEachFault: FaultBudget = {
   fires: 2,
 };
 
-/** Three nodes, with two faults of each kind. */
+/** Builds a three-node configuration whose budget allows two faults of each kind. */
 export const probeConfig = (
   requests: RunConfig<ProbeProtocol>['requests'],
-  changes: Partial<RunConfig<ProbeProtocol>> = {},
+  overrides: Partial<RunConfig<ProbeProtocol>> = {},
 ): RunConfig<ProbeProtocol> => ({
   protocol: probe,
   size: 3,
   budget: twoOfEachFault,
   requests,
   comparesHistory: false,
-  ...changes,
+  ...overrides,
 });

@@ -1,36 +1,42 @@
+/**
+ * A toy protocol for tests: node 0 has a counter, and the other nodes add to it. It's small, but it uses every effect
+ * and both durable and volatile state.
+ */
 import { clearTimer, respond, send, setTimer } from '#simulation/simulator/effects.ts';
 import type { Protocol } from '#simulation/simulator/protocol.ts';
 import { noFaults, type RunConfig } from '#simulation/simulator/world.ts';
 
-/** A counter on node 0 that the other nodes add to. It is small, but uses every effect and both kinds of state. */
 export type ToyMessage =
   | { readonly kind: 'add'; readonly operation: number; readonly amount: number }
   | { readonly kind: 'added'; readonly operation: number; readonly total: number };
 export interface ToyDurable {
   readonly total: number;
-  /** The answer to each operation, so that a repeated `add` gets the same answer and does not count again. */
+  /** The response to each operation, so that a repeated `add` gets the same response and isn't counted again. */
   readonly answers: readonly { readonly operation: number; readonly total: number }[];
 }
 export interface ToyVolatile {
+  /** The operation that the client is waiting for a response to, if any. */
   readonly open: { readonly operation: number; readonly amount: number } | null;
+  /** The number of times the client has sent that operation, capped at 3. */
   readonly tries: number;
 }
 export type ToyProtocol = Protocol<ToyDurable, ToyVolatile, ToyMessage, 'retry', number, number>;
 
 const SERVER = 0;
 
+/** Returns the effects that send an `add` to the server and start the retry timer. */
 const ask = (open: { readonly operation: number; readonly amount: number }) => [
   send(SERVER, { kind: 'add', ...open }),
   setTimer('retry', 20, 30),
 ];
 
-/** With `broken: 'countsTwice'`, a repeated `add` counts again. */
+/** With `broken: 'countsTwice'`, a repeated `add` is counted again. */
 export function createToyProtocol({ broken }: { readonly broken?: 'countsTwice' } = {}): ToyProtocol {
-  const memory: ToyVolatile = { open: null, tries: 0 };
+  const idleState: ToyVolatile = { open: null, tries: 0 };
   return {
     name: 'Toy counter',
     newDisk: () => ({ total: 0, answers: [] }),
-    boot: () => ({ volatile: memory, effects: [] }),
+    boot: () => ({ volatile: idleState, effects: [] }),
     step: (durable, volatile, event) => {
       if (event.kind === 'request') {
         const open = { operation: event.operation, amount: event.request };
@@ -46,16 +52,16 @@ export function createToyProtocol({ broken }: { readonly broken?: 'countsTwice' 
         if (volatile.open?.operation !== message.operation) return { durable, volatile, effects: [] };
         return {
           durable,
-          volatile: memory,
+          volatile: idleState,
           effects: [clearTimer('retry'), respond(message.operation, message.total)],
         };
       }
       const { operation, amount } = message;
-      const known =
+      const previousAnswer =
         broken === 'countsTwice' ? undefined : durable.answers.find((answer) => answer.operation === operation);
-      const answer = known ?? { operation, total: durable.total + amount };
-      const after = known ? durable : { total: answer.total, answers: [...durable.answers, answer] };
-      return { durable: after, volatile, effects: [send(from, { kind: 'added', ...answer })] };
+      const answer = previousAnswer ?? { operation, total: durable.total + amount };
+      const nextDurable = previousAnswer ? durable : { total: answer.total, answers: [...durable.answers, answer] };
+      return { durable: nextDurable, volatile, effects: [send(from, { kind: 'added', ...answer })] };
     },
     labels: {
       message: (message) => (message.kind === 'add' ? `Add(${message.amount})` : `Added(total ${message.total})`),
@@ -80,18 +86,18 @@ export function createToyProtocol({ broken }: { readonly broken?: 'countsTwice' 
   };
 }
 
-/** The counter and its clients. Each client adds once. */
+/** Builds a configuration with the counter and its clients. By default, client n makes one request, which adds n. */
 export function toyConfig(
-  clients: number,
-  changes: Partial<RunConfig<ToyProtocol>> & { readonly broken?: 'countsTwice' } = {},
+  clientCount: number,
+  overrides: Partial<RunConfig<ToyProtocol>> & { readonly broken?: 'countsTwice' } = {},
 ): RunConfig<ToyProtocol> {
-  const { broken, ...rest } = changes;
+  const { broken, ...configOverrides } = overrides;
   return {
     protocol: createToyProtocol(broken === undefined ? {} : { broken }),
-    size: clients + 1,
+    size: clientCount + 1,
     budget: noFaults,
-    requests: [[], ...Array.from({ length: clients }, (_, client) => [client + 1])],
+    requests: [[], ...Array.from({ length: clientCount }, (_, clientIndex) => [clientIndex + 1])],
     comparesHistory: false,
-    ...rest,
+    ...configOverrides,
   };
 }

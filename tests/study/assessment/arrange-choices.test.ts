@@ -4,10 +4,10 @@ import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import type { ItemChoice } from '#study/assessment/item-rules.ts';
 import { allItemKinds, sampleItems } from './sample-items.ts';
 
-const idsOf = (parts: readonly ItemChoice[]): string[] => parts.map(({ id }) => id);
+const idsOf = (choices: readonly ItemChoice[]): string[] => choices.map(({ id }) => id);
 
 test.each(allItemKinds)(
-  'the parts of a %s item are in the same order whenever the learner resumes the check',
+  'the choices of a %s item stay in the same order when the learner resumes the check',
   (kind) => {
     fc.assert(
       fc.property(fc.integer(), (seed) => {
@@ -18,10 +18,11 @@ test.each(allItemKinds)(
 );
 
 test.each(allItemKinds)(
-  'the parts of a %s item consist of ids and texts only, so nothing tells right from wrong',
+  'the choices of a %s item only have an ID and text, so they don’t reveal which is correct',
   (kind) => {
     const { parts, blanks } = arrangeItemChoices(sampleItems[kind], 1);
-    for (const part of [...parts, ...Object.values(blanks).flat()]) expect(Object.keys(part)).toEqual(['id', 'text']);
+    for (const choice of [...parts, ...Object.values(blanks).flat()])
+      expect(Object.keys(choice)).toEqual(['id', 'text']);
   },
 );
 
@@ -31,18 +32,18 @@ test('options appear in every possible order, and none is ever missing', () => {
   for (const order of orders) expect(order.toSorted()).toEqual(['right', 'wrong-1', 'wrong-2']);
 });
 
-test('two items of one check are shuffled independently', () => {
-  const differs = Array.from({ length: 50 }, (_, seed) => seed).some((seed) => {
-    const other = { ...sampleItems.single, id: 'another' };
+test('two items in the same check are shuffled independently', () => {
+  const hasDifferentOrder = Array.from({ length: 50 }, (_, seed) => seed).some((seed) => {
+    const otherItem = { ...sampleItems.single, id: 'another' };
     return (
       idsOf(arrangeItemChoices(sampleItems.single, seed).parts).join() !==
-      idsOf(arrangeItemChoices(other, seed).parts).join()
+      idsOf(arrangeItemChoices(otherItem, seed).parts).join()
     );
   });
-  expect(differs).toBe(true);
+  expect(hasDifferentOrder).toBe(true);
 });
 
-test('the steps of an ordering item never start in the right order', () => {
+test('the steps of an ordering item never start in the correct order', () => {
   fc.assert(
     fc.property(fc.integer(), (seed) => {
       const order = idsOf(arrangeItemChoices(sampleItems.ordering, seed).parts);
@@ -53,7 +54,7 @@ test('the steps of an ordering item never start in the right order', () => {
   );
 });
 
-test('matching offers the right-hand sides and the spare one, a cloze offers the options of each blank, and a number offers nothing', () => {
+test('a matching item offers the right-hand sides plus the distractor, a cloze offers each blank’s options, and a numeric item offers none', () => {
   expect(
     arrangeItemChoices(sampleItems.matching, 3)
       .parts.map(({ text }) => text)
@@ -68,9 +69,9 @@ test('matching offers the right-hand sides and the spare one, a cloze offers the
   expect(arrangeItemChoices(sampleItems.numeric, 3)).toEqual({ parts: [], blanks: {} });
 });
 
-test('the spots of a picture are listed by time, in whatever order the author wrote them', () => {
-  const reversed = { ...sampleItems['hot-spot'], spots: sampleItems['hot-spot'].spots.toReversed() };
-  expect(idsOf(arrangeItemChoices(reversed, 1).parts)).toEqual(['early', 'right', 'late']);
+test('a diagram’s hot spots are listed in time order, whatever order the author wrote them in', () => {
+  const reversedItem = { ...sampleItems['hot-spot'], spots: sampleItems['hot-spot'].spots.toReversed() };
+  expect(idsOf(arrangeItemChoices(reversedItem, 1).parts)).toEqual(['early', 'right', 'late']);
   for (let seed = 0; seed < 20; seed++) {
     expect(idsOf(arrangeItemChoices(sampleItems['hot-spot'], seed).parts)).toEqual(['early', 'right', 'late']);
   }

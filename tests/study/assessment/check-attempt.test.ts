@@ -23,7 +23,7 @@ const bank: CheckBank = {
     'voting#p-split': 'Voting',
   },
 };
-const answer = (item: string, isRight: boolean, confidence: CheckAnswer['confidence'] = 'sure'): CheckAnswer => ({
+const buildAnswer = (item: string, isRight: boolean, confidence: CheckAnswer['confidence'] = 'sure'): CheckAnswer => ({
   item,
   objective: 'lead',
   response: { kind: 'single', chosen: 'right' },
@@ -31,52 +31,70 @@ const answer = (item: string, isRight: boolean, confidence: CheckAnswer['confide
   score: isRight ? 1 : 0,
   confidence,
 });
-const attempt = (change: Partial<CheckRow> = {}): CheckRow => ({ ...startAttempt(bank, [], 7, 1000), ...change });
+const buildAttempt = (overrides: Partial<CheckRow> = {}): CheckRow => ({
+  ...startAttempt(bank, [], 7, 1000),
+  ...overrides,
+});
 
-test('the same seed at the same moment gives the same attempt', () => {
-  expect(attempt()).toEqual(attempt());
-  expect(startAttempt(bank, [], 8, 1000).attempt).not.toBe(attempt().attempt);
+test('the same seed and start time give the same attempt', () => {
+  expect(buildAttempt()).toEqual(buildAttempt());
+  expect(startAttempt(bank, [], 8, 1000).attempt).not.toBe(buildAttempt().attempt);
 });
 
 test('an item that was removed from the bank is skipped', () => {
-  const row = attempt({ items: ['gone', 'clock-jumps', 'lease-ends'] });
+  const row = buildAttempt({ items: ['gone', 'clock-jumps', 'lease-ends'] });
   expect(findNextItem(row, bank)?.id).toBe('clock-jumps');
   expect(
-    findNextItem({ ...row, answers: [answer('clock-jumps', true), answer('lease-ends', true)] }, bank),
+    findNextItem({ ...row, answers: [buildAnswer('clock-jumps', true), buildAnswer('lease-ends', true)] }, bank),
   ).toBeUndefined();
 });
 
-test('a later attempt asks a missed question itself, and its twin only once it was answered rightly', () => {
-  const twinOf = (id: string, other: string) => ({
+test('a later attempt repeats a missed question, and only asks its twin once it’s been answered correctly', () => {
+  const buildTwin = (id: string, twinId: string) => ({
     ...buildSingleChoiceItem(id, 'lead'),
-    twin: { id: other, answer: '' },
+    twin: { id: twinId, answer: '' },
   });
-  const twins = { ...bank, items: [twinOf('clear', 'fog'), twinOf('fog', 'clear')] };
-  const earlier = (isRight: boolean) => attempt({ items: ['fog'], answers: [answer('fog', isRight)] });
-  expect(startAttempt(twins, [earlier(false)], 1, 0).items).toEqual(['fog']);
-  expect(startAttempt(twins, [earlier(true), earlier(false)], 1, 0).items).toEqual(['clear']);
+  const twinBank = { ...bank, items: [buildTwin('clear', 'fog'), buildTwin('fog', 'clear')] };
+  const buildPreviousAttempt = (isRight: boolean) =>
+    buildAttempt({ items: ['fog'], answers: [buildAnswer('fog', isRight)] });
+  expect(startAttempt(twinBank, [buildPreviousAttempt(false)], 1, 0).items).toEqual(['fog']);
+  expect(startAttempt(twinBank, [buildPreviousAttempt(true), buildPreviousAttempt(false)], 1, 0).items).toEqual([
+    'clear',
+  ]);
 });
 
 test('a finished attempt is not open', () => {
-  const finished = attempt({ result: { right: 4, of: 4, passed: false, at: 5 } });
-  const open = attempt({ attempt: 'open' });
-  expect(findOpenAttempt([open, finished])).toBe(open);
-  expect(findOpenAttempt([finished])).toBeUndefined();
+  const finishedAttempt = buildAttempt({ result: { right: 4, of: 4, passed: false, at: 5 } });
+  const openAttempt = buildAttempt({ attempt: 'open' });
+  expect(findOpenAttempt([openAttempt, finishedAttempt])).toBe(openAttempt);
+  expect(findOpenAttempt([finishedAttempt])).toBeUndefined();
 });
 
-test('an unfinished attempt is left once a later one has started, and does not come back when that one ends', () => {
-  const left = attempt({ attempt: 'left' });
-  const later = attempt({ startedAt: 2000 });
-  expect(findOpenAttempt([later, left])).toBe(later);
-  expect(findOpenAttempt([{ ...later, result: { right: 4, of: 10, passed: false, at: 3000 } }, left])).toBeUndefined();
+test('an unfinished attempt is abandoned once a later one starts, and doesn’t reopen when that one ends', () => {
+  const abandonedAttempt = buildAttempt({ attempt: 'left' });
+  const laterAttempt = buildAttempt({ startedAt: 2000 });
+  expect(findOpenAttempt([laterAttempt, abandonedAttempt])).toBe(laterAttempt);
+  expect(
+    findOpenAttempt([{ ...laterAttempt, result: { right: 4, of: 10, passed: false, at: 3000 } }, abandonedAttempt]),
+  ).toBeUndefined();
 });
 
-test('a near miss skips only the sections that were asked about and answered rightly', () => {
-  const answers = [answer('clock-jumps', false), answer('lease-ends', true), answer('vote-is-split', true)];
-  const unread = ['unasked', 'leases', 'voting'].map((id) => ({ id, title: id }));
-  const listAfter = (right: number) =>
-    buildReadingList(attempt({ answers, result: { right, of: 10, passed: right >= 8, at: 0 } }), bank, unread);
+test('a near miss only skips the sections that were asked about and answered correctly', () => {
+  const answers = [
+    buildAnswer('clock-jumps', false),
+    buildAnswer('lease-ends', true),
+    buildAnswer('vote-is-split', true),
+  ];
+  const unreadSections = ['unasked', 'leases', 'voting'].map((id) => ({ id, title: id }));
+  const buildListForScore = (correctCount: number) =>
+    buildReadingList(
+      buildAttempt({ answers, result: { right: correctCount, of: 10, passed: correctCount >= 8, at: 0 } }),
+      bank,
+      unreadSections,
+    );
   const leases = { id: 'leases', missed: 1 };
-  expect(listAfter(6)).toMatchObject({ toRead: [{ id: 'unasked', missed: 0 }, leases], toSkip: ['voting'] });
-  for (const right of [5, 8]) expect(listAfter(right)).toMatchObject({ toRead: [leases], toSkip: [] });
+  // A score of 6 or 7 out of 10 is a near miss, 5 is a clear fail and 8 is a pass.
+  expect(buildListForScore(6)).toMatchObject({ toRead: [{ id: 'unasked', missed: 0 }, leases], toSkip: ['voting'] });
+  for (const correctCount of [5, 8])
+    expect(buildListForScore(correctCount)).toMatchObject({ toRead: [leases], toSkip: [] });
 });

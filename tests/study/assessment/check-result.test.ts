@@ -6,27 +6,34 @@ test.each([
   [7, 10, false],
   [1, 1, false],
   [0, 0, false],
-])('%i right answers of %i pass: %s, even if both misses share their objective', (right, of, passed) => {
-  const answers = Array.from({ length: of }, (_, index) => ({ objective: `${index >> 1}`, isRight: index < right }));
-  expect(computeCheckResult(answers)).toEqual({ right, of, passed });
-});
+])(
+  'with %i of %i answers correct, passed is %s, even if both misses have the same objective',
+  (correctCount, answerCount, passed) => {
+    // Each consecutive pair of answers shares an objective.
+    const answers = Array.from({ length: answerCount }, (_, index) => ({
+      objective: `${index >> 1}`,
+      isRight: index < correctCount,
+    }));
+    expect(computeCheckResult(answers)).toEqual({ right: correctCount, of: answerCount, passed });
+  },
+);
 
-const right = { isRight: true, confidence: 'sure', isIntroduced: true, isDue: true } as const;
+const correctAnswer = { isRight: true, confidence: 'sure', isIntroduced: true, isDue: true } as const;
 
-test('a wrong answer grades its card Again, whether the card is introduced or due, and however sure the learner was', () => {
+test('a wrong answer grades its card Again, whether or not the card is introduced or due, and however sure the learner was', () => {
   for (const confidence of ['guess', 'think', 'sure'] as const) {
     expect(getGradeForCheckAnswer({ isRight: false, confidence, isIntroduced: true, isDue: true })).toBe('again');
     expect(getGradeForCheckAnswer({ isRight: false, confidence, isIntroduced: false, isDue: false })).toBe('again');
   }
 });
 
-test('a right answer grades its card Good if the card is introduced and due', () => {
-  expect(getGradeForCheckAnswer(right)).toBe('good');
-  expect(getGradeForCheckAnswer({ ...right, confidence: 'think' })).toBe('good');
+test('a correct answer grades its card Good if the card is introduced and due', () => {
+  expect(getGradeForCheckAnswer(correctAnswer)).toBe('good');
+  expect(getGradeForCheckAnswer({ ...correctAnswer, confidence: 'think' })).toBe('good');
 });
 
-test('a right answer does not grade the card if it was a guess, or if the card is new or not due', () => {
-  expect(getGradeForCheckAnswer({ ...right, confidence: 'guess' })).toBeNull();
-  expect(getGradeForCheckAnswer({ ...right, isDue: false })).toBeNull();
-  expect(getGradeForCheckAnswer({ ...right, isIntroduced: false })).toBeNull();
+test('a correct answer doesn’t grade the card if it was a guess, or if the card is new or not due', () => {
+  expect(getGradeForCheckAnswer({ ...correctAnswer, confidence: 'guess' })).toBeNull();
+  expect(getGradeForCheckAnswer({ ...correctAnswer, isDue: false })).toBeNull();
+  expect(getGradeForCheckAnswer({ ...correctAnswer, isIntroduced: false })).toBeNull();
 });

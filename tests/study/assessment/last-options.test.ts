@@ -13,11 +13,12 @@ const files = loadCompiledContent(repositoryRoot).files.map(({ name, json }) => 
   name,
   value: JSON.parse(json) as unknown,
 }));
-const written = files.flatMap(({ name, value }) => (name.startsWith('check-') ? (value as CheckBank).items : []));
+const writtenItems = files.flatMap(({ name, value }) => (name.startsWith('check-') ? (value as CheckBank).items : []));
 
-function expectReferringLast(options: readonly { readonly text: string }[]) {
-  const first = options.findIndex(refersToOtherOptions);
-  expect(first < 0 ? [] : options.slice(first).filter((option) => !refersToOtherOptions(option))).toEqual([]);
+/** Asserts that any options that refer to the others, such as "Neither of them", come last. */
+function expectReferringOptionsLast(options: readonly { readonly text: string }[]) {
+  const firstIndex = options.findIndex(refersToOtherOptions);
+  expect(firstIndex < 0 ? [] : options.slice(firstIndex).filter((option) => !refersToOtherOptions(option))).toEqual([]);
 }
 
 test.each([
@@ -39,28 +40,31 @@ test.each([
 
 test('in every question and drill, whatever the seed, an option that refers to the others stays last', () => {
   const drills = drillFamilies.flatMap((family) => drillLevels.map((level) => sampleDrill(family, level, 1)));
-  const items = [...written, ...drills].filter((item) => 'options' in item && item.options.some(refersToOtherOptions));
+  const items = [...writtenItems, ...drills].filter(
+    (item) => 'options' in item && item.options.some(refersToOtherOptions),
+  );
   expect(items.map(({ id }) => id)).toEqual(
     expect.arrayContaining(['new-connection-for-each-call', 'break-the-retry/2/1', 'fix-the-lock/2/1']),
   );
   fc.assert(
     fc.property(fc.integer(), (seed) => {
-      for (const item of items) expectReferringLast(arrangeItemChoices(item, seed).parts);
+      for (const item of items) expectReferringOptionsLast(arrangeItemChoices(item, seed).parts);
     }),
     { numRuns: 30 },
   );
 });
 
 test('in guesses, predictions, puzzles and the lab, an option that refers to the others is last', () => {
-  const lists: { text: string }[][] = [];
-  // A check shuffles its options when it shows them, and a stored prediction names its option by id.
+  const optionLists: { text: string }[][] = [];
+  // `JSON.stringify` is only used to walk the content. Question banks are skipped, because their options are shuffled
+  // when they're shown and a stored prediction refers to its option by ID.
   JSON.stringify(
     files.filter(({ name }) => !name.startsWith('check-')),
     (key, value: unknown) => {
-      if (key === 'options' && Array.isArray(value)) lists.push(value as { text: string }[]);
+      if (key === 'options' && Array.isArray(value)) optionLists.push(value as { text: string }[]);
       return key === 'bank' ? undefined : value;
     },
   );
-  expect(lists.filter((options) => options.some(refersToOtherOptions)).length).toBeGreaterThan(10);
-  lists.forEach(expectReferringLast);
+  expect(optionLists.filter((options) => options.some(refersToOtherOptions)).length).toBeGreaterThan(10);
+  optionLists.forEach(expectReferringOptionsLast);
 });

@@ -4,28 +4,35 @@ import { drawMixedItems } from '#study/assessment/mixed-draw.ts';
 import { getOpeningWords, separateSameOpenings } from '#study/assessment/openings.ts';
 import { buildSingleChoiceItem } from './sample-items.ts';
 
-const prompts = fc
+const promptLists = fc
   .array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 10 })
   .map((letters) => letters.map((letter, index) => `The shop ${letter} calls a provider. Question ${index}?`));
-const meet = (asked: readonly string[]) =>
-  asked.some((prompt, index) => getOpeningWords(prompt) === getOpeningWords(asked[index - 1] ?? ''));
+/** True if any two consecutive prompts start with the same words. */
+const hasRepeatedOpening = (prompts: readonly string[]) =>
+  prompts.some((prompt, index) => getOpeningWords(prompt) === getOpeningWords(prompts[index - 1] ?? ''));
 
-test('questions that open alike are kept apart whenever that is possible, and none is lost', () => {
+test('questions with the same opening words are kept apart whenever possible, and none is lost', () => {
   fc.assert(
-    fc.property(prompts, (asked) => {
-      const ordered = separateSameOpenings(asked, (prompt) => prompt);
-      const most = Math.max(0, ...asked.map((one) => asked.filter((other) => meet([one, other])).length));
-      expect(ordered.toSorted()).toEqual(asked.toSorted());
-      expect(meet(ordered)).toBe(2 * most > asked.length + 1);
+    fc.property(promptLists, (prompts) => {
+      const orderedPrompts = separateSameOpenings(prompts, (prompt) => prompt);
+      const largestGroupSize = Math.max(
+        0,
+        ...prompts.map((a) => prompts.filter((b) => hasRepeatedOpening([a, b])).length),
+      );
+      expect(orderedPrompts.toSorted()).toEqual(prompts.toSorted());
+      // A repeat is only unavoidable if there are too few other prompts to separate the largest group.
+      expect(hasRepeatedOpening(orderedPrompts)).toBe(2 * largestGroupSize > prompts.length + 1);
     }),
   );
 });
 
-test('two mixed questions in a row never open alike', () => {
+test('consecutive mixed questions never start with the same words', () => {
   fc.assert(
-    fc.property(prompts, fc.integer(), (asked, seed) => {
-      const items = asked.map((prompt) => buildSingleChoiceItem(prompt, 'explain', prompt));
-      expect(meet(drawMixedItems(items, seed, new Set(), [], ({ id }) => id).map(({ id }) => id))).toBe(false);
+    fc.property(promptLists, fc.integer(), (prompts, seed) => {
+      const items = prompts.map((prompt) => buildSingleChoiceItem(prompt, 'explain', prompt));
+      expect(hasRepeatedOpening(drawMixedItems(items, seed, new Set(), [], ({ id }) => id).map(({ id }) => id))).toBe(
+        false,
+      );
     }),
   );
 });

@@ -3,7 +3,7 @@ import { itemAuthoring } from '#study/assessment/item-kinds.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item, ItemOf } from '#content/questions/item.ts';
 
-const base = {
+const commonFields = {
   objective: 'reason',
   concept: 'partial-failure',
   card: 'silence-definition',
@@ -14,12 +14,11 @@ const base = {
 
 export const allItemKinds = Object.keys(itemAuthoring) as ItemKind[];
 
-/** One item of each kind. The ids of the options say which are right. */
+/** One item of each kind. The option IDs show which options are correct. */
 export const sampleItems = Object.fromEntries(
-  allItemKinds.map((kind) => [kind, { kind, ...base, id: kind, ...itemAuthoring[kind].sample }]),
+  allItemKinds.map((kind) => [kind, { kind, ...commonFields, id: kind, ...itemAuthoring[kind].sample }]),
 ) as { readonly [Kind in ItemKind]: ItemOf<Kind> };
 
-/** A single-choice item for an objective and a concept. */
 export function buildSingleChoiceItem(id: string, objective: string, concept = 'partial-failure'): Item {
   return { ...sampleItems.single, id, objective, concept };
 }

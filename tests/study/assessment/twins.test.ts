@@ -8,54 +8,62 @@ import { startAttempt, findFollowUpItem, replaceRemovedItems } from '#study/asse
 import { emptyBank, buildSingleChoiceItem } from './sample-items.ts';
 
 const objectives = ['a', 'b', 'c', 'd'].map((id) => ({ id, text: id }));
-const twinOf = (number: number, side: string, other: string) => ({
-  ...buildSingleChoiceItem(`${number}-${side}`, objectives[number % 4]!.id),
-  concept: `concept-${number % 3}`,
-  prompt: `Boat${number} sails.`,
-  twin: { id: `${number}-${other}`, fact: side, instead: other, answer: other },
+/** Builds one half of a twin pair. Its ID is `<pairIndex>-<variant>`, such as `3-x`. */
+const buildTwin = (pairIndex: number, variant: string, twinVariant: string) => ({
+  ...buildSingleChoiceItem(`${pairIndex}-${variant}`, objectives[pairIndex % 4]!.id),
+  concept: `concept-${pairIndex % 3}`,
+  prompt: `Boat${pairIndex} sails.`,
+  twin: { id: `${pairIndex}-${twinVariant}`, fact: variant, instead: twinVariant, answer: twinVariant },
 });
-const items = Array.from({ length: 14 }, (_, number) => [twinOf(number, 'x', 'y'), twinOf(number, 'y', 'x')]).flat();
+const items = Array.from({ length: 14 }, (_, pairIndex) => [
+  buildTwin(pairIndex, 'x', 'y'),
+  buildTwin(pairIndex, 'y', 'x'),
+]).flat();
 const bank: CheckBank = {
   ...emptyBank,
   objectives,
   items,
 };
-const situations = (ids: readonly string[]) => new Set(ids.map((id) => id.split('-')[0]));
-const forSeeds = (law: (seed: number) => void) => fc.assert(fc.property(fc.nat(), law), { seed: 52 });
+/** Returns the distinct twin pairs that these item IDs belong to. */
+const findPairs = (ids: readonly string[]) => new Set(ids.map((id) => id.split('-')[0]));
+const forAllSeeds = (property: (seed: number) => void) => fc.assert(fc.property(fc.nat(), property), { seed: 52 });
 
-test('twins count as one situation, and a twin whose other half is absent stays', () => {
+test('a pair of twins counts as one item, and an item whose twin is missing is kept', () => {
   expect(dedupeTwins(items)).toHaveLength(14);
   expect(dedupeTwins(items.slice(1))).toHaveLength(14);
 });
 
-test('either twin can be drawn, but one that was seen gives way to the other', () => {
-  const drawn = (seen: readonly string[]) =>
+test('either twin can be drawn, but an unseen twin is preferred to a seen one', () => {
+  const drawFromFirstPair = (seenIds: readonly string[]) =>
     new Set(
-      [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => pickOnePerTwinPair(items, createRandom(seed), new Set(seen))[0]?.id),
+      [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => pickOnePerTwinPair(items, createRandom(seed), new Set(seenIds))[0]?.id),
     );
-  expect(drawn([])).toEqual(new Set(['0-x', '0-y']));
-  expect(drawn(['0-x'])).toEqual(new Set(['0-y']));
-  expect(drawn(['0-y'])).toEqual(new Set(['0-x']));
+  expect(drawFromFirstPair([])).toEqual(new Set(['0-x', '0-y']));
+  expect(drawFromFirstPair(['0-x'])).toEqual(new Set(['0-y']));
+  expect(drawFromFirstPair(['0-y'])).toEqual(new Set(['0-x']));
 });
 
-test('neither a check, a retake nor Mixed five holds both twins', () => {
-  forSeeds((seed) => {
-    const first = startAttempt(bank, [], seed, 0);
-    const retake = startAttempt(bank, [first], seed + 1, 1);
-    expect([situations(first.items).size, situations(retake.items).size]).toEqual([10, 10]);
-    expect(situations([...first.items, ...retake.items]).size).toBe(14);
-    expect(retake.items.filter((id) => first.items.includes(id))).toEqual([]);
-    expect(situations(drawMixedItems(items, seed, new Set()).map(({ id }) => id)).size).toBe(5);
+test('a check, a retake or a Mixed five round never includes both twins of a pair', () => {
+  forAllSeeds((seed) => {
+    const firstAttempt = startAttempt(bank, [], seed, 0);
+    const retake = startAttempt(bank, [firstAttempt], seed + 1, 1);
+    expect([findPairs(firstAttempt.items).size, findPairs(retake.items).size]).toEqual([10, 10]);
+    expect(findPairs([...firstAttempt.items, ...retake.items]).size).toBe(14);
+    expect(retake.items.filter((id) => firstAttempt.items.includes(id))).toEqual([]);
+    expect(findPairs(drawMixedItems(items, seed, new Set()).map(({ id }) => id)).size).toBe(5);
   });
 });
 
-test('neither a substitute nor an extra question is the twin of a question in the attempt', () => {
-  forSeeds((seed) => {
+test('substitutes and follow-up questions are never the twin of a question in the attempt', () => {
+  forAllSeeds((seed) => {
     const attempt = startAttempt(bank, [], seed, 0);
-    const halfRetired = { ...attempt, items: attempt.items.map((id, index) => (index < 5 ? id : `gone-${index}`)) };
-    expect(situations(replaceRemovedItems(halfRetired, bank).items).size).toBe(10);
-    const missed = items.find(({ id }) => id === attempt.items[0])!;
-    const extra = findFollowUpItem(missed, attempt, bank, new Set());
-    expect(situations([...attempt.items, extra!.id]).size).toBe(11);
+    const halfRetiredAttempt = {
+      ...attempt,
+      items: attempt.items.map((id, index) => (index < 5 ? id : `gone-${index}`)),
+    };
+    expect(findPairs(replaceRemovedItems(halfRetiredAttempt, bank).items).size).toBe(10);
+    const missedItem = items.find(({ id }) => id === attempt.items[0])!;
+    const followUpItem = findFollowUpItem(missedItem, attempt, bank, new Set());
+    expect(findPairs([...attempt.items, followUpItem!.id]).size).toBe(11);
   });
 });

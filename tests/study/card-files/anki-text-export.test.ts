@@ -7,11 +7,26 @@ import { readFileText } from '#device/services/cards/card-file-text.ts';
 import { readGuessedTableCards } from '#tests/support/card-files.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-const signs = ['=', '+', '-', '@', '＝', ';', '|', '"', "'", '#', '<', '&', '::', '\\', 'é', '😀', 'word'];
-const markup = ['<b>', '</b>', '<br>', '&amp;', '[sound:a.mp3]', '`', '```\n', '\n```', '```sh\n', '{{c1::', '}}'];
-const joined = (pieces: readonly string[]) =>
-  fc.array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 12 }).map((some) => some.join('').trim() || 'x');
-const gaps = [
+const specialTokens = ['=', '+', '-', '@', '＝', ';', '|', '"', "'", '#', '<', '&', '::', '\\', 'é', '😀', 'word'];
+const markupTokens = [
+  '<b>',
+  '</b>',
+  '<br>',
+  '&amp;',
+  '[sound:a.mp3]',
+  '`',
+  '```\n',
+  '\n```',
+  '```sh\n',
+  '{{c1::',
+  '}}',
+];
+/** Generates non-empty, trimmed strings by concatenating random tokens. */
+const stringsFrom = (tokens: readonly string[]) =>
+  fc
+    .array(fc.constantFrom(...tokens), { minLength: 1, maxLength: 12 })
+    .map((chosenTokens) => chosenTokens.join('').trim() || 'x');
+const clozeTokens = [
   '{{c2::a}}',
   '{{c1,3::b::hint}}',
   '{{c0::}}',
@@ -22,38 +37,63 @@ const gaps = [
   '::image-occlusion:',
   '<!-- -->',
 ];
-const unseen = [' ', '  ', '\u00a0', '\t', '\n', '\n\n\n', '\r', '\u0001', '\u0085', '\u2028', '\uFEFF', '\uFFFD'];
-const names = ['Question', 'Answer', 'Frage', 'Antwort', 'Term', 'Definition', 'a', 'b'];
-const side = fc.oneof(
-  { weight: 4, arbitrary: joined([...signs, ...markup, ...gaps, ...unseen, ...names, ',', '?']) },
-  { weight: 1, arbitrary: fc.constantFrom(...names) },
+const invisibleTokens = [
+  ' ',
+  '  ',
+  '\u00a0',
+  '\t',
+  '\n',
+  '\n\n\n',
+  '\r',
+  '\u0001',
+  '\u0085',
+  '\u2028',
+  '\uFEFF',
+  '\uFFFD',
+];
+/** Includes words that the importer could mistake for column headers. */
+const headerWords = ['Question', 'Answer', 'Frage', 'Antwort', 'Term', 'Definition', 'a', 'b'];
+const sideTexts = fc.oneof(
+  {
+    weight: 4,
+    arbitrary: stringsFrom([
+      ...specialTokens,
+      ...markupTokens,
+      ...clozeTokens,
+      ...invisibleTokens,
+      ...headerWords,
+      ',',
+      '?',
+    ]),
+  },
+  { weight: 1, arbitrary: fc.constantFrom(...headerWords) },
 );
-const hasGaps = ({ prompt }: Pick<CardText, 'prompt'>) => listPromptVariants(prompt)[0] !== 'front';
-const texts = fc.array(
+const hasCloze = ({ prompt }: Pick<CardText, 'prompt'>) => listPromptVariants(prompt)[0] !== 'front';
+const cardTextLists = fc.array(
   fc
     .record({
-      prompt: side,
-      answer: fc.option(side, { nil: '' }),
+      prompt: sideTexts,
+      answer: fc.option(sideTexts, { nil: '' }),
       isReversed: fc.boolean(),
-      tags: fc.uniqueArray(joined(signs), { maxLength: 3 }),
+      tags: fc.uniqueArray(stringsFrom(specialTokens), { maxLength: 3 }),
       concept: fc.constantFrom('', 'lease'),
     })
     .map((text): CardText => ({
       ...emptyCardText,
       ...text,
-      answer: hasGaps(text) ? text.answer : text.answer || 'x',
-      isReversed: text.isReversed && !hasGaps(text),
+      answer: hasCloze(text) ? text.answer : text.answer || 'x',
+      isReversed: text.isReversed && !hasCloze(text),
     })),
   { minLength: 1, maxLength: 4 },
 );
-const fileOf = (some: readonly CardText[]) =>
+const exportToText = (cardTexts: readonly CardText[]) =>
   exportCards(
-    some.map((text, index) => ({ id: ownCardId(`key${index}`, 'front'), text, concept: '', module: '' })),
+    cardTexts.map((text, index) => ({ id: ownCardId(`key${index}`, 'front'), text, concept: '', module: '' })),
     new Map(),
   ).buildText(new Map());
-const runs = { seed: 1, numRuns: 1000 };
+const runOptions = { seed: 1, numRuns: 1000 };
 
-async function readBack(file: string) {
+async function importCardTexts(file: string) {
   const { text } = await unwrapValue(readFileText(new File([file], 'cards.txt')));
   return (await readGuessedTableCards(text)).cards.map((card) => card.text);
 }
@@ -64,44 +104,54 @@ test.each([
   ['the mark of a hidden picture', { prompt: 'What is ::image-occlusion: for?', answer: 'Pictures' }],
   ['control characters', { prompt: 'Which bytes?', answer: '\u0001\u0002\u0003' }],
   ['a replacement character', { prompt: 'What is \uFFFD?', answer: 'Café' }],
-])('a card with %s comes back from a shared file', async (_, sides) => {
+])('a card with %s survives an export and re-import', async (_, sides) => {
   const text = { ...emptyCardText, ...sides };
-  expect(await readBack(fileOf([text]))).toEqual([text]);
+  expect(await importCardTexts(exportToText([text]))).toEqual([text]);
 });
 
-test('any text comes back from a shared file exactly as it was', async () => {
-  const comesBack = async (some: CardText[]) => {
-    expect(await readBack(fileOf(some))).toEqual(some);
+test('any plain text survives an export and re-import unchanged', async () => {
+  const expectRoundTrip = async (cardTexts: CardText[]) => {
+    expect(await importCardTexts(exportToText(cardTexts))).toEqual(cardTexts);
   };
-  await fc.assert(fc.asyncProperty(texts, comesBack), runs);
+  await fc.assert(fc.asyncProperty(cardTextLists, expectRoundTrip), runOptions);
 });
 
-test('any formatted text comes back from a shared file with the same Markdown', async () => {
-  const marks = joined(['**', '*', '~~', '$', '$$', '\n- ', '\n| a | b |\n|-|-|\n', '[a](https://a.example)', 'word']);
+test('any formatted text has the same Markdown after an export and re-import', async () => {
+  const markdownSnippets = stringsFrom([
+    '**',
+    '*',
+    '~~',
+    '$',
+    '$$',
+    '\n- ',
+    '\n| a | b |\n|-|-|\n',
+    '[a](https://a.example)',
+    'word',
+  ]);
   await fc.assert(
-    fc.asyncProperty(texts, marks, async (some, added) => {
-      const formatted = some.map((text): CardText => ({
+    fc.asyncProperty(cardTextLists, markdownSnippets, async (cardTexts, snippet) => {
+      const formattedTexts = cardTexts.map((text): CardText => ({
         ...text,
         markup: 'markdown',
-        prompt: `*a* ${added}${text.prompt}`,
+        prompt: `*a* ${snippet}${text.prompt}`,
       }));
-      expect(await readBack(fileOf(formatted))).toEqual(formatted);
+      expect(await importCardTexts(exportToText(formattedTexts))).toEqual(formattedTexts);
     }),
-    { ...runs, numRuns: 300 },
+    { ...runOptions, numRuns: 300 },
   );
 });
 
-test('no cell starts a formula, at whichever separator a spreadsheet splits the file', () => {
-  const isHarmless = (some: CardText[]) => !/[\t\n;,|][ "]*[=+\-@＝]/.test(fileOf(some));
-  fc.assert(fc.property(texts, isHarmless), runs);
+test('no cell starts a spreadsheet formula, whichever separator the file is split on', () => {
+  const hasNoFormulaCell = (cardTexts: CardText[]) => !/[\t\n;,|][ "]*[=+\-@＝]/.test(exportToText(cardTexts));
+  fc.assert(fc.property(cardTextLists, hasNoFormulaCell), runOptions);
 });
 
-test('Anki gets code as HTML, and note types only if a card needs one', () => {
-  const plain = { ...emptyCardText, prompt: 'Is `a<b`?', answer: '=1\nyes' };
-  expect(fileOf([plain]).split('\n').slice(6)).toEqual([
+test('code is exported as HTML, and the note type column is only added if a card needs it', () => {
+  const basicCard = { ...emptyCardText, prompt: 'Is `a<b`?', answer: '=1\nyes' };
+  expect(exportToText([basicCard]).split('\n').slice(6)).toEqual([
     'quorum-own.key0\tQuorum\tIs <code>a&lt;b</code>?\t&#61;1<br>yes\t',
     '',
   ]);
-  expect(fileOf([plain])).toContain('#notetype:Basic\n');
-  expect(fileOf([{ ...plain, prompt: '{{c1::a}}' }])).toMatch(/#notetype column:6\n.*\tCloze\n$/s);
+  expect(exportToText([basicCard])).toContain('#notetype:Basic\n');
+  expect(exportToText([{ ...basicCard, prompt: '{{c1::a}}' }])).toMatch(/#notetype column:6\n.*\tCloze\n$/s);
 });

@@ -5,13 +5,13 @@ import { buildCardSides } from '#content/own-cards/own-card-sides.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
 import { readGuessedTableCards } from '#tests/support/card-files.ts';
 
-/** The question of each card with its gaps in brackets, first hidden and then shown. */
-async function asked(field: string, head = '#separator:tab\n#html:true\n') {
-  const { cards } = await readGuessedTableCards(`${head}${field}\tRemark`);
+/** Imports a field and returns each card's question twice, with its clozes in brackets: first hidden, then revealed. */
+async function renderQuestions(field: string, fileHeader = '#separator:tab\n#html:true\n') {
+  const { cards } = await readGuessedTableCards(`${fileHeader}${field}\tRemark`);
   return cards.flatMap(({ text }) =>
-    listCardVariants(text).flatMap((part) =>
-      [false, true].map((isShown) =>
-        buildCardSides({ id: ownCardId('key', part), text }, isShown)
+    listCardVariants(text).flatMap((variant) =>
+      [false, true].map((isRevealed) =>
+        buildCardSides({ id: ownCardId('key', variant), text }, isRevealed)
           .prompt.flatMap(({ runs }) => runs.map((run) => (run.isCloze ? `[${run.text}]` : run.text)))
           .join(''),
       ),
@@ -32,33 +32,38 @@ test.each([
   ['<pre>x = {{c1::a&colon;&colon;b}}</pre>', 'x = [ ]', 'x = [a::b]'],
   ['<span class=cloze data-cloze=a::b>[...]</span>', '[ ]', '[a::b]'],
   ['Is {<!-- -->{c1::this}} a gap?', 'Is {{c1::this}} a gap?', 'Is {{c1::this}} a gap?'],
-])('%s is hidden and shown whole', async (field, hidden, shown) => {
-  expect(await asked(field)).toEqual([hidden, shown]);
+])('the whole cloze in %s is hidden and revealed', async (field, hiddenText, revealedText) => {
+  expect(await renderQuestions(field)).toEqual([hiddenText, revealedText]);
 });
 
-test('an escape is understood in an export that does not declare its HTML', async () => {
-  expect(await asked('{{c1::a:<!-- -->:b}}', '')).toEqual(['[ ]', '[a::b]']);
+test('escapes are recognised in an export that has no HTML header', async () => {
+  expect(await renderQuestions('{{c1::a:<!-- -->:b}}', '')).toEqual(['[ ]', '[a::b]']);
 });
 
-test('a text gets no escapes where its gaps need none', async () => {
+test('escapes are only kept where a cloze needs them', async () => {
   const { cards } = await readGuessedTableCards(
     '#html:true\n{{c1::<span>:a</span>}} in std:<!-- -->:move\ta&#58;&#58;b',
   );
   expect(cards[0]?.text).toMatchObject({ prompt: '{{c1:::a}} in std::move', answer: 'a::b' });
 });
 
-test('any words are hidden whole if their signs are escaped, also within another gap', async () => {
-  const words = fc.array(fc.constantFrom(':', '{', '}', 'c', '1', 'a'), { minLength: 1, maxLength: 10 });
-  const escape = fc.constantFrom<(sign: string) => string>(
-    (sign) => `<!-- -->${sign}<!-- -->`,
-    (sign) => `&#${sign.codePointAt(0)};`,
-    (sign) => `<span>${sign}</span>`,
+test('any text is hidden in full if its characters are escaped, even in a nested cloze', async () => {
+  const characterLists = fc.array(fc.constantFrom(':', '{', '}', 'c', '1', 'a'), { minLength: 1, maxLength: 10 });
+  const escapeFunctions = fc.constantFrom<(character: string) => string>(
+    (character) => `<!-- -->${character}<!-- -->`,
+    (character) => `&#${character.codePointAt(0)};`,
+    (character) => `<span>${character}</span>`,
   );
   await fc.assert(
-    fc.asyncProperty(words, escape, async (signs, escaped) => {
-      const html = signs.map(escaped).join('');
-      const text = signs.join('');
-      expect(await asked(`{{c1::x {{c2::${html}}}}}`)).toEqual(['[ ]', `[x ${text}]`, 'x [ ]', `x [${text}]`]);
+    fc.asyncProperty(characterLists, escapeFunctions, async (characters, escapeCharacter) => {
+      const html = characters.map(escapeCharacter).join('');
+      const text = characters.join('');
+      expect(await renderQuestions(`{{c1::x {{c2::${html}}}}}`)).toEqual([
+        '[ ]',
+        `[x ${text}]`,
+        'x [ ]',
+        `x [${text}]`,
+      ]);
     }),
     { seed: 1, numRuns: 500 },
   );

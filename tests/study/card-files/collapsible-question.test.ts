@@ -4,15 +4,17 @@ import { readCardFileText, summariseCardFile } from '#tests/support/card-files.t
 import { readPackageBytes } from '#tests/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-const fold = (summary: string, content: string): string => `<details><summary>${summary}</summary>${content}</details>`;
+const collapsible = (summary: string, content: string): string =>
+  `<details><summary>${summary}</summary>${content}</details>`;
 
+// Each row has the front and back fields, the note type, the expected card and the expected warning, if any.
 describe.each([
-  [fold('Lease?', '<p>A lock</p>'), 'A lock', basicNoteType, 'Lease? → A lock', 'movedFold'],
-  [fold('Lease?', 'A <b>lock</b>'), '', basicNoteType, 'Lease? → A **lock**', 'movedFold'],
-  [`Lease?${fold('Show answer', 'A lock')}`, '', basicNoteType, 'Lease? → A lock', 'movedFold'],
-  [`Lease?${fold('Hint', 'Time')}`, 'A lock', basicNoteType, 'Lease? → A lock\n\nHint\nTime', 'movedFold'],
+  [collapsible('Lease?', '<p>A lock</p>'), 'A lock', basicNoteType, 'Lease? → A lock', 'movedFold'],
+  [collapsible('Lease?', 'A <b>lock</b>'), '', basicNoteType, 'Lease? → A **lock**', 'movedFold'],
+  [`Lease?${collapsible('Show answer', 'A lock')}`, '', basicNoteType, 'Lease? → A lock', 'movedFold'],
+  [`Lease?${collapsible('Hint', 'Time')}`, 'A lock', basicNoteType, 'Lease? → A lock\n\nHint\nTime', 'movedFold'],
   [
-    fold('Lease?', `A lock${fold('Why?', 'Crashes')}`),
+    collapsible('Lease?', `A lock${collapsible('Why?', 'Crashes')}`),
     '',
     basicNoteType,
     'Lease? → A lock\nWhy?\nCrashes',
@@ -20,27 +22,27 @@ describe.each([
   ],
   ["<DETAILS class='not open'><SUMMARY>Lease?</SUMMARY>A lock", '', basicNoteType, 'Lease? → A lock', 'movedFold'],
   ['<details open><summary>Lease?</summary>In etcd</details>', 'A lock', basicNoteType, 'Lease?\nIn etcd → A lock', ''],
-  ['Lease?', fold('A lock', 'Timed'), basicNoteType, 'Lease? → A lock\nTimed', ''],
+  ['Lease?', collapsible('A lock', 'Timed'), basicNoteType, 'Lease? → A lock\nTimed', ''],
   ['<details>Lease?</details>', 'A lock', basicNoteType, 'Lease? → A lock', 'openFold'],
-  [fold('{{c1::Raft}} elects', 'See Raft'), '', clozeNoteType, '{{c1::Raft}} elects → See Raft', 'movedFold'],
-  [fold('Who elects?', '{{c1::Raft}} does'), '', clozeNoteType, 'Who elects?\n{{c1::Raft}} does → ', 'openFold'],
-  [fold('Lease?', 'A lock'), 'A lock', reversedNoteType, 'Lease? → A lock', 'movedFold'],
-  ['Lease', fold('A lock', 'A lease ends'), reversedNoteType, 'Lease → A lock\nA lease ends', 'openFold'],
-])('a note with the fields %j and %j', (front, back, type, card, remark) => {
+  [collapsible('{{c1::Raft}} elects', 'See Raft'), '', clozeNoteType, '{{c1::Raft}} elects → See Raft', 'movedFold'],
+  [collapsible('Who elects?', '{{c1::Raft}} does'), '', clozeNoteType, 'Who elects?\n{{c1::Raft}} does → ', 'openFold'],
+  [collapsible('Lease?', 'A lock'), 'A lock', reversedNoteType, 'Lease? → A lock', 'movedFold'],
+  ['Lease', collapsible('A lock', 'A lease ends'), reversedNoteType, 'Lease → A lock\nA lease ends', 'openFold'],
+])('a note with the fields %j and %j', (front, back, type, expectedCard, expectedWarning) => {
   test.each([
     ['package', () => unwrapValue(readPackageBytes(buildAnkiPackage([{ type, fields: [front, back] }])))],
     [
       'text export',
       () => unwrapValue(readCardFileText(`#separator:tab\n#html:true\n#notetype:${type.name}\n${front}\t${back}`)),
     ],
-  ])('in a %s hides its folded text or says that it cannot', async (_, read) => {
+  ])('in a %s, moves the collapsed text out of the question or warns that it can’t', async (_, read) => {
     const { cards, remarks } = await read();
-    expect(cards.map(({ text }) => `${text.prompt} → ${text.answer}`)).toEqual([card]);
-    expect(remarks.map(({ kind }) => kind).join()).toBe(remark);
+    expect(cards.map(({ text }) => `${text.prompt} → ${text.answer}`)).toEqual([expectedCard]);
+    expect(remarks.map(({ kind }) => kind).join()).toBe(expectedWarning);
   });
 });
 
-const question = `Lease? ${fold('Answer', 'Timed')}`;
+const question = `Lease? ${collapsible('Answer', 'Timed')}`;
 
 test.each([
   ['cards.csv', `Question,Answer\n${question},A lock`],
@@ -48,7 +50,7 @@ test.each([
   ['table.md', `| Question | Answer |\n|-|-|\n| ${question} | A lock |`],
   ['labels.md', 'Q: Lease?\n<details>\n<summary>Answer</summary>\n\nTimed\n\n</details>\n\nA: A lock'],
   ['obsidian.md', `#flashcards\n\n${question}\n?\nA lock`],
-])('a fold in a question of %s goes below the answer', async (name, text) => {
+])('collapsed text in a question in %s is moved below the answer', async (name, text) => {
   expect(await summariseCardFile(text, name)).toMatchObject({
     cards: ['Lease? → A lock\n\nTimed'],
     remarks: [expect.stringContaining('movedFold')],
@@ -56,11 +58,11 @@ test.each([
 });
 
 test.each([
-  ['Q: ', `What is \`${fold('a', 'b')}\``, '\nA: '],
-  ['Q: ', `What is this?\n\`\`\`html\n${fold('a', 'b')}\n\`\`\``, '\nA: '],
+  ['Q: ', `What is \`${collapsible('a', 'b')}\``, '\nA: '],
+  ['Q: ', `What is this?\n\`\`\`html\n${collapsible('a', 'b')}\n\`\`\``, '\nA: '],
   ['Q: ', 'What does <details> make?', '\nA: '],
-  ['Question,Answer\n', `What does ${fold('a', 'b')} make?`, ','],
-  ['#html:false\n', fold('a', 'b'), '\t'],
-])('a question about folds stays as it was typed: %j %j', async (start, asked, middle) => {
-  expect((await summariseCardFile(`${start}${asked}${middle}A fold`)).cards).toEqual([`${asked} → A fold`]);
+  ['Question,Answer\n', `What does ${collapsible('a', 'b')} make?`, ','],
+  ['#html:false\n', collapsible('a', 'b'), '\t'],
+])('a question about the details tag is left as it was typed: %j %j', async (prefix, prompt, separator) => {
+  expect((await summariseCardFile(`${prefix}${prompt}${separator}A fold`)).cards).toEqual([`${prompt} → A fold`]);
 });

@@ -9,14 +9,17 @@ const ROWS = [
   ['"Once" means?', 'no retries'],
 ] as const;
 
-const runs = ['---', '--', '::', '|', '||', '=>', '->', '=', ';;', '–', '—', '→', '###', '~'];
+const symbolSeparators = ['---', '--', '::', '|', '||', '=>', '->', '=', ';;', '–', '—', '→', '###', '~'];
 
-test.each([...runs, ...runs.map((run) => ` ${run} `), ' - ', ' / '])('%j separates the sides', async (separator) => {
-  const text = `\uFEFF${ROWS.map((sides) => sides.join(separator)).join('\r\n')}\r\n`;
-  expect((await summariseCardFile(text, 'terms.txt')).cards).toEqual(ROWS.map((sides) => sides.join(' → ')));
-});
+test.each([...symbolSeparators, ...symbolSeparators.map((symbol) => ` ${symbol} `), ' - ', ' / '])(
+  '%j separates the sides',
+  async (separator) => {
+    const text = `\uFEFF${ROWS.map((sides) => sides.join(separator)).join('\r\n')}\r\n`;
+    expect((await summariseCardFile(text, 'terms.txt')).cards).toEqual(ROWS.map((sides) => sides.join(' → ')));
+  },
+);
 
-test('an answer can have more lines and contain the separator, which is pointed out', async () => {
+test('an answer can span several lines or contain the separator, and both get a warning', async () => {
   expect(
     await summariseCardFile('Term---Definition\nLease---a lock\nthat ends, soon\nRule---three dashes: ---, typed'),
   ).toMatchObject({
@@ -33,7 +36,7 @@ test.each([
   ['etcd - https://etcd.io\nRaft - https://raft.github.io', ' - '],
   ['a;;tag\nb;hint;tag\nc;;tag', ';'],
   ['{{c1::Raft}} elects\n{{c1::Paxos}} proposes', '\t'],
-])('punctuation within the cells of %j is no separator', async (text, separator) => {
+])('punctuation inside the cells of %j isn’t treated as the separator', async (text, separator) => {
   expect((await summariseCardFile(text, 'cards.csv')).separators).toEqual([separator]);
 });
 
@@ -51,20 +54,20 @@ test('a separator that the learner types is taken literally', async () => {
 });
 
 test.each([
-  ...[' — ', '—', ' – ', ' - ', ' --- ', '---', ' --', '-- '].map((other) => [' -- ', other]),
+  ...[' — ', '—', ' – ', ' - ', ' --- ', '---', ' --', '-- '].map((variantSeparator) => [' -- ', variantSeparator]),
   [' - ', ' – '],
   [' — ', ' -- '],
   [' -> ', ' → '],
-])('among lines with %j, one with %j is its own card', async (usual, other) => {
-  const sides = [
+])('among lines that use %j, a line that uses %j is still a separate card', async (mainSeparator, variantSeparator) => {
+  const rows = [
     ['Quorum', 'Most'],
     ['Leader', 'Writes, then copies'],
     ['Read-only', 'No writes'],
     ['Lease', 'A lock'],
   ];
-  for (const odd of sides) {
-    const text = sides.map((row) => row.join(row === odd ? other : usual)).join('\n');
-    expect((await summariseCardFile(text)).cards).toEqual(sides.map((row) => row.join(' → ')));
+  for (const variantRow of rows) {
+    const text = rows.map((row) => row.join(row === variantRow ? variantSeparator : mainSeparator)).join('\n');
+    expect((await summariseCardFile(text)).cards).toEqual(rows.map((row) => row.join(' → ')));
   }
 });
 
@@ -74,8 +77,8 @@ test.each([
     line,
     'continued 3',
   ]),
-])('the preview says how the line %j was read', async (line, remark) => {
+])('the preview warns about how the line %j was read', async (line, warning) => {
   expect((await summariseCardFile(`Quorum -- Most\nLeader -- Writes\n${line}\nLog -- Entries`)).remarks).toEqual([
-    remark,
+    warning,
   ]);
 });

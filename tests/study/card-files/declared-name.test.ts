@@ -6,8 +6,8 @@ import { readPackageBytes } from '#tests/support/read-package.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const cards = [{ question: 'Owl?', answer: 'Hoots', title: 'A card' }];
-const json = JSON.stringify;
-const card = 'Q: Owl?\nA: Hoots\n';
+const toJson = JSON.stringify;
+const markdownCard = 'Q: Owl?\nA: Hoots\n';
 
 test.each([
   ['header.txt', 'Garden Birds', '#deck:Garden Birds\nOwl?\tHoots'],
@@ -15,16 +15,16 @@ test.each([
   ['column.csv', 'Wild birds', 'Deck,Question,Answer\nWild birds,Owl?,Hoots\nWild\u00a0birds,Gull?,Cries'],
   ['two-decks.csv', '', 'Deck,Question,Answer\nBirds,Owl?,Hoots\nTrees,Oak?,Acorns'],
   ['export.txt', '', serialiseAnkiNotes([{ guid: 'quorum-a', type: 'Basic', front: 'Owl?', back: 'Hoots', tags: [] }])],
-  ['wrapped.json', 'Birds', json({ deck: { deckName: 'Birds', cards } })],
-  ['decks.json', 'Nature', json({ title: 'Nature', decks: ['Birds', 'Trees'].map((name) => ({ name, cards })) })],
-  ['list.json', '', json(cards)],
-  ['matter.md', 'Birds: owls', `---\ntitle: "Birds: owls"\n---\n# Other\n${card}`],
-  ['heading.md', 'C# birds', `# **C#** birds\n\n${card}`],
-  ['generic.md', '', `# Flashcards\n\n${card}`],
-  ['chapters.md', '', `# Birds\n\n${card}\n# Trees\n\n${card}`],
+  ['wrapped.json', 'Birds', toJson({ deck: { deckName: 'Birds', cards } })],
+  ['decks.json', 'Nature', toJson({ title: 'Nature', decks: ['Birds', 'Trees'].map((name) => ({ name, cards })) })],
+  ['list.json', '', toJson(cards)],
+  ['matter.md', 'Birds: owls', `---\ntitle: "Birds: owls"\n---\n# Other\n${markdownCard}`],
+  ['heading.md', 'C# birds', `# **C#** birds\n\n${markdownCard}`],
+  ['generic.md', '', `# Flashcards\n\n${markdownCard}`],
+  ['chapters.md', '', `# Birds\n\n${markdownCard}\n# Trees\n\n${markdownCard}`],
   ['question.md', '', '# Owl?\n\nHoots'],
-])('%s declares the name "%s"', async (file, name, text) => {
-  expect((await unwrapValue(readCardFileText(text, file))).declaredName).toBe(name);
+])('%s declares the name "%s"', async (fileName, deckName, text) => {
+  expect((await unwrapValue(readCardFileText(text, fileName))).declaredName).toBe(deckName);
 });
 
 test.each([

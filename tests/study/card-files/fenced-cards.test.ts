@@ -5,52 +5,52 @@ const items = [
   { question: 'Lease?', answer: 'A lock' },
   { question: 'Quorum?', answer: 'Most' },
 ];
-const cards = ['Lease? → A lock', 'Quorum? → Most'];
-const fenced = (language: string, text: string): string => `\`\`\`${language}\n${text}\n\`\`\``;
-const json = fenced('json', JSON.stringify(items, null, 2));
+const expectedCards = ['Lease? → A lock', 'Quorum? → Most'];
+const codeFence = (language: string, text: string): string => `\`\`\`${language}\n${text}\n\`\`\``;
+const jsonBlock = codeFence('json', JSON.stringify(items, null, 2));
 
 test.each([
-  json,
-  json.replaceAll('`', '~').replaceAll('\n', '\r\n'),
+  jsonBlock,
+  jsonBlock.replaceAll('`', '~').replaceAll('\n', '\r\n'),
   JSON.stringify(items, null, 2),
-  fenced('', JSON.stringify({ cards: items })),
-  fenced('json', '[["Lease?", "A lock"], ["Quorum?", "Most"]]'),
-  fenced('csv', 'Question,Answer\nLease?,A lock\nQuorum?,Most'),
-  fenced('', 'Lease?\tA lock\nQuorum?\tMost'),
-  fenced('text', 'Lease? -- A lock\nQuorum? -- Most'),
-  fenced('markdown', 'Q: Lease?\nA: A lock\n\nQ: Quorum?\nA: Most'),
-])('the text around %j is left out and listed', async (block) => {
+  codeFence('', JSON.stringify({ cards: items })),
+  codeFence('json', '[["Lease?", "A lock"], ["Quorum?", "Most"]]'),
+  codeFence('csv', 'Question,Answer\nLease?,A lock\nQuorum?,Most'),
+  codeFence('', 'Lease?\tA lock\nQuorum?\tMost'),
+  codeFence('text', 'Lease? -- A lock\nQuorum? -- Most'),
+  codeFence('markdown', 'Q: Lease?\nA: A lock\n\nQ: Quorum?\nA: Most'),
+])('the text around %j is skipped with a warning', async (block) => {
   const text = `Sure, here are your cards:\n\n${block}\n\nGood luck, and do you want more?`;
   for (const name of ['', 'reply.txt', 'reply.md', 'reply.json']) {
     expect(await summariseCardFile(text, name)).toMatchObject({
-      cards,
+      cards: expectedCards,
       remarks: ['around 1', `around ${text.split('\n').length}`],
     });
   }
 });
 
 test.each([
-  `${json}\nEnjoy!`,
-  items.map((item, at) => `## Part ${at}\n${fenced('json', JSON.stringify([item]))}`).join('\n'),
-  `Cards:\n${json}\nCount them with:\n${fenced('sh', 'jq length cards.json')}`,
-])('%j gives all its cards', async (text) => {
-  expect(await summariseCardFile(text)).toMatchObject({ cards });
+  `${jsonBlock}\nEnjoy!`,
+  items.map((item, index) => `## Part ${index}\n${codeFence('json', JSON.stringify([item]))}`).join('\n'),
+  `Cards:\n${jsonBlock}\nCount them with:\n${codeFence('sh', 'jq length cards.json')}`,
+])('all the cards in %j are imported', async (text) => {
+  expect(await summariseCardFile(text)).toMatchObject({ cards: expectedCards });
 });
 
-test('a syntax error has the line number of the whole reply', async () => {
-  expect(await summariseCardFile(`Cards:\n\n${json.replace('?",', '?"')}`)).toMatchObject({ error: { line: 7 } });
-  expect(await summariseCardFile(`Cards:\n\n${json.slice(0, -10)}`)).toMatchObject({ error: { isCutOff: true } });
+test('a syntax error’s line number counts from the start of the whole chat reply', async () => {
+  expect(await summariseCardFile(`Cards:\n\n${jsonBlock.replace('?",', '?"')}`)).toMatchObject({ error: { line: 7 } });
+  expect(await summariseCardFile(`Cards:\n\n${jsonBlock.slice(0, -10)}`)).toMatchObject({ error: { isCutOff: true } });
 });
 
 test.each([
-  `## Format?\n${json}\n## Lease?\nA lock`,
-  `## Format\n${json}\n## Lease\nA lock`,
-  `## Format\nA list\n## Lease\n${json}`,
-  `Format -- A list\nLease -- Like this:\n${fenced('json', JSON.stringify(items))}\nLog -- Entries\nTerm -- A period`,
-  `Q: Format\nA: Like this:\n${json}\n\nQ: Lease\nA: A lock`,
-  `Format,"Like this:\n${json.replaceAll('"', '""')}\n"\nLease,A lock`,
-  `Format -- Like this:\n${fenced('json', '[[1, 2]]')}\nLease -- A lock`,
-])('the deck %j only has code in an answer', async (text) => {
+  `## Format?\n${jsonBlock}\n## Lease?\nA lock`,
+  `## Format\n${jsonBlock}\n## Lease\nA lock`,
+  `## Format\nA list\n## Lease\n${jsonBlock}`,
+  `Format -- A list\nLease -- Like this:\n${codeFence('json', JSON.stringify(items))}\nLog -- Entries\nTerm -- A period`,
+  `Q: Format\nA: Like this:\n${jsonBlock}\n\nQ: Lease\nA: A lock`,
+  `Format,"Like this:\n${jsonBlock.replaceAll('"', '""')}\n"\nLease,A lock`,
+  `Format -- Like this:\n${codeFence('json', '[[1, 2]]')}\nLease -- A lock`,
+])('in %j, the code block is part of an answer and isn’t read as the deck', async (text) => {
   expect((await summariseCardFile(text)).cards?.slice(0, 2)).toEqual([
     expect.stringMatching(/^Format/),
     expect.stringMatching(/^Lease/),

@@ -1,4 +1,7 @@
-/** What a field shows in Anki, sign by sign, against what our own parser makes of the Markdown that it has become. */
+/**
+ * Converts random HTML fields to Markdown, then checks that our Markdown parser shows the same characters with the same
+ * formatting as Anki would.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapeCardHtml } from '#study/card-files/side-html.ts';
@@ -10,68 +13,72 @@ import { emptyCardText } from '#content/own-cards/own-card.ts';
 
 interface Sample {
   readonly html: string;
-  /** Each visible sign, followed by its marks. */
+  /** Each visible character followed by its formatting marks. For example, a bold italic x is `['x', 'b', 'i']`. */
   readonly signs: readonly (readonly string[])[];
 }
 
-const signsOf = (text: string, marks: readonly string[] = []) =>
-  Array.from(text.replaceAll(/[\s\u2060]/g, ''), (sign) => [sign, ...marks]);
-const together = (samples: readonly Sample[]): Sample => ({
+/** Pairs each character with `marks`, skipping whitespace and word joiners (U+2060). */
+const toMarkedCharacters = (text: string, marks: readonly string[] = []) =>
+  Array.from(text.replaceAll(/[\s\u2060]/g, ''), (character) => [character, ...marks]);
+const concatSamples = (samples: readonly Sample[]): Sample => ({
   html: samples.map(({ html }) => html).join(''),
   signs: samples.flatMap(({ signs }) => signs),
 });
-const several = (sample: fc.Arbitrary<Sample>) => fc.array(sample, { minLength: 1, maxLength: 3 }).map(together);
-const around =
+const sequenceOf = (sample: fc.Arbitrary<Sample>) =>
+  fc.array(sample, { minLength: 1, maxLength: 3 }).map(concatSamples);
+/** Returns a function that wraps a sample's HTML in `start` and `end`, and adds `mark` to each of its characters. */
+const wrapWith =
   (start: string, end: string, mark?: string) =>
-  (inner: Sample): Sample => ({
-    html: start + inner.html + end,
-    signs: inner.signs.map((sign) => (mark === undefined ? sign : [...sign, mark])),
+  (innerSample: Sample): Sample => ({
+    html: start + innerSample.html + end,
+    signs: innerSample.signs.map((entry) => (mark === undefined ? entry : [...entry, mark])),
   });
-const inTag = (name: string, mark?: string) => around(`<${name}>`, `</${name}>`, mark);
+const wrapInTag = (tag: string, mark?: string) => wrapWith(`<${tag}>`, `</${tag}>`, mark);
 
-const words = fc
+const plainText = fc
   .array(fc.constantFrom('word', 'é', '日', '1', ' ', ' ', '1. ', '&lt;', '<b>', ...'*_~[]()<>&#$|!-+=.:"'), {
     minLength: 1,
     maxLength: 4,
   })
-  .map((pieces) => pieces.join('').replaceAll(/:+/g, ':').replace(/:$/, ':.'))
-  .map((text): Sample => ({ html: escapeCardHtml(text), signs: signsOf(text) }));
+  // Avoid creating `::`, which would start a hint inside a cloze.
+  .map((tokens) => tokens.join('').replaceAll(/:+/g, ':').replace(/:$/, ':.'))
+  .map((text): Sample => ({ html: escapeCardHtml(text), signs: toMarkedCharacters(text) }));
 const MARKS = ['b', 'i', 'u', 's', 'sup', 'mark'];
-const withMarks = (inner: fc.Arbitrary<Sample>) =>
-  several(
+const withMarks = (innerSamples: fc.Arbitrary<Sample>) =>
+  sequenceOf(
     fc.oneof(
-      inner,
-      fc.tuple(inner, fc.constantFrom(...MARKS)).map(([sample, mark]) => inTag(mark, mark)(sample)),
+      innerSamples,
+      fc.tuple(innerSamples, fc.constantFrom(...MARKS)).map(([sample, mark]) => wrapInTag(mark, mark)(sample)),
     ),
   );
-const marked = withMarks(
+const formattedText = withMarks(
   fc.oneof(
-    withMarks(words),
-    words.map(inTag('code', 'code')),
-    words.map(around('<a href="https://a.example/">', '</a>', 'a')),
+    withMarks(plainText),
+    plainText.map(wrapInTag('code', 'code')),
+    plainText.map(wrapWith('<a href="https://a.example/">', '</a>', 'a')),
   ),
 );
 const line = fc.oneof(
-  marked,
+  formattedText,
   withMarks(
     fc.oneof(
-      marked,
-      marked
-        .map(around('{{c1::x', 'x}}'))
-        .map(({ html, signs }) => ({ html, signs: [['x'], ...signs, ['x']].map((sign) => [...sign, 'gap']) })),
+      formattedText,
+      formattedText
+        .map(wrapWith('{{c1::x', 'x}}'))
+        .map(({ html, signs }) => ({ html, signs: [['x'], ...signs, ['x']].map((entry) => [...entry, 'gap']) })),
     ),
   ),
 );
 const row = fc
-  .tuple(line.map(inTag('td')), line.map(inTag('td')))
-  .map(together)
-  .map(inTag('tr'));
-const field = several(
+  .tuple(line.map(wrapInTag('td')), line.map(wrapInTag('td')))
+  .map(concatSamples)
+  .map(wrapInTag('tr'));
+const field = sequenceOf(
   fc.oneof(
-    line.map(around('', '<br>')),
-    fc.tuple(line, fc.constantFrom('p', 'div', 'h2', 'blockquote')).map(([sample, name]) => inTag(name)(sample)),
-    several(line.map(inTag('li'))).map(inTag('ul')),
-    several(row).map(inTag('table')),
+    line.map(wrapWith('', '<br>')),
+    fc.tuple(line, fc.constantFrom('p', 'div', 'h2', 'blockquote')).map(([sample, tag]) => wrapInTag(tag)(sample)),
+    sequenceOf(line.map(wrapInTag('li'))).map(wrapInTag('ul')),
+    sequenceOf(row).map(wrapInTag('table')),
   ),
 );
 
@@ -82,27 +89,32 @@ const marksByTag: Readonly<Record<string, string>> = {
   a: 'a',
   ...Object.fromEntries(MARKS.map((mark) => [mark, mark])),
 };
-function shownSigns(node: CardNode, marks: readonly string[]): Sample['signs'] {
-  if (node.kind === 'words') return signsOf(node.text, node.isCloze ? [...marks, 'gap'] : marks);
+function listRenderedCharacters(node: CardNode, marks: readonly string[]): Sample['signs'] {
+  if (node.kind === 'words') return toMarkedCharacters(node.text, node.isCloze ? [...marks, 'gap'] : marks);
   if (node.kind !== 'element') return [[node.kind]];
   const mark = marksByTag[node.tag];
-  return node.children.flatMap((child) => shownSigns(child, mark === undefined ? marks : [...marks, mark]));
+  return node.children.flatMap((child) => listRenderedCharacters(child, mark === undefined ? marks : [...marks, mark]));
 }
 
-const written = (signs: Sample['signs']) => signs.map(([sign, ...marks]) => [sign, ...new Set(marks.sort())].join(' '));
+/**
+ * Formats each character with its marks sorted and deduplicated, so that nesting order doesn't affect the comparison.
+ */
+const formatCharacters = (entries: Sample['signs']) =>
+  entries.map(([character, ...marks]) => [character, ...new Set(marks.sort())].join(' '));
 
-test('a field keeps its words, its gaps and its marks', async () => {
+test('a field keeps its text, clozes and formatting', async () => {
   await fc.assert(
     fc.asyncProperty(field, async ({ html, signs }) => {
       const { markup, texts } = unifyMarkup([await parseHtmlSide(html, async () => undefined)]);
       const text = { ...emptyCardText, markup, prompt: texts[0]?.text ?? '' };
-      const shown = buildCardSides({ id: ownCardId('key', 1), text }, true).prompt.flatMap(({ kind, runs }) =>
-        (kind === 'markdown'
-          ? parseCardMarkdown(runs, true)
-          : runs.map((run) => ({ kind: 'words' as const, ...run }))
-        ).flatMap((node) => shownSigns(node, kind === 'code' ? ['code'] : [])),
+      const renderedCharacters = buildCardSides({ id: ownCardId('key', 1), text }, true).prompt.flatMap(
+        ({ kind, runs }) =>
+          (kind === 'markdown'
+            ? parseCardMarkdown(runs, true)
+            : runs.map((run) => ({ kind: 'words' as const, ...run }))
+          ).flatMap((node) => listRenderedCharacters(node, kind === 'code' ? ['code'] : [])),
       );
-      expect(written(shown), text.prompt).toEqual(written(signs));
+      expect(formatCharacters(renderedCharacters), text.prompt).toEqual(formatCharacters(signs));
     }),
     { seed: 1, numRuns: 300 },
   );

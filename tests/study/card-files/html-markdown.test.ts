@@ -4,14 +4,14 @@ import { convertFormulasToTags } from '#study/card-files/formula-tags.ts';
 import { parseHtmlSide } from '#study/card-files/sides.ts';
 import { findClozeNumbers } from '#content/own-cards/clozes.ts';
 
-const ID = 'a'.repeat(32);
-const read = (html: string) => parseHtmlSide(html, async (name) => (name === 'here.png' ? ID : undefined));
+const IMAGE_ID = 'a'.repeat(32);
+const parseSide = (html: string) => parseHtmlSide(html, async (name) => (name === 'here.png' ? IMAGE_ID : undefined));
 
 test.each([
   ['<b>Bold </b>and <i>so</i> <s>mutex</s> lease', '**Bold** and *so* ~~mutex~~ lease'],
   ['<b>Note:</b>this, 2*3', '<b>Note:</b>this, 2\\*3'],
   ['<b>spec:</b><div>&nbsp; replicas: 3</div>', '**spec:**\n\u00a0\u00a0replicas: 3'],
-  // A release that knows no lettered lists shows these letters after its bullets.
+  // Releases that don't support lettered lists show these letters after the bullets.
   ['<ol type=A><li>acks=0<li>acks=all</ol>', '- A.\u00a0acks=0\n- B.\u00a0acks=all'],
   [
     '<style>li::before{content:counter(x, lower-alpha)}</style><ul style="list-style:none"><li>One</ul>',
@@ -19,7 +19,7 @@ test.each([
   ],
   ['--- <b>a/file</b>', '\\--- **a/file**'],
   ['<div class=gutter>1</div><pre>if x:</pre><div class=gutter>2</div><pre>  y</pre>', '```\nif x:\n  y\n```'],
-  ['<pre>x<img src=here.png></pre>', `\`\`\`\nx\n\`\`\`\n\n![](image:${ID})`],
+  ['<pre>x<img src=here.png></pre>', `\`\`\`\nx\n\`\`\`\n\n![](image:${IMAGE_ID})`],
   [
     '<table><tr><td><blockquote>5</blockquote><td><code>a<br>b</code></table>',
     '|  |  |\n| --- | --- |\n| 5 | `a`<br>`b` |',
@@ -38,7 +38,7 @@ test.each([
   ['<pre><code class=language-py>if x:\n  <b>y</b></code></pre>', '```py\nif x:\n  y\n```'],
   ['<style>p.c {font: 9px Courier}</style><p class=c>if x:</p><p class=c>&nbsp; y</p>', '```\nif x:\n  y\n```'],
   ['\\(a_1 &lt; b\\) costs $5\\[x<br>+ y\\]', '$a_1 < b$ costs \\$5$$x + y$$'],
-  ['<img src=here.png><img src="https://a.example/b.png">', `![](image:${ID})![](https://a.example/b.png)`],
+  ['<img src=here.png><img src="https://a.example/b.png">', `![](image:${IMAGE_ID})![](https://a.example/b.png)`],
   ['<b>A</b> {{c1::std:<!-- -->:move}}', '**A** {{c1::std:{{c0::}}:move}}'],
   ['<b>if</b> x:<br>&nbsp;&nbsp;&nbsp; y', '**if** x:\n\u00a0\u00a0\u00a0\u00a0y'],
   ['[latex]{\\bf Prior:} 5\\% of $x_0$\\\\<br>so \\emph{far}[/latex]', '**Prior:** 5% of $x_0$\nso *far*'],
@@ -61,7 +61,7 @@ test.each([
   ['[latex] What is learning? [/latex]', 'What is learning?'],
   ['[latex]\\frac{a}{b}[/latex]', '$$\\frac{a}{b}$$'],
 ])('%j becomes Markdown', async (html, markdown) => {
-  expect((await read(html)).markdown?.text).toBe(markdown);
+  expect((await parseSide(html)).markdown?.text).toBe(markdown);
 });
 
 test.each([
@@ -72,13 +72,13 @@ test.each([
   '<div>One</div><div><code>two</code></div>',
   '<span style="color: red">$5 or $6</span>',
   'Use `kubectl`<br>&nbsp;&nbsp; twice',
-])('%j has no formatting, and stays plain', async (html) => {
-  expect((await read(html)).markdown).toBeUndefined();
+])('%j has no formatting, so it stays plain text', async (html) => {
+  expect((await parseSide(html)).markdown).toBeUndefined();
 });
 
-test('whatever the tags, no word is lost and the gaps are those of the plain text', async () => {
+test('whatever the tags, no word is lost and the Markdown has the same clozes as the plain text', async () => {
   const tags = ['b', 'i', 'p', 'div', 'ul', 'li', 'table', 'tr', 'td', 'pre', 'code', 'h2', 'blockquote', 'sup'];
-  const piece = fc.constantFrom(
+  const htmlFragment = fc.constantFrom(
     ...tags.flatMap((tag) => [`<${tag}>`, `</${tag}>`]),
     '<br>',
     '<hr>',
@@ -88,27 +88,29 @@ test('whatever the tags, no word is lost and the gaps are those of the plain tex
     '\\(y\\)',
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(piece, { maxLength: 12 }), async (pieces) => {
-      const { plain, markdown = plain } = await read(pieces.map((each, index) => `${each}w${index}w`).join(''));
-      expect(new Set(markdown.text.match(/w\d+w/g)).size).toBe(pieces.length);
+    fc.asyncProperty(fc.array(htmlFragment, { maxLength: 12 }), async (fragments) => {
+      const { plain, markdown = plain } = await parseSide(
+        fragments.map((fragment, index) => `${fragment}w${index}w`).join(''),
+      );
+      expect(new Set(markdown.text.match(/w\d+w/g)).size).toBe(fragments.length);
       expect(findClozeNumbers(markdown.text)).toEqual(findClozeNumbers(plain.text));
     }),
     { seed: 1, numRuns: 500 },
   );
 });
 
-test('tags that are never closed cannot overflow the stack', async () => {
-  expect((await read(`${'<b><div>'.repeat(20_000)}deep`)).plain.text).toBe('deep');
+test('unclosed tags can’t overflow the stack', async () => {
+  expect((await parseSide(`${'<b><div>'.repeat(20_000)}deep`)).plain.text).toBe('deep');
 });
 
-test('a formula that is never closed cannot overflow the stack either', () => {
+test('an unclosed formula can’t overflow the stack', () => {
   const html = `\\(${'a'.repeat(15_000_000)}`;
   expect(convertFormulasToTags(html) === html).toBe(true);
 });
 
-test('a table keeps its rows and columns if a cell holds another table', async () => {
-  const inner = '<table><tr><td>1</td><td>2</td></tr><tr><td>3</td></tr></table>';
-  const html = `<table><tr><td>a</td><td>b</td></tr><tr><td>c</td><td>${inner}</td></tr></table>`;
+test('a table keeps its rows and columns if a cell contains another table', async () => {
+  const innerTable = '<table><tr><td>1</td><td>2</td></tr><tr><td>3</td></tr></table>';
+  const html = `<table><tr><td>a</td><td>b</td></tr><tr><td>c</td><td>${innerTable}</td></tr></table>`;
   const { markdown } = await parseHtmlSide(html, async () => undefined);
   expect(markdown?.text.split('\n').slice(2)).toEqual(['| a | b |', '| c | 1 2<br>3 |']);
 });

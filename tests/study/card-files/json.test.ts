@@ -17,7 +17,7 @@ test.each([
   '{"Lease?": "A lock", "Quorum?": "Most"}',
   '// My deck\n[{"q": "Lease?", "a": "A lock",}, {"q": "Quorum?", "a": "Most"},]',
   '```json\n[{"q": "Lease?", "a": "A lock"}, {"q": "Quorum?", "a": "Most"}]\n```\n',
-])('%j gives its cards, as a file or pasted', async (text) => {
+])('%j is imported as cards, whether it’s a file or pasted text', async (text) => {
   for (const name of ['cards.json', 'cards.txt', '']) {
     expect(await summariseCardFile(text, name)).toMatchObject({
       cards: ['Lease? → A lock', 'Quorum? → Most'],
@@ -26,9 +26,9 @@ test.each([
   }
 });
 
-test('values stay as they were typed', async () => {
+test('values are kept exactly as they were typed', async () => {
   const answers = ['1.10', '12345678901234567890', '0', 'false', '"List<T> and *x*"', '["one", "two"]'];
-  const text = `[${answers.map((answer, at) => `{"q": ${at}, "a": ${answer}, "__proto__": "x"}`).join()}]`;
+  const text = `[${answers.map((answer, index) => `{"q": ${index}, "a": ${answer}, "__proto__": "x"}`).join()}]`;
   expect((await summariseCardFile(text)).cards).toEqual([
     '0 → 1.10',
     '1 → 12345678901234567890',
@@ -46,11 +46,11 @@ test.each([
     '{"decks": [{"name": "Locks", "cards": [{"q": "Lease?", "a": "A lock"}]}, {"name": "Raft", "cards": [{"q": "Term?", "a": "A period"}]}]}',
     ['Lease? → A lock #Locks', 'Term? → A period #Raft'],
   ],
-])('%j gives tags', async (text, cards) => {
+])('tags are read from %j', async (text, cards) => {
   expect(await summariseCardFile(text)).toMatchObject({ cards });
 });
 
-test('whatever gives no card is pointed out', async () => {
+test('anything that doesn’t produce a card gets a warning', async () => {
   const text =
     '{"cards": [{"q": "Lease?", "a": "A lock"}, {"q": "Term?", "a": null}, "Hi"], "users": [{"id": 1, "name": "Ana"}]}';
   expect((await summariseCardFile(text)).remarks?.toSorted()).toEqual(['noAnswer 2', 'notCard 3', 'otherList 0']);
@@ -75,7 +75,7 @@ test.each([
     JSON.stringify(Array.from({ length: MAX_IMPORT_CARDS + 1 }, (_, q) => ({ q, a: 'x' }))),
     'tooMany',
   ],
-])('JSON with %s is rejected with its cause', async (_, text, error) => {
+])('JSON with %s is rejected with a specific error', async (_, text, error) => {
   expect(await summariseCardFile(text, 'cards.json')).toMatchObject({ error });
 });
 
@@ -83,6 +83,6 @@ test.each([
   ['{"a": 1}\tAn object', '{"a": 1} → An object'],
   ['{"a": 1 lacks?\tA brace', '{"a": 1 lacks? → A brace'],
   ['["a"];A list', '["a"] → A list'],
-])('%j is a row that asks about JSON', async (text, card) => {
+])('%j is read as a table row about JSON, not as JSON', async (text, card) => {
   expect((await summariseCardFile(text)).cards).toEqual([card]);
 });

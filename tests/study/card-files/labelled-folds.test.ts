@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { summariseCardFile } from '#tests/support/card-files.ts';
 
-/** Two folds, of which the second asks about a term. */
-function foldsOf(question: string, answer: string): string {
-  const fold = `<details>\n<summary>${question}</summary>\n\n${answer}\n</details>\n\n`;
-  return fold + fold.replace('Lease', 'Term');
+/** Builds two `<details>` elements. The second is a copy of the first with "Lease" replaced by "Term". */
+function buildTwoCollapsibles(question: string, answer: string): string {
+  const collapsible = `<details>\n<summary>${question}</summary>\n\n${answer}\n</details>\n\n`;
+  return collapsible + collapsible.replace('Lease', 'Term');
 }
 
 test.each([
@@ -18,15 +18,17 @@ test.each([
   ['Q: Lease?', '**A:**\n- a lock\n- a timer', 'Lease? → - a lock\n- a timer'],
   ['\nQ: Lease?\n', 'A: A lock', 'Lease? → A lock'],
 ])('the labels of %j and %j are removed', async (question, answer, card) => {
-  expect(await summariseCardFile(foldsOf(question, answer), 'deck.md')).toMatchObject({
+  expect(await summariseCardFile(buildTwoCollapsibles(question, answer), 'deck.md')).toMatchObject({
     cards: [card, card.replace('Lease', 'Term')],
     remarks: [],
   });
 });
 
 test.each(['A: one\nB: two', 'A. Lincoln', 'a:hover', 'A lock', '**Answer** the call', 'Back: the other side'])(
-  'the answer %j has no label',
+  'no label is stripped from the answer %j',
   async (answer) => {
-    expect((await summariseCardFile(foldsOf('Lease?', answer), 'deck.md')).cards?.[0]).toBe(`Lease? → ${answer}`);
+    expect((await summariseCardFile(buildTwoCollapsibles('Lease?', answer), 'deck.md')).cards?.[0]).toBe(
+      `Lease? → ${answer}`,
+    );
   },
 );

@@ -5,11 +5,12 @@ import { readMarkdownCards } from '#study/card-files/markdown/markdown-cards.ts'
 import { markdownStyles } from '#study/card-files/markdown/card-styles.ts';
 import { readMarkdownText } from '#tests/support/card-files.ts';
 
-const ID = 'a'.repeat(32);
-const read = (text: string) =>
-  readMarkdownText(text, { findImage: async (name) => (name.endsWith('here.png') ? ID : undefined) });
-const sides = async (text: string) =>
-  (await read(text))?.cards.map(({ text }) => `${text.prompt} ${text.isReversed ? '↔' : '→'} ${text.answer}`);
+const IMAGE_ID = 'a'.repeat(32);
+const readNotes = (text: string) =>
+  readMarkdownText(text, { findImage: async (name) => (name.endsWith('here.png') ? IMAGE_ID : undefined) });
+/** Reads the Markdown and formats each card as "question → answer", or with ↔ if it's also asked in reverse. */
+const readCardSummaries = async (markdown: string) =>
+  (await readNotes(markdown))?.cards.map(({ text }) => `${text.prompt} ${text.isReversed ? '↔' : '→'} ${text.answer}`);
 
 test.each([
   ['headings', '# Deck\n\n## Quorum?\n\nMost, so sets overlap.\n\n---\n\n## Lease? ##\nA lock.\n'],
@@ -96,9 +97,9 @@ test.each([
     'folds',
     '# Deck\n## Part\n<details>\n<summary>Quorum?</summary><br><b>\nMost, so sets overlap.</b></details>\n<details><summary>Lease?</summary>\n\nA lock.\n</details>',
   ],
-])('a file with %s gives the same cards, and is recognised when it is pasted', async (_, text) => {
-  expect(await sides(text)).toEqual(['Quorum? → Most, so sets overlap.', 'Lease? → A lock.']);
-  expect(await sides(`\n\n${text}\n\n\n`)).toEqual(await sides(text));
+])('a file with %s gives the same cards, and is recognised as Markdown when pasted', async (_, text) => {
+  expect(await readCardSummaries(text)).toEqual(['Quorum? → Most, so sets overlap.', 'Lease? → A lock.']);
+  expect(await readCardSummaries(`\n\n${text}\n\n\n`)).toEqual(await readCardSummaries(text));
   expect(isMarkdown({ name: '', text })).toBe(true);
 });
 
@@ -119,7 +120,7 @@ test.each([
   ['## Why?\n<details><summary>Answer</summary>\n\nSo\n</details>', ['Why? → So']],
   [
     '## Why?\n![[here.png|300]] ![a](img/here.png) [[Page|it]] <strong>\\(x^2\\)</strong> `[[a]]`',
-    [`Why? → ![](image:${ID}) ![a](image:${ID}) it <b>$x^2$</b> \`[[a]]\``],
+    [`Why? → ![](image:${IMAGE_ID}) ![a](image:${IMAGE_ID}) it <b>$x^2$</b> \`[[a]]\``],
   ],
   ['## Why?\n\\\\(n\\\\) in \\\\[a\\_1 \\\\\\\\ b\\\\]', ['Why? → $n$ in $$a_1 \\\\ b$$']],
   ['## Why?\n\\(O(n)\\) \\(see below\\) \\[1\\]', ['Why? → $O(n)$ \\(see below\\) \\[1\\]']],
@@ -196,10 +197,10 @@ test.each([
     '## Why?\n<div>\n  <div>\n    \\[x^2\\]\n  </div>\n  <div>\n    - <b>a</b>\n      - b\n  </div>\n</div>',
     ['Why? → $$x^2$$\n\n\n- <b>a</b>\n  - b'],
   ],
-  ['## Why?\n![](here.png){width=50%}', [`Why? → ![](image:${ID})`]],
+  ['## Why?\n![](here.png){width=50%}', [`Why? → ![](image:${IMAGE_ID})`]],
   ['## White?\nIt is #fff\n## Once?\n```\n#pragma\n```', ['White? → It is #fff', 'Once? → ```\n#pragma\n```']],
-])('%j is read as its author meant it', async (text, cards) => {
-  expect(await sides(text)).toEqual(cards);
+])('%j is read as its author intended', async (text, cards) => {
+  expect(await readCardSummaries(text)).toEqual(cards);
 });
 
 test.each([
@@ -209,8 +210,8 @@ test.each([
   'title:: Raft\ntags:: consensus\n\n- A note\n  collapsed:: true',
   '# Tool\n## What is it?\nA tool.\n## Installation\nRun it.\n## Options\nNone.\n## 🤝 Contributing\nPlease do.',
   `# Terms\n## Scope\n${'Long words. '.repeat(110)}\n## Liability\n${'Long words. '.repeat(110)}`,
-])('%j gives no fragments unless the learner chooses a style', async (text) => {
-  expect((await read(text))?.cards ?? []).toEqual([]);
+])('%j isn’t split into cards unless the learner chooses a style', async (text) => {
+  expect((await readNotes(text))?.cards ?? []).toEqual([]);
 });
 
 test.each([
@@ -220,25 +221,27 @@ test.each([
   'Why?\tSo\tk8s::net\nHow?\tThus\tk8s::dns',
   'Why?,So,k8s::net\nHow?,Thus,k8s::dns',
   '{{c1::Raft}} elects\n{{c1::Paxos}} too',
-])('%j stays a table', (text) => {
+])('%j is treated as a table, not as Markdown', (text) => {
   expect(isMarkdown({ name: '', text })).toBe(false);
 });
 
-test('headings and Obsidian’s tags become tags, and text or pictures that are left out are named by their line', async () => {
-  const headed = await read('---\ntags: [ops]\n---\n# On call\nAn introduction.\n## Why?\nSo ![](gone.png)\n## How?\n');
-  expect(headed?.cards.map(({ text }) => text.tags)).toEqual([['ops', 'On-call']]);
-  expect(headed?.remarks.map(({ row, kind }) => `${row.number} ${kind}`)).toEqual([
+test('headings and Obsidian tags become tags, and skipped text or images are reported with their line numbers', async () => {
+  const headingsResult = await readNotes(
+    '---\ntags: [ops]\n---\n# On call\nAn introduction.\n## Why?\nSo ![](gone.png)\n## How?\n',
+  );
+  expect(headingsResult?.cards.map(({ text }) => text.tags)).toEqual([['ops', 'On-call']]);
+  expect(headingsResult?.remarks.map(({ row, kind }) => `${row.number} ${kind}`)).toEqual([
     '6 media',
     '8 noAnswer',
     '5 noCard',
   ]);
-  expect((await read('a :: b #flashcard #aws/vpc'))?.cards.map(({ text }) => text.tags)).toEqual([['aws::vpc']]);
-  const tagged = await read('#flashcards/aws/vpc\na::b\n\n#flashcards/k8s\nc::d');
-  expect(tagged?.cards.map(({ text }) => text.tags)).toEqual([['aws::vpc'], ['k8s']]);
+  expect((await readNotes('a :: b #flashcard #aws/vpc'))?.cards.map(({ text }) => text.tags)).toEqual([['aws::vpc']]);
+  const tagsResult = await readNotes('#flashcards/aws/vpc\na::b\n\n#flashcards/k8s\nc::d');
+  expect(tagsResult?.cards.map(({ text }) => text.tags)).toEqual([['aws::vpc'], ['k8s']]);
 });
 
-const named = async (text: string) =>
-  (await read(text))?.remarks.map(({ row, kind, detail = '' }) => `${row.number} ${kind} ${detail}`.trim());
+const readWarnings = async (text: string) =>
+  (await readNotes(text))?.remarks.map(({ row, kind, detail = '' }) => `${row.number} ${kind} ${detail}`.trim());
 
 test.each([
   ['## Why?\nWith <!-- and\n\n## How?\nSo <!-- an aside -->', 2, ['4 aside an aside', '2 openMark <!--']],
@@ -257,34 +260,35 @@ test.each([
   ['## Why?\n<details>\n<summary>Show Answer</summary>\n\nSo\n</details>', 1, []],
   ['## Why?\n<div><img src=\n  "here.png"></div>', 1, []],
   ['a::b <!--SR:!soon,3,250-->', 1, ['1 aside SR:!soon,3,250']],
-])('%j gives %i cards, and names what is wrong by its line', async (text, count, remarks) => {
-  expect([(await read(text))?.cards.length, await named(text)]).toEqual([count, remarks]);
+])('%j gives %i cards, and reports any problems with their line numbers', async (text, cardCount, warnings) => {
+  expect([(await readNotes(text))?.cards.length, await readWarnings(text)]).toEqual([cardCount, warnings]);
 });
 
-test('the headings of sections become tags in every style', async () => {
-  const tags = async (cards: string) => (await read(`# Ops\n\nLocks\n-----\n\n${cards}`))?.cards[0]?.text.tags;
-  for (const cards of ['Q: Why?\nA: So', 'Why?::So', '- Why? #card\n  - So', '**Why?**\nSo\n\n**How?**\nThus']) {
-    expect(await tags(cards)).toEqual(['Ops::Locks']);
+test('section headings become tags in every style', async () => {
+  const readTags = async (markdown: string) =>
+    (await readNotes(`# Ops\n\nLocks\n-----\n\n${markdown}`))?.cards[0]?.text.tags;
+  for (const markdown of ['Q: Why?\nA: So', 'Why?::So', '- Why? #card\n  - So', '**Why?**\nSo\n\n**How?**\nThus']) {
+    expect(await readTags(markdown)).toEqual(['Ops::Locks']);
   }
 });
 
-test('text without any marks is not refused, and gives cards once the learner chooses a style', async () => {
+test('text without any markup isn’t rejected, and gives cards once the learner chooses a style', async () => {
   const text = 'Lease\nA lock\n\nQuorum\n\nMost';
-  expect(await read(text)).toMatchObject({ cards: [], styles: { counts: new Map([['paragraphs', 2]]) } });
+  expect(await readNotes(text)).toMatchObject({ cards: [], styles: { counts: new Map([['paragraphs', 2]]) } });
   expect((await readMarkdownText(text, { style: 'paragraphs' }))?.cards.map((card) => card.text)).toMatchObject([
     { prompt: 'Lease', answer: 'A lock' },
     { prompt: 'Quorum', answer: 'Most' },
   ]);
 });
 
-test('a block of code stays one, however long it is', async () => {
-  const found = await read(`## Why?\n\`\`\`\n${'## a\n'.repeat(4500)}\`\`\`\n## How?\nSo`);
-  expect([found?.cards.length, found?.remarks]).toEqual([2, []]);
+test('a code block is never split, however long it is', async () => {
+  const result = await readNotes(`## Why?\n\`\`\`\n${'## a\n'.repeat(4500)}\`\`\`\n## How?\nSo`);
+  expect([result?.cards.length, result?.remarks]).toEqual([2, []]);
 });
 
-test('the learner can choose another style, and is told how many cards each gives', async () => {
+test('the learner can choose another style, and sees how many cards each style gives', async () => {
   const text = '## Why?\na::b\nc:::d\n\n## How?\nSo';
-  expect((await read(text))?.styles).toEqual({
+  expect((await readNotes(text))?.styles).toEqual({
     guessed: ['headings'],
     counts: new Map([
       ['headings', 2],
@@ -297,7 +301,8 @@ test('the learner can choose another style, and is told how many cards each give
   ]);
 });
 
-const day = (date: string) => Date.parse(date) / 86_400_000;
+const toDayNumber = (date: string) => Date.parse(date) / 86_400_000;
+// Each schedule has the card's variant, its stability, the date of its last review and its due date.
 test.each([
   ['a::b\n<!--SR:!2027-01-01,200,270-->', [['front', 200, '2026-06-15', '2027-01-01']]],
   ['a:::b <!--SR:!2000-01-01,1,250!2026-12-01,10,250-->', [['back', 10, '2026-11-21', '2026-12-01']]],
@@ -311,34 +316,34 @@ test.each([
     [['front', 11.5, '2026-11-20', '2026-12-01']],
   ],
 ] as const)('%j keeps its schedule', async (text, schedules) => {
-  expect(await read(text)).toMatchObject({
+  expect(await readNotes(text)).toMatchObject({
     remarks: [],
     cards: [
       {
-        schedules: schedules.map(([part, stability, last, due]) => ({
+        schedules: schedules.map(([part, stability, lastDate, dueDate]) => ({
           part,
-          memory: { stability, lastDay: day(last), dueDay: day(due) },
+          memory: { stability, lastDay: toDayNumber(lastDate), dueDay: toDayNumber(dueDate) },
         })),
       },
     ],
   });
 });
 
-test('too many cards are refused before any is made, and before the whole file is read', async () => {
-  const fractions: number[] = [];
-  const pictures: string[] = [];
-  const found = await readMarkdownCards([{ name: 'a.md', text: '## Why?\n![](a.png)\n'.repeat(200_000) }], {
-    findImage: async (name) => void pictures.push(name),
-    pause: async (fraction) => void fractions.push(fraction),
+test('a file with too many cards is rejected before any card is built, and before the whole file is read', async () => {
+  const progressValues: number[] = [];
+  const requestedImages: string[] = [];
+  const result = await readMarkdownCards([{ name: 'a.md', text: '## Why?\n![](a.png)\n'.repeat(200_000) }], {
+    findImage: async (name) => void requestedImages.push(name),
+    pause: async (fraction) => void progressValues.push(fraction),
     now: { at: 0, offset: 0 },
   });
-  expect([found, pictures]).toEqual([{ ok: false, error: 'tooMany' }, []]);
-  // Reading the lines is the first half of the work.
-  expect(Math.max(...fractions)).toBeLessThan(0.1);
+  expect([result, requestedImages]).toEqual([{ ok: false, error: 'tooMany' }, []]);
+  // Reading the lines takes the progress from 0 to 0.5, so less than a fifth of them were read.
+  expect(Math.max(...progressValues)).toBeLessThan(0.1);
 });
 
-test('in any style, each word of a file is on a card, in a tag or in a passage that is named', async () => {
-  const starts = fc.constantFrom(
+test('in any style, every word of a file ends up on a card, in a tag or in a passage that gets a warning', async () => {
+  const linePrefixes = fc.constantFrom(
     ...[
       '',
       '',
@@ -372,25 +377,30 @@ test('in any style, each word of a file is on a card, in a tag or in a passage t
   );
   const styles = fc.constantFrom(undefined, ...markdownStyles);
   await fc.assert(
-    fc.asyncProperty(fc.array(starts, { maxLength: 10 }), styles, async (parts, style) => {
-      const text = parts.map((start, index) => `${start}w${index}w`).join('\n');
-      const found = await readMarkdownText(text, { style });
-      if (found === null || found.remarks.some(({ kind }) => kind === 'unknownFile')) return;
-      const told = JSON.stringify([found.cards.map((card) => card.text), found.remarks.map(({ detail }) => detail)]);
-      // A passage that is left out reaches at most to the next card.
-      const starting = [
-        ...found.cards.map(({ row }) => [row.number, false] as const),
-        ...found.remarks.flatMap(({ row, kind }) => (/^no[A-Z]/.test(kind) ? [[row.number, true] as const] : [])),
-      ].sort((one, other) => one[0] - other[0]);
-      const isLeftOut = (number: number) => starting.findLast(([start]) => start <= number)?.[1] === true;
-      // The heading of a section without cards is no loss.
-      const isSection = (line: string) => line.startsWith('##') || `\n\n${text}`.includes(`\n\n${line}\n---`);
-      const lost = text
+    fc.asyncProperty(fc.array(linePrefixes, { maxLength: 10 }), styles, async (prefixes, style) => {
+      // Each line gets a unique word, such as `w3w`, to search for in the result.
+      const text = prefixes.map((prefix, index) => `${prefix}w${index}w`).join('\n');
+      const result = await readMarkdownText(text, { style });
+      if (result === null || result.remarks.some(({ kind }) => kind === 'unknownFile')) return;
+      const outputText = JSON.stringify([
+        result.cards.map((card) => card.text),
+        result.remarks.map(({ detail }) => detail),
+      ]);
+      // Each entry is `[firstLine, isSkipped]`. A skipped passage extends no further than the next card.
+      const passageStarts = [
+        ...result.cards.map(({ row }) => [row.number, false] as const),
+        ...result.remarks.flatMap(({ row, kind }) => (/^no[A-Z]/.test(kind) ? [[row.number, true] as const] : [])),
+      ].sort((a, b) => a[0] - b[0]);
+      const isSkipped = (lineNumber: number) => passageStarts.findLast(([start]) => start <= lineNumber)?.[1] === true;
+      // It's fine to lose the heading of a section that has no cards.
+      const isHeading = (line: string) => line.startsWith('##') || `\n\n${text}`.includes(`\n\n${line}\n---`);
+      const lostLines = text
         .split('\n')
         .filter(
-          (line, index) => !isLeftOut(index + 1) && !isSection(line) && !told.includes(/w\dw/.exec(line)?.[0] ?? ''),
+          (line, index) =>
+            !isSkipped(index + 1) && !isHeading(line) && !outputText.includes(/w\dw/.exec(line)?.[0] ?? ''),
         );
-      expect(lost).toEqual([]);
+      expect(lostLines).toEqual([]);
     }),
     { seed: 1, numRuns: 1500 },
   );
@@ -414,6 +424,6 @@ test.each([
   ['Lease?\n. . .\nLock\n# Quorum?\n. . .\nMost', ['Lease? → Lock', '# Quorum? → Most']],
   ['# Lease?\n. . .\nLock\n## Why\n. . .\nCrashes', ['# Lease? → Lock\n## Why\n. . .\nCrashes']],
   ['# Lease?\n. . .\n# Lock\n\n---\n# Quorum?\n. . .\n# Most', ['# Lease? → # Lock', '# Quorum? → # Most']],
-])('a heading begins a slide, unless it is part of an answer (%#)', async (text, cards) => {
-  expect(await sides(text)).toEqual(cards);
+])('a heading starts a slide, unless it’s part of an answer (%#)', async (text, cards) => {
+  expect(await readCardSummaries(text)).toEqual(cards);
 });

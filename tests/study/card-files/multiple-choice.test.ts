@@ -3,18 +3,20 @@ import { readCardFileText, summariseCardFile } from '#tests/support/card-files.t
 import { unwrapValue } from '#tests/support/stores.ts';
 
 const options = ['Follower', 'Leader', 'Client'];
-const lettered = { A: 'Follower', B: 'Leader', C: 'Client' };
-const each = (make: (text: string, isCorrect: boolean, at: number) => unknown) =>
-  options.map((text, at) => make(text, at === 1, at));
-const quiz = (...items: object[]): string => JSON.stringify(items.map((item) => ({ question: 'Who?', ...item })));
-const answersOf = async (...file: Parameters<typeof summariseCardFile>) =>
-  (await summariseCardFile(...file)).cards?.map((card) => card.replace('Who? → ', ''));
+const letteredOptions = { A: 'Follower', B: 'Leader', C: 'Client' };
+/** Maps each of the `options` to one quiz format's representation. The second option, Leader, is the correct one. */
+const mapOptions = (toOption: (text: string, isCorrect: boolean, index: number) => unknown) =>
+  options.map((text, index) => toOption(text, index === 1, index));
+const buildQuizJson = (...items: object[]): string =>
+  JSON.stringify(items.map((item) => ({ question: 'Who?', ...item })));
+const readAnswers = async (...args: Parameters<typeof summariseCardFile>) =>
+  (await summariseCardFile(...args)).cards?.map((card) => card.replace('Who? → ', ''));
 
 test.each<object>([
-  { answers: each((text, correct) => ({ text, correct })) },
-  { answerOptions: each((answerText, isCorrect, id) => ({ id, answerText, isCorrect })) },
-  { choices: each((text, isCorrect) => ({ text, is_correct: Number(isCorrect), explanation: '' })) },
-  { options: each((text, isCorrect) => [text, isCorrect]) },
+  { answers: mapOptions((text, correct) => ({ text, correct })) },
+  { answerOptions: mapOptions((answerText, isCorrect, id) => ({ id, answerText, isCorrect })) },
+  { choices: mapOptions((text, isCorrect) => ({ text, is_correct: Number(isCorrect), explanation: '' })) },
+  { options: mapOptions((text, isCorrect) => [text, isCorrect]) },
   { options: { Follower: false, Leader: true } },
   { answers: options, correctAnswer: 'Leader' },
   { options, correct: 'b' },
@@ -22,19 +24,19 @@ test.each<object>([
   { options, a: 'B) Leader' },
   { options, answers: ['B'] },
   { options, correct: [false, true, false] },
-  { options: lettered, answer: 'B' },
-  { answers: lettered, correct_answer: 'Option B' },
-  { ...lettered, answer: 'B' },
+  { options: letteredOptions, answer: 'B' },
+  { answers: letteredOptions, correct_answer: 'Option B' },
+  { ...letteredOptions, answer: 'B' },
   { option1: 'Follower', option2: 'Leader', option3: 'Client', answer: 2 },
-  { options: each((text, _, at) => ({ id: `x${at}`, text })), correctOptionId: 'x1' },
-  { options: each((label, _, at) => ({ value: 'abc'[at], label })), answer: 'b' },
+  { options: mapOptions((text, _, index) => ({ id: `x${index}`, text })), correctOptionId: 'x1' },
+  { options: mapOptions((label, _, index) => ({ value: 'abc'[index], label })), answer: 'b' },
   { choices: { text: options, label: ['A', 'B', 'C'] }, answerKey: 'B' },
   {
     answers: { answer_a: 'Follower', answer_b: 'Leader', answer_c: null },
     correct_answers: { answer_a_correct: 'false', answer_b_correct: 'true' },
   },
-])('%j is answered by its correct option', async (item) => {
-  for (const text of [quiz(item), `{"quiz": ${quiz(item)}}`, quiz(item).slice(1, -1)]) {
+])('the correct option of %j becomes the answer', async (item) => {
+  for (const text of [buildQuizJson(item), `{"quiz": ${buildQuizJson(item)}}`, buildQuizJson(item).slice(1, -1)]) {
     expect(await summariseCardFile(text)).toMatchObject({ cards: ['Who? → Leader'], remarks: ['options 1'] });
   }
 });
@@ -44,17 +46,17 @@ test.each([
   'Question,A,B,Correct option\nWho?,Follower,Leader,B',
   'Question,Options,Answer\nWho?,Follower|Leader,B',
   '| Question | Answer A | Answer B | Answer |\n|-|-|-|-|\n| Who? | Follower | Leader | b) |',
-])('the sheet %j is answered by its correct option, and has no unused column', async (text) => {
-  expect(await answersOf(text)).toEqual(['Leader']);
+])('in the table %j, the correct option becomes the answer and no column is unused', async (text) => {
+  expect(await readAnswers(text)).toEqual(['Leader']);
   expect((await unwrapValue(readCardFileText(text))).guesses?.unused).toEqual([]);
 });
 
-test('column A of a table among Markdown notes is not its answer', async () => {
+test('in a table inside Markdown notes, column A isn’t mistaken for the answer', async () => {
   const text = '# Raft\n## Roles\n| Question | A | B | Answer |\n|-|-|-|-|\n| Who? | Follower | Leader | B |';
-  expect(await answersOf(text, 'quiz.md')).toEqual(['B\nA: Follower\nB: Leader #Roles']);
+  expect(await readAnswers(text, 'quiz.md')).toEqual(['B\nA: Follower\nB: Leader #Roles']);
 });
 
-const EITHER = 'Leader (if “1” counts from 0)\nFollower (if “1” counts from 1)';
+const AMBIGUOUS_ANSWER = 'Leader (if “1” counts from 0)\nFollower (if “1” counts from 1)';
 
 test.each([
   [
@@ -67,65 +69,72 @@ test.each([
   ],
   [
     [1, 0, 0, 3],
-    [EITHER, 'Follower', 'Follower', 'Client'],
+    [AMBIGUOUS_ANSWER, 'Follower', 'Follower', 'Client'],
   ],
   [[[0, 2]], ['Follower\nClient']],
   [
     ['A, C', 'AB'],
     ['Follower\nClient', 'Follower\nLeader'],
   ],
-])('the keys %j mean %j', async (keys, answers) => {
-  expect(await answersOf(quiz(...keys.map((answer) => ({ options, answer }))))).toEqual(answers);
+])('the answer keys %j resolve to %j', async (keys, answers) => {
+  expect(await readAnswers(buildQuizJson(...keys.map((answer) => ({ options, answer }))))).toEqual(answers);
 });
 
-test('the other questions show whether a key is a position or the answer itself', async () => {
-  const numbers = { options: [1, 3, 5], answer: 1 };
-  expect(await answersOf(quiz(numbers, { options, answer: 0 }))).toEqual(['3', 'Follower']);
-  const letters = { options: ['C', 'Go', 'Rust'], answer: 'C' };
-  expect(await answersOf(quiz(numbers, letters, { options, answer: 'Client' }))).toEqual(['1', 'C', 'Client']);
+test('the other questions determine whether an answer key is a position or the answer itself', async () => {
+  const numericQuestion = { options: [1, 3, 5], answer: 1 };
+  expect(await readAnswers(buildQuizJson(numericQuestion, { options, answer: 0 }))).toEqual(['3', 'Follower']);
+  const letterQuestion = { options: ['C', 'Go', 'Rust'], answer: 'C' };
+  expect(await readAnswers(buildQuizJson(numericQuestion, letterQuestion, { options, answer: 'Client' }))).toEqual([
+    '1',
+    'C',
+    'Client',
+  ]);
 });
 
 test.each([
-  [{ options, answer: 1 }, EITHER, 'ambiguousOption'],
+  [{ options, answer: 1 }, AMBIGUOUS_ANSWER, 'ambiguousOption'],
   [{ options, answer: -1 }, '-1', 'unknownOption'],
   [{ options, answer: 'C++' }, 'C++', 'unknownOption'],
   [{ options }, options.join('\n'), 'noCorrectOption'],
-  [{ answers: each((text) => ({ text, correct: false })) }, options.join('\n'), 'noCorrectOption'],
-])('%j is pointed out instead of guessed', async (item, answer, kind) => {
-  expect(await summariseCardFile(quiz(item))).toMatchObject({ cards: [`Who? → ${answer}`], remarks: [`${kind} 1`] });
+  [{ answers: mapOptions((text) => ({ text, correct: false })) }, options.join('\n'), 'noCorrectOption'],
+])('%j gets a warning instead of a guess', async (item, answer, kind) => {
+  expect(await summariseCardFile(buildQuizJson(item))).toMatchObject({
+    cards: [`Who? → ${answer}`],
+    remarks: [`${kind} 1`],
+  });
 });
 
 test('a number is the answer itself if the options are only the wrong answers', async () => {
   const text = 'Question,Correct answer,Option 1,Option 2\nWho?,Leader,Client,Nobody\nWho?,All,One,Two\nWho?,2,4,5';
-  expect(await answersOf(text)).toEqual(['Leader', 'All', '2']);
+  expect(await readAnswers(text)).toEqual(['Leader', 'All', '2']);
 });
 
-test('the learner can say how options are counted, and which column has the key', async () => {
-  expect(await answersOf(quiz({ options, answer: 1 }), '', { notation: 'fromOne' })).toEqual(['Follower']);
+test('the learner can choose how options are numbered, and which column has the answer key', async () => {
+  expect(await readAnswers(buildQuizJson({ options, answer: 1 }), '', { notation: 'fromOne' })).toEqual(['Follower']);
   const columns = new Map([['', { question: 0, answer: 2, remark: -1, tags: -1 }]]);
-  expect(await answersOf(quiz({ options, oikea: 'B' }), '', { columns })).toEqual(['Leader']);
+  expect(await readAnswers(buildQuizJson({ options, oikea: 'B' }), '', { columns })).toEqual(['Leader']);
 });
 
-test('open questions and explanations keep their text among multiple-choice questions', async () => {
-  const text = quiz({ answer: 'Nobody' }, { explanation: 'It votes.', options, correctIndex: 0 });
-  expect(await answersOf(text)).toEqual(['Nobody', 'Follower\n\nIt votes.']);
+test('open questions and explanations keep their text when mixed with multiple-choice questions', async () => {
+  const text = buildQuizJson({ answer: 'Nobody' }, { explanation: 'It votes.', options, correctIndex: 0 });
+  expect(await readAnswers(text)).toEqual(['Nobody', 'Follower\n\nIt votes.']);
 });
 
-test('a question that depends on its options lists them', async () => {
-  const text = quiz(
+test('a question that depends on its options lists them on the card', async () => {
+  const text = buildQuizJson(
     { question: 'Which of these leads?', options, answer: 'B' },
     { options: ['Client', 'None of the above'], answer: 'B' },
   );
-  expect(await answersOf(text)).toEqual([
+  expect(await readAnswers(text)).toEqual([
     'Which of these leads?\n\nFollower\nLeader\nClient → Leader',
     'Who?\n\nClient\nNone of the above → None of the above',
   ]);
 });
 
 test.each([
-  [quiz({ answers: ['Leader', 'Primary'] }), 'Who? → Leader\nPrimary'],
-  [quiz({ answers: ['Leader', 'Primary'], correct: 7, wrong: 2 }), 'Who? → Leader\nPrimary'],
-  [quiz({ incorrect_answers: ['1', '3'], correct_answer: '2' }), 'Who? → 2'],
+  [buildQuizJson({ answers: ['Leader', 'Primary'] }), 'Who? → Leader\nPrimary'],
+  [buildQuizJson({ answers: ['Leader', 'Primary'], correct: 7, wrong: 2 }), 'Who? → Leader\nPrimary'],
+  [buildQuizJson({ incorrect_answers: ['1', '3'], correct_answer: '2' }), 'Who? → 2'],
   ['[{"command": "ls", "options": ["-l", "-a"], "description": "Lists"}]', 'ls → Lists'],
   ['Questions,Answers,Correct\nWho?,"The leader, always",1', 'Who? → The leader, always'],
 ])('%s is an ordinary card', async (text, card) => {

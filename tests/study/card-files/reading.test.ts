@@ -1,13 +1,14 @@
+/** Tests importing cards from delimited text: CSV, TSV, Markdown tables, and Anki's and Quizlet's text exports. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '#study/card-files/card-table.ts';
 import { listCardVariants } from '#content/own-cards/own-card.ts';
 import { readGuessedTableCards } from '#tests/support/card-files.ts';
 
-const sides = async (text: string) =>
-  (await readGuessedTableCards(text)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
-const remarks = async (text: string) =>
-  (await readGuessedTableCards(text)).remarks.map(({ row, kind, detail }) =>
+const readCardSummaries = async (fileText: string) =>
+  (await readGuessedTableCards(fileText)).cards.map(({ text }) => `${text.prompt} → ${text.answer}`);
+const readWarnings = async (fileText: string) =>
+  (await readGuessedTableCards(fileText)).remarks.map(({ row, kind, detail }) =>
     `${row.number} ${kind} ${detail ?? ''}`.trim(),
   );
 
@@ -43,7 +44,7 @@ test.each([
   ['the fence of a chat around it', '```tsv\nSafe, or live?\tSafe\nPhases?\tprepare\ncommit\n```\n'],
   ['the letters of a quiz', 'question,a,b,answer\n"Safe, or live?",Live,Safe,b\nPhases?,"prepare\ncommit",none,A'],
 ])('a file with %s gives the same cards', async (_, text) => {
-  expect(await sides(text)).toEqual(['Safe, or live? → Safe', 'Phases? → prepare\ncommit']);
+  expect(await readCardSummaries(text)).toEqual(['Safe, or live? → Safe', 'Phases? → prepare\ncommit']);
 });
 
 test.each([
@@ -84,11 +85,11 @@ test.each([
     '#html:true\n"<span class=cloze data-cloze=""a&#x20;b"">[...]</span> wins"\t<span class=cloze>a b</span> wins<br>More',
     ['{{c1::a b}} wins → More'],
   ],
-])('%j is read as its author meant it', async (text, cards) => {
-  expect(await sides(text)).toEqual(cards);
+])('%j is read as its author intended', async (text, cards) => {
+  expect(await readCardSummaries(text)).toEqual(cards);
 });
 
-test('the guid, the note type and the tags of Anki are understood', async () => {
+test('Anki’s GUID, note type and tags columns are recognised', async () => {
   const { cards } = await readGuessedTableCards(
     [
       '#separator:tab\n#html:true\n#tags:all\n#guid column:1\n#notetype column:2\n#deck column:3\n#tags column:7',
@@ -106,12 +107,15 @@ test('the guid, the note type and the tags of Anki are understood', async () => 
   ]);
 });
 
-test('without a guid, the note type and the question together are the identity of a card', async () => {
-  const identities = async (...rows: string[]) =>
+test('without a GUID, a card’s identity is its note type plus its question', async () => {
+  const readIdentities = async (...rows: string[]) =>
     (await readGuessedTableCards(['#notetype column:1', ...rows].join('\n'))).cards.map(({ identity }) => identity);
-  const [basic, other] = await identities('Basic\tLease?\tA lock', 'Vocabulary\tLease?\tA lock');
-  expect([basic, other]).toEqual(['Basic\nLease?', 'Vocabulary\nLease?']);
-  expect(await identities('Basic\tLease?\tA lock that expires')).toEqual([basic]);
+  const [basicIdentity, vocabularyIdentity] = await readIdentities(
+    'Basic\tLease?\tA lock',
+    'Vocabulary\tLease?\tA lock',
+  );
+  expect([basicIdentity, vocabularyIdentity]).toEqual(['Basic\nLease?', 'Vocabulary\nLease?']);
+  expect(await readIdentities('Basic\tLease?\tA lock that expires')).toEqual([basicIdentity]);
 });
 
 test.each([
@@ -120,12 +124,12 @@ test.each([
   ['Question,Answer,Tags\nQ,A,"load balancing, ops"', ['load-balancing', 'ops']],
   ['Topic,Question,Answer\nOn call,Q,A', ['On-call']],
   ['Why?\tSo\tA whole sentence.', []],
-])('the tags of %j are found', async (text, tags) => {
+])('tags are read from %j', async (text, tags) => {
   expect((await readGuessedTableCards(text)).cards[0]?.text.tags).toEqual(tags);
 });
 
-test('every row and picture that is left out is named, by the row that a spreadsheet shows', async () => {
-  expect(await remarks('Cards,\nQuestion,Answer\nA?,"b\nc"\n\nAlone?,\n,Lost\nQuestion,Answer\nD?,e, f')).toEqual([
+test('every skipped row or image gets a warning, with the row number that a spreadsheet would show', async () => {
+  expect(await readWarnings('Cards,\nQuestion,Answer\nA?,"b\nc"\n\nAlone?,\n,Lost\nQuestion,Answer\nD?,e, f')).toEqual([
     '1 title',
     '5 noAnswer',
     '6 noQuestion',
@@ -139,14 +143,14 @@ test('every row and picture that is left out is named, by the row that a spreads
     'R\t\\(x\\)',
     '#S\tT',
   ];
-  expect(await remarks(`#html:true\n${rows.join('\n')}`)).toEqual([
+  expect(await readWarnings(`#html:true\n${rows.join('\n')}`)).toEqual([
     '6 comment',
     '2 onlyMedia a.png',
     '3 media b.png, c.mp3',
     '4 occlusion',
   ]);
-  expect(await remarks('R?,\\(x\\)')).toEqual(['1 formula']);
-  expect(await remarks('#html:true\n<img src=a.png>\tA')).toEqual(['2 onlyMedia a.png']);
+  expect(await readWarnings('R?,\\(x\\)')).toEqual(['1 formula']);
+  expect(await readWarnings('#html:true\n<img src=a.png>\tA')).toEqual(['2 onlyMedia a.png']);
 });
 
 test.each([
@@ -154,12 +158,15 @@ test.each([
   ['Word (JP),Meaning/EN', (index: number) => `単語${index},word ${index}`, true],
   ['Key idea,In short', (index: number) => `Idea ${index},A sentence of rather many more words`, true],
   ['Lease,A lock', (index: number) => `Term ${index},A few words`, false],
-])('a first row like %j is taken for names if it is unlike all others', async (first, row, isNames) => {
-  const { cards } = await readGuessedTableCards(
-    [first, ...Array.from({ length: 6 }, (_, index) => row(index))].join('\n'),
-  );
-  expect(cards).toHaveLength(isNames ? 6 : 7);
-});
+])(
+  'a first row like %j is treated as a header only if it’s unlike all the other rows',
+  async (firstRow, buildRow, isHeader) => {
+    const { cards } = await readGuessedTableCards(
+      [firstRow, ...Array.from({ length: 6 }, (_, index) => buildRow(index))].join('\n'),
+    );
+    expect(cards).toHaveLength(isHeader ? 6 : 7);
+  },
+);
 
 test.each([
   ['Neno,Maana\nmbwa,dog', true],
@@ -167,9 +174,9 @@ test.each([
   ['Question,Answer\nWhy?,So', false],
   ['Why?,So\nHow?,Thus', false],
   ['#separator:comma\nHund,dog', false],
-])('the first row of %j is asked about: %s', async (text, isAsked) => {
-  const table = await readTable(text, {}, async () => {});
-  expect(table.ok && table.value.ambiguousFirstRow !== undefined).toBe(isAsked);
+])('whether the first row of %j is ambiguous enough to ask the learner about: %s', async (text, isAmbiguous) => {
+  const result = await readTable(text, {}, async () => {});
+  expect(result.ok && result.value.ambiguousFirstRow !== undefined).toBe(isAmbiguous);
 });
 
 test.each([
@@ -183,23 +190,22 @@ test.each([
   ['no,no\nsí,yes', 2],
   ['hi,hallo\ndog,Hund', 2],
   ['Deutsch,German\nfrançais,French\nespañol,Spanish', 3],
-])('languages and numbered names in the first row of %j are told from cards', async (text, count) => {
-  expect((await readGuessedTableCards(text)).cards).toHaveLength(count);
+])('a header of languages or numbered fields is distinguished from a card in %j', async (text, cardCount) => {
+  expect((await readGuessedTableCards(text)).cards).toHaveLength(cardCount);
 });
 
-test('a row is known by its question as the releases have read it', async () => {
+test('a row’s identity is its question as earlier releases parsed it', async () => {
   const { cards } = await readGuessedTableCards('#html:true\n<p title="a<b">Why?</p><i hidden>So</i>\tSo');
   expect(cards.map(({ identity, text }) => [identity, text.prompt])).toEqual([['\n<p title="aWhy?\nSo', 'Why?']]);
 });
 
-test('words that a reader loses in a way that nobody has foreseen are named', async () => {
-  expect(await remarks('#html:true\nWhy?\t<p>Lost words</p><hr id=answer>So\nIs a<x y=1 lost>b?\t<b>No</b>')).toEqual([
-    '2 missing Lost words',
-    '3 missing x y 1 lost',
-  ]);
+test('words that the parser loses in an unforeseen way still get a warning', async () => {
+  expect(
+    await readWarnings('#html:true\nWhy?\t<p>Lost words</p><hr id=answer>So\nIs a<x y=1 lost>b?\t<b>No</b>'),
+  ).toEqual(['2 missing Lost words', '3 missing x y 1 lost']);
 });
 
-test('whatever the HTML of a row, each of its words is on its card or named', async () => {
+test('whatever a row’s HTML, each of its words ends up on the card or in a warning', async () => {
   const tags = [
     'b',
     'p',
@@ -215,7 +221,7 @@ test('whatever the HTML of a row, each of its words is on its card or named', as
     'T',
     'p hidden',
   ];
-  const piece = fc.constantFrom(
+  const htmlFragment = fc.constantFrom(
     ...tags.flatMap((tag) => [`<${tag}>`, `</${tag.split(' ')[0]}>`]),
     ...[
       '<hr id=answer>',
@@ -231,46 +237,49 @@ test('whatever the HTML of a row, each of its words is on its card or named', as
     ],
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(piece, { maxLength: 8 }), async (pieces) => {
-      const html = pieces.map((each, index) => `${each} w${index}w `).join('');
-      const { cards, remarks: named } = await readGuessedTableCards(`#html:true\n#separator:tab\nWhy?\tSo ${html}<br>`);
-      const told = JSON.stringify([cards[0]?.text, named.map(({ detail }) => detail)]);
-      const isLeftOut = cards.length === 0 && named.length > 0;
-      expect(isLeftOut ? [] : [...pieces.keys()].filter((index) => !told.includes(`w${index}w`))).toEqual([]);
+    fc.asyncProperty(fc.array(htmlFragment, { maxLength: 8 }), async (fragments) => {
+      const html = fragments.map((fragment, index) => `${fragment} w${index}w `).join('');
+      const { cards, remarks } = await readGuessedTableCards(`#html:true\n#separator:tab\nWhy?\tSo ${html}<br>`);
+      const outputText = JSON.stringify([cards[0]?.text, remarks.map(({ detail }) => detail)]);
+      const isRowSkipped = cards.length === 0 && remarks.length > 0;
+      expect(isRowSkipped ? [] : [...fragments.keys()].filter((index) => !outputText.includes(`w${index}w`))).toEqual(
+        [],
+      );
     }),
     { seed: 1, numRuns: 400 },
   );
 });
 
-test('too many rows, columns and too long a header are each named', async () => {
-  const table = (text: string) => readTable(text, {}, async () => {});
-  expect(await table(`Why?\tSo${'\nmore'.repeat(100_000)}`)).toEqual({ ok: false, error: 'tooManyRows' });
-  expect(await table(`#tags:${'a '.repeat(501)}\nWhy?\tSo`)).toEqual({ ok: false, error: 'longHeader' });
-  expect(await table(`Why?\tSo${'\t'.repeat(98)}x\t`)).toMatchObject({ value: { hasMoreColumns: false } });
-  expect(await table(`Why?\tSo${'\t'.repeat(99)}x`)).toMatchObject({ value: { hasMoreColumns: true } });
+test('too many rows, too many columns and an overlong header are each reported', async () => {
+  const parseTable = (text: string) => readTable(text, {}, async () => {});
+  expect(await parseTable(`Why?\tSo${'\nmore'.repeat(100_000)}`)).toEqual({ ok: false, error: 'tooManyRows' });
+  expect(await parseTable(`#tags:${'a '.repeat(501)}\nWhy?\tSo`)).toEqual({ ok: false, error: 'longHeader' });
+  expect(await parseTable(`Why?\tSo${'\t'.repeat(98)}x\t`)).toMatchObject({ value: { hasMoreColumns: false } });
+  expect(await parseTable(`Why?\tSo${'\t'.repeat(99)}x`)).toMatchObject({ value: { hasMoreColumns: true } });
 });
 
-test('the limit counts cards, of which a row can give several', async () => {
+test('the import limit counts cards, and one row can produce several', async () => {
   const row = `${Array.from({ length: 100 }, (_, index) => `{{c${index + 1}::x}}`).join('')}\n`;
   expect((await readGuessedTableCards(row.repeat(200))).cards).toHaveLength(200);
   await expect(readGuessedTableCards(`${row.repeat(200)}One\tmore`)).rejects.toThrow('too many cards');
 });
 
-test('lines of prose give no fragments because one of them has a comma', async () => {
+test('lines of prose aren’t split into cards just because one of them has a comma', async () => {
   expect(
     (await readGuessedTableCards('A majority, so two sets overlap\nA lock\nThe first one\nEvery node')).cards,
   ).toEqual([]);
 });
 
-const inGuessedHtml = (cell: string) => readGuessedTableCards(`How?\t${cell}\nAn ampersand?\tAs &amp;`);
+/** Reads a file with no `#html` header, whose second row has an entity that makes the parser guess it's HTML. */
+const readWithGuessedHtml = (cell: string) => readGuessedTableCards(`How?\t${cell}\nAn ampersand?\tAs &amp;`);
 
 test.each([
   ['cp <source> <target>', 'cp <source> <target>'],
   ['SELECT * FROM <table>', 'SELECT * FROM <table>'],
   ['cat <input> &amp;<br>wait', 'cat <input> &\nwait'],
   ['<ul><li>a<li><b>b</b></ul>', '- a\n- **b**'],
-])('where HTML is only guessed, %j gives %j', async (cell, answer) => {
-  expect(await inGuessedHtml(cell)).toMatchObject({ cards: [{ text: { answer } }, {}], remarks: [] });
+])('when the parser has to guess that a file is HTML, %j becomes %j', async (cell, answer) => {
+  expect(await readWithGuessedHtml(cell)).toMatchObject({ cards: [{ text: { answer } }, {}], remarks: [] });
 });
 
 test.each([
@@ -279,6 +288,6 @@ test.each([
   ['With <input type="date">', 'input type date'],
   ['Put <br> there', 'br'],
   ['Add ?a=1&copy=2', 'copy'],
-])('where HTML is only guessed, what %j loses is named', async (cell, detail) => {
-  expect((await inGuessedHtml(cell)).remarks).toMatchObject([{ kind: 'missing', detail }]);
+])('when the parser has to guess that a file is HTML, the text lost from %j gets a warning', async (cell, detail) => {
+  expect((await readWithGuessedHtml(cell)).remarks).toMatchObject([{ kind: 'missing', detail }]);
 });

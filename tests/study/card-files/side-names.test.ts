@@ -25,11 +25,11 @@ test.each(['one;two', '1;2', 'inside;outside', 'backside;Hintern', 'avant;before
   expect((await summariseCardFile(`${row}\nOwl;Hoots`)).cards).toHaveLength(2);
 });
 
-test('the learner can still import such a header as a card', async () => {
+test('the learner can still import a header row as a card', async () => {
   expect((await summariseCardFile('Frontside;Backside\nOwl;Hoots', '', { hasNames: false })).cards).toHaveLength(2);
 });
 
-test('the rows below such a header keep their HTML, their second lines and their tags', async () => {
+test('the rows below a header keep their HTML, continuation lines and tags', async () => {
   const text = 'Frontside\tBackside\nOwl\tHoots<br>at night\tbirds\nGull\tCries\tbirds\nall day';
   expect((await summariseCardFile(text)).cards).toEqual([
     'Owl → Hoots\nat night #birds',

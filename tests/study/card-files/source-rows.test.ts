@@ -2,15 +2,18 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseDelimitedRows } from '#study/card-files/source-rows.ts';
 
-const cellsOf = (text: string, separator = ',') =>
+/** Parses the text, and returns each row with its cells joined by `|`. */
+const parseRows = (text: string, separator = ',') =>
   Array.from(parseDelimitedRows(text.split('\n'), separator), ({ cells }) => cells.join('|'));
 
-test('whatever a spreadsheet quotes comes back as it was', () => {
+test('any cells that a spreadsheet has quoted are parsed back unchanged', () => {
   const cell = fc.string({ unit: fc.constantFrom('a', ' ', '"', ',', ';', '\t', '\n') });
   const sheet = fc.array(fc.array(cell, { minLength: 1 }), { minLength: 1 });
   fc.assert(
     fc.property(sheet, fc.constantFrom(',', ';', '\t'), (rows, separator) => {
-      const text = rows.map((row) => row.map((each) => `"${each.replaceAll('"', '""')}"`).join(separator)).join('\n');
+      const text = rows
+        .map((row) => row.map((cellText) => `"${cellText.replaceAll('"', '""')}"`).join(separator))
+        .join('\n');
       expect(Array.from(parseDelimitedRows(text.split('\n'), separator), ({ cells }) => cells)).toEqual(rows);
     }),
   );
@@ -29,11 +32,11 @@ test.each([
   ['a cell that is never closed', 'a,"b\nc,d', ['a|"b', 'c|d']],
   ['a stray mark above a quoted cell', 'a,"b\nc,"d, e"', ['a|"b', 'c|d, e']],
   ['the byte order mark of a joined file', 'a,b\n\uFEFF"c, d",e', ['a|b', 'c, d|e']],
-])('a sheet is read despite %s', (_name, text, rows) => {
-  expect(cellsOf(text)).toEqual(rows);
+])('a sheet is parsed despite %s', (_name, text, rows) => {
+  expect(parseRows(text)).toEqual(rows);
 });
 
-test('a row keeps its number and its line after a cell with line breaks', () => {
+test('row and line numbers stay correct after a cell with line breaks', () => {
   expect([...parseDelimitedRows(['a,"b', '', 'c"', 'd,e'], ',')].at(-1)).toEqual({
     number: 2,
     line: 3,
@@ -41,6 +44,6 @@ test('a row keeps its number and its line after a cell with line breaks', () => 
   });
 });
 
-test('a mark that stays open for thousands of lines does not swallow them', () => {
-  expect(cellsOf(`a,"b${'\nc,d'.repeat(5000)}"`)).toHaveLength(5001);
+test('a quotation mark that stays open for thousands of lines doesn’t swallow them', () => {
+  expect(parseRows(`a,"b${'\nc,d'.repeat(5000)}"`)).toHaveLength(5001);
 });

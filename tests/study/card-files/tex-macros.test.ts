@@ -14,17 +14,20 @@ test.each([
   [tex`\DeclareMathOperator*{\best}{argmax}`, tex`\best_x`, tex`\operatorname*{argmax} _x`],
   [tex`\def\next{n+1}`, tex`2^\next`, '2^{n+1 }'],
   [tex`\def\loop{\loop\loop}`, tex`\loop`, tex`\loop`],
-])('%s shows nothing, and is written out in the other side', (definitions, used, written) => {
-  expect(expandTexMacros([`$${definitions}$ What?`, `$${used}$`])).toEqual(['What?', `$${written}$`]);
-});
+])(
+  'the definition %s is removed, and its macro is expanded on the card’s other side',
+  (definitions, usage, expansion) => {
+    expect(expandTexMacros([`$${definitions}$ What?`, `$${usage}$`])).toEqual(['What?', `$${expansion}$`]);
+  },
+);
 
-test('a macro does not end the gap that it stands in, and code keeps its definitions', () => {
+test('an expanded macro doesn’t close the cloze around it, and definitions inside code are left alone', () => {
   const code = '`$\\def\\a{b}$`';
   const [side = ''] = expandTexMacros([tex`$\def\R{\bar{\mathbb{R}}}$ $x \in {{c1::\R}}$ ${code}`]);
   expect(fillClozes(parseClozes(side))).toBe(tex`$x \in \bar{\mathbb{R} } $ ${code}`);
 });
 
-test('a note of a package that begins with its macros begins with its question', async () => {
+test('macro definitions at the start of an Anki package note are removed from its question', async () => {
   const fields = [tex`\(\newcommand{\E}{\mathbb E}\)<br>What is \(\E[X]\)?`, tex`\(\E X\)`];
   const { cards } = await unwrapValue(readPackageBytes(buildAnkiPackage([{ fields }])));
   expect(cards[0]?.text).toMatchObject({ prompt: tex`What is $\mathbb E [X]$?`, answer: tex`$\mathbb E  X$` });

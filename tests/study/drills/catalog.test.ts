@@ -7,15 +7,15 @@ import { compareVectors } from '#study/drills/families/compare-vectors.ts';
 import { scoreGuessers, getCorrectAnswerTexts } from './guessers.ts';
 
 test('every family has a test that solves its drills independently', () => {
-  const tests = readdirSync(join(import.meta.dirname, 'families')).filter((file) => file.endsWith('.test.ts'));
-  expect(tests.toSorted()).toEqual(drillFamilies.map(({ id }) => `${id}.test.ts`).toSorted());
+  const testFiles = readdirSync(join(import.meta.dirname, 'families')).filter((file) => file.endsWith('.test.ts'));
+  expect(testFiles.toSorted()).toEqual(drillFamilies.map(({ id }) => `${id}.test.ts`).toSorted());
 });
 
 test('the same seed gives the same drill again', () => {
   for (const family of drillFamilies) expect(sampleDrill(family, 3, 7)).toEqual(sampleDrill(family, 3, 7));
 });
 
-test('the guessers notice drills whose shortest option is always right', () => {
+test('the guessers detect drills whose shortest option is always correct', () => {
   const drills = Array.from({ length: 60 }, (_, seed) => sampleDrill(compareVectors, 1, seed));
   const points = scoreGuessers(drills.filter((drill) => getCorrectAnswerTexts(drill).includes('Both versions')));
   expect(points['shortest']).toBeCloseTo(200 / 3);

@@ -1,4 +1,4 @@
-/** Every way to pick `count` of the machines that are numbered from 0 to `size - 1`. */
+/** Lists every way to choose `count` of the machines numbered 0 to `size - 1`. */
 export function listCombinations(count: number, size: number): readonly (readonly number[])[] {
   if (count === 0) return [[]];
   if (count > size) return [];

@@ -1,4 +1,6 @@
-/** What must hold for every family of drills. `guessing.slow.test.ts` adds the law that needs many more seeds. */
+/**
+ * Properties that must hold for every drill family. `guessing.slow.test.ts` has one more, which needs far more seeds.
+ */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import { item as itemSchema, type Item } from '#content/questions/item.ts';
@@ -13,38 +15,41 @@ import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { getFullQuestionText } from '#content/questions/question-text.ts';
 import { normaliseDrillAnswer, getCorrectAnswerTexts } from './guessers.ts';
 
-const SEEDS = Number(process.env['DRILL_SEEDS'] ?? chooseSweepSize(200, 10_000));
+const SEED_COUNT = Number(process.env['DRILL_SEEDS'] ?? chooseSweepSize(200, 10_000));
 
-/** The number of characters that fits a phone. */
-const longest = { prompt: 260, option: 64, explanation: 340 };
-const MOST_ROWS = 6;
+/** The number of characters that fit on a phone screen. */
+const MAX_TEXT_LENGTHS = { prompt: 260, option: 64, explanation: 340 };
+const MAX_GRID_ROWS = 6;
 
 /**
- * `solve` returns the texts of the right options, or of the steps in their order. It has to find them without the
- * family's code, by brute force or with the simulator.
+ * Defines the standard tests for a drill family, at every level.
+ *
+ * `solve` returns the text of each correct option or, for an ordering drill, of all the steps in order. It has to find
+ * them without using the family's code, by brute force or with the simulator.
  */
 export function testFamily<Situation>(
   family: DrillFamily<Situation>,
-  solve: (situation: Situation, offered: readonly string[], drill: Item) => readonly string[],
+  solve: (situation: Situation, optionTexts: readonly string[], drill: Item) => readonly string[],
 ): void {
   describe.each(drillLevels)(`${family.id}, level %i:`, { timeout: 600_000 }, (level) => {
     let drills: readonly Item[] = [];
     beforeAll(() => {
-      drills = Array.from({ length: Math.max(SEEDS, 200) }, (_, seed) => sampleDrill(family, level, seed));
+      drills = Array.from({ length: Math.max(SEED_COUNT, 200) }, (_, seed) => sampleDrill(family, level, seed));
       return () => void (drills = []);
     }, 600_000);
 
-    test('exactly those options are right that an independent solution finds', () => {
-      for (const [seed, drill] of drills.slice(0, SEEDS).entries()) {
-        const solved = solve(generateSituation(family, level, seed), offeredBy(drill), drill);
+    test('the correct options are exactly those that an independent solver finds', () => {
+      for (const [seed, drill] of drills.slice(0, SEED_COUNT).entries()) {
+        const solverAnswer = solve(generateSituation(family, level, seed), listOptionTexts(drill), drill);
         expect(normaliseDrillAnswer(drill, getCorrectAnswerTexts(drill)), drill.id).toBe(
-          normaliseDrillAnswer(drill, solved),
+          normaliseDrillAnswer(drill, solverAnswer),
         );
       }
     });
 
-    test('every drill is a sound question whose text fits a phone', () => {
-      for (const drill of drills.slice(0, SEEDS)) expect(faultsOf(drill), JSON.stringify(drill)).toEqual([]);
+    test('every drill is a valid question whose text fits on a phone', () => {
+      for (const drill of drills.slice(0, SEED_COUNT))
+        expect(findDrillProblems(drill), JSON.stringify(drill)).toEqual([]);
     });
 
     test('two hundred seeds give at least fifty different questions', () => {
@@ -55,7 +60,7 @@ export function testFamily<Situation>(
             getFullQuestionText(drill),
             drill.picture,
             'run' in drill && drill.run,
-            offeredBy(drill).toSorted(),
+            listOptionTexts(drill).toSorted(),
           ]),
         );
       expect(new Set(questions).size).toBeGreaterThanOrEqual(50);
@@ -63,21 +68,22 @@ export function testFamily<Situation>(
   });
 }
 
-const offeredBy = (drill: Item): readonly string[] => arrangeItemChoices(drill, 0).parts.map(({ text }) => text);
+const listOptionTexts = (drill: Item): readonly string[] => arrangeItemChoices(drill, 0).parts.map(({ text }) => text);
 
-function faultsOf(drill: Item): readonly string[] {
+function findDrillProblems(drill: Item): readonly string[] {
   const { parts } = arrangeItemChoices(drill, 0);
-  // The dots in a network's places are empty positions, not full stops.
+  // Skip a network diagram's `places`, whose dots mark empty positions and would be mistaken for full stops.
   const json = JSON.stringify(drill, (key, value: unknown) => (key === 'places' ? undefined : value));
   const explanations = [drill.solution?.text ?? '', ...(json.match(/(?<="why":")[^"]*/g) ?? [])];
-  const rightCount = getCorrectAnswerTexts(drill).length;
-  const holds = {
-    'the prompt is too long': getFullQuestionText(drill).length <= longest.prompt,
-    'an option is too long': parts.every(({ text }) => text.length <= longest.option),
-    'an explanation is too long': explanations.every((text) => text.length <= longest.explanation),
+  const correctCount = getCorrectAnswerTexts(drill).length;
+  // Each key describes a problem, and its value is true if the drill doesn't have that problem.
+  const checks = {
+    'the prompt is too long': getFullQuestionText(drill).length <= MAX_TEXT_LENGTHS.prompt,
+    'an option is too long': parts.every(({ text }) => text.length <= MAX_TEXT_LENGTHS.option),
+    'an explanation is too long': explanations.every((text) => text.length <= MAX_TEXT_LENGTHS.explanation),
     'an explanation is not a sentence': explanations.every((text) => /^[^a-z].* .*\.$/.test(text)),
     'the grid has too many rows':
-      !drill.picture || !('rows' in drill.picture) || drill.picture.rows.length <= MOST_ROWS,
+      !drill.picture || !('rows' in drill.picture) || drill.picture.rows.length <= MAX_GRID_ROWS,
     'labels collide in a picture': [drill.picture, drill.solution?.picture].every(
       (picture) =>
         !picture ||
@@ -91,12 +97,12 @@ function faultsOf(drill: Item): readonly string[] {
     'a value is missing from a sentence': !/undefined|NaN|Infinity|\[object| {2}| [.,]/.test(json),
     'the number of right options does not suit the kind':
       drill.kind === 'multiple'
-        ? rightCount > 1 && rightCount < parts.length
-        : drill.kind === 'ordering' || rightCount === 1,
+        ? correctCount > 1 && correctCount < parts.length
+        : drill.kind === 'ordering' || correctCount === 1,
   };
   const issues = itemSchema.safeParse({ ...drill, id: 'drill' }).error?.issues ?? [];
   return [
-    ...Object.entries(holds).flatMap(([fault, isFine]) => (isFine ? [] : [fault])),
+    ...Object.entries(checks).flatMap(([problem, hasPassed]) => (hasPassed ? [] : [problem])),
     ...issues.map(({ path, message }) => `${path.join('.')}: ${message}`),
   ];
 }

@@ -1,56 +1,65 @@
-/** Ways to answer a drill without reading its question. */
+/** Strategies for answering a drill without reading its question. */
 import { arrangeItemChoices } from '#study/assessment/arrange-choices.ts';
 import type { Item } from '#content/questions/item.ts';
 
-/** A guesser gives each option a rank, and picks those with the highest. */
-type Guesser = (text: string, index: number, all: readonly string[]) => number;
+/** A guesser ranks each option, and picks the options with the highest rank. */
+type Guesser = (text: string, index: number, allTexts: readonly string[]) => number;
 
-const gloomyWords =
+const NEGATIVE_WORD_PATTERN =
   /\b(no|not|none|nothing|nobody|neither|cannot|never|lost|loses?|fails?|stale|old|twice|reject\w*)\b/gi;
-const gloom = (text: string) => text.match(gloomyWords)?.length ?? 0;
-const numberIn = (text: string) => Number(/\d+(\.\d+)?/.exec(text.replaceAll(/,(?=\d{3})/g, ''))?.[0] ?? 0);
+const countNegativeWords = (text: string) => text.match(NEGATIVE_WORD_PATTERN)?.length ?? 0;
+/** Returns the first number in the text, ignoring thousands separators, or 0 if there isn't one. */
+const parseFirstNumber = (text: string) => Number(/\d+(\.\d+)?/.exec(text.replaceAll(/,(?=\d{3})/g, ''))?.[0] ?? 0);
 
 const guessers: Readonly<Record<string, Guesser>> = {
   longest: (text) => text.length,
   shortest: (text) => -text.length,
   first: (_, index) => -index,
   last: (_, index) => index,
-  middle: (_, index, all) => -Math.abs(index - (all.length - 1) / 2),
-  gloomiest: gloom,
-  'most hopeful': (text) => -gloom(text),
-  'largest number': numberIn,
-  'smallest number': (text) => -numberIn(text),
+  middle: (_, index, allTexts) => -Math.abs(index - (allTexts.length - 1) / 2),
+  gloomiest: countNegativeWords,
+  'most hopeful': (text) => -countNegativeWords(text),
+  'largest number': parseFirstNumber,
+  'smallest number': (text) => -parseFirstNumber(text),
 };
 
-/** The texts of the right options, or of all steps in their right order. */
+/** Returns the text of each correct option or, for an ordering item, of all the steps in their correct order. */
 export function getCorrectAnswerTexts(item: Item): readonly string[] {
   if (item.kind === 'ordering') return item.steps.map(({ text }) => text);
   const options = item.kind === 'hot-spot' ? item.spots : 'options' in item ? item.options : [];
   return options.filter(({ isRight }) => isRight).map(({ text }) => text);
 }
 
-/** Makes two answers equal if they only differ in an order that does not count. */
+/** Joins an answer's texts into a string for comparison. Their order only matters for an ordering item. */
 export const normaliseDrillAnswer = (item: Item, texts: readonly string[]): string =>
   (item.kind === 'ordering' ? texts : texts.toSorted()).join(' | ');
 
-/** How many percentage points each guesser scores above chance, or below it. */
+/** Returns how many percentage points each guesser scores above chance. A negative number is below chance. */
 export function scoreGuessers(items: readonly Item[]): Readonly<Record<string, number>> {
   const points: Record<string, number> = {};
   for (const [seed, item] of items.entries()) {
-    const shown = arrangeItemChoices(item, seed).parts.map(({ text }) => text);
-    const right = getCorrectAnswerTexts(item);
-    const chance = right.reduce(
-      (odds, _, at) => (odds * (item.kind === 'ordering' ? 1 : at + 1)) / (shown.length - at),
+    const optionTexts = arrangeItemChoices(item, seed).parts.map(({ text }) => text);
+    const correctTexts = getCorrectAnswerTexts(item);
+    // The probability of a correct random guess: one over the number of permutations (ordering) or combinations.
+    const chance = correctTexts.reduce(
+      (probability, _, index) =>
+        (probability * (item.kind === 'ordering' ? 1 : index + 1)) / (optionTexts.length - index),
       1,
     );
     for (const [name, guesser] of Object.entries(guessers)) {
-      const ranked = shown.map((text, index) => ({ text, rank: guesser(text, index, shown) }));
-      const picked = ranked.toSorted((one, other) => other.rank - one.rank).map(({ text }) => text);
-      const isRight = normaliseDrillAnswer(item, picked.slice(0, right.length)) === normaliseDrillAnswer(item, right);
-      // A guesser picks any of the options with the highest rank. Their order must not decide, as some always stand last.
-      const best = ranked.filter(({ rank }) => ranked.every((other) => other.rank <= rank));
-      const odds = right.length === 1 ? best.filter(({ text }) => right.includes(text)).length / best.length : isRight;
-      points[name] = (points[name] ?? 0) + (100 * (Number(odds) - chance)) / items.length;
+      const rankedOptions = optionTexts.map((text, index) => ({ text, rank: guesser(text, index, optionTexts) }));
+      const pickedTexts = rankedOptions.toSorted((a, b) => b.rank - a.rank).map(({ text }) => text);
+      const isRight =
+        normaliseDrillAnswer(item, pickedTexts.slice(0, correctTexts.length)) ===
+        normaliseDrillAnswer(item, correctTexts);
+      // Ties for the highest rank are broken at random. Their order mustn't decide, because some options are always
+      // last.
+      const topOptions = rankedOptions.filter(({ rank }) => rankedOptions.every((option) => option.rank <= rank));
+      const expectedScore =
+        correctTexts.length === 1
+          ? topOptions.filter(({ text }) => correctTexts.includes(text)).length / topOptions.length
+          : isRight;
+      points[name] = (points[name] ?? 0) + (100 * (Number(expectedScore) - chance)) / items.length;
     }
   }
   return points;

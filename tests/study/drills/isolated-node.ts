@@ -1,6 +1,6 @@
 import type { NodeEvent, Protocol } from '#simulation/simulator/protocol.ts';
 
-/** One node of a real protocol, to which a test hands each event itself. */
+/** Creates a single node of a real protocol, without a simulator. The test passes it each event directly. */
 export function createIsolatedNode<Durable, Volatile, Message, Timer extends string, Request, Response>(
   protocol: Protocol<Durable, Volatile, Message, Timer, Request, Response>,
   self: number,

@@ -1,4 +1,4 @@
-/** Puts a server of the simulator's Raft into the state that a drill describes. */
+/** Helpers for putting one of the simulator's Raft servers into the state that a drill describes. */
 import type { TermLog } from '#study/drills/raft-logs.ts';
 import type { ServerDraft } from '#simulation/protocols/raft/server.ts';
 

@@ -1,4 +1,4 @@
-/** The log holds only the id of a drill, so an id has to keep giving the question that was asked. */
+/** The log only stores a drill's ID, so an ID has to keep producing the question that was originally asked. */
 import { expect, test } from 'vitest';
 import { hashText } from '#base/random.ts';
 import { drillFamilies } from '#study/drills/catalog.ts';
@@ -7,12 +7,12 @@ import { generateSituation } from '#study/drills/build-drill.ts';
 import { getCorrectAnswerTexts } from './guessers.ts';
 import { sampleDrill } from './sample-drill.ts';
 
-const aboutDesigns = drillFamilies.filter((family) =>
+const designFamilies = drillFamilies.filter((family) =>
   Object.hasOwn(generateSituation(family, 1, 0) as object, 'setUp'),
 );
 
-test('the same ids still give the same questions about designs, with the same right answers', () => {
-  const digests = aboutDesigns.map((family) => {
+test('the same IDs still give the same design questions, with the same correct answers', () => {
+  const digests = designFamilies.map((family) => {
     const drills = drillLevels.flatMap((level) =>
       Array.from({ length: 20 }, (_, seed) => {
         const { prompt, grid } = family.ask(generateSituation(family, level, seed));
@@ -33,8 +33,8 @@ test('the same ids still give the same questions about designs, with the same ri
   `);
 });
 
-test.each(aboutDesigns)('the good news is right in about a third of the drills of $id', (family) => {
+test.each(designFamilies)('the "already safe" option is correct in about a third of the $id drills', (family) => {
   const drills = Array.from({ length: 300 }, (_, seed) => sampleDrill(family, 2, seed));
-  const safe = drills.filter((drill) => /^(None|Neither) /.test(getCorrectAnswerTexts(drill).join()));
-  expect(Math.abs(safe.length / drills.length - 1 / 3)).toBeLessThan(0.08);
+  const safeDrills = drills.filter((drill) => /^(None|Neither) /.test(getCorrectAnswerTexts(drill).join()));
+  expect(Math.abs(safeDrills.length / drills.length - 1 / 3)).toBeLessThan(0.08);
 });

@@ -1,4 +1,6 @@
-/** Fresh drills never approve of an idempotency key in memory, while stored ids keep asking what they asked. */
+/**
+ * New drills never treat an in-memory idempotency key as safe, but stored IDs still produce their original questions.
+ */
 import { describe, expect, test } from 'vitest';
 import { buildDrillMetadata, drillLevels, parseDrillId } from '#study/assessment/drill-metadata.ts';
 import { drillFamilies } from '#study/drills/catalog.ts';
@@ -11,29 +13,31 @@ const seeds = Array.from({ length: 150 }, (_, seed) => seed);
 
 describe.each(['fix-the-retry', 'break-the-retry'])('%s', (id) => {
   const family = { ...validDrillFamily(), id };
-  const heads = drillLevels.flatMap((level) => seeds.map((seed) => buildDrillMetadata(family, level, seed)));
-  const fresh = heads.map((head) => buildDrillFromHead(head, { isFresh: true }));
+  const metadataList = drillLevels.flatMap((level) => seeds.map((seed) => buildDrillMetadata(family, level, seed)));
+  const freshDrills = metadataList.map((metadata) => buildDrillFromHead(metadata, { isFresh: true }));
 
-  test('a fresh drill skips exactly the seeds that approve of a key in memory', () => {
-    const withdrawn = heads.filter((head) => approvesKeyInMemory(buildDrillFromHead(head)));
-    expect(withdrawn).not.toEqual([]);
-    expect(heads.filter((head, at) => fresh[at]?.id !== head.id)).toEqual(withdrawn);
-    expect(fresh.filter(approvesKeyInMemory)).toEqual([]);
+  test('a new drill skips exactly the seeds that treat an in-memory key as safe', () => {
+    const withdrawnMetadata = metadataList.filter((metadata) => approvesKeyInMemory(buildDrillFromHead(metadata)));
+    expect(withdrawnMetadata).not.toEqual([]);
+    expect(metadataList.filter((metadata, index) => freshDrills[index]?.id !== metadata.id)).toEqual(withdrawnMetadata);
+    expect(freshDrills.filter(approvesKeyInMemory)).toEqual([]);
   });
 
-  test('the id of a fresh drill gives the same question again', () => {
-    for (const drill of fresh) expect(buildDrillFromHead({ ...heads[0]!, id: drill.id })).toEqual(drill);
+  test('a new drill’s ID gives the same question again', () => {
+    for (const drill of freshDrills) expect(buildDrillFromHead({ ...metadataList[0]!, id: drill.id })).toEqual(drill);
   });
 
-  test('a stored id never skips', () => {
-    for (const head of heads) {
-      const stored = parseDrillId(head.id, drillFamilies)!;
-      expect(buildDrillFromHead(head)).toEqual(buildDrill(stored.family, stored.level, stored.seed, head));
+  test('a stored ID is never skipped', () => {
+    for (const metadata of metadataList) {
+      const parsedId = parseDrillId(metadata.id, drillFamilies)!;
+      expect(buildDrillFromHead(metadata)).toEqual(
+        buildDrill(parsedId.family, parsedId.level, parsedId.seed, metadata),
+      );
     }
   });
 
-  test('the good news is still right in about a third of the drills', () => {
-    const safe = fresh.filter((drill) => /^(None|Neither) /.test(getCorrectAnswerTexts(drill).join()));
-    expect(Math.abs(safe.length / fresh.length - 1 / 3)).toBeLessThan(0.08);
+  test('the "already safe" option is still correct in about a third of the drills', () => {
+    const safeDrills = freshDrills.filter((drill) => /^(None|Neither) /.test(getCorrectAnswerTexts(drill).join()));
+    expect(Math.abs(safeDrills.length / freshDrills.length - 1 / 3)).toBeLessThan(0.08);
   });
 });

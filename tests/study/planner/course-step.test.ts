@@ -1,4 +1,4 @@
-/** The next section or check in the day's plan, on the real course. */
+/** Tests which section or check comes next in the day's plan, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { buildOutageFinishEvents } from '#study/progress/course/outages.ts';
@@ -22,8 +22,8 @@ import {
 
 beforeEach(resetLearner);
 
-describe('the course', () => {
-  test('is advanced by skipping, but only ticked by reading, also of a section that was read before', async () => {
+describe('the course task', () => {
+  test('advances when a module is skipped, but is only completed by reading, even by rereading a section', async () => {
     await studyFor(1);
     await learner.skip('5.1');
     expect([await readTaskKinds(), await readNextStepPath()]).toEqual([['review', 'course'], '/check/5.1/']);
@@ -31,30 +31,33 @@ describe('the course', () => {
     expect(await readTaskKinds()).toContain('courseDone');
   });
 
-  test('is ticked by a failed check, which is offered from the next day, and asked for last or once its module is read again', async () => {
+  test('is completed by a failed check, whose retake is offered from the next day and is required last, or once its module is reread', async () => {
     await learner.skip('5.1');
     await learner.check('5.1', 6);
-    const second = sectionPath(coreSections.find(({ module }) => module === '5.2')!);
+    const secondModulePath = sectionPath(coreSections.find(({ module }) => module === '5.2')!);
     expect([await readTaskKinds(), await readOffers()]).toEqual([
       ['review', 'courseDone'],
-      [second, 'puzzle'],
+      [secondModulePath, 'puzzle'],
     ]);
     learner.wait(1);
     expect(await readOffers()).toContain('/check/5.1/');
     await learner.read('5.1', coreSections[0]!.section);
     expect(await readNextStepPath()).toBe('/check/5.1/');
     await learner.check('5.1', 6);
-    expect(await readNextStepPath()).toBe(second);
+    expect(await readNextStepPath()).toBe(secondModulePath);
     for (const module of ['5.2', '5.3']) await learner.check(module, 9);
     expect(await readNextStepPath()).toBe('/check/5.1/');
   });
 
-  test.each(['5.1', '5.2'])('leads somebody to read who has failed check %s without reading', async (module) => {
-    await learner.check(module, 2);
-    expect(await readNextStepPath()).toBe(sectionPath(coreSections[0]!));
-  });
+  test.each(['5.1', '5.2'])(
+    'goes to the first section if the learner fails check %s without having read anything',
+    async (module) => {
+      await learner.check(module, 2);
+      expect(await readNextStepPath()).toBe(sectionPath(coreSections[0]!));
+    },
+  );
 
-  test('offers an attempt that was begun after the tick, asks for it tomorrow, and ignores one without an answer', async () => {
+  test('offers an attempt started after the task was done, requires it tomorrow, and ignores an attempt with no answers', async () => {
     await learner.finishDay();
     await learner.check('5.3', 0, 0);
     expect(await readOffers()).not.toContain('/check/5.3/');
@@ -66,13 +69,13 @@ describe('the course', () => {
 
   test('offers nothing for the check of a module that no longer exists', async () => {
     await learner.finishDay();
-    const before = await readOffers();
+    const offersBefore = await readOffers();
     const attempt = { attempt: 'old', module: 'gone' };
     await learner.log(
       { kind: 'checkStarted', ...attempt, items: [] },
       { kind: 'checkFinished', ...attempt, right: 3, of: 10, passed: false },
     );
-    expect(await readOffers()).toEqual(before);
+    expect(await readOffers()).toEqual(offersBefore);
   });
 
   test.each([1 / 24, 30])('keeps an open check when the clock has gone back by %d days', async (days) => {
@@ -82,27 +85,27 @@ describe('the course', () => {
     expect((await readPlan()).step).toMatchObject({ open: { result: null } });
   });
 
-  test('asks for the closing section until the day on which it was begun is over', async () => {
+  test('requires the closing section until the end of the day on which it was started', async () => {
     await changeSetting('newCardsPerDay', 0);
     await passCourse();
     await learner.log({ kind: 'sectionReached', ...closingSection, screen: 1 });
     expect([await readTaskKinds(), await readNextStepPath()]).toEqual([['course'], sectionPath(closingSection)]);
     learner.wait(1);
-    for (const place of [closingSection, coreSections[2]!]) {
-      await learner.log({ kind: 'sectionReached', ...place, screen: 2 });
-      expect([await readTaskKinds(), await readOffers()]).toEqual([[], ['puzzle', 'outage', sectionPath(place)]]);
+    for (const location of [closingSection, coreSections[2]!]) {
+      await learner.log({ kind: 'sectionReached', ...location, screen: 2 });
+      expect([await readTaskKinds(), await readOffers()]).toEqual([[], ['puzzle', 'outage', sectionPath(location)]]);
     }
     await learner.log(...buildOutageFinishEvents(deck.incidents[0]!.id, learner.today()));
     expect(await readOffers()).not.toContain('outage');
   });
 
-  test('is only offered to somebody who has studied nothing but their own cards', async () => {
+  test('is only an offer for a learner who has studied nothing but their own cards', async () => {
     await learner.addCard('mine');
     await learner.finishDay();
     expect([await readTaskKinds(), await readOffers()]).toEqual([['reviewDone'], [sectionPath(coreSections[0]!)]]);
   });
 
-  test('is asked for from the day after somebody with their own cards has begun a section', async () => {
+  test('becomes required the day after a learner with their own cards starts a section', async () => {
     await learner.addCard('mine');
     await learner.finishDay();
     await startSection(coreSections[0]!);
@@ -111,38 +114,40 @@ describe('the course', () => {
     expect(await readTaskKinds()).toContain('course');
   });
 
-  test('keeps its place when an earlier module is passed or a pass is repeated, but not when a later one is passed', async () => {
-    const [second, third] = ['5.2', '5.3'].map((id) => coreSections.find(({ module }) => module === id)!);
-    await startSection(third!);
+  test('keeps its position when an earlier module is passed or a pass is repeated, but not when a later module is passed', async () => {
+    const [secondModuleStart, thirdModuleStart] = ['5.2', '5.3'].map((id) =>
+      coreSections.find(({ module }) => module === id)!,
+    );
+    await startSection(thirdModuleStart!);
     await learner.check('5.1', 10);
-    expect(await readNextStepPath()).toBe(sectionPath(third!));
-    await startSection(coreSections[coreSections.indexOf(second!) + 2]!);
+    expect(await readNextStepPath()).toBe(sectionPath(thirdModuleStart!));
+    await startSection(coreSections[coreSections.indexOf(secondModuleStart!) + 2]!);
     await learner.check('5.3', 10);
-    expect(await readNextStepPath()).toBe(sectionPath(second!));
-    await startSection(coreSections[coreSections.indexOf(second!) + 2]!);
+    expect(await readNextStepPath()).toBe(sectionPath(secondModuleStart!));
+    await startSection(coreSections[coreSections.indexOf(secondModuleStart!) + 2]!);
     await learner.check('5.3', 10);
-    expect(await readNextStepPath()).toBe(sectionPath(coreSections[coreSections.indexOf(second!) + 2]!));
+    expect(await readNextStepPath()).toBe(sectionPath(coreSections[coreSections.indexOf(secondModuleStart!) + 2]!));
   });
 
-  test('still offers a half-read deeper section after another section is finished or begun', async () => {
-    const deeper = listSectionLocations('deeper')[0]!;
-    await startSection(deeper);
+  test('still offers a half-read deeper section after another section is finished or started', async () => {
+    const deeperSection = listSectionLocations('deeper')[0]!;
+    await startSection(deeperSection);
     await studyFor(1);
     await startSection(coreSections[1]!);
-    expect(await readOffers()).toContain(sectionPath(deeper));
+    expect(await readOffers()).toContain(sectionPath(deeperSection));
   });
 
-  test('is followed by another puzzle and deeper section on each day studied, easy puzzles first', async () => {
+  test('gives way to a different puzzle and deeper section on each study day once the course is passed, with easy puzzles first', async () => {
     await passCourse();
     await studyFor(1);
-    const offered = [];
+    const offers = [];
     for (let visit = 0; visit < 4; visit++) {
-      offered.push(...(await learner.day()).offers);
+      offers.push(...(await learner.day()).offers);
       await learner.finishDay();
       learner.wait(7);
     }
-    const puzzles = offered.flatMap((offer) => (offer.kind === 'puzzle' ? offer.puzzle : []));
-    const sections = offered.flatMap((offer) => (offer.kind === 'step' ? getCourseStepPath(offer.step) : []));
+    const puzzles = offers.flatMap((offer) => (offer.kind === 'puzzle' ? offer.puzzle : []));
+    const sections = offers.flatMap((offer) => (offer.kind === 'step' ? getCourseStepPath(offer.step) : []));
     expect([new Set(puzzles).size, new Set(sections).size, puzzles[0]?.isEasy]).toEqual([4, 4, true]);
   });
 });

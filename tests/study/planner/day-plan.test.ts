@@ -1,4 +1,4 @@
-/** The review in the day's plan, on the real course. */
+/** Tests the review task in the day's plan, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { describeTask } from '#view/features/day/task-labels.ts';
@@ -26,7 +26,7 @@ import {
 beforeEach(resetLearner);
 
 describe('the review', () => {
-  test('gets no tick for the cards at the end of a section, and stays when the section is taken first', async () => {
+  test('isn’t completed by the cards at the end of a section, and stays open if the section is taken first', async () => {
     await learner.finishDay();
     expect(await readTaskKinds()).toEqual(['courseDone']);
     learner.wait(1);
@@ -38,18 +38,21 @@ describe('the review', () => {
     expect(await readTaskKinds()).toEqual(['review', 'courseDone']);
   });
 
-  test('asks a card again that was left after Again, also in a filter, without opening its task', async () => {
+  test('retries a card whose last grade was Again, including in a filtered review, without reopening its task', async () => {
     await studyFor(1);
-    const [missed = '', ...others] = await readReviewCards();
-    await learner.grade(missed, 'review', 'again');
-    for (const card of others) await learner.grade(card, 'review');
-    const filtered = async (from: string) =>
+    const [missedCard = '', ...otherCards] = await readReviewCards();
+    await learner.grade(missedCard, 'review', 'again');
+    for (const card of otherCards) await learner.grade(card, 'review');
+    const readFilteredEntries = async (from: string) =>
       (await unwrapValue(readFilteredReview(learner.services, `?from=${from}`))).entries;
-    expect([await readReviewCards(), await readTaskKinds()]).toEqual([[missed], ['reviewDone', 'course']]);
-    expect([await filtered('core'), await filtered('mine')]).toEqual([[{ card: missed, isNew: false }], []]);
+    expect([await readReviewCards(), await readTaskKinds()]).toEqual([[missedCard], ['reviewDone', 'course']]);
+    expect([await readFilteredEntries('core'), await readFilteredEntries('mine')]).toEqual([
+      [{ card: missedCard, isNew: false }],
+      [],
+    ]);
     await changeSetting('reviewMinutesPerDay', 1);
     expect([await readReviewCards(), (await learner.day()).left.toRetry]).toEqual([[], 1]);
-    await learner.grade(missed, 'review');
+    await learner.grade(missedCard, 'review');
     await learner.check('5.1', 2);
     expect((await learner.day()).left.toRetry).toBe(0);
   });
@@ -58,21 +61,21 @@ describe('the review', () => {
     ['new cards', passCourse],
     ['minutes', () => studyFor(6).then(() => changeSetting('reviewMinutesPerDay', 1))],
     ['one card of a text', () => learner.addCard('gaps', '{{c1::One}} and {{c2::two}}')],
-  ])('brings no other card for one that is postponed, at the limit of %s', async (_limit, prepare) => {
+  ])('doesn’t replace a postponed card with another when it’s at the limit for %s', async (_limit, prepare) => {
     await prepare();
-    const [first, ...others] = await readReviewCards();
-    await postponeCard(first!);
-    expect((await readReviewCards()).toSorted()).toEqual(others.toSorted());
+    const [firstCard, ...otherCards] = await readReviewCards();
+    await postponeCard(firstCard!);
+    expect((await readReviewCards()).toSorted()).toEqual(otherCards.toSorted());
   });
 
-  test('gets exactly the cards that the page of a kept key concept lists', async () => {
+  test('gets exactly the cards that are listed on the page of a key concept that the learner has kept', async () => {
     await changeSetting('newCardsPerDay', 100);
     await learner.log({ kind: 'conceptKept', concept: 'consensus' });
-    const listed = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === 'consensus' && !isDeeper);
-    expect(new Set(await readReviewCards())).toEqual(new Set(listed.map(({ id }) => id)));
+    const listedCards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === 'consensus' && !isDeeper);
+    expect(new Set(await readReviewCards())).toEqual(new Set(listedCards.map(({ id }) => id)));
   });
 
-  test('is ticked at the time limit, and the day says how many more cards are due', async () => {
+  test('is completed at the time limit, and the overview says how many more cards are due', async () => {
     await studyFor(6);
     await changeSetting('reviewMinutesPerDay', 1);
     await learner.finishDay();
@@ -80,25 +83,25 @@ describe('the review', () => {
     expect([isDone, left.due > 0]).toEqual([true, true]);
   });
 
-  test('is five cards after four days without study, and whole again on the next day', async () => {
+  test('is cut to five cards after four days without study, and is back to full size the next day', async () => {
     await studyFor(6);
     learner.wait(3);
     expect((await readPlan()).open[0]).toMatchObject({ isPart: false, isWelcome: false });
     learner.wait(1);
     expect((await readPlan()).open[0]).toMatchObject({ cards: 5, isPart: true, isWelcome: true });
     await learner.review(2);
-    const [postponed = ''] = await readReviewCards();
-    await postponeCard(postponed);
+    const [postponedCard = ''] = await readReviewCards();
+    await postponeCard(postponedCard);
     expect((await readPlan()).open[0]).toMatchObject({ cards: 2, isWelcome: false });
     await learner.review(2);
     expect(await readTaskKinds()).toEqual(['reviewDone', 'course']);
-    await learner.grade(postponed, 'recall');
+    await learner.grade(postponedCard, 'recall');
     expect(await readTaskKinds()).toEqual(['reviewDone', 'course']);
     learner.wait(1);
     expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false });
   });
 
-  test('is never five cards twice running, or under a deadline', async () => {
+  test('is never cut to five cards twice in a row, or when there’s a deadline', async () => {
     await studyFor(6);
     learner.wait(7);
     await learner.finishDay();
@@ -111,7 +114,7 @@ describe('the review', () => {
     expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false });
   });
 
-  test('greets the learner after a long break, even if the visit before it was a short day', async () => {
+  test('welcomes the learner back after a long break, even if their previous visit was a short day', async () => {
     await studyFor(6);
     learner.wait(7);
     await learner.finishDay();
@@ -119,7 +122,7 @@ describe('the review', () => {
     expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', isPart: false, isWelcome: true });
   });
 
-  test('stays open after one answer, for an import and for a section that was reopened to look something up', async () => {
+  test('stays open after one answer, even after an import or after a section is reopened to look something up', async () => {
     await studyFor(1);
     await learner.review(1);
     await learner.log({ kind: 'sectionReached', ...coreSections[0]!, screen: 1 });
@@ -150,38 +153,38 @@ describe('the review', () => {
           ...{ wrongClaims: 0, moves: 1, isClean: true, cards: deck.cards.slice(-2).map(({ id }) => id) },
         }),
     ],
-  ])('with new cards from %s', (_source, add) => {
+  ])('with new cards from %s', (_source, addCards) => {
     test('counts down to its last card if they were added on an earlier day', async () => {
       await studyFor(1);
       await learner.finishDay();
-      await add();
+      await addCards();
       learner.wait(1);
       await expectCountdown();
     });
 
-    test('counts down to its last card if they joined halfway', async () => {
+    test('counts down to its last card if they were added partway through', async () => {
       await studyFor(1);
       await learner.review(1);
-      const before = await readReviewCards();
-      await add();
-      expect((await readReviewCards()).length).toBeGreaterThan(before.length);
-      await expectCountdown(before);
+      const cardsBefore = await readReviewCards();
+      await addCards();
+      expect((await readReviewCards()).length).toBeGreaterThan(cardsBefore.length);
+      await expectCountdown(cardsBefore);
     });
 
-    test('stays finished if they came after its end, even when one is studied or a card is retried', async () => {
+    test('stays finished if they were added afterwards, even when one of them is studied or a card is retried', async () => {
       await studyFor(1);
-      const [missed = '', ...others] = await readReviewCards();
-      await learner.grade(missed, 'review', 'again');
-      for (const card of others) await learner.grade(card, 'review');
-      await add();
-      await learner.grade(missed, 'review');
+      const [missedCard = '', ...otherCards] = await readReviewCards();
+      await learner.grade(missedCard, 'review', 'again');
+      for (const card of otherCards) await learner.grade(card, 'review');
+      await addCards();
+      await learner.grade(missedCard, 'review');
       expect((await learner.day()).left.fresh).toBeGreaterThan(0);
       await learner.review(1);
       expect(await readTaskKinds()).toContain('reviewDone');
     });
   });
 
-  test('stays open for a new learner’s kept concept, after a card and after a section', async () => {
+  test('stays open for a concept that a new learner has kept, after both a card and a section', async () => {
     await learner.log({ kind: 'conceptKept', concept: 'raft' });
     await learner.review(1);
     expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', cards: 9 });
@@ -199,24 +202,24 @@ describe('the review', () => {
     expect(await readTaskKinds()).toEqual(['reviewDone']);
   });
 
-  test('keeps its new cards to the end when a weekly one is done a day late', async () => {
+  test('keeps its new cards until the end when a weekly review is done a day late', async () => {
     await changeSetting('reviewOn', 'monday');
     await studyFor(1, 8);
     const { entries } = getReviewQueue((await learner.day()).collection!);
     await expectCountdown(entries.filter(({ isNew }) => !isNew).map(({ card }) => card));
   });
 
-  test('says that a card to retry is due today for as long as it lists that card', async () => {
+  test('describes a card that needs a retry as due today for as long as the card is in the queue', async () => {
     await studyFor(1);
-    const [missed = ''] = await readReviewCards();
-    const due = async () => {
+    const [missedCard = ''] = await readReviewCards();
+    const readDueStatus = async () => {
       const collection = (await learner.day()).collection!;
-      return describeDueStatus(collection, collection.rows.get(missed)!);
+      return describeDueStatus(collection, collection.rows.get(missedCard)!);
     };
-    await learner.grade(missed, 'review', 'again');
-    expect(await due()).toBe('due today');
-    await learner.grade(missed, 'review');
-    expect(await due()).toBe('due tomorrow');
+    await learner.grade(missedCard, 'review', 'again');
+    expect(await readDueStatus()).toBe('due today');
+    await learner.grade(missedCard, 'review');
+    expect(await readDueStatus()).toBe('due tomorrow');
   });
 
   test('doesn’t promise days off while today’s section can still add cards', async () => {
@@ -226,24 +229,24 @@ describe('the review', () => {
     expect(describeUpcomingPlan((await learner.day()).collection!)).toMatch(/^So far, your next review is in \d days/);
   });
 
-  test('starts with two new course cards on a crowded day, but not every day if the time limit is short', async () => {
+  test('starts with two new course cards on a busy day, but not every day if the time limit is short', async () => {
     await passCourse();
     for (const { id } of deck.cards.slice(0, 60)) await learner.grade(id, 'recall', 'again');
     learner.wait(1);
-    const newAt = async () =>
+    const readNewCardIndexes = async () =>
       getReviewQueue((await learner.day()).collection!).entries.flatMap(({ isNew }, index) => (isNew ? index : []));
-    expect(await newAt()).toEqual([0, 1]);
+    expect(await readNewCardIndexes()).toEqual([0, 1]);
     await changeSetting('reviewMinutesPerDay', 5);
-    expect(await newAt()).toEqual([]);
+    expect(await readNewCardIndexes()).toEqual([]);
     learner.wait(2);
-    expect(await newAt()).toEqual([0, 1]);
+    expect(await readNewCardIndexes()).toEqual([0, 1]);
     await learner.review(1);
-    expect(await newAt()).toEqual([0]);
+    expect(await readNewCardIndexes()).toEqual([0]);
     await learner.review(1);
-    expect(await newAt()).toEqual([]);
+    expect(await readNewCardIndexes()).toEqual([]);
   });
 
-  test('has no task between two weekly ones, and only a week that was left out is a break', async () => {
+  test('has no task between weekly reviews, and only a missed week counts as a break', async () => {
     await changeSetting('reviewOn', 'monday');
     await studyFor(1);
     expect(await readTaskKinds()).toEqual(['course']);
@@ -254,7 +257,7 @@ describe('the review', () => {
   });
 });
 
-test('a review only promises “up to” its cards if they fill over half the time', async () => {
+test('a review’s label only says “up to” if its cards fill over half of the time', async () => {
   await studyFor(4);
   const getLabel = async () => describeTask((await readPlan()).open[0]!, (await learner.day()).rows).label;
   expect(await getLabel()).toMatch(/^Review \d+ cards$/);

@@ -11,7 +11,7 @@ test('work is spread evenly up to and including the deadline', () => {
   expect([98, 99, 100, 101].map(getShare)).toEqual([11, 16, 31, 0]);
 });
 
-test('only the chosen days count, and the day on which the learner is here', () => {
+test('only the chosen weekdays count, plus the current day', () => {
   const getShare = (days: number) =>
     getDailyShare({ readyBy: MONDAY + 13, readyByWeekdays: WEEKEND }, MONDAY + days, 60);
   expect([0, 5, 6, 7, 12, 13].map(getShare)).toEqual([12, 15, 20, 20, 30, 60]);
@@ -25,16 +25,23 @@ test.each([
   expect(getDailySteps({ readyBy: MONDAY + 2, readyByWeekdays: 0 }, MONDAY, steps)).toBe(share);
 });
 
-test('an earlier date or fewer days never asks for less', () => {
+test('an earlier deadline or fewer weekdays never lowers the daily share', () => {
   const anyPlan = fc.record({ today: fc.nat(6), days: fc.nat(90), weekdays: fc.nat(127), remaining: fc.nat(200) });
-  const law = fc.property(anyPlan, fc.nat(90), fc.nat(127), ({ today, days, weekdays, remaining }, earlier, kept) => {
-    const pace = { readyBy: today + days + earlier, readyByWeekdays: weekdays };
-    const fewerDays = (weekdays || 127) & kept || weekdays;
-    for (const getShare of [getDailyShare, getDailySteps]) {
-      const share = getShare(pace, today, remaining);
-      expect(getShare({ ...pace, readyBy: today + days }, today, remaining)).toBeGreaterThanOrEqual(share);
-      expect(getShare({ ...pace, readyByWeekdays: fewerDays }, today, remaining)).toBeGreaterThanOrEqual(share);
-    }
-  });
-  fc.assert(law, { seed: 1, numRuns: 2000 });
+  const property = fc.property(
+    anyPlan,
+    fc.nat(90),
+    fc.nat(127),
+    ({ today, days, weekdays, remaining }, extraDays, keptWeekdays) => {
+      const pace = { readyBy: today + days + extraDays, readyByWeekdays: weekdays };
+      // A subset of the chosen weekdays. A mask of 0 means every day (127), so an empty subset falls back to the
+      // original.
+      const fewerWeekdays = (weekdays || 127) & keptWeekdays || weekdays;
+      for (const getShare of [getDailyShare, getDailySteps]) {
+        const share = getShare(pace, today, remaining);
+        expect(getShare({ ...pace, readyBy: today + days }, today, remaining)).toBeGreaterThanOrEqual(share);
+        expect(getShare({ ...pace, readyByWeekdays: fewerWeekdays }, today, remaining)).toBeGreaterThanOrEqual(share);
+      }
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 2000 });
 });

@@ -1,4 +1,4 @@
-/** The day's plan with a deadline, on the real course. */
+/** Tests the day's plan when there's a deadline, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { formatStepsLeft } from '#view/features/day/deadline-text.ts';
@@ -31,24 +31,33 @@ describe('a deadline', () => {
   test.each([
     [3, 9],
     [14, 3],
-  ])('of %d days asks for %d steps at first, and for every section, check and card in time', async (days, steps) => {
-    await changeSetting('reviewMinutesPerDay', 60);
-    await changeSetting('readyBy', learner.today() + days - 1);
-    expect((await readPlan()).open).toMatchObject([{ moreSteps: { length: steps - 1 } }]);
-    await studyFor(days);
-    const { rows, collection } = await learner.day();
-    expect([rows.isCoursePassed, listUnstartedCourseCards(collection!)]).toEqual([true, []]);
-  });
+  ])(
+    'of %d days requires %d steps on the first day, and covers every section, check and card in time',
+    async (days, stepCount) => {
+      await changeSetting('reviewMinutesPerDay', 60);
+      await changeSetting('readyBy', learner.today() + days - 1);
+      expect((await readPlan()).open).toMatchObject([{ moreSteps: { length: stepCount - 1 } }]);
+      await studyFor(days);
+      const { rows, collection } = await learner.day();
+      expect([rows.isCoursePassed, listUnstartedCourseCards(collection!)]).toEqual([true, []]);
+    },
+  );
 
-  test('adds each required section’s cards to the review, which is only ticked after the last', async () => {
+  test('adds each required section’s cards to the review, which is only completed after the last section', async () => {
     await changeSetting('readyBy', learner.today() + 9);
-    const seen = [await readTaskKinds()];
-    await learner.finishDay(async () => seen.push(await readTaskKinds()));
-    const section = [
+    const taskKindHistory = [await readTaskKinds()];
+    await learner.finishDay(async () => taskKindHistory.push(await readTaskKinds()));
+    const kindsPerSection = [
       ['reviewLater', 'course'],
       ['review', 'course'],
     ];
-    expect(seen).toEqual([...section, ...section, section[0], ['review', 'courseDone'], ['reviewDone', 'courseDone']]);
+    expect(taskKindHistory).toEqual([
+      ...kindsPerSection,
+      ...kindsPerSection,
+      kindsPerSection[0],
+      ['review', 'courseDone'],
+      ['reviewDone', 'courseDone'],
+    ]);
   });
 
   test.each([
@@ -64,8 +73,8 @@ describe('a deadline', () => {
       if ((await readTaskKinds())[0] === 'review') await learner.review();
       const isListed = (await readTaskKinds()).includes('reviewLater');
       const isAnnounced = describeUpcomingPlan((await learner.day()).collection!).includes('today’s review');
-      const follows = (await learner.finishDay()).some(({ kind }) => kind === 'review');
-      expect([isListed, isAnnounced]).toEqual([follows, follows]);
+      const doesReviewFollow = (await learner.finishDay()).some(({ kind }) => kind === 'review');
+      expect([isListed, isAnnounced]).toEqual([doesReviewFollow, doesReviewFollow]);
       learner.wait(1);
     }
   });
@@ -78,38 +87,42 @@ describe('a deadline', () => {
     expect(entries.filter(({ isNew }) => isNew).length).toBeGreaterThan(entries.length / 2);
   });
 
-  test('shares its work among the days of somebody who has chosen one a week', async () => {
+  test('spreads its work over the visits of a learner who has chosen one day a week', async () => {
     await changeSetting('readyBy', learner.today() + 84);
     await changeSetting('readyByWeekdays', MONDAY);
     await changeSetting('reviewMinutesPerDay', 30);
-    const steps = [];
+    const stepCounts = [];
     for (let visit = 0; visit < 13; visit++) {
-      steps.push((await learner.finishDay()).filter(({ kind }) => kind === 'course').length);
+      stepCounts.push((await learner.finishDay()).filter(({ kind }) => kind === 'course').length);
       learner.wait(7);
     }
     const { rows, collection } = await learner.day();
-    expect([rows.isCoursePassed, listUnstartedCourseCards(collection!), Math.max(...steps)]).toEqual([true, [], 3]);
+    expect([rows.isCoursePassed, listUnstartedCourseCards(collection!), Math.max(...stepCounts)]).toEqual([
+      true,
+      [],
+      3,
+    ]);
   });
 
-  test('assumes daily study until days are chosen, however rarely the learner has come', async () => {
+  test('assumes daily study until weekdays are chosen, however rarely the learner has visited', async () => {
     await studyFor(2, 7);
     await changeSetting('readyBy', learner.today() + 6);
     expect((await readPlan()).open).toMatchObject([{ kind: 'review' }, { moreSteps: { length: 4 } }]);
   });
 
-  test('spreads a break over the remaining days, and is still met', async () => {
+  test('spreads the work missed during a break over the remaining days, and is still met', async () => {
     await changeSetting('readyBy', learner.today() + 27);
     await studyFor(3);
     learner.wait(14);
-    const steps = [];
+    const stepCounts = [];
     for (let day = 17; day <= 27; day++) {
-      steps.push((await learner.finishDay()).filter(({ kind }) => kind === 'course').length);
+      stepCounts.push((await learner.finishDay()).filter(({ kind }) => kind === 'course').length);
       learner.wait(1);
     }
-    expect([Math.max(...steps), (await learner.day()).rows.isCoursePassed]).toEqual([3, true]);
+    expect([Math.max(...stepCounts), (await learner.day()).rows.isCoursePassed]).toEqual([3, true]);
   });
 
-  test('gets no closer by rereading a section or retaking a passed check', async () => {
+  test('doesn’t count rereading a section or retaking a passed check as progress', async () => {
     await learner.check('5.1', 10);
     await studyFor(2);
     await changeSetting('readyBy', learner.today() + 4);
@@ -121,22 +134,22 @@ describe('a deadline', () => {
     expect((await readPlan()).deadline).toMatchObject({ stepsAhead });
   });
 
-  test('asks about the days after two chosen ones are missed in a week, until they’re chosen again', async () => {
+  test('asks about the weekdays after two chosen days are missed in a week, until they’re chosen again', async () => {
     await changeSetting('readyBy', learner.today() + 60);
     await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
-    const askedOn = [];
+    const promptedDays = [];
     // The learner misses the first Wednesday, and then everything from the second Wednesday on.
     for (let day = 0; day <= 15; day++) {
       if ([0, 4, 7].includes(day)) await learner.finishDay();
       if (day === 14) await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
       const { rows, today } = await learner.day();
-      if (hasMissedChosenDays(rows, today)) askedOn.push(day);
+      if (hasMissedChosenDays(rows, today)) promptedDays.push(day);
       learner.wait(1);
     }
-    expect(askedOn).toEqual([12, 13]);
+    expect(promptedDays).toEqual([12, 13]);
   });
 
-  test('says when the plan continues before a day off', async () => {
+  test('announces when the plan continues if tomorrow is a day off', async () => {
     await changeSetting('readyBy', learner.today() + 60);
     await changeSetting('readyByWeekdays', MONDAY_WEDNESDAY_FRIDAY);
     await learner.finishDay();
@@ -145,7 +158,7 @@ describe('a deadline', () => {
     );
   });
 
-  test('leaves a skipped section that a failed check brings back until tomorrow', async () => {
+  test('waits until tomorrow to require a skipped section that a failed check brings back', async () => {
     await changeSetting('readyByModule', '5.1');
     await changeSetting('readyBy', learner.today());
     await learner.skip('5.1');
@@ -170,23 +183,23 @@ describe('a deadline', () => {
     expect((await readPlan()).open).toEqual([]);
   });
 
-  // The limits are the means of release 1.4.0 over twenty such learners.
+  // Each limit is the mean for twenty simulated learners like this one in release 1.4.0.
   test.each([
     [7, 39],
     [10, 13],
     [14, 5],
-  ])('of %d days leaves at most %d cards unseen within the usual time limit', async (days, most) => {
+  ])('of %d days leaves at most %d cards unstarted with the default time limit', async (days, maxUnstartedCards) => {
     const random = createRandom(days);
     await replaceLearner((row, today) => {
-      const recall = row?.memory ? recallProbability(row.memory, today - (row.lastDay ?? today)) : 0.8;
-      return random() < recall ? 'good' : 'again';
+      const recallChance = row?.memory ? recallProbability(row.memory, today - (row.lastDay ?? today)) : 0.8;
+      return random() < recallChance ? 'good' : 'again';
     });
     await changeSetting('readyBy', learner.today() + days - 1);
     await studyFor(days);
-    expect(listUnstartedCourseCards((await learner.day()).collection!).length).toBeLessThanOrEqual(most);
+    expect(listUnstartedCourseCards((await learner.day()).collection!).length).toBeLessThanOrEqual(maxUnstartedCards);
   });
 
-  test('leads into its module until the date has passed', async () => {
+  test('for a module directs the course to that module until the date has passed', async () => {
     await learner.finishDay();
     await changeSetting('readyBy', learner.today());
     await changeSetting('readyByModule', '5.2');
@@ -196,17 +209,17 @@ describe('a deadline', () => {
     expect(await readNextStepPath()).toBe(sectionPath(coreSections[1]!));
   });
 
-  test('says what is left per day, before, during and after a day’s share', async () => {
+  test('describes the remaining steps per day, before, during and after a day’s share', async () => {
     await changeSetting('readyByModule', '5.1');
     await changeSetting('readyBy', learner.today() + 2);
-    const said = new Set<string>();
-    const listen = async () => said.add(formatStepsLeft((await readPlan()).deadline!));
+    const messages = new Set<string>();
+    const recordMessage = async () => messages.add(formatStepsLeft((await readPlan()).deadline!));
     for (let day = 0; day < 3; day++) {
-      await listen();
-      await learner.finishDay(listen);
+      await recordMessage();
+      await learner.finishDay(recordMessage);
       learner.wait(1);
     }
-    expect([...said].map((words) => words.replace(/ sections? and 1 check left/, ''))).toEqual([
+    expect([...messages].map((message) => message.replace(/ sections? and 1 check left/, ''))).toEqual([
       ...[7, 6, 5, 4].map((sections) => `${sections}: about 4 a day.`),
       '3 for Tuesday 24 November.',
       ...[3, 2, 1].map((sections) => `${sections} for today.`),

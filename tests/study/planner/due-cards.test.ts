@@ -8,10 +8,10 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-test('of 100 due cards the day takes 45, and going on asks exactly the 55 that were counted, but no new card', async () => {
+test('the day’s review takes 45 of 100 due cards, and studying more asks exactly the 55 still counted as due, with no new cards', async () => {
   const services = fakeServices(fixtureContent(withManyCards(110)));
   const { progress, clock } = services;
-  const grade = async (cards: readonly string[]) => {
+  const gradeAllGood = async (cards: readonly string[]) => {
     const previews = await Promise.all(cards.map((card) => unwrapValue(previewGrades(services, card, 1))));
     await unwrapValue(
       progress.append(
@@ -20,17 +20,17 @@ test('of 100 due cards the day takes 45, and going on asks exactly the 55 that w
       ),
     );
   };
-  const review = async (choose = buildReview) => {
-    const { entries } = choose(await unwrapValue(readCollection(services)));
-    await grade(entries.map(({ card }) => card));
+  const runReview = async (buildQueue = buildReview) => {
+    const { entries } = buildQueue(await unwrapValue(readCollection(services)));
+    await gradeAllGood(entries.map(({ card }) => card));
     return { asked: entries.length, due: countDueCards(await unwrapValue(readCollection(services))) };
   };
   await progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], clock.now());
-  await grade((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
+  await gradeAllGood((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
   services.advanceTime({ days: 60 });
 
-  expect(await review()).toEqual({ asked: 45, due: 55 });
-  expect(await review()).toEqual({ asked: 0, due: 55 });
-  expect(await review(buildStudyMoreReview)).toEqual({ asked: 45, due: 10 });
-  expect(await review(buildStudyMoreReview)).toEqual({ asked: 10, due: 0 });
+  expect(await runReview()).toEqual({ asked: 45, due: 55 });
+  expect(await runReview()).toEqual({ asked: 0, due: 55 });
+  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 45, due: 10 });
+  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 10, due: 0 });
 });

@@ -13,15 +13,18 @@ const content = fixtureContent();
 const { id: item, card } = (await content.check('9.1'))!.items[0]!;
 let services: FakeServices;
 
-const miss = (change = {}) =>
-  appendTestEvents(services, { kind: 'questionAnswered', item, module: '9.1', card, isRight: false, ...change });
-const readMissed = async () => (await readReview(services)).missed.map((each) => each.item);
+const missQuestion = (overrides = {}) =>
+  appendTestEvents(services, { kind: 'questionAnswered', item, module: '9.1', card, isRight: false, ...overrides });
+const readMissedItemIds = async () => (await readReview(services)).missed.map((miss) => miss.item);
 
-/** Grades the card on another device that runs 1.7.0, and returns a function that syncs the grade. */
-async function gradeOnOldDevice(given: Grade, gradedCard = card) {
+/**
+ * Grades the card on another device running 1.7.0, and returns a function that syncs the grade to this device. That
+ * version doesn't write `isCardOnly`, so recalling a card there also resolves its missed questions.
+ */
+async function gradeOnOldDevice(grade: Grade, gradedCard = card) {
   const { isCardOnly: _, ...body } = createCardGradedEvent(
     await unwrapValue(previewGrades(services, gradedCard, 1)),
-    given,
+    grade,
     'review',
     0,
   );
@@ -35,72 +38,72 @@ beforeEach(async () => {
   await appendGrade(services, card, 'again');
 });
 
-test('recalling the card only puts its missed question off until the next day', async () => {
-  await miss();
+test('recalling the card only postpones its missed question until the next day', async () => {
+  await missQuestion();
   services.advanceTime({ days: 1 });
   await appendGrade(services, card, 'easy');
-  expect(await readMissed()).toEqual([]);
+  expect(await readMissedItemIds()).toEqual([]);
   services.advanceTime({ days: 1 });
-  expect(await readMissed()).toEqual([item]);
+  expect(await readMissedItemIds()).toEqual([item]);
 });
 
 test.each<[string, Grade[], string[]]>([
   ['Good settles a miss', ['good'], []],
   ['Good on the retry after Again doesn’t settle a miss', ['again', 'good'], [item]],
-])('an earlier release’s %s, however late it arrives', async (_name, grades, left) => {
-  await miss();
+])('an earlier release’s %s, however late it arrives', async (_name, grades, remainingItemIds) => {
+  await missQuestion();
   services.advanceTime({ days: 1 });
-  // This device comes first, and shows the card instead of the question.
+  // This device grades the card first, having shown the card instead of the question.
   await appendGrade(services, card, 'hard');
   const syncs = [];
-  for (const given of grades) {
+  for (const grade of grades) {
     services.advanceTime({ ms: 60_000 });
-    syncs.push(await gradeOnOldDevice(given));
+    syncs.push(await gradeOnOldDevice(grade));
   }
   services.advanceTime({ days: 1 });
   await appendGrade(services, card, 'again');
   services.advanceTime({ days: 1 });
-  expect(await readMissed()).toEqual([item]);
+  expect(await readMissedItemIds()).toEqual([item]);
   for (const sync of syncs) await sync();
   await appendTestEvents(services, { kind: 'cardReset', card });
-  expect(await readMissed()).toEqual(left);
+  expect(await readMissedItemIds()).toEqual(remainingItemIds);
 });
 
-test('a miss that an earlier release settled through a card that’s now retired stays settled, until the next miss', async () => {
-  await miss({ card: 'retired' });
+test('a miss that an earlier release resolved through a now-retired card stays resolved until the next miss', async () => {
+  await missQuestion({ card: 'retired' });
   services.advanceTime({ days: 1 });
-  expect(await readMissed()).toEqual([item]);
+  expect(await readMissedItemIds()).toEqual([item]);
   const sync = await gradeOnOldDevice('good', 'retired');
   await sync();
   services.advanceTime({ days: 1 });
-  expect(await readMissed()).toEqual([]);
-  await miss();
+  expect(await readMissedItemIds()).toEqual([]);
+  await missQuestion();
   services.advanceTime({ days: 1 });
-  expect(await readMissed()).toEqual([item]);
+  expect(await readMissedItemIds()).toEqual([item]);
 });
 
-test('a retired question stops once its card is recalled', async () => {
-  await miss({ item: 'retired' });
+test('a retired question stops returning once its card is recalled', async () => {
+  await missQuestion({ item: 'retired' });
   services.advanceTime({ days: 1 });
   await appendGrade(services, card, 'easy');
   services.advanceTime({ days: 1 });
   expect((await readReview(services)).entries).toEqual([]);
 });
 
-test('a miss under a clock that was a year ahead doesn’t wait for a year', async () => {
+test('a miss logged while the clock was a year ahead doesn’t wait a year to return', async () => {
   services.advanceTime({ days: 365 });
-  await miss();
+  await missQuestion();
   services.advanceTime({ days: -364 });
-  expect(await readMissed()).toEqual([item]);
+  expect(await readMissedItemIds()).toEqual([item]);
 });
 
-test('a question’s card is asked once although it’s also new, and only counts in its own deck', async () => {
+test('a question’s card is only asked once, even if it’s also new, and only counts in its own deck', async () => {
   services = fakeServices(content);
   await appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  await miss({ card: 'retired' });
+  await missQuestion({ card: 'retired' });
   services.advanceTime({ days: 1 });
   const { entries, collection } = await readReview(services);
   expect(entries.filter((entry) => entry.card === card)).toHaveLength(1);
-  const countIn = (id: string) => countDueCards(narrowCollection(collection, new Set([id])));
-  expect([countIn(card), countIn('another-card')]).toEqual([1, 0]);
+  const countDueInDeckWith = (cardId: string) => countDueCards(narrowCollection(collection, new Set([cardId])));
+  expect([countDueInDeckWith(card), countDueInDeckWith('another-card')]).toEqual([1, 0]);
 });

@@ -11,38 +11,41 @@ import {
 import { createSimulatedLearner, simulatedLearnerNames } from '#tests/support/simulated-learner.ts';
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
-const { retention: usualRetention, reviewMinutesPerDay: usualMinutes } = defaultSettings;
+const { retention: defaultRetention, reviewMinutesPerDay: defaultMinutes } = defaultSettings;
 
-/** `least` cards must have been started. Five minutes a day are too few for the whole deck, but must bring one a day. */
+/**
+ * `least` is the minimum number of cards that must have been started. Five minutes a day isn't enough for the whole
+ * deck, but must still start one card a day.
+ */
 const paces = [
-  { retention: usualRetention, minutes: usualMinutes, least: SIMULATED_CARD_COUNT, seed: 1 },
+  { retention: defaultRetention, minutes: defaultMinutes, least: SIMULATED_CARD_COUNT, seed: 1 },
   { retention: 0.8, minutes: 15, least: SIMULATED_CARD_COUNT, seed: 11 },
   { retention: 0.85, minutes: 15, least: SIMULATED_CARD_COUNT, seed: 11 },
   { retention: 0.9, minutes: 5, least: 90, seed: 11 },
   { retention: 0.95, minutes: 20, least: SIMULATED_CARD_COUNT, seed: 11 },
 ];
-const studies = simulatedLearnerNames.flatMap((name) => paces.map((pace) => ({ name, ...pace })));
+const scenarios = simulatedLearnerNames.flatMap((name) => paces.map((pace) => ({ name, ...pace })));
 
-test.each(sampleUntilRelease(studies, 1, ({ name, seed }) => name === 'typical' && seed === 1))(
-  'a $name learner gets a retention of $retention in $minutes minutes a day, and no card starves',
+test.each(sampleUntilRelease(scenarios, 1, ({ name, seed }) => name === 'typical' && seed === 1))(
+  'a $name learner reaches a retention of $retention in $minutes minutes a day, and no card is starved',
   async ({ name, retention, minutes, least, seed }) => {
     const learner = createSimulatedLearner(name, seed);
-    const figures = computeStudyMetrics(
+    const metrics = computeStudyMetrics(
       await studyWithQuorum(learner, { retention, reviewMinutesPerDay: minutes }),
       learner,
     );
-    expect(Math.abs(figures.retention - retention)).toBeLessThanOrEqual(0.03);
-    expect(figures.longestDayMinutesBeforeLastTries).toBeLessThanOrEqual(minutes);
-    expect(figures.longestWaitDays).toBeLessThanOrEqual(3);
-    expect(figures.introduced).toBeGreaterThanOrEqual(least);
-    expect(figures.introduced).toBeLessThanOrEqual(SIMULATED_CARD_COUNT);
+    expect(Math.abs(metrics.retention - retention)).toBeLessThanOrEqual(0.03);
+    expect(metrics.longestDayMinutesBeforeLastTries).toBeLessThanOrEqual(minutes);
+    expect(metrics.longestWaitDays).toBeLessThanOrEqual(3);
+    expect(metrics.introduced).toBeGreaterThanOrEqual(least);
+    expect(metrics.introduced).toBeLessThanOrEqual(SIMULATED_CARD_COUNT);
   },
 );
 
-test('a learner is ready on the chosen date, with about the work that was estimated', async () => {
+test('a learner is ready on the chosen date, with roughly the estimated amount of work', async () => {
   const learner = createSimulatedLearner('typical', 1);
   const readyBy = FIRST_SIMULATED_DAY + 60;
-  const start = {
+  const initialState = {
     today: FIRST_SIMULATED_DAY,
     cards: [],
     toLearn: SIMULATED_CARD_COUNT,
@@ -50,8 +53,8 @@ test('a learner is ready on the chosen date, with about the work that was estima
     leftMs: 900_000,
     forgetting: 1,
   };
-  const estimate = simulateOutlook(fsrs, { ...defaultSettings, ...start, readyBy });
-  const figures = computeStudyMetrics(await studyWithQuorum(learner, { readyBy }), learner);
-  expect(figures).toMatchObject({ introduced: SIMULATED_CARD_COUNT, lastIntroducedDay: readyBy });
-  expect(Math.abs(estimate.reviewsPerDay / figures.reviewsPerDay - 1)).toBeLessThan(0.15);
+  const estimate = simulateOutlook(fsrs, { ...defaultSettings, ...initialState, readyBy });
+  const metrics = computeStudyMetrics(await studyWithQuorum(learner, { readyBy }), learner);
+  expect(metrics).toMatchObject({ introduced: SIMULATED_CARD_COUNT, lastIntroducedDay: readyBy });
+  expect(Math.abs(estimate.reviewsPerDay / metrics.reviewsPerDay - 1)).toBeLessThan(0.15);
 });

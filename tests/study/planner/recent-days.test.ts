@@ -3,7 +3,7 @@ import { getRecentActivity } from '#study/planner/recent-days.ts';
 import type { DayRow } from '#study/progress/projections/rows.ts';
 
 const TODAY = 20_500;
-const row = (day: number, graded = 1): DayRow => ({
+const buildDayRow = (day: number, graded = 1): DayRow => ({
   day,
   graded,
   introduced: 0,
@@ -14,17 +14,25 @@ const row = (day: number, graded = 1): DayRow => ({
   hasOtherAnswers: false,
   reviewMs: 0,
 });
-const days = (...rows: readonly DayRow[]) => getRecentActivity(rows, TODAY);
+const getActivity = (...rows: readonly DayRow[]) => getRecentActivity(rows, TODAY);
 
-test('the row begins with the first day of study', () => {
-  expect(days()).toEqual([false]);
-  expect(days(row(TODAY - 2), row(TODAY - 3, 0))).toEqual([true, false, false]);
+test('recent activity starts on the first day of study', () => {
+  expect(getActivity()).toEqual([false]);
+  expect(getActivity(buildDayRow(TODAY - 2), buildDayRow(TODAY - 3, 0))).toEqual([true, false, false]);
 });
 
-test('the row shows at most seven days', () => {
-  expect(days(row(TODAY - 100), row(TODAY - 6), row(TODAY))).toEqual([true, false, false, false, false, false, true]);
+test('recent activity covers at most seven days', () => {
+  expect(getActivity(buildDayRow(TODAY - 100), buildDayRow(TODAY - 6), buildDayRow(TODAY))).toEqual([
+    true,
+    false,
+    false,
+    false,
+    false,
+    false,
+    true,
+  ]);
 });
 
-test('a day that is still to come, because a clock was wrong, is not shown', () => {
-  expect(days(row(TODAY + 5))).toEqual([false]);
+test('a future day, logged while the clock was wrong, isn’t shown', () => {
+  expect(getActivity(buildDayRow(TODAY + 5))).toEqual([false]);
 });

@@ -5,30 +5,30 @@ import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 const content = createPinnedContent();
 const deck = await content.deck();
-const raftCards = (section: string) =>
+const listRaftCards = (section: string) =>
   deck.cards
     .filter((card) => card.section === section && card.keyConcept === 'raft' && !card.isDeeper)
     .map(({ id }) => id);
-const logCards = raftCards('raft-copies-a-log');
-const commitCards = raftCards('what-counts-as-committed');
+const logCards = listRaftCards('raft-copies-a-log');
+const commitCards = listRaftCards('what-counts-as-committed');
 
 let learner: DailyLearner;
-let forgotten: readonly string[];
+let forgottenCards: readonly string[];
 
 beforeEach(async () => {
-  forgotten = [];
+  forgottenCards = [];
   learner = await createDailyLearner(content, (row, today) =>
-    row && forgotten.includes(row.card) && row.lastDay !== today ? 'again' : 'good',
+    row && forgottenCards.includes(row.card) && row.lastDay !== today ? 'again' : 'good',
   );
   for (const module of ['5.1', '5.2']) await learner.check(module, 10);
   for (const card of [...logCards, ...commitCards]) await learner.grade(card, 'review');
 });
 
-const findOffer = async () => (await learner.day()).offers.find((offer) => offer.kind === 'redo');
+const findRedoOffer = async () => (await learner.day()).offers.find((offer) => offer.kind === 'redo');
 
-/** Misses the cards on each of the next days, and finishes those days. */
-async function miss(cards: readonly string[], days = 2): Promise<void> {
-  forgotten = cards;
+/** On each of the next `days` days, misses the cards, gets them correct on the retry and finishes the day. */
+async function missCards(cards: readonly string[], days = 2): Promise<void> {
+  forgottenCards = cards;
   for (let day = 0; day < days; day++) {
     learner.wait(1);
     for (const card of cards) {
@@ -38,8 +38,8 @@ async function miss(cards: readonly string[], days = 2): Promise<void> {
   }
 }
 
-test('the first offer is the section that teaches most of a concept’s twice-missed cards', async () => {
-  await miss([logCards[0]!, ...commitCards.slice(0, 2)]);
+test('the first offer is to redo the section that teaches the most of a concept’s twice-missed cards', async () => {
+  await missCards([logCards[0]!, ...commitCards.slice(0, 2)]);
   expect((await learner.day()).offers[0]).toMatchObject({
     kind: 'redo',
     section: { id: 'what-counts-as-committed' },
@@ -48,32 +48,32 @@ test('the first offer is the section that teaches most of a concept’s twice-mi
 });
 
 test.each([
-  ['one card, however often', () => miss(logCards.slice(0, 1), 5)],
-  ['cards that were missed on one day', () => miss(logCards, 1)],
-  ['cards that were recalled since', () => miss(logCards.slice(0, 2)).then(() => miss([], 1))],
+  ['one card, however often', () => missCards(logCards.slice(0, 1), 5)],
+  ['cards that were missed on one day', () => missCards(logCards, 1)],
+  ['cards that were recalled since', () => missCards(logCards.slice(0, 2)).then(() => missCards([], 1))],
   [
     'a suspended card',
-    () => miss(logCards.slice(0, 2)).then(() => learner.log({ kind: 'cardSuspended', card: logCards[0]! })),
+    () => missCards(logCards.slice(0, 2)).then(() => learner.log({ kind: 'cardSuspended', card: logCards[0]! })),
   ],
-  ['a day with an open task', () => miss(logCards).then(() => learner.wait(1))],
-])('nothing is offered for %s', async (_what, prepare) => {
+  ['a day with an open task', () => missCards(logCards).then(() => learner.wait(1))],
+])('no redo is offered for %s', async (_description, prepare) => {
   await prepare();
-  expect(await findOffer()).toBeUndefined();
+  expect(await findRedoOffer()).toBeUndefined();
 });
 
-test('a redo leaves the day finished, and rests all sections for three days and its own for fourteen', async () => {
+test('a redo leaves the day finished, and blocks any other redo for three days and the same section for fourteen', async () => {
   const cards = [...logCards.slice(0, 3), ...commitCards.slice(0, 2)];
-  await miss(cards);
-  await learner.read('5.2', (await findOffer())!.section.id);
+  await missCards(cards);
+  await learner.read('5.2', (await findRedoOffer())!.section.id);
   expect(getActionAfterSection(await learner.day(), 'raft-copies-a-log', true)).toMatchObject({
     label: 'Done for today',
   });
-  const offered = [];
+  const offeredSectionIds = [];
   for (let day = 0; day <= 14; day++) {
-    offered.push((await findOffer())?.section.id);
-    await miss(cards, 1);
+    offeredSectionIds.push((await findRedoOffer())?.section.id);
+    await missCards(cards, 1);
   }
-  expect(offered).toEqual([
+  expect(offeredSectionIds).toEqual([
     ...Array<undefined>(3).fill(undefined),
     ...Array<string>(11).fill('what-counts-as-committed'),
     'raft-copies-a-log',

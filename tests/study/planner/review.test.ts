@@ -17,28 +17,30 @@ import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
 import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 const sectionRead: EventBody = { kind: 'sectionRead', section: 'two-harbours', module: '9.1' };
-const asked = async (services: FakeServices) =>
+const readQueuedCards = async (services: FakeServices) =>
   getReviewQueue(await unwrapValue(readCollection(services))).entries.map(({ card }) => card);
-const many = (count: number) => fakeServices(fixtureContent(withManyCards(count)));
+const createServicesWithCards = (count: number) => fakeServices(fixtureContent(withManyCards(count)));
 
 test('new cards come only from sections that were read and concepts that were kept', async () => {
   const services = fakeServices();
-  expect(await asked(services)).toEqual([]);
+  expect(await readQueuedCards(services)).toEqual([]);
   await appendTestEvents(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
-  expect(await asked(services)).toEqual([]);
+  expect(await readQueuedCards(services)).toEqual([]);
   await appendTestEvents(services, { kind: 'conceptKept', concept: 'crossing' });
-  expect(await asked(services)).toContain('water-is-between');
+  expect(await readQueuedCards(services)).toContain('water-is-between');
   await appendTestEvents(services, { kind: 'conceptDropped', concept: 'crossing' });
-  expect(await asked(services)).toEqual([]);
+  expect(await readQueuedCards(services)).toEqual([]);
   await appendTestEvents(services, sectionRead);
-  expect(new Set(await asked(services))).toEqual(new Set(['ferry-needs-two', 'reply-is-lost', 'water-is-between']));
+  expect(new Set(await readQueuedCards(services))).toEqual(
+    new Set(['ferry-needs-two', 'reply-is-lost', 'water-is-between']),
+  );
 });
 
-test('a learner who has read all sections of a module gets all of its cards but those of outages and extra steps', async () => {
+test('a learner who has read all of a module’s sections gets all of its cards, except those from outages and extra steps', async () => {
   const content = createPinnedContent();
   const [{ modules }, deck] = await Promise.all([content.track(), content.deck()]);
-  for (const { id, sections: core, deeper } of modules) {
-    const sections = [...core, ...deeper];
+  for (const { id, sections: coreSections, deeper } of modules) {
+    const sections = [...coreSections, ...deeper];
     const services = fakeServices(content);
     await appendTestEvents(
       services,
@@ -49,57 +51,57 @@ test('a learner who has read all sections of a module gets all of its cards but 
     const cards = deck.cards
       .filter(({ module, paragraph, extraStep }) => module === id && !extraStep && !paragraph.startsWith('outage/'))
       .map((card) => card.id);
-    expect((await asked(services)).toSorted()).toEqual(cards.toSorted());
+    expect((await readQueuedCards(services)).toSorted()).toEqual(cards.toSorted());
     expect(sections.reduce((sum, section) => sum + section.cards, 0)).toBe(cards.length);
   }
 });
 
-test('every card of an extra step is marked as optional, which the queue and the memories rely on', async () => {
+test('every extra step’s card is marked as optional, which the queue and the concept memory measurements rely on', async () => {
   const { cards } = await loadContentFromDisk(join(import.meta.dirname, '../../..'))
     .visit()
     .content.deck();
   expect(new Set(cards.filter(({ extraStep }) => extraStep).map(({ isDeeper }) => isDeeper))).toEqual(new Set([true]));
 });
 
-test('a kept concept begins with the cards that its memory is measured by', async () => {
+test('a kept concept starts with the cards that are used to measure its memory', async () => {
   const content = createPinnedContent();
   const services = fakeServices(content);
   await appendTestEvents(services, { kind: 'conceptKept', concept: 'quorum' });
   const cards = (await content.deck()).cards.filter(({ concept }) => concept === 'quorum');
-  const main = selectMeasuredCards(cards).map(({ id }) => id);
-  expect(cards.slice(0, main.length).map(({ id }) => id)).not.toEqual(main);
-  expect((await asked(services)).slice(0, main.length).toSorted()).toEqual(main.toSorted());
+  const measuredIds = selectMeasuredCards(cards).map(({ id }) => id);
+  expect(cards.slice(0, measuredIds.length).map(({ id }) => id)).not.toEqual(measuredIds);
+  expect((await readQueuedCards(services)).slice(0, measuredIds.length).toSorted()).toEqual(measuredIds.toSorted());
 });
 
 test('a solved puzzle adds only its own cards', async () => {
   const services = fakeServices();
-  const solved = { moves: 3, by: 'moves', isClean: true, hints: 0, wrongClaims: 0, rung: 'alone' } as const;
+  const solveDetails = { moves: 3, by: 'moves', isClean: true, hints: 0, wrongClaims: 0, rung: 'alone' } as const;
   const puzzle = { kind: 'puzzleSolved', puzzle: 'silent-shop', round: 'silence' } as const;
-  await appendTestEvents(services, { ...puzzle, ...solved, cards: ['water-is-between'] });
-  expect(await asked(services)).toEqual(['water-is-between']);
+  await appendTestEvents(services, { ...puzzle, ...solveDetails, cards: ['water-is-between'] });
+  expect(await readQueuedCards(services)).toEqual(['water-is-between']);
 });
 
 test('there are ten new cards a day, including those that were asked while reading', async () => {
-  const services = many(25);
+  const services = createServicesWithCards(25);
   await appendTestEvents(services, sectionRead);
-  expect(await asked(services)).toHaveLength(10);
+  expect(await readQueuedCards(services)).toHaveLength(10);
   for (const card of ['watch-1', 'watch-2', 'watch-3']) await appendGrade(services, card, 'easy');
-  expect(await asked(services)).toHaveLength(7);
-  for (const card of await asked(services)) await appendGrade(services, card, 'easy');
-  expect(await asked(services)).toEqual([]);
+  expect(await readQueuedCards(services)).toHaveLength(7);
+  for (const card of await readQueuedCards(services)) await appendGrade(services, card, 'easy');
+  expect(await readQueuedCards(services)).toEqual([]);
   services.advanceTime({ days: 1 });
-  expect(await asked(services)).toHaveLength(10);
+  expect(await readQueuedCards(services)).toHaveLength(10);
 });
 
-test('a date spreads the new cards evenly over the days that are left, and has no effect once it has passed', async () => {
-  const services = many(30);
+test('a deadline spreads the new cards evenly over the remaining days, and has no effect once it has passed', async () => {
+  const services = createServicesWithCards(30);
   const value = toStudyDay(services.clock.now()) + 9;
   await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'readyBy', value });
-  expect(await asked(services)).toHaveLength(3);
+  expect(await readQueuedCards(services)).toHaveLength(3);
   services.advanceTime({ days: 4 });
-  expect(await asked(services)).toHaveLength(5);
+  expect(await readQueuedCards(services)).toHaveLength(5);
   for (const card of ['watch-1', 'watch-2']) await appendGrade(services, card, 'easy');
-  expect(await asked(services)).toHaveLength(3);
+  expect(await readQueuedCards(services)).toHaveLength(3);
   services.advanceTime({ days: 6 });
   expect(getReviewQueue(await unwrapValue(readCollection(services))).entries.filter(({ isNew }) => isNew)).toHaveLength(
     10,
@@ -110,54 +112,57 @@ test.each([
   ['on its due day', 1, true],
   ['before its due day', 0, false],
   ['after a break', 20, false],
-])('only a miss on time shortens later intervals: a card is missed %s', async (_when, days, isCounted) => {
-  const services = fakeServices();
-  await appendGrade(services, 'reply-is-lost', 'again');
-  services.advanceTime({ days });
-  await appendGrade(services, 'reply-is-lost', 'again');
-  expect((await readReview(services)).forgetting > 1).toBe(isCounted);
-});
+])(
+  'a miss only shortens later intervals if the card was reviewed on time: a card is missed %s',
+  async (_when, days, isCounted) => {
+    const services = fakeServices();
+    await appendGrade(services, 'reply-is-lost', 'again');
+    services.advanceTime({ days });
+    await appendGrade(services, 'reply-is-lost', 'again');
+    expect((await readReview(services)).forgetting > 1).toBe(isCounted);
+  },
+);
 
 test('a card is asked again on the day it is due, and not before', async () => {
   const services = fakeServices();
   await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'newCardsPerDay', value: 0 });
   await appendGrade(services, 'reply-is-lost');
   await appendGrade(services, 'ferry-needs-two', 'again');
-  expect(await asked(services)).toEqual([]);
+  expect(await readQueuedCards(services)).toEqual([]);
   services.advanceTime({ days: 1 });
-  expect(await asked(services)).toEqual(['ferry-needs-two']);
+  expect(await readQueuedCards(services)).toEqual(['ferry-needs-two']);
   const row = await unwrapValue(services.progress.row('card', 'reply-is-lost'));
   services.advanceTime({ days: (row?.dueDay ?? 0) - toStudyDay(services.clock.now()) });
-  expect(await asked(services)).toContain('reply-is-lost');
+  expect(await readQueuedCards(services)).toContain('reply-is-lost');
 });
 
 test.each(['new', 'due'])(
   'a %s card that is buried returns the next day, and a suspended one only when the learner resumes it',
-  async (which) => {
+  async (cardState) => {
     const services = fakeServices();
     await appendTestEvents(services, sectionRead);
-    if (which === 'due') {
+    if (cardState === 'due') {
       await appendGrade(services, 'reply-is-lost', 'again');
       services.advanceTime({ days: 1 });
     }
-    expect(await asked(services)).toContain('reply-is-lost');
+    expect(await readQueuedCards(services)).toContain('reply-is-lost');
     await appendTestEvents(services, {
       kind: 'cardBuried',
       card: 'reply-is-lost',
       until: toStudyDay(services.clock.now()) + 1,
     });
-    expect(await asked(services)).not.toContain('reply-is-lost');
+    expect(await readQueuedCards(services)).not.toContain('reply-is-lost');
     services.advanceTime({ days: 1 });
-    expect(await asked(services)).toContain('reply-is-lost');
+    expect(await readQueuedCards(services)).toContain('reply-is-lost');
     await appendTestEvents(services, { kind: 'cardSuspended', card: 'reply-is-lost' });
     services.advanceTime({ days: 9 });
-    expect(await asked(services)).not.toContain('reply-is-lost');
+    expect(await readQueuedCards(services)).not.toContain('reply-is-lost');
     await appendTestEvents(services, { kind: 'cardResumed', card: 'reply-is-lost' });
-    expect(await asked(services)).toContain('reply-is-lost');
+    expect(await readQueuedCards(services)).toContain('reply-is-lost');
   },
 );
 
-test('a card with a new major revision is new again, even if it was not due yet', async () => {
+test('a card with a new major revision is new again, even if it wasn’t due yet', async () => {
   const services = fakeServices(
     fixtureContent((fixture) => {
       fixture.cards = fixture.cards.map((card) =>
@@ -170,13 +175,13 @@ test('a card with a new major revision is new again, even if it was not due yet'
   expect(entries).toEqual([{ card: 'reply-is-lost', isNew: true }]);
 });
 
-test('the queue never takes longer than the minutes that the learner has set for a day', async () => {
+test('the queue never takes longer than the learner’s daily time limit', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 4 }),
       fc.integer({ min: 0, max: 30 }),
       async (reviewMinutes, newCards) => {
-        const services = many(30);
+        const services = createServicesWithCards(30);
         await appendTestEvents(
           services,
           sectionRead,
@@ -194,17 +199,17 @@ test('the queue never takes longer than the minutes that the learner has set for
   );
 });
 
-test('a passed check offers the cards of its module, and a failed one does not', async () => {
+test('a passed check makes its module’s cards available, and a failed one doesn’t', async () => {
   const services = fakeServices();
-  const finished = { kind: 'checkFinished', module: '9.1', right: 8, of: 10 } as const;
-  await appendTestEvents(services, { ...finished, attempt: 'one', passed: false });
-  expect(await asked(services)).toEqual([]);
-  await appendTestEvents(services, { ...finished, attempt: 'two', passed: true });
-  expect(await asked(services)).toHaveLength(3);
+  const checkFinished = { kind: 'checkFinished', module: '9.1', right: 8, of: 10 } as const;
+  await appendTestEvents(services, { ...checkFinished, attempt: 'one', passed: false });
+  expect(await readQueuedCards(services)).toEqual([]);
+  await appendTestEvents(services, { ...checkFinished, attempt: 'two', passed: true });
+  expect(await readQueuedCards(services)).toHaveLength(3);
 });
 
-test('after a pause, a missed question comes last, so that the first five cards are gentle', async () => {
-  const services = many(10);
+test('after a break, a missed question comes last, so that the first five cards are easier', async () => {
+  const services = createServicesWithCards(10);
   const card = 'watch-7';
   await appendTestEvents(services, sectionRead, {
     kind: 'questionAnswered',
@@ -215,16 +220,16 @@ test('after a pause, a missed question comes last, so that the first five cards 
   });
   await appendGrade(services, card, 'again');
   services.advanceTime({ days: 20 });
-  const cards = await asked(services);
+  const cards = await readQueuedCards(services);
   expect(cards.length).toBeGreaterThan(5);
   expect(cards.at(-1)).toBe(card);
 });
 
-test('a full review that was answered quickly does not fill up again', async () => {
-  const services = many(12);
+test('a full review that was answered quickly doesn’t refill', async () => {
+  const services = createServicesWithCards(12);
   await appendTestEvents(services, sectionRead, { kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 2 });
-  const cards = await asked(services);
+  const cards = await readQueuedCards(services);
   expect(cards).toHaveLength(6);
   for (const card of cards) await appendGrade(services, card);
-  expect(await asked(services)).toEqual([]);
+  expect(await readQueuedCards(services)).toEqual([]);
 });

@@ -13,8 +13,10 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-/** On a Sunday, the learner has chosen Sundays, and has answered ten of thirty cards. */
-async function weeklyLearner() {
+/**
+ * Creates a learner who has chosen to review on Sundays. It's a Sunday, and they've just answered ten of thirty cards.
+ */
+async function createWeeklyLearner() {
   const services = fakeServices(fixtureContent(withManyCards(30)));
   const append = (...bodies: EventBody[]) => unwrapValue(services.progress.append(bodies, services.clock.now()));
   const collection = () => unwrapValue(readCollection(services));
@@ -31,17 +33,20 @@ async function weeklyLearner() {
   return { services, append, collection, review, count: async () => buildReview(await collection()).entries.length };
 }
 
-test.each(weekdays)('the reviews of somebody who has chosen %s fall on that weekday', (reviewOn) => {
+test.each(weekdays)('the reviews of a learner who has chosen %s fall on that weekday', (reviewOn) => {
   for (let day = 20_500; day < 20_507; day++) {
-    const last = getLastReviewDay({ reviewOn, readyBy: 0 }, day);
-    const next = getNextReviewDay({ reviewOn, readyBy: 0 }, day);
-    expect([last, next].map((each) => formatWeekday(each).toLowerCase())).toEqual([reviewOn, reviewOn]);
-    expect(last <= day && day <= next && next - last <= 7).toBe(true);
+    const lastReviewDay = getLastReviewDay({ reviewOn, readyBy: 0 }, day);
+    const nextReviewDay = getNextReviewDay({ reviewOn, readyBy: 0 }, day);
+    expect([lastReviewDay, nextReviewDay].map((reviewDay) => formatWeekday(reviewDay).toLowerCase())).toEqual([
+      reviewOn,
+      reviewOn,
+    ]);
+    expect(lastReviewDay <= day && day <= nextReviewDay && nextReviewDay - lastReviewDay <= 7).toBe(true);
   }
 });
 
-test('nothing is asked or called overdue until the chosen day, which brings the cards of the week and new ones', async () => {
-  const { services, collection, count } = await weeklyLearner();
+test('nothing is asked or counted as due until the chosen day, which has the week’s cards plus new ones', async () => {
+  const { services, collection, count } = await createWeeklyLearner();
   for (let day = 1; day < 7; day++) {
     services.advanceTime({ days: 1 });
     expect([await count(), countDueCards(await collection())]).toEqual([0, 0]);
@@ -50,8 +55,8 @@ test('nothing is asked or called overdue until the chosen day, which brings the 
   expect(await count()).toBe(20);
 });
 
-test('a weekly review that was missed waits until it is done', async () => {
-  const { services, review, count } = await weeklyLearner();
+test('a missed weekly review stays open until it’s done', async () => {
+  const { services, review, count } = await createWeeklyLearner();
   services.advanceTime({ days: 9 });
   expect(await count()).toBe(20);
   await review();
@@ -59,15 +64,15 @@ test('a weekly review that was missed waits until it is done', async () => {
   expect(await count()).toBe(0);
 });
 
-test('a weekly review has the minutes of the whole week', async () => {
-  const { services, append, count } = await weeklyLearner();
+test('a weekly review gets the whole week’s minutes', async () => {
+  const { services, append, count } = await createWeeklyLearner();
   await append({ kind: 'settingChanged', name: 'reviewMinutesPerDay', value: 1 });
   services.advanceTime({ days: 7 });
   expect(await count()).toBe(20);
 });
 
-test('the waiting cards can be asked early, and a deadline or another choice brings back daily reviews', async () => {
-  const { services, append, count } = await weeklyLearner();
+test('waiting cards can be reviewed early, and setting a deadline or changing the setting restores daily reviews', async () => {
+  const { services, append, count } = await createWeeklyLearner();
   services.advanceTime({ days: 4 });
   expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(10);
   await append({ kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 9 });
@@ -79,8 +84,8 @@ test('the waiting cards can be asked early, and a deadline or another choice bri
   expect(await count()).toBe(20);
 });
 
-test('a button names the review in which the card returns, while the card keeps its own due day', async () => {
-  const { services } = await weeklyLearner();
+test('a grade button shows the review in which the card will return, while the card keeps its own due day', async () => {
+  const { services } = await createWeeklyLearner();
   const preview = await unwrapValue(previewGrades(services, 'watch-25', 1));
   expect(describeNextReview(preview, 'good')).toBe('in 7 days');
   expect(preview.dueDays.good - preview.today).toBeLessThan(7);

@@ -12,11 +12,11 @@ import { computeFuzzRange, MAX_INTERVAL_DAYS } from '#study/scheduling/fuzz.ts';
 import { type Grade, grades } from '#study/scheduling/memory.ts';
 
 const TODAY = 20_500;
-const LONGEST_DAY = TODAY + MAX_INTERVAL_DAYS;
+const MAX_DUE_DAY = TODAY + MAX_INTERVAL_DAYS;
 
 const newCard: CardMemory = { card: 'lease', memory: null, lastDay: null, latestDay: null, reps: 0 };
 
-const introduced = fc
+const anyIntroducedCard = fc
   .record({
     card: fc.string({ minLength: 1, maxLength: 12 }),
     memory: fc.record({
@@ -32,30 +32,31 @@ const introduced = fc
   })
   .map((card) => ({ ...card, latestDay: card.lastDay }));
 const anyCard = fc.oneof(
-  introduced,
+  anyIntroducedCard,
   fc.string().map((card) => ({ ...newCard, card })),
 );
-const retention = fc.double({ min: 0.8, max: 0.97, noNaN: true });
-const load = fc.option(
+const anyRetention = fc.double({ min: 0.8, max: 0.97, noNaN: true });
+/** The number of cards already due on each day, for load balancing. */
+const anyLoad = fc.option(
   fc
     .array(fc.tuple(fc.integer({ min: TODAY, max: TODAY + 400 }), fc.nat(60)), { maxLength: 300 })
     .map((days) => new Map(days)),
   { nil: undefined },
 );
 
-/** The due day that each grade would give. */
-function dueDays(card: CardMemory, wanted: number, perDay: ReadonlyMap<number, number> | undefined) {
-  const due = (grade: Grade) => computeDueDay(fsrs, card, TODAY, grade, wanted, perDay);
-  return { again: due('again'), hard: due('hard'), good: due('good'), easy: due('easy') };
+/** Returns the due day that each grade would give. */
+function computeDueDays(card: CardMemory, retention: number, load: ReadonlyMap<number, number> | undefined) {
+  const computeFor = (grade: Grade) => computeDueDay(fsrs, card, TODAY, grade, retention, load);
+  return { again: computeFor('again'), hard: computeFor('hard'), good: computeFor('good'), easy: computeFor('easy') };
 }
 
 test('every grade brings the card back tomorrow at the earliest and in a hundred years at the latest', () => {
   fc.assert(
-    fc.property(anyCard, retention, load, (card, wanted, perDay) => {
-      for (const day of Object.values(dueDays(card, wanted, perDay))) {
+    fc.property(anyCard, anyRetention, anyLoad, (card, retention, load) => {
+      for (const day of Object.values(computeDueDays(card, retention, load))) {
         expect(Number.isInteger(day)).toBe(true);
         expect(day).toBeGreaterThan(TODAY);
-        expect(day).toBeLessThanOrEqual(LONGEST_DAY);
+        expect(day).toBeLessThanOrEqual(MAX_DUE_DAY);
       }
     }),
     { numRuns: 1000 },
@@ -64,11 +65,11 @@ test('every grade brings the card back tomorrow at the earliest and in a hundred
 
 test('a better grade never brings a card back sooner, and Easy always brings it back after Good', () => {
   fc.assert(
-    fc.property(anyCard, retention, load, (card, wanted, perDay) => {
-      const due = dueDays(card, wanted, perDay);
-      expect(due.hard).toBeLessThanOrEqual(due.good);
-      if (due.good < LONGEST_DAY) expect(due.easy).toBeGreaterThan(due.good);
-      else expect(due.easy).toBe(LONGEST_DAY);
+    fc.property(anyCard, anyRetention, anyLoad, (card, retention, load) => {
+      const dueDays = computeDueDays(card, retention, load);
+      expect(dueDays.hard).toBeLessThanOrEqual(dueDays.good);
+      if (dueDays.good < MAX_DUE_DAY) expect(dueDays.easy).toBeGreaterThan(dueDays.good);
+      else expect(dueDays.easy).toBe(MAX_DUE_DAY);
     }),
     { numRuns: 1000 },
   );
@@ -76,26 +77,26 @@ test('a better grade never brings a card back sooner, and Easy always brings it 
 
 test('a card that was graded Again returns the next study day', () => {
   fc.assert(
-    fc.property(anyCard, retention, load, (card, wanted, perDay) => {
-      expect(computeDueDay(fsrs, card, TODAY, 'again', wanted, perDay)).toBe(TODAY + 1);
+    fc.property(anyCard, anyRetention, anyLoad, (card, retention, load) => {
+      expect(computeDueDay(fsrs, card, TODAY, 'again', retention, load)).toBe(TODAY + 1);
     }),
   );
 });
 
-test('a card that was graded Good returns within the fuzz around the ideal interval', () => {
+test('a card that was graded Good returns within the fuzz range around the ideal interval', () => {
   fc.assert(
-    fc.property(introduced, retention, load, (card, wanted, perDay) => {
-      const elapsed = Math.max(0, TODAY - card.lastDay);
-      const raw = fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), wanted);
-      const range = computeFuzzRange(Math.min(Math.max(Math.round(raw), 1), MAX_INTERVAL_DAYS), elapsed);
-      const days = computeDueDay(fsrs, card, TODAY, 'good', wanted, perDay) - TODAY;
+    fc.property(anyIntroducedCard, anyRetention, anyLoad, (card, retention, load) => {
+      const elapsedDays = Math.max(0, TODAY - card.lastDay);
+      const rawInterval = fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), retention);
+      const range = computeFuzzRange(Math.min(Math.max(Math.round(rawInterval), 1), MAX_INTERVAL_DAYS), elapsedDays);
+      const days = computeDueDay(fsrs, card, TODAY, 'good', retention, load) - TODAY;
       expect(days).toBeGreaterThanOrEqual(range.least);
       expect(days).toBeLessThanOrEqual(range.most);
     }),
   );
 });
 
-test('cards that were learnt together come back on different days, because the fuzz depends on the id of the card', () => {
+test('cards that were learnt together come back on different days, because the fuzz depends on the card’s ID', () => {
   const days = new Set<number>();
   for (let index = 0; index < 200; index++) {
     const card = {
@@ -111,12 +112,12 @@ test('cards that were learnt together come back on different days, because the f
     Math.round(fsrs.intervalDays(fsrs.next({ stability: 30, difficulty: 5 }, 30, 'good'), 0.9)),
     30,
   );
-  expect([...days].sort((one, other) => one - other)).toEqual(
+  expect([...days].sort((a, b) => a - b)).toEqual(
     Array.from({ length: most - least + 1 }, (_, index) => TODAY + least + index),
   );
 });
 
-test('Good chooses the day with the fewest cards, or of several such days the one that is nearest to the ideal', () => {
+test('Good chooses the day with the fewest cards, and breaks ties by closeness to the ideal interval', () => {
   const card = {
     card: 'lease',
     memory: { stability: 30, difficulty: 5 },
@@ -124,38 +125,42 @@ test('Good chooses the day with the fewest cards, or of several such days the on
     latestDay: TODAY - 30,
     reps: 4,
   };
-  const ideal = Math.round(fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), 0.9));
-  const { least, most } = computeFuzzRange(ideal, 30);
-  const full = new Map(Array.from({ length: most - least + 1 }, (_, index) => [TODAY + least + index, 20] as const));
+  const idealInterval = Math.round(fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), 0.9));
+  const { least, most } = computeFuzzRange(idealInterval, 30);
+  const evenLoad = new Map(
+    Array.from({ length: most - least + 1 }, (_, index) => [TODAY + least + index, 20] as const),
+  );
 
-  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map())).toBe(TODAY + ideal);
-  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, full)).toBe(TODAY + ideal);
-  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...full, [TODAY + most, 19]]))).toBe(TODAY + most);
-  const twoLight = new Map([...full, [TODAY + ideal - 1, 3], [TODAY + ideal + 1, 3]]);
-  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, twoLight)).toBe(TODAY + ideal - 1);
-  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([[TODAY + ideal, 1]]))).toBe(TODAY + ideal - 1);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map())).toBe(TODAY + idealInterval);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, evenLoad)).toBe(TODAY + idealInterval);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...evenLoad, [TODAY + most, 19]]))).toBe(TODAY + most);
+  const loadWithTwoLightDays = new Map([...evenLoad, [TODAY + idealInterval - 1, 3], [TODAY + idealInterval + 1, 3]]);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, loadWithTwoLightDays)).toBe(TODAY + idealInterval - 1);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([[TODAY + idealInterval, 1]]))).toBe(
+    TODAY + idealInterval - 1,
+  );
 });
 
-test('if the clock was set back, no time counts as passed', () => {
+test('if the clock was set back, the elapsed time counts as zero', () => {
   fc.assert(
-    fc.property(introduced, fc.constantFrom(...grades), fc.nat(3000), (card, grade, back) => {
-      const state = computeNextMemory(fsrs, card, card.lastDay - back, grade);
+    fc.property(anyIntroducedCard, fc.constantFrom(...grades), fc.nat(3000), (card, grade, daysBack) => {
+      const state = computeNextMemory(fsrs, card, card.lastDay - daysBack, grade);
       expect(state).toEqual(fsrs.next(card.memory, 0, grade));
-      expect(computeDueDay(fsrs, card, card.lastDay - back, grade, 0.9)).toBeGreaterThan(card.lastDay - back);
+      expect(computeDueDay(fsrs, card, card.lastDay - daysBack, grade, 0.9)).toBeGreaterThan(card.lastDay - daysBack);
     }),
   );
 });
 
-test('every day that a grade button can promise is accepted as possible, but a day that is a year later is not', () => {
+test('every due day that a grade button can promise is plausible, but a day a year later isn’t', () => {
   fc.assert(
-    fc.property(anyCard, retention, load, fc.constantFrom(...grades), (card, wanted, load, grade) => {
-      const after = computeNextMemory(fsrs, card, TODAY, grade);
-      const promised = computeDueDay(fsrs, card, TODAY, grade, wanted, load);
-      expect(isPlausibleDueDay(fsrs, after, TODAY, promised, wanted)).toBe(true);
+    fc.property(anyCard, anyRetention, anyLoad, fc.constantFrom(...grades), (card, retention, load, grade) => {
+      const memoryAfter = computeNextMemory(fsrs, card, TODAY, grade);
+      const promisedDay = computeDueDay(fsrs, card, TODAY, grade, retention, load);
+      expect(isPlausibleDueDay(fsrs, memoryAfter, TODAY, promisedDay, retention)).toBe(true);
     }),
   );
-  const after = computeNextMemory(fsrs, newCard, TODAY, 'good');
-  expect(isPlausibleDueDay(fsrs, after, TODAY, TODAY + 365, 0.9)).toBe(false);
+  const memoryAfter = computeNextMemory(fsrs, newCard, TODAY, 'good');
+  expect(isPlausibleDueDay(fsrs, memoryAfter, TODAY, TODAY + 365, 0.9)).toBe(false);
 });
 
 test('if the clock was slow during the last grade, time counts from the latest day on which the card was seen', () => {
@@ -174,9 +179,9 @@ test('if the clock was slow during the last grade, time counts from the latest d
   );
 });
 
-test('Hard does not count as forgotten, so it never lowers the stability', () => {
+test('Hard doesn’t count as forgetting, so it never lowers the stability', () => {
   fc.assert(
-    fc.property(introduced, (card) => {
+    fc.property(anyIntroducedCard, (card) => {
       expect(computeNextMemory(fsrs, card, TODAY, 'hard').stability).toBeGreaterThanOrEqual(
         card.memory.stability - 1e-8,
       );
@@ -184,9 +189,9 @@ test('Hard does not count as forgotten, so it never lowers the stability', () =>
   );
 });
 
-test('a new card that is graded Good comes back in two days, as FSRS says', () => {
+test('a new card that’s graded Good comes back in two days, as FSRS specifies', () => {
   expect(computeNextMemory(fsrs, newCard, TODAY, 'good').stability).toBeCloseTo(2.3065, 6);
-  expect(dueDays(newCard, 0.9, undefined)).toMatchObject({ again: TODAY + 1, hard: TODAY + 1, good: TODAY + 2 });
+  expect(computeDueDays(newCard, 0.9, undefined)).toMatchObject({ again: TODAY + 1, hard: TODAY + 1, good: TODAY + 2 });
 });
 
 test('the digest depends on the memory, the last day and the number of grades', () => {
@@ -197,7 +202,7 @@ test('the digest depends on the memory, the last day and the number of grades', 
     latestDay: TODAY,
     reps: 3,
   };
-  const others: CardMemory[] = [
+  const variants: CardMemory[] = [
     newCard,
     { ...card, memory: { stability: 12.51, difficulty: 5 } },
     { ...card, memory: { stability: 12.5, difficulty: 5.01 } },
@@ -205,10 +210,10 @@ test('the digest depends on the memory, the last day and the number of grades', 
     { ...card, reps: 4 },
     { ...card, memory: null },
   ];
-  expect(new Set([card, ...others].map(computeMemoryDigest)).size).toBe(others.length + 1);
+  expect(new Set([card, ...variants].map(computeMemoryDigest)).size).toBe(variants.length + 1);
 });
 
-test('the digest ignores tiny differences in how browsers compute', () => {
+test('the digest ignores tiny floating-point differences between browsers', () => {
   const card: CardMemory = {
     card: 'lease',
     memory: { stability: 12.34567, difficulty: 5.6789 },
@@ -216,11 +221,11 @@ test('the digest ignores tiny differences in how browsers compute', () => {
     latestDay: TODAY,
     reps: 3,
   };
-  const elsewhere = { ...card, memory: { stability: 12.34567 + 1e-8, difficulty: 5.6789 - 1e-8 } };
-  expect(computeMemoryDigest(elsewhere)).toBe(computeMemoryDigest(card));
+  const cardInOtherBrowser = { ...card, memory: { stability: 12.34567 + 1e-8, difficulty: 5.6789 - 1e-8 } };
+  expect(computeMemoryDigest(cardInOtherBrowser)).toBe(computeMemoryDigest(card));
 });
 
-test('digests never change, because the logs of learners contain them', () => {
+test('digests never change, because learners’ logs contain them', () => {
   expect(computeMemoryDigest(newCard)).toBe('l8pepi');
   expect(
     computeMemoryDigest({

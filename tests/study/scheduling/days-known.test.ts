@@ -2,15 +2,17 @@ import { expect, test } from 'vitest';
 import { updateDaysKnown } from '#study/scheduling/days-known.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
 
-const check = (...days: readonly Grade[][]) =>
+/** Each argument is one day's grades. Returns the card's number of days known after all of them. */
+const countDaysKnown = (...days: readonly Grade[][]) =>
   days.reduce(
-    (before, grades) => grades.reduce((known, grade, index) => updateDaysKnown(known, grade, index === 0), before),
+    (countBeforeDay, grades) =>
+      grades.reduce((count, grade, index) => updateDaysKnown(count, grade, index === 0), countBeforeDay),
     0,
   );
 
-test('each day counts once, and the count starts again after a day with Again or Hard', () => {
-  expect(check()).toBe(0);
-  expect(check(['good', 'good'], ['easy'])).toBe(2);
-  expect(check(['good'], ['again', 'good'])).toBe(0);
-  expect(check(['good'], ['hard'], ['good'])).toBe(1);
+test('each day counts once, and the count restarts after a day with Again or Hard', () => {
+  expect(countDaysKnown()).toBe(0);
+  expect(countDaysKnown(['good', 'good'], ['easy'])).toBe(2);
+  expect(countDaysKnown(['good'], ['again', 'good'])).toBe(0);
+  expect(countDaysKnown(['good'], ['hard'], ['good'])).toBe(1);
 });

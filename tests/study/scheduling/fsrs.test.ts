@@ -10,20 +10,20 @@ const DAY_MS = 86_400_000;
 const START_MS = Date.UTC(2026, 0, 1, 12);
 const RATINGS = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy } as const;
 
-const grade = fc.constantFrom(...grades);
-/** Grades with the number of whole days since the previous one. Several grades on the same day are common. */
-const history = fc.array(
+const anyGrade = fc.constantFrom(...grades);
+/** A list of grades, each with the number of whole days since the previous one. Same-day grades are generated often. */
+const anyHistory = fc.array(
   fc.record({
-    grade,
+    grade: anyGrade,
     afterDays: fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 30 }), fc.integer({ min: 31, max: 2000 })),
   }),
   { minLength: 1, maxLength: 12 },
 );
 
-type Grading = { readonly grade: Grade; readonly afterDays: number };
+type GradeStep = { readonly grade: Grade; readonly afterDays: number };
 
-/** The memory that the scheduler of ts-fsrs computes for a history, without learning steps and without fuzz. */
-function statesOfLibrary(steps: readonly Grading[]): MemoryState[] {
+/** Returns the memory state after each step, as computed by the ts-fsrs scheduler without learning steps or fuzz. */
+function computeLibraryStates(steps: readonly GradeStep[]): MemoryState[] {
   const scheduler = fullScheduler({
     enable_fuzz: false,
     enable_short_term: true,
@@ -31,15 +31,15 @@ function statesOfLibrary(steps: readonly Grading[]): MemoryState[] {
     relearning_steps: [],
   });
   let card = createEmptyCard(new Date(START_MS));
-  let at = START_MS;
+  let timeMs = START_MS;
   return steps.map((step) => {
-    at += step.afterDays * DAY_MS;
-    card = scheduler.next(card, new Date(at), RATINGS[step.grade]).card;
+    timeMs += step.afterDays * DAY_MS;
+    card = scheduler.next(card, new Date(timeMs), RATINGS[step.grade]).card;
     return { stability: card.stability, difficulty: card.difficulty };
   });
 }
 
-function statesOf(steps: readonly Grading[]): MemoryState[] {
+function computeOurStates(steps: readonly GradeStep[]): MemoryState[] {
   let state: MemoryState | null = null;
   return steps.map((step) => {
     state = fsrs.next(state, step.afterDays, step.grade);
@@ -47,17 +47,17 @@ function statesOf(steps: readonly Grading[]): MemoryState[] {
   });
 }
 
-function expectSameStates(ours: readonly MemoryState[], theirs: readonly MemoryState[]): void {
-  expect(ours.length).toBe(theirs.length);
-  for (const [index, state] of ours.entries()) {
-    expect(Math.abs(state.stability - (theirs[index]?.stability ?? Number.NaN))).toBeLessThanOrEqual(1e-6);
-    expect(Math.abs(state.difficulty - (theirs[index]?.difficulty ?? Number.NaN))).toBeLessThanOrEqual(1e-6);
+function expectSameStates(ourStates: readonly MemoryState[], libraryStates: readonly MemoryState[]): void {
+  expect(ourStates.length).toBe(libraryStates.length);
+  for (const [index, state] of ourStates.entries()) {
+    expect(Math.abs(state.stability - (libraryStates[index]?.stability ?? Number.NaN))).toBeLessThanOrEqual(1e-6);
+    expect(Math.abs(state.difficulty - (libraryStates[index]?.difficulty ?? Number.NaN))).toBeLessThanOrEqual(1e-6);
   }
 }
 
-test('for whole days, the memory is the same as that of the complete ts-fsrs scheduler', () => {
+test('for whole days, the memory state matches the full ts-fsrs scheduler’s', () => {
   fc.assert(
-    fc.property(history, (steps) => expectSameStates(statesOf(steps), statesOfLibrary(steps))),
+    fc.property(anyHistory, (steps) => expectSameStates(computeOurStates(steps), computeLibraryStates(steps))),
     { numRuns: 3000 },
   );
 });
@@ -69,10 +69,10 @@ test('the interval for a new card, rounded to days, is the same as in ts-fsrs', 
     relearning_steps: [],
     request_retention: 0.85,
   });
-  const empty = createEmptyCard(new Date(START_MS));
-  for (const name of ['hard', 'good', 'easy'] as const) {
-    const { card } = scheduler.next(empty, new Date(START_MS), RATINGS[name]);
-    expect(Math.max(1, Math.round(fsrs.intervalDays(fsrs.next(null, 0, name), 0.85)))).toBe(card.scheduled_days);
+  const newCard = createEmptyCard(new Date(START_MS));
+  for (const grade of ['hard', 'good', 'easy'] as const) {
+    const { card } = scheduler.next(newCard, new Date(START_MS), RATINGS[grade]);
+    expect(Math.max(1, Math.round(fsrs.intervalDays(fsrs.next(null, 0, grade), 0.85)))).toBe(card.scheduled_days);
   }
 });
 

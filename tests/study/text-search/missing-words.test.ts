@@ -10,22 +10,23 @@ const texts = [
   'We retry the message, and drain the idempotent harbour.',
   'The raft needs help. '.repeat(20),
 ];
-const findables = texts.map((text, at): SearchDocument => ({
-  ...{ kind: 'concept', title: `${at}`, path: `/${at}/`, words: '', about: '' },
+const documents = texts.map((text, textIndex): SearchDocument => ({
+  ...{ kind: 'concept', title: `${textIndex}`, path: `/${textIndex}/`, words: '', about: '' },
   passages: [{ text }],
 }));
-const index = buildIndexAtOnce(findables, [['harbour', 'safe haven']]);
+const searchIndex = buildIndexAtOnce(documents, [['harbour', 'safe haven']]);
 
-function outcomeOf(query: string, ownText = '') {
-  const own = { hasWord: (word: string) => hasWord(ownText, word), findCandidates: () => [] };
-  const { found, words } = searchCourse(index, query, own);
+/** Searches the index, and returns the number of results and each missing word with its suggested replacement. */
+function runSearch(query: string, ownText = '') {
+  const ownTexts = { hasWord: (word: string) => hasWord(ownText, word), findCandidates: () => [] };
+  const { found, words } = searchCourse(searchIndex, query, ownTexts);
   const missing = words.filter(({ isMissing }) => isMissing).map(({ word, replacement }) => [word, replacement]);
   return { results: found.length, missing };
 }
 
 test.each('stampede planet blink spark helm graft deadlock stateless authorization observability haven'.split(' '))(
-  '“%s” occurs nowhere, and a word that looks like it is no match',
-  (word) => expect(outcomeOf(word)).toEqual({ results: 0, missing: [[word, undefined]] }),
+  '“%s” is reported as missing, and doesn’t match a similar-looking word',
+  (word) => expect(runSearch(word)).toEqual({ results: 0, missing: [[word, undefined]] }),
 );
 
 test.each([
@@ -37,26 +38,30 @@ test.each([
   ['klerk', 'clerk'],
   ['raftg', 'raft'],
   ['idempotence', 'idempotent'],
-])('“%s” is replaced by “%s”, and that is reported', (word, meant) =>
-  expect(outcomeOf(word)).toEqual({ results: 1, missing: [[word, meant]] }),
+])('“%s” is replaced by “%s”, and the replacement is reported', (word, replacement) =>
+  expect(runSearch(word)).toEqual({ results: 1, missing: [[word, replacement]] }),
 );
 
 test.each(['tickets', 'stamps', 'stamping', 'retries', 'retried', 'messaging', 'safe haven'])(
-  '“%s” counts as found, in another form',
-  (query) => expect(outcomeOf(query)).toEqual({ results: 1, missing: [] }),
+  '“%s” counts as found, because another form of it is in the index',
+  (query) => expect(runSearch(query)).toEqual({ results: 1, missing: [] }),
 );
 
-test.each(['harbour', 'draining', 'ticket clerk'])('nothing is missing while “%s” is being typed', (query) => {
-  for (let length = 1; length <= query.length; length++) expect(outcomeOf(query.slice(0, length)).missing).toEqual([]);
+test.each(['harbour', 'draining', 'ticket clerk'])(
+  'no word is reported as missing while “%s” is being typed',
+  (query) => {
+    for (let length = 1; length <= query.length; length++)
+      expect(runSearch(query.slice(0, length)).missing).toEqual([]);
+  },
+);
+
+test('a missing word is reported even if the other words find something', () => {
+  expect(runSearch('what is a venom message')).toEqual({ results: 1, missing: [['venom', undefined]] });
 });
 
-test('an absent word is named, although the others find something', () => {
-  expect(outcomeOf('what is a venom message')).toEqual({ results: 1, missing: [['venom', undefined]] });
-});
-
-test('a word of the learner’s own texts is neither missing nor corrected', () => {
-  expect(outcomeOf('tiket', 'our tiket system')).toEqual({ results: 0, missing: [] });
-  expect(outcomeOf('ponies', 'a pony').missing).toEqual([]);
-  expect(outcomeOf('脑裂', '避免脑裂问题').missing).toEqual([]);
-  expect(outcomeOf('venom', 'antivenom').missing).toEqual([['venom', undefined]]);
+test('a word from the learner’s own writing is neither missing nor corrected', () => {
+  expect(runSearch('tiket', 'our tiket system')).toEqual({ results: 0, missing: [] });
+  expect(runSearch('ponies', 'a pony').missing).toEqual([]);
+  expect(runSearch('脑裂', '避免脑裂问题').missing).toEqual([]);
+  expect(runSearch('venom', 'antivenom').missing).toEqual([['venom', undefined]]);
 });

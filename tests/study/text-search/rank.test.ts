@@ -5,90 +5,102 @@ import type { SearchDocument } from '#study/text-search/search-documents.ts';
 import { searchCourse } from '#study/text-search/rank.ts';
 import { buildIndexAtOnce } from '#tests/support/course-index.ts';
 
-const ranked = (all: readonly SearchDocument[], query: string, synonyms: string[][] = []) =>
-  searchCourse(buildIndexAtOnce(all, synonyms), query).found;
+const search = (documents: readonly SearchDocument[], query: string, synonyms: string[][] = []) =>
+  searchCourse(buildIndexAtOnce(documents, synonyms), query).found;
 
-const entry = (title: string, { text, ...more }: Partial<SearchDocument> & { text?: string } = {}): SearchDocument => ({
+const buildDocument = (
+  title: string,
+  { text, ...overrides }: Partial<SearchDocument> & { text?: string } = {},
+): SearchDocument => ({
   kind: 'concept',
   title,
   path: `/${title}/`,
   words: '',
   about: '',
   passages: text === undefined ? [] : [{ id: 'only', text }],
-  ...more,
+  ...overrides,
 });
-const titles = (entries: readonly SearchDocument[]) => entries.map(({ title }) => title);
+const getTitles = (documents: readonly SearchDocument[]) => documents.map(({ title }) => title);
 
-const index = [
-  entry('Clocks', { text: 'What a lease rests on.' }),
-  entry('Locks', { keywords: ['mutual exclusion lease'] }),
-  entry('Kubernetes Lease'),
-  entry('Lease renewal'),
-  entry('Lease'),
+const sampleDocuments = [
+  buildDocument('Clocks', { text: 'What a lease rests on.' }),
+  buildDocument('Locks', { keywords: ['mutual exclusion lease'] }),
+  buildDocument('Kubernetes Lease'),
+  buildDocument('Lease renewal'),
+  buildDocument('Lease'),
 ];
 
 test('an exact title comes first, then titles that begin with the query, titles that contain it, keywords, and descriptions', () => {
-  expect(titles(ranked(index, 'lease'))).toEqual(['Lease', 'Lease renewal', 'Kubernetes Lease', 'Locks', 'Clocks']);
+  expect(getTitles(search(sampleDocuments, 'lease'))).toEqual([
+    'Lease',
+    'Lease renewal',
+    'Kubernetes Lease',
+    'Locks',
+    'Clocks',
+  ]);
 });
 
-test('a short query finds only what has all its words', () => {
-  expect(titles(ranked(index, 'lease mutual'))).toEqual(['Locks']);
+test('a short query only finds documents that have all its words', () => {
+  expect(getTitles(search(sampleDocuments, 'lease mutual'))).toEqual(['Locks']);
 });
 
-test('a title that continues the query comes before one that has its words in other places', () => {
-  const entries = [entry('Election without a leader'), entry('Leader election')];
-  expect(titles(ranked(entries, 'leader elec'))).toEqual(['Leader election', 'Election without a leader']);
+test('a title that starts with the query ranks above one that has the same words elsewhere', () => {
+  const documents = [buildDocument('Election without a leader'), buildDocument('Leader election')];
+  expect(getTitles(search(documents, 'leader elec'))).toEqual(['Leader election', 'Election without a leader']);
 });
 
 test('the search ignores capitals, accents and extra spaces', () => {
-  expect(titles(ranked([entry('Café')], ' CAFE '))).toEqual(['Café']);
+  expect(getTitles(search([buildDocument('Café')], ' CAFE '))).toEqual(['Café']);
 });
 
 test.each(['mutaul', 'mutal', 'muttual', 'mutuel', 'exklusoin', 'locking', 'how do I lock my submarine?'])(
-  '“%s” finds what was meant',
-  (query) => expect(titles(ranked(index, query))).toEqual(['Locks']),
+  '“%s” finds the intended document',
+  (query) => expect(getTitles(search(sampleDocuments, query))).toEqual(['Locks']),
 );
 
-test('a word that the course has is not corrected', () => {
-  expect(titles(ranked(index, 'clocks'))).toEqual(['Clocks']);
+test('a word that appears in the course isn’t corrected', () => {
+  expect(getTitles(search(sampleDocuments, 'clocks'))).toEqual(['Clocks']);
 });
 
 test('an empty query has no results', () => {
-  expect(ranked(index, '  ')).toEqual([]);
+  expect(search(sampleDocuments, '  ')).toEqual([]);
 });
 
 test('equally good results are sorted by their titles', () => {
-  const entries = [entry('Time'), entry('Tide'), entry('Tile')];
-  expect(titles(ranked(entries, 'ti'))).toEqual(['Tide', 'Tile', 'Time']);
+  const documents = [buildDocument('Time'), buildDocument('Tide'), buildDocument('Tile')];
+  expect(getTitles(search(documents, 'ti'))).toEqual(['Tide', 'Tile', 'Time']);
 });
 
-test('a synonym finds a text, which comes after one with the typed word', () => {
-  const entries = [entry('Ships', { text: 'A vessel sinks.' }), entry('Boats', { text: 'A ferry sinks.' })];
-  expect(titles(ranked(entries, 'ferry'))).toEqual(['Boats']);
-  expect(titles(ranked(entries, 'ferry', [['vessel', 'ferry']]))).toEqual(['Boats', 'Ships']);
-  expect(titles(ranked(entries, 'went down', [['sink', 'went down']]))).toHaveLength(2);
+test('a synonym finds a document, which ranks below one that has the typed word', () => {
+  const documents = [
+    buildDocument('Ships', { text: 'A vessel sinks.' }),
+    buildDocument('Boats', { text: 'A ferry sinks.' }),
+  ];
+  expect(getTitles(search(documents, 'ferry'))).toEqual(['Boats']);
+  expect(getTitles(search(documents, 'ferry', [['vessel', 'ferry']]))).toEqual(['Boats', 'Ships']);
+  expect(getTitles(search(documents, 'went down', [['sink', 'went down']]))).toHaveLength(2);
 });
 
-test('kinds are mixed by how well they match, and so are the learner’s own texts', () => {
-  const entries = [
-    entry('Tides', { kind: 'section', text: 'Anchor the ferry in a storm.' }),
-    entry('Knots', { kind: 'section', text: 'Every ferry has knots.' }),
-    entry('Harbour', { kind: 'record', text: 'A storm tore the anchor from a ferry.' }),
+test('results of every kind, including the learner’s own writing, are ranked together by relevance', () => {
+  const documents = [
+    buildDocument('Tides', { kind: 'section', text: 'Anchor the ferry in a storm.' }),
+    buildDocument('Knots', { kind: 'section', text: 'Every ferry has knots.' }),
+    buildDocument('Harbour', { kind: 'record', text: 'A storm tore the anchor from a ferry.' }),
   ];
-  const own = [
-    entry('Mine', { kind: 'note', text: 'Which anchor for a storm? Ask on the ferry.' }),
-    entry('Other', { kind: 'note', text: 'Buy milk.' }),
+  const ownDocuments = [
+    buildDocument('Mine', { kind: 'note', text: 'Which anchor for a storm? Ask on the ferry.' }),
+    buildDocument('Other', { kind: 'note', text: 'Buy milk.' }),
   ];
-  const { found } = searchCourse(buildIndexAtOnce(entries, []), 'where do I anchor a ferry in a storm', {
+  const { found } = searchCourse(buildIndexAtOnce(documents, []), 'where do I anchor a ferry in a storm', {
     hasWord: () => false,
-    findCandidates: () => own,
+    findCandidates: () => ownDocuments,
   });
-  expect(titles(found.slice(0, 3))).toEqual(['Mine', 'Tides', 'Harbour']);
-  expect(titles(found)).not.toContain('Other');
+  expect(getTitles(found.slice(0, 3))).toEqual(['Mine', 'Tides', 'Harbour']);
+  expect(getTitles(found)).not.toContain('Other');
 });
 
-test('a result quotes the sentence that answers, and not the one that asks', () => {
-  const tides = entry('Tides', {
+test('a result quotes the sentence that answers the query, not the one that asks it', () => {
+  const tides = buildDocument('Tides', {
     text: 'Ships wait. Why does the water rise? The moon makes the water rise. Then they sail.',
   });
   const { terms } = searchCourse(buildIndexAtOnce([tides], []), 'why does water rise');
@@ -98,38 +110,45 @@ test('a result quotes the sentence that answers, and not the one that asks', () 
   });
 });
 
-const word = fc.constantFrom('lease', 'lock', 'leader', 'clock', 'quorum', 'le', 'CRDTs');
-const text = fc.array(word, { maxLength: 4 }).map((words) => words.join(' '));
-const entries = fc.array(
-  fc.record({ title: text, words: text, text }).map(({ title, ...more }) => entry(title, more)),
+const anyWord = fc.constantFrom('lease', 'lock', 'leader', 'clock', 'quorum', 'le', 'CRDTs');
+const anyText = fc.array(anyWord, { maxLength: 4 }).map((words) => words.join(' '));
+const anyDocuments = fc.array(
+  fc
+    .record({ title: anyText, words: anyText, text: anyText })
+    .map(({ title, ...overrides }) => buildDocument(title, overrides)),
   { maxLength: 8 },
 );
 
-test('whatever has a word is found by it, and only once', () => {
+test('every document that contains a word is found by it, exactly once', () => {
   fc.assert(
-    fc.property(entries, word, (all, query) => {
-      const found = ranked(all, query);
-      const having = all.filter(({ title, words, passages }) =>
+    fc.property(anyDocuments, anyWord, (documents, query) => {
+      const results = search(documents, query);
+      const documentsWithWord = documents.filter(({ title, words, passages }) =>
         `${title} ${words} ${passages[0]?.text}`.split(' ').includes(query),
       );
-      expect(having.every((one) => found.includes(one))).toBe(true);
-      expect(new Set(found).size).toBe(found.length);
+      expect(documentsWithWord.every((document) => results.includes(document))).toBe(true);
+      expect(new Set(results).size).toBe(results.length);
     }),
   );
 });
 
 test('no query makes the search fail', () => {
-  const built = buildIndexAtOnce(index, [['lease', 'time to live']]);
-  fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (query) => Array.isArray(searchCourse(built, query).found)));
-  expect(searchCourse(built, 'constructor __proto__').found).toEqual([]);
+  const searchIndex = buildIndexAtOnce(sampleDocuments, [['lease', 'time to live']]);
+  fc.assert(
+    fc.property(fc.string({ unit: 'grapheme' }), (query) => Array.isArray(searchCourse(searchIndex, query).found)),
+  );
+  expect(searchCourse(searchIndex, 'constructor __proto__').found).toEqual([]);
 });
 
-test('a sentence leaves out entries that match it far worse than the best one', () => {
-  const entries = [entry('Lease renewal timeout'), entry('Clocks', { text: 'What a lease rests on.' })];
-  expect(titles(ranked(entries, 'lease'))).toContain('Clocks');
-  expect(titles(ranked(entries, 'what is a lease renewal timeout'))).toEqual(['Lease renewal timeout']);
+test('a full-sentence query leaves out documents that match far worse than the best one', () => {
+  const documents = [
+    buildDocument('Lease renewal timeout'),
+    buildDocument('Clocks', { text: 'What a lease rests on.' }),
+  ];
+  expect(getTitles(search(documents, 'lease'))).toContain('Clocks');
+  expect(getTitles(search(documents, 'what is a lease renewal timeout'))).toEqual(['Lease renewal timeout']);
 });
 
-test('if no entry has all the words, the results are those that have some', () => {
-  expect(titles(ranked(index, 'renewal submarine'))).toEqual(['Lease renewal']);
+test('if no document has all the words, the results are those that have some of them', () => {
+  expect(getTitles(search(sampleDocuments, 'renewal submarine'))).toEqual(['Lease renewal']);
 });

@@ -3,10 +3,10 @@ import { receiveAppendEntries } from '#simulation/protocols/raft/replication.ts'
 import { testFamily } from '../family-properties.ts';
 import { buildRaftServer, toRaftEntries } from '../raft-server.ts';
 
-testFamily(appendEntries, ({ log, currentTerm, entries, ...fields }) => {
+testFamily(appendEntries, ({ log, currentTerm, entries, ...requestFields }) => {
   const follower = buildRaftServer(0, 5, currentTerm, log);
   receiveAppendEntries(follower, 1, {
-    ...fields,
+    ...requestFields,
     kind: 'AppendEntries',
     entries: toRaftEntries(entries),
     leaderCommit: 0,

@@ -10,43 +10,48 @@ import { getCorrectAnswerTexts } from '../guessers.ts';
 import { buildRaftServer } from '../raft-server.ts';
 import { sampleDrill } from '../sample-drill.ts';
 
-testFamily(committedEntries, ({ term, commitIndex, logs: [own, ...followers] }) => {
-  const leader = { ...buildRaftServer(0, followers.length + 1, term, own), commitIndex };
+testFamily(committedEntries, ({ term, commitIndex, logs: [leaderLog, ...followerLogs] }) => {
+  const leader = { ...buildRaftServer(0, followerLogs.length + 1, term, leaderLog), commitIndex };
   becomeLeader(leader);
-  for (const [follower, log] of followers.entries()) {
-    const matchIndex = log.filter((entry, index) => entry === own[index]).length;
-    receiveAppendEntriesReply(leader, follower + 1, { kind: 'AppendEntriesReply', term, success: true, matchIndex });
+  for (const [followerIndex, log] of followerLogs.entries()) {
+    const matchIndex = log.filter((entry, index) => entry === leaderLog[index]).length;
+    receiveAppendEntriesReply(leader, followerIndex + 1, {
+      kind: 'AppendEntriesReply',
+      term,
+      success: true,
+      matchIndex,
+    });
   }
   return [`${leader.commitIndex}`];
 });
 
-/** The rule of figure 2 in the Raft paper, applied to nothing but what the learner sees. */
-function commitIndexShownBy(prompt: string, { rows }: Grid): number {
+/** Applies the commit rule from figure 2 of the Raft paper, using only the prompt and grid that the learner sees. */
+function deriveCommitIndex(prompt: string, { rows }: Grid): number {
   const [term, commitIndex = 0] = Array.from(prompt.matchAll(/\d+/g), ([digits]) => Number(digits));
   const logs = rows.map(({ cells }) => cells.map(({ text }) => Number(text)));
-  const [leader = []] = logs;
-  for (let index = leader.length; index > commitIndex; index--) {
-    const copies = logs.filter((log) => log[index - 1] === term).length;
-    if (leader[index - 1] === term && copies > logs.length / 2) return index;
+  const [leaderLog = []] = logs;
+  for (let index = leaderLog.length; index > commitIndex; index--) {
+    const replicaCount = logs.filter((log) => log[index - 1] === term).length;
+    if (leaderLog[index - 1] === term && replicaCount > logs.length / 2) return index;
   }
   return commitIndex;
 }
 
 test.each(drillLevels)(
-  'at level %i, the key and the marks of the solution follow from the prompt and the grid',
+  'at level %i, the correct answer and the entries marked in the solution follow from the prompt and the grid',
   (level) => {
     for (let seed = 0; seed < 200; seed++) {
       const drill = sampleDrill(committedEntries, level, seed);
       const { prompt, grid, solution } = committedEntries.ask(generateSituation(committedEntries, level, seed));
-      const committed = commitIndexShownBy(prompt, grid!);
-      expect(getCorrectAnswerTexts(drill), drill.id).toEqual([`${committed}`]);
+      const expectedCommitIndex = deriveCommitIndex(prompt, grid!);
+      expect(getCorrectAnswerTexts(drill), drill.id).toEqual([`${expectedCommitIndex}`]);
       const { commitIndex, logs } = generateSituation(committedEntries, level, seed);
       expect(drill.picture).toMatchObject({ hues: { 1: 'teal' }, rows: logs.map(() => ({ committed: commitIndex })) });
-      const leader = grid!.rows[0]!.cells;
+      const leaderCells = grid!.rows[0]!.cells;
       for (const { cells } of solution.grid!.rows) {
-        const marked = cells.map(({ mark }) => mark === 'committed');
-        expect(marked, drill.id).toEqual(
-          cells.map(({ text }, index) => index < committed && text === leader[index]?.text),
+        const committedFlags = cells.map(({ mark }) => mark === 'committed');
+        expect(committedFlags, drill.id).toEqual(
+          cells.map(({ text }, index) => index < expectedCommitIndex && text === leaderCells[index]?.text),
         );
       }
     }

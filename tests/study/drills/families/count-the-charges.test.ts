@@ -7,10 +7,10 @@ testFamily(countTheCharges, ({ attempts, forgetsKeys }) => {
   const provider = createIsolatedNode(requestResponse({ retries: 0 }), serverNode, 2);
   const keys = attempts.map(({ key }) => Number.parseInt(key, 16));
   for (const [operation, { hour, lost }] of attempts.entries()) {
-    // The protocol never forgets a key, so the test keeps only those of the last day's charges.
+    // The protocol never forgets a key, so the test expires any key that was charged more than 24 hours ago.
     const { charges } = provider.durable;
-    const recent = charges.filter((charge) => (attempts[charge.operation]?.hour ?? 0) + 24 >= hour);
-    if (forgetsKeys) provider.durable = { charges, keys: recent.map((charge) => keys[charge.operation] ?? 0) };
+    const recentCharges = charges.filter((charge) => (attempts[charge.operation]?.hour ?? 0) + 24 >= hour);
+    if (forgetsKeys) provider.durable = { charges, keys: recentCharges.map((charge) => keys[charge.operation] ?? 0) };
     if (lost !== 'request') {
       provider.receive({ kind: 'pay', operation, attempt: 1, amount: 40, key: keys[operation] ?? null }, 1);
     }

@@ -3,6 +3,7 @@ import { receiveRequestVote, receiveVote, startElection } from '#simulation/prot
 import { testFamily } from '../family-properties.ts';
 import { buildRaftServer } from '../raft-server.ts';
 
+// Runs a real Raft election with each server as the candidate, and returns the letters of those that win.
 testFamily(electionWinners, (logs) =>
   logs.flatMap((log, self) => {
     const candidate = buildRaftServer(self, 5, 3, log);

@@ -5,12 +5,12 @@ import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(fencedWrite, (steps) => {
   const storage = createIsolatedNode(leaseLock({ duration: 30 }), storeNode, 3);
-  const accepted: string[] = [];
-  // The model has no reads, but a read that records its token is a write as far as fencing goes.
-  for (const { name, token } of steps.filter((one) => one.name !== 'Lock granted')) {
+  const acceptedValues: string[] = [];
+  // The protocol has no reads, but for fencing purposes a read that records its token is equivalent to a write.
+  for (const { name, token } of steps.filter((step) => step.name !== 'Lock granted')) {
     const [reply] = storage.receive({ kind: 'Write', token, value: name }, 2);
-    if (reply?.kind === 'Written' && name.startsWith('Write')) accepted.push(name.slice(-1));
+    if (reply?.kind === 'Written' && name.startsWith('Write')) acceptedValues.push(name.slice(-1));
   }
-  if (accepted.length === 1) return [`Only ${accepted.join()}`];
-  return [accepted.length === 2 ? 'Both x and y' : 'Neither x nor y'];
+  if (acceptedValues.length === 1) return [`Only ${acceptedValues.join()}`];
+  return [acceptedValues.length === 2 ? 'Both x and y' : 'Neither x nor y'];
 });

@@ -3,13 +3,13 @@ import { serverName } from '#study/drills/server-name.ts';
 import { testFamily } from '../family-properties.ts';
 import { listCombinations } from '../combinations.ts';
 
-// Tries every group of machines that could have confirmed the write against every group that could answer the read.
+// Tries every set of replicas that could have acknowledged the write against every set that could serve the read.
 testFamily(findTheStaleRead, ({ asksForStale, stores }) =>
-  stores.flatMap(({ machines, writeQuorum, readQuorum, standIns }, at) => {
-    const reads = listCombinations(readQuorum, machines);
-    const mayBeStale = listCombinations(writeQuorum - standIns, machines).some((written) =>
-      reads.some((read) => !read.some((machine) => written.includes(machine))),
+  stores.flatMap(({ machines, writeQuorum, readQuorum, standIns }, index) => {
+    const readSets = listCombinations(readQuorum, machines);
+    const mayBeStale = listCombinations(writeQuorum - standIns, machines).some((writeSet) =>
+      readSets.some((readSet) => !readSet.some((machine) => writeSet.includes(machine))),
     );
-    return mayBeStale === asksForStale ? [`Store ${serverName(at)}`] : [];
+    return mayBeStale === asksForStale ? [`Store ${serverName(index)}`] : [];
   }),
 );

@@ -9,8 +9,8 @@ testFamily(keepOneWrite, ({ rule, version, writes }) => {
   if (rule === 'version') {
     let row = { version, colour: '' };
     for (const { readVersion: from, colour } of writes) {
-      const next = register.step(row.version, { kind: 'cas', from, to: from + 1, succeeded: true });
-      if (next !== undefined) row = { version: Number(next), colour };
+      const nextVersion = register.step(row.version, { kind: 'cas', from, to: from + 1, succeeded: true });
+      if (nextVersion !== undefined) row = { version: Number(nextVersion), colour };
     }
     return [row.colour];
   }
@@ -18,11 +18,11 @@ testFamily(keepOneWrite, ({ rule, version, writes }) => {
   const network: MessageOf<LastWriterWins>[] = [];
   for (const [server, { colour, second, skewSeconds, received }] of writes.entries()) {
     const node = createIsolatedNode(protocol, server, 4);
-    for (const copy of network) if (copy.register.value === received) node.receive(copy, 0);
+    for (const message of network) if (message.register.value === received) node.receive(message, 0);
     node.request({ kind: 'write', value: colour }, second + skewSeconds);
     network.push(...node.handle({ kind: 'timer', timer: 'sync' }));
   }
   const observer = createIsolatedNode(protocol, 3, 4);
-  for (const copy of network) observer.receive(copy, 0);
+  for (const message of network) observer.receive(message, 0);
   return [observer.durable.register?.value ?? ''];
 });

@@ -3,10 +3,10 @@ import { linearizable } from '#simulation/simulator/checkers/linearizable.ts';
 import { register } from '#simulation/simulator/checkers/specs.ts';
 import { testFamily } from '../family-properties.ts';
 
-// A read is to blame if the history is linearizable without it.
+// A read is the one that breaks linearizability if the history is linearizable without it.
 testFamily(linearizableReads, ({ first, writes, reads }) =>
-  ['Ann’s read', 'Ben’s read', 'Eva’s read'].filter((_, reader) => {
-    const events = [...writes, ...reads.toSpliced(reader, 1)]
+  ['Ann’s read', 'Ben’s read', 'Eva’s read'].filter((_, readIndex) => {
+    const events = [...writes, ...reads.toSpliced(readIndex, 1)]
       .flatMap(({ at, until, value }, process) => {
         const op = { kind: process < writes.length ? 'write' : 'read', value } as const;
         return [
@@ -14,7 +14,7 @@ testFamily(linearizableReads, ({ first, writes, reads }) =>
           { process, op, kind: 'ok', time: until },
         ] as const;
       })
-      .toSorted((one, other) => one.time - other.time);
+      .toSorted((a, b) => a.time - b.time);
     return linearizable({ ...register, init: first }, events).kind === 'linearizable';
   }),
 );

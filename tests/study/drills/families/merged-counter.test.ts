@@ -1,13 +1,13 @@
 import { mergedCounter } from '#study/drills/families/merged-counter.ts';
 import { testFamily } from '../family-properties.ts';
 
-// Every like or sale gets a name, and the copies pass on all the names that they know.
+// Gives every like or sale a unique ID, and treats a merge as one replica passing on all the IDs that it knows.
 testFamily(mergedCounter, ({ copies, merges, stock }) => {
-  const known = copies.map((counts) =>
-    counts.flatMap((count, copy) => Array.from({ length: count }, (_, event) => `${copy}.${event}`)),
+  const eventIdsByReplica = copies.map((counts) =>
+    counts.flatMap((count, replica) => Array.from({ length: count }, (_, event) => `${replica}.${event}`)),
   );
-  for (const [from, to] of merges) known[to]?.push(...(known[from] ?? []));
-  const { size } = new Set(known[0]);
+  for (const [from, to] of merges) eventIdsByReplica[to]?.push(...(eventIdsByReplica[from] ?? []));
+  const { size } = new Set(eventIdsByReplica[0]);
   if (stock === undefined) return [`${size} likes`];
   return [size > stock ? `${size - stock} oversold` : `${stock - size} in stock`];
 });

@@ -3,23 +3,26 @@ import { assert } from '#base/assert.ts';
 import { moveTheKeys } from '#study/drills/families/move-the-keys.ts';
 import { testFamily } from '../family-properties.ts';
 
-/** Walks round the ring one place at a time. */
-function holdersOf(key: number, points: readonly number[], copies: number): string {
-  const met: number[] = [];
-  for (let place = key; met.length < copies; place = (place + 1) % 100) if (points.includes(place)) met.push(place);
-  return met.join();
+/** Returns the positions of the servers that store a key, by walking round the 100-position ring one step at a time. */
+function findReplicaPositions(key: number, serverPositions: readonly number[], replicaCount: number): string {
+  const positions: number[] = [];
+  for (let position = key; positions.length < replicaCount; position = (position + 1) % 100)
+    if (serverPositions.includes(position)) positions.push(position);
+  return positions.join();
 }
 
-testFamily(moveTheKeys, ({ staying, changing, keys, copies }, _offered, { solution }) => {
-  const moved = keys.filter(
-    (key) => holdersOf(key, staying, copies) !== holdersOf(key, [...staying, ...changing], copies),
+testFamily(moveTheKeys, ({ staying, changing, keys, copies }, _optionTexts, { solution }) => {
+  const movedKeys = keys.filter(
+    (key) =>
+      findReplicaPositions(key, staying, copies) !== findReplicaPositions(key, [...staying, ...changing], copies),
   );
   assert(solution?.picture?.kind === 'network', 'the solution shows the ring');
   const { nodes, places = [] } = solution.picture;
+  // The diagram lays the ring out in three rows. Read clockwise, its positions should be in ascending order.
   const [top, sides, bottom] = [...places].map((row) => row.match(/\d+/g)!.map(Number));
   expect([...top!, sides![1], ...bottom!.toReversed(), sides![0]]).toEqual(
-    [...staying, ...changing, ...keys].toSorted((one, other) => one - other),
+    [...staying, ...changing, ...keys].toSorted((a, b) => a - b),
   );
-  expect(nodes.filter(({ tone }) => tone).map(({ label }) => Number(label))).toEqual(moved);
-  return [`${moved.length} of 6`];
+  expect(nodes.filter(({ tone }) => tone).map(({ label }) => Number(label))).toEqual(movedKeys);
+  return [`${movedKeys.length} of 6`];
 });

@@ -9,7 +9,7 @@ import type { MessageOf } from '#simulation/simulator/protocol.ts';
 import { testFamily } from '../family-properties.ts';
 import { createIsolatedNode } from '../isolated-node.ts';
 
-testFamily(orderByLamport, ({ counts, events }, offered) => {
+testFamily(orderByLamport, ({ counts, events }, optionTexts) => {
   const nodes = counts.map((count, server) => {
     const node = createIsolatedNode(clocks({ kind: 'lamport' }), server, counts.length);
     node.volatile = { stamp: [count] };
@@ -20,12 +20,13 @@ testFamily(orderByLamport, ({ counts, events }, offered) => {
   for (const { server, verb, name } of events) {
     const node = nodes[server];
     assert(node !== undefined, 'every event has a server');
-    if (verb === 'gets') for (const message of network.filter((sent) => sent.name === name)) node.receive(message, 0);
+    if (verb === 'gets')
+      for (const message of network.filter((sentMessage) => sentMessage.name === name)) node.receive(message, 0);
     else network.push(...node.request({ name, to: verb === 'sends' ? 0 : null }));
     stamps.set(`${serverName(server)} ${verb} ${name}`, node.volatile.stamp[0]);
   }
-  expect(new Set(offered.map((text) => stamps.get(text))).size).toBe(offered.length);
-  return offered.toSorted((one, other) => Number(stamps.get(one)) - Number(stamps.get(other)));
+  expect(new Set(optionTexts.map((text) => stamps.get(text))).size).toBe(optionTexts.length);
+  return optionTexts.toSorted((a, b) => Number(stamps.get(a)) - Number(stamps.get(b)));
 });
 
 test.each(drillLevels)('the diagram shows each server’s clock and its events in local order, at level %i', (level) => {
@@ -33,16 +34,20 @@ test.each(drillLevels)('the diagram shows each server’s clock and its events i
     const chat = generateSituation(orderByLamport, level, seed);
     const { picture } = orderByLamport.ask(chat);
     assert(picture?.kind === 'sequence', 'the drill has a sequence diagram');
-    const drawn = picture.events.flatMap((event) => [
+    const drawnEvents = picture.events.flatMap((event) => [
       event.at ? `${event.at} ${event.label}` : `${event.from} sends ${event.label}`,
       ...picture.events
-        .filter((other) => other.to && (other.arrivesAfter ? other.arrivesAfter === event.id : other === event))
+        .filter(
+          (arrival) => arrival.to && (arrival.arrivesAfter ? arrival.arrivesAfter === event.id : arrival === event),
+        )
         .map(({ to, label }) => `${to} gets ${label}`),
     ]);
     for (const [index, { id, note }] of picture.lanes.entries()) {
-      const own = chat.events.filter(({ server }) => server === index);
+      const serverEvents = chat.events.filter(({ server }) => server === index);
       expect(note).toBe(`starts at ${chat.counts[index]}`);
-      expect(drawn.filter((text) => text.startsWith(id))).toEqual(own.map(({ verb, name }) => `${id} ${verb} ${name}`));
+      expect(drawnEvents.filter((text) => text.startsWith(id))).toEqual(
+        serverEvents.map(({ verb, name }) => `${id} ${verb} ${name}`),
+      );
     }
   }
 });

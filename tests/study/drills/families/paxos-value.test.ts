@@ -7,10 +7,10 @@ const { newDisk, step } = paxos();
 
 testFamily(paxosValue, ({ acceptors: size, ballot, wish, reports }) => {
   const disk = { ...newDisk(0, size), ballot, wants: { operation: 0, value: wish } };
-  let memory: PaxosVolatile = { phase: 'preparing', answers: [], proposal: null, chosen: null };
+  let volatile: PaxosVolatile = { phase: 'preparing', answers: [], proposal: null, chosen: null };
   for (const [from, accepted] of reports.entries()) {
     const message = { kind: 'Promise', ballot, accepted } as const;
-    memory = step(disk, memory, { kind: 'message', from, message }, { self: 0, size, clock: 0 }).volatile;
+    volatile = step(disk, volatile, { kind: 'message', from, message }, { self: 0, size, clock: 0 }).volatile;
   }
-  return [memory.phase === 'accepting' && memory.proposal ? memory.proposal.value : 'Nothing yet'];
+  return [volatile.phase === 'accepting' && volatile.proposal ? volatile.proposal.value : 'Nothing yet'];
 });

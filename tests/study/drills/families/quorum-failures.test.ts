@@ -3,11 +3,11 @@ import { isQuorum } from '#simulation/protocols/raft/server.ts';
 import { testFamily } from '../family-properties.ts';
 
 testFamily(quorumFailures, ({ clusters, losesZone, asksForSurvivor }) =>
-  clusters.flatMap(({ zones, crashes }, at) => {
-    const members = zones.flatMap((count, zone) => Array.from({ length: count }, () => zone));
-    const survives = (losesZone ? [...zones.keys()] : [null]).every((lost) =>
-      isQuorum({ servers: members.length }, members.filter((zone) => zone !== lost).slice(crashes).length),
+  clusters.flatMap(({ zones, crashes }, index) => {
+    const memberZones = zones.flatMap((count, zone) => Array.from({ length: count }, () => zone));
+    const survives = (losesZone ? [...zones.keys()] : [null]).every((lostZone) =>
+      isQuorum({ servers: memberZones.length }, memberZones.filter((zone) => zone !== lostZone).slice(crashes).length),
     );
-    return survives === asksForSurvivor ? ['ABC'.charAt(at)] : [];
+    return survives === asksForSurvivor ? ['ABC'.charAt(index)] : [];
   }),
 );

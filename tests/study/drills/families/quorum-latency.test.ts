@@ -12,11 +12,11 @@ testFamily(quorumLatency, ({ followers, writes, isChain }) => {
   while (leader.commitIndex < writes) {
     while (leader.log.length < (isChain ? leader.commitIndex + 1 : writes)) {
       appendRequest(leader, 9, { kind: 'ClientRequest', operation: leader.log.length, value: 'x' });
-      for (const [at, { roundTripMs, isDown }] of followers.entries()) {
-        if (!isDown) replies.push({ atMs: nowMs + roundTripMs, from: at + 1, matchIndex: leader.log.length });
+      for (const [index, { roundTripMs, isDown }] of followers.entries()) {
+        if (!isDown) replies.push({ atMs: nowMs + roundTripMs, from: index + 1, matchIndex: leader.log.length });
       }
     }
-    const reply = replies.sort((one, other) => one.atMs - other.atMs).shift();
+    const reply = replies.sort((a, b) => a.atMs - b.atMs).shift();
     if (!reply) return [];
     nowMs = reply.atMs;
     receiveAppendEntriesReply(leader, reply.from, { ...reply, kind: 'AppendEntriesReply', term: 1, success: true });

@@ -3,12 +3,14 @@ import { testFamily } from '../family-properties.ts';
 import { listCombinations } from '../combinations.ts';
 
 testFamily(readDuringACut, ({ members, crashed, writeAt, readAt, tellsOutcome, isLinearizable, prices }) => {
-  /** The first `count` members may decide if no group of the same size could decide without one of them. */
-  const mayDecide = (count: number) =>
+  /**
+   * True if the first `count` members form a quorum, meaning that every other group of that size overlaps with them.
+   */
+  const canDecide = (count: number) =>
     listCombinations(count, members.West + members.East).every((group) => group.some((member) => member < count));
-  const copies = { West: prices.old, East: prices.old };
-  if (tellsOutcome || mayDecide(members[writeAt])) copies[writeAt] = prices.new;
-  return !isLinearizable || mayDecide(members[readAt] - crashed[readAt])
-    ? [`A price of ${copies[readAt]}`]
+  const priceBySide = { West: prices.old, East: prices.old };
+  if (tellsOutcome || canDecide(members[writeAt])) priceBySide[writeAt] = prices.new;
+  return !isLinearizable || canDecide(members[readAt] - crashed[readAt])
+    ? [`A price of ${priceBySide[readAt]}`]
     : ['An error'];
 });

@@ -3,19 +3,20 @@ import { findSessionViolations, type SessionEvent } from '#simulation/simulator/
 import { testFamily } from '../family-properties.ts';
 
 const guarantees = { write: 'readYourWrites', read: 'monotonicReads' };
-const upTo = (length: number) => Array.from({ length }, (_, at) => at + 1);
+const listIdsUpTo = (length: number) => Array.from({ length }, (_, index) => index + 1);
 
-// Shows the reader fewer and fewer comments, until the checker objects. It also objects if the steps break a promise.
+// Shows the reader fewer and fewer comments until the session checker reports a violation. It also reports one if the
+// drill's own steps break a promised guarantee.
 testFamily(readInASession, ({ promised, reader, steps }) => {
   const history = steps.map(({ session, kind, comment }) => ({
     process: Number(session !== reader),
     kind,
     id: comment,
-    sees: upTo(comment),
+    sees: listIdsUpTo(comment),
   }));
   const isAllowed = (count: number) => {
-    const next: SessionEvent = { process: 0, kind: 'read', sees: upTo(count) };
-    return !findSessionViolations([...history, next]).some(({ guarantee }) =>
+    const nextRead: SessionEvent = { process: 0, kind: 'read', sees: listIdsUpTo(count) };
+    return !findSessionViolations([...history, nextRead]).some(({ guarantee }) =>
       promised.some((kind) => guarantees[kind] === guarantee),
     );
   };

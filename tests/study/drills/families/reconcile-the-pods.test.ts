@@ -4,14 +4,14 @@ import { testFamily } from '../family-properties.ts';
 import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(reconcileThePods, ({ trouble, start, changes }) => {
-  const view = { wanted: start, pods: start };
+  const controllerView = { wanted: start, pods: start };
   for (const { of, by, arrivals } of changes) {
     if (trouble === 'cache' && arrivals === 0) break;
-    view[of] += by;
+    controllerView[of] += by;
   }
-  // The real controller creates one pod at a time, so the test lets it go on until it is content.
-  const node = createIsolatedNode(replicaSet(view), controllerNode, 3);
-  const pods = Array.from({ length: view.pods }, (_, pod) => `old-${pod}`);
+  // The real controller creates one pod at a time, so keep running it until it stops writing.
+  const node = createIsolatedNode(replicaSet(controllerView), controllerNode, 3);
+  const pods = Array.from({ length: controllerView.pods }, (_, pod) => `old-${pod}`);
   for (let version = 0; ; version++) {
     const [write] = node.receive({ kind: 'cached', version, pods }, cacheNode);
     if (write?.kind !== 'write') return [`${version}`];

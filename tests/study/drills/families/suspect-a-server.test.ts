@@ -5,7 +5,7 @@ import { testFamily } from '../family-properties.ts';
 import { createIsolatedNode } from '../isolated-node.ts';
 
 testFamily(suspectAServer, ({ question, timeout, now, servers }) => {
-  const found = servers.filter(({ state, heardAt }) => {
+  const matchingServers = servers.filter(({ state, heardAt }) => {
     const detector = createIsolatedNode(heartbeats({ timeout }), 0, 2);
     const suspectedAt: number[] = [];
     for (let second = Math.min(...heardAt); second <= now; second++) {
@@ -13,8 +13,12 @@ testFamily(suspectAServer, ({ question, timeout, now, servers }) => {
       detector.handle({ kind: 'timer', timer: 'watch' }, second);
       if (detector.volatile.watched[0]?.isSuspected) suspectedAt.push(second);
     }
-    const wronglyAt = suspectedAt.filter((second) => state !== 'crashed' || second < Math.max(...heardAt));
-    return { now: suspectedAt.includes(now), wrongly: wronglyAt.includes(now), ever: wronglyAt.length > 0 }[question];
+    const wronglySuspectedAt = suspectedAt.filter((second) => state !== 'crashed' || second < Math.max(...heardAt));
+    return {
+      now: suspectedAt.includes(now),
+      wrongly: wronglySuspectedAt.includes(now),
+      ever: wronglySuspectedAt.length > 0,
+    }[question];
   });
-  return [formatList(found.map(({ name }) => name))];
+  return [formatList(matchingServers.map(({ name }) => name))];
 });

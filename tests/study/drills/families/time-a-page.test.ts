@@ -1,16 +1,16 @@
 import { timeAPage } from '#study/drills/families/time-a-page.ts';
 import { testFamily } from '../family-properties.ts';
 
-// Lets the page run, one millisecond at a time.
+// Simulates the page's calls, one millisecond at a time.
 testFamily(timeAPage, ({ calls }) => {
-  let open = calls.map((call) => ({ call, spentMs: 0, answers: 0 }));
+  let pendingCalls = calls.map((call) => ({ call, spentMs: 0, answers: 0 }));
   let elapsedMs = 0;
-  for (; open.length > 0; elapsedMs++) {
-    for (const one of open) {
-      if (open.some(({ call }) => one.call.needs.includes(call.name))) continue;
-      if (++one.spentMs % one.call.roundTripMs === 0) one.answers++;
+  for (; pendingCalls.length > 0; elapsedMs++) {
+    for (const pendingCall of pendingCalls) {
+      if (pendingCalls.some(({ call }) => pendingCall.call.needs.includes(call.name))) continue;
+      if (++pendingCall.spentMs % pendingCall.call.roundTripMs === 0) pendingCall.answers++;
     }
-    open = open.filter(({ call, answers }) => answers < call.times);
+    pendingCalls = pendingCalls.filter(({ call, answers }) => answers < call.times);
   }
   return [`${elapsedMs} ms`];
 });

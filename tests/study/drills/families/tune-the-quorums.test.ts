@@ -9,7 +9,9 @@ testFamily(tuneTheQuorums, changeSolver(cassandraHarms));
 
 test('a drill whose answer adds replicas says to repair them, and no other drill does', () => {
   const drills = Array.from({ length: 200 }, (_, seed) => sampleDrill(tuneTheQuorums, 2, seed));
-  const adding = drills.filter((drill) => getCorrectAnswerTexts(drill).some((text) => /^Keep \w+ replicas/.test(text)));
-  expect(adding).not.toEqual([]);
-  expect(drills.filter((drill) => JSON.stringify(drill).includes('full repair'))).toEqual(adding);
+  const drillsAddingReplicas = drills.filter((drill) =>
+    getCorrectAnswerTexts(drill).some((text) => /^Keep \w+ replicas/.test(text)),
+  );
+  expect(drillsAddingReplicas).not.toEqual([]);
+  expect(drills.filter((drill) => JSON.stringify(drill).includes('full repair'))).toEqual(drillsAddingReplicas);
 });

@@ -5,7 +5,11 @@ import { findNextCourseStep } from '#study/progress/course/next-step.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { buildStandingFromRows } from '#tests/support/standing.ts';
 
-const moduleOf = (id: string, sections: readonly string[], change: Partial<ModuleSummary> = {}): ModuleSummary => ({
+const buildModule = (
+  id: string,
+  sections: readonly string[],
+  overrides: Partial<ModuleSummary> = {},
+): ModuleSummary => ({
   id,
   title: id,
   hue: 'teal',
@@ -16,13 +20,13 @@ const moduleOf = (id: string, sections: readonly string[], change: Partial<Modul
   deeper: [],
   keyConcepts: [`${id}-concept`],
   items: 20,
-  ...change,
+  ...overrides,
 });
-const next = (...given: Parameters<typeof buildStandingFromRows>) =>
-  findNextCourseStep(given[0], buildStandingFromRows(...given));
-const stateOf = (module: ModuleSummary, sections: readonly SectionRow[], checks: readonly CheckRow[]) =>
+const findNextStep = (...args: Parameters<typeof buildStandingFromRows>) =>
+  findNextCourseStep(args[0], buildStandingFromRows(...args));
+const getModuleState = (module: ModuleSummary, sections: readonly SectionRow[], checks: readonly CheckRow[]) =>
   computeModuleState(module, buildStandingFromRows([module], sections, checks));
-const miss = {
+const wrongAnswer = {
   item: '',
   objective: '',
   response: { kind: 'single', chosen: '' },
@@ -30,158 +34,209 @@ const miss = {
   score: 0,
   confidence: 'sure',
 } as const;
-const one = moduleOf('5.1', ['a', 'b']);
-const two = moduleOf('5.2', ['c']);
-const outline = moduleOf('5.3', [], { status: 'outline', items: 0 });
-const modules = [one, two, outline];
+const firstModule = buildModule('5.1', ['a', 'b']);
+const secondModule = buildModule('5.2', ['c']);
+const outlineModule = buildModule('5.3', [], { status: 'outline', items: 0 });
+const modules = [firstModule, secondModule, outlineModule];
 
-const open = (section: string, screen = 1, lastAt = 0): SectionRow => ({
+const openSection = (section: string, screen = 1, lastAt = 0): SectionRow => ({
   section,
   module: '',
   screen,
   isRead: false,
   lastAt,
 });
-const read = (section: string): SectionRow => ({ ...open(section), isRead: true });
-const check = (module: string, right: number | null): CheckRow => ({
-  attempt: `${module}-${right}`,
+const readSection = (section: string): SectionRow => ({ ...openSection(section), isRead: true });
+/** Builds a check attempt with this score out of ten, or an unfinished attempt if the score is `null`. */
+const checkAttempt = (module: string, correctCount: number | null): CheckRow => ({
+  attempt: `${module}-${correctCount}`,
   module,
   items: [],
-  answers: [miss],
+  answers: [wrongAnswer],
   startedAt: 1,
-  result: right === null ? null : { right, of: 10, passed: right >= 8, at: 0 },
+  result: correctCount === null ? null : { right: correctCount, of: 10, passed: correctCount >= 8, at: 0 },
 });
 
 test('the first step is the first section', () => {
-  expect(next(modules, [], [])).toMatchObject({
+  expect(findNextStep(modules, [], [])).toMatchObject({
     kind: 'section',
-    module: one,
+    module: firstModule,
     number: 1,
     at: null,
   });
 });
 
-test('a section that the learner has begun comes first, and the latest of them if there are several', () => {
-  const rows = [read('a'), open('b', 2, 10), open('c', 1, 20)];
-  expect(next(modules, rows, [])).toMatchObject({
+test('a section that the learner has started comes first, or the most recent one if there are several', () => {
+  const rows = [readSection('a'), openSection('b', 2, 10), openSection('c', 1, 20)];
+  expect(findNextStep(modules, rows, [])).toMatchObject({
     kind: 'section',
     section: { id: 'c' },
     at: 1,
   });
-  expect(next(modules, rows.slice(0, 2), [])).toMatchObject({ section: { id: 'b' }, number: 2, at: 2 });
+  expect(findNextStep(modules, rows.slice(0, 2), [])).toMatchObject({ section: { id: 'b' }, number: 2, at: 2 });
 });
 
-test('a look at the first screen of another section does not replace the learner’s place', () => {
-  expect(next(modules, [read('a'), open('c', 0, 20)], [])).toMatchObject({ section: { id: 'b' }, at: null });
+test('glancing at another section’s first screen doesn’t change the learner’s position', () => {
+  expect(findNextStep(modules, [readSection('a'), openSection('c', 0, 20)], [])).toMatchObject({
+    section: { id: 'b' },
+    at: null,
+  });
 });
 
 test('a section that was left open waits for its turn once the learner has read another one', () => {
-  const rows = [open('c', 2, 10), { ...read('a'), lastAt: 20 }];
-  expect(next(modules, rows, [])).toMatchObject({ section: { id: 'b' } });
-  expect(next(modules, [...rows, read('b')], [check('5.1', 9)])).toMatchObject({
+  const rows = [openSection('c', 2, 10), { ...readSection('a'), lastAt: 20 }];
+  expect(findNextStep(modules, rows, [])).toMatchObject({ section: { id: 'b' } });
+  expect(findNextStep(modules, [...rows, readSection('b')], [checkAttempt('5.1', 9)])).toMatchObject({
     section: { id: 'c' },
     at: 2,
   });
 });
 
-test('a check that was left open comes first until the learner reads on, even if sections are unread', () => {
-  const begun = { ...check('5.1', null), startedAt: 30 };
-  expect(next(modules, [read('a')], [begun])).toEqual({ kind: 'check', module: one, open: expect.anything() });
-  expect(next(modules, [read('a'), open('b', 1, 40)], [begun])).toMatchObject({ section: { id: 'b' } });
-});
-
-test('after that comes the first unread section, then the check of the module, then the next module', () => {
-  expect(next(modules, [read('a')], [])).toMatchObject({ kind: 'section', section: { id: 'b' }, at: null });
-  expect(next(modules, [read('a'), read('b')], [])).toEqual({ kind: 'check', module: one, open: undefined });
-  expect(next(modules, [read('a'), read('b')], [check('5.1', 4), check('5.1', null)])).toEqual({
+test('an open check comes first until the learner goes back to reading, even if some sections are unread', () => {
+  const openAttempt = { ...checkAttempt('5.1', null), startedAt: 30 };
+  expect(findNextStep(modules, [readSection('a')], [openAttempt])).toEqual({
     kind: 'check',
-    module: one,
+    module: firstModule,
     open: expect.anything(),
   });
-  expect(next(modules, [read('a'), read('b')], [check('5.1', 8), check('5.1', 3)])).toMatchObject({
+  expect(findNextStep(modules, [readSection('a'), openSection('b', 1, 40)], [openAttempt])).toMatchObject({
+    section: { id: 'b' },
+  });
+});
+
+test('otherwise the order is the first unread section, then the module’s check, then the next module', () => {
+  expect(findNextStep(modules, [readSection('a')], [])).toMatchObject({
     kind: 'section',
-    module: two,
+    section: { id: 'b' },
+    at: null,
+  });
+  expect(findNextStep(modules, [readSection('a'), readSection('b')], [])).toEqual({
+    kind: 'check',
+    module: firstModule,
+    open: undefined,
+  });
+  expect(
+    findNextStep(modules, [readSection('a'), readSection('b')], [checkAttempt('5.1', 4), checkAttempt('5.1', null)]),
+  ).toEqual({
+    kind: 'check',
+    module: firstModule,
+    open: expect.anything(),
+  });
+  expect(
+    findNextStep(modules, [readSection('a'), readSection('b')], [checkAttempt('5.1', 8), checkAttempt('5.1', 3)]),
+  ).toMatchObject({
+    kind: 'section',
+    module: secondModule,
   });
 });
 
 test('a module without a check is done once it is read', () => {
-  expect(next([moduleOf('5.1', ['a'], { items: 0 }), two], [read('a')], [])).toMatchObject({
+  expect(findNextStep([buildModule('5.1', ['a'], { items: 0 }), secondModule], [readSection('a')], [])).toMatchObject({
     kind: 'section',
-    module: two,
+    module: secondModule,
   });
 });
 
 test('the course is done when every complete module is read and its check passed', () => {
-  expect(next(modules, [read('a'), read('b'), read('c')], [check('5.1', 9), check('5.2', 10)])).toBeNull();
+  expect(
+    findNextStep(
+      modules,
+      [readSection('a'), readSection('b'), readSection('c')],
+      [checkAttempt('5.1', 9), checkAttempt('5.2', 10)],
+    ),
+  ).toBeNull();
 });
 
 test('a deeper section is never the next step', () => {
-  const [deeper] = moduleOf('5.1', ['d']).sections;
-  const deepened = [{ ...one, deeper: deeper ? [deeper] : [] }, two, outline];
-  const step = (rows: readonly SectionRow[], checks: readonly CheckRow[] = []) => next(deepened, rows, checks);
-  const core = [read('a'), read('b'), read('c')];
-  const passed = [check('5.1', 9), check('5.2', 10)];
-  expect(step([])).toMatchObject({ section: { id: 'a' } });
-  expect(step([read('a'), open('d', 1, 9)])).toMatchObject({ section: { id: 'b' } });
-  expect(step([open('c', 1, 5), open('d', 1, 9)])).toMatchObject({ section: { id: 'c' }, at: 1 });
-  expect(step([open('d', 1, 9)], [{ ...check('5.2', null), startedAt: 5 }])).toMatchObject({ kind: 'check' });
-  expect(step([read('a'), read('b')])).toMatchObject({ kind: 'check' });
-  expect(step([...core, open('d', 1, 9)], passed)).toBeNull();
+  const [deeperSection] = buildModule('5.1', ['d']).sections;
+  const modulesWithDeeper = [
+    { ...firstModule, deeper: deeperSection ? [deeperSection] : [] },
+    secondModule,
+    outlineModule,
+  ];
+  const findStep = (rows: readonly SectionRow[], checks: readonly CheckRow[] = []) =>
+    findNextStep(modulesWithDeeper, rows, checks);
+  const coreRows = [readSection('a'), readSection('b'), readSection('c')];
+  const passedChecks = [checkAttempt('5.1', 9), checkAttempt('5.2', 10)];
+  expect(findStep([])).toMatchObject({ section: { id: 'a' } });
+  expect(findStep([readSection('a'), openSection('d', 1, 9)])).toMatchObject({ section: { id: 'b' } });
+  expect(findStep([openSection('c', 1, 5), openSection('d', 1, 9)])).toMatchObject({ section: { id: 'c' }, at: 1 });
+  expect(findStep([openSection('d', 1, 9)], [{ ...checkAttempt('5.2', null), startedAt: 5 }])).toMatchObject({
+    kind: 'check',
+  });
+  expect(findStep([readSection('a'), readSection('b')])).toMatchObject({ kind: 'check' });
+  expect(findStep([...coreRows, openSection('d', 1, 9)], passedChecks)).toBeNull();
 });
 
 test.each<[string, readonly SectionRow[], readonly CheckRow[]]>([
   ['new', [], []],
-  ['started', [open('a')], []],
-  ['started', [read('a')], []],
-  ['read', [read('a'), read('b')], [check('5.1', 4)]],
-  ['passed', [read('a')], [check('5.1', 8), check('5.1', 2)]],
+  ['started', [openSection('a')], []],
+  ['started', [readSection('a')], []],
+  ['read', [readSection('a'), readSection('b')], [checkAttempt('5.1', 4)]],
+  ['passed', [readSection('a')], [checkAttempt('5.1', 8), checkAttempt('5.1', 2)]],
 ])('a module can be %s', (state, sections, checks) => {
-  expect(stateOf(one, sections, checks).state).toBe(state);
+  expect(getModuleState(firstModule, sections, checks).state).toBe(state);
 });
 
 test('an outline stays an outline', () => {
-  expect(stateOf(outline, [], []).state).toBe('outline');
+  expect(getModuleState(outlineModule, [], []).state).toBe('outline');
 });
 
-test('the state of a module has the number of sections read and the best finished check', () => {
-  const state = stateOf(
-    one,
-    [read('a'), open('b'), read('c')],
-    [check('5.1', 4), check('5.1', 6), check('5.1', null), check('5.2', 9)],
+test('a module’s state has the number of sections read and the best finished check', () => {
+  const state = getModuleState(
+    firstModule,
+    [readSection('a'), openSection('b'), readSection('c')],
+    [checkAttempt('5.1', 4), checkAttempt('5.1', 6), checkAttempt('5.1', null), checkAttempt('5.2', 9)],
   );
   expect(state).toMatchObject({ done: 1, best: { right: 6, of: 10 } });
 });
 
-test('a pass covers its whole module, and the course goes on after it', () => {
-  const three = [one, two, moduleOf('5.3', ['e'])];
-  expect(next(three, [], [check('5.2', 10)])).toMatchObject({ section: { id: 'e' } });
-  expect(next(three, [], [check('5.1', 8)])).toMatchObject({ section: { id: 'c' } });
-  expect(next(three, [], [check('5.2', 10), check('5.3', 9)])).toMatchObject({ section: { id: 'a' } });
-  expect(next(three, [], [check('5.1', 8), check('5.2', 10), check('5.3', 9)])).toBeNull();
+test('a pass covers its whole module, and the course continues after that module', () => {
+  const threeModules = [firstModule, secondModule, buildModule('5.3', ['e'])];
+  expect(findNextStep(threeModules, [], [checkAttempt('5.2', 10)])).toMatchObject({ section: { id: 'e' } });
+  expect(findNextStep(threeModules, [], [checkAttempt('5.1', 8)])).toMatchObject({ section: { id: 'c' } });
+  expect(findNextStep(threeModules, [], [checkAttempt('5.2', 10), checkAttempt('5.3', 9)])).toMatchObject({
+    section: { id: 'a' },
+  });
+  expect(
+    findNextStep(threeModules, [], [checkAttempt('5.1', 8), checkAttempt('5.2', 10), checkAttempt('5.3', 9)]),
+  ).toBeNull();
 });
 
 test('a pass closes a section that was left open, but a learner who goes back to an earlier module stays there', () => {
-  const three = [one, two, moduleOf('5.3', ['e'])];
-  const passed = (module: string) => ({ ...check(module, 9), result: { right: 9, of: 10, passed: true, at: 20 } });
-  expect(next(three, [open('a', 2, 10)], [passed('5.1')])).toMatchObject({ section: { id: 'c' } });
-  expect(next(three, [{ ...read('a'), lastAt: 30 }], [passed('5.2')])).toMatchObject({ section: { id: 'b' } });
+  const threeModules = [firstModule, secondModule, buildModule('5.3', ['e'])];
+  const passedCheck = (module: string) => ({
+    ...checkAttempt(module, 9),
+    result: { right: 9, of: 10, passed: true, at: 20 },
+  });
+  expect(findNextStep(threeModules, [openSection('a', 2, 10)], [passedCheck('5.1')])).toMatchObject({
+    section: { id: 'c' },
+  });
+  expect(findNextStep(threeModules, [{ ...readSection('a'), lastAt: 30 }], [passedCheck('5.2')])).toMatchObject({
+    section: { id: 'b' },
+  });
 });
 
-test('a check is not offered to be finished once it was left, or if it is lost and the learner has studied since', () => {
-  const withMisses = (length: number): CheckRow => ({
-    ...check('5.1', null),
-    answers: Array.from({ length }, () => miss),
+test('a check attempt can’t be resumed if it was abandoned, or if it can no longer be passed and the learner has studied since', () => {
+  const attemptWithMisses = (length: number): CheckRow => ({
+    ...checkAttempt('5.1', null),
+    answers: Array.from({ length }, () => wrongAnswer),
   });
-  const after = (...checks: CheckRow[]) => next(modules, [read('a'), { ...read('b'), lastAt: 9 }], checks);
-  expect(after(withMisses(2))).toMatchObject({ kind: 'check', open: expect.anything() });
-  expect(after(withMisses(3))).toMatchObject({ kind: 'check', open: undefined });
-  expect(after({ ...withMisses(1), startedAt: 1 }, { ...check('5.1', 5), startedAt: 2 })).toMatchObject({
+  const findStepAfter = (...checks: CheckRow[]) =>
+    findNextStep(modules, [readSection('a'), { ...readSection('b'), lastAt: 9 }], checks);
+  expect(findStepAfter(attemptWithMisses(2))).toMatchObject({ kind: 'check', open: expect.anything() });
+  expect(findStepAfter(attemptWithMisses(3))).toMatchObject({ kind: 'check', open: undefined });
+  expect(
+    findStepAfter({ ...attemptWithMisses(1), startedAt: 1 }, { ...checkAttempt('5.1', 5), startedAt: 2 }),
+  ).toMatchObject({
     open: undefined,
   });
 });
 
-test('whoever begins in the middle of a later module reads on there, and then what they left out of it', () => {
-  const course = [one, moduleOf('5.2', ['c', 'd', 'e'])];
-  expect(next(course, [read('d')], [])).toMatchObject({ section: { id: 'e' } });
-  expect(next(course, [read('d'), { ...read('e'), lastAt: 1 }], [])).toMatchObject({ section: { id: 'c' } });
+test('a learner who starts in the middle of a later module continues there, and then gets the sections of it that they skipped', () => {
+  const course = [firstModule, buildModule('5.2', ['c', 'd', 'e'])];
+  expect(findNextStep(course, [readSection('d')], [])).toMatchObject({ section: { id: 'e' } });
+  expect(findNextStep(course, [readSection('d'), { ...readSection('e'), lastAt: 1 }], [])).toMatchObject({
+    section: { id: 'c' },
+  });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { resolveDeckName, suggestDeckName } from '#study/progress/decks/deck-naming.ts';
 
-const unnamed = (file: string) => ({ id: file, label: `${file}, 2026-03-01 09:30`, names: [] });
+const unnamedImport = (file: string) => ({ id: file, label: `${file}, 2026-03-01 09:30`, names: [] });
 
 test.each([
   ['on_call.txt', 'On call'],
@@ -12,24 +12,24 @@ test.each([
   ['日本語.colpkg', '日本語'],
   ['.csv', '.csv'],
   ['Pasted rows', 'Pasted rows'],
-])('the import of %s is called %s', (file, name) => {
-  expect(resolveDeckName(unnamed(file), [])).toBe(name);
+])('the deck imported from %s is named %s', (file, name) => {
+  expect(resolveDeckName(unnamedImport(file), [])).toBe(name);
 });
 
 test('imports from earlier releases that would share a name show their file and time', () => {
-  const all = ['team.csv', 'team.md'].map(unnamed);
-  expect(all.map((each) => resolveDeckName(each, all))).toEqual(all.map(({ label }) => label));
+  const imports = ['team.csv', 'team.md'].map(unnamedImport);
+  expect(imports.map((deck) => resolveDeckName(deck, imports))).toEqual(imports.map(({ label }) => label));
 });
 
 test('decks with the same name, file and time are numbered', () => {
-  const all = ['b', 'a'].map((id) => ({ ...unnamed('team.csv'), id }));
-  expect(all.map((each) => resolveDeckName(each, all))).toEqual([
+  const imports = ['b', 'a'].map((id) => ({ ...unnamedImport('team.csv'), id }));
+  expect(imports.map((deck) => resolveDeckName(deck, imports))).toEqual([
     'team.csv, 2026-03-01 09:30 (2)',
     'team.csv, 2026-03-01 09:30',
   ]);
 });
 
-test('a declared name is numbered if it is taken, and shortened if it is too long to save', () => {
-  expect(suggestDeckName(unnamed('deck.apkg'), [unnamed('birds.txt')], ' Birds ')).toBe('Birds (2)');
-  expect(suggestDeckName(unnamed('deck.apkg'), [], 'Birds '.repeat(20))).toMatch(/^(Birds ){10}Birds…$/);
+test('a declared name is numbered if it’s taken, and shortened if it’s too long to save', () => {
+  expect(suggestDeckName(unnamedImport('deck.apkg'), [unnamedImport('birds.txt')], ' Birds ')).toBe('Birds (2)');
+  expect(suggestDeckName(unnamedImport('deck.apkg'), [], 'Birds '.repeat(20))).toMatch(/^(Birds ){10}Birds…$/);
 });

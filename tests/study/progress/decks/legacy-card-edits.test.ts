@@ -9,39 +9,49 @@ import {
   type WritingRow,
 } from '#study/progress/writing/writing.ts';
 
-const FORMATTED = `A **lock** ![](image:${'a'.repeat(32)})`;
-let versions = 0;
-const after = (row: WritingRow, ...edits: (WritingEdit | null)[]) =>
+const FORMATTED_ANSWER = `A **lock** ![](image:${'a'.repeat(32)})`;
+let versionCount = 0;
+const applyEdits = (row: WritingRow, ...edits: (WritingEdit | null)[]) =>
   applyTextsWritten(row, {
     of: 'ownCard',
     edits,
-    version: `v${++versions}`,
+    version: `v${++versionCount}`,
     at: 1,
   } as unknown as EventOf<'textsWritten'>);
-const card = after(
+const card = applyEdits(
   createEmptyWriting('key'),
-  buildWritingEdit('key', undefined, { markup: 'markdown', prompt: 'Q', answer: FORMATTED }),
+  buildWritingEdit('key', undefined, { markup: 'markdown', prompt: 'Q', answer: FORMATTED_ANSWER }),
 );
-/** Release 3c1a735d names no markup. */
-const older = (answer: string): WritingEdit => buildConflictResolutionEdit(card, { answer });
-const outcome = (row: WritingRow) => [getFieldText(row, 'answer'), hasWritingConflict(row)];
+/** Builds an edit as release 3c1a735d would write it, without the markup field. */
+const buildLegacyEdit = (answer: string): WritingEdit => buildConflictResolutionEdit(card, { answer });
+/** Returns the card's answer, and whether the card has a conflict. */
+const getOutcome = (row: WritingRow) => [getFieldText(row, 'answer'), hasWritingConflict(row)];
 
-test('an edit on the last release counts if it keeps the formatting', () => {
-  expect(outcome(after(card, older(`${FORMATTED}!`)))).toEqual([`${FORMATTED}!`, false]);
+test('an edit from the legacy release is applied if it keeps the formatting', () => {
+  expect(getOutcome(applyEdits(card, buildLegacyEdit(`${FORMATTED_ANSWER}!`)))).toEqual([
+    `${FORMATTED_ANSWER}!`,
+    false,
+  ]);
 });
 
-test('its repeated import does not strip a card', () => {
-  expect(outcome(after(card, older('A lock'), { key: 'other' }))).toEqual([FORMATTED, false]);
+test('a re-import on the legacy release doesn’t strip a card’s formatting', () => {
+  // The second edit makes this look like an import, because only an import changes several cards at once.
+  expect(getOutcome(applyEdits(card, buildLegacyEdit('A lock'), { key: 'other' }))).toEqual([FORMATTED_ANSWER, false]);
 });
 
-test.each(['A lock', 'A **lock**'])('a single change to %j may have been typed, so it waits for a choice', (text) => {
-  const disputed = after(card, older(text));
-  expect(outcome(disputed)).toEqual([FORMATTED, true]);
-  expect(outcome(after(disputed, buildConflictResolutionEdit(disputed, { answer: text })))).toEqual([text, false]);
-});
+test.each(['A lock', 'A **lock**'])(
+  'a single legacy edit to %j may have been typed by hand, so it becomes a conflict for the learner to resolve',
+  (text) => {
+    const conflictedCard = applyEdits(card, buildLegacyEdit(text));
+    expect(getOutcome(conflictedCard)).toEqual([FORMATTED_ANSWER, true]);
+    expect(
+      getOutcome(applyEdits(conflictedCard, buildConflictResolutionEdit(conflictedCard, { answer: text }))),
+    ).toEqual([text, false]);
+  },
+);
 
 test('this version can remove all formatting', () => {
-  expect(outcome(after(card, buildWritingEdit('key', card, { answer: 'A lock' }), { key: 'other' }))).toEqual([
+  expect(getOutcome(applyEdits(card, buildWritingEdit('key', card, { answer: 'A lock' }), { key: 'other' }))).toEqual([
     'A lock',
     false,
   ]);

@@ -15,7 +15,10 @@ const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 const NOW_MS = Date.UTC(2026, 2, 1, 12);
 
-/** Logs that no store would write. Their ticks are arbitrary, and a correction may name any event, even itself. */
+/**
+ * Logs that no store would ever write. Their ticks are arbitrary, and a clock correction can refer to any event, even
+ * itself. `cardSung` is a made-up event kind.
+ */
 const hostileLogs: fc.Arbitrary<readonly LogEvent[]> = fc
   .uniqueArray(
     fc.record({
@@ -40,36 +43,37 @@ const hostileLogs: fc.Arbitrary<readonly LogEvent[]> = fc
   );
 
 /**
- * A slow and simple version of `inOrder` that follows the definition. A correction moves every event that it had seen
- * and that has a later tick. So an event is sorted by the list of corrections that move it, followed by its own place.
+ * A slow, simple reference implementation of `sortEvents` that follows the definition. A correction moves every event
+ * that it had seen and that has a later tick. So an event's sort key is the list of corrections that move it, followed
+ * by its own position.
  */
-function byDefinition(log: readonly LogEvent[]): readonly LogEvent[] {
+function sortByDefinition(log: readonly LogEvent[]): readonly LogEvent[] {
   type SortKey = readonly (readonly [tick: number, rank: number, name: string, seq: number, id: string])[];
-  const sortKeyOf = (event: LogEvent): SortKey => {
-    const moving = findClockCorrections(log).filter(
+  const buildSortKey = (event: LogEvent): SortKey => {
+    const movingCorrections = findClockCorrections(log).filter(
       ({ tick, seen }) => tick < event.tick && (seen.get(event.device) ?? 0) >= event.seq,
     );
-    const places = moving.map(({ tick, name }) => [tick, 1, name, 0, ''] as const);
-    return [...places, [event.tick, 0, event.device, event.seq, event.id] as const].sort(compareValues);
+    const correctionKeys = movingCorrections.map(({ tick, name }) => [tick, 1, name, 0, ''] as const);
+    return [...correctionKeys, [event.tick, 0, event.device, event.seq, event.id] as const].sort(compareValues);
   };
-  const placed = log.map((event) => ({ event, target: sortKeyOf(event) }));
-  return placed.sort((one, other) => compareValues(one.target, other.target)).map(({ event }) => event);
+  const keyedEvents = log.map((event) => ({ event, target: buildSortKey(event) }));
+  return keyedEvents.sort((a, b) => compareValues(a.target, b.target)).map(({ event }) => event);
 }
 
-/** Compares numbers by size, texts by code unit, and lists by the first item that differs. */
-function compareValues(one: unknown, other: unknown): number {
-  if (!Array.isArray(one) || !Array.isArray(other)) {
-    if (one === other) return 0;
-    return (one as number) < (other as number) ? -1 : 1;
+/** Compares numbers by value, strings by code unit, and arrays by the first item that differs. */
+function compareValues(a: unknown, b: unknown): number {
+  if (!Array.isArray(a) || !Array.isArray(b)) {
+    if (a === b) return 0;
+    return (a as number) < (b as number) ? -1 : 1;
   }
-  for (let index = 0; index < Math.min(one.length, other.length); index++) {
-    const difference = compareValues(one[index], other[index]);
+  for (let index = 0; index < Math.min(a.length, b.length); index++) {
+    const difference = compareValues(a[index], b[index]);
     if (difference !== 0) return difference;
   }
-  return one.length - other.length;
+  return a.length - b.length;
 }
 
-test('a new event sorts after everything in the log of its device, whatever the clock says', () => {
+test('a new event sorts after everything in its device’s log, whatever the clock says', () => {
   fc.assert(
     fc.property(
       fc.oneof(
@@ -77,24 +81,25 @@ test('a new event sorts after everything in the log of its device, whatever the 
         hostileLogs,
       ),
       fc.nat(2 * NOW_MS),
-      (log, at) => {
-        const added = buildNextEvents(log, 'a', { kind: 'conceptKept', concept: 'lease' }, at);
-        const event = added.at(-1);
-        expect(sortEvents([...log, ...added]).at(-1)).toBe(event);
-        expect(event?.tick).toBeGreaterThanOrEqual(at);
-        expect(event?.tick).toBeLessThanOrEqual(getMaxTick(at));
+      (log, timeMs) => {
+        const newEvents = buildNextEvents(log, 'a', { kind: 'conceptKept', concept: 'lease' }, timeMs);
+        const event = newEvents.at(-1);
+        expect(sortEvents([...log, ...newEvents]).at(-1)).toBe(event);
+        expect(event?.tick).toBeGreaterThanOrEqual(timeMs);
+        expect(event?.tick).toBeLessThanOrEqual(getMaxTick(timeMs));
       },
     ),
   );
 });
 
-test('all events that a device knew when it wrote an event stay before that event, however wrong the clocks were', () => {
+test('every event that a device had when it wrote an event sorts before that event, however wrong the clocks were', () => {
   fc.assert(
     fc.property(historyArbitrary, ({ all, known }) => {
-      const index = new Map(sortEvents(all).map((event, index) => [event, index]));
-      for (const [event, earlier] of known) {
+      const positions = new Map(sortEvents(all).map((event, index) => [event, index]));
+      for (const [event, earlierEvents] of known) {
         if (event.kind === 'clockCorrected') continue;
-        for (const one of earlier) expect(index.get(one)).toBeLessThan(index.get(event) ?? 0);
+        for (const earlierEvent of earlierEvents)
+          expect(positions.get(earlierEvent)).toBeLessThan(positions.get(event) ?? 0);
       }
     }),
   );
@@ -102,29 +107,29 @@ test('all events that a device knew when it wrote an event stay before that even
 
 test('a correction keeps the order of everything before it', () => {
   fc.assert(
-    fc.property(hostileLogs, fc.nat(12), (log, at) => {
-      const added = buildNextEvents(log, 'd', { kind: 'conceptKept', concept: 'lease' }, at);
-      expect(sortEvents([...log, ...added]).filter((event) => log.includes(event))).toEqual(sortEvents(log));
+    fc.property(hostileLogs, fc.nat(12), (log, timeMs) => {
+      const newEvents = buildNextEvents(log, 'd', { kind: 'conceptKept', concept: 'lease' }, timeMs);
+      expect(sortEvents([...log, ...newEvents]).filter((event) => log.includes(event))).toEqual(sortEvents(log));
     }),
   );
 });
 
-test('the order is total and does not depend on the order of arrival, even with malicious corrections', () => {
+test('the order is total and doesn’t depend on the order of arrival, even with malicious corrections', () => {
   fc.assert(
     fc.property(fc.oneof(shuffledEventsArbitrary, hostileLogs), (events) => {
-      const byId = [...events].sort((one, other) => (one.id < other.id ? -1 : 1));
-      expect(sortEvents(events)).toEqual(sortEvents(byId));
-      expect(sortEvents(events)).toEqual(byDefinition(events));
+      const eventsById = [...events].sort((a, b) => (a.id < b.id ? -1 : 1));
+      expect(sortEvents(events)).toEqual(sortEvents(eventsById));
+      expect(sortEvents(events)).toEqual(sortByDefinition(events));
     }),
   );
 });
 
-test('part of a log is sorted in the same order as the whole log, if all corrections are known', () => {
+test('a subset of a log sorts in the same order as the whole log, if all corrections are known', () => {
   fc.assert(
-    fc.property(hostileLogs, fc.func(fc.boolean()), (log, isIn) => {
-      const part = log.filter((event) => isIn(event.id));
-      expect(sortEvents(part, findClockCorrections(log))).toEqual(
-        sortEvents(log).filter((event) => part.includes(event)),
+    fc.property(hostileLogs, fc.func(fc.boolean()), (log, isInSubset) => {
+      const subset = log.filter((event) => isInSubset(event.id));
+      expect(sortEvents(subset, findClockCorrections(log))).toEqual(
+        sortEvents(log).filter((event) => subset.includes(event)),
       );
     }),
   );
@@ -133,8 +138,8 @@ test('part of a log is sorted in the same order as the whole log, if all correct
 test('if the clock is corrected more than once, events stay in the order in which they were written', () => {
   const log: LogEvent[] = [];
   const times = [NOW_MS + 10 * YEAR_MS, NOW_MS + YEAR_MS, NOW_MS, NOW_MS + 1000, NOW_MS - YEAR_MS, NOW_MS + 2000];
-  for (const [index, at] of times.entries()) {
-    log.push(...buildNextEvents(log, 'a', { kind: 'conceptKept', concept: `concept-${index}` }, at));
+  for (const [index, timeMs] of times.entries()) {
+    log.push(...buildNextEvents(log, 'a', { kind: 'conceptKept', concept: `concept-${index}` }, timeMs));
   }
   const concepts = sortEvents(log).flatMap((event) => ('concept' in event ? [event.concept] : []));
   expect(concepts).toEqual(times.map((_, index) => `concept-${index}`));
@@ -142,32 +147,33 @@ test('if the clock is corrected more than once, events stay in the order in whic
 });
 
 test('a clock that is less than a day behind the log needs no correction', () => {
-  const kept = { kind: 'conceptKept', concept: 'lease' } as const;
-  const [first] = buildNextEvents([], 'a', kept, NOW_MS);
-  if (first === undefined) throw new Error('nothing was written');
-  expect(buildNextEvents([first], 'b', kept, NOW_MS - DAY_MS)).toMatchObject([{ tick: NOW_MS + 1 }]);
-  expect(buildNextEvents([first], 'b', kept, NOW_MS - DAY_MS - 1)).toMatchObject([
+  const body = { kind: 'conceptKept', concept: 'lease' } as const;
+  const [firstEvent] = buildNextEvents([], 'a', body, NOW_MS);
+  if (firstEvent === undefined) throw new Error('nothing was written');
+  expect(buildNextEvents([firstEvent], 'b', body, NOW_MS - DAY_MS)).toMatchObject([{ tick: NOW_MS + 1 }]);
+  expect(buildNextEvents([firstEvent], 'b', body, NOW_MS - DAY_MS - 1)).toMatchObject([
     { kind: 'clockCorrected', tick: NOW_MS - DAY_MS - 1, seen: [{ device: 'a', seq: 1 }] },
     { kind: 'conceptKept', tick: NOW_MS - DAY_MS },
   ]);
 });
 
-test('if a correction names more devices than fit in one event, it is split into several events that count as one', () => {
+test('a correction that lists more devices than fit in one event is split into several events that count as one', () => {
   const log = Array.from({ length: 2500 }, (_, index): LogEvent => {
+    // Multiplying by a prime shuffles the device names, so their order differs from the order of the ticks.
     const device = `d${(index * 7919) % 2500}`;
     const tick = NOW_MS + YEAR_MS + index;
     return { id: `${device}-1-x`, device, seq: 1, at: tick, offset: 0, tick, kind: 'conceptKept', concept: 'lease' };
   });
-  const added = buildNextEvents(log, 'a', { kind: 'conceptDropped', concept: 'lease' }, NOW_MS);
-  expect(added).toHaveLength(4);
-  expect(sortEvents([...added, ...log]).filter(({ kind }) => kind !== 'clockCorrected')).toEqual([
+  const newEvents = buildNextEvents(log, 'a', { kind: 'conceptDropped', concept: 'lease' }, NOW_MS);
+  expect(newEvents).toHaveLength(4);
+  expect(sortEvents([...newEvents, ...log]).filter(({ kind }) => kind !== 'clockCorrected')).toEqual([
     ...log,
-    added.at(-1),
+    newEvents.at(-1),
   ]);
 });
 
 test('events with the same tick are sorted by device, then by seq, then by nonce', () => {
-  const event = (device: string, seq: number, nonce: string): EventHead & { readonly kind: string } => ({
+  const buildEvent = (device: string, seq: number, nonce: string): EventHead & { readonly kind: string } => ({
     id: formatEventId({ device, seq, nonce }),
     device,
     seq,
@@ -176,14 +182,19 @@ test('events with the same tick are sorted by device, then by seq, then by nonce
     offset: 0,
     kind: 'cardSung',
   });
-  const sorted = [event('a', 10, 'x'), event('b', 9, 'x'), event('b', 9, 'y'), event('b', 10, 'a')];
-  expect(sortEvents([...sorted].reverse())).toEqual(sorted);
-  expect(sortEvents([{ ...event('z', 1, 'x'), tick: 0 }, ...sorted])[0]?.device).toBe('z');
-  expect(computeNextTick(sorted, [])).toBe(2);
+  const sortedEvents = [
+    buildEvent('a', 10, 'x'),
+    buildEvent('b', 9, 'x'),
+    buildEvent('b', 9, 'y'),
+    buildEvent('b', 10, 'a'),
+  ];
+  expect(sortEvents([...sortedEvents].reverse())).toEqual(sortedEvents);
+  expect(sortEvents([{ ...buildEvent('z', 1, 'x'), tick: 0 }, ...sortedEvents])[0]?.device).toBe('z');
+  expect(computeNextTick(sortedEvents, [])).toBe(2);
   expect(computeNextTick([], [])).toBe(0);
 });
 
-test('parsing an event id gives back the parts that it was made from', () => {
+test('parsing an event ID gives back the parts that it was made from', () => {
   const token = fc.stringMatching(/^[0-9a-z]{1,12}$/);
   fc.assert(
     fc.property(token, fc.integer({ min: 1, max: 1e14 }), token, (device, seq, nonce) => {
@@ -193,7 +204,7 @@ test('parsing an event id gives back the parts that it was made from', () => {
 });
 
 test.each(['', 'a', 'a-1', 'a-0-b', 'a-01-b', 'a-1-b-c', 'A-1-b', 'a--1-b', 'a-1-b\n'])(
-  '%j is not an event id',
+  '%j isn’t a valid event ID',
   (text) => {
     expect(parseEventId(text)).toBeNull();
   },

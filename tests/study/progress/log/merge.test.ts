@@ -4,55 +4,50 @@ import type { LogEvent } from '#study/progress/log/event.ts';
 import { isJsonEqual, mergeLogs } from '#study/progress/log/merge.ts';
 import { historyArbitrary } from '#tests/support/histories.ts';
 
-const logs = historyArbitrary.map(({ logs: [one = [], other = [], third = []] }) => [one, other, third] as const);
+const threeLogs = historyArbitrary.map(({ logs: [a = [], b = [], c = []] }) => [a, b, c] as const);
 
-function union(one: readonly LogEvent[], other: readonly LogEvent[]): readonly LogEvent[] {
-  const merged = mergeLogs(one, other);
-  if (!merged.ok) throw new Error(`conflict over ${merged.error.ids.join()}`);
-  return merged.value;
+function union(a: readonly LogEvent[], b: readonly LogEvent[]): readonly LogEvent[] {
+  const result = mergeLogs(a, b);
+  if (!result.ok) throw new Error(`conflict over ${result.error.ids.join()}`);
+  return result.value;
 }
 
 test('merging is commutative', () => {
-  fc.assert(fc.property(logs, ([one, other]) => void expect(union(one, other)).toEqual(union(other, one))));
+  fc.assert(fc.property(threeLogs, ([a, b]) => void expect(union(a, b)).toEqual(union(b, a))));
 });
 
 test('merging is associative', () => {
-  fc.assert(
-    fc.property(
-      logs,
-      ([one, other, third]) => void expect(union(union(one, other), third)).toEqual(union(one, union(other, third))),
-    ),
-  );
+  fc.assert(fc.property(threeLogs, ([a, b, c]) => void expect(union(union(a, b), c)).toEqual(union(a, union(b, c)))));
 });
 
 test('merging is idempotent, and merging an empty log changes nothing', () => {
   fc.assert(
-    fc.property(logs, ([one, other]) => {
-      const both = union(one, other);
-      expect(union(both, one)).toEqual(both);
-      expect(union(both, both)).toEqual(both);
-      expect(union(one, [])).toEqual(one);
+    fc.property(threeLogs, ([a, b]) => {
+      const mergedLog = union(a, b);
+      expect(union(mergedLog, a)).toEqual(mergedLog);
+      expect(union(mergedLog, mergedLog)).toEqual(mergedLog);
+      expect(union(a, [])).toEqual(a);
     }),
   );
 });
 
-test('merging never loses an event and never makes one up', () => {
+test('merging never loses or invents an event', () => {
   fc.assert(
-    fc.property(logs, ([one, other]) => {
-      const ids = new Set([...one, ...other].map(({ id }) => id));
-      expect(new Set(union(one, other).map(({ id }) => id))).toEqual(ids);
-      expect(union(one, other)).toHaveLength(ids.size);
+    fc.property(threeLogs, ([a, b]) => {
+      const ids = new Set([...a, ...b].map(({ id }) => id));
+      expect(new Set(union(a, b).map(({ id }) => id))).toEqual(ids);
+      expect(union(a, b)).toHaveLength(ids.size);
     }),
   );
 });
 
-test('two different events with the same id are a conflict, whichever log is merged into the other', () => {
+test('two different events with the same ID are a conflict, whichever log is merged into the other', () => {
   const head = { device: 'a', seq: 1, at: 5, offset: 0, tick: 5, kind: 'conceptKept' };
   const events: LogEvent[] = ['a-1-x', 'a-1-y'].map((id) => ({ ...head, id, concept: 'lease' }));
-  const changed = events.map((event) => ({ ...event, concept: 'quorum' }));
+  const changedEvents = events.map((event) => ({ ...event, concept: 'quorum' }));
   const conflict = { ok: false, error: { kind: 'conflict', ids: ['a-1-x', 'a-1-y'] } };
-  expect(mergeLogs(events, changed)).toEqual(conflict);
-  expect(mergeLogs(changed, [...events].reverse())).toEqual(conflict);
+  expect(mergeLogs(events, changedEvents)).toEqual(conflict);
+  expect(mergeLogs(changedEvents, [...events].reverse())).toEqual(conflict);
 });
 
 test('two objects are equal even if their keys are in a different order', () => {

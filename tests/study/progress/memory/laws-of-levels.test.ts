@@ -1,4 +1,7 @@
-/** Each law is about one more event, after a log from two devices that has merges, undone grades and wrong clocks. */
+/**
+ * Property tests for concept levels. Each property is about the effect of one more event on a two-device log that
+ * includes merges, undone grades and wrong clocks.
+ */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatConceptLevel } from '#view/features/memory/memory-labels.ts';
@@ -20,9 +23,10 @@ import { chooseSweepSize } from '#tests/support/sweep.ts';
 
 const content = fixtureContent(withManyCards(14));
 const cards = (await content.deck()).cards.map(({ id }) => id);
-const recalls = ['hard', 'good', 'good', 'good', 'easy'] as const;
-const kinds = [
-  ...recalls,
+const recallGrades = ['hard', 'good', 'good', 'good', 'easy'] as const;
+/** The actions that a learner can take. Repeated entries are picked more often. */
+const actionKinds = [
+  ...recallGrades,
   'again',
   'checkMiss',
   'checkMiss',
@@ -34,43 +38,43 @@ const kinds = [
   'merge',
   'merge',
 ] as const;
-type Kind = (typeof kinds)[number];
+type ActionKind = (typeof actionKinds)[number];
 
-const visit = fc.record({
+const anyVisit = fc.record({
   device: fc.nat(1),
   days: fc.constantFrom(0, 0, 1, 1, 3, 7, 20, 365, -1, -30),
-  kind: fc.constantFrom(...kinds),
+  kind: fc.constantFrom(...actionKinds),
   chosen: fc.subarray(cards, { minLength: 4 }),
 });
 
 function createDevice(name: string) {
-  let at = Date.UTC(2027, 0, 4, 12);
-  let count = 0;
+  let nowMs = Date.UTC(2027, 0, 4, 12);
+  let tokenCount = 0;
   const services = {
     content,
-    clock: { now: () => ({ at, offset: 0 }) },
-    progress: createMemoryStore(() => `${name}${++count}`),
+    clock: { now: () => ({ at: nowMs, offset: 0 }) },
+    progress: createMemoryStore(() => `${name}${++tokenCount}`),
   };
   const events = () => unwrapValue(services.progress.events());
-  const eventFor = async (kind: Exclude<Kind, 'merge'>, card: string): Promise<EventBody | undefined> => {
-    const attempt = { attempt: `${name}${count}`, module: '9.1' };
+  const buildEvent = async (kind: Exclude<ActionKind, 'merge'>, card: string): Promise<EventBody | undefined> => {
+    const attempt = { attempt: `${name}${tokenCount}`, module: '9.1' };
     if (kind === 'cardSuspended' || kind === 'cardResumed') return { kind, card };
     if (kind === 'fail' || kind === 'pass') {
       return { kind: 'checkFinished', ...attempt, right: kind === 'pass' ? 9 : 1, of: 10, passed: kind === 'pass' };
     }
     if (kind === 'undo') {
-      const last = (await events()).findLast(
+      const lastGrade = (await events()).findLast(
         (event) => event.kind === 'cardGraded' && 'card' in event && event.card === card,
       );
-      return last && { kind: 'gradeUndone', target: last.id, card, day: toStudyDay(last) };
+      return lastGrade && { kind: 'gradeUndone', target: lastGrade.id, card, day: toStudyDay(lastGrade) };
     }
-    const graded = createCardGradedEvent(
+    const gradeEvent = createCardGradedEvent(
       await unwrapValue(previewGrades(services, card, 1)),
       kind === 'checkMiss' ? 'again' : kind,
       'review',
       0,
     );
-    if (kind !== 'checkMiss') return graded;
+    if (kind !== 'checkMiss') return gradeEvent;
     const answer = { response: { kind: 'single', chosen: 'a' }, isRight: false, score: 0, confidence: 'sure' } as const;
     return {
       kind: 'checkAnswered',
@@ -80,21 +84,22 @@ function createDevice(name: string) {
       objective: 'any',
       card,
       major: 1,
-      outcome: graded,
+      outcome: gradeEvent,
     };
   };
   return {
     events,
     merge: services.progress.merge,
-    wait: (days: number) => void (at += days * DAY_MS + 60_000),
-    act: async (kind: Exclude<Kind, 'merge'>, card: string) => {
-      const event = await eventFor(kind, card);
-      const start =
+    wait: (days: number) => void (nowMs += days * DAY_MS + 60_000),
+    act: async (kind: Exclude<ActionKind, 'merge'>, card: string) => {
+      const event = await buildEvent(kind, card);
+      const startEvents =
         event?.kind === 'checkFinished'
           ? [{ kind: 'checkStarted', attempt: event.attempt, module: '9.1', items: [] } as const]
           : [];
-      if (event) await unwrapValue(services.progress.append([...start, event], services.clock.now()));
+      if (event) await unwrapValue(services.progress.append([...startEvents, event], services.clock.now()));
     },
+    /** Returns the concept's level, and the number of days that each card has been remembered for. */
     look: async () => {
       const collection = await unwrapValue(readCollection(services));
       return {
@@ -105,45 +110,46 @@ function createDevice(name: string) {
   };
 }
 
-const rank = (level?: ConceptLevel) => strengths.indexOf(level?.strength ?? 'learning');
-const isBetter = (one?: ConceptLevel, other?: ConceptLevel) =>
-  rank(one) > rank(other) || (other?.isFading === true && !one?.isFading);
+const getStrengthRank = (level?: ConceptLevel) => strengths.indexOf(level?.strength ?? 'learning');
+const isBetter = (a?: ConceptLevel, b?: ConceptLevel) =>
+  getStrengthRank(a) > getStrengthRank(b) || (b?.isFading === true && !a?.isFading);
 
-test('neither a miss nor time improves a level, a recall never worsens it, and suspending changes no held days', async () => {
-  const seen = new Set<string>();
-  const law = fc.asyncProperty(fc.noBias(fc.array(visit, { minLength: 30, maxLength: 30 })), async (visits) => {
+test('neither a miss nor the passing of time improves a level, a recall never worsens it, and suspending a card doesn’t change its days held', async () => {
+  const coveredStates = new Set<string>();
+  const property = fc.asyncProperty(fc.noBias(fc.array(anyVisit, { minLength: 30, maxLength: 30 })), async (visits) => {
     const devices = ['phone', 'laptop'].map(createDevice);
-    for (const { device: number, days, kind, chosen } of visits) {
-      const device = devices[number]!;
+    for (const { device: deviceIndex, days, kind, chosen } of visits) {
+      const device = devices[deviceIndex]!;
       let before = await device.look();
-      const expectLaws = async (cause: string) => {
+      const expectProperties = async (cause: string) => {
         const after = await device.look();
-        const change = `${cause}: ${JSON.stringify([before, after])}`;
+        const failureMessage = `${cause}: ${JSON.stringify([before, after])}`;
         if (['time', 'again', 'checkMiss', 'fail'].includes(cause)) {
-          expect(isBetter(after.level, before.level), change).toBe(false);
+          expect(isBetter(after.level, before.level), failureMessage).toBe(false);
         }
-        if ([...recalls, 'pass'].includes(cause)) expect(isBetter(before.level, after.level), change).toBe(false);
-        if (cause.startsWith('card')) expect(after.held, change).toEqual(before.held);
-        seen.add(formatConceptLevel(after.level));
+        if ([...recallGrades, 'pass'].includes(cause))
+          expect(isBetter(before.level, after.level), failureMessage).toBe(false);
+        if (cause.startsWith('card')) expect(after.held, failureMessage).toEqual(before.held);
+        coveredStates.add(formatConceptLevel(after.level));
         if (after.level && isRecallLow(after.level)) {
-          expect(rank(after.level), change).toBeLessThan(strengths.indexOf('strong'));
-          seen.add('low recall');
+          expect(getStrengthRank(after.level), failureMessage).toBeLessThan(strengths.indexOf('strong'));
+          coveredStates.add('low recall');
         }
         before = after;
       };
       device.wait(days);
-      await expectLaws(days < 0 ? 'clock set back' : 'time');
-      if (kind === 'merge') await unwrapValue(device.merge(await devices[1 - number]!.events()));
+      await expectProperties(days < 0 ? 'clock set back' : 'time');
+      if (kind === 'merge') await unwrapValue(device.merge(await devices[1 - deviceIndex]!.events()));
       else {
         for (const card of chosen) {
           await device.act(kind, card);
-          await expectLaws(kind);
+          await expectProperties(kind);
         }
       }
     }
   });
-  await fc.assert(law, { seed: 1, numRuns: chooseSweepSize(60, 1000), endOnFailure: true });
-  expect([...seen].sort()).toEqual([
+  await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(60, 1000), endOnFailure: true });
+  expect([...coveredStates].sort()).toEqual([
     'Fading',
     'Familiar',
     'Learning',

@@ -20,32 +20,39 @@ const NOON_MS = Date.UTC(2026, 2, 1, 12);
 const FIRST_DAY = toStudyDay({ at: NOON_MS, offset: 0 });
 const card = 'lease';
 
-/** A log written by one device, with one event a day at noon, beginning on the first of March. */
-function log(
-  ...bodies: readonly (EventBody | Grade | ((log: readonly LogEvent[], at: number) => EventBody))[]
+/**
+ * Builds one device's log, with one event a day at noon, starting on 1 March. Each argument is an event body, a grade
+ * for the card, or a function that builds a body from the log so far.
+ */
+function buildLog(
+  ...bodies: readonly (EventBody | Grade | ((log: readonly LogEvent[], timeMs: number) => EventBody))[]
 ): LogEvent[] {
   const events: LogEvent[] = [];
   bodies.forEach((body, day) => {
-    const at = NOON_MS + day * DAY_MS;
-    const made =
+    const timeMs = NOON_MS + day * DAY_MS;
+    const eventBody =
       typeof body === 'string'
-        ? buildGradeEvent(events, card, body, at)
+        ? buildGradeEvent(events, card, body, timeMs)
         : typeof body === 'function'
-          ? body(events, at)
+          ? body(events, timeMs)
           : body;
-    events.push(buildNextEvent(events, 'a', made, at));
+    events.push(buildNextEvent(events, 'a', eventBody, timeMs));
   });
   return events;
 }
 
-function rowOf(events: readonly LogEvent[]): CardRow {
+function replayRow(events: readonly LogEvent[]): CardRow {
   const row = replayCardRow(events, card);
   if (row === undefined) throw new Error('the card has no row');
   return row;
 }
 
-const missed = (confidence: 'sure' | 'guess', at: number, events: readonly LogEvent[] = []): EventBody => {
-  const { grade, dueDay: due, memoryBefore, retention } = buildGradeEvent(events, card, 'again', at);
+const buildWrongCheckAnswer = (
+  confidence: 'sure' | 'guess',
+  timeMs: number,
+  events: readonly LogEvent[] = [],
+): EventBody => {
+  const { grade, dueDay, memoryBefore, retention } = buildGradeEvent(events, card, 'again', timeMs);
   return {
     kind: 'checkAnswered',
     attempt: 'first',
@@ -58,12 +65,12 @@ const missed = (confidence: 'sure' | 'guess', at: number, events: readonly LogEv
     confidence,
     card,
     major: 1,
-    outcome: { grade, dueDay: due, memoryBefore, retention },
+    outcome: { grade, dueDay, memoryBefore, retention },
   };
 };
 
 test('a first grade introduces the card', () => {
-  const row = rowOf(log('good'));
+  const row = replayRow(buildLog('good'));
   expect(row).toMatchObject({
     major: 1,
     introducedDay: FIRST_DAY,
@@ -74,27 +81,30 @@ test('a first grade introduces the card', () => {
   expect(row.dueDay).toBeGreaterThan(FIRST_DAY);
 });
 
-test('a card is due on the promised day if its memory before the grade is still the same', () => {
-  const balanced = log('good', (events, at) => ({
-    ...buildGradeEvent(events, card, 'good', at),
+test('a card is due on the day that the grade button promised, if its memory before the grade hasn’t changed', () => {
+  const loadBalancedLog = buildLog('good', (events, timeMs) => ({
+    ...buildGradeEvent(events, card, 'good', timeMs),
     dueDay: FIRST_DAY + 12,
   }));
-  expect(rowOf(balanced).dueDay).toBe(FIRST_DAY + 12);
+  expect(replayRow(loadBalancedLog).dueDay).toBe(FIRST_DAY + 12);
 });
 
-test('if a merge changed the memory before the grade, the due day is computed again, without balancing the load', () => {
-  // Any memory could have promised a week, so only the changed memory speaks against this day.
-  const promised = FIRST_DAY + 8;
-  const [, second] = log('good', (events, at) => ({ ...buildGradeEvent(events, card, 'easy', at), dueDay: promised }));
-  const elsewhere = buildNextEvent([], 'b', buildGradeEvent([], card, 'again', NOON_MS + 1000), NOON_MS + 1000);
-  const [first] = log('good');
-  const before = rowOf([first as LogEvent, elsewhere]);
-  const merged = rowOf([first as LogEvent, second as LogEvent, elsewhere]);
-  expect(merged.dueDay).toBe(computeDueDay(fsrs, before, FIRST_DAY + 1, 'easy', 0.9));
-  expect(merged.dueDay).not.toBe(promised);
+test('if a merge changed the memory before a grade, the due day is recomputed without load balancing', () => {
+  // An interval of a week is plausible for any memory, so only the changed memory can invalidate this due day.
+  const promisedDay = FIRST_DAY + 8;
+  const [, secondGrade] = buildLog('good', (events, timeMs) => ({
+    ...buildGradeEvent(events, card, 'easy', timeMs),
+    dueDay: promisedDay,
+  }));
+  const otherDeviceGrade = buildNextEvent([], 'b', buildGradeEvent([], card, 'again', NOON_MS + 1000), NOON_MS + 1000);
+  const [firstGrade] = buildLog('good');
+  const rowBeforeSecondGrade = replayRow([firstGrade as LogEvent, otherDeviceGrade]);
+  const mergedRow = replayRow([firstGrade as LogEvent, secondGrade as LogEvent, otherDeviceGrade]);
+  expect(mergedRow.dueDay).toBe(computeDueDay(fsrs, rowBeforeSecondGrade, FIRST_DAY + 1, 'easy', 0.9));
+  expect(mergedRow.dueDay).not.toBe(promisedDay);
 });
 
-test('the row of a card is consistent, whatever was merged', () => {
+test('a card’s row is consistent, whatever was merged', () => {
   fc.assert(
     fc.property(historyArbitrary, ({ all }) => {
       const row = replayCardRow(all, card);
@@ -108,44 +118,59 @@ test('the row of a card is consistent, whatever was merged', () => {
 });
 
 test('if the clock was set back, no negative time passes, because days are counted from the latest one', () => {
-  const events = log('good', 'good');
-  const back = NOON_MS - DAY_MS / 4;
-  const row = rowOf([...events, ...buildNextEvents(events, 'a', buildGradeEvent(events, card, 'good', back), back)]);
+  const events = buildLog('good', 'good');
+  const earlierMs = NOON_MS - DAY_MS / 4;
+  const row = replayRow([
+    ...events,
+    ...buildNextEvents(events, 'a', buildGradeEvent(events, card, 'good', earlierMs), earlierMs),
+  ]);
   expect(row).toMatchObject({ reps: 3, lastDay: FIRST_DAY + 1, firstOfDay: [true, true] });
 });
 
-test('a higher major revision starts the card again', () => {
-  const row = rowOf(log('good', 'good', (events, at) => buildGradeEvent(events, card, 'hard', at, { major: 2 })));
+test('a higher major revision restarts the card', () => {
+  const row = replayRow(
+    buildLog('good', 'good', (events, timeMs) => buildGradeEvent(events, card, 'hard', timeMs, { major: 2 })),
+  );
   expect(row).toMatchObject({ major: 2, reps: 1, introducedDay: FIRST_DAY + 2, firstOfDay: [true] });
 });
 
-test('a grade for an older major revision does not change the card', () => {
-  const newer = log((events, at) => buildGradeEvent(events, card, 'good', at, { major: 2 }));
-  const older = buildNextEvent(
-    newer,
+test('a grade for an older major revision doesn’t change the card', () => {
+  const newRevisionLog = buildLog((events, timeMs) => buildGradeEvent(events, card, 'good', timeMs, { major: 2 }));
+  const oldRevisionGrade = buildNextEvent(
+    newRevisionLog,
     'b',
     buildGradeEvent([], card, 'again', NOON_MS + 2 * DAY_MS, { major: 1 }),
     NOON_MS + 2 * DAY_MS,
   );
-  expect(rowOf([...newer, older])).toEqual(rowOf(newer));
+  expect(replayRow([...newRevisionLog, oldRevisionGrade])).toEqual(replayRow(newRevisionLog));
 });
 
-test('a check answer that was sure and wrong introduces its card and puts it first until a review', () => {
-  const wrong = log((_, at) => missed('sure', at));
-  expect(rowOf(wrong)).toMatchObject({
+test('a confident but wrong check answer introduces its card, and puts it first until it’s graded in a review', () => {
+  const wrongAnswerLog = buildLog((_, timeMs) => buildWrongCheckAnswer('sure', timeMs));
+  expect(replayRow(wrongAnswerLog)).toMatchObject({
     isSureAndWrong: true,
     introducedDay: FIRST_DAY,
     dueDay: FIRST_DAY + 1,
   });
-  const at = NOON_MS + DAY_MS;
-  const recalled = buildNextEvent(wrong, 'a', { ...buildGradeEvent(wrong, card, 'good', at), during: 'recall' }, at);
-  expect(rowOf([...wrong, recalled]).isSureAndWrong).toBe(true);
-  const reviewed = buildNextEvent(wrong, 'a', buildGradeEvent(wrong, card, 'again', at), at);
-  expect(rowOf([...wrong, reviewed]).isSureAndWrong).toBe(false);
+  const timeMs = NOON_MS + DAY_MS;
+  const recallGrade = buildNextEvent(
+    wrongAnswerLog,
+    'a',
+    { ...buildGradeEvent(wrongAnswerLog, card, 'good', timeMs), during: 'recall' },
+    timeMs,
+  );
+  expect(replayRow([...wrongAnswerLog, recallGrade]).isSureAndWrong).toBe(true);
+  const reviewGrade = buildNextEvent(
+    wrongAnswerLog,
+    'a',
+    buildGradeEvent(wrongAnswerLog, card, 'again', timeMs),
+    timeMs,
+  );
+  expect(replayRow([...wrongAnswerLog, reviewGrade]).isSureAndWrong).toBe(false);
 });
 
-test('a wrong check answer that was a guess introduces its card, but does not put it first', () => {
-  expect(rowOf(log((_, at) => missed('guess', at)))).toMatchObject({
+test('a wrong check answer that was a guess introduces its card, but doesn’t put it first', () => {
+  expect(replayRow(buildLog((_, timeMs) => buildWrongCheckAnswer('guess', timeMs)))).toMatchObject({
     isSureAndWrong: false,
     reps: 1,
     firstOfDay: [false],
@@ -153,37 +178,41 @@ test('a wrong check answer that was a guess introduces its card, but does not pu
 });
 
 test('the first grade of each of the last three days is kept', () => {
-  const events = log('again', 'good', 'again', 'good', 'hard');
-  const sameDay = NOON_MS + 4 * DAY_MS + 1000;
-  events.push(buildNextEvent(events, 'a', buildGradeEvent(events, card, 'again', sameDay), sameDay));
-  expect(rowOf(events).firstOfDay).toEqual([false, true, true]);
+  const events = buildLog('again', 'good', 'again', 'good', 'hard');
+  const sameDayMs = NOON_MS + 4 * DAY_MS + 1000;
+  events.push(buildNextEvent(events, 'a', buildGradeEvent(events, card, 'again', sameDayMs), sameDayMs));
+  expect(replayRow(events).firstOfDay).toEqual([false, true, true]);
 });
 
-test('the row of a card does not grow with the number of grades, beyond the 30 answers for the chart', () => {
-  const events = log(...Array.from({ length: 50 }, () => 'good' as const));
-  const bytes = (count: number) => JSON.stringify({ ...rowOf(events.slice(0, count)), firstAnswers: [] }).length;
-  expect(rowOf(events).firstAnswers).toHaveLength(30);
-  expect(bytes(50)).toBeLessThan(bytes(5) + 20);
+test('a card’s row doesn’t grow with the number of grades, apart from the 30 answers kept for the chart', () => {
+  const events = buildLog(...Array.from({ length: 50 }, () => 'good' as const));
+  const measureRowSize = (gradeCount: number) =>
+    JSON.stringify({ ...replayRow(events.slice(0, gradeCount)), firstAnswers: [] }).length;
+  expect(replayRow(events).firstAnswers).toHaveLength(30);
+  expect(measureRowSize(50)).toBeLessThan(measureRowSize(5) + 20);
 });
 
 test('a miss is remembered until the card is graded on another day', () => {
-  const events = log('again');
+  const events = buildLog('again');
   events.push(buildNextEvent(events, 'a', buildGradeEvent(events, card, 'good', NOON_MS + 1000), NOON_MS + 1000));
-  expect(rowOf(events)).toMatchObject({ isMissedOnLastDay: true, daysKnown: 0 });
-  expect(rowOf(log('again', 'good'))).toMatchObject({ isMissedOnLastDay: false, daysKnown: 1 });
+  expect(replayRow(events)).toMatchObject({ isMissedOnLastDay: true, daysKnown: 0 });
+  expect(replayRow(buildLog('again', 'good'))).toMatchObject({ isMissedOnLastDay: false, daysKnown: 1 });
 });
 
-test('a history includes the answers in checks, and is limited to the latest grades', () => {
-  const historyOf = (events: readonly LogEvent[]) => replayCardHistory(card, events, [], fsrs);
-  expect(historyOf(log(missed('guess', NOON_MS), 'hard'))).toMatchObject([{ grade: 'again' }, { grade: 'hard' }]);
-  const long = historyOf(log(...Array.from({ length: 30 }, () => 'good' as const)));
-  expect(long).toHaveLength(24);
-  expect(long.at(-1)?.day).toBe(FIRST_DAY + 29);
+test('a card’s history includes check answers, and is limited to the latest grades', () => {
+  const replayHistory = (events: readonly LogEvent[]) => replayCardHistory(card, events, [], fsrs);
+  expect(replayHistory(buildLog(buildWrongCheckAnswer('guess', NOON_MS), 'hard'))).toMatchObject([
+    { grade: 'again' },
+    { grade: 'hard' },
+  ]);
+  const longHistory = replayHistory(buildLog(...Array.from({ length: 30 }, () => 'good' as const)));
+  expect(longHistory).toHaveLength(24);
+  expect(longHistory.at(-1)?.day).toBe(FIRST_DAY + 29);
 });
 
 test('a reset card is new again, but keeps the wording that the learner gave it', () => {
-  const reworded: EventBody = { kind: 'cardReworded', card, prompt: 'Why?', answer: 'So.' };
-  const row = rowOf(log('good', reworded, { kind: 'cardReset', card }));
+  const rewordEvent: EventBody = { kind: 'cardReworded', card, prompt: 'Why?', answer: 'So.' };
+  const row = replayRow(buildLog('good', rewordEvent, { kind: 'cardReset', card }));
   expect(row).toMatchObject({
     memory: null,
     dueDay: null,
@@ -196,38 +225,41 @@ test('a reset card is new again, but keeps the wording that the learner gave it'
   );
 });
 
-test('saving an empty text restores the wording of the course', () => {
-  const reworded: EventBody = { kind: 'cardReworded', card, prompt: 'Why?', answer: 'So.' };
-  expect(rowOf(log(reworded, { ...reworded, prompt: '', answer: '' })).reworded).toBeNull();
+test('saving empty text restores the course’s wording', () => {
+  const rewordEvent: EventBody = { kind: 'cardReworded', card, prompt: 'Why?', answer: 'So.' };
+  expect(replayRow(buildLog(rewordEvent, { ...rewordEvent, prompt: '', answer: '' })).reworded).toBeNull();
 });
 
-test('a text that is longer than anybody would type on a card is cut, so that a malicious file cannot freeze a screen', () => {
-  const endless: EventBody = { kind: 'cardReworded', card, prompt: 'x'.repeat(96_000), answer: 'So.' };
-  expect(rowOf(log(endless)).reworded).toEqual({ prompt: 'x'.repeat(5000), answer: 'So.', major: 0 });
+test('implausibly long card text is truncated, so that a malicious file can’t freeze a screen', () => {
+  const oversizedEvent: EventBody = { kind: 'cardReworded', card, prompt: 'x'.repeat(96_000), answer: 'So.' };
+  expect(replayRow(buildLog(oversizedEvent)).reworded).toEqual({ prompt: 'x'.repeat(5000), answer: 'So.', major: 0 });
 });
 
 test('a resumed card is neither suspended nor buried', () => {
-  const away = log({ kind: 'cardSuspended', card }, { kind: 'cardBuried', card, until: FIRST_DAY + 9 });
-  expect(rowOf(away)).toMatchObject({ isSuspended: true, buriedUntil: FIRST_DAY + 9 });
-  const at = NOON_MS + 2 * DAY_MS;
-  expect(rowOf([...away, buildNextEvent(away, 'a', { kind: 'cardResumed', card }, at)])).toMatchObject({
+  const suspendedLog = buildLog({ kind: 'cardSuspended', card }, { kind: 'cardBuried', card, until: FIRST_DAY + 9 });
+  expect(replayRow(suspendedLog)).toMatchObject({ isSuspended: true, buriedUntil: FIRST_DAY + 9 });
+  const timeMs = NOON_MS + 2 * DAY_MS;
+  expect(
+    replayRow([...suspendedLog, buildNextEvent(suspendedLog, 'a', { kind: 'cardResumed', card }, timeMs)]),
+  ).toMatchObject({
     isSuspended: false,
     buriedUntil: null,
   });
 });
 
-test('the study day of a grade depends on the time zone in which it was given, not on where it is looked at', () => {
+test('a grade’s study day depends on the time zone it was given in, not the one it’s viewed in', () => {
   const lateInTokyo = Date.UTC(2026, 2, 1, 18, 30);
-  const day = (offset: number) =>
-    rowOf([buildNextEvent([], 'a', buildGradeEvent([], card, 'again', lateInTokyo, { offset }), lateInTokyo, offset)])
-      .lastDay;
-  expect(day(540)).toBe(FIRST_DAY);
-  expect(day(600)).toBe(FIRST_DAY + 1);
-  expect(day(-480)).toBe(FIRST_DAY);
+  const getGradeDay = (offset: number) =>
+    replayRow([
+      buildNextEvent([], 'a', buildGradeEvent([], card, 'again', lateInTokyo, { offset }), lateInTokyo, offset),
+    ]).lastDay;
+  expect(getGradeDay(540)).toBe(FIRST_DAY);
+  expect(getGradeDay(600)).toBe(FIRST_DAY + 1);
+  expect(getGradeDay(-480)).toBe(FIRST_DAY);
 });
 
 test('no row depends on the time zone of the device that replays it', () => {
-  const home = process.env['TZ'];
+  const originalTimeZone = process.env['TZ'];
   fc.assert(
     fc.property(historyArbitrary, ({ all }) => {
       const rows = ['Pacific/Kiritimati', 'America/Los_Angeles'].map((zone) => {
@@ -238,34 +270,34 @@ test('no row depends on the time zone of the device that replays it', () => {
     }),
     { numRuns: 20 },
   );
-  if (home === undefined) delete process.env['TZ'];
-  else process.env['TZ'] = home;
+  if (originalTimeZone === undefined) delete process.env['TZ'];
+  else process.env['TZ'] = originalTimeZone;
 });
 
-/** The row after a Good on each of these days, counted from the first of March by the clock of the device. */
-function afterGoodOn(...days: readonly number[]): CardRow {
+/** Returns the card's row after a Good on each of these days, counted from 1 March by the device's clock. */
+function replayGoodGradesOn(...days: readonly number[]): CardRow {
   const events: LogEvent[] = [];
-  for (const at of days.map((day) => NOON_MS + day * DAY_MS)) {
-    events.push(...buildNextEvents(events, 'a', buildGradeEvent(events, card, 'good', at), at));
+  for (const timeMs of days.map((day) => NOON_MS + day * DAY_MS)) {
+    events.push(...buildNextEvents(events, 'a', buildGradeEvent(events, card, 'good', timeMs), timeMs));
   }
-  return rowOf(events);
+  return replayRow(events);
 }
 
 test.each([[[365]], [[365, 366, 370]], [[30]], [[9]]])(
-  'an interval that was earned on days %j of a wrong clock ends with the first grade after the clock is corrected',
-  (falseDays) => {
-    const row = afterGoodOn(0, 2, ...falseDays, 3);
-    expect(row.memory).toEqual(afterGoodOn(0, 2, 3).memory);
+  'an interval earned on days %j of a wrong clock is discarded by the first grade after the clock is corrected',
+  (wrongClockDays) => {
+    const row = replayGoodGradesOn(0, 2, ...wrongClockDays, 3);
+    expect(row.memory).toEqual(replayGoodGradesOn(0, 2, 3).memory);
     expect(row.dueDay).toBeLessThan(FIRST_DAY + 30);
   },
 );
 
-test('a clock that falls back to before the last pause takes nothing from a memory', () => {
-  const earned = afterGoodOn(0, 2, 14, 60).memory?.stability ?? Infinity;
-  expect(afterGoodOn(0, 2, 14, 60, -300).memory?.stability).toBeGreaterThanOrEqual(earned);
+test('a clock that jumps back to before the last gap between grades doesn’t weaken the memory', () => {
+  const earnedStability = replayGoodGradesOn(0, 2, 14, 60).memory?.stability ?? Infinity;
+  expect(replayGoodGradesOn(0, 2, 14, 60, -300).memory?.stability).toBeGreaterThanOrEqual(earnedStability);
 });
 
-test('a due day that had passed when the grade was given is computed anew', () => {
-  const late = buildNextEvent([], 'a', buildGradeEvent([], card, 'good', NOON_MS), NOON_MS + 3 * DAY_MS);
-  expect(rowOf([late]).dueDay).toBe(FIRST_DAY + 5);
+test('a due day that had already passed when the grade was given is recomputed', () => {
+  const lateGrade = buildNextEvent([], 'a', buildGradeEvent([], card, 'good', NOON_MS), NOON_MS + 3 * DAY_MS);
+  expect(replayRow([lateGrade]).dueDay).toBe(FIRST_DAY + 5);
 });

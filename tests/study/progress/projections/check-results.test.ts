@@ -1,4 +1,4 @@
-/** Several tabs and devices finish the same attempt at a check, each without knowing of the others. */
+/** Tests several tabs or devices finishing the same check attempt, each unaware of the others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeCheckResult, MIN_CORRECT_TO_PASS } from '#study/assessment/check-result.ts';
@@ -9,9 +9,9 @@ import { fsrs } from '#study/scheduling/fsrs.ts';
 import { buildNextEvent } from '#tests/support/histories.ts';
 
 const items = Array.from({ length: 10 }, (_, index) => `q${index}`);
-const ofAttempt = { attempt: 'one', module: '5.1' };
+const attemptFields = { attempt: 'one', module: '5.1' };
 
-const answerOf = (item: string, isRight: boolean, chosen: string) => ({
+const buildAnswer = (item: string, isRight: boolean, chosen: string) => ({
   item,
   objective: item === 'q9' ? 'last' : 'most',
   response: { kind: 'single', chosen } as const,
@@ -19,102 +19,122 @@ const answerOf = (item: string, isRight: boolean, chosen: string) => ({
   score: Number(isRight),
   confidence: 'think' as const,
 });
-const answered = (answer: ReturnType<typeof answerOf>): EventBody => ({
+const toAnswerEvent = (answer: ReturnType<typeof buildAnswer>): EventBody => ({
   kind: 'checkAnswered',
-  ...ofAttempt,
+  ...attemptFields,
   ...answer,
   card: `card-${answer.item}`,
   major: 1,
   outcome: null,
 });
 
-function rowOf(written: readonly (readonly [device: string, body: EventBody])[]): CheckRow {
+function replayCheckRow(deviceEvents: readonly (readonly [device: string, body: EventBody])[]): CheckRow {
   const log: LogEvent[] = [];
-  for (const [device, body] of written) log.push(buildNextEvent(log, device, body, Date.UTC(2026, 2, 1) + log.length));
+  for (const [device, body] of deviceEvents)
+    log.push(buildNextEvent(log, device, body, Date.UTC(2026, 2, 1) + log.length));
   return replayLog(log, fsrs).get('check:one') as CheckRow;
 }
 
-const marks = fc.array(fc.constantFrom(true, true, true, false), { minLength: 10, maxLength: 10 });
+/** Whether each of the ten answers is correct. */
+const anyMarks = fc.array(fc.constantFrom(true, true, true, false), { minLength: 10, maxLength: 10 });
 
-/** All takers share the first answers. Then each gives the rest and finishes, and `turns` mixes their events. */
-const sittings = (devices: fc.Arbitrary<string[]>) =>
+/**
+ * Generates an attempt that several sessions (takers) finish concurrently. They share the first `shared` answers. Each
+ * then answers the remaining questions and finishes, and `turns` decides how their events are interleaved. Returns the
+ * replayed row, and the taker whose result should count.
+ */
+const concurrentAttempts = (anyDevices: fc.Arbitrary<string[]>) =>
   fc
     .record({
-      devices,
+      devices: anyDevices,
       shared: fc.nat(9),
-      marks: fc.tuple(marks, marks, marks),
+      marks: fc.tuple(anyMarks, anyMarks, anyMarks),
       turns: fc.array(fc.nat(5), { minLength: 33, maxLength: 33 }),
     })
     .map(({ devices, shared, marks, turns }) => {
-      const first = items.slice(0, shared).map((item, at) => answerOf(item, marks[0][at]!, 'shared'));
-      const takers = devices.map((device, taker) => {
-        const rest = items.slice(shared).map((item, at) => answerOf(item, marks[taker]![shared + at]!, `by-${taker}`));
-        const { right, of, passed } = computeCheckResult([...first, ...rest]);
-        const left: EventBody[] = [...rest.map(answered), { kind: 'checkFinished', ...ofAttempt, right, of, passed }];
-        return { device, left, answers: [...first, ...rest], result: { right, of, passed } };
+      const sharedAnswers = items.slice(0, shared).map((item, index) => buildAnswer(item, marks[0][index]!, 'shared'));
+      const takers = devices.map((device, takerIndex) => {
+        const ownAnswers = items
+          .slice(shared)
+          .map((item, index) => buildAnswer(item, marks[takerIndex]![shared + index]!, `by-${takerIndex}`));
+        const { right, of, passed } = computeCheckResult([...sharedAnswers, ...ownAnswers]);
+        /** The events that this taker hasn't written yet. */
+        const left: EventBody[] = [
+          ...ownAnswers.map(toAnswerEvent),
+          { kind: 'checkFinished', ...attemptFields, right, of, passed },
+        ];
+        return { device, left, answers: [...sharedAnswers, ...ownAnswers], result: { right, of, passed } };
       });
-      const written = first.map((answer) => ['phone', answered(answer)] as const) as [string, EventBody][];
-      const finished: typeof takers = [];
+      const deviceEvents = sharedAnswers.map((answer) => ['phone', toAnswerEvent(answer)] as const) as [
+        string,
+        EventBody,
+      ][];
+      const finishedTakers: typeof takers = [];
       for (const turn of turns) {
-        const busy = takers.filter(({ left }) => left.length > 0);
-        const taker = busy[turn % busy.length];
+        const activeTakers = takers.filter(({ left }) => left.length > 0);
+        const taker = activeTakers[turn % activeTakers.length];
         if (!taker) break;
-        written.push([taker.device, taker.left.shift()!]);
-        if (taker.left.length === 0) finished.push(taker);
+        deviceEvents.push([taker.device, taker.left.shift()!]);
+        if (taker.left.length === 0) finishedTakers.push(taker);
       }
-      return { row: rowOf(written), counted: finished.find(({ result }) => result.passed) ?? finished[0]! };
+      return {
+        row: replayCheckRow(deviceEvents),
+        counted: finishedTakers.find(({ result }) => result.passed) ?? finishedTakers[0]!,
+      };
     });
 
-const seeded = { seed: 48_151, numRuns: 300 };
+const runOptions = { seed: 48_151, numRuns: 300 };
 
-test('of several devices, the first pass counts, or else the first finish, with exactly its own answers', () => {
+test('across several devices, the first pass counts, or else the first finish, with exactly its own answers', () => {
   const devices = fc.shuffledSubarray(['phone', 'laptop', 'tablet'], { minLength: 1 });
   fc.assert(
-    fc.property(sittings(devices), ({ row, counted }) => {
+    fc.property(concurrentAttempts(devices), ({ row, counted }) => {
       expect(row.result).toMatchObject(counted.result);
       expect(row.answers).toEqual(counted.answers);
-      const missed = counted.answers.filter(({ isRight }) => !isRight);
-      expect(row.missedCards ?? []).toEqual(missed.map(({ item }) => `card-${item}`));
+      const wrongAnswers = counted.answers.filter(({ isRight }) => !isRight);
+      expect(row.missedCards ?? []).toEqual(wrongAnswers.map(({ item }) => `card-${item}`));
     }),
-    seeded,
+    runOptions,
   );
 });
 
 test('if several tabs of one device have finished, the answers still add up to the result that counts', () => {
   const devices = fc.array(fc.constantFrom('phone', 'laptop'), { minLength: 2, maxLength: 3 });
   fc.assert(
-    fc.property(sittings(devices), ({ row, counted }) => {
+    fc.property(concurrentAttempts(devices), ({ row, counted }) => {
       expect(row.result).toMatchObject(counted.result);
       expect(row.answers.map(({ item }) => item)).toEqual(items);
       expect(row.answers.filter(({ isRight }) => isRight)).toHaveLength(counted.result.right);
     }),
-    seeded,
+    runOptions,
   );
 });
 
-test('no log at all gives a pass with too few right answers, or a perfect score that has not passed', () => {
+test('no log produces a pass with too few correct answers, or a perfect score that isn’t a pass', () => {
   const anyEvent = fc.oneof(
-    fc.tuple(fc.constantFrom(...items), fc.boolean()).map(([item, isRight]) => answered(answerOf(item, isRight, 'a'))),
+    fc
+      .tuple(fc.constantFrom(...items), fc.boolean())
+      .map(([item, isRight]) => toAnswerEvent(buildAnswer(item, isRight, 'a'))),
     fc
       .record({ right: fc.nat(10), passed: fc.boolean() })
-      .map((result): EventBody => ({ kind: 'checkFinished', ...ofAttempt, ...result, of: 10 })),
+      .map((result): EventBody => ({ kind: 'checkFinished', ...attemptFields, ...result, of: 10 })),
   );
   fc.assert(
-    fc.property(fc.array(fc.tuple(fc.constantFrom('phone', 'laptop'), anyEvent), { minLength: 1 }), (written) => {
-      const { result } = rowOf(written);
-      const hasPass = written.some(([, body]) => body.kind === 'checkFinished' && body.passed && body.right >= 8);
+    fc.property(fc.array(fc.tuple(fc.constantFrom('phone', 'laptop'), anyEvent), { minLength: 1 }), (deviceEvents) => {
+      const { result } = replayCheckRow(deviceEvents);
+      const hasPass = deviceEvents.some(([, body]) => body.kind === 'checkFinished' && body.passed && body.right >= 8);
       if (hasPass || result?.right === 10) expect(result?.passed).toBe(true);
       if (result?.passed) expect(result.right).toBeGreaterThanOrEqual(MIN_CORRECT_TO_PASS);
     }),
-    seeded,
+    runOptions,
   );
 });
 
-test('a substitute that only another version of the course has asked is not among the answers', () => {
-  const { answers } = rowOf([
-    ['laptop', answered(answerOf('substitute', false, 'a'))],
-    ...items.map((item) => ['phone', answered(answerOf(item, true, 'a'))] as const),
-    ['phone', { kind: 'checkFinished', ...ofAttempt, right: 10, of: 10, passed: true }],
+test('a substitute question that only another version of the course asked isn’t among the answers', () => {
+  const { answers } = replayCheckRow([
+    ['laptop', toAnswerEvent(buildAnswer('substitute', false, 'a'))],
+    ...items.map((item) => ['phone', toAnswerEvent(buildAnswer(item, true, 'a'))] as const),
+    ['phone', { kind: 'checkFinished', ...attemptFields, right: 10, of: 10, passed: true }],
   ]);
   expect(answers.map(({ item }) => item)).toEqual(items);
 });

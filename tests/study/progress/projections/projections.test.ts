@@ -11,8 +11,8 @@ import { buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
 const DAY = toStudyDay({ at: NOON_MS, offset: 0 });
 
-/** The row that results from these events, which are one second apart. */
-function rowAfter<Kind extends SubjectKind>(
+/** Replays these events, one second apart, and returns the resulting row. */
+function replayRow<Kind extends SubjectKind>(
   kind: Kind,
   key: string,
   ...bodies: readonly EventBody[]
@@ -22,7 +22,7 @@ function rowAfter<Kind extends SubjectKind>(
   return replayLog(log, fsrs).get(`${kind}:${key}`) as RowsByKind[Kind] | undefined;
 }
 
-const answered = (
+const checkAnswer = (
   item: string,
   isRight: boolean,
   confidence: 'guess' | 'think' | 'sure',
@@ -41,14 +41,19 @@ const answered = (
   outcome: null,
 });
 
-test('a section remembers the screen that was open last, and once it is read, it stays read', () => {
-  const reached = (screen: number): EventBody => ({ kind: 'sectionReached', section: 'leases', module: '5.2', screen });
-  const row = rowAfter(
+test('a section remembers the last screen that was open, and stays read once it’s been read', () => {
+  const reachScreen = (screen: number): EventBody => ({
+    kind: 'sectionReached',
+    section: 'leases',
+    module: '5.2',
+    screen,
+  });
+  const row = replayRow(
     'section',
     'leases',
-    reached(3),
+    reachScreen(3),
     { kind: 'sectionRead', section: 'leases', module: '5.2' },
-    reached(1),
+    reachScreen(1),
   );
   const added = { day: DAY, tick: NOON_MS + 1000 };
   expect(row).toEqual({
@@ -69,7 +74,7 @@ test('if a prompt is answered again, the last answer is kept', () => {
     choice,
     isRight,
   });
-  expect(rowAfter('prompt', 'leases#guess', answer('a', false), answer('b', true))).toEqual({
+  expect(replayRow('prompt', 'leases#guess', answer('a', false), answer('b', true))).toEqual({
     prompt: 'leases#guess',
     added: { day: DAY, tick: NOON_MS },
     choice: 'b',
@@ -77,14 +82,14 @@ test('if a prompt is answered again, the last answer is kept', () => {
   });
 });
 
-test('a check keeps the first answer to each question, in the order of the answers', () => {
-  const row = rowAfter(
+test('a check keeps the first answer to each question, in the order they were answered', () => {
+  const row = replayRow(
     'check',
     'one',
     { kind: 'checkStarted', attempt: 'one', module: '5.1', items: ['x', 'y'] },
-    answered('x', false, 'sure'),
-    answered('y', true, 'guess'),
-    answered('x', true, 'think'),
+    checkAnswer('x', false, 'sure'),
+    checkAnswer('y', true, 'guess'),
+    checkAnswer('x', true, 'think'),
     { kind: 'checkFinished', attempt: 'one', module: '5.1', right: 1, of: 2, passed: false },
   );
   expect(row).toMatchObject({
@@ -101,12 +106,12 @@ test('a check keeps the first answer to each question, in the order of the answe
 
 test('calibration counts each answer by how confident the learner was', () => {
   expect(
-    rowAfter(
+    replayRow(
       'calibration',
       'all',
-      answered('x', false, 'sure'),
-      answered('y', true, 'sure'),
-      answered('z', true, 'guess'),
+      checkAnswer('x', false, 'sure'),
+      checkAnswer('y', true, 'sure'),
+      checkAnswer('z', true, 'guess'),
     ),
   ).toEqual({
     counts: { guess: { right: 1, of: 1 }, think: { right: 0, of: 0 }, sure: { right: 1, of: 2 } },
@@ -114,16 +119,19 @@ test('calibration counts each answer by how confident the learner was', () => {
 });
 
 test('a day counts everything that was done on it, and at most one minute for each grade', () => {
-  const first = buildGradeEvent([], 'lease', 'good', NOON_MS);
-  const later = { ...first, memoryBefore: 'something else', elapsedMs: 3_600_000 };
-  const missed = { ...answered('x', false, 'sure'), outcome: { ...buildGradeEvent([], 'quorum', 'again', NOON_MS) } };
-  const row = rowAfter(
+  const firstGrade = buildGradeEvent([], 'lease', 'good', NOON_MS);
+  const slowGrade = { ...firstGrade, memoryBefore: 'something else', elapsedMs: 3_600_000 };
+  const wrongAnswer = {
+    ...checkAnswer('x', false, 'sure'),
+    outcome: { ...buildGradeEvent([], 'quorum', 'again', NOON_MS) },
+  };
+  const row = replayRow(
     'day',
     String(DAY),
-    first,
-    later,
-    missed,
-    answered('y', true, 'guess'),
+    firstGrade,
+    slowGrade,
+    wrongAnswer,
+    checkAnswer('y', true, 'guess'),
     { kind: 'sectionRead', section: 'leases', module: '5.2' },
     { kind: 'checkFinished', attempt: 'one', module: '5.1', right: 1, of: 2, passed: false },
   );
@@ -142,29 +150,37 @@ test('a day counts everything that was done on it, and at most one minute for ea
 });
 
 test('a setting accepts only valid values', () => {
-  const set = (name: string, value: string | number | boolean) =>
+  const changeSetting = (name: string, value: string | number | boolean) =>
     ({ kind: 'settingChanged', name, value }) as EventBody;
-  expect(rowAfter('settings', 'all', set('theme', 'dark'), set('retention', 0.85), set('letters', 'wide'))).toEqual({
+  expect(
+    replayRow(
+      'settings',
+      'all',
+      changeSetting('theme', 'dark'),
+      changeSetting('retention', 0.85),
+      changeSetting('letters', 'wide'),
+    ),
+  ).toEqual({
     ...defaultSettings,
     theme: 'dark',
     retention: 0.85,
     letters: 'wide',
   });
   expect(
-    rowAfter(
+    replayRow(
       'settings',
       'all',
-      set('theme', 'mauve'),
-      set('lines', 'wider'),
-      set('retention', 7),
-      set('shortcuts', 'no'),
-      set('__proto__', 1),
-      set('voice', 'low'),
+      changeSetting('theme', 'mauve'),
+      changeSetting('lines', 'wider'),
+      changeSetting('retention', 7),
+      changeSetting('shortcuts', 'no'),
+      changeSetting('__proto__', 1),
+      changeSetting('voice', 'low'),
     ),
   ).toEqual(defaultSettings);
 });
 
-test('an event that could not be restored from a backup may not enter the log', () => {
+test('an event that couldn’t be restored from a backup isn’t allowed into the log', () => {
   expect(checkEventLimits({ kind: 'conceptKept', concept: 'lease' })).toBeNull();
   expect(checkEventLimits({ ...buildGradeEvent([], 'lease', 'good', NOON_MS), elapsedMs: Number.NaN })).toBe(
     'a number in cardGraded is not finite',
@@ -175,30 +191,30 @@ test('an event that could not be restored from a backup may not enter the log', 
 });
 
 test('a section that is marked as known can be unmarked, but a section that was read stays read', () => {
-  const place = { section: 'leases', module: '5.2' };
-  const marked = (isKnown: boolean): EventBody => ({ kind: 'sectionMarked', ...place, isKnown });
-  const read: EventBody = { kind: 'sectionRead', ...place };
-  expect(rowAfter('section', 'leases', marked(true))).toMatchObject({ isRead: true, isSkipped: true });
-  expect(rowAfter('section', 'leases', marked(true), marked(false))?.isRead).toBe(false);
-  const readLater = rowAfter('section', 'leases', marked(true), read, marked(false));
-  expect([readLater?.isRead, readLater?.isSkipped]).toEqual([true, undefined]);
+  const location = { section: 'leases', module: '5.2' };
+  const markKnown = (isKnown: boolean): EventBody => ({ kind: 'sectionMarked', ...location, isKnown });
+  const readEvent: EventBody = { kind: 'sectionRead', ...location };
+  expect(replayRow('section', 'leases', markKnown(true))).toMatchObject({ isRead: true, isSkipped: true });
+  expect(replayRow('section', 'leases', markKnown(true), markKnown(false))?.isRead).toBe(false);
+  const rowReadLater = replayRow('section', 'leases', markKnown(true), readEvent, markKnown(false));
+  expect([rowReadLater?.isRead, rowReadLater?.isSkipped]).toEqual([true, undefined]);
 });
 
 test('a missed question is remembered until it is answered correctly on a later day', () => {
-  const retried: EventBody = { kind: 'questionAnswered', item: 'a', module: '5.1', card: 'lease', isRight: true };
-  const missedAfter = (laterMs: number) => {
-    const miss = buildNextEvent([], 'a', answered('a', false, 'think'), NOON_MS);
-    const log = [miss, buildNextEvent([miss], 'a', retried, NOON_MS + laterMs)];
+  const correctRetry: EventBody = { kind: 'questionAnswered', item: 'a', module: '5.1', card: 'lease', isRight: true };
+  const getMissedAfterRetry = (delayMs: number) => {
+    const miss = buildNextEvent([], 'a', checkAnswer('a', false, 'think'), NOON_MS);
+    const log = [miss, buildNextEvent([miss], 'a', correctRetry, NOON_MS + delayMs)];
     return (replayLog(log, fsrs).get('practice:all') as RowsByKind['practice']).missed;
   };
-  expect(missedAfter(1000)).toEqual([{ item: 'a', module: '5.1', card: 'lease', day: DAY }]);
-  expect(missedAfter(86_400_000)).toEqual([]);
+  expect(getMissedAfterRetry(1000)).toEqual([{ item: 'a', module: '5.1', card: 'lease', day: DAY }]);
+  expect(getMissedAfterRetry(86_400_000)).toEqual([]);
 });
 
 test('drills count as practice, and each family keeps its last two answers', () => {
   const drill = (family: string, level: number): EventBody => ({ kind: 'drillAnswered', family, level, isRight: true });
   const answers = [drill('a', 1), drill('b', 1), drill('a', 1), drill('a', 2)];
-  const kept = rowAfter('practice', 'all', ...answers)?.drills.map(({ family, level }) => family + level);
-  expect(kept).toEqual(['b1', 'a1', 'a2']);
-  expect(rowAfter('day', String(DAY), ...answers)?.questions).toBe(4);
+  const storedAnswers = replayRow('practice', 'all', ...answers)?.drills.map(({ family, level }) => family + level);
+  expect(storedAnswers).toEqual(['b1', 'a1', 'a2']);
+  expect(replayRow('day', String(DAY), ...answers)?.questions).toBe(4);
 });

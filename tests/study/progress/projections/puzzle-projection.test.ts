@@ -7,7 +7,7 @@ import { buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
 
-function rowsAfter(...bodies: readonly EventBody[]) {
+function replayRows(...bodies: readonly EventBody[]) {
   const log: LogEvent[] = [];
   bodies.forEach((body, index) => log.push(buildNextEvent(log, 'a', body, NOON_MS + index * 1000)));
   const rows = replayLog(log, fsrs);
@@ -17,10 +17,17 @@ function rowsAfter(...bodies: readonly EventBody[]) {
   };
 }
 
-const tried = { puzzle: 'silent-shop', round: 'silence', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
-const left: EventBody = { kind: 'puzzleAttempted', ...tried, hints: 1, path: [0, 2] };
-const solved: EventBody = { kind: 'puzzleSolved', ...tried, moves: 3, by: 'moves', isClean: true, cards: ['lease'] };
-const predicted = (choice: string, isRight: boolean, grade: 'again' | null): EventBody => {
+const attemptFields = { puzzle: 'silent-shop', round: 'silence', rung: 'alone', hints: 0, wrongClaims: 0 } as const;
+const unfinishedEvent: EventBody = { kind: 'puzzleAttempted', ...attemptFields, hints: 1, path: [0, 2] };
+const solvedEvent: EventBody = {
+  kind: 'puzzleSolved',
+  ...attemptFields,
+  moves: 3,
+  by: 'moves',
+  isClean: true,
+  cards: ['lease'],
+};
+const buildPrediction = (choice: string, isRight: boolean, grade: 'again' | null): EventBody => {
   const { dueDay, memoryBefore, retention } = buildGradeEvent([], 'lease', 'again', NOON_MS);
   return {
     kind: 'puzzlePredicted',
@@ -36,47 +43,50 @@ const predicted = (choice: string, isRight: boolean, grade: 'again' | null): Eve
 };
 
 test('a round that was left unfinished keeps its moves until it is solved', () => {
-  expect(rowsAfter(left).puzzle?.rounds['silence']).toMatchObject({
+  expect(replayRows(unfinishedEvent).puzzle?.rounds['silence']).toMatchObject({
     open: { path: [0, 2], hints: 1 },
     isSolved: false,
   });
-  expect(rowsAfter(left, solved).puzzle?.rounds['silence']).toMatchObject({ open: null, isSolved: true });
+  expect(replayRows(unfinishedEvent, solvedEvent).puzzle?.rounds['silence']).toMatchObject({
+    open: null,
+    isSolved: true,
+  });
 });
 
-test.each(['constructor', '__proto__', 'toString'])('a round can be named %s like any other', (round) => {
-  const { puzzle } = rowsAfter({ ...left, round } as EventBody, { ...solved, round } as EventBody);
+test.each(['constructor', '__proto__', 'toString'])('a round named %s works like any other', (round) => {
+  const { puzzle } = replayRows({ ...unfinishedEvent, round } as EventBody, { ...solvedEvent, round } as EventBody);
   expect(Object.entries(puzzle?.rounds ?? {})).toEqual([
     [round, { prediction: null, open: null, solves: [expect.objectContaining({ moves: 3 })], isSolved: true }],
   ]);
 });
 
-test('watching the worked example of a round does not solve it, but is remembered to choose the next difficulty', () => {
-  const watched: EventBody = { ...solved, rung: 'watch', cards: [] };
-  const row = rowsAfter(watched).puzzle;
+test('watching a round’s worked example doesn’t solve it, but is remembered for choosing the next difficulty', () => {
+  const watchedEvent: EventBody = { ...solvedEvent, rung: 'watch', cards: [] };
+  const row = replayRows(watchedEvent).puzzle;
   expect(row?.rounds['silence']).toMatchObject({ isSolved: false, solves: [{ rung: 'watch' }] });
   expect(row?.cards).toEqual([]);
 });
 
 test('solving a puzzle twice adds its cards only once', () => {
-  expect(rowsAfter(solved, solved).puzzle?.cards).toEqual(['lease']);
+  expect(replayRows(solvedEvent, solvedEvent).puzzle?.cards).toEqual(['lease']);
 });
 
 test('only the first prediction counts', () => {
-  const { puzzle } = rowsAfter(predicted('no', false, null), predicted('yes', true, null));
+  const { puzzle } = replayRows(buildPrediction('no', false, null), buildPrediction('yes', true, null));
   expect(puzzle?.rounds['silence']?.prediction).toEqual({ choice: 'no', isRight: false });
 });
 
-test('a wrong prediction that the learner was sure of introduces its card and puts it first', () => {
-  expect(rowsAfter(predicted('no', false, 'again')).card).toMatchObject({
+test('a confident but wrong prediction introduces its card and puts it first', () => {
+  expect(replayRows(buildPrediction('no', false, 'again')).card).toMatchObject({
     isSureAndWrong: true,
     firstOfDay: [false],
     reps: 1,
   });
-  expect(rowsAfter(predicted('yes', true, null)).card).toBeUndefined();
+  expect(replayRows(buildPrediction('yes', true, null)).card).toBeUndefined();
 });
 
-test('a round counts as solved once it was solved alone, even if it is later watched', () => {
-  const watched = { ...solved, rung: 'watch' } as const;
-  expect(rowsAfter(watched).puzzle?.rounds['silence']?.isSolved).toBe(false);
-  expect(rowsAfter(solved, watched).puzzle?.rounds['silence']?.isSolved).toBe(true);
+test('a round stays solved once it’s been solved alone, even if its example is watched later', () => {
+  const watchedEvent = { ...solvedEvent, rung: 'watch' } as const;
+  expect(replayRows(watchedEvent).puzzle?.rounds['silence']?.isSolved).toBe(false);
+  expect(replayRows(solvedEvent, watchedEvent).puzzle?.rounds['silence']?.isSolved).toBe(true);
 });

@@ -13,22 +13,27 @@ import {
   historyArbitrary,
 } from '#tests/support/histories.ts';
 
-const rowsOf = (events: readonly LogEvent[]) => replayLog(events, fsrs);
+const replayRows = (events: readonly LogEvent[]) => replayLog(events, fsrs);
 
-test('the rows do not depend on the order in which the events arrived', () => {
+test('the rows don’t depend on the order in which the events arrived', () => {
   fc.assert(
-    fc.property(shuffledEventsArbitrary, (events) => void expect(rowsOf(events)).toEqual(rowsOf(sortEvents(events)))),
+    fc.property(
+      shuffledEventsArbitrary,
+      (events) => void expect(replayRows(events)).toEqual(replayRows(sortEvents(events))),
+    ),
   );
 });
 
 test('replaying only the events of one subject gives the same row as replaying the whole log', () => {
   fc.assert(
     fc.property(shuffledEventsArbitrary, (events) => {
-      const whole = replayLog(events, fsrs);
+      const allRows = replayLog(events, fsrs);
       for (const subject of new Set(events.flatMap(getEventSubjects))) {
         const { kind, key } = parseSubject(subject);
-        const own = events.filter((event) => getEventSubjects(event).includes(subject));
-        expect(replaySubject(kind, key, own, findClockCorrections(events), fsrs)).toEqual(whole.get(subject));
+        const subjectEvents = events.filter((event) => getEventSubjects(event).includes(subject));
+        expect(replaySubject(kind, key, subjectEvents, findClockCorrections(events), fsrs)).toEqual(
+          allRows.get(subject),
+        );
       }
     }),
   );
@@ -37,50 +42,65 @@ test('replaying only the events of one subject gives the same row as replaying t
 test('undoing a grade restores every row exactly, including the due day', () => {
   fc.assert(
     fc.property(historyArbitrary, fc.constantFrom(...grades), ({ logs: [log = []] }, grade) => {
-      const at = 1 + Math.max(Date.UTC(2026, 6, 1), ...log.map((event) => event.tick));
-      const graded = buildNextEvent(log, 'device0', buildGradeEvent(log, 'lease', grade, at, { major: 2 }), at);
+      const timeMs = 1 + Math.max(Date.UTC(2026, 6, 1), ...log.map((event) => event.tick));
+      const gradeEvent = buildNextEvent(
+        log,
+        'device0',
+        buildGradeEvent(log, 'lease', grade, timeMs, { major: 2 }),
+        timeMs,
+      );
       const undo = {
         kind: 'gradeUndone',
-        target: graded.id,
+        target: gradeEvent.id,
         card: 'lease',
-        day: Math.floor((at - 4 * 3_600_000) / 86_400_000),
+        // The study day starts at 04:00.
+        day: Math.floor((timeMs - 4 * 3_600_000) / 86_400_000),
       } as const;
-      const after = [...log, graded];
-      expect(rowsOf(after)).not.toEqual(rowsOf(log));
-      expect(rowsOf([...after, buildNextEvent(after, 'device0', undo, at + 5000)])).toEqual(rowsOf(log));
+      const logWithGrade = [...log, gradeEvent];
+      expect(replayRows(logWithGrade)).not.toEqual(replayRows(log));
+      expect(replayRows([...logWithGrade, buildNextEvent(logWithGrade, 'device0', undo, timeMs + 5000)])).toEqual(
+        replayRows(log),
+      );
     }),
   );
 });
 
 test('an undo works even if it sorts before the grade that it undoes', () => {
-  const graded = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
+  const gradeEvent = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
   const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
-  const undo = buildNextEvent([], 'b', { kind: 'gradeUndone', target: graded.id, card: 'lease', day }, 5e11);
-  expect(rowsOf([undo, graded])).toEqual(new Map());
+  const undo = buildNextEvent([], 'b', { kind: 'gradeUndone', target: gradeEvent.id, card: 'lease', day }, 5e11);
+  expect(replayRows([undo, gradeEvent])).toEqual(new Map());
 });
 
 test('an undo that names the wrong card or day changes nothing', () => {
-  const graded = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
+  const gradeEvent = buildNextEvent([], 'a', buildGradeEvent([], 'lease', 'good', 1e12), 1e12);
   const day = Math.floor((1e12 - 4 * 3_600_000) / 86_400_000);
-  for (const wrong of [
+  for (const wrongFields of [
     { card: 'quorum', day },
     { card: 'lease', day: day + 1 },
   ]) {
-    const undo = buildNextEvent([graded], 'a', { kind: 'gradeUndone', target: graded.id, ...wrong }, 1e12 + 1);
-    expect(rowsOf([graded, undo])).toEqual(rowsOf([graded]));
+    const undo = buildNextEvent(
+      [gradeEvent],
+      'a',
+      { kind: 'gradeUndone', target: gradeEvent.id, ...wrongFields },
+      1e12 + 1,
+    );
+    expect(replayRows([gradeEvent, undo])).toEqual(replayRows([gradeEvent]));
   }
 });
 
-test('a replay skips events of kinds that only a newer version knows', () => {
-  const unknown = { id: 'a-1-n', device: 'a', seq: 1, at: 1, offset: 0, tick: 1, kind: 'cardSung', card: 'lease' };
-  const named = { ...unknown, id: 'a-2-n', kind: 'toString' };
-  expect(rowsOf([unknown, named])).toEqual(new Map());
+test('a replay skips event kinds that only a newer version knows about', () => {
+  const unknownEvent = { id: 'a-1-n', device: 'a', seq: 1, at: 1, offset: 0, tick: 1, kind: 'cardSung', card: 'lease' };
+  const prototypeKeyEvent = { ...unknownEvent, id: 'a-2-n', kind: 'toString' };
+  expect(replayRows([unknownEvent, prototypeKeyEvent])).toEqual(new Map());
 });
 
-test('a replay in slices reports how far it is, and ends with the same rows', () => {
+test('a replay in slices reports its progress, and ends with the same rows', () => {
   const log: ProgressEvent[] = [];
-  for (let at = 1; at <= 10; at++) {
-    log.push(buildNextEvent(log, 'a', { kind: 'sectionReached', section: 'leases', module: '5.2', screen: at }, at));
+  for (let step = 1; step <= 10; step++) {
+    log.push(
+      buildNextEvent(log, 'a', { kind: 'sectionReached', section: 'leases', module: '5.2', screen: step }, step),
+    );
   }
   const slices = replayInSlices(log, fsrs, 4);
   expect(slices.next()).toEqual({ done: false, value: 4 });

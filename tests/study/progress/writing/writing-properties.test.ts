@@ -1,4 +1,6 @@
-/** Typed text is never dropped: it goes only when somebody who had it in front of them changes or deletes it. */
+/**
+ * Typed text is never lost. It's only removed when the learner changes or deletes it on a device that was showing it.
+ */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { EventBody, LogEvent } from '#study/progress/log/event.ts';
@@ -20,99 +22,108 @@ import type { FieldTexts, WritingKind, WritingRow } from '#study/progress/writin
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 import { createWritingDevices } from '#tests/support/writing-devices.ts';
 
-const shownIn = (row: WritingRow | undefined) =>
+const listVisibleTexts = (row: WritingRow | undefined) =>
   hasWritingContent(row) ? row.versions.map(({ text }) => text).filter((text) => text !== '') : [];
 
-const steps = fc.array(
+const anyHistory = fc.array(
   fc.record({
     device: fc.nat(2),
+    /** The device to merge from, if the action is `merge`. */
     other: fc.nat(2),
     action: fc.constantFrom('type', 'type', 'type', 'clear', 'delete', 'choose', 'merge', 'merge'),
     field: fc.constantFrom('prompt', 'answer'),
+    /** How wrong the device's clock is, in hours. */
     clockHours: fc.constantFrom(0, 0, 0, -3, 500),
   }),
   { maxLength: 25, size: 'max' },
 );
 
 test.each(writingKinds)(
-  '%s: a writing keeps every text that nobody has seen and removed, and no replaced one returns',
+  '%s: a writing keeps all text that wasn’t removed on a device that showed it, and replaced text never returns',
   (kind) => {
     fc.assert(
-      fc.property(steps, (history) => {
+      fc.property(anyHistory, (history) => {
         const { rowOn, write, merge, exchange } = createWritingDevices(kind);
-        const typed: string[] = [];
-        const replaced = new Set<string>();
-        const deleted = new Set<string>();
+        const typedTexts: string[] = [];
+        const replacedTexts = new Set<string>();
+        const deletedTexts = new Set<string>();
         for (const { device, other, action, field, clockHours } of history) {
           const row = rowOn(device);
-          const text = action === 'clear' ? '' : `Text ${typed.length}.`;
+          const text = action === 'clear' ? '' : `Text ${typedTexts.length}.`;
           if (action === 'merge') merge(device, other);
           else if (action === 'delete') {
-            for (const shown of shownIn(row)) deleted.add(shown);
+            for (const visibleText of listVisibleTexts(row)) deletedTexts.add(visibleText);
             if (hasWritingContent(row)) write(device, buildDeleteEdit(row), clockHours);
           } else {
-            const isChoice = action === 'choose' && hasWritingContent(row);
-            for (const old of isChoice ? listConflictingVersions(row, field) : [{ text: getFieldText(row, field) }])
-              replaced.add(old.text);
-            if (text !== '') typed.push(text);
+            const isResolvingConflict = action === 'choose' && hasWritingContent(row);
+            for (const oldVersion of isResolvingConflict
+              ? listConflictingVersions(row, field)
+              : [{ text: getFieldText(row, field) }])
+              replacedTexts.add(oldVersion.text);
+            if (text !== '') typedTexts.push(text);
             write(
               device,
-              isChoice
+              isResolvingConflict
                 ? buildConflictResolutionEdit(row, { [field]: text })
                 : buildWritingEdit('key', row, { [field]: text }),
               clockHours,
             );
           }
         }
-        const left = shownIn(exchange());
-        expect(typed.filter((text) => !replaced.has(text) && !deleted.has(text) && !left.includes(text))).toEqual([]);
-        expect(left.filter((text) => replaced.has(text))).toEqual([]);
+        const remainingTexts = listVisibleTexts(exchange());
+        expect(
+          typedTexts.filter(
+            (text) => !replacedTexts.has(text) && !deletedTexts.has(text) && !remainingTexts.includes(text),
+          ),
+        ).toEqual([]);
+        expect(remainingTexts.filter((text) => replacedTexts.has(text))).toEqual([]);
       }),
       { seed: 53, numRuns: chooseSweepSize(50, 150) },
     );
   },
 );
 
-/** What an older app shows, which is the last save or nothing after a deletion. */
-function formOfOlderApp(log: readonly LogEvent[]): FieldTexts {
-  const last = sortEvents(log)
+/** Returns the fields that an older app version would show: the last save, or nothing after a deletion. */
+function getLegacyForm(log: readonly LogEvent[]): FieldTexts {
+  const lastEvent = sortEvents(log)
     .filter(isKnownEvent)
     .findLast(({ kind }) => kind !== 'clockCorrected');
-  if (last?.kind === 'designReviewSaved') return last.answers;
-  return last?.kind === 'cardReworded' ? { prompt: last.prompt, answer: last.answer } : {};
+  if (lastEvent?.kind === 'designReviewSaved') return lastEvent.answers;
+  return lastEvent?.kind === 'cardReworded' ? { prompt: lastEvent.prompt, answer: lastEvent.answer } : {};
 }
 
-const olderSave = (kind: WritingKind, answers: FieldTexts): EventBody =>
+const buildLegacySave = (kind: WritingKind, answers: FieldTexts): EventBody =>
   kind === 'wording'
     ? { kind: 'cardReworded', card: 'key', prompt: answers['prompt'] ?? '', answer: answers['answer'] ?? '' }
     : { kind: 'designReviewSaved', review: 'key', system: '', answers };
-const olderDeletion = (kind: WritingKind): EventBody =>
-  kind === 'wording' ? olderSave(kind, {}) : { kind: 'designReviewDeleted', review: 'key' };
+const buildLegacyDeletion = (kind: WritingKind): EventBody =>
+  kind === 'wording' ? buildLegacySave(kind, {}) : { kind: 'designReviewDeleted', review: 'key' };
 
 test.each(['designReview', 'wording'] as const)(
-  'a %s of older apps keeps every text that nobody has seen and removed',
+  'a %s from older app versions keeps all text that wasn’t removed on a device that showed it',
   (kind) => {
     fc.assert(
-      fc.property(steps, (history) => {
+      fc.property(anyHistory, (history) => {
         const { logOf, append, merge, exchange } = createWritingDevices(kind);
-        const typed: string[] = [];
-        const removed = new Set<string | undefined>();
+        const typedTexts: string[] = [];
+        const removedTexts = new Set<string | undefined>();
         for (const { device, other, action, field } of history) {
-          const form = formOfOlderApp(logOf(device));
+          const form = getLegacyForm(logOf(device));
           if (action === 'merge') merge(device, other);
           else if (action === 'delete') {
-            for (const shown of Object.values(form)) removed.add(shown);
-            if (Object.values(form).some((shown) => shown !== '')) append(device, olderDeletion(kind));
+            for (const visibleText of Object.values(form)) removedTexts.add(visibleText);
+            if (Object.values(form).some((visibleText) => visibleText !== ''))
+              append(device, buildLegacyDeletion(kind));
           } else {
-            const text = action === 'clear' ? '' : `This is text number ${typed.length}.`;
+            const text = action === 'clear' ? '' : `This is text number ${typedTexts.length}.`;
             if (text === (form[field] ?? '')) continue;
-            removed.add(form[field]);
-            if (text !== '') typed.push(text);
-            append(device, olderSave(kind, { ...form, [field]: text }));
+            removedTexts.add(form[field]);
+            if (text !== '') typedTexts.push(text);
+            append(device, buildLegacySave(kind, { ...form, [field]: text }));
           }
         }
-        const left = shownIn(exchange());
-        expect(typed.filter((text) => !removed.has(text) && !left.includes(text))).toEqual([]);
+        const remainingTexts = listVisibleTexts(exchange());
+        expect(typedTexts.filter((text) => !removedTexts.has(text) && !remainingTexts.includes(text))).toEqual([]);
       }),
       { seed: 53, numRuns: chooseSweepSize(150, 600) },
     );
@@ -120,14 +131,15 @@ test.each(['designReview', 'wording'] as const)(
 );
 
 test.each(['designReview', 'wording'] as const)(
-  'a %s that an older app wrote on one device shows its last save, without a choice',
+  'a %s that an older app version wrote on a single device shows its last save, without a conflict',
   (kind) => {
-    const text = fc.constantFrom('', 'a', 'a b', 'Something else');
-    const saves = fc.array(fc.option(fc.record({ prompt: text, answer: text })), { minLength: 1 });
+    const anyText = fc.constantFrom('', 'a', 'a b', 'Something else');
+    /** A `null` entry is a deletion. */
+    const anySaves = fc.array(fc.option(fc.record({ prompt: anyText, answer: anyText })), { minLength: 1 });
     fc.assert(
-      fc.property(saves, (forms) => {
+      fc.property(anySaves, (forms) => {
         const { append, rowOn } = createWritingDevices(kind);
-        for (const form of forms) append(0, form ? olderSave(kind, form) : olderDeletion(kind));
+        for (const form of forms) append(0, form ? buildLegacySave(kind, form) : buildLegacyDeletion(kind));
         const row = rowOn(0);
         expect({ prompt: getFieldText(row, 'prompt'), answer: getFieldText(row, 'answer') }).toEqual(
           forms.at(-1) ?? { prompt: '', answer: '' },
