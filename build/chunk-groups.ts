@@ -182,8 +182,9 @@ function listReachableModules(
   excludedModules: ReadonlySet<string>,
 ): readonly string[] {
   const reachableModules = new Set(modules.filter((module) => !excludedModules.has(module)));
-  for (const module of reachableModules)
+  for (const module of reachableModules) {
     for (const dependency of getImports(module)) if (!excludedModules.has(dependency)) reachableModules.add(dependency);
+  }
   return [...reachableModules];
 }
 

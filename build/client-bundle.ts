@@ -54,8 +54,9 @@ export function takeClientBundle(
   getImportedIds: (id: string) => readonly string[],
 ): ClientBundle {
   const [stylesheetFile = '', ...extraStylesheets] = Object.keys(bundle).filter((name) => name.endsWith('.css'));
-  if (stylesheetFile === '' || extraStylesheets.length > 0)
+  if (stylesheetFile === '' || extraStylesheets.length > 0) {
     throw new Error(`one stylesheet was expected, not ${extraStylesheets.length + 1}`);
+  }
   const template = getAssetText(getAsset(bundle, 'index.html'));
   delete bundle['index.html'];
   const stylesheetAsset = getAsset(bundle, stylesheetFile);

@@ -61,8 +61,9 @@ export function contentPlugin(): Plugin {
     /** Only the client build emits the files. The renderer and the service worker just need their names. */
     generateBundle() {
       if (this.environment.name !== 'client') return;
-      for (const file of getBuildContent().files)
+      for (const file of getBuildContent().files) {
         this.emitFile({ type: 'asset', fileName: file.url, source: file.json });
+      }
     },
 
     configureServer(server) {
@@ -99,8 +100,9 @@ const createLiveContentListeners = ({ config: { logger }, environments }: ViteDe
     const hasNewStyles = course.styles !== previousCourse.styles;
     for (const { moduleGraph } of Object.values(environments)) {
       for (const [id, module] of moduleGraph.idToModuleMap) {
-        if (id === RESOLVED_MODULE_ID || (hasNewStyles && TOKENS_STYLESHEET.test(id)))
+        if (id === RESOLVED_MODULE_ID || (hasNewStyles && TOKENS_STYLESHEET.test(id))) {
           moduleGraph.invalidateModule(module);
+        }
       }
     }
     if (hasNewStyles || previousCourse.files.length === 0) environments.client.hot.send({ type: 'full-reload' });

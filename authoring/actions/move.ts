@@ -38,8 +38,9 @@ export const moveAuthoring: ActionAuthoring<StepActionOf<'move'>, MoveAnswer> = 
     return [{ moves: moves.map(({ index }) => index), hasReachedGoal: false, reply }];
   },
   enter: async (driver, ask, { hasReachedGoal }) => {
-    for (const { sentence } of hasReachedGoal ? (ask.solution ?? []) : findLosingMoves(ask).moves)
+    for (const { sentence } of hasReachedGoal ? (ask.solution ?? []) : findLosingMoves(ask).moves) {
       await driver.move(sentence);
+    }
   },
   retry: async (driver, ask) => {
     for (let remaining = findLosingMoves(ask).moves.length; remaining > 0; remaining--) await driver.press('Undo');

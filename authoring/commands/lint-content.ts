@@ -23,8 +23,9 @@ export function main(root: string): number {
   const parsed = parseContent(readContent(root));
   const { issues, warnings } = collectFindings(parsed);
   const course = parsed.ok ? parsed.value : undefined;
-  if (values.counts && course)
+  if (values.counts && course) {
     for (const module of listCompleteModules(course)) console.log(formatModuleCounts(module));
+  }
   if (values.amounts && course) {
     for (const module of listCompleteModules(course)) {
       const amountIssues = checkModuleAmounts(module);

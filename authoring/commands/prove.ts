@@ -152,10 +152,11 @@ function proveAndPrint({ id }: Puzzle, round: Round, { limit, path }: ProveOptio
   if (proof.kind === 'impossible') console.log(`  within: ${game.value.bounds.join(', ')}`);
   for (const { trap, proof: trapProof } of traps) {
     if (trapProof.kind === 'impossible') console.log(`  trap ${trap.id} fails: ${formatStateCount(trapProof)}`);
-    else
+    else {
       console.error(
         `  trap ${trap.id}: ${trapProof.kind === 'possible' ? 'REACHES THE GOAL' : formatProof(trapProof)}`,
       );
+    }
     if (trapProof.kind === 'possible') printMoves(game.value, trapProof.path);
   }
   console.log(`  ${((performance.now() - startedMs) / 1000).toFixed(1)} s`);
@@ -179,9 +180,9 @@ function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: ProveOpti
     const truths = truthsBySystem.get(canonicalJson(system)) ?? proveRepairChoice(game.value, repair, { limit });
     truthsBySystem.set(canonicalJson(system), truths);
     const { truth } = truths;
-    if (truth && hasVerdict(truths))
+    if (truth && hasVerdict(truths)) {
       console.log(`  ${getRepairVerdict({ ...choice, ...truths })}: ${formatStateCount(truth)}`);
-    else console.error('  NO PROOF: the search gave up');
+    } else console.error('  NO PROOF: the search gave up');
     if (truth?.kind === 'possible' && path) printMoves(game.value, truth.path);
     return truths;
   });
@@ -189,8 +190,9 @@ function proveRepairs({ id }: Puzzle, repair: Repair, { limit, path }: ProveOpti
 
 function formatProof(proof: ProofResult): string {
   if (proof.kind === 'possible') return `possible in ${proof.path.length} moves: ${formatStateCount(proof)}`;
-  if (proof.kind === 'impossible')
+  if (proof.kind === 'impossible') {
     return `impossible: ${formatStateCount(proof)}, depth ${proof.depth}, digest ${proof.digest}`;
+  }
   return `NO PROOF: gave up after ${formatStateCount(proof)}, depth ${proof.depth}`;
 }
 

@@ -25,8 +25,9 @@ export function main(root: string): number {
   for (const { path, text } of bumpedFiles) {
     if (edits.some(({ file }) => file === path)) writeContentFile(resolve(root, path), text);
   }
-  for (const { file, value } of edits)
+  for (const { file, value } of edits) {
     console.log(`${file}: ${value.id} is now at revision ${getNextMinorRevision(value)}`);
+  }
   if (edits.length > 0) {
     console.log(
       "That's right for a wording change. A check question with a new answer needs a new id, and a card with a new fact needs a major revision.",

@@ -9,8 +9,9 @@ export const checkCodeBlocks: LintRule = (course, lintIndex) =>
   allBlocks(course).flatMap((block) => {
     if (block.value.kind !== 'code' || block.value.checked === undefined) return [];
     const { checked, lines } = block.value;
-    if (checked.how === 'read')
+    if (checked.how === 'read') {
       return checkReference(block, 'checked.source', checked.source, lintIndex.sources, 'source');
+    }
     const isUnchangedSinceRun = checked.version !== undefined && checked.digest === hashCodeLines(lines);
     const reason = 'these lines have not been run; npm run field -- --blocks --write runs them';
     return markAsFlaw(issueIf(!isUnchangedSinceRun, block, 'checked', reason));

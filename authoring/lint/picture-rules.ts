@@ -84,8 +84,9 @@ export const findInheritedParseGaps = (course: Course, gaps: readonly FileParseG
       if (
         inheritsGap ||
         fileGaps.some((gap) => preventsPictureLayout(gap) && isWithinPath(gap.path, `steps[${index}]`))
-      )
+      ) {
         unreliableStepIds.add(id);
+      }
       return inheritsGap ? [{ file, path: `steps[${index}].picture`, lost: 'parts' }] : [];
     });
   });

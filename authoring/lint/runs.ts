@@ -45,8 +45,9 @@ function findEventErrors(event: RunEvent, index: number, run: Run, nodeIds: Read
   const previousEvent = run.events[index - 1];
   const unknownNodes = listEventNodes(event).filter((node) => !nodeIds.has(node));
   const errors: LintError[] = unknownNodes.map((node) => ['', `there is no lane ${node} in the run`]);
-  if (previousEvent !== undefined && previousEvent.at > event.at)
+  if (previousEvent !== undefined && previousEvent.at > event.at) {
     errors.push(['', 'events must be in the order of their time']);
+  }
   if ('until' in event && event.until <= event.at) errors.push(['until', 'it ends before it begins']);
   if (event.kind !== 'message') return errors;
   if (event.arrives <= event.at) errors.push(['arrives', 'a message must arrive after it was sent']);

@@ -100,8 +100,9 @@ const getWalker: (schema: Schema) => Walker = memoiseByObject((schema: Schema): 
     const fields = Object.entries<Schema>(schema.shape);
     return (located, result) => {
       result.objects.push({ ...located, schema });
-      for (const [key, fieldSchema] of fields)
+      for (const [key, fieldSchema] of fields) {
         walkInto(fieldSchema, located, key, getField(located.value, key), result);
+      }
     };
   }
   if (schema instanceof z.ZodRecord) {

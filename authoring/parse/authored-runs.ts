@@ -76,8 +76,9 @@ function toRunEvent(authored: z.infer<typeof authoredEvent>): RunEvent {
     const deliveryFields = state && (state === 'lost' ? { isLost: true } : { isUnderWay: true });
     return { kind: 'message', ...commonFields, ...message, ...deliveryFields };
   }
-  if ('from' in authored)
+  if ('from' in authored) {
     return { kind: 'cut', ...commonFields, until: authored.until, between: [authored.from, authored.to] };
+  }
   const nodeFields = { ...commonFields, node: authored.at };
   if ('state' in authored) return { kind: EVENT_KIND_BY_STATE[authored.state], ...nodeFields };
   if ('clock' in authored) return { kind: 'clock', ...nodeFields, shows: authored.clock };

@@ -109,8 +109,9 @@ function reportValueIssue(node: JsonNode, issue: ZodIssue): Mismatch {
   const isSizeIssue = issue.code === 'too_small' || issue.code === 'too_big';
   if (!isSizeIssue || resolveIntendedSchema(schema, value) instanceof z.ZodTuple) return reportWrongValue(node);
   // zod also reports the length of a string that was written instead of a list, but the real problem is its type.
-  if (getZodIssues(node).some(({ code, path }) => code === 'invalid_type' && path.length === 0))
+  if (getZodIssues(node).some(({ code, path }) => code === 'invalid_type' && path.length === 0)) {
     return reportWrongValue(node);
+  }
   return { keys, reason: `${describeKeyPath(keys)} ${describeSizeLimit(issue, value)}` };
 }
 

@@ -62,8 +62,9 @@ function expandAuthoredRun(json: unknown, keys: KeyPath): RunResult {
 function expandSimulatedRun(json: unknown, runKeys: KeyPath, source: object, runSimulation: RunSimulation): RunResult {
   const keys = [...runKeys, 'simulation'];
   const reason = 'a simulation adds its lanes and events itself, so do not write them here';
-  if (['lanes', 'nodes', 'events'].some((key) => key in source))
+  if (['lanes', 'nodes', 'events'].some((key) => key in source)) {
     return failed([{ path: formatJsonPath(keys), reason }]);
+  }
   const parsed = checkSchema(simulation, json, keys);
   if (!parsed.ok) return parsed;
   const migratedSimulation = migrateSimulationWording(parsed.value);

@@ -75,10 +75,12 @@ const CURLY_QUOTE_MESSAGE =
 function explainStringError(context: ErrorContext): string | undefined {
   const { code, token, previous, rest } = context;
   // A string that was closed with a curly quote runs on to the end of the line, or to the next string's opening quote.
-  if (code === 'UnexpectedEndOfString' && /[“”‘’»«][\s,\]}]*$|[”’]\s*:/.test(token.text))
+  if (code === 'UnexpectedEndOfString' && /[“”‘’»«][\s,\]}]*$|[”’]\s*:/.test(token.text)) {
     return formatError(token, CURLY_QUOTE_MESSAGE);
-  if (/[“”‘’»«][\s\]}]*[,:][\s[{]*"$/.test(previous.text) && isAdjacentToPrevious(context))
+  }
+  if (/[“”‘’»«][\s\]}]*[,:][\s[{]*"$/.test(previous.text) && isAdjacentToPrevious(context)) {
     return formatError(token, CURLY_QUOTE_MESSAGE);
+  }
   if (
     previous.text.startsWith('"') &&
     isAdjacentToPrevious(context) &&
@@ -136,10 +138,12 @@ function explainValueError(context: ErrorContext): string | undefined {
   if (/^[\w$]+"?\s*:/.test(rest) && previous.text !== ':') {
     return formatError(token, `the key ${token.text} needs double quotes`);
   }
-  if (/^(true|false|null)$/i.test(token.text))
+  if (/^(true|false|null)$/i.test(token.text)) {
     return formatError(token, `write ${token.text.toLowerCase()} in lower case`);
-  if (/^[\p{L}\p{N}]/u.test(rest))
+  }
+  if (/^[\p{L}\p{N}]/u.test(rest)) {
     return formatError(token, `“${token.text}” stands outside a text, which needs double quotes`);
+  }
   return formatError(token, `“${token.text}” does not belong here`);
 }
 
@@ -154,8 +158,9 @@ function explainBracketError({ code, token, previous, bracket }: ErrorContext): 
   }
   const closingBracket = bracket.text === '{' ? '}' : ']';
   const unclosedMessage = `the “${bracket.text}” of line ${bracket.line} is still open`;
-  if (token.text === '')
+  if (token.text === '') {
     return formatError(previous, `the file ends, but ${unclosedMessage}; a “${closingBracket}” is missing`);
+  }
   const isMismatchedBracket = /^[\]}]$/.test(token.text) && token.text !== closingBracket;
   const isBraceInsteadOfKey = token.text === '{' && bracket.text === '{' && code !== 'ColonExpected';
   if (isMismatchedBracket || isBraceInsteadOfKey) {
@@ -182,7 +187,8 @@ function explainPunctuationError({ code, token, previous }: ErrorContext): strin
       ? formatError(previous, 'a comma is missing at the end of the line')
       : formatError(token, `a comma is missing before ${token.text}`);
   }
-  if (code === 'PropertyNameExpected')
+  if (code === 'PropertyNameExpected') {
     return formatError(token, `a key in double quotes is missing before “${token.text}”`);
+  }
   return formatError(token, `“${token.text}” does not belong here`);
 }

@@ -136,12 +136,14 @@ function buildTwinText(
   const promptSegments = prompt.split(fact);
   const occurrenceCount = (textSegments?.length ?? 1) + promptSegments.length - 2;
   const searchedFields = text === undefined ? 'the prompt' : 'the text or the prompt';
-  if (occurrenceCount !== 1)
+  if (occurrenceCount !== 1) {
     return failed(
       issueAt(source, 'twin.fact', `it must stand in ${searchedFields} once, not ${occurrenceCount} times`),
     );
-  if (markupToPlainText(fact) === markupToPlainText(instead))
+  }
+  if (markupToPlainText(fact) === markupToPlainText(instead)) {
     return failed(issueAt(source, 'twin.instead', 'it changes nothing'));
+  }
   return ok({ text: textSegments?.join(instead), prompt: promptSegments.join(instead) });
 }
 

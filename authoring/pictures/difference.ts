@@ -69,8 +69,9 @@ function findChanges(before: Picture, after: Picture): readonly PartChange[] {
         after: newPart && describeChangedPart(after, list, newPart, oldPart),
       };
       if (!oldPart || !newPart) return [{ parts: newPart ? [id] : [], ...descriptions }];
-      if (list === 'zones' && differsOnlyIn('nodes', oldPart, newPart))
+      if (list === 'zones' && differsOnlyIn('nodes', oldPart, newPart)) {
         return [{ parts: findAddedNodes(oldPart, newPart), ...descriptions }];
+      }
       if (!isTableOrLogs(after) || !differsOnlyIn('cells', oldPart, newPart)) return [{ parts: [id], ...descriptions }];
       const changedIndexes = findChangedCells(oldPart, newPart);
       const getCellId = (index: number): string => `${id}.${after.columns?.[index]?.id ?? index + 1}`;

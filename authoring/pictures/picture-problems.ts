@@ -52,8 +52,9 @@ function findOwnAndInheritedProblems(steps: readonly Step[], step: Step): Pictur
   const isInPixels = !isStructuredPicture(openingPicture);
   // Stop here if the base picture is missing, or else every part that this picture changes would be reported as missing
   // too.
-  if (hasMissingBase(steps, step))
+  if (hasMissingBase(steps, step)) {
     return { ...NO_PROBLEMS, errors: findBaseErrors(steps, step), isInPixels, canBeDrawn: false };
+  }
   const initialState = salvagePicture(openingPicture);
   if (!initialState) return { ...NO_PROBLEMS, errors: findBaseErrors(steps, step), canBeDrawn: false };
   const laterStates = listPictureStates(initialState, step).filter((state) => state !== initialState);

@@ -47,8 +47,9 @@ function searchFigure(claim: FigureClaim): FigureResult {
 
 /** Returns any errors in a figure's stored result. It only replays runs, and doesn't search. */
 export function checkFigureResult(claim: FigureClaim, result: FigureResult | undefined): readonly string[] {
-  if (result?.fingerprint !== computeClaimFingerprint(claim))
+  if (result?.fingerprint !== computeClaimFingerprint(claim)) {
     return ['the figure or its protocol has changed since the search'];
+  }
   if (result.kind === 'unknown') return ['the search gave up, so ask a smaller question'];
   if (result.kind === 'holds') {
     return claim.simulation.breaks === undefined

@@ -41,23 +41,26 @@ export const solveMoveStep = memoiseByObject((ask: StepActionOf<'move'>): Result
   const openingPath = resolveOpeningPath(game, ask);
   const state = lastState(replayAll(game.system, openingPath).replay);
   const unplayableMove = ask.start?.[openingPath.length];
-  if (unplayableMove !== undefined)
+  if (unplayableMove !== undefined) {
     return failed(`“${unplayableMove}” cannot be done here; what can: ${describePossibleMoves(game, state)}`);
+  }
   const [conditionError] = findConditionErrors(ask.goal, game, state);
   if (conditionError !== undefined) return failed(conditionError);
   const isGoal = compileCondition(ask.goal, game);
   if (isGoal(state)) return failed('the goal is reached before the reader has moved');
   const allPaths = enumeratePaths(game, isGoal, { state, moves: [] }, ask.moves);
-  if (allPaths.length > MAX_PATHS)
+  if (allPaths.length > MAX_PATHS) {
     return failed(`there are more than ${MAX_PATHS} ways, so give the reader fewer moves`);
+  }
   const winningPaths = allPaths.filter((played) => isGoal(played.state));
   // If two solutions are equally short, prefer the one that involves fewer nodes, because it's easier to follow.
   const [shortest] = winningPaths.toSorted(
     (a, b) =>
       a.moves.length - b.moves.length || countReceivers(game, openingPath, a) - countReceivers(game, openingPath, b),
   );
-  if (!shortest)
+  if (!shortest) {
     return failed(`no way reaches the goal in time; the first moves: ${describePossibleMoves(game, state)}`);
+  }
   const losingPath = allPaths.find((played) => !isGoal(played.state));
   if (!losingPath) return failed('every way reaches the goal, so the reader decides nothing');
   const path = [...openingPath, ...shortest.moves.map(({ index }) => index)];
@@ -133,8 +136,9 @@ function enumeratePaths(
     }));
   };
   let paths: readonly PlayedPath[] = [initialPath];
-  for (let moveCount = 0; moveCount < maxMoves && paths.length <= MAX_PATHS; moveCount++)
+  for (let moveCount = 0; moveCount < maxMoves && paths.length <= MAX_PATHS; moveCount++) {
     paths = paths.flatMap(extendPath);
+  }
   return paths;
 }
 

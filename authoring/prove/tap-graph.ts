@@ -77,8 +77,9 @@ export function findPossiblyWinnableNodes({ nodes }: TapGraph): ReadonlySet<TapN
   const winnableNodes = new Set(nodes.filter(({ isGoal, next }) => isGoal || !next));
   for (let previousSize = 0; previousSize !== winnableNodes.size;) {
     previousSize = winnableNodes.size;
-    for (const node of nodes.toReversed())
+    for (const node of nodes.toReversed()) {
       if (node.next?.some((child) => winnableNodes.has(child))) winnableNodes.add(node);
+    }
   }
   return winnableNodes;
 }

@@ -42,8 +42,9 @@ export function computeExactMetrics(queue: QueueParameters): QueueMetrics | unde
 /** Returns the proportion of requests that find every worker busy, when requests are rejected instead of queued. */
 function computeErlangB(workers: number, load: number): number {
   let probability = 1;
-  for (let workerCount = 1; workerCount <= workers; workerCount++)
+  for (let workerCount = 1; workerCount <= workers; workerCount++) {
     probability = (load * probability) / (workerCount + load * probability);
+  }
   return probability;
 }
 

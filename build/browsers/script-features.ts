@@ -40,7 +40,7 @@ const interfaceByGlobal: Readonly<Record<string, string>> = {
 
 const BUILT_IN_ADVICE =
   'Use something older, or test for it in the same file (with typeof, in or ?.), or import a fallback in ' +
-  'src/device/fallbacks/fallbacks.ts and list it under `fallbacks` in build/browsers/oldest-browsers.ts.';
+  'src/device/fallbacks/fallbacks.ts and list it under `polyfilledFeatures` in build/browsers/oldest-browsers.ts.';
 
 /**
  * Pass all the modules in a bundle together, because a name that any of them declares isn't treated as a browser API.
@@ -157,8 +157,9 @@ function findBrowserLackingMethod(name: string): string | undefined {
     for (const owner of [...Object.values(javascript.builtins ?? {}), ...Object.values(api)]) {
       for (const [key, feature] of Object.entries(owner)) {
         const member = key.replace(/_static$/, '');
-        if (!lackingBrowserByMethod.has(member) || lackingBrowserByMethod.get(member) !== undefined)
+        if (!lackingBrowserByMethod.has(member) || lackingBrowserByMethod.get(member) !== undefined) {
           lackingBrowserByMethod.set(member, findUnsupportedBrowser(feature, 'script'));
+        }
       }
     }
   }

@@ -30,8 +30,9 @@ function StepPreview({ services, content, section, step, answer }: StepPreviewPr
     const lessonModel = createLessonModel(services, content, section);
     // Loading would restore the visit saved by another preview of this step. Only written answers need a loaded model.
     if (!hasStepVerdict(step)) void lessonModel.load('');
-    if (answer && step.ask)
+    if (answer && step.ask) {
       lessonModel.answerStep(step, answer, !getActionRules(step.ask).marking?.hasOneTry?.(step.ask));
+    }
     return lessonModel;
   }, []);
   return (

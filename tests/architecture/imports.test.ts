@@ -29,16 +29,18 @@ const findOptionalFeature = (file: string): string | undefined =>
 function findViolation({ from, to, isType }: Omit<ImportEdge, 'isDynamic'>): string | null {
   const fromFolder = findRuleFolder(from)!;
   const toFolder = findRuleFolder(to);
-  if (findScreenName(from) && findScreenName(to) && findScreenName(from) !== findScreenName(to))
+  if (findScreenName(from) && findScreenName(to) && findScreenName(from) !== findScreenName(to)) {
     return 'a screen imports no other screen';
+  }
   const feature = findOptionalFeature(to);
   if (feature !== undefined && feature !== findOptionalFeature(from) && fromFolder !== 'authoring') {
     const { entry } = optionalFeatureRules[feature]!;
     const isRoute = from === ROUTES_PATH && to.endsWith('-screen.tsx');
     if (to !== entry && !isRoute) return `${feature} is reached only through the routes and ${entry}`;
   }
-  if (toFolder === fromFolder || to.startsWith('virtual:') || (to.startsWith('node:') && fromFolder === 'authoring'))
+  if (toFolder === fromFolder || to.startsWith('virtual:') || (to.startsWith('node:') && fromFolder === 'authoring')) {
     return null;
+  }
   const { imports: allowedFolders, importsTypes = [] } = folderRules[fromFolder]!;
   if (toFolder !== undefined) {
     return allowedFolders.includes(toFolder) || (isType && importsTypes.includes(toFolder))

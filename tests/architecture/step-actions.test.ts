@@ -13,8 +13,9 @@ const imports = ['src', 'authoring', 'build', 'tests/e2e/support'].flatMap((fold
 function listEagerImports(...entries: readonly string[]): readonly string[] {
   const loadedFiles = new Set(entries);
   for (const file of loadedFiles) {
-    for (const { from, to, isType, isDynamic } of imports)
+    for (const { from, to, isType, isDynamic } of imports) {
       if (from === file && !isType && !isDynamic) loadedFiles.add(to);
+    }
   }
   return [...loadedFiles];
 }

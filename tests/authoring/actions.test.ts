@@ -17,14 +17,14 @@ describe.each(sampleAsks)('the action $kind', (sample) => {
   test('has a sample that passes the schema and the content check', () => {
     expect(
       stepSchema.safeParse(buildSampleStep(sample)).error?.issues,
-      `mend the sample in ${sourcePath}`,
+      `fix the sample in ${sourcePath}`,
     ).toBeUndefined();
     const issues = lintFixtureAfter(withSampleStep(sample)).filter((issue) => issue.includes('steps['));
-    expect(issues, `mend the sample or the checks in ${sourcePath}`).toEqual([]);
+    expect(issues, `fix the sample or the checks in ${sourcePath}`).toEqual([]);
   });
 
   test('has wrong answers if and only if it is a marked action', () => {
-    expect(getActionAuthoring(sample).wrongAnswers !== null, `mend wrongAnswers in ${sourcePath}`).toBe(
+    expect(getActionAuthoring(sample).wrongAnswers !== null, `fix wrongAnswers in ${sourcePath}`).toBe(
       getActionRules(sample).marking !== null,
     );
   });
@@ -35,7 +35,7 @@ describe.each(sampleAsks)('the action $kind', (sample) => {
       [{ ...section, guess: undefined, screens: [], steps: [buildSampleStep(sample)] }],
       module,
     );
-    expect(actionSeconds, `mend seconds in ${sourcePath}`).toBeGreaterThan(0);
+    expect(actionSeconds, `fix seconds in ${sourcePath}`).toBeGreaterThan(0);
     expect(questionWords).toBeGreaterThan(0);
   });
 
@@ -66,6 +66,6 @@ describe.each(markedSampleAsks)('the marked action $kind', async (sample) => {
   });
 
   test('describes its correct answer with closing punctuation', () => {
-    expect(describeStepAnswer(ask), `mend told in ${sourcePath}`).toMatch(/\w.*[.?]”?$/);
+    expect(describeStepAnswer(ask), `fix describe in ${sourcePath}`).toMatch(/\w.*[.?]”?$/);
   });
 });

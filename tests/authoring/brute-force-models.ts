@@ -133,8 +133,9 @@ function hasValidOrder(
     if (
       nextRegisters === undefined ||
       remaining.some((otherAccess) => otherAccess !== access && precedes(otherAccess, access))
-    )
+    ) {
       return false;
+    }
     return hasValidOrder(
       remaining.filter((otherAccess) => otherAccess !== access),
       precedes,
@@ -158,8 +159,9 @@ function isSerializable(accesses: readonly RegisterAccess[], mustRespectRealTime
   const canSerialise = (remaining: readonly string[], registers: RegisterValues): boolean =>
     remaining.length === 0 ||
     remaining.some((name) => {
-      if (mustRespectRealTime && remaining.some((otherName) => otherName !== name && endsBefore(otherName, name)))
+      if (mustRespectRealTime && remaining.some((otherName) => otherName !== name && endsBefore(otherName, name))) {
         return false;
+      }
       const nextRegisters = getTransactionAccesses(name).reduce<RegisterValues | undefined>(
         (state, access) => state && applyAccess(access, state),
         registers,

@@ -26,8 +26,9 @@ test('every figure’s question has a result, and no proof is vacuous or contrad
 
 test('the answers shipped with the app match the stored results', () => {
   const expectedAnswers = buildStoredAnswers(claims, results);
-  for (const { key, simulation } of claims)
+  for (const { key, simulation } of claims) {
     expect(findStoredAnswer(simulation), FIX_HINT).toEqual(expectedAnswers[key]);
+  }
 });
 
 const provenClaim = claims.find(({ key, entry }) => entry.id === 'raft' && results[key]?.kind === 'holds')!;

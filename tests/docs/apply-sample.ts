@@ -28,8 +28,9 @@ export function applyDiff(original: string, diff: string): string {
     const oldText = joinLinesExcept('+');
     const newText = joinLinesExcept('-');
     const matchCount = source.split(oldText).length - 1;
-    if (matchCount !== 1)
+    if (matchCount !== 1) {
       throw new Error(`These lines are in the file ${matchCount} times instead of once:\n${oldText}`);
+    }
     return source.replace(oldText, () => newText);
   }, original);
 }

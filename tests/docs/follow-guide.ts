@@ -50,8 +50,9 @@ function removeAdditions(repoCopy: string): void {
   for (const [file, json] of course.writtenFiles) {
     const pinnedJson = file === course.ledger.file ? getLedgerWithoutAdditions(course) : filterPinnedJson(json);
     if (pinnedJson === null) rmSync(join(repoCopy, file));
-    else if (!isDeepStrictEqual(pinnedJson, json))
+    else if (!isDeepStrictEqual(pinnedJson, json)) {
       writeContentFile(join(repoCopy, file), JSON.stringify(pinnedJson, null, 2));
+    }
   }
 }
 
@@ -84,8 +85,9 @@ async function followBlock(repoCopy: string, block: CodeBlock, previousOutput: s
   applySample(repoCopy, block);
   const lines = block.text.trimEnd().split('\n');
   if (block.language === 'text') {
-    for (const line of lines)
+    for (const line of lines) {
       if (line.trim() !== '…') expect(previousOutput, 'what the commands print').toContain(line);
+    }
   }
   if (block.language !== 'sh') return '';
   const outputs = [];

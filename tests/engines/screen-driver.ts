@@ -69,8 +69,9 @@ export function createScreenDriver(getBrowser: () => EngineBrowser): ScreenDrive
     },
     tapAny: async (selector) => {
       const elementExpression = `document.querySelector(${JSON.stringify(selector)})`;
-      if (await evaluate<boolean>(`${elementExpression} !== null`))
+      if (await evaluate<boolean>(`${elementExpression} !== null`)) {
         await getBrowser().tap(buildTapTarget(elementExpression));
+      }
     },
     has,
     isDisabled: async (name) => {

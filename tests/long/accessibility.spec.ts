@@ -54,7 +54,7 @@ const getSceneRoute = ({ path }: ScreenshotScene): string =>
 
 for (const [scene, details] of tagWalkCases(scenes, (candidate) => [getSceneRoute(candidate)])) {
   test(
-    `axe finds no violations in ${scene.name}, and it does not scroll sideways`,
+    `axe finds no violations in ${scene.name}, and it doesn’t scroll horizontally`,
     details,
     async ({ browser, site }) => {
       await withOpenScene(await createStudio(browser, site), scene, async (page) => {

@@ -49,7 +49,7 @@ async function startCheckInOldRelease(phone: Page): Promise<readonly Item[]> {
 }
 
 test(
-  `${EXTRA_STEPS_RELEASE} agrees on a pass with eight, shows no failure for a left attempt, and its own result counts`,
+  `${EXTRA_STEPS_RELEASE} accepts a synced pass of 8, shows no failure for an abandoned attempt, and keeps its own result`,
   olderReleasesTag,
   async ({ newDevice, code }) => {
     const phone = await newDevice(EXTRA_STEPS_RELEASE);

@@ -49,8 +49,9 @@ test('a learner who never misses still gets drills and quiz questions in the two
   const services = { ...learner.services, newSeed: () => 1 };
   const askedQuestions: { day: number; kind: string }[] = [];
   for (let day = 0; day < 90; day++) {
-    for (const { kind } of await loadNewQuestion(services, await readReview(services)))
+    for (const { kind } of await loadNewQuestion(services, await readReview(services))) {
       askedQuestions.push({ day, kind });
+    }
     await learner.finishDay(undefined, 10);
     learner.wait(1);
   }

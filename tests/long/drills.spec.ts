@@ -15,7 +15,7 @@ import { studiedMorning } from '../e2e/support/studied-weeks.ts';
 test.use({ serviceWorkers: 'block' });
 
 for (const module of sampleCases(['5.1', '5.2', '5.3'], 1)) {
-  test(`check ${module} can be passed with its drills, which a backup takes to another device`, async ({
+  test(`check ${module} can be passed with its drills, and a backup carries them to another device`, async ({
     page,
     browser,
     site,

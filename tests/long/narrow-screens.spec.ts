@@ -9,7 +9,7 @@ import { listContentKeys, tagWalkCases } from '../e2e/support/walk.ts';
 test.use({ viewport: { width: 320, height: 568 } });
 
 for (const [{ id, name }, details] of tagWalkCases(readConceptPages().concepts, listContentKeys)) {
-  test(`the concept ${id} does not scroll sideways`, details, async ({ page }) => {
+  test(`the concept ${id} doesn’t scroll horizontally`, details, async ({ page }) => {
     await open(page, `concepts/${id}/`);
     await expect(page.getByRole('heading', { level: 1, name, exact: true })).toBeVisible();
     await page.evaluate(() => document.querySelectorAll('details').forEach((disclosure) => (disclosure.open = true)));
@@ -21,7 +21,7 @@ for (const [{ id }, details] of tagWalkCases(recordedRuns, (run) => [
   run.system,
   ...[run, ...run.steps].flatMap(listContentKeys),
 ])) {
-  test(`the recorded run ${id} does not scroll sideways`, details, async ({ page }) => {
+  test(`the recorded run ${id} doesn’t scroll horizontally`, details, async ({ page }) => {
     await open(page, `learn/records/${id}/`);
     await expect(page.getByText(/^Seen on /).first()).toBeVisible();
     expect(await findHorizontalOverflow(page)).toEqual([]);

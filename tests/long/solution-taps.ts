@@ -11,8 +11,9 @@ import { createGameSync } from '#authoring/loaded-protocols.ts';
 function findShortestPath(game: Game, round: ProvenRound): readonly number[] {
   const { goal, truth } = round;
   const openingPath = resolveOpeningPath(game, round);
-  if (truth.kind === 'possible' && openingPath.every((index, position) => truth.path[position] === index))
+  if (truth.kind === 'possible' && openingPath.every((index, position) => truth.path[position] === index)) {
     return truth.path;
+  }
   const init = () => lastState(replayAll(game.system, openingPath).replay);
   const gameAfterOpening = { ...game, system: { ...game.system, init }, searchSystem: { ...game.searchSystem, init } };
   const { proof } = proveRound(gameAfterOpening, { goal, traps: [] }, { limit: MAX_PROOF_STATES });

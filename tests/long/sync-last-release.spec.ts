@@ -248,7 +248,7 @@ test(
 
 for (const release of releasesWithSteps) {
   test(
-    `${release} exchanges pictures and all that its backup holds, and calls nothing damaged`,
+    `${release} syncs images and everything in its backup, and reports nothing as damaged`,
     getTestDetails(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
@@ -278,7 +278,7 @@ for (const release of releasesWithSteps) {
 
 for (const release of releasesWithSteps) {
   test(
-    `${release} follows a place at the cards, and passes on extra steps, places in a text and a finished first half`,
+    `${release} resumes at a section’s cards, and preserves extra steps, article positions and a finished first half`,
     getTestDetails(release),
     async ({ page: laptop, newDevice, code }) => {
       const phone = await newDevice(release);
@@ -354,7 +354,7 @@ test(
   },
 );
 
-test(`${LAST_RELEASE} keeps a deadline’s weekdays and a day of cramming, and passes them on`, async ({
+test(`${LAST_RELEASE} preserves a deadline’s weekdays and a day of cramming, and syncs them back`, async ({
   page: laptop,
   newDevice,
   code,

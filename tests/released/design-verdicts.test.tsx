@@ -78,9 +78,9 @@ function expectCounts(
   const minFaults = Math.min(...counts.map((count) => count ?? Infinity));
   const badgeFaults =
     badge === 'Not found' ? Infinity : Number(/\d/.exec(badge) ?? 0) + Number(badge.includes('zone +'));
-  if (badge === 'At risk')
+  if (badge === 'At risk') {
     expect(queryTexts(`#risk-${id} .quiet`).join()).toMatch(faultCountPatterns[minFaults] ?? /^Not found/);
-  else expect(badgeFaults).toBe(minFaults);
+  } else expect(badgeFaults).toBe(minFaults);
   const outsideFaults = releasedVerdict.outsideCounts[id];
   if (outsideFaults !== undefined) expect(badge).toMatch(minFaults > 1 ? /^At risk$/ : /^Yes/);
   const labels = [...queryTexts(`#risk-${id} strong`), ...queryTexts('h4').filter((text) => text.startsWith(title))];

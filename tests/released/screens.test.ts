@@ -159,8 +159,9 @@ describe.each(['ac334263', '25a6339a', '46c97dbb', 'ca97bc10', '5a639497', '7d2b
 
     test('a link to any step resolves to its section, or to exactly one other section', async () => {
       const lostLinks: string[] = [];
-      for (const { section, id } of steps)
+      for (const { section, id } of steps) {
         if (!(await canResolveBlock(section, id))) lostLinks.push(`${section.id}#${id}`);
+      }
       expect(lostLinks).toEqual([]);
     });
 

@@ -104,8 +104,9 @@ test('only the design pages load the design models at startup, and no model’s 
 test('the import worker shares the large parsers with the pages, and loads nothing that starts the app', () => {
   const workerChunk = site.precache.find(({ file }) => file.includes('import-worker-'))?.file ?? '';
   const loadedChunks = new Set([workerChunk]);
-  for (const file of loadedChunks)
+  for (const file of loadedChunks) {
     for (const importedChunk of site.importsOf(file).static) loadedChunks.add(importedChunk);
+  }
   expect([...loadedChunks].join()).toContain('assets/markdown-it-');
   expect([...loadedChunks].filter((file) => /assets\/(shell|review|today)-/.test(file))).toEqual([]);
 });

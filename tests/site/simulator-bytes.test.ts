@@ -64,8 +64,9 @@ function collectReachableChunks(
   if (visitedChunks.has(chunk)) return visitedChunks;
   visitedChunks.add(chunk);
   const { static: staticImports, dynamic: dynamicImports } = site.importsOf(chunk);
-  for (const importedChunk of [...staticImports, ...dynamicImports])
+  for (const importedChunk of [...staticImports, ...dynamicImports]) {
     collectReachableChunks(site, importedChunk, visitedChunks);
+  }
   return visitedChunks;
 }
 

@@ -83,8 +83,9 @@ export function findCausalViolation(operations: readonly CausalOp[]): CausalViol
         candidate.key !== key ||
         candidateIndex === from ||
         !isBefore(candidateIndex, index)
-      )
+      ) {
         return false;
+      }
       return from === null || isBefore(from, candidateIndex);
     });
     if (write >= 0) {

@@ -28,8 +28,9 @@ function snapshotProperties(owner: object): () => void {
     listPropertyNames(owner).map((name) => [name, Object.getOwnPropertyDescriptor(owner, name)!]),
   );
   return () => {
-    for (const name of listPropertyNames(owner))
+    for (const name of listPropertyNames(owner)) {
       if (!originalDescriptors.has(name)) Reflect.deleteProperty(owner, name);
+    }
     for (const [name, original] of originalDescriptors) {
       const current = Object.getOwnPropertyDescriptor(owner, name);
       const isSame = current !== undefined && Object.is(current.value, original.value) && current.get === original.get;

@@ -71,8 +71,9 @@ async function prepareBaselineWrite(): Promise<{ records: number; write: () => P
   openRequest.addEventListener('upgradeneeded', () => {
     for (const [storeIndex, store] of stores.entries()) {
       const newStore = openRequest.result.createObjectStore(store.name, { keyPath: store.keyPath });
-      for (const { name, keyPath, multiEntry } of indexes[storeIndex] ?? [])
+      for (const { name, keyPath, multiEntry } of indexes[storeIndex] ?? []) {
         newStore.createIndex(name, keyPath, { multiEntry });
+      }
     }
   });
   const baselineDatabase = await awaitRequest(openRequest);

@@ -49,8 +49,9 @@ const studyHalfway: StudyFunction = async (learner, course) => {
     by: 'moves',
   } as const;
   for (const { id: puzzle, rounds } of (await course.content.puzzles()).puzzles.slice(0, 3)) {
-    for (const { id: round } of rounds)
+    for (const { id: round } of rounds) {
       await learner.append({ ...solvedEventFields, puzzle, round, isClean: true, cards: [] });
+    }
   }
   await learner.append({ kind: 'promptAnswered', prompt: outagePromptKey('github-2018'), choice: '1', isRight: true });
 };

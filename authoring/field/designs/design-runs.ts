@@ -36,16 +36,18 @@ async function playCase<Move>(
   const moves = loadOrPredictMoves(model, id, designCase);
 
   const observationBefore = await playPass(recorder, adapter, settings, moves, question);
-  if (!observationBefore.isHarmed)
+  if (!observationBefore.isHarmed) {
     throw new Error(`The model predicts the harm ${question}. The servers show: ${observationBefore.text}`);
+  }
   recorder.fact('harm', observationBefore.text);
 
   await recorder.endServers();
   const changeDescription = designCase.changeInWords ?? describeChange(model, settings, changedSettings);
   recorder.event('operator', `starts again with ${changeDescription}, and the same steps follow`);
   const observationAfter = await playPass(recorder, adapter, changedSettings, moves, question);
-  if (observationAfter.isHarmed)
+  if (observationAfter.isHarmed) {
     throw new Error(`The change, ${changeDescription}, does not help: ${observationAfter.text}`);
+  }
   recorder.fact('after-change', `With ${changeDescription}, the same steps end differently. ${observationAfter.text}`);
 
   recorder.design({
@@ -78,8 +80,9 @@ function loadOrPredictMoves(model: DesignModel, id: string, designCase: DesignCa
     savedMoves &&
     countFaultsInReplay(model, requireExplicitSettings(model, designCase.settings), designCase.question, savedMoves) !==
       null
-  )
+  ) {
     return savedMoves;
+  }
   return predictCounterexample(model, designCase).steps.map(({ move }) => JSON.stringify(move));
 }
 

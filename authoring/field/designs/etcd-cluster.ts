@@ -65,8 +65,9 @@ export class LiveEtcd implements LiveCluster<Move> {
         return this.#destroy(member);
       case 'lostZone':
         this.#recorder.event('Zone 1', 'is lost, which we imitate by killing its members');
-        for (const [nodeIndex, zone] of this.#config.zones.entries())
+        for (const [nodeIndex, zone] of this.#config.zones.entries()) {
           if (zone === 0) await this.#kill(this.#member(nodeIndex));
+        }
         return;
       case 'return':
         return this.#restart(member);
@@ -191,8 +192,9 @@ export class LiveEtcd implements LiveCluster<Move> {
     };
     await this.#get(leader, true);
     const command = this.#config.retry === 'guarded' ? GUARDED_PUT_COMMAND : 'etcdctl put x 2';
-    if ((await this.#recorder.type('client', command, { at: leaderViaProxy })).ok)
+    if ((await this.#recorder.type('client', command, { at: leaderViaProxy })).ok) {
       throw new Error('The answer was not lost.');
+    }
   }
 
   async #repeat(member: Member): Promise<void> {

@@ -64,8 +64,9 @@ export async function startPatroniServers(
       const newPrimary = await waitFor(
         'Patroni to promote a standby',
         async () => {
-          for (const standby of standbys)
+          for (const standby of standbys) {
             if ((await postgres.query(standby, 'select pg_is_in_recovery()')) === 'f') return standby;
+          }
           return null;
         },
         { ...WAIT_OPTIONS, timeoutMs: FAILOVER_TIMEOUT_MS },

@@ -40,8 +40,9 @@ export const postgresqlAdapter: DesignAdapter<Move> = {
       await postgres.until(server, READ_SQL, '0');
       await postgres.query(server, 'checkpoint');
       const walEnd = await postgres.query(primary, 'select pg_current_wal_flush_lsn()');
-      for (const standby of standbys)
+      for (const standby of standbys) {
         await postgres.until(standby, `select pg_last_wal_replay_lsn() >= '${walEnd}'`, 't');
+      }
     }
     return new LivePostgres(recorder, postgres, config, cluster);
   },
@@ -177,8 +178,9 @@ class LivePostgres implements LiveCluster<Move> {
     const senders = await this.#sql.query(server, 'select application_name, pid from pg_stat_replication');
     for (const [, name = '', pid] of senders.matchAll(/^(\w)\|(\d+)$/gm)) this.#senders.set(name, Number(pid));
     for (const pid of this.#senders.values()) process.kill(pid, 'SIGSTOP');
-    if (this.#senders.size > 0)
+    if (this.#senders.size > 0) {
       this.#recorder.event(server.name, 'has its WAL senders paused, to imitate replication lag');
+    }
   }
 
   /** The bulk load is rolled back, so it doesn't wait for any standby, and none of it is acknowledged to a client. */

@@ -88,8 +88,9 @@ export async function startServersWithoutPatroni(
     { fsync: 'on', synchronous_commit: config.commit, synchronous_standby_names: standbyNames },
     firstPrimary,
   );
-  for (const standby of firstStandbys)
+  for (const standby of firstStandbys) {
     await postgres.startCopy(standby, await openReplicationLink(standby, firstPrimary));
+  }
   await postgres.until(
     firstPrimary,
     `select count(*) from pg_stat_replication where state = 'streaming'`,

@@ -35,8 +35,9 @@ export const redisRuns: RunScripts = {
     const acquireLock = async (who: string, lockValue: string, targets: readonly RedisServer[]): Promise<number> => {
       let grantCount = 0;
       for (const server of targets) {
-        if ((await recorder.type(who, `redis-cli SET lock ${lockValue} NX PX 30000`, { at: server })).output === 'OK')
+        if ((await recorder.type(who, `redis-cli SET lock ${lockValue} NX PX 30000`, { at: server })).output === 'OK') {
           grantCount += 1;
+        }
       }
       return grantCount;
     };

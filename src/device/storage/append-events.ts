@@ -60,10 +60,11 @@ export async function appendEvents(
     for (const [index, slice] of splitIntoChunks(sortedEntries, ROWS_PER_SLICE).entries()) {
       onProgress?.((index * ROWS_PER_SLICE) / eventsBySubject.size);
       if (isBulk) await updateSortedRows(transaction, slice, memoryModel);
-      else
+      else {
         await requestEach(slice, ([subject, subjectEvents]) =>
           updateRow(transaction, subject, subjectEvents, memoryModel),
         );
+      }
     }
     await transaction.objectStore('meta').put({ ...head, ...logEnd, events: head.events + events.length }, 'head');
     return ok({ events: events.slice(corrections.length), kinds: collectSubjectKinds(eventsBySubject.keys()) });

@@ -77,8 +77,9 @@ export function parseBackupHeader(
 ): Result<BackupHeaderInfo, BackupFileError> {
   if (eventLines.length > MAX_LOG_EVENTS) return failed({ kind: 'too-many-events' });
   const header = tryParseHeader(firstLine);
-  if (header !== null && (isLegacyHeader(header) || hasValidDigest(header)))
+  if (header !== null && (isLegacyHeader(header) || hasValidDigest(header))) {
     return checkVersion(header) ?? toHeaderInfo(header);
+  }
   // A damaged header is still usable if it contains the checksum of any event line, because that shows that it belongs
   // to this file.
   const checksums = findChecksums(firstLine);

@@ -86,8 +86,9 @@ export async function openDatabase(
   if (!openResult.ok || openResult.value.version === databaseVersion) return openResult;
   const existingVersion = openResult.value.version;
   openResult.value.close();
-  if (existingVersion > databaseVersion)
+  if (existingVersion > databaseVersion) {
     return failed({ kind: 'newer', found: existingVersion, known: databaseVersion });
+  }
   const oldSchema = Math.floor(existingVersion / PROJECTIONS_PER_SCHEMA);
   // If there was no database, the browser has just created an empty one with version 1.
   if (oldSchema === 0) {

@@ -263,8 +263,9 @@ export function validateEvent(value: unknown): Result<LogEvent, string> {
   if (!parseResult.success) return failed(describeEventIssues(value, parseResult.error.issues));
   const { id, device, seq, at, tick } = event;
   const idParts = parseEventId(id);
-  if (idParts?.device !== device || idParts.seq !== seq)
+  if (idParts?.device !== device || idParts.seq !== seq) {
     return failed(describeInvalidField(event, 'id', 'cannot be read'));
+  }
   if (tick < at || tick > getMaxTick(at)) return failed(describeInvalidField(event, 'tick', 'is impossible'));
   return ok(event);
 }

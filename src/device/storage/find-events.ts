@@ -16,8 +16,9 @@ export async function findEvents(
     targetCount <= MAX_RECENT_EVENTS ? await findRecentEvents(connection, isMatch, targetCount) : [];
   if (recentMatches.length >= targetCount) return recentMatches;
   const matches: LogEvent[] = [];
-  for await (const slice of readLogInSlices(connection))
+  for await (const slice of readLogInSlices(connection)) {
     for (const event of slice) if (isMatch(event)) matches.push(event);
+  }
   return matches;
 }
 

@@ -60,8 +60,9 @@ export function writeMany<Value>(
   for (const [index, value] of values.entries()) {
     const pendingRequest = makeRequest(value);
     const writtenCount = index + 1;
-    if (writtenCount % WRITES_PER_PROGRESS_REPORT === 0)
+    if (writtenCount % WRITES_PER_PROGRESS_REPORT === 0) {
       pendingRequest.addEventListener('success', () => onWritten(writtenCount));
+    }
   }
 }
 

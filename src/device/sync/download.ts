@@ -118,8 +118,9 @@ async function mergeFiles(
   // If two files disagree about an event, the first file wins.
   const eventsById = new Map<string, LogEvent>();
   for (const { events } of batch) {
-    for (const event of events)
+    for (const event of events) {
       if (!idsInLog.has(event.id) && !eventsById.has(event.id)) eventsById.set(event.id, event);
+    }
   }
   while (eventsById.size > 0) {
     onProgress({ step: 'merge', fraction: 0 });

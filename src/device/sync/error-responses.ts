@@ -58,8 +58,9 @@ function classifyRepositoryError(response: HttpResponse, message: string, nowMs:
   const isRateLimited = headers.get('x-ratelimit-remaining') === '0' || headers.has('retry-after');
   if (status === 403 && (isRateLimited || /rate limit/i.test(message))) return toRateLimitError(response, nowMs);
   if (status === 423 || (status === 403 && /was archived/i.test(message))) return { kind: 'archived' };
-  if ([403, 409, 422].includes(status) && PROTECTED_BRANCH_PATTERN.test(decodeResponseText(response)))
+  if ([403, 409, 422].includes(status) && PROTECTED_BRANCH_PATTERN.test(decodeResponseText(response))) {
     return { kind: 'protected-branch' };
+  }
   return [404, 422].includes(status) && WRITE_CONFLICT_PATTERN.test(message) ? { kind: 'busy', status } : undefined;
 }
 

@@ -72,8 +72,9 @@ export function openRepository(
           files.push({ name, version: sha, bytes: size });
         }
       }
-      if (entryCount > MAX_REMOTE_FILES || (truncated && totalCount === undefined))
+      if (entryCount > MAX_REMOTE_FILES || (truncated && totalCount === undefined)) {
         return failed({ kind: 'too-large' });
+      }
       if (entryCount >= (totalCount ?? 0) || entries.length === 0) return ok(files);
     }
   }

@@ -43,8 +43,9 @@ const toChunkedStream = (bytes: Bytes): ReadableStream<Bytes> =>
   new ReadableStream({
     start: (controller) => {
       // Use small chunks, so that decompression can stop at the size limit before it runs out of memory.
-      for (let offset = 0; offset < bytes.length; offset += 16_384)
+      for (let offset = 0; offset < bytes.length; offset += 16_384) {
         controller.enqueue(bytes.subarray(offset, offset + 16_384));
+      }
       controller.close();
     },
   });
@@ -66,8 +67,9 @@ export async function decrypt(
   file: Bytes,
 ): Promise<Result<Bytes, UnsealError>> {
   const formatVersion = file[magic.length] ?? 0;
-  if (new TextDecoder().decode(file.subarray(0, magic.length)) !== magic || formatVersion < FORMAT_VERSION)
+  if (new TextDecoder().decode(file.subarray(0, magic.length)) !== magic || formatVersion < FORMAT_VERSION) {
     return failed('damaged');
+  }
   if (formatVersion > FORMAT_VERSION) return failed('newer-format');
   const nonce = file.slice(NONCE_OFFSET, CIPHERTEXT_OFFSET);
   return crypto.subtle.decrypt(buildCipherParams(name, nonce), secret, file.subarray(CIPHERTEXT_OFFSET)).then(

@@ -55,8 +55,9 @@ export async function* searchProtocol(
   if (loadProtocol === undefined) return { kind: 'failed', why: `There is no protocol “${protocol}”.` };
   const entry = await loadProtocol();
   const exampleResult = buildExample(entry, variation);
-  if (!exampleResult.ok)
+  if (!exampleResult.ok) {
     return { kind: 'failed', why: `${entry.name}: ${describeVariationError(exampleResult.error)}.` };
+  }
   const answer = yield* searchWithShownFaults(exampleResult.value, limit, shownMoves, sliceSize);
   const missing = entry.brokenRules[variation.broken ?? ''];
   return answer.kind === 'found' && missing !== undefined ? { ...answer, missing } : answer;

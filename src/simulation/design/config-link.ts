@@ -31,8 +31,9 @@ export function parseConfigFragment(model: DesignModel, fragment: string): Resul
   if (params === null) return failed(DAMAGED_LINK_MESSAGE);
   const { v: version = '', without, ...requestedSettings } = params;
   if (!/^[1-9]\d*$/.test(version)) return failed(DAMAGED_LINK_MESSAGE);
-  if (Number(version) > LINK_VERSION)
+  if (Number(version) > LINK_VERSION) {
     return failed('This link comes from a newer version of the app. Update it first.');
+  }
   const ruledOutNames = without?.split(',') ?? [];
   const ruledOut = faultKinds.filter((kind) => ruledOutNames.includes(kind));
   if (ruledOut.length !== ruledOutNames.length) return failed(DAMAGED_LINK_MESSAGE);

@@ -84,8 +84,9 @@ function listPlacements(serverCount: number, isFirstSpecial: boolean): readonly 
   for (let firstCount = serverCount; firstCount >= 1; firstCount--) {
     for (let secondCount = serverCount - firstCount; secondCount >= 0; secondCount--) {
       const thirdCount = serverCount - firstCount - secondCount;
-      if (thirdCount <= secondCount && (isFirstSpecial || secondCount <= firstCount))
+      if (thirdCount <= secondCount && (isFirstSpecial || secondCount <= firstCount)) {
         placements.push([firstCount, secondCount, thirdCount].filter(Boolean));
+      }
     }
   }
   return placements.sort((a, b) => a.length - b.length);

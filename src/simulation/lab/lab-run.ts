@@ -114,8 +114,9 @@ export function createLabRun(
       moveCount++;
       const { event, replacesLast } = narrate(previousWorld, timedMove, isManual);
       if (replacesLast) history.push({ ...(history.pop() as RunHistoryEntry), event: null });
-      else if (event)
+      else if (event) {
         for (const kind of [event.kind, undefined]) eventCounts.set(kind, (eventCounts.get(kind) ?? 0) + 1);
+      }
       const historyEntry = { ...timedMove, past: { steps, made }, event };
       history.push(historyEntry);
       onMove?.(historyEntry, isManual);

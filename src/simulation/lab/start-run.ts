@@ -34,8 +34,9 @@ export function startLabRun(entries: readonly CatalogEntry[], requestedSettings:
     ...settings
   } = requestedSettings;
   const entry = entries.find(({ id }) => id === requestedSettings.protocol);
-  if (entry === undefined)
+  if (entry === undefined) {
     return { settings, started: null, error: `There is no protocol “${requestedSettings.protocol}”.` };
+  }
   const configResult = buildLabConfig(entry, requestedSettings);
   if (!configResult.ok) return { settings, started: null, error: configResult.error };
 

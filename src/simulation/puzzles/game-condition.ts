@@ -50,10 +50,12 @@ export function findConditionErrors<State>(
   scope: ConditionScope<State>,
   state: State,
 ): readonly string[] {
-  if ('all' in condition)
+  if ('all' in condition) {
     return condition.all.flatMap((subcondition) => findConditionErrors(subcondition, scope, state));
-  if ('any' in condition)
+  }
+  if ('any' in condition) {
     return condition.any.flatMap((subcondition) => findConditionErrors(subcondition, scope, state));
+  }
   if ('not' in condition) return findConditionErrors(condition.not, scope, state);
   if ('breaks' in condition) {
     const names = scope.invariants.map(({ name }) => name);

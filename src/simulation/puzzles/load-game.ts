@@ -42,8 +42,9 @@ const CLUSTER_ONLY_KEYS = [
 
 function createHandWrittenGame(entry: GameEntry, puzzleSystem: PuzzleSystem): GameResult {
   const unsupportedKey = CLUSTER_ONLY_KEYS.find((key) => puzzleSystem[key] !== undefined);
-  if (unsupportedKey !== undefined)
+  if (unsupportedKey !== undefined) {
     return failed({ path: unsupportedKey, reason: `${entry.id} is no cluster and has no ${unsupportedKey}` });
+  }
   const error = findVariationError(entry, puzzleSystem);
   if (error) return failed({ path: variationErrorPath(error), reason: describeVariationError(error) });
   const { system, nodes, bounds, draw, ...rules } = entry.game(

@@ -29,11 +29,12 @@ export function createWorldGame(entry: CatalogEntry, puzzleSystem: PuzzleSystem)
     ...puzzleSystem,
     budget: { ...puzzleSystem.budget, ...zeroUnusedBudgets(puzzleSystem) },
   });
-  if (!exampleResult.ok)
+  if (!exampleResult.ok) {
     return failed({
       path: variationErrorPath(exampleResult.error),
       reason: describeVariationError(exampleResult.error),
     });
+  }
   const example = exampleResult.value;
   const { config, invariants } = example;
   const reductionError = findReductionError(example, puzzleSystem);
@@ -100,8 +101,9 @@ function findReductionError(
   { config, symmetry, withoutIdlePackets }: ProtocolExample<AnyProtocol>,
   puzzleSystem: PuzzleSystem,
 ) {
-  if (puzzleSystem.symmetric && !symmetry)
+  if (puzzleSystem.symmetric && !symmetry) {
     return { path: 'symmetric', reason: 'the protocol’s example names no like nodes' };
+  }
   const symmetricNodeNames = symmetry?.groups.flat().map((node) => nodeName(config, node)) ?? [];
   if (
     puzzleSystem.symmetric &&

@@ -209,8 +209,12 @@ async function readNonEmptyRows(
     if (row.number % 100 === 0) await pause(row.line / lines.length);
     const nonEmptyCells = dropBlankCells(row.cells);
     // A Markdown table has a row of dashes below its header row.
-    if (nonEmptyCells.length === 0 || (separator === '|' && nonEmptyCells.every((cell) => /^\s*:?-+:?\s*$/.test(cell))))
+    if (
+      nonEmptyCells.length === 0 ||
+      (separator === '|' && nonEmptyCells.every((cell) => /^\s*:?-+:?\s*$/.test(cell)))
+    ) {
       continue;
+    }
     if (!headers.isAnki || !lines[row.line]?.startsWith('#')) allRows.push(row);
     else if (nonEmptyCells.length > 1) warnings.push({ row, kind: 'comment' });
     if (allRows.length > MAX_IMPORT_ROWS) return null;
@@ -271,8 +275,9 @@ function findTableStart(rows: readonly SourceRow[], headers: FileHeaders, hasNam
   const headerIndex = topRows.findIndex((cells) => hasBothSideNames(cells) || hasQuizNames(cells));
   const looksLikeCard = (cells: readonly string[]) =>
     dropBlankCells(cells).length > 1 && cells.some((cell) => /[?？]/.test(cell));
-  if (headerIndex >= 0 && hasNamesChoice !== false && !topRows.slice(0, headerIndex).some(looksLikeCard))
+  if (headerIndex >= 0 && hasNamesChoice !== false && !topRows.slice(0, headerIndex).some(looksLikeCard)) {
     return { first: headerIndex, hasNames: true };
+  }
   const firstRowIndex = Math.max(
     0,
     topRows.findIndex((cells) => dropBlankCells(cells).length > 1 || cells.some(containsCloze)),

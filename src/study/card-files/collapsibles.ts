@@ -103,8 +103,9 @@ function isCollapsibleStart(tag: string): boolean {
 function splitOffSummary(innerHtml: string): Pick<Collapsible, 'summary' | 'content'> {
   const summaryStart = innerHtml.search(/<summary[\s>]/i);
   const closingTagStart = innerHtml.search(/<\/summary\s*>/i);
-  if (summaryStart < 0 || closingTagStart < summaryStart || /<details/i.test(innerHtml.slice(0, summaryStart)))
+  if (summaryStart < 0 || closingTagStart < summaryStart || /<details/i.test(innerHtml.slice(0, summaryStart))) {
     return { summary: '', content: innerHtml };
+  }
   const summaryEnd = innerHtml.indexOf('>', closingTagStart) + 1;
   return {
     summary: innerHtml.slice(summaryStart, summaryEnd),

@@ -32,8 +32,9 @@ const MIN_CHROMA = 60;
 /** Returns '' for black, white, grey and anything that isn't a colour. */
 export function getHueName(colour: string): string {
   const channels = parseRgbChannels(colour);
-  if (channels === null)
+  if (channels === null) {
     return Object.entries(COLOUR_NAMES_BY_HUE).find(([, pattern]) => pattern.test(colour))?.[0] ?? '';
+  }
   const [red = 0, green = 0, blue = 0, alpha = 1] = channels;
   if (alpha < 0.2 || Math.max(red, green, blue) - Math.min(red, green, blue) < MIN_CHROMA) return '';
   const degrees = ((Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue) * 180) / Math.PI + 360) % 360;

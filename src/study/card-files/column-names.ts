@@ -67,18 +67,21 @@ export function isHeaderRow(cells: readonly string[], rowsBelow: readonly (reado
   const recognisedCells = nonEmptyCells.filter((cell) => cell.trim().length > 1 && findColumnRole(cell) !== undefined);
   if (hasBothSideNames(cells)) return true;
   // In a deck about languages, every row contains language names.
-  if (looksLikeColumnNames(cells) && hasLanguageName(cells) && fractionWhere(rowsBelow, hasLanguageName) > 0.5)
+  if (looksLikeColumnNames(cells) && hasLanguageName(cells) && fractionWhere(rowsBelow, hasLanguageName) > 0.5) {
     return false;
+  }
   if (
     new Set(recognisedCells).size >= 2 ||
     isLanguageHeader(nonEmptyCells) ||
     isNumberedHeader(nonEmptyCells, rowsBelow)
-  )
+  ) {
     return true;
+  }
   if (differsFromRowsBelow(cells, rowsBelow)) return true;
   if (!nonEmptyCells.every((cell) => /^[\p{L}\p{M}_#]+(?: [\p{L}\p{M}]+)?$/u.test(cell.trim()))) return false;
-  if (recognisedCells.some((cell) => findColumnRole(cell) === 'question' || findColumnRole(cell) === 'answer'))
+  if (recognisedCells.some((cell) => findColumnRole(cell) === 'question' || findColumnRole(cell) === 'answer')) {
     return true;
+  }
   // Even in a language that we don't know, single words above a column of questions are column names.
   const isQuestionColumn = (column: number) =>
     fractionWhere(rowsBelow, (row) => looksLikeQuestion(row[column] ?? '')) >= 0.8;

@@ -130,8 +130,9 @@ export function computeElementStyle(
     ...parseCssDeclarations(inlineStyle ?? ''),
   ];
   // Apply the `!important` declarations a second time, so that they win.
-  for (const [property, value] of [...allDeclarations, ...allDeclarations.filter(([, , isImportant]) => isImportant)])
+  for (const [property, value] of [...allDeclarations, ...allDeclarations.filter(([, , isImportant]) => isImportant)]) {
     style[property] = value;
+  }
   return style;
 }
 

@@ -51,8 +51,9 @@ export function rankSeparators(
   const isStandardInProse =
     ',;'.includes(standardSeparator) &&
     fractionWhere(sample, (line) => line.includes(`${standardSeparator} `)) > standardCandidate.coverage / 2;
-  if (bestCandidate.coverage < HIGH_COVERAGE * standardCandidate.coverage)
+  if (bestCandidate.coverage < HIGH_COVERAGE * standardCandidate.coverage) {
     return isStandardInProse && standardCandidate.coverage < HIGH_COVERAGE ? customSeparators : [standardSeparator];
+  }
   // Sentences contain commas, dashes and colons, so the separator that comes first in a line is more likely.
   const isCustomFirst = bestCandidate.position <= standardCandidate.position;
   const isCustomMoreLikely = isStandardInProse
@@ -78,8 +79,9 @@ function findCandidates(sample: readonly string[]): readonly SeparatorCandidate[
   const maskedLines = sample.map((line) => line.replaceAll(MARKUP_PATTERN, ({ length }) => 'x'.repeat(length)));
   const lineCountsByRun = new Map<string, number>();
   for (const line of maskedLines) {
-    for (const run of new Set(line.match(PUNCTUATION_RUN_PATTERN)))
+    for (const run of new Set(line.match(PUNCTUATION_RUN_PATTERN))) {
       lineCountsByRun.set(run, (lineCountsByRun.get(run) ?? 0) + 1);
+    }
   }
   const hasClozes = maskedLines.some(containsCloze);
   const getScore = (candidate: SeparatorCandidate): number =>

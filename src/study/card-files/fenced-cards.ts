@@ -47,8 +47,9 @@ export function findFencedCards(text: string): FencedCards | null {
   );
   const linesBefore = surroundingLines.filter(({ line }) => line < lastFence.from).map(({ words }) => words);
   const linesAfter = surroundingLines.slice(linesBefore.length).map(({ words }) => words);
-  if (surroundingLines.length > MAX_SURROUNDING_LINES || hasCardsOutside(linesBefore, linesAfter, cardFences.length))
+  if (surroundingLines.length > MAX_SURROUNDING_LINES || hasCardsOutside(linesBefore, linesAfter, cardFences.length)) {
     return null;
+  }
   if (!areMostFencesNamed && !isOnlyProse(linesBefore, linesAfter)) return null;
   return {
     text: lines.map((line, index) => (isInsideByLine[index] ? line : '')).join('\n'),

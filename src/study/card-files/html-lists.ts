@@ -34,9 +34,9 @@ export function parseHtmlLists(list: BlockLine, context: FieldContext): HtmlList
     if (!marker) continue;
     currentLines = [];
     const lastList = lists.at(-1);
-    if (lastList && (lastList[0]?.marker === BULLET) === (marker === BULLET))
+    if (lastList && (lastList[0]?.marker === BULLET) === (marker === BULLET)) {
       lastList.push({ marker, lines: currentLines });
-    else lists.push([{ marker, lines: currentLines }]);
+    } else lists.push([{ marker, lines: currentLines }]);
   }
   return { unmarked, lists };
 }
@@ -58,8 +58,9 @@ function computeMarkers({ name, attributes }: HtmlElement, items: readonly Block
   for (const item of items) {
     const { attributes: itemAttributes, style = {} } = item.element;
     const number = parseInteger(itemAttributes['value']) ?? nextNumber;
-    if (style['visibility'] !== 'hidden')
+    if (style['visibility'] !== 'hidden') {
       markers.set(item, formatMarker(number, style[COUNTER_PROPERTY] ?? item.look.listType));
+    }
     nextNumber = number + step;
   }
   return markers;

@@ -56,8 +56,9 @@ export function escapeUnclosedTags(html: string): string {
 function findTagEnd(html: string, start: number): number {
   const bracketOrValueRegex = /[<>]|=\s*(?:"[^"]*"|'[^']*')/g;
   bracketOrValueRegex.lastIndex = start;
-  for (let match = bracketOrValueRegex.exec(html); match; match = bracketOrValueRegex.exec(html))
+  for (let match = bracketOrValueRegex.exec(html); match; match = bracketOrValueRegex.exec(html)) {
     if (match[0].length === 1) return match.index;
+  }
   return html.length;
 }
 

@@ -226,8 +226,9 @@ function applyDisplayStyle(element: HtmlElement): HtmlElement {
   if (/^(?:inline|contents)$/.test(display) && /^(?:div|p|li|h\d|d[dt]|section)$/.test(name)) {
     return { ...element, name: 'span' };
   }
-  if (isBlockDisplay && (name === 'span' || (name === 'li' && !(COUNTER_PROPERTY in style))))
+  if (isBlockDisplay && (name === 'span' || (name === 'li' && !(COUNTER_PROPERTY in style)))) {
     return { ...element, name: 'div' };
+  }
   if (
     isBlockDisplay &&
     !isBlockTag(name) &&

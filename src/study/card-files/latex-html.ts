@@ -74,12 +74,15 @@ function tokenToHtml(token: string, groups: Partial<Record<string, string>>, clo
     inline = parenthesised,
   } = groups;
   const { edge: beginOrEnd, list: listEnvironment, declared: declaration, command = declaration, escaped } = groups;
-  if (mathEnvironment !== undefined)
+  if (mathEnvironment !== undefined) {
     return buildFormulaTag(mathEnvironment === 'displaymath' ? (body ?? '') : token, true);
-  if (display !== undefined || inline !== undefined)
+  }
+  if (display !== undefined || inline !== undefined) {
     return buildFormulaTag(display ?? inline ?? '', inline === undefined);
-  if (listEnvironment !== undefined)
+  }
+  if (listEnvironment !== undefined) {
     return `<${beginOrEnd === 'end' ? '/' : ''}${HTML_TAGS_BY_COMMAND[listEnvironment]}>`;
+  }
   if (command !== undefined) {
     closingStack.push(`</${HTML_TAGS_BY_COMMAND[command]}>`);
     return `<${HTML_TAGS_BY_COMMAND[command]}>`;

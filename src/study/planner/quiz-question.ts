@@ -21,8 +21,9 @@ export const isFirstSitting = ({ studyRows, today }: Collection): boolean =>
 export function isReadyForQuiz(collection: Collection, card: DeckCard): boolean {
   const { studyRows, rows, today } = collection;
   const { passed: passedModules, open: openAttempts } = studyRows;
-  if (card.isDeeper || !passedModules.has(card.module) || openAttempts.get(card.module)?.answeredDay === today)
+  if (card.isDeeper || !passedModules.has(card.module) || openAttempts.get(card.module)?.answeredDay === today) {
     return false;
+  }
   const isKnown = (rows.get(card.id)?.daysKnown ?? 0) >= MIN_DAYS_KNOWN;
   return isKnown && getOpenMisses(collection).every((miss) => miss.card !== card.id);
 }

@@ -37,8 +37,9 @@ export function findNextDueDay(collection: Collection): StudyDay {
   const [firstImported] = iterateImportedDueDays(collection);
   let earliestDay = firstImported ? getReviewDayForDueDay(settings, firstImported[1], today + 1) : Infinity;
   for (const row of rows.values()) {
-    if (isCardRowCurrent(collection, row))
+    if (isCardRowCurrent(collection, row)) {
       earliestDay = Math.min(earliestDay, findCardReturnDay(collection, row, today + 1) ?? Infinity);
+    }
   }
   return earliestDay;
 }

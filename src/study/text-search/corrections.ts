@@ -72,10 +72,11 @@ function isTypingSlip(typedWord: string, candidate: string): boolean {
   if (typedWord.length < candidate.length) return true;
   const mismatchIndex = typedWord.split('').findIndex((letter, index) => letter !== candidate[index]);
   const typedLetter = typedWord.charAt(mismatchIndex);
-  if (typedWord.length > candidate.length)
+  if (typedWord.length > candidate.length) {
     return [mismatchIndex - 1, mismatchIndex + 1].some((adjacentIndex) =>
       areAdjacentKeys(typedLetter, typedWord.charAt(adjacentIndex)),
     );
+  }
   const expectedLetter = candidate.charAt(mismatchIndex);
   return (
     areAdjacentKeys(typedLetter, expectedLetter) ||

@@ -60,8 +60,9 @@ export function parseSearchQuery(index: CourseSearchIndex, query: string, hasOwn
     );
     const term = matchedWords[0]?.forms;
     for (const form of synonymForms) if (term && !term.has(form.trim())) term.set(form.trim(), SYNONYM_WEIGHT);
-    for (const queryWord of matchedWords)
+    for (const queryWord of matchedWords) {
       if (matchedForm?.split(' ').includes(stemWord(queryWord.word))) queryWord.isMissing = false;
+    }
   }
   return queryWords;
 }

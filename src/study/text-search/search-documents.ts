@@ -32,8 +32,9 @@ export function buildSearchDocuments(
   { sections, concepts, cards }: PageContent,
 ): readonly SearchDocument[] {
   const passagesByPath = new Map<string, readonly Passage[]>();
-  for (const section of sections)
+  for (const section of sections) {
     passagesByPath.set(`/learn/${section.module}/${section.id}/`, listSectionPassages(section));
+  }
   for (const { id, meaning, summary, explanation } of concepts) {
     const summaryPassages = [meaning, ...Object.values(summary ?? {})].map((text) => ({
       text: markupToPlainText(text),

@@ -38,8 +38,9 @@ function leavePageDuring(method: 'add' | 'clear' | 'get' | 'getAll', persisted =
       this: IDBObjectStore,
       ...args: unknown[]
     ) {
-      for (const eventType of ['abort', 'complete'])
+      for (const eventType of ['abort', 'complete']) {
         this.transaction.addEventListener(eventType, () => resolve(eventType));
+      }
       queueMicrotask(() => leavePage(persisted));
       return Reflect.apply(originalMethod, this, args);
     });

@@ -9,8 +9,9 @@ function findLoadedFiles(entryFile: string): ReadonlySet<string> {
   const visitedFiles = new Set([entryFile]);
   for (const importer of visitedFiles) {
     if (!importer.startsWith('src/')) continue;
-    for (const { to, isType, isDynamic } of readFileImports('.', importer))
+    for (const { to, isType, isDynamic } of readFileImports('.', importer)) {
       if (!isType && !isDynamic) visitedFiles.add(to);
+    }
   }
   return visitedFiles;
 }

@@ -24,8 +24,9 @@ test('a write uses strict durability, and resolves only after its transaction ha
     options,
   ) {
     const newTransaction = originalTransaction.call(this, stores, mode, options);
-    if (mode === 'readwrite')
+    if (mode === 'readwrite') {
       newTransaction.addEventListener('complete', () => timeline.push(`${options?.durability} commit`));
+    }
     return newTransaction;
   });
   await unwrapValue(write());

@@ -115,8 +115,9 @@ describe.each(clockErrors)('with a clock %s', (_name, clockErrorMs) => {
     await gradeCard(store, 'good', NOW_MS - 30 * DAY_MS);
     await gradeCard(store, 'good', NOW_MS + clockErrorMs);
     const rowAfterWrongClock = await unwrapValue(store.row('card', 'lease'));
-    if (clockErrorMs > DAY_MS)
+    if (clockErrorMs > DAY_MS) {
       expect(rowAfterWrongClock && getNextShowDay(rowAfterWrongClock, today)).toBeLessThanOrEqual(today);
+    }
     await gradeCard(store, 'again', NOW_MS + 1000);
     expect(await unwrapValue(store.row('card', 'lease'))).toMatchObject({ dueDay: today + 1 });
   });

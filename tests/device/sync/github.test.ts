@@ -143,8 +143,9 @@ test('many images are uploaded in files of at most 1 MB, with at most six commit
   const files = await unwrapValue(device.parts.remote.list());
   expect(files).toHaveLength(17);
   expect(Math.max(...files.map(({ bytes }) => bytes))).toBeLessThanOrEqual(1_000_000);
-  for (const windowStartMs of writeTimesMs)
+  for (const windowStartMs of writeTimesMs) {
     expect(
       writeTimesMs.filter((timeMs) => timeMs >= windowStartMs && timeMs < windowStartMs + 60_000).length,
     ).toBeLessThan(7);
+  }
 });

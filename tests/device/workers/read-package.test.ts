@@ -494,8 +494,9 @@ function applyDamage(bytes: Uint8Array, [kind, firstSeed, secondSeed]: readonly 
   const firstOffset = nonZeroOffsets[firstSeed % nonZeroOffsets.length] ?? 0;
   const secondOffset = nonZeroOffsets[secondSeed % nonZeroOffsets.length] ?? 0;
   if (kind === 'cut') return copy.subarray(0, firstOffset);
-  if (kind === 'flip')
+  if (kind === 'flip') {
     return copy.fill((bytes[firstOffset] ?? 0) ^ (1 << (secondSeed % 8)), firstOffset, firstOffset + 1);
+  }
   const length = Math.min(8, bytes.length - Math.max(firstOffset, secondOffset));
   copy.set(bytes.subarray(firstOffset, firstOffset + length), secondOffset);
   copy.set(bytes.subarray(secondOffset, secondOffset + length), firstOffset);

@@ -107,7 +107,7 @@ async function completeSectionByKeyboard(page: Page, steps: readonly Step[]): Pr
 }
 
 for (const kind of listUsedActions().filter((action) => action !== 'own-words')) {
-  test(`a step of the kind “${kind}” can be missed and tried again`, async ({ page }) => {
+  test(`a “${kind}” step can be answered wrongly and retried`, async ({ page }) => {
     await missAndSolve(page, await openStep(page, kind));
   });
 }

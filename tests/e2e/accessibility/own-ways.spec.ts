@@ -54,7 +54,7 @@ function startTranslating(page: Page, nodeKind: 'font' | 'text'): Promise<void> 
 const readUpperCaseText = async (locator: Locator) => ((await locator.textContent()) ?? '').toUpperCase();
 
 for (const nodeKind of ['font', 'text'] as const) {
-  test(`a figure that is translated into ${nodeKind} nodes says at each step what the original says`, async ({
+  test(`a figure translated into ${nodeKind} nodes shows the same text as the original at each step`, async ({
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -25,7 +25,7 @@ const outages = readdirSync(outagesFolder).map((name): { id: string } =>
 );
 
 for (const [{ id }, testDetails] of tagWalkCases(outages, listContentKeys)) {
-  sharedTabTest(`every moment of ${id} fits a phone, and nothing in it overlaps`, testDetails, async ({ page }) => {
+  sharedTabTest(`every stage of ${id} fits a phone, with nothing overlapping`, testDetails, async ({ page }) => {
     const allIssues: string[] = [];
     for (const width of [360, 320]) {
       await page.setViewportSize({ width, height: 740 });

@@ -48,7 +48,7 @@ async function showStep(page: Page, section: Lesson, index: number): Promise<voi
 }
 
 for (const kind of ['read', ...listUsedActions()]) {
-  test(`a step of the kind “${kind}” forces no layout`, async ({ page }) => {
+  test(`a “${kind}” step doesn’t force a layout`, async ({ page }) => {
     const { path, section, at: stepIndex } = findStep((step, index) => index > 0 && getStepKind(step) === kind);
     await open(page, path);
     await waitForSection(page);

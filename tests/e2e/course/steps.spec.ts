@@ -51,8 +51,9 @@ async function expectVerdict(page: Page, expectedText: string, description: stri
   await expect(verdict, description).toBeFocused();
   await expect.poll(() => isUncovered(verdict), `${description}: the reason is in view`).toBe(true);
   await expect(page.locator('[data-opens-step]'), `${description}: the story stays`).toBeVisible();
-  if ((await stepDiagram(page).count()) > 0)
+  if ((await stepDiagram(page).count()) > 0) {
     await expect.soft(stepDiagram(page), description).toBeInViewport({ ratio: 0.99 });
+  }
   expect.soft(await findIssuesExceptHeight(page), description).toEqual([]);
 }
 
@@ -135,7 +136,7 @@ const listStepKinds = ({ ask, picture }: Step): readonly string[] => [
 
 for (const [section, testDetails] of tagWalkCases(readStepSections(), ({ steps }) => steps.flatMap(listStepKinds))) {
   test(
-    `every step of ${section.id} fits, and shows the reason for each wrong answer and for the right one`,
+    `every step of ${section.id} fits, and explains each wrong answer and the correct one`,
     testDetails,
     async ({ page }) => {
       test.slow();
@@ -212,7 +213,9 @@ const measureMinFontSize = (page: Page): Promise<number> =>
   );
 
 for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-counts-as-committed']) {
-  test(`the words in the pictures of ${path} have 13 px on small phones, and grow with the text`, async ({ page }) => {
+  test(`text in the diagrams of ${path} is at least 13 px on small phones, and grows with the text size`, async ({
+    page,
+  }) => {
     const section = readCoreSection(path.slice(4));
     await open(page, `learn/${path}/`);
     await waitForSection(page);
@@ -277,7 +280,7 @@ for (const [width, height, textSize] of [
   [360, 740, 'larger'],
   [740, 360, 'usual'],
 ] as const) {
-  test(`at ${width} × ${height} with ${textSize} text, a dial is in view with its picture, and Check only with the dial`, async ({
+  test(`at ${width} × ${height} with ${textSize} text, a dial is in view with its diagram, and Submit is below the dial`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -289,8 +292,9 @@ for (const [width, height, textSize] of [
     const submitBox = (await submitButton.boundingBox())!;
     expect(submitBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-    for (const element of [stepDiagram(page), dial, submitButton])
+    for (const element of [stepDiagram(page), dial, submitButton]) {
       await expect(element).toBeInViewport({ ratio: 0.99 });
+    }
   });
 }
 

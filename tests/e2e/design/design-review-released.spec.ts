@@ -66,7 +66,7 @@ async function openOnAnotherDevice(page: Page, browser: Browser, siteUrl: string
 
 for (const release of [lastRelease, levelsRelease]) {
   test(
-    `a review keeps its answers, ticks and accepted risks, from ${release.id} and back`,
+    `a review keeps its answers, trap selections and accepted risks when it moves from ${release.id} to this version and back`,
     release === lastRelease ? {} : olderReleasesTag,
     async ({ page, browser }) => {
       const site = await serveReplaceable(release);

@@ -149,7 +149,7 @@ for (const {
   isStoredCorrectly = false,
 } of importCases) {
   test(
-    `what ${release} imported is found again, and it syncs two decks with the same guids and questions`,
+    `cards that ${release} imported are matched on re-import, and it syncs two decks with the same GUIDs and questions`,
     release === LAST_RELEASE ? {} : olderReleasesTag,
     async ({ page, newDevice, code }) => {
       const oldPhone = await newDevice(release);

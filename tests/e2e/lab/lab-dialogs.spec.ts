@@ -83,7 +83,7 @@ for (const { name, opener, words, move, told } of dialogCases) {
     expect([page.url(), await page.evaluate(() => history.length), await readMoment(page)]).toEqual(stateBefore);
   });
 
-  test(`a screen reader finds only the dialog of ${name}, and then hears the move`, async ({ page }) => {
+  test(`a screen reader can only reach the dialog of ${name}, and announces the move made in it`, async ({ page }) => {
     await openLab(page);
     await opener(page).tap();
     await expectFocusOn(page, words);

@@ -141,8 +141,9 @@ test('Enter goes from Today through the whole review, and undo is only offered o
   for (let cardNumber = 1; cardNumber <= cardCount; cardNumber++) {
     await expect(reviewCounter(page)).toHaveText(new RegExp(`^${cardNumber} of `));
     await expect(currentReviewCard(page).or(button(page, 'Show the card instead'))).toBeVisible();
-    if (!(await currentReviewCard(page).isVisible()))
+    if (!(await currentReviewCard(page).isVisible())) {
       await pressWithKeyboard(page, button(page, 'Show the card instead'));
+    }
     await expect(page.locator('[data-diagram]')).toHaveCount(0);
     await page.keyboard.press('Enter');
     await expect(gradeButton(page, 'Good')).toBeEnabled();

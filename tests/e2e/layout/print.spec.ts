@@ -45,8 +45,9 @@ test('a printed section contains all its steps with their answers, even though o
   const steps = readModuleContent('5.1').sections.find((section) => section.id === id)?.steps ?? [];
   expect(steps.length).toBeGreaterThan(1);
   const keepOnlyLetters = (source: string) => source.replaceAll(/\P{L}/gu, '');
-  for (const stepText of steps.flatMap(getStepTexts))
+  for (const stepText of steps.flatMap(getStepTexts)) {
     expect(keepOnlyLetters(text)).toContain(keepOnlyLetters(markupToPlainText(stepText)));
+  }
   // Content that's collapsed on screen is printed too.
   expect(text).toMatch(/At work.*sudo ss -tnp state established.*Tested as shown on iproute2/s);
   await expect(page.locator('[data-print="only"]')).toHaveCount(0);
@@ -119,7 +120,7 @@ for (const { attempts, listed } of [
   { attempts: 5, listed: 5 },
   { attempts: 30, listed: 3 },
 ]) {
-  test(`a course record of ${attempts} attempts takes one sheet with its note, even with the largest text`, async ({
+  test(`a course record of ${attempts} attempts fits on one sheet with its note, even with the largest text`, async ({
     page,
     site,
   }) => {

@@ -29,7 +29,7 @@ for (const [width, height] of [
   [852, 393],
   [932, 430],
 ] as const) {
-  test(`on an iPhone of ${width} px that lies on its side, the camera covers no words`, async ({ page }) => {
+  test(`on an iPhone in landscape, ${width} px wide, the camera covers no text`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Emulation.setSafeAreaInsetsOverride', {

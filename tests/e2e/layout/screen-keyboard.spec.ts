@@ -43,7 +43,7 @@ async function expectAboveKeyboard(control: Locator): Promise<void> {
 }
 
 for (const [name, openKeyboard] of Object.entries(keyboards)) {
-  test(`a keyboard that ${name} hides neither a number nor the buttons that submit it`, async ({ page }) => {
+  test(`a keyboard that ${name} hides neither a number field nor the buttons that submit it`, async ({ page }) => {
     await startSingleItemCheck(page, bank, longestNumericItem);
     await page.getByRole('textbox').fill('7');
     await openKeyboard(page);
@@ -51,7 +51,7 @@ for (const [name, openKeyboard] of Object.entries(keyboards)) {
     await expectAboveKeyboard(page.getByRole('textbox'));
   });
 
-  test(`a keyboard that ${name} does not hide a card’s Save`, async ({ page }) => {
+  test(`a keyboard that ${name} doesn’t hide a card’s Save button`, async ({ page }) => {
     await fillNewCard(page, 'When is a hint handed off?', 'When the replica is back.');
     await openKeyboard(page);
     await expectAboveKeyboard(buttonNamed(page, 'Save'));

@@ -41,7 +41,7 @@ test('no control in Settings moves while the page loads', async ({ page, site })
 });
 
 for (const path of ['cards/cram/?from=mine', 'review/']) {
-  test(`${path} asks a formatted card only once it can be read`, async ({ page }) => {
+  test(`${path} only presents a formatted card once its text is rendered`, async ({ page }) => {
     await fillNewCard(page, 'What is a **lease**?', 'A lock that expires');
     await enableMarkdown(page);
     await saveCard(page);

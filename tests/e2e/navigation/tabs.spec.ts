@@ -99,7 +99,10 @@ test('a URL fragment expands its target, and a citation shows its collapsed sour
 });
 
 for (const dayKind of ['new cards', 'due cards']) {
-  test(`Today, Practise, Progress and Flashcards give one count for a day with ${dayKind}`, async ({ page, site }) => {
+  test(`Today, Practise, Progress and Flashcards show the same count on a day with ${dayKind}`, async ({
+    page,
+    site,
+  }) => {
     const readCount = async (path: string, countPattern: RegExp): Promise<number> => {
       await open(page, path);
       await expect(main(page)).toContainText(countPattern, { useInnerText: true });

@@ -30,8 +30,9 @@ test('picking the wrong rule leads back to the player’s position, and after a 
   await buttonNamed(page, 'Impossible').click();
   await expect(ruleQuestion(page)).toBeFocused();
   expect(await findBoardLayoutIssues(page)).toEqual([]);
-  for (const target of await page.locator('[data-option]').all())
+  for (const target of await page.locator('[data-option]').all()) {
     expect((await measureTapTarget(target)).isInView).toBe(true);
+  }
   expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
 
   await buttonNamed(page, 'Timing out starts a server’s next term').dblclick();

@@ -178,7 +178,7 @@ for (const [width, height] of [
   [568, 320],
   [320, 568],
 ] as const) {
-  test(`at ${width} × ${height}, the footer’s labels fit, and a dead end moves no button sideways`, async ({
+  test(`at ${width} × ${height}, the footer’s labels fit, and a dead end doesn’t move any button sideways`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

@@ -44,7 +44,7 @@ for (const { puzzle, dear, cheap } of [
   { puzzle: 'the-stand-in', dear: [/^Reads wait/], cheap: [/^Writes wait/, /^E stands in/] },
   { puzzle: 'acknowledged-and-lost', dear: [/all three/], cheap: [/two of three/, /its own rack/] },
 ]) {
-  test(`the obvious repair of ${puzzle} holds, and leads on to a cheaper one`, async ({ page }) => {
+  test(`the obvious fix for ${puzzle} works, and leads on to a cheaper one`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, `puzzles/${puzzle}/`);
     await buttonNamed(page, 'Story').tap();

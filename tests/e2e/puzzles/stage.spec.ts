@@ -62,7 +62,7 @@ for (const [width, height] of [
   [320, 568],
   [568, 320],
 ] as const) {
-  test(`at ${width} px with the largest text, the servers below the goal are in view, and upright the buttons too`, async ({
+  test(`at ${width} px with the largest text, the servers below the goal are in view, and in portrait so are the buttons`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

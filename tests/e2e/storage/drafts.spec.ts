@@ -46,7 +46,7 @@ async function rewordFirstCard(page: Page): Promise<void> {
 const formOpeners = { 'a new card': openNewCardForm, 'an edit': editOwnCard, 'a rewording': rewordFirstCard };
 
 for (const [name, openForm] of Object.entries(formOpeners)) {
-  test(`${name} outlasts Escape and closing the app, until it is discarded`, async ({ page, context }) => {
+  test(`${name} survives Escape and closing the app, until it’s discarded`, async ({ page, context }) => {
     await fillNewCard(page, QUESTION, 'A server.');
     await saveCard(page);
     await openForm(page);

@@ -31,8 +31,9 @@ test('a check that was passed in another tab shows that result', async ({ page, 
   await open(otherTab, 'check/5.3/#continue');
   await answerNextQuestion(otherTab, 2);
   await expect(page.getByRole('img', { name: 'Question 3 of 10, 2 answered' })).toBeVisible();
-  for (let questionNumber = 3; questionNumber <= 10; questionNumber++)
+  for (let questionNumber = 3; questionNumber <= 10; questionNumber++) {
     await answerNextQuestion(otherTab, questionNumber);
+  }
   const resultHeading = otherTab.getByRole('heading', { name: 'A perfect score: 10 of 10' });
 
   await expect(page.getByRole('heading', { name: await resultHeading.innerText() })).toBeVisible();

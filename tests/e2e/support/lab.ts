@@ -7,6 +7,7 @@ export const labNode = (page: Page, name: string): Locator => page.locator(`[dat
 /** Opens a node's dialog and presses the named buttons in order. */
 export async function tapNode(page: Page, name: string, ...buttonNames: readonly string[]): Promise<void> {
   await labNode(page, name).click();
-  for (const buttonName of buttonNames)
+  for (const buttonName of buttonNames) {
     await page.getByRole('dialog').getByRole('button', { name: buttonName, exact: true }).click();
+  }
 }

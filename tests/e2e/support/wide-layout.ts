@@ -11,8 +11,9 @@ export const findWideLayoutIssues = (page: Page): Promise<string[]> =>
     const questionPx = question ? Number.parseFloat(getComputedStyle(question).fontSize) : Infinity;
     for (const label of document.querySelectorAll<SVGTextElement>('[data-diagram] svg text')) {
       const labelPx = Number.parseFloat(getComputedStyle(label).fontSize) * (label.getScreenCTM()?.a ?? 0);
-      if (labelPx > questionPx + 0.5)
+      if (labelPx > questionPx + 0.5) {
         issues.push(`“${label.textContent}” has ${labelPx} px, and the question ${questionPx}`);
+      }
     }
     const diagram = document.querySelector('[data-diagram=picture]');
     if (diagram && diagram.scrollHeight > diagram.clientHeight + 1) issues.push('the diagram is cut off');

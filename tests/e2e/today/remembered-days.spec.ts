@@ -193,7 +193,7 @@ test.describe('after three weeks of study', () => {
     'while the app opens Today': /\/content\/track-/,
     'while the app reads the log': /\/content\/cards-/,
   })) {
-    test(`a tap ${moment} leads straight to the first card, and Back to Today`, async ({ page }) => {
+    test(`a tap ${moment} leads straight to the first card, and Back returns to Today`, async ({ page }) => {
       const startApp = await openWithFilesHeld(page, files);
       const navigationUrl = await page.evaluate(() => performance.getEntriesByType('navigation')[0]?.name);
       await reviewButton(page).tap();
@@ -217,10 +217,7 @@ test.describe('after three weeks of study', () => {
   });
 
   for (const pointer of ['mouse', 'finger']) {
-    test(`a press of the ${pointer} that lasts while the app takes over opens the review`, async ({
-      page,
-      context,
-    }) => {
+    test(`a ${pointer} press that’s held while the app takes over opens the review`, async ({ page, context }) => {
       const devTools = await context.newCDPSession(page);
       const startApp = await openWithFilesHeld(page);
       const { x = 0, y = 0 } = (await reviewButton(page).boundingBox()) ?? {};

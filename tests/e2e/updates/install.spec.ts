@@ -95,7 +95,7 @@ for (const viewport of [
   { width: 360, height: 740 },
   { width: 390, height: 664 },
 ]) {
-  test(`an iPhone of ${viewport.height} px shows the whole warning before and after the first question`, async ({
+  test(`an iPhone that’s ${viewport.height} px tall shows the whole warning before and after the first question`, async ({
     page,
   }) => {
     await page.addInitScript(() => Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' }));

@@ -70,8 +70,9 @@ async function checkStep(
   };
   await screen.open(`${url}${path}`);
   await pressUntilPresent(screen, `[id="${step.id}"]`);
-  if (hasStepVerdict(step) && !step.isGuess)
+  if (hasStepVerdict(step) && !step.isGuess) {
     await pressUntilPresent(screen, '[data-step][data-state]', ['Show answer']);
+  }
   if (loadsPicture) await pressUntilPresent(screen, '[data-step] :is([data-board], svg[role=img])');
   await checkLayout('told');
   if (parts.length === 0) return;
@@ -119,17 +120,23 @@ test(
 );
 
 for (const module of moduleIds) {
-  test(`every step of ${module} is drawn right, with its targets`, { tag: '@walk' }, async ({ site, newDevice }) => {
-    test.slow();
-    const device = await newDevice();
-    for (const step of listStepCases(module))
-      await checkStep(device.screen, site.url, step, createScreenshotSaver(device));
-  });
+  test(
+    `every step of ${module} is drawn correctly, with its targets in place`,
+    { tag: '@walk' },
+    async ({ site, newDevice }) => {
+      test.slow();
+      const device = await newDevice();
+      for (const step of listStepCases(module)) {
+        await checkStep(device.screen, site.url, step, createScreenshotSaver(device));
+      }
+    },
+  );
 
   test(`every claim of ${module} has its targets in place`, { tag: '@walk' }, async ({ site, newDevice }) => {
     test.slow();
     const device = await newDevice();
-    for (const claim of await listClaimCases(module))
+    for (const claim of await listClaimCases(module)) {
       await checkClaim(device.screen, site.url, claim, createScreenshotSaver(device));
+    }
   });
 }

@@ -57,8 +57,9 @@ function pressKeysInPage({ keys, everyMs }: { readonly keys: readonly string[]; 
     for (const radio of queryAll<HTMLInputElement>('input[type=radio]')) {
       if (queryAll(`input[name="${radio.name}"]:checked`).length === 0) radio.click();
     }
-    for (const select of queryAll<HTMLSelectElement>('select'))
+    for (const select of queryAll<HTMLSelectElement>('select')) {
       fillIfEmpty(select, select.options[1]?.value ?? '', 'change');
+    }
     for (const field of queryAll<HTMLInputElement>('input[inputmode]')) fillIfEmpty(field, '12', 'input');
     queryAll<HTMLElement>('[data-move^="down "]')[0]?.click();
   };

@@ -18,8 +18,9 @@ test('a version 1 link is parsed, and serialises back to the same link', () => {
 });
 
 test('a truncated link is rejected, wherever it’s cut', () => {
-  for (let length = 0; length < link.length; length++)
+  for (let length = 0; length < link.length; length++) {
     expect(getParseError(link.slice(0, length))).toMatch(/incomplete/);
+  }
 });
 
 test.each([

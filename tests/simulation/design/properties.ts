@@ -133,8 +133,9 @@ export function expectLosslessPruning(
   const getUnprunedSearches = (searchSettings: SettingValues) => {
     const unprunedSystems = new Map();
     const entries = Object.entries(model.searches(searchSettings)).map(([id, { system, ...rest }]) => {
-      if (!unprunedSystems.has(system))
+      if (!unprunedSystems.has(system)) {
         unprunedSystems.set(system, { ...system, moves: system.allMoves ?? system.moves });
+      }
       return [id, { ...rest, system: unprunedSystems.get(system) }];
     });
     return Object.fromEntries(entries);

@@ -79,8 +79,9 @@ test.each<[string, string, SettingValues, RegExp]>([
     matchingSettings.map((settings) => assumptions.find(({ when = {} }) => matchesCondition(when, settings))!),
   );
   expect(displayedAssumptions.size).toBeGreaterThan(0);
-  for (const { asLongAs } of displayedAssumptions)
+  for (const { asLongAs } of displayedAssumptions) {
     expect([asLongAs, ...listUnseenLosses(id, requiredSettings)].join(' ')).toMatch(pattern);
+  }
 });
 
 test('keys that don’t outlive the last retry come with a warning', () => {

@@ -53,8 +53,9 @@ test('every choice of N, R and W that is assessed as unsafe has a run that viola
 
 test('fuzzing finds no violation for any choice of N, R and W that is assessed as sound', () => {
   for (const { size, options } of filterByAssessment('sound').filter((settings) => settings.size! <= 4)) {
-    for (const seed of rangeFromOne(15))
+    for (const seed of rangeFromOne(15)) {
       expect(fuzzForViolation(register.example(undefined, size, options), seed)).toBeNull();
+    }
   }
 });
 

@@ -94,8 +94,9 @@ test('attempts and links saved before a round had opening moves still open in th
     0, 0,
   ]);
   expect(startSharedAttempt(roundInPlay, [0]).play.replay.indexes).toEqual([0]);
-  for (const path of [[], [0, 1]])
+  for (const path of [[], [0, 1]]) {
     expect(startSharedAttempt(roundInPlay, path)).toEqual(startRoundAttempt(roundInPlay));
+  }
 });
 
 test('a claim only solves the round if its reason is correct', async () => {

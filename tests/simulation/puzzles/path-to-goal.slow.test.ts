@@ -52,8 +52,9 @@ function computeDistances({ system }: Game, isGoal: (state: unknown) => boolean)
   const distanceByKey = new Map(goalKeys.map((key) => [key, 0]));
   // Breadth-first search: iterating over a map also visits the entries added along the way, in insertion order.
   for (const [key, distance] of distanceByKey) {
-    for (const predecessor of predecessors.get(key) ?? [])
+    for (const predecessor of predecessors.get(key) ?? []) {
       if (!distanceByKey.has(predecessor)) distanceByKey.set(predecessor, distance + 1);
+    }
   }
   return distanceByKey;
 }

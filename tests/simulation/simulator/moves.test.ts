@@ -90,8 +90,9 @@ describe('the possible moves', () => {
         for (const choice of choices) {
           const possibleMoves = listPossibleMoves(runConfig, world);
           expect(possibleMoves).toEqual(listCandidateMoves(world).filter((move) => isAllowed(move, world, sheltered)));
-          for (const move of listCandidateMoves(world))
+          for (const move of listCandidateMoves(world)) {
             coveredCases.add(`${move.kind} ${isAllowed(move, world, sheltered)}`);
+          }
           const move = possibleMoves[choice % possibleMoves.length];
           if (move) world = applyMove(runConfig, world, move);
         }

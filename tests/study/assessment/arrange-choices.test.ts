@@ -21,8 +21,9 @@ test.each(allItemKinds)(
   'the choices of a %s item only have an ID and text, so they don’t reveal which is correct',
   (kind) => {
     const { parts, blanks } = arrangeItemChoices(sampleItems[kind], 1);
-    for (const choice of [...parts, ...Object.values(blanks).flat()])
+    for (const choice of [...parts, ...Object.values(blanks).flat()]) {
       expect(Object.keys(choice)).toEqual(['id', 'text']);
+    }
   },
 );
 

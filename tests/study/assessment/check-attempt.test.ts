@@ -95,6 +95,7 @@ test('a near miss only skips the sections that were asked about and answered cor
   const leases = { id: 'leases', missed: 1 };
   // A score of 6 or 7 out of 10 is a near miss, 5 is a clear fail and 8 is a pass.
   expect(buildListForScore(6)).toMatchObject({ toRead: [{ id: 'unasked', missed: 0 }, leases], toSkip: ['voting'] });
-  for (const correctCount of [5, 8])
+  for (const correctCount of [5, 8]) {
     expect(buildListForScore(correctCount)).toMatchObject({ toRead: [leases], toSkip: [] });
+  }
 });

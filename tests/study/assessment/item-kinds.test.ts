@@ -6,7 +6,7 @@ import { sampleItems } from './sample-items.ts';
 
 test.each(Object.values(sampleItems))('the sample $kind item is valid content', (item) => {
   const { error } = itemSchema.safeParse(item);
-  expect(error?.issues, `mend the sample in src/study/assessment/kinds/${item.kind}.ts`).toBeUndefined();
+  expect(error?.issues, `fix the sample in src/study/assessment/kinds/${item.kind}.ts`).toBeUndefined();
 });
 
 test.each(Object.values(sampleItems))(

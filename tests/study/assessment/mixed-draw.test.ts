@@ -38,8 +38,9 @@ test('the five questions come from five different sections, if the learner has r
   const pool = ['a', 'b', 'c', 'd', 'e'].flatMap((section) =>
     ['x', 'y'].map((concept) => buildQuestion(`${section}-${concept}`, section, `${section}-${concept}`)),
   );
-  for (let seed = 0; seed < 50; seed++)
+  for (let seed = 0; seed < 50; seed++) {
     expect(new Set(drawMixedItems(pool, seed, noSeenIds).map(getItemSectionId)).size).toBe(5);
+  }
 });
 
 test('a concept with many questions alternates with the other concepts, even if they have few', () => {

@@ -48,8 +48,9 @@ export function testFamily<Situation>(
     });
 
     test('every drill is a valid question whose text fits on a phone', () => {
-      for (const drill of drills.slice(0, SEED_COUNT))
+      for (const drill of drills.slice(0, SEED_COUNT)) {
         expect(findDrillProblems(drill), JSON.stringify(drill)).toEqual([]);
+      }
     });
 
     test('two hundred seeds give at least fifty different questions', () => {

@@ -27,8 +27,9 @@ test('a learner who follows the course is offered every core puzzle on the day o
   for (let step = (await readPlan()).step; step; step = (await readPlan()).step) {
     await learner.finishDay();
     const puzzle = (await learner.day()).offers.find((offer) => offer.kind === 'puzzle')?.puzzle;
-    if (puzzle && !sectionIdByPuzzleId.has(puzzle.id))
+    if (puzzle && !sectionIdByPuzzleId.has(puzzle.id)) {
       sectionIdByPuzzleId.set(puzzle.id, step.kind === 'section' ? step.section.id : '');
+    }
     learner.wait(1);
   }
   const corePuzzles = (await content.puzzles()).puzzles.filter(({ isExtra }) => !isExtra);

@@ -38,8 +38,9 @@ function createLearner() {
       createCardGradedEvent(await unwrapValue(previewGrades(services, card, 1, forgetting)), cardGrade, 'review', 3000),
     );
   const review = async (currentCollection: Collection) => {
-    for (const card of listPlannedCards(currentCollection))
+    for (const card of listPlannedCards(currentCollection)) {
       await grade(card, 'good', buildReview(currentCollection).forgetting);
+    }
   };
   const miss = async (card: string) => {
     await grade(card, 'again');
@@ -129,12 +130,12 @@ test('each day has the cards that were announced for it, if the learner does not
 
     const predictedReview = findNextReview(startCollection);
     const actualReview = futureDays.find((day) => buildReview(day).entries.length > 0);
-    if (actualReview)
+    if (actualReview) {
       expect([predictedReview?.today, predictedReview && buildReview(predictedReview).entries]).toEqual([
         actualReview.today,
         buildReview(actualReview).entries,
       ]);
-    else expect(predictedReview?.today ?? Infinity).toBeGreaterThan(startCollection.today + futureDays.length);
+    } else expect(predictedReview?.today ?? Infinity).toBeGreaterThan(startCollection.today + futureDays.length);
 
     const messageAfterMiss = describeCardReturn(startCollection, missedCard);
     const actualReturn = findFirstDayWith(missedCard);
@@ -150,8 +151,9 @@ test('each day has the cards that were announced for it, if the learner does not
       if (predictedDay === null) continue;
       expect(firstAppearance?.today ?? Infinity).toBeGreaterThanOrEqual(predictedDay);
       const hasEnoughTime = history.reviewMinutesPerDay === 15 && startCollection.cards.has(row.card);
-      if (hasEnoughTime && predictedDay <= startCollection.today + futureDays.length)
+      if (hasEnoughTime && predictedDay <= startCollection.today + futureDays.length) {
         expect(firstAppearance?.today).toBe(predictedDay);
+      }
     }
   });
   return fc.assert(property, { seed: 60, numRuns: 100 });

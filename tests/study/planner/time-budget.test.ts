@@ -241,9 +241,11 @@ test('confident mistakes come first, then easy cards after a break, then the res
         1,
         ...queue.slice(sureAndWrongCount, sureAndWrongCount + easyCount).map(getRecallProbability),
       );
-      if (easyCount > 0)
-        for (const card of remainingDueCards)
+      if (easyCount > 0) {
+        for (const card of remainingDueCards) {
           expect(getRecallProbability(card)).toBeLessThanOrEqual(minEasyRecall + 1e-12);
+        }
+      }
     }),
     { numRuns: 500 },
   );

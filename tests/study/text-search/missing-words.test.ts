@@ -50,8 +50,9 @@ test.each(['tickets', 'stamps', 'stamping', 'retries', 'retried', 'messaging', '
 test.each(['harbour', 'draining', 'ticket clerk'])(
   'no word is reported as missing while “%s” is being typed',
   (query) => {
-    for (let length = 1; length <= query.length; length++)
+    for (let length = 1; length <= query.length; length++) {
       expect(runSearch(query.slice(0, length)).missing).toEqual([]);
+    }
   },
 );
 

@@ -34,8 +34,9 @@ export function createBucketFactory({ url, region, origin, keys, create }: Bucke
       },
       empty: async () => {
         const listingXml = await requestAsOwner('GET', `${bucket}?list-type=2`);
-        for (const [, key] of listingXml.matchAll(/<Key>([^<]+)<\/Key>/g))
+        for (const [, key] of listingXml.matchAll(/<Key>([^<]+)<\/Key>/g)) {
           await requestAsOwner('DELETE', `${bucket}/${key}`);
+        }
       },
     };
   };

@@ -82,8 +82,9 @@ async function takeCheck(module: string, correctCount?: number): Promise<string>
     response: { kind: 'single', chosen: 'a' },
     confidence: 'sure',
   });
-  if (correctCount !== undefined)
+  if (correctCount !== undefined) {
     await logEvents({ kind: 'checkFinished', attempt, module, right: correctCount, of: 10, passed: correctCount >= 8 });
+  }
   return attempt;
 }
 

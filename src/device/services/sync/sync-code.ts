@@ -52,8 +52,9 @@ function parseAccessFields([
   secret = '',
   folder,
 ]: readonly string[]): RemoteAccess | null {
-  if (kind === 's3')
+  if (kind === 's3') {
     return { kind, address, region: regionOrRepository, accessKeyId: keyIdOrToken, secret, ...(folder && { folder }) };
+  }
   return kind === 'github' || kind === 'gitea'
     ? { kind, api: address, repository: regionOrRepository, token: keyIdOrToken }
     : null;

@@ -175,8 +175,9 @@ function matchStoredReversal(
     const schedules = (card.schedules ?? []).filter(({ part }) => part !== 'back');
     return { ...card, text: { ...card.text, isReversed: false }, schedules };
   }
-  if (nextCard?.backOf !== card.identity || !writing || !writingToCardText({ ...writing, deletions: [] }).isReversed)
+  if (nextCard?.backOf !== card.identity || !writing || !writingToCardText({ ...writing, deletions: [] }).isReversed) {
     return card;
+  }
   if (stored.has(computeFirstKey(nextCard.identity))) return card;
   const backSchedules = (nextCard.schedules ?? []).map((schedule) => ({ ...schedule, part: 'back' as const }));
   return {

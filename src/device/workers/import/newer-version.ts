@@ -100,8 +100,9 @@ export async function diffAgainstImport(
 }
 
 function isChangedById({ key, card, foundBy }: MatchedCard, existing: ExistingCards): boolean {
-  if (foundBy !== 'id' || getLastImportedChecksums(key, existing).includes(computeTextChecksums(card.text)))
+  if (foundBy !== 'id' || getLastImportedChecksums(key, existing).includes(computeTextChecksums(card.text))) {
     return false;
+  }
   return !listTextVersions(key, existing).map(getComparisonKey).includes(getComparisonKey(card.text));
 }
 

@@ -195,8 +195,9 @@ function planMerge(
   const basePlan = { mine, ...(hasRowChanged && { row: { ...row, ...recordedSides } }) };
   const keepMineEdit = buildWritingEdit(key, undeletedRow, texts);
   const takeFileEdit = buildWritingEdit(key, undeletedRow, { ...texts, ...conflicts });
-  if (!isWritingDeleted(stored))
+  if (!isWritingDeleted(stored)) {
     return { ...basePlan, ...buildMergeOutcomes({ file, mine, texts, conflicts }, keepMineEdit, takeFileEdit) };
+  }
   // A learner who removes an import and then imports its file again wants the cards back.
   if (stored.deletions.every(({ version }) => removals.has(version))) {
     return { ...basePlan, outcome: { kind: 'restored', edit: { ...keepMineEdit, ...buildUndeleteEdit(stored) } } };
@@ -221,8 +222,9 @@ function buildMergeOutcomes(
   const kindWithoutEdit = differsFromFile || hasConflict ? 'kept' : 'unchanged';
   const outcome = { kind: keepMineEdit ? 'updated' : kindWithoutEdit, edit: keepMineEdit } as const;
   if (hasConflict) return { outcome, conflict: conflicts, alternativeOutcome: { kind: 'updated', edit: takeFileEdit } };
-  if (keepMineEdit && isMuchShorter({ ...mine, ...texts }, mine))
+  if (keepMineEdit && isMuchShorter({ ...mine, ...texts }, mine)) {
     return { outcome, alternativeOutcome: { kind: 'kept', edit: null } };
+  }
   return { outcome };
 }
 

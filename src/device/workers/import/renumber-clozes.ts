@@ -57,8 +57,9 @@ function assignClozeNumbers(
   // Then those whose answer had a different number last time.
   assignWith((_, answer) => [...unclaimedAnswers].find(([, oldAnswer]) => oldAnswer === answer)?.[0]);
   // Then those with the same number, whose answer may just have been parsed differently.
-  if (!isPaired)
+  if (!isPaired) {
     assignWith((number, answer) => (isSameAnswerReparsed(unclaimedAnswers.get(number), answer) ? number : undefined));
+  }
   // The rest are new. They keep their number if the card has never used it, and otherwise get the lowest unused one.
   const usedNumbers = new Set(allPrompts.flatMap(findClozeNumbers));
   assignWith((number) => (usedNumbers.has(number) ? undefined : number));

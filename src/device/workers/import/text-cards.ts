@@ -106,12 +106,13 @@ export async function readTextCards(
       findImage,
       () => pause(1),
     );
-    if (legacyResult.ok)
+    if (legacyResult.ok) {
       cards = linkLegacyCards(
         cards,
         legacyResult.value,
         chooseLegacyKeyPolicy(options, result.value.guesses, outsideFenceWarnings),
       );
+    }
   }
   return ok({
     ...result.value,
@@ -159,8 +160,9 @@ async function readTableCards(
   const table = tableResult.value;
   const samples = sampleRowsByNoteType(table);
   const columns = new Map<string, ColumnMapping>();
-  for (const [noteType, rows] of samples)
+  for (const [noteType, rows] of samples) {
     columns.set(noteType, choices.columns?.get(noteType) ?? guessColumns(table, rows));
+  }
   const fileCards = await buildCardsFromRows(table, columns, findImage, (fraction) => pause((1 + fraction) / 2));
   if (!fileCards) return failed('tooMany');
   const { rows: _rows, remarks: _remarks, ...tableFormat } = table;

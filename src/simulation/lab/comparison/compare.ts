@@ -76,8 +76,9 @@ function findConfigWithSameRoles(
   );
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const candidateConfig = buildChangedLabConfig(replayContext, change, attempt);
-    if (findNamesInChargeAtFault(candidateConfig, firstFaultTime).join() === originalInCharge.join())
+    if (findNamesInChargeAtFault(candidateConfig, firstFaultTime).join() === originalInCharge.join()) {
       return { setUp: candidateConfig, otherRoles: null };
+    }
   }
   return {
     setUp: firstConfig,
@@ -88,8 +89,13 @@ function findConfigWithSameRoles(
 function findNamesInChargeAtFault(labConfig: ChangedLabConfig, faultTime: number): readonly string[] {
   const run = labConfig.follow(labConfig.timed, (fault) => run.repairNetwork(fault));
   let world = labConfig.start;
-  for (let timedMove = run.next(faultTime); timedMove && !isFaultMove(timedMove.move); timedMove = run.next(faultTime))
+  for (
+    let timedMove = run.next(faultTime);
+    timedMove && !isFaultMove(timedMove.move);
+    timedMove = run.next(faultTime)
+  ) {
     world = timedMove.world;
+  }
   return findNodesInCharge(labConfig, world).map((node) => labConfig.names[node] ?? '');
 }
 

@@ -49,8 +49,9 @@ const UNFAIR_COMPARISON_MESSAGE =
 function summariseDifference(comparison: RunComparison): ComparisonSummary {
   const { parting } = comparison;
   const metricText = describeMetricChange(comparison);
-  if (parting === null)
+  if (parting === null) {
     return { sentence: metricText ?? describeNoEffect(comparison), cause: null, side: 'changed', mark: null };
+  }
   const { side } = parting;
   const divergenceText = describeDivergence(comparison, parting);
   const cause = parting[side].cause && `At that moment in ${runNouns[side]}: ${parting[side].cause}`;

@@ -108,8 +108,9 @@ function getNodeLaneState(labConfig: LabConfig, world: AnyWorld, node: NodeId): 
   if (guide.picture === 'leases') {
     return toLabelledState(name, guide.bars?.label?.(state, node, names) ?? getNodeRole(config, world, node) ?? '');
   }
-  if (guide.picture === 'holdings')
+  if (guide.picture === 'holdings') {
     return toLabelledState(name, formatNodeState(summary.row ? { row: summary.row } : summary));
+  }
   const heading = guide.columns?.state;
   const value = findFactValue(summary, heading ? 'state' : 'value') ?? formatCells(summary);
   if (value === '' || value === 'nothing') return { label: 'nothing', clause: `${name} holds nothing`, tone: 'empty' };

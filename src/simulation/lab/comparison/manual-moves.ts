@@ -64,8 +64,9 @@ export function withManualMoves(
     until: number,
     nextManualTime: MoveTime | undefined,
   ): TimedMove<AnyProtocol> | undefined => {
-    if (nextManualTime && nextManualTime.at === lastMoveTime.at && nextManualTime.turn <= lastMoveTime.turn)
+    if (nextManualTime && nextManualTime.at === lastMoveTime.at && nextManualTime.turn <= lastMoveTime.turn) {
       return undefined;
+    }
     const timedMove = run.next(Math.min(until, nextManualTime?.at ?? Infinity));
     if (timedMove) lastMoveTime = nextMoveTime(lastMoveTime, timedMove.at);
     return timedMove;
@@ -80,8 +81,9 @@ export function withManualMoves(
     // Skipped moves only count as missed once another move is made, so the run doesn't depend on how often it's paused.
     const skippedMoves: AnyMove[] = [];
     const finishStep = (timedMove: TimedMove<AnyProtocol>, consumedCount: number): TimedMove<AnyProtocol> => {
-      if (consumedCount > 0)
+      if (consumedCount > 0) {
         [pendingMoves, missedMoves] = [pendingMoves.slice(consumedCount), [...missedMoves, ...skippedMoves]];
+      }
       return trackWorld(timedMove);
     };
     for (let index = 0; ; index++) {

@@ -60,8 +60,9 @@ function describeLinkFault(
   if (affectedNodes.length > 0 && links.every((link) => link.some((node) => affectedNodes.includes(node)))) {
     return `${formatNames(affectedNodes)} ${affectedNodes.length === 1 ? 'is' : 'are'} ${isCutting ? 'cut off' : 'reconnected'}`;
   }
-  if (links.length === 1)
+  if (links.length === 1) {
     return `The link between ${formatNames(links[0] ?? [])} ${isCutting ? 'is cut' : 'is restored'}`;
+  }
   const [split, ...otherSplits] = findNetworkSplits({ cuts: links }, order);
   if (split === undefined || otherSplits.length > 0) {
     return `${links.length} links ${isCutting ? 'are cut' : 'are restored'}`;

@@ -71,8 +71,9 @@ function narrateMove(
   const narration =
     narrator.decision(before, move) ?? narrateWithDefaultSentence(labConfig, narrator, move, before, after);
   if (narration.isRoutine && isLeadershipUnchanged && !isManual) return null;
-  if (!isLeadershipUnchanged)
+  if (!isLeadershipUnchanged) {
     return { kind: summaryAfter.isInCharge ? 'takesCharge' : 'losesCharge', text: `${narration.text}.` };
+  }
   return {
     kind: 'change',
     text: `${narration.text}.`,

@@ -36,8 +36,9 @@ export function layOutLogGrid(moment: LabMoment, maxColumns: number): LogGrid {
       ({ cells, overwritten }) => overwritten.has(index) || !isSameCell(cells[index - 1], rows[0]?.cells[index - 1]),
     ),
   );
-  if (divergenceIndex === undefined || divergenceIndex > lastIndex - maxColumns)
+  if (divergenceIndex === undefined || divergenceIndex > lastIndex - maxColumns) {
     return { columns: range(lastIndex - maxColumns + 1, maxColumns), rows };
+  }
   const headColumns = Math.floor((maxColumns - 1) / 2);
   const tailColumns = maxColumns - 1 - headColumns;
   return {

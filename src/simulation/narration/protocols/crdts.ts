@@ -108,8 +108,9 @@ export const operationCounterNarration: ProtocolNarration<OperationCounter> = {
         ? describeLateReply(step)
         : markRoutine(`${name} won’t resend increment no. ${number}, because ${sender} acknowledged it`);
     }
-    if (sent.length === 0)
+    if (sent.length === 0) {
       return markRoutine(`${name} doesn’t count ${messageNoun} yet, because an earlier one is missing`);
+    }
     if (is.durable.value === was.durable.value) {
       return markRoutine(`${name} skips ${messageNoun}, because it recognises the number`);
     }

@@ -10,8 +10,9 @@ export const heartbeatsNarration: ProtocolNarration<Heartbeats> = {
     if (!peerBefore || !peerAfter) return describeIgnoredMessage(step, `it doesn’t watch ${sender}`);
     if (peerAfter.isSuspected) return describeIgnoredMessage(step, 'it never withdraws a suspicion');
     if (peerBefore.isSuspected) return `${name} stops suspecting ${sender}, because a heartbeat has arrived after all`;
-    if (peerAfter.heardAt !== is.clock)
+    if (peerAfter.heardAt !== is.clock) {
       return describeIgnoredMessage(step, 'a heartbeat doesn’t restart its timeout here');
+    }
     return markRoutine(
       `${name} trusts ${sender} until its own clock shows ${peerAfter.heardAt + peerAfter.timeout}, because each heartbeat restarts the timeout`,
     );

@@ -17,8 +17,9 @@ export const leaseElectionNarration: ProtocolNarration<LeaseElection> = {
           `${name} rejects ${sender}’s update, because the Lease has changed since version ${message.version}`,
         );
       }
-      if (lease?.value.holder === from)
+      if (lease?.value.holder === from) {
         return markRoutine(`${name} renews the Lease, because ${sender} still holds it`);
+      }
       const reason = lease?.version === message.version ? 'because it hasn’t changed' : 'although it has changed';
       return `${name} gives the Lease to ${sender}, ${reason} since ${sender} read it`;
     }

@@ -66,8 +66,9 @@ function describeReconciliation(
   if (write?.kind === 'write') {
     return `${name} asks to ${write.verb} ${write.pod}, because ${cacheClause}, and it wants ${write.verb === 'create' ? 'more' : 'fewer'}`;
   }
-  if (was.volatile.writing)
+  if (was.volatile.writing) {
     return markRoutine(`${name} does nothing yet, because it’s still waiting for its last write`);
+  }
   // `wrote` is the store version that the controller's last write created.
   if (list.version < was.volatile.wrote && broken !== 'readsOldCache') {
     return markRoutine(`${name} does nothing yet, because ${sender}’s reply is older than its own last write`);

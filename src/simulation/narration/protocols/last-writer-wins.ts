@@ -10,8 +10,9 @@ export const lastWriterWinsNarration: ProtocolNarration<LastWriterWins> = {
     const { name, sender, was, is } = step;
     const local = was.durable.register;
     if (local === null) return `${name} stores ${sender}’s ${incoming.value}, because it has no value yet`;
-    if (local.stamp.every((component, index) => component === incoming.stamp[index]))
+    if (local.stamp.every((component, index) => component === incoming.stamp[index])) {
       return describeIgnoredMessage(step, 'it already has that write');
+    }
     return is.durable.register === local
       ? markRecurring(
           `${name} keeps ${local.value} and drops ${incoming.value}, because ${explainWinner(local, incoming)}`,

@@ -46,8 +46,9 @@ function describeLockRequest({ name, names, sender, was, is, sent }: NodeMove<Le
       `${name} makes ${sender} wait, because ${names[lease.client]}’s lease lasts until ${lease.ends}`,
     );
   }
-  if (is.durable.token === token)
+  if (is.durable.token === token) {
     return markRoutine(`${name} extends ${sender}’s lease, because it’s a duplicate request`);
+  }
   const reason = lease ? `by its clock ${names[lease.client]}’s lease has expired` : 'the lock is free';
   return `${name} grants the lock to ${sender} with token ${is.durable.token}, because ${reason}`;
 }
@@ -56,8 +57,9 @@ function describeWriteRequest(step: NodeMove<LeaseLock>, value: string, token: n
   const { name, sender, was, sent, broken, options } = step;
   const writeText = `${sender}’s write of ${value} with token ${token}`;
   const { highest: highestToken } = was.durable;
-  if (sent[0]?.kind === 'Refused')
+  if (sent[0]?.kind === 'Refused') {
     return markRecurring(`${name} rejects ${writeText}, because it has seen a higher token`);
+  }
   if (broken === 'noFencingToken' || options['comparesTokens'] === false) {
     return markRecurring(`${name} accepts ${sender}’s write of ${value}, because it doesn’t check who holds the lock`);
   }

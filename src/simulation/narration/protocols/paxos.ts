@@ -14,8 +14,9 @@ import {
 export const paxosNarration: ProtocolNarration<Paxos> = {
   message: (step, message) => {
     const { name, sender, was, is } = step;
-    if (was.durable.isSittingOut)
+    if (was.durable.isSittingOut) {
       return describeIgnoredMessage(step, 'it has lost its disk and sits this decision out');
+    }
     switch (message.kind) {
       case 'Prepare':
       case 'Accept':

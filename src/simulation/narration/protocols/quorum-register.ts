@@ -78,8 +78,9 @@ function describeQuorumProgress(
       : `${name} has seen enough versions, so it writes ${pendingAfter.held.value} with a higher one`;
   }
   const enoughAcksText = `${formatCount(pendingBefore.heard.length + 1, 'ack is', 'acks are')} enough`;
-  if (response?.kind !== 'read')
+  if (response?.kind !== 'read') {
     return `${name} reports ${pendingBefore.held.value} as written, because ${enoughAcksText} for a quorum`;
+  }
   if (pendingBefore.phase === 'store') {
     return `${name} reads ${response.value ?? 'nothing'}, because ${enoughAcksText} for its write-back`;
   }

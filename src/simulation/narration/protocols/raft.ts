@@ -174,8 +174,9 @@ function describeVoteRequest(step: ServerStep, request: RaftMessageOfKind<'Reque
     );
   }
   if ('voteGranted' in reply && reply.voteGranted) {
-    if (isPreVote)
+    if (isPreVote) {
       return markRoutine(`${name} would vote for ${sender}, because ${sender}’s log is not behind its own`);
+    }
     if (was.votedFor === from && was.currentTerm === request.term) {
       return markRoutine(`${name} repeats its vote, because it already voted for ${sender} in term ${request.term}`);
     }
@@ -234,8 +235,9 @@ function describeAppendRequest(
     );
   }
   const addedEntries = is.log.slice(was.log.length);
-  if (addedEntries.length > 1)
+  if (addedEntries.length > 1) {
     return `${name} catches up, because ${sender} sends it the missing ${formatValues(addedEntries)}`;
+  }
   const leaderText = `${sender}, the leader of term ${term}`;
   if (was.role !== 'follower') return `${name} abandons its election, because it hears from ${leaderText}`;
   return markRoutine(

@@ -41,8 +41,9 @@ export const splitLinkNarration: ProtocolNarration<SplitLink> = {
 };
 
 function describeOutcome(response: RegisterResponse, replicaName: string): string {
-  if (response.kind === 'read')
+  if (response.kind === 'read') {
     return `reads ${response.value ?? 'nothing'}, because that’s what ${replicaName} returns`;
+  }
   return response.kind === 'written'
     ? `counts its write as done, because ${replicaName} acknowledges it`
     : `gets no result, because ${replicaName} rejected the request`;

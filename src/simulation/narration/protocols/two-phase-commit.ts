@@ -29,8 +29,9 @@ export const twoPhaseCommitNarration: ProtocolNarration<TwoPhaseCommit> = {
       case 'Decision':
         return `${name} ${message.outcome}s, because ${sender} says that’s the outcome`;
       case 'Inquire':
-        if (self === coordinatorNode)
+        if (self === coordinatorNode) {
           return markRoutine(`${name} doesn’t reply to ${sender}, because it hasn’t decided yet`);
+        }
         return isPrepared
           ? markRecurring(`${name} can’t help ${sender}, because it has voted yes and doesn’t know the outcome either`)
           : `${name} aborts and tells ${sender} to do the same, because it hasn’t voted yet, so nobody can have committed`;

@@ -69,8 +69,9 @@ const suspectsAreSilent: Invariant<World<Heartbeats>> = {
       const recentlyHeardSuspect = volatile?.watched.find(
         ({ isSuspected, heardAt, timeout }) => isSuspected && clock - heardAt < timeout,
       );
-      if (recentlyHeardSuspect)
+      if (recentlyHeardSuspect) {
         return `${nodeLetter(watcher)} suspects ${nodeLetter(recentlyHeardSuspect.peer)}, which it has just heard from`;
+      }
     }
     return null;
   },

@@ -63,8 +63,9 @@ export function operationCounter({
     }),
     step: (durable, volatile, event, { self }) => {
       const { value, delivered, acknowledged } = durable;
-      if (event.kind === 'timer')
+      if (event.kind === 'timer') {
         return { durable, volatile, effects: [...sendNextIncrements(durable, self), resendTimer] };
+      }
       if (event.kind === 'request') {
         const nextDurable = {
           value: value + 1,

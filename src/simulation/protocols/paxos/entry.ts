@@ -71,8 +71,9 @@ function describeChosenValues(world: World<Paxos>, names: readonly string[]): re
     const { ballot, acceptors } = findDecidingBallot(world, value);
     const acceptorNames = formatList(acceptors.map((node) => names[node] ?? ''));
     const isReplaced = acceptors.some((node) => world.nodes[node]?.durable.accepted?.value !== value);
-    if (chosenValues.includes(value))
+    if (chosenValues.includes(value)) {
       return `${value} chosen by ${acceptorNames}${isReplaced ? ` in ballot ${ballot}` : ''}`;
+    }
     return isReplaced ? `earlier, ${acceptorNames} accepted ${value} in ballot ${ballot}` : [];
   });
 }

@@ -113,8 +113,9 @@ function listProposerFacts(
   const repliesFact = { heading: 'answered by', value: `${volatile?.answers.map(nodeLetter).join(', ')}` };
   const ownValueFacts = wants ? [{ name: 'wants', value: wants.value, isOnDisk: true }] : [];
   // A proposer that has accepted a value no longer proposes its own.
-  if (volatile?.phase === 'preparing')
+  if (volatile?.phase === 'preparing') {
     return [{ name: 'promised by', ...repliesFact }, ...(accepted ? [] : ownValueFacts)];
+  }
   if (volatile?.phase === 'accepting') return [{ name: `ballot ${ballot} accepted by`, ...repliesFact }];
   return ownValueFacts;
 }

@@ -119,8 +119,9 @@ export function quorumRegister({
       held: receivedValue === null ? previous.held : pickNewerValue(previous.held, receivedValue),
       heard: addNodeSorted(previous.heard, from),
     };
-    if (pending.heard.length < (pending.phase === 'ask' ? r : w))
+    if (pending.heard.length < (pending.phase === 'ask' ? r : w)) {
       return { durable, volatile: { open: pending }, effects: [] };
+    }
     const isDone = pending.phase === 'store' || (pending.request.kind === 'read' && !writesBack);
     return isDone ? completeOperation(durable, pending) : startStorePhase(durable, pending, self);
   };
@@ -155,8 +156,9 @@ export function quorumRegister({
         if (request.kind === 'read' || asksVersion) return startPhase(durable, newOperation);
         return startStorePhase(durable, { ...newOperation, held: durable.held }, self);
       }
-      if (event.kind === 'timer' && event.timer === 'retry')
+      if (event.kind === 'timer' && event.timer === 'retry') {
         return keepState(open ? sendPhaseRequests(open, true) : []);
+      }
       if (event.kind === 'timer') {
         const handOffs = durable.hints.map(({ version, value, home }) =>
           send(home, { kind: 'handOff', held: { version, value } }),

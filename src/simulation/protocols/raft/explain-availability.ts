@@ -16,8 +16,9 @@ export function explainRaftAvailability(world: World<Raft>, serverCount: number)
   const listReachable = (server: number): readonly number[] =>
     upServers.filter((peer) => peer === server || !isLinkCut(world, server, peer));
   const maxReachable = Math.max(0, ...upServers.map((server) => listReachable(server).length));
-  if (upServers.length === serverCount && upServers.every((server) => listReachable(server).length === serverCount))
+  if (upServers.length === serverCount && upServers.every((server) => listReachable(server).length === serverCount)) {
     return null;
+  }
 
   const getTerm = (server: number): number => world.nodes[server]?.durable.currentTerm ?? 0;
   const leaders = upServers.filter((server) => world.nodes[server]?.volatile?.role === 'leader');

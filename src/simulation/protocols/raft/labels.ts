@@ -91,8 +91,9 @@ export const raftLabels = (serverCount: number, quorum: number): Raft['labels'] 
     if (previous.role === 'client' || current.role === 'client') return null;
     const isNewVote = current.votedFor !== previous.votedFor || durable.currentTerm !== before.durable.currentTerm;
     if (current.votedFor !== null && isNewVote) changes.push(`voted for ${nodeLetter(current.votedFor)}`);
-    if (durable.log !== before.durable.log)
+    if (durable.log !== before.durable.log) {
       changes.push(describeLogChange(before.durable.log, durable.log, ({ term }) => term));
+    }
     if (current.commitIndex > previous.commitIndex) {
       changes.push(`committed ${formatEntries(durable.log.slice(previous.commitIndex, current.commitIndex))}`);
     }

@@ -81,8 +81,9 @@ export function receiveAppendEntries(
   if (termAt(log, prevLogIndex) !== message.prevLogTerm) return reply(false, 0);
   // Only truncate the log if there's a conflict. A delayed message mustn't remove entries that a newer one added.
   const conflictOffset = entries.findIndex(({ term }, index) => term !== termAt(log, prevLogIndex + index + 1));
-  if (conflictOffset >= 0)
+  if (conflictOffset >= 0) {
     server.log = [...log.slice(0, prevLogIndex + conflictOffset), ...entries.slice(conflictOffset)];
+  }
   const matchIndex = prevLogIndex + entries.length;
   server.commitIndex = Math.max(server.commitIndex, Math.min(message.leaderCommit, matchIndex));
   reply(true, matchIndex);

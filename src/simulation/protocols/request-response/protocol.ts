@@ -279,8 +279,9 @@ function summariseServer(
   if (hasKeys && charges.length > 0) facts.push({ name: 'saved keys', value: formatKeys(keys), isOnDisk: true });
   if (deleted !== undefined) facts.push({ name: 'rejects up to', value: formatKeys([deleted]), isOnDisk: true });
   if (unsavedKeys.length > 0) facts.push({ name: 'knows key', value: formatKeys(unsavedKeys) });
-  if (unansweredAttempts.length > 0)
+  if (unansweredAttempts.length > 0) {
     facts.push({ name: 'to answer', value: `try ${unansweredAttempts.slice(-3).join(', ')}` });
+  }
   return {
     facts,
     row: { name: 'charges', cells: charges.map(({ amount }) => ({ text: `${amount}` })), isOnDisk: true },

@@ -168,8 +168,9 @@ export function sessionReads({ followers, broken }: SessionReadsOptions): Sessio
         if (message.kind === 'post') return { brief: `post ${message.value}`, noun: `post ${message.value}` };
         // Messages from a user's earlier requests may still be in flight, so the nouns include the request number.
         const requestSuffix = `(request ${message.operation + 1})`;
-        if (message.kind === 'read')
+        if (message.kind === 'read') {
           return { brief: 'posts?', noun: `read with token ${message.token} ${requestSuffix}` };
+        }
         const { kind, posts } = message.response;
         if (kind === 'posted') return { brief: kind, noun: `answer “posted” ${requestSuffix}` };
         return {

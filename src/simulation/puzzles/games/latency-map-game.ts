@@ -129,8 +129,9 @@ function explainStep(network: LatencySource, step: PlacementStep, after: Replica
     return `${getSiteName(step.site)} now has a replica, and waiting for it costs the leader ${roundTripMs(network, after.leader ?? 0, step.site)} ms`;
   }
   const requestType = step.kind === 'write' ? 'Writes' : 'Reads';
-  if (step.replicas === 1)
+  if (step.replicas === 1) {
     return `${requestType} only take the trip to the leader, because it waits for no other replica`;
+  }
   const awaitedFollowers = step.replicas === 2 ? 'the nearer of its two followers' : 'both of its followers';
   return `${requestType} take ${quorumWaitMs(network, after, step.replicas)} ms on top of the trip to the leader, because it waits for ${awaitedFollowers}`;
 }

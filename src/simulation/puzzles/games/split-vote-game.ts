@@ -178,8 +178,9 @@ function drawStep(
       canFire(after, server) && !canFire(before, server) ? [localEvent(server, 'timer may fire')] : [],
     );
   }
-  if (step.kind === 'fire')
+  if (step.kind === 'fire') {
     return [localEvent(step.server, `stands for term ${after.servers[step.server]?.term ?? 0}`)];
+  }
   const { kind, from, to, term } = step.message;
   const label = `${kind}(term ${term})`;
   if (step.kind === 'drop') return [localEvent(from, `${kind} to ${nodeLetter(to)} lost`)];

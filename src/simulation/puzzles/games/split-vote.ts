@@ -97,8 +97,9 @@ export function splitVote({ timeouts, delay, losses, terms }: SplitVoteOptions):
   };
   const deliverMessage = (state: SplitVoteState, { kind, from, to, term }: VoteMessage): SplitVoteState => {
     const receiver = state.servers[to] as Server;
-    if (kind === 'Vote')
+    if (kind === 'Vote') {
       return { ...state, servers: state.servers.with(to, { ...receiver, votes: receiver.votes + 1 }) };
+    }
     // Stale messages have already been removed, so the receiver is either in an earlier term or hasn't voted in this
     // one.
     const servers = state.servers.with(to, { term, votedFor: from, votes: 0, waited: 0 });

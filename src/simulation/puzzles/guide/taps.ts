@@ -64,8 +64,9 @@ export function resolveTap(
     isLost ||
     finalState === undefined ||
     compileCondition(roundInPlay.round.goal, roundInPlay.game)(finalState)
-  )
+  ) {
     return tap;
+  }
   for (const step of steps) {
     const match = findMistakeAfterMove(roundInPlay, step);
     if (!match) continue;

@@ -41,8 +41,9 @@ export function findSessionViolations(events: readonly SessionEvent[]): SessionV
     eventIndex: number,
     { write, event: requiredBy }: RequiredWrite,
   ): void => {
-    if (!violations.has(guarantee))
+    if (!violations.has(guarantee)) {
       violations.set(guarantee, { guarantee, event: eventIndex, requiredBy, missing: write });
+    }
   };
   const writesMadeByProcess = new Map<number, RequiredWrite[]>();
   const writesReadByProcess = new Map<number, RequiredWrite[]>();
@@ -72,10 +73,12 @@ export function findSessionViolations(events: readonly SessionEvent[]): SessionV
     const ownWrites = getOrCreateList(writesMadeByProcess, event.process);
     const seenWrites = getOrCreateList(writesReadByProcess, event.process);
     if (event.kind === 'read') {
-      for (const requiredWrite of ownWrites)
+      for (const requiredWrite of ownWrites) {
         if (!positions.has(requiredWrite.write)) report('readYourWrites', eventIndex, requiredWrite);
-      for (const requiredWrite of seenWrites)
+      }
+      for (const requiredWrite of seenWrites) {
         if (!positions.has(requiredWrite.write)) report('monotonicReads', eventIndex, requiredWrite);
+      }
       for (const write of event.sees) seenWrites.push({ write, event: eventIndex });
     } else ownWrites.push({ write: event.id, event: eventIndex });
     for (const [write, position] of positions) {

@@ -68,8 +68,9 @@ function renderField(
 ): string {
   return filters.reduce(
     (html, filter) => {
-      if (filter === 'cloze')
+      if (filter === 'cloze') {
         return clozeNumber === undefined || findClozeNumbers(html).includes(clozeNumber) ? html : '';
+      }
       if (filter === 'text') {
         return html.replaceAll(/<!--[^]*?(?:-->|$)|<(style|script)\b[^]*?(?:<\/\1>|$)|<[^<>]*>/gi, '');
       }

@@ -186,8 +186,9 @@ function dropRepeatedEnding(
     ) {
       return;
     }
-    if (text !== questionText)
+    if (text !== questionText) {
       return void remainingLeaves.set(leaf, [text.slice(questionText.trimEnd().length), ...leaf.pieces.slice(1)]);
+    }
     remainingLeaves.delete(leaf);
   }
 }

@@ -51,8 +51,9 @@ export async function readNoteCards(
   if (noteType === undefined) return { cards: [], remarks: [{ row, kind: 'noTemplate' }] };
   if (isOcclusion(note, noteType)) return { cards: [], remarks: [{ row, kind: 'occlusion' }] };
   const texts: ParsedNoteText[] = [];
-  for (const text of buildNoteTexts(note, noteType, context.collection))
+  for (const text of buildNoteTexts(note, noteType, context.collection)) {
     texts.push(await parseNoteText(text, note, noteType, context));
+  }
   const split = await buildSplit(texts, note, noteType, firstField, context);
   const cards: FileCard[] = [];
   const warnings: ImportWarning[] = [];
@@ -76,8 +77,9 @@ export async function readNoteCards(
     };
     if (skipReason === 'noAnswer') warnings.push({ row: cardRow, kind: skipReason, card });
     // Several templates of a note often fail for the same reason.
-    else if (!warnings.some(({ kind }) => kind === skipReason))
+    else if (!warnings.some(({ kind }) => kind === skipReason)) {
       warnings.push(...buildWarnings(text, expandedText, cardRow, skipReason));
+    }
     if (skipReason !== null) continue;
     cards.push({ ...card, row: cardRow });
     warnings.push(...buildCollapsibleWarnings(cardRow, text.folds, text.backHtml, expandedText, cardText));
@@ -182,8 +184,9 @@ function mergeMirroredTemplates(texts: readonly ParsedNoteText[]): readonly Pars
   if (
     getSideText(firstText.front) !== getSideText(secondText.back) ||
     getSideText(firstText.back) !== getSideText(secondText.front)
-  )
+  ) {
     return texts;
+  }
   return [{ ...firstText, cards: new Map([...firstText.cards, ['back', secondCard]]) }, ...rest];
 }
 

@@ -149,8 +149,9 @@ function groupCardsBySharedText(
 ): readonly (readonly [AnkiCard, ...AnkiCard[]])[] {
   const fieldIndexesByCloze = new Map<number, string>();
   for (const [index, field] of fields.entries()) {
-    for (const clozeNumber of findClozeNumbers(field))
+    for (const clozeNumber of findClozeNumbers(field)) {
       fieldIndexesByCloze.set(clozeNumber, `${fieldIndexesByCloze.get(clozeNumber) ?? ''} ${index}`);
+    }
   }
   const groups = new Map<string, [AnkiCard, ...AnkiCard[]]>();
   for (const card of cards) {

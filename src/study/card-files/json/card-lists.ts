@@ -121,12 +121,14 @@ function getListItems(container: JsonContainer, key: string): readonly JsonValue
     isJsonContainer(value) && !value.keys && value.values.some(isJsonContainer);
   if (keys === null) return values.some(holdsLists) ? [] : values;
   if (!CARDS_KEY_PATTERN.test(key)) return [];
-  if (keys.some((fieldName) => findColumnRole(fieldName) === 'question') && parseQuizItem(container))
+  if (keys.some((fieldName) => findColumnRole(fieldName) === 'question') && parseQuizItem(container)) {
     return [container];
+  }
   if (values.every((value) => isJsonContainer(value) && value.keys)) return values;
   if (values.some(holdsLists)) return [];
-  if (hasBothSideNames(keys) && keys.filter((fieldName) => findColumnRole(fieldName)).length >= keys.length / 2)
+  if (hasBothSideNames(keys) && keys.filter((fieldName) => findColumnRole(fieldName)).length >= keys.length / 2) {
     return [container];
+  }
   if (values.some(isJsonContainer)) return [];
   return keys.map((question, index) => ({ keys: null, values: [question, values[index] ?? ''], line }));
 }

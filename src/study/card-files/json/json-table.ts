@@ -29,8 +29,9 @@ export async function readJsonTable(
   const parsed = parseJson(text);
   if (!parsed.ok) return parsed;
   const [firstValue] = parsed.value.values;
-  if (isBackupLine(firstValue) || (isJsonContainer(firstValue) && isBackupLine(firstValue.values[0])))
+  if (isBackupLine(firstValue) || (isJsonContainer(firstValue) && isBackupLine(firstValue.values[0]))) {
     return failed('backup');
+  }
   const { cards: cardLists, others: otherLists } = findCardLists(parsed.value);
   const items = cardLists.flatMap((list) => list.items.map((item) => ({ item, list })));
   if (items.length === 0) return failed('noJsonCards');

@@ -95,8 +95,9 @@ export function guessMarkdownStyle(
     countQuestionsIfMajority(styleCards) === 0 &&
     cardsByStyle.tables.length >= countAnswered(styleCards) &&
     hasTableOfCards(blocks)
-  )
+  ) {
     return 'tables';
+  }
   const sections = style === 'lines' ? styleCards : findHeadingCards(blocks);
   return countAnswered(styleCards) === 0 || isDocument(fileName, blocks, sections) ? null : style;
 }

@@ -60,8 +60,9 @@ function isDeferredCheck(step: CourseStep, standing: Standing): boolean {
 export function findNextStepInModule(module: ModuleSummary, standing: Standing): CourseStep | null {
   if (module.status !== 'complete' || standing.passed.has(module.id)) return null;
   const openAttempt = standing.open.get(module.id);
-  if (openAttempt && openAttempt.turn > standing.readingTurn && canStillPass(openAttempt))
+  if (openAttempt && openAttempt.turn > standing.readingTurn && canStillPass(openAttempt)) {
     return { kind: 'check', module, open: openAttempt };
+  }
   const position = findReadingPosition(module, standing);
   const hasPosition = position !== undefined && !isFromReadingList(position, standing);
   const sectionsFromPosition = hasPosition

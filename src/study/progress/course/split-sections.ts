@@ -20,8 +20,9 @@ export function addSecondHalfRows<Row extends SectionRow>(
     const originalRow = rows.get(splitFrom);
     if (!originalRow?.isRead || rows.get(id)?.isRead) continue;
     if (originalRow.isSkipped && rows.get(id)?.unskippedDay !== undefined) continue;
-    if (!prompts.some(({ prompt }) => prompt === firstHalfPromptKey(splitFrom)))
+    if (!prompts.some(({ prompt }) => prompt === firstHalfPromptKey(splitFrom))) {
       rows.set(id, { ...originalRow, section: id });
+    }
   }
   return [...rows.values()];
 }

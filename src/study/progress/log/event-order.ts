@@ -90,9 +90,9 @@ function applyCorrections<Event extends LogEvent>(
     // A stable partition: the events that the correction has seen go first, followed by the rest.
     for (let index = writeIndex; index < order.length; index++) {
       const eventIndex = order[index] ?? 0;
-      if ((seqByEvent[eventIndex] ?? 0) <= (lastSeenSeqByDevice[deviceByEvent[eventIndex] ?? 0] ?? 0))
+      if ((seqByEvent[eventIndex] ?? 0) <= (lastSeenSeqByDevice[deviceByEvent[eventIndex] ?? 0] ?? 0)) {
         order[writeIndex++] = eventIndex;
-      else unseenEvents[unseenCount++] = eventIndex;
+      } else unseenEvents[unseenCount++] = eventIndex;
     }
     order.set(unseenEvents.subarray(0, unseenCount), writeIndex);
   }

@@ -37,8 +37,9 @@ export function buildClockCorrectionEvents(
   eventsAhead: Iterable<{ readonly device: string; readonly seq: number }>,
 ): readonly Extract<EventBody, { kind: 'clockCorrected' }>[] {
   const lastSeqByDevice = new Map<string, number>();
-  for (const { device, seq } of eventsAhead)
+  for (const { device, seq } of eventsAhead) {
     lastSeqByDevice.set(device, Math.max(seq, lastSeqByDevice.get(device) ?? 0));
+  }
   const seen = Array.from(lastSeqByDevice, ([device, seq]) => ({ device, seq }));
   return Array.from({ length: Math.ceil(seen.length / MAX_DEVICES_PER_CORRECTION) }, (_, index) => ({
     kind: 'clockCorrected',

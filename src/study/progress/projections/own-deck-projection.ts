@@ -71,8 +71,9 @@ function updateGroups(
   for (const [key, texts] of changedTexts) {
     if (existingIdsByKey.has(key)) continue;
     const groupVersion = texts.import ? version : '';
-    if (!groups.some((group) => group.version === groupVersion))
+    if (!groups.some((group) => group.version === groupVersion)) {
       groups.splice(1, 0, { version: groupVersion, cards: [] });
+    }
     groups.find((group) => group.version === groupVersion)?.cards.push(...updateCardIds(key, [], texts));
   }
   return groups;

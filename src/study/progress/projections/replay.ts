@@ -78,8 +78,9 @@ export function listEffectiveEvents(
 ): readonly ProgressEvent[] {
   const knownEvents = events.filter(isKnownEvent);
   const undoneGrades = new Set<string>();
-  for (const event of knownEvents)
+  for (const event of knownEvents) {
     if (event.kind === 'gradeUndone') undoneGrades.add(`${event.target} ${event.day} ${event.card}`);
+  }
   const isEffective = (event: ProgressEvent): boolean => {
     if (event.kind === 'gradeUndone') return false;
     if (event.kind !== 'cardGraded' || undoneGrades.size === 0) return true;

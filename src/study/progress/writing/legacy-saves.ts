@@ -47,8 +47,12 @@ export function applyLegacySave(
         : (origins[version]?.device ?? device) !== device ||
           otherDeviceSaves.some(({ checksums }) => checksums.includes(version));
     // Text that came from a backup replaces nothing. It's only added again if it overwrote this device's own text.
-    if (isCopied && (text === '' || !currentVersions.some((existing) => lastSavedChecksums.includes(existing.version))))
+    if (
+      isCopied &&
+      (text === '' || !currentVersions.some((existing) => lastSavedChecksums.includes(existing.version)))
+    ) {
       continue;
+    }
     const replacedVersions = isCopied
       ? []
       : currentVersions.filter((existing) => wasShown(existing) || isContainedInNewText(existing, text, origins));

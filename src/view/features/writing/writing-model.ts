@@ -126,8 +126,9 @@ export function createWritingModel(services: Services, kind: WritingKind, key: s
     setTooLongTexts(otherFields);
     const previousTyping = state.value.typing;
     // Another tab or screen may have moved the entry to the log, in which case typing continues from that version.
-    if (previousTyping && !journal.entries().some(({ token }) => token === previousTyping.entry.token))
+    if (previousTyping && !journal.entries().some(({ token }) => token === previousTyping.entry.token)) {
       void commit(previousTyping.entry);
+    }
     const { typing, row } = state.value;
     const baseRow = typing?.shown ?? row ?? createEmptyWriting(key);
     const texts = { ...typing?.texts, [field]: text };

@@ -23,8 +23,9 @@ export function listMoveChoices(moves: readonly BoardMove[], target: MoveTarget)
   const choices: MoveChoice[] = [];
   for (const { index, handles } of moves) {
     for (const handle of handles) {
-      if (handle.on !== 'board' && isHandleOnTarget(handle, target))
+      if (handle.on !== 'board' && isHandleOnTarget(handle, target)) {
         choices.push({ index, verb: handle.verb, kind: handle.kind });
+      }
     }
   }
   return choices;

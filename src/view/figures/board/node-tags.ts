@@ -78,8 +78,9 @@ export function buildNodeTags(
     if (marks.some((mark) => mark === formatTagWithOwner(node.name, tag))) tags.push({ ...tag, isMarked: true });
     else if (!isHidden || tag.isMarked) tags.push(tag);
   };
-  for (const { brief, isNew } of troubles)
+  for (const { brief, isNew } of troubles) {
     if (brief !== undefined) addTag({ kind: 'trouble', name: brief, isNew }, false);
+  }
   // If the facts already cover the whole role, show the role only when a mark matches it and no fact.
   const displayedRole =
     shortRole ??
@@ -95,11 +96,12 @@ export function buildNodeTags(
     };
     addTag(tag, isHiddenBy(hiddenFacts, ROLE_FACT) && !node.isClient);
   }
-  if (clock)
+  if (clock) {
     addTag(
       { kind: 'clock', name: CLOCK_FACT, value: clock.text, isNew: clock.isNew },
       isHiddenBy(hiddenFacts, CLOCK_FACT),
     );
+  }
   for (const fact of facts) {
     addTag(
       { kind: 'fact', ...fact, isMarked: matchesAnyMark(formatFactPhrase(fact), marks) },

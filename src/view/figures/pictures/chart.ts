@@ -83,8 +83,9 @@ function drawXAxis(sketch: Sketch, { across = [], spans = [] }: Chart, { left, r
   for (const [index, axisLabel] of across.entries()) {
     const fraction = across.length === 1 ? 0.5 : index / (across.length - 1);
     const freeWidth = right - left - estimateLabelWidth(axisLabel);
-    if (axisLabel)
+    if (axisLabel) {
       drawTextLines(sketch, [axisLabel], [left + estimateLabelWidth(axisLabel) / 2 + fraction * freeWidth, base + 3]);
+    }
   }
   for (const { id, label, from, to } of spans) {
     const x = left + (from - 1) * pitch;
@@ -105,8 +106,9 @@ function drawSeries(sketch: Sketch, picture: Chart, { left, base, pitch, yOf }: 
       const x = left + (index + 0.5) * pitch;
       const y = yOf(value);
       const previousValue = values[index - 1];
-      if (isLine && previousValue !== undefined)
+      if (isLine && previousValue !== undefined) {
         sketch.wires.push({ from: [x - pitch, yOf(previousValue)], to: [x, y], tone });
+      }
       if (!isLine && value > 0) {
         const size: [number, number] = [pitch * 0.7, Math.max(1.5, base - y)];
         sketch.bars.push({ at: [x - size[0] / 2, base - size[1]], size, tone: getBarTone(value, tone, picture) });
@@ -154,9 +156,9 @@ const listLegendEntries = ({ series, limits = [], unit }: Chart): readonly { wor
 function drawLegend(sketch: Sketch, picture: Chart, left: number): void {
   for (const [index, { words, isLimit }] of listLegendEntries(picture).entries()) {
     const y = CANVAS_MARGIN + (index + 0.5) * LINE_HEIGHT;
-    if (isLimit)
+    if (isLimit) {
       sketch.wires.push({ from: [left, y], to: [left + SWATCH_WIDTH - 4, y], state: 'dashed', tone: 'strong' });
-    else sketch.bars.push({ at: [left + 4, y - 5], size: [8, 10] });
+    } else sketch.bars.push({ at: [left + 4, y - 5], size: [8, 10] });
     drawTextLines(sketch, [words], [left + SWATCH_WIDTH, y - LINE_HEIGHT / 2], isLimit ? 'strong' : undefined, 'start');
   }
 }

@@ -24,8 +24,9 @@ export function computeNetworkPositions(
     // Skip placeholders, such as the dots in "a . b".
     const occupiedSlots = slots.filter(([id]) => ids.includes(id));
     const xs = occupiedSlots.map(([, widthFraction]) => widthFraction * width);
-    for (const [id, widthFraction] of occupiedSlots)
+    for (const [id, widthFraction] of occupiedSlots) {
       positions.set(id, { x: widthFraction * width, row, room: getAvailableWidth(widthFraction * width, xs, width) });
+    }
   }
   return positions;
 }

@@ -91,10 +91,11 @@ export function layOutSequence(
     const row = rowBySlot[slot] ?? 0;
     const y = getRowTop(row) + ((rowHeights[row] ?? 0) - getEventHeight(event, lanes)) / 2;
     const endY = findEventBottom(event.arrivesAfter ?? event.until);
-    if (event.from)
+    if (event.from) {
       drawMessage(sketch, event, lanes, y, event.state === 'cut' ? height - CANVAS_MARGIN : endY && endY - 5);
-    else if (event.at) drawLaneEvent(sketch, event, lanes, y + getEventCrownHeight(event) + PILL_ROW_HEIGHT / 2, endY);
-    else drawTextLines(sketch, wrapEventLabel(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
+    } else if (event.at) {
+      drawLaneEvent(sketch, event, lanes, y + getEventCrownHeight(event) + PILL_ROW_HEIGHT / 2, endY);
+    } else drawTextLines(sketch, wrapEventLabel(event, lanes), [width / 2, y + 3], event.tone ?? 'strong');
   }
   return { ...sketch, height };
 }

@@ -25,11 +25,12 @@ const MAX_MOVES = 300;
 /** Runs the simulation on the cluster of the protocol in `entry`. */
 export function simulate(entry: CatalogEntry, simulation: Simulation): SimulationResult<Run> {
   const exampleResult = buildExample(entry, simulation);
-  if (!exampleResult.ok)
+  if (!exampleResult.ok) {
     return failed({
       path: variationErrorPath(exampleResult.error),
       reason: describeVariationError(exampleResult.error),
     });
+  }
   const { moves: script, timed, breaks } = simulation;
   const example = timed ? exampleResult.value : withUnlimitedFaults(exampleResult.value);
   const startWorld = initialWorld(example.config);

@@ -148,8 +148,9 @@ function drawMove<P extends AnyProtocol>(
   }
   after.nodes.forEach((node, nodeIndex) => {
     const previousNode = before.nodes[nodeIndex];
-    if (previousNode !== node && previousNode !== undefined)
+    if (previousNode !== node && previousNode !== undefined) {
       drawNodeChanges(drawing, at, nodeIndex, previousNode, node);
+    }
   });
   for (const packet of after.network) if (!drawing.sentAt.has(packet.key)) drawing.sentAt.set(packet.key, at);
   drawClientOperations(drawing, at, before, after);

@@ -95,8 +95,9 @@ function Trail({ link, seats }: { readonly link: StageLink; readonly seats: read
   const from = (seats[link[0]] as NodeSeat).place;
   const to = (seats[link[1]] as NodeSeat).place;
   const bendPoint = findBendPoint(link, seats);
-  if (!bendPoint)
+  if (!bendPoint) {
     return <Wire from={getPointBetweenNodes(from, to, 0)} tip={getPointBetweenNodes(from, to, 1)} hasArrow />;
+  }
   return (
     <>
       <Wire from={getPointBetweenNodes(from, { at: bendPoint, half: 0 }, 0)} tip={bendPoint} />

@@ -122,8 +122,9 @@ function placeChips(
   };
   const placeChip = (chip: MessageChip): void => placeBox(chip.key, sizeOf(chip), getPreferredPosition(chip, seats));
   if (selectedChip) placeChip(selectedChip);
-  if (hasMoreButton)
+  if (hasMoreButton) {
     placeBox(COLLAPSED_MESSAGES_KEY, sizeOf(), [0, seats.some(({ isAbove }) => isAbove) ? stageSize.height / 2 : 0]);
+  }
   for (const chip of rankedChips) if (chip !== selectedChip) placeChip(chip);
   return placedBoxes;
 }
@@ -149,8 +150,9 @@ function getPreferredPosition({ from, messages }: MessageChip, seats: readonly N
   const getReceiverMean = (axis: 0 | 1): number =>
     receiverCentres.reduce((sum, centre) => sum + centre[axis], 0) / receiverCentres.length;
   // A chip sent between the fact table's servers goes above their inboxes.
-  if (isInTable && getReceiverMean(1) === y)
+  if (isInTable && getReceiverMean(1) === y) {
     return [x + ROUTE_FRACTION * (getReceiverMean(0) - x), y - 2.5 * TAP_TARGET_SIZE];
+  }
   // With only two nodes, a chip keeps to one side of the wire, so that a request and its response can pass each other.
   const sidewaysOffset = seats.length === 2 ? SIDEWAYS_OFFSET * Math.sign(y - getReceiverMean(1)) : 0;
   return [

@@ -30,8 +30,9 @@ export function buildMenuSections(
 ): readonly MoveMenuSection[] {
   const { open, chips } = controls;
   if (typeof open === 'number') return [buildNodeSection(open, state, controls, showsDisk)];
-  if (open === DROP_MENU_KEY)
+  if (open === DROP_MENU_KEY) {
     return state.messages.flatMap((message) => keepOnlyDropChoices(buildMessageSection(message, state, controls)));
+  }
   const messages =
     open === COLLAPSED_MESSAGES_KEY
       ? listCollapsedMessages(state, controls, chipBoxes)

@@ -56,7 +56,7 @@ export function MessageRoutes({ state, seats, places, controls }: MessageLayerPr
             {messages.map((message) => {
               const { inbox, place } = seats[message.to] as NodeSeat;
               const hasInbox = findDeliveryMove(controls.moves, message.key) !== undefined;
-              if (message.hasArrived)
+              if (message.hasArrived) {
                 return (
                   <Wire
                     key={message.key}
@@ -65,6 +65,7 @@ export function MessageRoutes({ state, seats, places, controls }: MessageLayerPr
                     hasArrow
                   />
                 );
+              }
               if (!controls.isInteractive && !isBlocked(message, state)) return null;
               return (
                 <g key={message.key} data-stuck={!hasInbox}>

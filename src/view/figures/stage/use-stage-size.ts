@@ -9,8 +9,9 @@ const INITIAL_SIZE: StageSize = { width: 324, height: 240 };
 export function useStageSize(container: { readonly current: HTMLElement | null }): StageSize {
   const [size, setSize] = useState(INITIAL_SIZE);
   const measure = ({ clientWidth: width, clientHeight: height }: Element): void => {
-    if (width > 0)
+    if (width > 0) {
       setSize((previous) => (previous.width === width && previous.height === height ? previous : { width, height }));
+    }
   };
   useLayoutEffect(() => observeSize(container.current, measure), []);
   return size;

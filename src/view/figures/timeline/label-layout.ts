@@ -63,8 +63,9 @@ export function layOutLabel(
     up,
     down: height - up,
     writeAt: (y, tone) => {
-      for (const [index, line] of lines.entries())
+      for (const [index, line] of lines.entries()) {
         drawTextLines(sheet.sketch, [line], [centre, y - up + index * LINE_HEIGHT], tone);
+      }
     },
   };
 }
@@ -108,8 +109,9 @@ export function layOutPill(sheet: TimelineSheet, label: string, node: number, sp
 /** How much wider a pill is than its text depends on the text, so this reduces the wrap width until the pill fits. */
 function wrapToFitPill(label: string, maxWidth: number): string {
   let text = label;
-  for (let wrapWidth = maxWidth; wrapWidth > 0 && pillSize(text)[0] > maxWidth; wrapWidth -= 6)
+  for (let wrapWidth = maxWidth; wrapWidth > 0 && pillSize(text)[0] > maxWidth; wrapWidth -= 6) {
     text = wrapKeepingNumbers(label, wrapWidth).join('\n');
+  }
   return text;
 }
 

@@ -187,13 +187,14 @@ function findFreeY(
     const obstacle = occupiedAreas.find(
       (area) => area.left < right && left < area.right && area.y - area.up < y + down && y - up < area.y + area.down,
     );
-    if (obstacle)
+    if (obstacle) {
       return findFreeY(
         boxes,
         obstacle.y + direction * (direction > 0 ? obstacle.down + up + 0.1 : obstacle.up + down + 0.1),
         direction,
         occupiedAreas,
       );
+    }
   }
   return y;
 }

@@ -51,8 +51,9 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
   useEffect(() => {
     // Hide the history if the card hasn't been started, or has had a major revision since it was last graded.
     if (!row?.memory || row.major < getMajorRevision(card)) setHistory([]);
-    else
+    else {
       void progress.cardHistories([card.id]).then((result) => result.ok && setHistory(result.value.get(card.id) ?? []));
+    }
   }, [row?.reps]);
   const isOwn = 'text' in card;
   return (

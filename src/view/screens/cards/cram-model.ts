@@ -173,13 +173,15 @@ export function createCramModel(services: Services) {
     /** Appends the cards from optional sections to the round, without losing the learner's position. */
     addOptional: () => {
       const { round, past } = state.value;
-      if (round)
+      if (round) {
         updateRound(extendRound({ ...round, isCore: false }, candidateIds), [...past, round].slice(-MAX_UNDO_STEPS));
+      }
     },
     repeatMissed: () => {
       const { round, cards } = state.value;
-      if (round)
+      if (round) {
         startFixedRound(round.cram.missed.flatMap((index) => round.ids[index] ?? []).filter((id) => cards.has(id)));
+      }
     },
   };
 }

@@ -21,8 +21,9 @@ export function handOverSelectedCards(navigation: NavigationService, ids: readon
   navigation.setNextEntryState(SELECTED_CARDS_KEY, ids);
   const selectedIds = new Set(ids);
   const savedIds = loadCramRound(SELECTED_CARDS_QUERY)?.ids ?? [];
-  if (savedIds.length !== selectedIds.size || savedIds.some((id) => !selectedIds.has(id)))
+  if (savedIds.length !== selectedIds.size || savedIds.some((id) => !selectedIds.has(id))) {
     saveCramRound(SELECTED_CARDS_QUERY, null);
+  }
 }
 
 /** Drops deleted cards. Suspended cards are only included if the learner has asked for them specifically. */

@@ -56,8 +56,9 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     if (events.length === 0) return set(nextState);
     set({ ...nextState, unsavedCount: nextState.unsavedCount + 1 });
     void queue.write(events, (writtenEvents) => {
-      if (state.value.attempt?.attempt === nextState.attempt?.attempt)
+      if (state.value.attempt?.attempt === nextState.attempt?.attempt) {
         set({ unsavedCount: state.value.unsavedCount - 1 });
+      }
       // Nothing is written if the item was already answered, or the check finished, in another tab or on another
       // device.
       if (writtenEvents.length === 0) void syncWithLog(adoptStoredAttempt);
@@ -73,8 +74,9 @@ export function createCheckModel(services: Services, bank: CheckBank, sections: 
     const storedAttempt = standing.ok && standing.value.checks.find((row) => row.attempt === attempt.attempt);
     // If an answer is still being saved, that write will change the log and trigger this function again.
     if (!storedAttempt || state.value.unsavedCount > 0) return;
-    if (state.value.attempt?.attempt === attempt.attempt)
+    if (state.value.attempt?.attempt === attempt.attempt) {
       applyTransition(reducer(state.value, storedAttempt, clock.now().at));
+    }
   };
 
   const readAttempts = async () => {

@@ -10,8 +10,9 @@ export function describeCheckResult(answers: readonly JudgedAnswer[], isPassed: 
   if (isPassed && missedAnswers.length === 0) return describePerfectScore(answers);
   if (isPassed) return 'Well done, you passed! Your reviews will bring back what you missed.';
   const shortfall = MIN_CORRECT_TO_PASS - (answers.length - missedAnswers.length);
-  if (shortfall > 0)
+  if (shortfall > 0) {
     return `You needed ${shortfall === 1 ? 'one' : shortfall} more to pass.${describeOverconfidence(missedAnswers)}`;
+  }
   // The score is high enough, so this attempt must have failed under an older rule.
   return `When you took this check, you also needed a correct answer for each objective. In a new attempt, any ${MIN_CORRECT_TO_PASS} correct answers will do.`;
 }

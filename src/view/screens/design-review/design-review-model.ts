@@ -82,8 +82,9 @@ export function createDesignReviewModel(services: Services, exampleIds: readonly
     /** Shows the review that the URL links to, or the list if there's no such review. */
     followAddress: (): void => {
       const { reviews, opened } = state.value;
-      if (opened?.key !== getLinkedReviewKey())
+      if (opened?.key !== getLinkedReviewKey()) {
         set({ opened: reviews?.find(({ key }) => key === getLinkedReviewKey()) ?? null });
+      }
     },
     remove: (review: WritingRow) =>
       queue.write(buildTextsWrittenEvents('designReview', [buildDeleteEdit(review)], createVersionId(services))),

@@ -140,8 +140,9 @@ function buildNetworkEvents(
   const linkEvents = buildLinkEvents(cuts ?? context.boards[0]?.cuts ?? [], context);
   if (label === undefined) return linkEvents;
   // If no link is newly cut, show the label as an alert. The other side may have no lane, like Kafka's controller.
-  if (linkEvents.every(({ kind }) => kind !== 'cut'))
+  if (linkEvents.every(({ kind }) => kind !== 'cut')) {
     return [...linkEvents, ...toStoryEvents({ kind: 'alert', label }, context)];
+  }
   return linkEvents.map((event) => (event.kind === 'cut' ? { ...event, words: label } : event));
 }
 

@@ -108,8 +108,9 @@ export function formatFaultList(faults: readonly FaultKind[]): string {
 export function formatAnswerBadge({ servers, zone }: DesignAnswer): string {
   const serverFaultCount = countFindingFaults(servers);
   const zoneFaultCount = countFindingFaults(zone);
-  if (zoneFaultCount < serverFaultCount)
+  if (zoneFaultCount < serverFaultCount) {
     return zoneFaultCount === 1 ? 'Yes, 1 zone' : `Takes a zone + ${zoneFaultCount - 1}`;
+  }
   if (servers === null) return 'Not found';
   return ['Yes, without a fault', 'Yes, 1 fault'][serverFaultCount] ?? `Takes ${serverFaultCount} faults`;
 }

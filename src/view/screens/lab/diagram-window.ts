@@ -51,8 +51,9 @@ export function buildDiagramWindow({ setUp, run: labRun, cursor }: LabMoment): D
     );
   };
   let firstIndex = cursor + 1;
-  for (let count = 0; firstIndex > 0 && count < MAX_DRAWN_MOVES && cursor - firstIndex < MAX_SEARCHED_MOVES;)
+  for (let count = 0; firstIndex > 0 && count < MAX_DRAWN_MOVES && cursor - firstIndex < MAX_SEARCHED_MOVES;) {
     if (isDrawn(--firstIndex)) count++;
+  }
   const windowMoves = history.slice(firstIndex, cursor + 1);
   const drawnFlags = windowMoves.map((_, index) => isDrawn(firstIndex + index));
   let rank = 0;

@@ -81,8 +81,12 @@ function useSettingsInUrl(model: LabModel | undefined): void {
     onChange: ({ fragment }) => {
       const linkedSettings = parseLabFragment(fragment);
       if (!model || !linkedSettings) return;
-      if (model.isIntro.peek() || serialiseLabSettings(linkedSettings) !== serialiseLabSettings(model.settings.peek()))
+      if (
+        model.isIntro.peek() ||
+        serialiseLabSettings(linkedSettings) !== serialiseLabSettings(model.settings.peek())
+      ) {
         model.change(linkedSettings);
+      }
     },
   });
   useLayoutEffect(() => () => model?.pause(), [model]);

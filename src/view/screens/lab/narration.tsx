@@ -12,8 +12,9 @@ export function getLabNarration(model: LabModel): string {
   const lastEventText = run.history().findLast(({ event }, index) => event !== null && index <= cursor)?.event?.text;
   const isAtStart = lastEventText === undefined && run.history().length === run.moveCount();
   const about = setUp.guide.about ?? 'Nothing has happened yet.';
-  if (!model.isQuiet.peek())
+  if (!model.isQuiet.peek()) {
     return lastEventText ?? (isAtStart ? about : 'There have only been routine messages recently.');
+  }
   return run.hasEnded()
     ? 'The run is over, because there are no events left.'
     : 'There have only been routine messages for a while. Tap a node to cause a fault, or repair one.';

@@ -32,8 +32,9 @@ export function createLabPlayback(state: LabState) {
     play: (): void => {
       const currentProgress = progress.peek();
       player.goOn();
-      if (currentProgress !== null && (!currentProgress.run.hasEnded() || looked.peek() !== null))
+      if (currentProgress !== null && (!currentProgress.run.hasEnded() || looked.peek() !== null)) {
         isPlaying.value = true;
+      }
     },
     pause,
     changeSpeed: (): void => {
@@ -55,8 +56,9 @@ export function createLabPlayback(state: LabState) {
     },
     previousEvent: (): void => {
       const moment = state.moment();
-      if (moment)
+      if (moment) {
         seek(moment.run.history().findLastIndex(({ event }, index) => event !== null && index < moment.cursor));
+      }
     },
     seek,
     frame: player.frame,

@@ -55,8 +55,9 @@ export function SavedLabConfigs({ model }: { readonly model: LabModel }) {
   const canSave = name.trim() !== '' && checkTextLength(name.trim(), MAX_IDENTIFIER_CHARACTERS) === null;
   const save = async () => {
     setName('');
-    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.settings.peek())))
+    if (await savedConfigs.save(name.trim(), serialiseLabSettings(model.settings.peek()))) {
       announce(`Saved “${name.trim()}”.`);
+    }
   };
   const remove = async (row: WritingRow) => {
     document.getElementById(nameFieldId)?.focus();

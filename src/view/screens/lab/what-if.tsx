@@ -69,8 +69,9 @@ interface WhatIfPanelProps {
 export function WhatIfPanel({ model, hasMotion, onExit }: WhatIfPanelProps) {
   const activeWhatIf = model.asked.value;
   const ownRun = model.own.value;
-  if (model.progress.value === null || activeWhatIf === null || (activeWhatIf.isAnswered && !isAtWhatIfAnswer(model)))
+  if (model.progress.value === null || activeWhatIf === null || (activeWhatIf.isAnswered && !isAtWhatIfAnswer(model))) {
     return null;
+  }
   const submitGuess = (option: string, skipsPlayback = false) => model.guess(option, hasMotion && !skipsPlayback);
   return (
     <WhatIfQuestion key={activeWhatIf.whatIf.id} asked={activeWhatIf} onGuess={submitGuess}>

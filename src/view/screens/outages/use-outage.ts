@@ -65,8 +65,9 @@ export function useOutage(outage: OutagePage): OutageModel {
     showCard: () => updatePlay({ ...play, cardShownOn: toStudyDay(clock.now()) }),
     gradeCard: (grade, elapsedMs) => {
       const { card } = outage;
-      if (card)
+      if (card) {
         void queue.write([{ kind: 'recallAnswered', card: card.id, major: getMajorRevision(card), grade, elapsedMs }]);
+      }
       updatePlay({ ...play, grade });
     },
   };

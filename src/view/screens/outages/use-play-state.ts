@@ -43,8 +43,9 @@ export function useOutagePlayState(
       wasFinished.current = row.value !== undefined;
       // The learner may have acted, and so saved a visit, before the log was read.
       const latestVisit = record.read();
-      if (latestVisit && latestVisit.wasFinished === undefined)
+      if (latestVisit && latestVisit.wasFinished === undefined) {
         record.save({ ...latestVisit, wasFinished: wasFinished.current });
+      }
       const isFinishedElsewhere = wasFinished.current && visit?.wasFinished === false && !visit.play.isFinished;
       if (isFinishedElsewhere) setPlay((current) => (current === visit.play ? initialPlayState : current));
     });
@@ -65,7 +66,8 @@ export function useOutagePlayState(
  */
 function getPlayStateForFragment(outage: OutagePage, fragment: string): OutagePlayState | undefined {
   if (fragment === LESSON_FRAGMENT) return { ...initialPlayState, step: outage.moments.length, isLookedUp: true };
-  if (fragment.startsWith(sourceAnchor('')))
+  if (fragment.startsWith(sourceAnchor(''))) {
     return { ...initialPlayState, step: listOutageSteps(outage, initialPlayState).length - 1 };
+  }
   return undefined;
 }

@@ -69,8 +69,9 @@ function ProgressView({ data }: { readonly data: ProgressData }) {
     // Redirect old links to the settings page, because bookmarks or an older service worker may still send them here.
     const { query, fragment } = services.navigation.currentUrl();
     const urlSuffix = query + (fragment && `#${fragment}`);
-    if (/received=|#(settings|backup|about)$/.test(urlSuffix))
+    if (/received=|#(settings|backup|about)$/.test(urlSuffix)) {
       services.navigation.replace(`/you/settings/${urlSuffix}`);
+    }
     // The modules section isn't in its final position until the log has been read, so this runs again then.
     if (fragment === 'remembered') document.getElementById(fragment)?.scrollIntoView();
   }, [state === null]);

@@ -79,8 +79,9 @@ export function describeSectionsRead(modules: readonly ModuleSummary[], rows: re
   ).length;
   if (readCount === 0) return 'You’ve passed every check, so the sections are optional for you.';
   const hasDeeper = modules.some(({ deeper }) => deeper.length > 0);
-  if (readCount === coreSectionIds.length)
+  if (readCount === coreSectionIds.length) {
     return `You’ve read every ${hasDeeper ? 'core ' : ''}section and passed every check.`;
+  }
   return `You’ve passed every check, and read ${readCount} of the ${formatCount(coreSectionIds.length, hasDeeper ? 'core section' : 'section')}.`;
 }
 

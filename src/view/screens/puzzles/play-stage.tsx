@@ -82,8 +82,9 @@ export function PlayStage(stageProps: PuzzleStageProps): VNode {
     focusMove(board.shown);
   }, [hint]);
   if (isWatching) return <ExampleAttemptStage {...stageProps} onWatched={() => watch(false)} />;
-  if (activeClaim)
+  if (activeClaim) {
     return <ClaimStage {...stageProps} claim={activeClaim} onWatch={() => watch(true)} onEnd={endClaim} />;
+  }
   const usesStageBoard = !hasTimeline(game);
   const Board = usesStageBoard ? CustomGameBoard : RoundTimeline;
   const close = (): void => setDialog(null);

@@ -36,7 +36,8 @@ export function getActionAfterPuzzle(
   if (sectionAction?.step) return { ...courseAction, href: href(sectionAction.path) };
   const readyPuzzles = puzzles.filter(({ section }) => standing.known.has(section));
   const nextPuzzle = findNextPuzzle(readyPuzzles, rows ?? [], puzzle.id);
-  if (nextPuzzle)
+  if (nextPuzzle) {
     return { label: `Next: ${nextPuzzle.title}`, href: href(`/puzzles/${nextPuzzle.id}/`), isCourse: false, day };
+  }
   return { label: 'All puzzles', href: href('/puzzles/'), isCourse: false, day };
 }

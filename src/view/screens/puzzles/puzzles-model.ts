@@ -32,8 +32,9 @@ export function createPuzzlesModel({ progress, content }: Services) {
       const readyPuzzles = puzzles.filter(({ section }) => knownSections.value.has(section));
       const [latestRow] = rows.value.toSorted((a, b) => b.lastAt - a.lastAt);
       const lastPlayed = readyPuzzles.find(({ id }) => id === latestRow?.puzzle);
-      if (lastPlayed && !lastPlayed.isExtra && !computePuzzleProgress(lastPlayed, rows.value).isSolved)
+      if (lastPlayed && !lastPlayed.isExtra && !computePuzzleProgress(lastPlayed, rows.value).isSolved) {
         return lastPlayed;
+      }
       return findNextPuzzle(readyPuzzles, rows.value, lastPlayed?.id ?? '');
     },
   };

@@ -61,10 +61,10 @@ export function useTapAnnouncements(
       describeLastTap(stageProps, board),
       ...newlyReachedParts.map(({ text }) => `Reached: ${text}.`),
     ].join(' ');
-    if (path.length < previous.path.length)
+    if (path.length < previous.path.length) {
       announce(appendFocusedMove(`Back at ${formatPlayerMoveCount(stageProps)}.`));
-    else if (deadEndReason)
+    } else if (deadEndReason) {
       announce(`${DEAD_END_MESSAGE} ${deadEndReason} You can try another way, keep playing, or declare it impossible.`);
-    else announce(board.moves.length === 0 ? announcement : appendFocusedMove(announcement));
+    } else announce(board.moves.length === 0 ? announcement : appendFocusedMove(announcement));
   }, [path]);
 }

@@ -28,8 +28,9 @@ export function useRefutation({ model, roundInPlay: { round }, attempt }: Puzzle
   const claim = (reason: Reason | undefined) => {
     model.apply({ kind: 'claim', reason });
     if (reason === undefined) {
-      if (!isRoundImpossible(round))
+      if (!isRoundImpossible(round)) {
         setLastRefutation({ after: indexes, text: '**It can be done.**', refuted: new Set() });
+      }
       return;
     }
     if (reason.why === undefined) return;

@@ -133,8 +133,9 @@ function QuestionRow({ question, data }: { readonly question: Question; readonly
       <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
     </div>
   );
-  if (!section && examples.length + traps.length + furtherReading.length === 0)
+  if (!section && examples.length + traps.length + furtherReading.length === 0) {
     return <div class={styles.plain}>{row}</div>;
+  }
   return (
     <Disclosure summary={row}>
       <BulletList title="For example" texts={examples} />

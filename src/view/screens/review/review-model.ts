@@ -130,8 +130,9 @@ export function createReviewModel(services: Services) {
     await writeQueue.add(readNextStepData);
     const newQuestions = await loadQuestions('loadNewQuestion', services, review);
     // In the meantime, this review may have ended or another may have started.
-    if (newQuestions.length > 0 && state.value.review === review)
+    if (newQuestions.length > 0 && state.value.review === review) {
       set({ questions: [...state.value.questions, ...newQuestions] });
+    }
   };
 
   /** The card list's query string, if the learner is only reviewing the cards that match it. */

@@ -83,8 +83,9 @@ export function createStorageSettingsModel(services: Services) {
       runExclusively(async () => {
         const { buildDataExport } = await import('./export-file.ts');
         const file = await buildDataExport(kind, { progress, content }).catch(nullIfUnavailable);
-        if (file === null)
+        if (file === null) {
           return { exported: { isGood: false, words: await describeDownloadFailure(device, NOT_DOWNLOADED_MESSAGE) } };
+        }
         if (!file.ok) return { exported: { isGood: false, words: describeBackupError(file.error) } };
         const { name, type, text, words } = file.value;
         if (text !== '' && !(await saveFile(device, name, type, text))) return { exported: null };

@@ -49,9 +49,9 @@ export function JoinForm(props: SyncConnectProps) {
     const scannedCode = decodeSyncCode(code);
     updateCode(code);
     setScanning(false);
-    if (scannedCode.ok)
+    if (scannedCode.ok) {
       announce(`Code scanned. Choose Join to sync with ${getRemoteWebUrl(scannedCode.value.access)}.`);
-    else setCodeError({ isGood: false, words: syncCodeErrorMessages[scannedCode.error] });
+    } else setCodeError({ isGood: false, words: syncCodeErrorMessages[scannedCode.error] });
   };
   const join = (event: Event) => {
     event.preventDefault();

@@ -19,8 +19,9 @@ interface TaskIllustrationViewProps {
 }
 
 export function TaskIllustrationView({ sight: illustration, drawings, isSmall }: TaskIllustrationViewProps) {
-  if (typeof illustration === 'string')
+  if (typeof illustration === 'string') {
     return drawings ? <DrawingView drawing={drawings[illustration]} isDecorative /> : <span />;
+  }
   const { nodes, centre } = illustration;
   return (
     <ProgressRing nodes={nodes} centre={isSmall && centre && 'count' in centre ? { count: centre.count } : centre} />

@@ -29,8 +29,9 @@ export function OrderList({ steps, order, onReorder, right, ...groupProps }: Ord
   const buttonToRefocus = useRef<string | null>(null);
   // A button loses the focus when it moves in the DOM, so restore the focus before the next paint.
   useLayoutEffect(() => {
-    if (buttonToRefocus.current !== null)
+    if (buttonToRefocus.current !== null) {
       list.current?.querySelector<HTMLElement>(`[data-move="${buttonToRefocus.current}"]`)?.focus();
+    }
     buttonToRefocus.current = null;
   }, [order]);
   const reorder = (from: number, to: number) => {

@@ -32,8 +32,9 @@ export function useRowDrag(onDrop: (from: number, to: number) => void) {
     };
     stopActiveDrag.current = endDrag;
     row.dataset['dragged'] = '';
-    for (const type of ['pointermove', 'pointerup', 'pointercancel'] as const)
+    for (const type of ['pointermove', 'pointerup', 'pointercancel'] as const) {
       addEventListener(type, handlePointerEvent, listenerOptions);
+    }
     addEventListener('keydown', ({ key }) => key === 'Escape' && endDrag(), listenerOptions);
   };
 }

@@ -14,8 +14,9 @@ let clickedButton: Element | null = null;
 export function isKeyNeededByControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element) || (key === 'Enter' && target.matches(SELECTION_SELECTOR))) return false;
   if (target.closest(TEXT_ENTRY_SELECTOR)) return true;
-  if (key === ' ' || key === 'Enter')
+  if (key === ' ' || key === 'Enter') {
     return target !== clickedButton && target.closest(`input, ${BUTTON_SELECTOR}`) !== null;
+  }
   return key.startsWith('Arrow') && target.closest(ARROW_KEY_SELECTOR) !== null;
 }
 

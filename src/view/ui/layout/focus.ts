@@ -27,8 +27,9 @@ export function moveFocus(element: HTMLElement | null | undefined, { scrolls = f
   if (element.tagName === 'P') element.setAttribute('role', 'generic paragraph');
   // Orca also repeats a heading's level and description after each inline element inside it.
   if (element.matches('h1, h2, h3')) {
-    for (const inlineElement of element.querySelectorAll('code, em, strong'))
+    for (const inlineElement of element.querySelectorAll('code, em, strong')) {
       inlineElement.setAttribute('role', 'none');
+    }
   }
   element.focus({ preventScroll: !scrolls });
 }

@@ -197,8 +197,9 @@ test('the same question with the same answer is one card, and no import removes 
     [incomingCard({ ...text, markup: 'markdown' }, 'Animals\ndog')],
     await readAnkiNotes({ guid: 'g', fields: ['dog', 'le chien'] }),
   ];
-  for (const file of otherFiles)
+  for (const file of otherFiles) {
     expect((await importFile(services, 'b.md', file, ANSWER_NO)).keys).toEqual(firstImport.keys);
+  }
   expect(await readCardLines(services)).toEqual(['dog → le chien #a #b']);
   expect((await readOwnCardRows(services)).map((row) => getFieldText(row, 'reversed'))).toEqual(['yes']);
 });

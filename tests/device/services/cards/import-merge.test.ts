@@ -118,8 +118,9 @@ test('after any edits, imports and undos, a card has the result of a three-way m
         const isConflict = isChanged && cardAnswer !== importedAnswer;
         expect(plan.conflicts).toHaveLength(Number(isConflict));
         if (does === 'undo') await unwrapValue(undoImport(services, plan));
-        else
+        else {
           [importedAnswer, cardAnswer] = [answer, isChanged && !(isConflict && does === 'mine') ? answer : cardAnswer];
+        }
       }
       expect(await readCardLines(services)).toEqual([`Lease? → ${cardAnswer} #ops`]);
     }

@@ -133,8 +133,9 @@ test('the export starts with a table that lists each risk once, and only accepti
   expect(note).toMatch(/doesn’t try every kind of fault.*It was never run/);
   const uniquePhrases = ['do it twice', 'stop it', 'cannot lose it', 'We retry.”', 'It failed.”', 'Use a key'];
   // Splitting on a phrase gives two parts if it appears exactly once.
-  for (const phrase of [...uniquePhrases, ...savedConfig.settings, ...savedConfig.limits])
+  for (const phrase of [...uniquePhrases, ...savedConfig.settings, ...savedConfig.limits]) {
     expect(text.split(phrase), phrase).toHaveLength(2);
+  }
   expect(text).not.toContain('no longer asks');
 });
 

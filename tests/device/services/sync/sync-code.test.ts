@@ -51,8 +51,9 @@ test('a code that is truncated or has a typo is rejected', () => {
   fc.assert(
     fc.property(fc.integer({ min: 8, max: code.length - 1 }), (index) => {
       const codeWithTypo = code.slice(0, index) + (code[index] === 'a' ? 'b' : 'a') + code.slice(index + 1);
-      for (const text of [code.slice(0, index), codeWithTypo])
+      for (const text of [code.slice(0, index), codeWithTypo]) {
         expect(decodeSyncCode(text)).toEqual({ ok: false, error: 'damaged' });
+      }
     }),
   );
 });

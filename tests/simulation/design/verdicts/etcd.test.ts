@@ -49,8 +49,9 @@ describe('favourable verdicts', () => {
   });
 
   test('no committed write is lost when leaders fail or the network splits (etcd-docs-failures)', () => {
-    for (const members of ['1', '2', '3', '5'])
+    for (const members of ['1', '2', '3', '5']) {
       expect(countFaults({ members }, 'lostWrite', transientFaults)).toBe(Infinity);
+    }
   });
 
   test('default reads stay current through pauses, crashes and partitions (kingsbury-2020-etcd)', () => {

@@ -74,8 +74,9 @@ test.each(protocols)(
         const warning = getComparisonWarning(comparison);
         if (!isUnsafe(entry, changedSettings)) {
           expect(warning?.unsafe ?? null, caseName).toBe(isUnsafe(entry, settings) ? comparison.original.setUp : null);
-          if (assessLabSettings(entry, changedSettings)?.kind === 'stalls')
+          if (assessLabSettings(entry, changedSettings)?.kind === 'stalls') {
             expect(warning?.label, caseName).toMatch(/stall$/);
+          }
           continue;
         }
         expect(warning?.label, caseName).toBe(isUnsafe(entry, settings) ? 'Still unsafe' : 'Unsafe');

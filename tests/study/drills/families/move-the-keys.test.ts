@@ -6,8 +6,9 @@ import { testFamily } from '../family-properties.ts';
 /** Returns the positions of the servers that store a key, by walking round the 100-position ring one step at a time. */
 function findReplicaPositions(key: number, serverPositions: readonly number[], replicaCount: number): string {
   const positions: number[] = [];
-  for (let position = key; positions.length < replicaCount; position = (position + 1) % 100)
+  for (let position = key; positions.length < replicaCount; position = (position + 1) % 100) {
     if (serverPositions.includes(position)) positions.push(position);
+  }
   return positions.join();
 }
 

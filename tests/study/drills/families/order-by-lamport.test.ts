@@ -20,9 +20,9 @@ testFamily(orderByLamport, ({ counts, events }, optionTexts) => {
   for (const { server, verb, name } of events) {
     const node = nodes[server];
     assert(node !== undefined, 'every event has a server');
-    if (verb === 'gets')
+    if (verb === 'gets') {
       for (const message of network.filter((sentMessage) => sentMessage.name === name)) node.receive(message, 0);
-    else network.push(...node.request({ name, to: verb === 'sends' ? 0 : null }));
+    } else network.push(...node.request({ name, to: verb === 'sends' ? 0 : null }));
     stamps.set(`${serverName(server)} ${verb} ${name}`, node.volatile.stamp[0]);
   }
   expect(new Set(optionTexts.map((text) => stamps.get(text))).size).toBe(optionTexts.length);

@@ -98,8 +98,9 @@ test('every event that a device had when it wrote an event sorts before that eve
       const positions = new Map(sortEvents(all).map((event, index) => [event, index]));
       for (const [event, earlierEvents] of known) {
         if (event.kind === 'clockCorrected') continue;
-        for (const earlierEvent of earlierEvents)
+        for (const earlierEvent of earlierEvents) {
           expect(positions.get(earlierEvent)).toBeLessThan(positions.get(event) ?? 0);
+        }
       }
     }),
   );

@@ -127,8 +127,9 @@ test('neither a miss nor the passing of time improves a level, a recall never wo
         if (['time', 'again', 'checkMiss', 'fail'].includes(cause)) {
           expect(isBetter(after.level, before.level), failureMessage).toBe(false);
         }
-        if ([...recallGrades, 'pass'].includes(cause))
+        if ([...recallGrades, 'pass'].includes(cause)) {
           expect(isBetter(before.level, after.level), failureMessage).toBe(false);
+        }
         if (cause.startsWith('card')) expect(after.held, failureMessage).toEqual(before.held);
         coveredStates.add(formatConceptLevel(after.level));
         if (after.level && isRecallLow(after.level)) {

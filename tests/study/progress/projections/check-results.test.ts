@@ -30,8 +30,9 @@ const toAnswerEvent = (answer: ReturnType<typeof buildAnswer>): EventBody => ({
 
 function replayCheckRow(deviceEvents: readonly (readonly [device: string, body: EventBody])[]): CheckRow {
   const log: LogEvent[] = [];
-  for (const [device, body] of deviceEvents)
+  for (const [device, body] of deviceEvents) {
     log.push(buildNextEvent(log, device, body, Date.UTC(2026, 2, 1) + log.length));
+  }
   return replayLog(log, fsrs).get('check:one') as CheckRow;
 }
 

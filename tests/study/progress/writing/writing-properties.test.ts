@@ -58,8 +58,9 @@ test.each(writingKinds)(
             const isResolvingConflict = action === 'choose' && hasWritingContent(row);
             for (const oldVersion of isResolvingConflict
               ? listConflictingVersions(row, field)
-              : [{ text: getFieldText(row, field) }])
+              : [{ text: getFieldText(row, field) }]) {
               replacedTexts.add(oldVersion.text);
+            }
             if (text !== '') typedTexts.push(text);
             write(
               device,
@@ -112,8 +113,9 @@ test.each(['designReview', 'wording'] as const)(
           if (action === 'merge') merge(device, other);
           else if (action === 'delete') {
             for (const visibleText of Object.values(form)) removedTexts.add(visibleText);
-            if (Object.values(form).some((visibleText) => visibleText !== ''))
+            if (Object.values(form).some((visibleText) => visibleText !== '')) {
               append(device, buildLegacyDeletion(kind));
+            }
           } else {
             const text = action === 'clear' ? '' : `This is text number ${typedTexts.length}.`;
             if (text === (form[field] ?? '')) continue;

@@ -65,8 +65,9 @@ test('with larger text, labels only grow as far as they can without colliding', 
   for (const { name, states, targets } of drawnPictures) {
     const widthPx = findFittingWidthPx(states, targets, 213);
     expect(widthPx, name).toBeLessThanOrEqual(NARROW_PICTURE_WIDTH_PX);
-    for (const state of states)
+    for (const state of states) {
       expect(findSceneCollisions(layOutPicture(state, states, targets, widthPx)), name).toEqual([]);
+    }
   }
 });
 

@@ -88,8 +88,9 @@ describe.each(boardSteps)('the board of $id', ({ module, ask }) => {
     for (const { index } of openingBoard.moves) {
       const { state, moves } = buildStepBoard(play, [index]);
       const nextButtons = assignButtonSlots(buildTrayButtons({ state, moves }, {}), openingButtons);
-      for (const { key, slot } of nextButtons)
+      for (const { key, slot } of nextButtons) {
         expect(openingButtons.find((button) => button.key === key)?.slot ?? slot).toBe(slot);
+      }
       expect(new Set(nextButtons.map(({ group, slot }) => `${group} ${slot}`)).size).toBe(nextButtons.length);
     }
   });

@@ -25,8 +25,9 @@ test.each([296, 336, 600])(
         for (const to of row.filter((node) => node !== from)) {
           const bend = findBendPoint([from, to], seats) ?? positionOf(to);
           for (const thirdNode of row.filter((node) => node !== from && node !== to)) {
-            for (const end of [from, to])
+            for (const end of [from, to]) {
               expect(distanceFromLine(positionOf(thirdNode), positionOf(end), bend)).toBeGreaterThan(NODE_OUTER_RADIUS);
+            }
           }
         }
       }

@@ -183,8 +183,9 @@ describe.each(['narrowest', 'phone', 'widest'] as const)('on the %s canvas', (si
   });
 
   test('no labels collide or leave the canvas', () => {
-    for (const { id, story } of runs)
+    for (const { id, story } of runs) {
       expect.soft(findSceneCollisions(layOutStory(story, getCanvasWidth(story))), id).toEqual([]);
+    }
   });
 });
 

@@ -46,8 +46,9 @@ const markSectionRead = () =>
   appendTestEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
 /** Grades every card in today's review that matches the filter query. */
 const completeReview = async (query: string) => {
-  for (const { card } of (await unwrapValue(readFilteredReview(services, query))).entries)
+  for (const { card } of (await unwrapValue(readFilteredReview(services, query))).entries) {
     await appendGrade(services, card);
+  }
 };
 
 test('each deck shows its share of the review, and its page has a button that reviews that share and links back', async () => {

@@ -32,8 +32,9 @@ function drawChecks(module: string, isRetake: boolean) {
   const attemptCount = isRetake ? chooseSweepSize(400, 2000) : 2000;
   const bank = getCompiledFile(`check-${module}`) as CheckBank;
   const attempts: CheckRow[] = [];
-  for (let seed = 0; seed < attemptCount; seed++)
+  for (let seed = 0; seed < attemptCount; seed++) {
     attempts.unshift(startAttempt(bank, isRetake ? attempts : [], seed, 0));
+  }
   return { bank, checks: attempts.map(({ items }) => items.flatMap((id) => findItemMetadata(id, bank) ?? [])) };
 }
 
@@ -100,8 +101,9 @@ test('a practice-only drill family is left out of new checks, but an earlier att
     expect.arrayContaining(['time-a-page', 'reconcile-the-pods', 'count-the-charges', 'clear-the-backlog']),
   );
   expect(checks.flat().filter(({ id }) => parseDrillId(id, practiceOnlyFamilies))).toEqual([]);
-  for (const family of practiceOnlyFamilies)
+  for (const family of practiceOnlyFamilies) {
     expect(findItemMetadata(`${family.id}/2/7`, bank)).toEqual(buildDrillMetadata(family, 2, 7));
+  }
 });
 
 test.each(['5.1', '5.2', '5.3'])(

@@ -43,6 +43,7 @@ test('an attempt whose items have all been removed ends at once', () => {
 test('a fragment shows an answered item again, but an unknown or empty one leaves the open question alone', () => {
   const [stateOnSecondItem] = askNextItem(answerOpenItem(startedState)[0], 0);
   expect(getCheckFragment(openCheckFragment(stateOnSecondItem, firstId))).toBe(firstId);
-  for (const fragment of ['', 'main', secondId, 'a'])
+  for (const fragment of ['', 'main', secondId, 'a']) {
     expect(openCheckFragment(stateOnSecondItem, fragment)).toBe(stateOnSecondItem);
+  }
 });

@@ -114,8 +114,9 @@ test('a single Kafka replica is compared with three replicas in three zones, wit
   const advice = pages.designs.find(({ id }) => id === 'kafka')?.advice ?? [];
   const changes = advice.filter(({ title }) => text.includes(title));
   expect(changes.map(({ id }) => id)).toEqual(['three-replicas', 'three-zones']);
-  for (const part of changes.flatMap(({ price, trap = '' }) => [price, trap]))
+  for (const part of changes.flatMap(({ price, trap = '' }) => [price, trap])) {
     expect(text).toContain(markupToPlainText(part));
+  }
 });
 
 test('a placement that only helps against a lost zone isn’t blamed for a lost disk', async () => {

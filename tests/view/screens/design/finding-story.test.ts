@@ -182,8 +182,9 @@ describe.each(allDesignModels)('in the runs of $id', (model) => {
         if (/on disk|in memory|not flushed/.test(event.label)) {
           expect(event.label.includes('on disk'), name).toBe(isOnDisk);
         }
-        if (event.label.startsWith('loses'))
+        if (event.label.startsWith('loses')) {
           expect(serialiseNodeData(node), name).not.toBe(serialiseNodeData(previousBoard.nodes[event.node]!));
+        }
         if (event.label === ACKNOWLEDGED) expect(node.role, name).toMatch(/got an ack|success|wrote|added|read/);
       }
     }

@@ -44,7 +44,7 @@ for (const [checker, protocol, broken, seed, invariantName] of [
   ['a session guarantee', 'session-reads', 'tokenIgnoresOwnPosts', 2, 'Read your writes'],
   ['another session guarantee', 'session-reads', 'tokenIgnoresReads', 77, 'Monotonic reads'],
 ] as const) {
-  test(`the lab checks ${checker}: it names what is broken if a rule is missing, and is silent if nothing is`, async () => {
+  test(`the lab checks ${checker}: it reports a violation if a rule is missing, and none otherwise`, async () => {
     const model = await openAndRun({ protocol, broken, seed });
     renderPanel(model);
     expect(getPanelText()).toContain(`That violates “${invariantName}”.`);
@@ -100,7 +100,7 @@ for (const [protocol, broken, invariantName] of sampleUntilRelease(
   4,
   ([id]) => id !== 'lease-lock',
 )) {
-  test(`whoever takes a rule away sees the shortest run that breaks “${invariantName}”, from its beginning to its last move`, async () => {
+  test(`turning off a rule shows the shortest run that breaks “${invariantName}”, from its first move to its last`, async () => {
     const model = await openLabModel({ protocol, broken, seed: 1 });
     const { searches } = renderPanel(model);
     const [search] = searches.asked;

@@ -93,8 +93,9 @@ describe.each(sampleAsks)('the action $kind', (sample) => {
     render(<StepAsProse steps={section.steps} step={step} records={[]} />);
     const answerTexts = [answer, ...points.map(({ text }) => text)];
     expect(answerTexts.join('')).not.toBe('');
-    for (const text of [ask.prompt, ...answerTexts])
+    for (const text of [ask.prompt, ...answerTexts]) {
       expect(getPageText()).toContain(normaliseSpaces(markupToPlainText(text)));
+    }
   });
 });
 
@@ -110,8 +111,9 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
     await enter(false);
     await waitForVerdict('false');
     await waitForVerdictFocus();
-    for (const text of [reason, markupToPlainText(step.text!).replace(/\.$/, '').trim()])
+    for (const text of [reason, markupToPlainText(step.text!).replace(/\.$/, '').trim()]) {
       expect(getPageText()).toContain(text);
+    }
     const hasOneTry = marking.hasOneTry?.(ask) === true;
     expect(getPageText().includes(SAMPLE_WHY), 'only the last try gives the answer away').toBe(hasOneTry);
     await (hasOneTry ? driver.press('Ask me again') : getActionAuthoring(ask).retry?.(driver, ask));
@@ -128,8 +130,9 @@ describe.each(markedSampleAsks)('the marked action $kind', (sample) => {
     await driver.press('Show answer');
     await waitForVerdict('shown');
     await waitForVerdictFocus();
-    for (const text of [SAMPLE_WHY, normaliseSpaces(markupToPlainText(describeStepAnswer(ask)))])
+    for (const text of [SAMPLE_WHY, normaliseSpaces(markupToPlainText(describeStepAnswer(ask)))]) {
       expect(getPageText()).toContain(text);
+    }
     expect(screen.getByRole('button', { name: 'Next' })).toBeTruthy();
     await driver.press('Ask me again');
     expect(getVerdict()).toBeUndefined();

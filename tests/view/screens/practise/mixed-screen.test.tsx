@@ -12,8 +12,9 @@ import { unwrapValue } from '#tests/support/stores.ts';
 async function createServicesAfterReading(...sections: readonly string[]): Promise<FakeServices> {
   const services = fakeServices(fixtureContent(addDeeperSection));
   const sectionReadEvents = sections.map((section) => ({ kind: 'sectionRead', section, module: '9.1' }) as const);
-  if (sectionReadEvents.length > 0)
+  if (sectionReadEvents.length > 0) {
     await unwrapValue(services.progress.append(sectionReadEvents, services.clock.now()));
+  }
   return services;
 }
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));

@@ -91,8 +91,9 @@ test('the page says how many puzzles are solved, and its header leads to Setting
     moves: 5,
     by: 'moves',
   } as const;
-  for (const { id: round } of rounds)
+  for (const { id: round } of rounds) {
     await appendTestEvents(services, { ...solvedFields, puzzle, round, isClean: true, cards: [] });
+  }
   await screen.findByRole('link', { name: /^Puzzles\s1 of 1 solved$/ });
   expect(screen.getByRole('link', { name: 'Settings' }).getAttribute('href')).toBe('/you/settings/');
 });

@@ -35,8 +35,9 @@ export function buildCassandraEvents(cluster: Cluster, step: Step): readonly Ste
 
 export function failureEvents(cluster: Cluster, { kind, nodes }: NodeFailure): readonly StepEvent[] {
   const [firstNode = 0] = nodes;
-  if (kind === 'lostZone')
+  if (kind === 'lostZone') {
     return zoneLossEvents(cluster.zones, cluster.zones[firstNode] ?? 0, getSiteName(cluster, firstNode));
+  }
   return [mark('stop', nodes, failureLabels[kind])];
 }
 

@@ -77,8 +77,9 @@ function describeFault(config: Config, state: State, fault: Fault, node: number)
 export function describeEtcdLoss({ rebuilt }: State): string {
   const lossSentence = 'The write was acknowledged, but the cluster no longer has it.';
   if (rebuilt === 'restore') return `${lossSentence} A restore discards everything written after the snapshot.`;
-  if (rebuilt === 'force')
+  if (rebuilt === 'force') {
     return `${lossSentence} Forcing a new cluster keeps only what this one member knew to be committed.`;
+  }
   return `${lossSentence} Raft relies on members remembering what they’ve stored, but here a member voted after losing data.`;
 }
 
@@ -86,8 +87,9 @@ export function describeEtcdStaleRead(config: Config, state: State): string {
   const node = state.staleAt ?? 0;
   const { isLeader, term } = state.members[node] as Member;
   const name = memberName(node);
-  if (isLeader && term === state.term)
+  if (isLeader && term === state.term) {
     return `The read is stale only because the write is lost. ${describeEtcdLoss(state)}`;
+  }
   const reason = isLeader ? `${name} has been replaced as the leader` : `${name} hasn’t applied the write yet`;
   return `The read missed an acknowledged write. ${reason}, and a serializable read doesn’t check with any other member.`;
 }

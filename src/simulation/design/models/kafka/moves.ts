@@ -178,8 +178,9 @@ function listFollowerMoves(config: Config, focus: KafkaSearchFocus, state: State
   if (fetchingFollowers.length > 0) moves.push({ kind: 'fetch', brokers: fetchingFollowers });
   // The ISR only changes through the controller.
   if (brokerAt(state, leader.at).isCut || !canElect(config, focus, state)) return moves;
-  for (const brokerId of leader.connected)
+  for (const brokerId of leader.connected) {
     if (!leader.inSync.includes(brokerId)) moves.push({ kind: 'rejoin', at: brokerId });
+  }
   return moves;
 }
 

@@ -36,8 +36,9 @@ function describeZoneFault(config: Config, { dcsZone }: Cluster, { kind, zone, h
   if (hasMajority) zoneContents.push('etcd’s majority');
   if (config.dcs === 'apart') zoneContents.push('one of etcd’s three servers');
   const majorityNote = config.dcs === 'zone' && !hasMajority ? ', while etcd’s majority is in another zone' : '';
-  if (kind === 'lostZone')
+  if (kind === 'lostZone') {
     return `${zoneName(zone)} is permanently lost, along with ${joinWithAnd(zoneContents)}${majorityNote}`;
+  }
   return `A network partition cuts off ${zoneName(zone)}, which contains ${joinWithAnd(zoneContents)}${majorityNote}`;
 }
 
@@ -87,8 +88,9 @@ function describeAck(config: Config, cluster: Cluster, server: Server): string {
 }
 
 function describeStall(config: Config, cluster: Cluster, { id, status }: Server): string {
-  if (status !== 'up' || willPrimaryStepDown(config, cluster))
+  if (status !== 'up' || willPrimaryStepDown(config, cluster)) {
     return 'The client tries to write, but can’t find a primary';
+  }
   return `The client tries to write, but its commit on ${postgresServerName(id)} never returns`;
 }
 
@@ -109,8 +111,9 @@ const copyPhrases: Readonly<Record<string, string>> = {
 };
 
 function describeVoterChange(config: Config, cluster: Cluster, voters: readonly number[]): string {
-  if (voters.length === 0)
+  if (voters.length === 0) {
     return `${getManagerName(config)} can’t find a standby, so it disables synchronous replication`;
+  }
   const votersPhrase = `${formatServerNames(voters)} the ${voters.length > 1 ? 'synchronous standbys' : 'only synchronous standby'}`;
   return `${getManagerName(config)} makes ${votersPhrase}${config.isManaged && getPrimary(cluster).wal >= walStages.flushed ? ', once the write has been replicated there' : ''}`;
 }
@@ -129,8 +132,9 @@ function describePromotion(config: Config, cluster: Cluster, name: string): stri
   }
   const fencingClause = config.isFenced && status === 'up' ? `shuts ${oldPrimaryName} down and ` : '';
   if (config.failover === 'hand') return `An operator ${fencingClause}promotes ${name}`;
-  if (config.isByHand)
+  if (config.isByHand) {
     return `An operator ${fencingClause}promotes ${name}, because no reachable standby is further ahead`;
+  }
   return `The failover tool ${fencingClause}promotes ${name}, because no standby it can reach is further ahead`;
 }
 
@@ -189,8 +193,9 @@ export function describePostgresOutage(config: Config, cluster: Cluster): string
     const connectedCount = findSyncStandbys(config, cluster, primary).length;
     return `Every commit waits for ${cluster.needed === 1 ? 'a synchronous standby' : `${cluster.needed} synchronous standbys`}, but ${connectedCount === 0 ? 'none' : `only ${connectedCount}`} can reply. PostgreSQL has no timeout for this wait.`;
   }
-  if (findPromotableStandbys(config, cluster).length > 0)
+  if (findPromotableStandbys(config, cluster).length > 0) {
     return 'Nothing can be written until an operator promotes a standby.';
+  }
   if (isDcsUnreachable) return 'Without an etcd majority, no standby can be promoted.';
   if (
     !cluster.servers.some((server) => server.role === 'standby' && reachesArbiter(config, cluster, server)) ||

@@ -75,8 +75,9 @@ export function listNextVoterSets(config: Config, cluster: Cluster): readonly (r
   if (config.isStrict && connectedStandbys.length === 0) return [];
   const voterCount = config.isQuorum ? connectedStandbys.length : Math.min(config.needed, connectedStandbys.length);
   const connectedVoters = connectedStandbys.filter(({ isVoter }) => isVoter);
-  if (connectedVoters.length === voterCount && cluster.servers.filter(({ isVoter }) => isVoter).length === voterCount)
+  if (connectedVoters.length === voterCount && cluster.servers.filter(({ isVoter }) => isVoter).length === voterCount) {
     return [];
+  }
   // Build every subset of the connected standbys, and keep those of the right size that include all the connected
   // voters.
   return connectedStandbys

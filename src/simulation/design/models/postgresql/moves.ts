@@ -118,8 +118,9 @@ function listCommitMoves(config: Config, cluster: Cluster): readonly Move[] {
   const source = cluster.servers[cluster.at ?? 0] as Server;
   const voters = findSyncStandbys(config, cluster, source);
   const pendingVoters = voters.filter(({ wal }) => wal === walStages.missing);
-  if (voters.length - pendingVoters.length >= countRepliesNeeded(config, cluster, source))
+  if (voters.length - pendingVoters.length >= countRepliesNeeded(config, cluster, source)) {
     return createMoves('confirm', [source]);
+  }
   return [...createMoves('copy', pendingVoters), ...createMoves('cancel', config.trustsCancelled ? [source] : [])];
 }
 

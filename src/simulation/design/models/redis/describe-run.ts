@@ -162,10 +162,12 @@ export function describeRedisStaleRead(config: Config, state: State): string {
   const { isMaster, epoch } = state.machines[node] as Machine;
   const name = machineName(config, node);
   const staleReadSentence = 'The read began after the write was acknowledged, but still missed it.';
-  if (!isMaster)
+  if (!isMaster) {
     return `${staleReadSentence} A replica such as ${name} serves reads from its own data, however stale that is.`;
-  if (epoch < state.epoch)
+  }
+  if (epoch < state.epoch) {
     return `${staleReadSentence} ${name} doesn’t know it’s been replaced, so it keeps serving reads.`;
+  }
   return `${staleReadSentence} ${name} is the master now, but it doesn’t have the write.`;
 }
 

@@ -150,8 +150,9 @@ export function listRedisRecoveryMoves(config: Config, state: State): readonly M
   const canRestart = (machine: Machine): boolean =>
     machine.status === 'down' && (machine !== master || canMasterRestart || isOneServerLeft);
   const restarts = createMoves('restart', findServers(config, state, canRestart));
-  if (!isReachable(master))
+  if (!isReachable(master)) {
     return [...createMoves('promote', findPromotionCandidates(config, state, master)), ...restarts];
+  }
   const shouldFollowNewMaster = (machine: Machine): boolean => isReachable(machine) && machine.epoch !== state.epoch;
   return [...restarts, ...createMoves('follow', findServers(config, state, shouldFollowNewMaster))];
 }

@@ -157,8 +157,9 @@ function createRunConfig({ retries, key, saved }: SettingValues): RunConfig<Requ
 const withoutInProgressCheck = (protocol: RequestResponse): RequestResponse => ({
   ...protocol,
   step: (durable, volatile, event, context) => {
-    if (event.kind !== 'message' || context.self !== serverNode)
+    if (event.kind !== 'message' || context.self !== serverNode) {
       return protocol.step(durable, volatile, event, context);
+    }
     const result = protocol.step(durable, { ...volatile, unanswered: [] }, event, context);
     return {
       ...result,

@@ -60,8 +60,9 @@ function explainViolation(operations: readonly RegisterOperation[], unplacedOper
     const missedWrite = operations.findLast(
       (write) => write.op.kind === 'write' && finishedBefore(write, read) && isReadOlderThan(operations, read, write),
     );
-    if (missedWrite)
+    if (missedWrite) {
       return `${readClause}, although the write of ${formatValue(missedWrite)} had finished before the read began`;
+    }
     const earlierRead = reads.findLast(
       (otherRead) =>
         finishedBefore(otherRead, read) &&

@@ -87,8 +87,9 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
         if (typeof value === 'string') {
           return { brief: formatCount(value.split(' ').length, 'word'), noun: `text “${value}” ${updatesSuffix}` };
         }
-        if (value.length === 0)
+        if (value.length === 0) {
           return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${updatesSuffix}` };
+        }
         return {
           brief: text.length > 12 ? formatCount(value.length, 'element') : text,
           noun: `set ${text} ${updatesSuffix}`,
