@@ -20,7 +20,7 @@ const pureSweeps = [
   'tests/authoring/queue/*.test.ts',
   'tests/study/planner/day-properties.test.ts',
   'tests/study/progress/writing/writing-properties.test.ts',
-  'tests/simulation/simulator/{laws,search}.test.ts',
+  'tests/simulation/simulator/{properties,search}.test.ts',
 ];
 const sweeps = [
   'tests/view/screens/lab/{lab-model,what-ifs}.test.ts',
