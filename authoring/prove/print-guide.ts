@@ -74,7 +74,7 @@ export function formatGuideReport(play: RoundInPlay, result: GuideCheckResult): 
 /** Authors need to see each way that a mistake can play out, because its explanation has to be true for all of them. */
 function getMistakeVariantKey({ round }: RoundInPlay, { taps }: TapNode): string {
   const mistake = taps.at(-1)?.mistake;
-  return `${mistake && round.guide?.mistakes?.indexOf(mistake.written)} ${mistake?.playsOut.length}`;
+  return `${mistake && round.guide?.mistakes?.indexOf(mistake.definition)} ${mistake?.playsOut.length}`;
 }
 
 function formatRun(play: RoundInPlay, { path, taps, state, isGoal }: TapNode): readonly string[] {

@@ -39,9 +39,9 @@ export function proveGuide(play: RoundInPlay, limit: number): GuideCheckResult {
   const isPossible = play.round.truth.kind === 'possible';
   const graph = isPossible ? buildPositionGraph(play, limit) : undefined;
   const judgedMoves = graph ? judgeMoves(play, graph) : [];
-  const nearMissExplanation = findExampleMistake(play)?.written.why;
+  const nearMissExplanation = findExampleMistake(play)?.definition.why;
   const endsLikeNearMiss = ({ taps }: TapGraph['losses'][number]): boolean =>
-    taps.at(-1)?.mistake?.written.why === nearMissExplanation;
+    taps.at(-1)?.mistake?.definition.why === nearMissExplanation;
   const tapGraph = buildTapGraph(play, (node) => (isPossible ? node.isGoal : endsLikeNearMiss(node)));
   const solution = tapGraph.nodes.find(({ isGoal }) => isGoal);
   const nearMissLoss = tapGraph.losses.find(endsLikeNearMiss);
@@ -90,7 +90,7 @@ function judgeMoves(play: RoundInPlay, { opening, positions }: PositionGraph): r
     return system.moves(from.state).flatMap((move, index) => {
       const to = from.next[index];
       if (!to) return [];
-      const mistake = findMistakeAfterMove(play, { before: from.state, move, after: to.state })?.written;
+      const mistake = findMistakeAfterMove(play, { before: from.state, move, after: to.state })?.definition;
       return mistake || to.distance === Infinity ? { from, move, to, mistake, isAlongSolution } : [];
     });
   });
@@ -104,7 +104,7 @@ function isNearMissPlayedInFull(play: RoundInPlay): boolean {
   const { replay } = replayAll(game.system, resolveNearMissPath(game, round));
   const match = findExampleMistake(play);
   if (!match || match.made === replay.moves.length) return true;
-  const { steps } = runGuideScript(play, replay.states[match.made], match.written.playsOut ?? [], match.values);
+  const { steps } = runGuideScript(play, replay.states[match.made], match.definition.playsOut ?? [], match.values);
   const finalStateKey = game.system.key(lastState(replay));
   return steps.some(({ after }) => game.system.key(after) === finalStateKey);
 }

@@ -70,7 +70,7 @@ function findUnusedGuideEntries(
         ? [
             ...result.taps.bundles,
             ...result.judged.map(({ mistake }) => mistake),
-            ...result.taps.losses.map(({ taps }) => taps.at(-1)?.mistake?.written),
+            ...result.taps.losses.map(({ taps }) => taps.at(-1)?.mistake?.definition),
           ]
         : [],
     ),

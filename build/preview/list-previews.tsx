@@ -2,7 +2,7 @@ import type { ComponentChild } from 'preact';
 import type { CheckBank, ModuleContent } from '#content/compiled.ts';
 import { getLessonBlocks } from '#content/lessons/lesson.ts';
 import { isInteractiveBlock, type InteractiveBlock } from '#content/lessons/blocks.ts';
-import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import { buildDrillMetadata, drillLevels } from '#study/assessment/drill-metadata.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { ArticleBlock } from '#view/screens/lesson/article/article-block.tsx';
@@ -79,7 +79,7 @@ export async function listPreviews(services: Services, requestedId: string): Pro
 function buildSampleDrills({ drills }: CheckBank, requestedId: string) {
   const seed = Number(/\/(\d+)$/.exec(requestedId)?.[1] ?? 1);
   return drills.flatMap((family) =>
-    drillLevels.map((level) => buildDrillFromHead(buildDrillMetadata(family, level, seed))),
+    drillLevels.map((level) => buildDrillFromMetadata(buildDrillMetadata(family, level, seed))),
   );
 }
 

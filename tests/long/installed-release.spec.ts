@@ -3,7 +3,7 @@
  * offline.
  */
 import type { Page } from '@playwright/test';
-import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import { findNextItem, findOpenAttempt, replaceRemovedItems } from '#study/assessment/check-attempt.ts';
 import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
@@ -91,7 +91,7 @@ async function finishCheck(page: Page, module: string): Promise<void> {
     if (!nextItem) return;
     await answerItem(
       page,
-      bank.items.find(({ id }) => id === nextItem.id) ?? buildDrillFromHead(nextItem),
+      bank.items.find(({ id }) => id === nextItem.id) ?? buildDrillFromMetadata(nextItem),
       true,
       'Sure',
     );

@@ -14,7 +14,7 @@ export async function readCardFileText(text: string, name = '', choices: TextCho
   if (!source.ok) return source;
   assert(source.value.kind !== 'package', 'the text is no package');
   const readOptions = { ...source.value, choices, knownImages: [], now: { at: 0, offset: 0 } };
-  return readTextCards(readOptions, source.value.medium, noPause);
+  return readTextCards(readOptions, source.value.readMediaFile, noPause);
 }
 
 /** Reads the text, and formats each card as "question → answer #tag" and each warning as its kind and row number. */

@@ -53,7 +53,7 @@ function buildQueueRequest(count: number): QueueRequest {
       cards: new Map(cards.map((card) => [card.id, card])),
       deck: { lookAlikes: concepts.slice(1).map((concept, index) => [concept, concepts[index] ?? '']) },
     },
-    fresh: [],
+    newCards: [],
     slots: 113,
   };
 }

@@ -16,20 +16,20 @@ const MAX_CLOZE_DEPTH = 10;
 /** Never throws. An unclosed cloze is left as plain text, so nothing is lost. */
 export function parseClozes(text: string): readonly ClozeNode[] {
   // A stack with each open cloze's opening marker, and the nodes that came before it in the enclosing level.
-  const openClozes: { readonly marker: string; readonly outer: ClozeNode[] }[] = [];
+  const openClozes: { readonly marker: string; readonly parentNodes: ClozeNode[] }[] = [];
   let nodes: ClozeNode[] = [];
   // The regex captures the markers, so they end up at the odd indexes.
   for (const [index, token] of text.split(/(\{\{c\d{1,3}(?:,\d{1,3})*::|\}\})/).entries()) {
     const closedCloze = token === '}}' ? openClozes.pop() : undefined;
     if (closedCloze) {
-      closedCloze.outer.push(buildCloze(closedCloze.marker, nodes));
-      nodes = closedCloze.outer;
+      closedCloze.parentNodes.push(buildCloze(closedCloze.marker, nodes));
+      nodes = closedCloze.parentNodes;
     } else if (index % 2 === 1 && token !== '}}' && openClozes.length < MAX_CLOZE_DEPTH) {
-      openClozes.push({ marker: token, outer: nodes });
+      openClozes.push({ marker: token, parentNodes: nodes });
       nodes = [];
     } else if (token !== '') nodes.push(token);
   }
-  return [...openClozes.flatMap(({ marker, outer }) => [...outer, marker]), ...nodes];
+  return [...openClozes.flatMap(({ marker, parentNodes }) => [...parentNodes, marker]), ...nodes];
 }
 
 /** `marker` is the opening marker, such as `{{c1,2::`. A `::` in the last node starts the hint. */

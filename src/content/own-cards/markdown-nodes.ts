@@ -63,7 +63,7 @@ function isBlank(node: CardNode): boolean {
 function buildTree(tokens: readonly Token[], clozes: MarkedClozes): readonly CardNode[] {
   pairFormattingTags(tokens);
   // A stack with each open element's opening token, and the nodes that came before it in its parent.
-  const openElements: { readonly token: Token; readonly outer: CardNode[] }[] = [];
+  const openElements: { readonly token: Token; readonly parentNodes: CardNode[] }[] = [];
   let nodes: CardNode[] = [];
   let excessDepth = 0;
   for (const token of tokens) {
@@ -71,12 +71,12 @@ function buildTree(tokens: readonly Token[], clozes: MarkedClozes): readonly Car
     else if (excessDepth > 0 || (token.nesting === 1 && openElements.length === MAX_ELEMENT_DEPTH)) {
       excessDepth += token.nesting;
     } else if (token.nesting === 1) {
-      openElements.push({ token, outer: nodes });
+      openElements.push({ token, parentNodes: nodes });
       nodes = [];
     } else {
-      const { token: openingToken = token, outer = [] } = openElements.pop() ?? {};
-      outer.push(buildElement(openingToken, nodes, clozes));
-      nodes = outer;
+      const { token: openingToken = token, parentNodes = [] } = openElements.pop() ?? {};
+      parentNodes.push(buildElement(openingToken, nodes, clozes));
+      nodes = parentNodes;
     }
   }
   return nodes;

@@ -14,24 +14,24 @@ export interface SideVersion {
 /** In both lists, `isCloze` marks the runs that differ rather than real clozes. */
 export interface CardSideDiffRuns {
   /** The side as Markdown, with its real clozes filled in. */
-  readonly shown: readonly TextRun[];
+  readonly markdownRuns: readonly TextRun[];
   /**
    * The side's raw source. Only set if the words are the same but the formatting, a cloze, a link or an image differs.
    */
-  readonly typed?: readonly TextRun[];
+  readonly sourceRuns?: readonly TextRun[];
 }
 
 export function diffCardSides(side: SideVersion, otherSide: SideVersion): CardSideDiffRuns {
   const tokens = tokeniseForDiff(toFilledMarkdown(side));
   const otherTokens = tokeniseForDiff(toFilledMarkdown(otherSide));
-  const shown = buildDiffRuns(tokens, otherTokens);
+  const markdownRuns = buildDiffRuns(tokens, otherTokens);
   if (
-    [...shown, ...buildDiffRuns(otherTokens, tokens)].some(({ isCloze }) => isCloze) ||
+    [...markdownRuns, ...buildDiffRuns(otherTokens, tokens)].some(({ isCloze }) => isCloze) ||
     side.text === otherSide.text
   ) {
-    return { shown };
+    return { markdownRuns };
   }
-  return { shown, typed: buildDiffRuns(tokeniseSource(side), tokeniseSource(otherSide)) };
+  return { markdownRuns, sourceRuns: buildDiffRuns(tokeniseSource(side), tokeniseSource(otherSide)) };
 }
 
 interface Token {

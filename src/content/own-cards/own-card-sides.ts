@@ -29,7 +29,7 @@ export function buildCardSides({ id, text }: Pick<OwnCard, 'id' | 'text'>, isRev
   return {
     prompt: buildSide(prompt, buildRuns(parseClozes(prompt), variant, isRevealed)),
     answer: buildSide(answer, [{ text: answer, isCloze: false }]),
-    hasGap: typeof variant === 'number',
+    hasCloze: typeof variant === 'number',
   };
 }
 

@@ -40,9 +40,8 @@ export interface MergeOptions {
 
 interface MergePlan {
   /** The incoming events that aren't in the log yet. */
-  readonly fresh: readonly LogEvent[];
-  /** The log after the merge. */
-  readonly union: readonly LogEvent[];
+  readonly newEvents: readonly LogEvent[];
+  readonly mergedLog: readonly LogEvent[];
   readonly rows: ReplayedRows;
 }
 
@@ -60,7 +59,7 @@ export async function mergeEvents(
   if (kinds !== null) return ok({ report: buildReport(incomingEvents, incomingEvents), kinds });
 
   // Read and replay the log before starting the transaction, so that the learner can keep grading in the meantime.
-  const { head: previousHead, stored: storedEvents } = await readLogWithHead(connection);
+  const { head: previousHead, storedEvents } = await readLogWithHead(connection);
   const initialPlan = planMerge(storedEvents, incomingEvents, memoryModel);
   if (!initialPlan.ok) return initialPlan;
   return inWriteTransaction(connection, async (transaction) => {
@@ -73,19 +72,19 @@ export async function mergeEvents(
         : ok(withLateEvents(initialPlan.value, lateEvents, memoryModel));
     if (!plan.ok) return plan;
     const changedKinds = await writePlan(transaction, head, plan.value, options);
-    return ok({ report: buildReport(incomingEvents, plan.value.fresh), kinds: changedKinds });
+    return ok({ report: buildReport(incomingEvents, plan.value.newEvents), kinds: changedKinds });
   });
 }
 
 /** Returns all the events in the log, and the head as it was just before they were read. */
 export async function readLogWithHead(
   connection: Connection,
-): Promise<{ readonly head: LogHead; readonly stored: readonly LogEvent[] }> {
+): Promise<{ readonly head: LogHead; readonly storedEvents: readonly LogEvent[] }> {
   const head = await connection.get('meta', 'head');
   assert(head !== undefined, 'the log has no head');
   const storedEvents: LogEvent[] = [];
   for await (const slice of readLogInSlices(connection)) for (const event of slice) storedEvents.push(event);
-  return { head, stored: storedEvents };
+  return { head, storedEvents };
 }
 
 function planMerge(
@@ -97,8 +96,8 @@ function planMerge(
   if (!newEvents.ok) return newEvents;
   const mergedLog = [...storedEvents, ...newEvents.value];
   return ok({
-    fresh: newEvents.value,
-    union: mergedLog,
+    newEvents: newEvents.value,
+    mergedLog,
     rows: newEvents.value.length === 0 ? new Map() : replayLog(mergedLog, memoryModel),
   });
 }
@@ -152,8 +151,8 @@ export async function readEventsAppendedSince(
 
 /** Updates a plan with events that were appended after it was made, replaying only their subjects. */
 function withLateEvents(plan: MergePlan, lateEvents: readonly LogEvent[], memoryModel: MemoryModel): MergePlan {
-  if (lateEvents.length === 0 || plan.fresh.length === 0) return plan;
-  const mergedLog = [...plan.union, ...lateEvents];
+  if (lateEvents.length === 0 || plan.newEvents.length === 0) return plan;
+  const mergedLog = [...plan.mergedLog, ...lateEvents];
   const subjects = new Set(lateEvents.flatMap(getEventSubjects));
   const isRelevant = (event: LogEvent): boolean =>
     event.kind === 'clockCorrected' || getEventSubjects(event).some((subject) => subjects.has(subject));
@@ -164,14 +163,14 @@ function withLateEvents(plan: MergePlan, lateEvents: readonly LogEvent[], memory
     if (row === undefined) rows.delete(subject);
     else rows.set(subject, row);
   }
-  return { ...plan, union: mergedLog, rows };
+  return { ...plan, mergedLog, rows };
 }
 
 /** Returns the kinds of subjects whose rows have changed. */
 async function writePlan(
   transaction: WriteTransaction,
   head: LogHead,
-  { fresh: newEvents, union: mergedLog, rows }: MergePlan,
+  { newEvents, mergedLog, rows }: MergePlan,
   { newToken, onProgress }: MergeOptions,
 ): Promise<ReadonlySet<SubjectKind>> {
   if (newEvents.length === 0) return new Set();

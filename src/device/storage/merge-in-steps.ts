@@ -46,7 +46,7 @@ export async function mergeInSteps(
   const memoryModel = await loadMemoryModel();
   // Start again with the remaining events whenever the log changes in any way other than the learner's own answers.
   for (let addedCount = 0; ;) {
-    const { head, stored: storedEvents } = await readLogWithHead(connection);
+    const { head, storedEvents } = await readLogWithHead(connection);
     const newEvents = selectNewEvents(storedEvents, incomingEvents.value);
     if (!newEvents.ok) return newEvents;
     // A clock correction can change every row, so merge corrections first, while the log is still short.

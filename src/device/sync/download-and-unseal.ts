@@ -5,8 +5,7 @@ import type { UnsealError } from './sealing.ts';
 
 interface UnsealedFile<Value> {
   readonly version: string;
-  /** The result of unsealing the file. */
-  readonly opened: Result<Value, UnsealError>;
+  readonly unsealResult: Result<Value, UnsealError>;
 }
 
 /**
@@ -21,9 +20,9 @@ export async function downloadAndUnseal<Value>(
   const downloadOnce = async (): Promise<RemoteResult<UnsealedFile<Value>>> => {
     const download = await remote.read(file);
     return download.ok
-      ? ok({ version: download.value.version, opened: await unseal(download.value.content) })
+      ? ok({ version: download.value.version, unsealResult: await unseal(download.value.content) })
       : download;
   };
   const firstAttempt = await downloadOnce();
-  return firstAttempt.ok && !firstAttempt.value.opened.ok ? downloadOnce() : firstAttempt;
+  return firstAttempt.ok && !firstAttempt.value.unsealResult.ok ? downloadOnce() : firstAttempt;
 }

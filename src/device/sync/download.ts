@@ -76,9 +76,9 @@ async function downloadFile(
   if (remoteFile.bytes > MAX_SYNC_DOWNLOAD_BYTES) return toUnreadableFile(remoteFile.version, 'too-large');
   const download = await downloadAndUnseal(remote, remoteFile, (content) => unseal(key, name, content));
   if (!download.ok) return download;
-  const { opened, version } = download.value;
-  if (!opened.ok) return toUnreadableFile(version, opened.error);
-  const text = opened.value;
+  const { unsealResult, version } = download.value;
+  if (!unsealResult.ok) return toUnreadableFile(version, unsealResult.error);
+  const text = unsealResult.value;
   const lines = text.split('\n').filter((line) => line !== '');
   const events = lines.flatMap(parseEventLine);
   const areAllLinesValid = events.length === lines.length;

@@ -18,12 +18,12 @@ export interface ImageSyncState {
   /** The remote bundles that this device has read or written, by name. */
   readonly bundles: Map<string, KnownFile>;
   /** The size of the smallest bundle that the remote has rejected as too large, or infinity if there's none. */
-  refusedBytes: number;
+  minRejectedBundleBytes: number;
   /** True if a recent sync also had a bundle rejected as too large. */
-  readonly wasRefused: boolean;
+  readonly wasRecentlyRejected: boolean;
   readonly nowMs: number;
   /** The number of bundle transfers that this sync has started. */
-  transfers: number;
+  transferCount: number;
   readonly report: { -readonly [Field in keyof ImageSyncReport]: ImageSyncReport[Field] };
 }
 
@@ -35,11 +35,11 @@ export const getRemoteImageIds = ({ bundles }: ImageSyncState): ReadonlySet<stri
  * remaining bundles wait for the next sync.
  */
 export function tryStartTransfer(state: ImageSyncState): boolean {
-  if (state.transfers >= state.maxBundles) {
+  if (state.transferCount >= state.maxBundles) {
     state.report.hasMore = true;
     return false;
   }
-  state.onTransfer(state.transfers++ / state.maxBundles, { ...state.report, hasMore: true });
+  state.onTransfer(state.transferCount++ / state.maxBundles, { ...state.report, hasMore: true });
   return true;
 }
 

@@ -21,7 +21,7 @@ import {
   type SyncDependencies,
 } from './sync-types.ts';
 import { uploadImages } from './upload-images.ts';
-import { isUploadLimitActive, UPLOAD_LIMIT_NOTE, wasUploadRecentlyRejected } from './upload-limit.ts';
+import { isUploadLimitActive, UPLOAD_LIMIT_ENTRY_NAME, wasUploadRecentlyRejected } from './upload-limit.ts';
 
 interface ImageSyncOptions {
   readonly isThorough: boolean;
@@ -67,12 +67,12 @@ export async function syncImages(
     dependencies,
     sizes: new Map(sizes.value),
     bundles: new Map([...validEntries].filter(([name]) => isBundleForKey(key, name))),
-    refusedBytes: Number(validEntries.get(UPLOAD_LIMIT_NOTE)?.version ?? Number.POSITIVE_INFINITY),
-    wasRefused: wasUploadRecentlyRejected(
-      cachedEntries.value.find(({ name }) => name === UPLOAD_LIMIT_NOTE),
+    minRejectedBundleBytes: Number(validEntries.get(UPLOAD_LIMIT_ENTRY_NAME)?.version ?? Number.POSITIVE_INFINITY),
+    wasRecentlyRejected: wasUploadRecentlyRejected(
+      cachedEntries.value.find(({ name }) => name === UPLOAD_LIMIT_ENTRY_NAME),
       options.nowMs,
     ),
-    transfers: 0,
+    transferCount: 0,
     report: { received: 0, sent: 0, unsent: 0, hasMore: false },
   };
   // Reading every card's text is slow, so a typical sync uses these checks to see that there's nothing to do.
@@ -98,7 +98,7 @@ function selectValidEntries(
   const isValid = (entry: KnownFile): boolean => {
     const { name, version, trouble } = entry;
     if (name === SETTLED_ENTRY_NAME) return !isThorough;
-    if (name === UPLOAD_LIMIT_NOTE) return !isThorough && isUploadLimitActive(entry, nowMs);
+    if (name === UPLOAD_LIMIT_ENTRY_NAME) return !isThorough && isUploadLimitActive(entry, nowMs);
     return remoteVersions.get(name) === version && !(isThorough && trouble);
   };
   return new Map(cachedEntries.filter(isValid).map((entry) => [entry.name, entry]));
@@ -138,7 +138,7 @@ async function transferImages(
   if (tooLargeImages.length > 0) {
     // The first rejection fails the sync like any other error, so that a later sync retries before an image is reported
     // as too large.
-    if (state.wasRefused) state.report.tooLarge = tooLargeImages;
+    if (state.wasRecentlyRejected) state.report.tooLarge = tooLargeImages;
     else if (!state.report.hasMore) return failed({ kind: 'upload-too-large' });
   }
 
@@ -177,9 +177,9 @@ async function downloadBundle(
   }
   const download = await downloadAndUnseal(remote, file, (content) => unsealBundle(key, name, content));
   if (!download.ok) return download;
-  const { opened, version } = download.value;
-  if (!opened.ok) return recordBundle(state, { name, version, ids: '', trouble: opened.error });
-  const receivedImages = opened.value.filter(({ id }) => isMissing(id));
+  const { unsealResult, version } = download.value;
+  if (!unsealResult.ok) return recordBundle(state, { name, version, ids: '', trouble: unsealResult.error });
+  const receivedImages = unsealResult.value.filter(({ id }) => isMissing(id));
   const addResult = await images.add(receivedImages);
   if (!addResult.ok) {
     return failed(
@@ -188,5 +188,5 @@ async function downloadBundle(
   }
   for (const { id, bytes } of receivedImages) state.sizes.set(id, bytes.length);
   state.report.received += receivedImages.length;
-  return recordBundle(state, { name, version, ids: opened.value.map(({ id }) => id).join(' ') });
+  return recordBundle(state, { name, version, ids: unsealResult.value.map(({ id }) => id).join(' ') });
 }

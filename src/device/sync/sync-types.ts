@@ -21,7 +21,7 @@ export interface KnownFile {
   readonly openText?: string;
   /** True if this device wrote this version of a bundle, which allows it to add to the bundle. */
   readonly isWrittenHere?: boolean;
-  /** Only on the `UPLOAD_LIMIT_NOTE` entry: when an upload was rejected, and whether an earlier sync's was too. */
+  /** Only on `UPLOAD_LIMIT_ENTRY_NAME`'s entry: when an upload was rejected, and whether an earlier sync's was too. */
   readonly refusal?: { readonly at: number; readonly isRepeated: boolean };
   /** Why the file couldn't be read in full. `partly` means that some lines aren't valid events for this version. */
   readonly trouble?: UnsealError | 'partly';

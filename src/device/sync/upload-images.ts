@@ -15,17 +15,17 @@ import {
   type SyncError,
   type TooLargeImage,
 } from './sync-types.ts';
-import { UPLOAD_LIMIT_NOTE } from './upload-limit.ts';
+import { UPLOAD_LIMIT_ENTRY_NAME } from './upload-limit.ts';
 
 type AsyncSyncResult<Value> = Promise<Result<Value, SyncError>>;
 
 /** A bundle that's about to be uploaded. */
 interface BundleDraft {
   /** The existing bundle that this one overwrites, if any. */
-  readonly replaced: KnownFile | undefined;
+  readonly replacedBundle: KnownFile | undefined;
   readonly ids: readonly string[];
   /** The number of its images that aren't on the remote yet. */
-  readonly added: number;
+  readonly addedCount: number;
   readonly bytes: number;
 }
 
@@ -42,7 +42,8 @@ export async function uploadImages(
   let pendingImages = unsentIds
     .map((id) => ({ id, bytes: state.sizes.get(id) ?? 0 }))
     .sort((a, b) => a.bytes - b.bytes);
-  const isTooLarge = ({ bytes }: TooLargeImage): boolean => estimateBundleBytes([bytes]) >= state.refusedBytes;
+  const isTooLarge = ({ bytes }: TooLargeImage): boolean =>
+    estimateBundleBytes([bytes]) >= state.minRejectedBundleBytes;
   state.report.unsent = pendingImages.length;
   for (let isFirst = true; !pendingImages.every(isTooLarge) && tryStartTransfer(state); isFirst = false) {
     // A repository may have been made public since sync was set up.
@@ -52,16 +53,16 @@ export async function uploadImages(
     const draft = planNextBundle(state, pendingImages);
     const uploadResult = await uploadBundle(state, draft);
     if (uploadResult.ok) {
-      pendingImages = pendingImages.slice(draft.added);
-      state.report.sent += draft.added;
+      pendingImages = pendingImages.slice(draft.addedCount);
+      state.report.sent += draft.addedCount;
       state.report.unsent = pendingImages.length;
       continue;
     }
     if (uploadResult.error.kind !== 'upload-too-large') return uploadResult;
-    state.refusedBytes = draft.bytes;
-    const refusal = { at: state.nowMs, isRepeated: state.wasRefused };
+    state.minRejectedBundleBytes = draft.bytes;
+    const refusal = { at: state.nowMs, isRepeated: state.wasRecentlyRejected };
     const saveResult = await knownBundles.change([
-      { name: UPLOAD_LIMIT_NOTE, version: `${draft.bytes}`, ids: '', refusal },
+      { name: UPLOAD_LIMIT_ENTRY_NAME, version: `${draft.bytes}`, ids: '', refusal },
     ]);
     if (!saveResult.ok) return failed(toDeviceSyncError(saveResult.error));
   }
@@ -73,9 +74,12 @@ export async function uploadImages(
  * a small bundle that this device wrote. Failing that, it's a new bundle.
  */
 function planNextBundle(state: ImageSyncState, pendingImages: readonly TooLargeImage[]): BundleDraft {
-  const { sizes, dependencies, refusedBytes } = state;
+  const { sizes, dependencies, minRejectedBundleBytes } = state;
   // After a rejection, aim for half the rejected size.
-  const maxBytes = Math.min(dependencies.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES, refusedBytes / 2);
+  const maxBytes = Math.min(
+    dependencies.remote.bundleLimits?.bytes ?? MAX_SYNC_DOWNLOAD_BYTES,
+    minRejectedBundleBytes / 2,
+  );
   // An image that was removed from this device can't be written again, so its bundle counts as full.
   const estimateBytes = (ids: readonly string[]): number =>
     estimateBundleBytes(ids.map((id) => sizes.get(id) ?? Infinity));
@@ -84,11 +88,11 @@ function planNextBundle(state: ImageSyncState, pendingImages: readonly TooLargeI
     estimateBytes(getKnownFileIds(bundle)) < MAX_APPENDABLE_BUNDLE_BYTES &&
     estimateBytes([...getKnownFileIds(bundle), ...firstPendingIds]) <= maxBytes;
   const bundles = [...state.bundles.values()];
-  const replaced =
+  const replacedBundle =
     bundles.find(({ trouble }) => trouble === 'damaged') ??
     bundles.find((bundle) => bundle.isWrittenHere && hasRoom(bundle));
 
-  const ids = replaced ? [...getKnownFileIds(replaced)] : [];
+  const ids = replacedBundle ? [...getKnownFileIds(replacedBundle)] : [];
   let addedCount = 0;
   let bytes = estimateBytes(ids);
   for (const image of pendingImages) {
@@ -98,24 +102,24 @@ function planNextBundle(state: ImageSyncState, pendingImages: readonly TooLargeI
     addedCount++;
     bytes = bytesWithImage;
   }
-  return { replaced, ids, added: addedCount, bytes };
+  return { replacedBundle, ids, addedCount, bytes };
 }
 
-async function uploadBundle(state: ImageSyncState, { ids, replaced }: BundleDraft): AsyncSyncResult<void> {
+async function uploadBundle(state: ImageSyncState, { ids, replacedBundle }: BundleDraft): AsyncSyncResult<void> {
   const { images, key, remote } = state.dependencies;
-  if (!replaced && state.bundles.size >= MAX_REMOTE_BUNDLES) return failed({ kind: 'storage-full' });
+  if (!replacedBundle && state.bundles.size >= MAX_REMOTE_BUNDLES) return failed({ kind: 'storage-full' });
   const bundleImages: CardImage[] = [];
   for (const id of ids) {
     const image = await images.get(id);
     if (!image.ok) return failed(toDeviceSyncError(image.error));
     if (image.value) bundleImages.push(image.value);
   }
-  const name = replaced?.name ?? newBundleName(key);
+  const name = replacedBundle?.name ?? newBundleName(key);
   const writeResult = await writeBundle(
     remote,
     name,
     await sealBundle(key, name, bundleImages),
-    replaced?.version ?? null,
+    replacedBundle?.version ?? null,
   );
   if (!writeResult.ok) return writeResult;
   const storedIds = bundleImages.map(({ id }) => id).join(' ');

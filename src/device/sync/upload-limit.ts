@@ -5,7 +5,7 @@
 import type { KnownFile } from './sync-types.ts';
 
 /** The name of a special entry in `knownBundles`. Its `version` is the size of the last rejected bundle, in bytes. */
-export const UPLOAD_LIMIT_NOTE = 'refused';
+export const UPLOAD_LIMIT_ENTRY_NAME = 'refused';
 
 const LIMIT_LIFETIME_MS = 86_400_000;
 /** Longer than the limit's lifetime, so that the daily retry can renew a real limit in a single sync. */

@@ -22,11 +22,11 @@ interface UploadResult {
 interface FileDraft {
   readonly name: string;
   /** The version that this upload overwrites, or `null` for a new file. */
-  readonly replaced: string | null;
+  readonly replacedVersion: string | null;
   readonly ids: string[];
   text: string;
   /** The number of its events that aren't on the remote yet. */
-  added: number;
+  addedCount: number;
 }
 
 /** `remoteFiles` must be all the remote's log files for this key, freshly listed and downloaded. */
@@ -50,22 +50,22 @@ export async function uploadEvents(
   // A repository may have been made public since sync was set up.
   const checkResult = drafts.length > 0 ? await remote.check?.() : undefined;
   if (checkResult?.ok === false) return checkResult;
-  for (const [index, { name, replaced, ids, text, added }] of drafts.entries()) {
+  for (const [index, { name, replacedVersion, ids, text, addedCount }] of drafts.entries()) {
     onProgress({ step: 'upload', fraction: index / drafts.length });
     const pendingFile = {
       name,
       version: null,
       ids: ids.join(' '),
-      unconfirmed: added,
+      unconfirmed: addedCount,
       ...(text.length < MAX_APPENDABLE_FILE_CHARACTERS && { openText: text }),
     };
     // Record the file before uploading it. From here on, its events may be on the remote even if we never get a
     // response, so a restore that added them can't be undone.
     const savePendingResult = await knownFiles.change([pendingFile]);
     if (!savePendingResult.ok) return failed(toDeviceSyncError(savePendingResult.error));
-    const writeResult = await remote.write(name, await seal(key, name, text), replaced);
+    const writeResult = await remote.write(name, await seal(key, name, text), replacedVersion);
     if (!writeResult.ok) return writeResult;
-    onSent(added);
+    onSent(addedCount);
     const confirmedFile = { ...pendingFile, version: writeResult.value, unconfirmed: 0 };
     filesByName.set(name, confirmedFile);
     const saveConfirmedResult = await knownFiles.change([confirmedFile]);
@@ -97,10 +97,10 @@ function planFiles(
   });
   const toDraft = (file: KnownFile): FileDraft => ({
     name: file.name,
-    replaced: file.version,
+    replacedVersion: file.version,
     ids: [...getKnownFileIds(file)],
     text: file.openText ?? '',
-    added: 0,
+    addedCount: 0,
   });
 
   // No other version of the app writes this device's files, so a file that claims a newer format counts as damaged too.
@@ -115,7 +115,7 @@ function planFiles(
     const draft = (drafts[draftIndex] ??= toDraft(allocateFile()));
     draft.text += line;
     draft.ids.push(event.id);
-    draft.added++;
+    draft.addedCount++;
   }
   return drafts;
 }

@@ -60,9 +60,9 @@ async function previewPackage({ reading, planning, database }: PreviewRequest): 
 
 async function handleRequest(request: PackageRequest): Promise<PackageResults[keyof PackageResults]> {
   if (request.kind === 'preview') return previewPackage(request);
-  if (request.kind === 'show') return readNamedImage(request.name, (await openArchive(request.file)).medium);
+  if (request.kind === 'show') return readNamedImage(request.name, (await openArchive(request.file)).readMediaFile);
   try {
-    const { medium: readMediaFile } = await openArchive(request.file);
+    const { readMediaFile } = await openArchive(request.file);
     return await openImageStore(request.database).add(readNamedImages(request.images, readMediaFile, onProgress));
   } catch (error) {
     return failed(toPackageError(error));

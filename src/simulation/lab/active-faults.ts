@@ -15,7 +15,7 @@ export interface ActiveFault {
   /** The moves that repair the fault. */
   readonly moves: readonly Move<AnyProtocol>[];
   /** The network faults (message loss or duplication) that the repair ends. Absent if `moves` repair everything. */
-  readonly ends?: readonly NetworkFault[];
+  readonly networkFaults?: readonly NetworkFault[];
 }
 
 /** Needs the path that led to `world`, because the learner may already have repaired the network along the way. */
@@ -65,13 +65,20 @@ export function listActiveFaults(
  * Combines the faults into one entry, such as "Messages: 2% lost, 1% duplicated". Returns no entry if there are none.
  */
 function describeNetworkFaults(
-  ends: readonly NetworkFault[],
+  networkFaults: readonly NetworkFault[],
   rates: Readonly<Record<NetworkFault, number>>,
 ): ActiveFault[] {
-  const descriptions = ends.map(
+  const descriptions = networkFaults.map(
     (fault) => `${Number((rates[fault] * 100).toPrecision(2))}% ${fault === 'loss' ? 'lost' : 'duplicated'}`,
   );
-  return ends.length === 0
+  return networkFaults.length === 0
     ? []
-    : [{ text: `Messages: ${descriptions.join(', ')}`, repairLabel: 'Deliver every message once', moves: [], ends }];
+    : [
+        {
+          text: `Messages: ${descriptions.join(', ')}`,
+          repairLabel: 'Deliver every message once',
+          moves: [],
+          networkFaults,
+        },
+      ];
 }

@@ -23,7 +23,7 @@ export const emptyRunPath: RunPath = { steps: 0, made: [] };
 /** A timed move, and the path that leads to it. */
 export interface RunHistoryEntry extends TimedMove<AnyProtocol> {
   /** The path from the start of the run, up to and including this move. */
-  readonly past: RunPath;
+  readonly path: RunPath;
   /** `null` if the move wasn't worth narrating. */
   readonly event: LabEvent | null;
 }
@@ -109,7 +109,7 @@ export function createLabRun(
     now = lastMoveTime = timedMove.at;
     world = timedMove.world;
     // Clock ticks aren't added to the history, because they'd crowd out other moves. The next world shows their effect.
-    if (timedMove.move.kind === 'tick') onMove?.({ ...timedMove, past: { steps, made }, event: null }, isManual);
+    if (timedMove.move.kind === 'tick') onMove?.({ ...timedMove, path: { steps, made }, event: null }, isManual);
     else {
       moveCount++;
       const { event, replacesLast } = narrate(previousWorld, timedMove, isManual);
@@ -117,7 +117,7 @@ export function createLabRun(
       else if (event) {
         for (const kind of [event.kind, undefined]) eventCounts.set(kind, (eventCounts.get(kind) ?? 0) + 1);
       }
-      const historyEntry = { ...timedMove, past: { steps, made }, event };
+      const historyEntry = { ...timedMove, path: { steps, made }, event };
       history.push(historyEntry);
       onMove?.(historyEntry, isManual);
       if (history.length >= 2 * RUN_HISTORY_SIZE) {

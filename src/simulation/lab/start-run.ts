@@ -72,7 +72,7 @@ export function restoreLabRun(
  */
 export function getRunLocation({ setUp, run }: StartedRun, index: number | null): RunLocation {
   const world = index === null ? run.world() : (run.history()[index]?.world ?? run.worldBeforeHistory());
-  const path = (index === null ? run.currentPath() : run.history()[index]?.past) ?? emptyRunPath;
+  const path = (index === null ? run.currentPath() : run.history()[index]?.path) ?? emptyRunPath;
   const position = { ...path, end: shortDigest(systemOf(setUp.config), world) };
   // A run that was paused between two moves shows a later time than its last move.
   const hasWaited = run.hasWaited() && (index === null || index === run.history().length - 1);

@@ -47,8 +47,8 @@ export function createMoveNarrator(config: AnyConfig, variant: ProtocolVariant):
     sentence: (before, move) => capitaliseLeadingThe(moveSentence(configWithNouns, before, move)),
     decision: (before, move) => {
       if (move.kind === 'crash' || move.kind === 'restart' || move.kind === 'pause' || move.kind === 'resume') {
-        const { verbs, meanings } = nodeFaultPhrases[move.kind];
-        return { text: capitaliseLeadingThe(`${getNodeName(move.node)} ${verbs[0]}${meanings[0]}`) };
+        const { verbs, consequences } = nodeFaultPhrases[move.kind];
+        return { text: capitaliseLeadingThe(`${getNodeName(move.node)} ${verbs[0]}${consequences[0]}`) };
       }
       const step = protocolNarration && buildNodeMove(configWithNouns, variant, names, before, move);
       const narration =

@@ -1,19 +1,19 @@
 /**
- * Phrases for node faults, shared by all protocols. `verbs` names the fault, and `meanings` continues the sentence with
- * its consequence. Each pair is `[singular, plural]`.
+ * Phrases for node faults, shared by all protocols. `verbs` names the fault, and `consequences` continues the
+ * sentence. Each pair is `[singular, plural]`.
  */
 export const nodeFaultPhrases = {
   crash: {
     verbs: ['crashes', 'crash'],
-    meanings: [', and keeps only what’s on disk', ', and keep only what’s on disk'],
+    consequences: [', and keeps only what’s on disk', ', and keep only what’s on disk'],
   },
   restart: {
     verbs: ['restarts', 'restart'],
-    meanings: [' with what it had on disk', ' with what they had on disk'],
+    consequences: [' with what it had on disk', ' with what they had on disk'],
   },
   pause: {
     verbs: ['pauses', 'pause'],
-    meanings: [', so its messages and timers have to wait', ', so their messages and timers have to wait'],
+    consequences: [', so its messages and timers have to wait', ', so their messages and timers have to wait'],
   },
-  resume: { verbs: ['resumes', 'resume'], meanings: [' where it left off', ' where they left off'] },
+  resume: { verbs: ['resumes', 'resume'], consequences: [' where it left off', ' where they left off'] },
 } as const;

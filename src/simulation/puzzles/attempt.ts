@@ -148,7 +148,7 @@ export const playOutMistake = ({ game }: RoundInPlay, { play, taps }: RoundAttem
 
 /** If the last tap was a mistake, records its run in `lostRuns`, replacing any earlier run with the same mistake. */
 function withLostRun(roundInPlay: RoundInPlay, attempt: RoundAttempt): RoundAttempt {
-  const mistake = attempt.taps.at(-1)?.mistake?.written;
+  const mistake = attempt.taps.at(-1)?.mistake?.definition;
   if (!mistake) return attempt;
   const otherLostRuns = attempt.lostRuns.filter((lostRun) => lostRun.mistake !== mistake);
   return { ...attempt, lostRuns: [...otherLostRuns, { mistake, run: playOutMistake(roundInPlay, attempt) }] };
@@ -159,7 +159,7 @@ export function findBlockedRun(
   roundInPlay: RoundInPlay,
   { lostRuns }: RoundAttempt,
 ): Replay<unknown, unknown> | undefined {
-  const obstacle = lostRuns.length > 0 && findExampleMistake(roundInPlay)?.written.why;
+  const obstacle = lostRuns.length > 0 && findExampleMistake(roundInPlay)?.definition.why;
   return lostRuns.findLast(({ mistake }) => mistake.why === obstacle)?.run;
 }
 

@@ -8,10 +8,10 @@ const MIN_ANSWERS = 5;
  * How often answers at each confidence level should be correct: a guess at most half the time, "think so" more often
  * than not, and "sure" at least nine times out of ten.
  */
-const EXPECTED_ACCURACY: Readonly<Record<Confidence, { readonly least: number; readonly most: number }>> = {
-  guess: { least: 0, most: 0.5 },
-  think: { least: 0.5, most: 0.9 },
-  sure: { least: 0.9, most: 1 },
+const EXPECTED_ACCURACY: Readonly<Record<Confidence, { readonly min: number; readonly max: number }>> = {
+  guess: { min: 0, max: 0.5 },
+  think: { min: 0.5, max: 0.9 },
+  sure: { min: 0.9, max: 1 },
 };
 
 /**
@@ -47,10 +47,10 @@ export function computeCalibration(
 
 function getVerdict(confidence: Confidence, correctCount: number, totalCount: number): Calibration['verdict'] {
   if (totalCount < MIN_ANSWERS) return 'too-few-answers';
-  const { least, most } = EXPECTED_ACCURACY[confidence];
+  const { min, max } = EXPECTED_ACCURACY[confidence];
   const interval = computeWilsonInterval(correctCount, totalCount);
-  if (interval.high < least) return 'too-confident';
-  return interval.low > most ? 'too-modest' : 'as-expected';
+  if (interval.high < min) return 'too-confident';
+  return interval.low > max ? 'too-modest' : 'as-expected';
 }
 
 /** Returns the range of true success rates that could plausibly produce this result (Wilson 1927). */

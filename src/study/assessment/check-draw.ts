@@ -46,7 +46,7 @@ export function drawCheckItems<Question extends ItemMetadata>(
   const drawOnce = () => fillWithWrittenItems(drawDrills(drills, random), eligibleBank, seenIdsWithTwins, random);
   let check = drawOnce();
   for (let tries = 1; tries < MAX_DRAW_TRIES && !check.hasKeyConcepts; tries++) check = drawOnce();
-  return shuffle(check.drawn, random);
+  return shuffle(check.drawnItems, random);
 }
 
 /**
@@ -55,14 +55,14 @@ export function drawCheckItems<Question extends ItemMetadata>(
  */
 function drawDrills<Question extends ItemMetadata>(drills: readonly Question[], random: Random): readonly Question[] {
   const shuffledDrills = shuffle(drills, random);
-  // `before` counts the earlier drills with the same objective, and `lot` is a random sort key.
+  // `similarCount` counts the earlier drills with the same objective, and `sortKey` is random.
   return shuffledDrills
     .map((drill) => ({
       drill,
-      before: shuffledDrills.filter(({ objective }) => objective === drill.objective).indexOf(drill),
+      similarCount: shuffledDrills.filter(({ objective }) => objective === drill.objective).indexOf(drill),
     }))
-    .map(({ drill, before }) => ({ drill, lot: drawSortKey(before, random) }))
-    .sort((a, b) => a.lot - b.lot)
+    .map(({ drill, similarCount }) => ({ drill, sortKey: drawSortKey(similarCount, random) }))
+    .sort((a, b) => a.sortKey - b.sortKey)
     .slice(0, MAX_DRILLS_PER_CHECK)
     .map(({ drill }) => drill);
 }
@@ -81,7 +81,7 @@ function fillWithWrittenItems<Question extends ItemMetadata>(
   { items, objectives, keyConcepts }: Bank<Question>,
   seenItemIds: ReadonlySet<string>,
   random: Random,
-): { readonly drawn: readonly Question[]; readonly hasKeyConcepts: boolean } {
+): { readonly drawnItems: readonly Question[]; readonly hasKeyConcepts: boolean } {
   const drawnItems = [...drills];
   const countDrawn = (predicate: (other: Question) => boolean) => drawnItems.filter(predicate).length;
   const hasFreeSlot = (item: Question) =>
@@ -96,20 +96,20 @@ function fillWithWrittenItems<Question extends ItemMetadata>(
     const candidates = items.filter((item) => isEligible(item) && !drawnItems.includes(item));
     // Items from large sections are penalised. Otherwise, a section with few items would rarely be asked about.
     const getSectionPenalty = (item: Question) => Math.sqrt(items.filter((other) => isSameSection(item, other)).length);
-    // Prefer unseen items, then items that repeat the fewest drawn ones, and break ties by the random key (`lot`).
+    // Prefer unseen items, then items that repeat the fewest drawn ones, and break ties by the random `sortKey`.
     const [bestCandidate] = candidates
       .map((item) => ({
         item,
         seen: Number(seenItemIds.has(item.id)),
-        repeated: countDrawn((other) => !drills.includes(other) && isRepeat(item, other)),
-        lot:
+        repeatCount: countDrawn((other) => !drills.includes(other) && isRepeat(item, other)),
+        sortKey:
           getSectionPenalty(item) *
           drawSortKey(
             countDrawn((other) => isSameSection(item, other)),
             random,
           ),
       }))
-      .sort((a, b) => a.seen - b.seen || a.repeated - b.repeated || a.lot - b.lot);
+      .sort((a, b) => a.seen - b.seen || a.repeatCount - b.repeatCount || a.sortKey - b.sortKey);
     if (bestCandidate) drawnItems.push(bestCandidate.item);
   };
   for (const keyConcept of shuffle(keyConcepts, random)) {
@@ -119,7 +119,7 @@ function fillWithWrittenItems<Question extends ItemMetadata>(
     for (const { id } of shuffle(objectives, random)) addBestItem((item) => item.objective === id && hasFreeSlot(item));
   }
   for (let count = drawnItems.length; count < ITEMS_PER_CHECK; count++) addBestItem(() => true);
-  return { drawn: drawnItems.slice(0, ITEMS_PER_CHECK), hasKeyConcepts: keyConcepts.every(isCovered) };
+  return { drawnItems: drawnItems.slice(0, ITEMS_PER_CHECK), hasKeyConcepts: keyConcepts.every(isCovered) };
 }
 
 const isSameSection = (a: ItemMetadata, b: ItemMetadata): boolean => getItemSectionId(a) === getItemSectionId(b);

@@ -55,9 +55,9 @@ interface ColumnEvidence {
   readonly namedAnswer: number | undefined;
   readonly namedTags: number | undefined;
   /** Returns a column's non-empty cells in the sample. */
-  readonly cellsOf: (column: number) => readonly string[];
+  readonly getCells: (column: number) => readonly string[];
   /** Whether at least half of a column's cells in the sample are non-empty. */
-  readonly isFull: (column: number) => boolean;
+  readonly isMostlyFilled: (column: number) => boolean;
 }
 
 /**
@@ -87,8 +87,8 @@ export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]
     namedQuestion: table.sideColumns?.question ?? findNamedColumn('question', 'term'),
     namedAnswer: table.sideColumns?.answer ?? findNamedColumn('answer', 'meaning'),
     namedTags: findNamedColumn('tags', 'topic'),
-    cellsOf: getCells,
-    isFull: (column) => getCells(column).length >= sample.length / 2,
+    getCells,
+    isMostlyFilled: (column) => getCells(column).length >= sample.length / 2,
   };
   const { question, answer } = guessSides(evidence);
   const remark = findNamedColumn('remark') ?? -1;
@@ -104,7 +104,7 @@ export function guessPlainColumns(table: CardTable, sample: readonly SourceRow[]
 }
 
 function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 'answer'> {
-  const { fields, namedQuestion, namedAnswer, namedTags, cellsOf: getCells, isFull: isMostlyFilled } = evidence;
+  const { fields, namedQuestion, namedAnswer, namedTags, getCells, isMostlyFilled } = evidence;
   const isUnassigned = (column: number) => column !== namedAnswer && column !== namedTags;
   const textColumns = fields.filter((column) => column !== namedTags && getCells(column).some(hasWords));
   const availableColumns = (textColumns.length < 2 ? fields : textColumns).filter(isUnassigned);
@@ -130,11 +130,7 @@ function guessSides(evidence: ColumnEvidence): Pick<ColumnMapping, 'question' | 
   };
 }
 
-function guessTags(
-  table: CardTable,
-  { fields, namedTags, cellsOf: getCells }: ColumnEvidence,
-  lastSideColumn: number,
-): number {
+function guessTags(table: CardTable, { fields, namedTags, getCells }: ColumnEvidence, lastSideColumn: number): number {
   const declaredColumn = getDeclaredColumn(table.headers, 'tags');
   if (declaredColumn >= 0) return declaredColumn;
   if (namedTags !== undefined) return namedTags;

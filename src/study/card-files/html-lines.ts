@@ -28,7 +28,7 @@ export interface InlineLine {
 export interface BlockLine {
   readonly kind: 'block';
   readonly element: HtmlElement;
-  readonly look: TextStyle;
+  readonly textStyle: TextStyle;
 }
 
 /** A `space` line separates two paragraphs. */
@@ -49,7 +49,7 @@ export function layOutHtmlLines(
 }
 
 /** Lays out a block's content, with margins measured from the block's own edge. */
-export const layOutBlockLines = ({ element, look: textStyle }: BlockLine, context: FieldContext): readonly HtmlLine[] =>
+export const layOutBlockLines = ({ element, textStyle }: BlockLine, context: FieldContext): readonly HtmlLine[] =>
   layOutHtmlLines(element.children, { ...textStyle, margin: 0 }, context);
 
 export const isBlankLine = (line: HtmlLine): boolean =>
@@ -124,11 +124,15 @@ function layOutNode(node: HtmlNode, parentStyle: TextStyle, context: FieldContex
     return;
   }
   if (context.within !== 'code' && STRUCTURAL_BLOCK_PATTERN.test(name)) {
-    return collector.addLine({ kind: 'block', element: node, look: textStyle });
+    return collector.addLine({ kind: 'block', element: node, textStyle });
   }
   // A text export doesn't include the CSS rule that preserved the spaces in multi-line code.
   if (name === 'code' && parentStyle.kind !== 'code' && extractVerbatimText(children).trim().includes('\n')) {
-    return collector.addLine({ kind: 'block', element: node, look: { ...textStyle, preservedWhitespace: 'spaces' } });
+    return collector.addLine({
+      kind: 'block',
+      element: node,
+      textStyle: { ...textStyle, preservedWhitespace: 'spaces' },
+    });
   }
   const addBoundary = (): void => {
     if (name === 'p') collector.addLine({ kind: 'space' });

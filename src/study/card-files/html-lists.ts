@@ -59,7 +59,7 @@ function computeMarkers({ name, attributes }: HtmlElement, items: readonly Block
     const { attributes: itemAttributes, style = {} } = item.element;
     const number = parseInteger(itemAttributes['value']) ?? nextNumber;
     if (style['visibility'] !== 'hidden') {
-      markers.set(item, formatMarker(number, style[COUNTER_PROPERTY] ?? item.look.listType));
+      markers.set(item, formatMarker(number, style[COUNTER_PROPERTY] ?? item.textStyle.listType));
     }
     nextNumber = number + step;
   }

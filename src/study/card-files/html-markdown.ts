@@ -121,7 +121,7 @@ const layOutCodeLines = (block: BlockLine, context: FieldContext): readonly Html
 
 function buildBlockChunks(block: BlockLine, context: FieldContext): readonly Chunk[] {
   const { name, children } = block.element;
-  const { margin } = block.look;
+  const { margin } = block.textStyle;
   if (name === 'hr') return [{ text: '---', isBlock: true, margin }];
   if (name === 'table') return [{ text: tableToMarkdown(block, context), isBlock: true, margin }];
   if (/^(?:[uo]l|li)$/.test(name)) return buildListChunks(block, context);
@@ -166,7 +166,7 @@ const LIST_INDENT_SPACES = 4;
 
 function buildListChunks(block: BlockLine, context: FieldContext): readonly Chunk[] {
   const { unmarked, lists } = parseHtmlLists(block, context);
-  const { margin } = block.look;
+  const { margin } = block.textStyle;
   const unmarkedChunks = linesToChunks(unmarked, context).map((chunk) => ({
     ...chunk,
     margin: chunk.margin + margin + LIST_INDENT_SPACES,
@@ -205,7 +205,7 @@ function itemToMarkdown(marker: string, chunks: readonly Chunk[]): string {
   return `${label.trimEnd()}&nbsp;\n\n${text}`.trimEnd();
 }
 
-function tableToMarkdown({ element, look: textStyle }: BlockLine, context: FieldContext): string {
+function tableToMarkdown({ element, textStyle }: BlockLine, context: FieldContext): string {
   const grid = buildTableGrid(element);
   if (grid === null) return nodesToMarkdown(cellsToLines(element.children), textStyle, context);
   const cellToMarkdown = (cell: (typeof grid.head)[number]): string =>

@@ -55,7 +55,7 @@ interface WalkState {
   /** The attributes of each element that changes the hue, so that it can be marked as highlighted afterwards. */
   readonly recoloured: (readonly [attributes: Record<string, string>, hue: string])[];
   /** The number of visible text nodes and media elements so far. */
-  seen: number;
+  visibleCount: number;
   hadLineNumbers: boolean;
 }
 
@@ -64,7 +64,7 @@ interface InheritedState {
   /** `null` inside code and links, whose colours come from an editor or a web page. */
   readonly hue: string | null;
   /** The CSS properties that can make text invisible while it still takes up space. */
-  readonly veil: CssStyle;
+  readonly visibilityStyle: CssStyle;
   /** The number of overlines above the text. */
   readonly overlines: number;
 }
@@ -78,10 +78,10 @@ export function extractVisibleHtml(allNodes: readonly HtmlNode[], styling: Style
     undrawn: [],
     colours: new Map(),
     recoloured: [],
-    seen: 0,
+    visibleCount: 0,
     hadLineNumbers: false,
   };
-  const children = allNodes.flatMap((node) => visitNode(node, { hue: '', veil: {}, overlines: 0 }, state));
+  const children = allNodes.flatMap((node) => visitNode(node, { hue: '', visibilityStyle: {}, overlines: 0 }, state));
   const { colours, recoloured, hidden, undrawn, hadLineNumbers } = state;
   const hasUncolouredText = colours.delete('');
   if (hasUncolouredText && colours.size === 1) {
@@ -122,13 +122,13 @@ function visitNode(node: HtmlNode, inherited: InheritedState, state: WalkState):
 const isLineNumberGutter = (element: HtmlElement): boolean =>
   /line-?n(?:o|um)|gutter/i.test(element.attributes['class'] ?? '') && /^\s*\d[\d\s]*$/.test(getTextContent(element));
 
-function visitText(text: string, { hue, veil: visibilityStyle, overlines }: InheritedState, state: WalkState): string {
+function visitText(text: string, { hue, visibilityStyle, overlines }: InheritedState, state: WalkState): string {
   if (text.trim() === '') return text;
   if (isInvisible(visibilityStyle)) {
     state.hidden.push(text);
     return text.replaceAll(/\S/g, '\u00a0');
   }
-  state.seen++;
+  state.visibleCount++;
   if (/[\p{L}\p{N}]/u.test(text.replaceAll(/\{\{c\d+/g, ''))) recordColouredWords(state.colours, hue ?? '', text);
   return addOverlines(text, overlines);
 }
@@ -145,7 +145,7 @@ function computeTemplateStyle(element: HtmlElement, { path, sheets }: WalkState)
 
 function visitElement(element: HtmlElement, inherited: InheritedState, state: WalkState): HtmlElement | null {
   const { name, children, style = {} } = element;
-  const visibilityStyle = inheritVisibility(style, inherited.veil);
+  const visibilityStyle = inheritVisibility(style, inherited.visibilityStyle);
   if (shouldDropElement(element, visibilityStyle, state)) {
     const images = findElementsByTag([{ ...element, attributes: {} }, ...children], /^img$/);
     state.hidden.push(
@@ -154,7 +154,7 @@ function visitElement(element: HtmlElement, inherited: InheritedState, state: Wa
     );
     return null;
   }
-  if (MEDIA_TAG_PATTERN.test(name)) state.seen++;
+  if (MEDIA_TAG_PATTERN.test(name)) state.visibleCount++;
   const overlines = inherited.overlines + Number(hasOverline(style));
   const isFormula = name === 'math' || name === 'anki-mathjax';
   const unsupportedEffect =
@@ -170,12 +170,12 @@ function visitElement(element: HtmlElement, inherited: InheritedState, state: Wa
   if (isHiddenElement({ name, attributes, children })) return element;
   const hue = computeHue(name, style, inherited.hue);
   if ((hue ?? '') !== (inherited.hue ?? '')) state.recoloured.push([attributes, hue ?? '']);
-  const visibleCountBefore = state.seen;
-  const childState = { hue, veil: visibilityStyle, overlines: isFormula ? 0 : overlines };
+  const visibleCountBefore = state.visibleCount;
+  const childState = { hue, visibilityStyle, overlines: isFormula ? 0 : overlines };
   const visibleChildren = getRenderedChildren(element).flatMap((child) => visitNode(child, childState, state));
   if (!isInvisible(visibilityStyle)) return applyDisplayStyle({ name, attributes, style, children: visibleChildren });
   // An invisible list item is kept, because it still counts towards the numbering.
-  const isBlank = state.seen === visibleCountBefore && isBlockTag(name) && name !== 'li';
+  const isBlank = state.visibleCount === visibleCountBefore && isBlockTag(name) && name !== 'li';
   if (isBlank) return { name: 'div', attributes: {}, children: [] };
   return applyDisplayStyle({ name, attributes, style: { ...style, visibility: 'hidden' }, children: visibleChildren });
 }

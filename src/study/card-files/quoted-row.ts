@@ -4,7 +4,7 @@ import { MAX_IMPORT_COLUMNS } from './limits.ts';
 export interface QuotedRow {
   readonly cells: readonly string[];
   /** The index of the row's last line, since a quoted cell can contain line breaks. */
-  readonly last: number;
+  readonly lastLineIndex: number;
   /**
    * The cells as they'd be if a cell that merely starts with a quotation were unquoted too. Stored imports may have
    * been parsed that way.
@@ -41,10 +41,10 @@ function readRow(
   const unpaddedRow = scanRow(lines, firstLineIndex, separator, shouldKeepQuotations);
   const isPadded =
     ',;'.includes(separator) &&
-    lines.slice(firstLineIndex, unpaddedRow.last + 1).some((line) => /(?:^|[,;]) +"/.test(line));
+    lines.slice(firstLineIndex, unpaddedRow.lastLineIndex + 1).some((line) => /(?:^|[,;]) +"/.test(line));
   const row = isPadded ? scanPaddedRow(lines, firstLineIndex, separator, shouldKeepQuotations) : unpaddedRow;
   return row.problem
-    ? { cells: splitLineLeniently(lines[firstLineIndex] ?? '', separator), last: firstLineIndex }
+    ? { cells: splitLineLeniently(lines[firstLineIndex] ?? '', separator), lastLineIndex: firstLineIndex }
     : row;
 }
 
@@ -79,9 +79,9 @@ function scanRow(
     for (end = -1; end < 0;) {
       quoteOffset = line.indexOf('"', quoteOffset + 1);
       if (quoteOffset < 0) {
-        if (hasStray) return { cells, last: lastLineIndex, problem: 'stray' };
+        if (hasStray) return { cells, lastLineIndex, problem: 'stray' };
         if (lastLineIndex + 1 >= Math.min(lines.length, firstLineIndex + MAX_ROW_LINES)) {
-          return { cells, last: lastLineIndex, problem: 'open' };
+          return { cells, lastLineIndex, problem: 'open' };
         }
         earlierLines += `${line.slice(contentStart)}\n`;
         [line, contentStart] = [lines[++lastLineIndex] ?? '', 0];
@@ -102,7 +102,7 @@ function scanRow(
   }
   // People often forget to double the quotation marks inside a quoted cell.
   const isReadable = !hasStray || (lastLineIndex === firstLineIndex && cells.length > 1);
-  return isReadable ? { cells, last: lastLineIndex, hasStray } : { cells, last: lastLineIndex, problem: 'stray' };
+  return isReadable ? { cells, lastLineIndex, hasStray } : { cells, lastLineIndex, problem: 'stray' };
 }
 
 /**
@@ -153,7 +153,7 @@ function scanPaddedRow(
       shouldKeepQuotations,
     );
     if (row.problem !== 'open' || lineCount >= Math.min(MAX_ROW_LINES, lines.length - firstLineIndex)) {
-      return { ...row, last: firstLineIndex + row.last };
+      return { ...row, lastLineIndex: firstLineIndex + row.lastLineIndex };
     }
   }
 }

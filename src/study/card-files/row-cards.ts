@@ -129,7 +129,7 @@ async function convertRow(
   const isOwnCard = guid.startsWith(OWN_CARD_GUID_PREFIX);
   const skipReason = findSkipReason(row, table, isOwnCard);
   if (skipReason) return { remarks: [{ row, kind: skipReason }] };
-  const { cells, surplus: extraCellsWarning } = handleExtraCells(table, row, columns);
+  const { cells, extraCellsWarning } = handleExtraCells(table, row, columns);
   const quiz = context.quizRows.get(row);
   const resolvedCells = quiz ? handleExtraCells(table, { ...row, cells: quiz.cells }, columns).cells : cells;
   const sides = await parseRowSides(resolvedCells, columns, isOwnCard, context);
@@ -318,7 +318,7 @@ function handleExtraCells(
   columns: ColumnMapping,
 ) {
   const { cells } = row;
-  if (row.isJoined) return { cells, surplus: { row, kind: 'joined' } satisfies ImportWarning };
+  if (row.isJoined) return { cells, extraCellsWarning: { row, kind: 'joined' } satisfies ImportWarning };
   const extraCells = dropBlankCells(cells.slice(typicalColumnCount));
   const isExtraColumnMapped = Object.values(columns).some((column) => column >= typicalColumnCount);
   if (
@@ -331,10 +331,13 @@ function handleExtraCells(
   }
   const lastColumn = typicalColumnCount - 1;
   if (lastColumn !== columns.answer && lastColumn !== columns.tags) {
-    return { cells, surplus: { row, kind: 'cut', detail: extraCells.join(separator) } satisfies ImportWarning };
+    return {
+      cells,
+      extraCellsWarning: { row, kind: 'cut', detail: extraCells.join(separator) } satisfies ImportWarning,
+    };
   }
   const joinedCells = [...cells.slice(0, lastColumn), [cells[lastColumn], ...extraCells].join(separator)];
-  return { cells: joinedCells, surplus: { row, kind: 'joined' } satisfies ImportWarning };
+  return { cells: joinedCells, extraCellsWarning: { row, kind: 'joined' } satisfies ImportWarning };
 }
 
 /**

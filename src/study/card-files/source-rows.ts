@@ -31,11 +31,11 @@ export function* parseDelimitedRows(
   for (let line = from, number = from + 1; line < lines.length; number++) {
     const text = lines[line] ?? '';
     const isUnquoted = !text.includes('"') || (hasComments && text.startsWith('#'));
-    const { cells, last, formerCells }: QuotedRow = isUnquoted
-      ? { cells: text.split(separator), last: line }
+    const { cells, lastLineIndex, formerCells }: QuotedRow = isUnquoted
+      ? { cells: text.split(separator), lastLineIndex: line }
       : parseQuotedRow(lines, line, separator);
     yield { number, cells, line, ...(formerCells && { formerCells }) };
-    line = last + 1;
+    line = lastLineIndex + 1;
   }
 }
 

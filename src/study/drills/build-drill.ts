@@ -12,7 +12,7 @@ import type { DrillFamily } from './family.ts';
  * Builds the drill that an item's metadata identifies. This imports every family, so screens get it through
  * `loadDrills`.
  */
-export function buildDrillFromHead(metadata: ItemMetadata, { isFresh }: DrillOptions = {}): Item {
+export function buildDrillFromMetadata(metadata: ItemMetadata, { isFresh }: DrillOptions = {}): Item {
   const drill = parseDrillId(metadata.id, drillFamilies);
   assert(drill !== undefined, `${metadata.id} is not a drill`);
   const { family, level } = drill;

@@ -33,7 +33,7 @@ export function buildFilteredReview(
   introducedCount: number,
 ): FilteredReview {
   const { newCardsPerDay, reviewMinutesPerDay } = collection.settings;
-  const { whole: fullReview, retries } = getCandidates(collection);
+  const { fullReview, retries } = getCandidates(collection);
   const plannedEntries = getPlannedReviewCards(collection).filter(({ card }) => cardIds.has(card));
   const isShareOfToday = plannedEntries.length > 0;
   const leftMs = isShareOfToday ? fullReview.leftMs : reviewMinutesPerDay * 60_000;
@@ -88,10 +88,10 @@ export function narrowCollection(collection: Collection, cardIds: ReadonlySet<st
  * which is too slow to repeat on every keystroke in the search box.
  */
 const getCandidates = memoisePerCollection((collection) => ({
-  whole: buildReview(collection),
+  fullReview: buildReview(collection),
   retries: listCardsToRetry(collection),
   importedDue: [...iterateImportedDueDays(collection)].filter(([, day]) => day <= collection.today),
-  unseen: new Set(listUnstartedOwnCards(collection)),
+  unstartedOwnIds: new Set(listUnstartedOwnCards(collection)),
 }));
 
 /** Picks due and new cards for extra study, when none of the matching cards is in today's planned review. */
@@ -102,7 +102,7 @@ function selectExtraCards(
   maxNewCards: number,
 ): readonly QueuedCard[] {
   const { cards, settings, today } = collection;
-  const { whole: fullReview, importedDue, unseen: unstartedOwnIds } = getCandidates(collection);
+  const { fullReview, importedDue, unstartedOwnIds } = getCandidates(collection);
   const matchesFilter = ({ card }: { readonly card: string }): boolean => cardIds.has(card);
   const matchingImported = importedDue.filter(([id]) => cardIds.has(id));
   const ownSelection = selectDueOwnCards(
@@ -123,5 +123,5 @@ function selectExtraCards(
     ownSelection.busyTexts,
   );
   const newCards = [...newCourseCards, ...newOwnCards].slice(0, maxNewCards);
-  return interleaveGroups(fillSlots({ due, fresh: newCards }, slots, today), collection);
+  return interleaveGroups(fillSlots({ due, newCards }, slots, today), collection);
 }

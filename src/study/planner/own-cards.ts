@@ -90,18 +90,18 @@ export function selectNewOwnCards(
       newCards.push(card);
     }
     return {
-      found: newCards,
+      newCards,
       turnsTaken: introduced.size > 0 ? cards.filter((card) => introduced.has(card)).length : 0,
     };
   });
-  const activeImports = imports.filter(({ found: newCards, turnsTaken }) => newCards.length + turnsTaken > 0);
+  const activeImports = imports.filter(({ newCards, turnsTaken }) => newCards.length + turnsTaken > 0);
   const roundRobin = activeImports
-    .flatMap(({ found: newCards, turnsTaken }, importIndex) =>
+    .flatMap(({ newCards, turnsTaken }, importIndex) =>
       newCards.map((card, turn) => ({
         card,
-        place: (turnsTaken + turn) * activeImports.length + ((importIndex + today) % activeImports.length),
+        position: (turnsTaken + turn) * activeImports.length + ((importIndex + today) % activeImports.length),
       })),
     )
-    .sort((a, b) => a.place - b.place);
-  return [...(handwritten?.found ?? []), ...roundRobin.map(({ card }) => card)].slice(0, Math.max(0, count));
+    .sort((a, b) => a.position - b.position);
+  return [...(handwritten?.newCards ?? []), ...roundRobin.map(({ card }) => card)].slice(0, Math.max(0, count));
 }

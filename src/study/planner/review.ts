@@ -65,7 +65,7 @@ interface GatheredCards {
   readonly time: ReviewTimeBudget;
   readonly due: DueCards;
   /** The IDs of the new cards. */
-  readonly fresh: readonly string[];
+  readonly newCards: readonly string[];
 }
 
 interface ReviewQueue extends GatheredCards {
@@ -84,11 +84,11 @@ function gatherCards(collection: Collection, isExtra: boolean): GatheredCards {
   const time = isExtra ? getFullDayBudget(collection) : getRemainingBudget(collection);
   const due = gatherDueCards(collection, isExtra ? collection.today : getDueCutoffDay(collection), time.slots);
   const newCards = isExtra || isRestDay(collection, due) ? [] : gatherNewCards(collection, due, time.slots);
-  return { time, due, fresh: newCards.filter((id) => due.missed.every(({ card }) => card !== id)) };
+  return { time, due, newCards: newCards.filter((id) => due.missed.every(({ card }) => card !== id)) };
 }
 
 /** Limits the learner's own cards to their share of the time, and then limits all the cards to the total time. */
-function limitToTimeBudget(collection: Collection, { time, due, fresh: newCards }: GatheredCards): CardGroups {
+function limitToTimeBudget(collection: Collection, { time, due, newCards }: GatheredCards): CardGroups {
   if (!hasTimeForCard(time.leftMs)) return [];
   const { studyRows, today } = collection;
   const newCourseCards = newCards.filter((id) => !isOwnCardId(id));
@@ -98,7 +98,7 @@ function limitToTimeBudget(collection: Collection, { time, due, fresh: newCards 
   const gradedDays = studyRows.days.filter(({ graded, day }) => graded > 0 && !isImpossibleDay(day, today));
   const candidates = {
     due: [...due.course, ...dueOwnCards],
-    fresh: newCards.filter((id) => !excessOwnCards.includes(id)),
+    newCards: newCards.filter((id) => !excessOwnCards.includes(id)),
     early: newCourseCards.slice(0, getEarlyCardLimit(collection)),
     isGentle: isAfterBreak(gradedDays, today),
   };

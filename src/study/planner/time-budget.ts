@@ -54,7 +54,7 @@ export const countOwnCardSlots = (
 export interface ReviewCandidates {
   readonly due: readonly ReviewCard[];
   /** The IDs of the new cards. */
-  readonly fresh: readonly string[];
+  readonly newCards: readonly string[];
   /** The new cards that go first on a crowded day, instead of waiting behind the due ones. */
   readonly early?: readonly string[];
   /** Whether to start the review with a few easy cards. */
@@ -69,7 +69,7 @@ export type CardGroups = readonly (readonly QueuedCard[])[];
  * early new cards, and the rest. The most overdue cards go first, and the other new cards get any slots that are left.
  */
 export function fillSlots(
-  { due, fresh: newCards, early = [], isGentle }: ReviewCandidates,
+  { due, newCards, early = [], isGentle }: ReviewCandidates,
   slots: number,
   today: StudyDay,
 ): CardGroups {
@@ -105,9 +105,13 @@ function pickEasiestCards(rows: readonly ReviewCard[], today: StudyDay): readonl
     .flatMap((row) => {
       const { memory, lastDay } = row;
       if (!memory || lastDay === null) return [];
-      return { row, faded: Math.max(0, today - lastDay) / memory.stability, difficulty: memory.difficulty };
+      return {
+        row,
+        elapsedToStability: Math.max(0, today - lastDay) / memory.stability,
+        difficulty: memory.difficulty,
+      };
     })
-    .sort((a, b) => a.faded - b.faded || a.difficulty - b.difficulty)
+    .sort((a, b) => a.elapsedToStability - b.elapsedToStability || a.difficulty - b.difficulty)
     .slice(0, EASY_CARDS_AFTER_BREAK)
     .map(({ row }) => row);
 }

@@ -15,7 +15,7 @@ import { getNextReviewDay } from './rhythm.ts';
  */
 export function findWaitingSince(collection: Collection): StudyDay {
   const { studyRows, settings, today } = collection;
-  const { due, fresh: newCards } = getReviewQueue(collection);
+  const { due, newCards } = getReviewQueue(collection);
   const hasAnsweredQuestion = studyRows.days.some(({ day, questions }) => day === today && questions > 0);
   if (newCards.length + due.missed.length > 0 || hasAnsweredQuestion) return 0;
   const [firstImported] = iterateImportedDueDays(collection);

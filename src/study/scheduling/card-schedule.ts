@@ -70,16 +70,16 @@ export function computeDueDay(
       ? pickFuzzedDay(range, before.card, before.reps)
       : findLeastBusyInterval(range, idealDays, (days) => dueCounts.get(day + days) ?? 0);
   };
-  const pickGoodInterval = (): number => pickInterval('good', { least: minGoodDays, most: MAX_INTERVAL_DAYS });
+  const pickGoodInterval = (): number => pickInterval('good', { minDays: minGoodDays, maxDays: MAX_INTERVAL_DAYS });
   switch (grade) {
     case 'again':
       return day + 1;
     case 'hard':
-      return day + pickInterval('hard', { least: 1, most: pickGoodInterval() });
+      return day + pickInterval('hard', { minDays: 1, maxDays: pickGoodInterval() });
     case 'good':
       return day + pickGoodInterval();
     case 'easy':
-      return day + pickInterval('easy', { least: pickGoodInterval() + 1, most: MAX_INTERVAL_DAYS });
+      return day + pickInterval('easy', { minDays: pickGoodInterval() + 1, maxDays: MAX_INTERVAL_DAYS });
     default:
       return unreachable(grade);
   }
@@ -138,7 +138,7 @@ export function countDaysSinceGrade(before: CardMemory, day: StudyDay): number {
 
 /** Returns the interval before fuzz, in whole days and at least 1. */
 function computeIdealInterval(model: MemoryModel, state: MemoryState, retention: number): number {
-  return clamp(Math.round(model.intervalDays(state, retention)), { least: 1, most: MAX_INTERVAL_DAYS });
+  return clamp(Math.round(model.intervalDays(state, retention)), { minDays: 1, maxDays: MAX_INTERVAL_DAYS });
 }
 
 /**
@@ -146,10 +146,10 @@ function computeIdealInterval(model: MemoryModel, state: MemoryState, retention:
  * contradict each other, the upper one wins.
  */
 function clampRange(range: DayRange, bounds: DayRange): DayRange {
-  return { least: clamp(range.least, bounds), most: clamp(range.most, bounds) };
+  return { minDays: clamp(range.minDays, bounds), maxDays: clamp(range.maxDays, bounds) };
 }
 
-function clamp(days: number, { least: minDays, most: maxDays }: DayRange): number {
+function clamp(days: number, { minDays, maxDays }: DayRange): number {
   return Math.min(Math.max(days, minDays), maxDays);
 }
 
@@ -158,7 +158,7 @@ function clamp(days: number, { least: minDays, most: maxDays }: DayRange): numbe
  * and then to the shorter one.
  */
 function findLeastBusyInterval(
-  { least: minDays, most: maxDays }: DayRange,
+  { minDays, maxDays }: DayRange,
   idealDays: number,
   countDueAfter: (days: number) => number,
 ): number {

@@ -5,8 +5,8 @@ export const MAX_INTERVAL_DAYS = 36_500;
 
 /** An inclusive range of intervals, in whole days from today. */
 export interface DayRange {
-  readonly least: number;
-  readonly most: number;
+  readonly minDays: number;
+  readonly maxDays: number;
 }
 
 /**
@@ -24,21 +24,21 @@ const FUZZ_BANDS = [
  * to load the library. If the interval is longer than the time since the last grade, so is every interval in the range.
  */
 export function computeFuzzRange(intervalDays: number, elapsedDays: number): DayRange {
-  if (intervalDays < 2.5) return { least: intervalDays, most: intervalDays };
+  if (intervalDays < 2.5) return { minDays: intervalDays, maxDays: intervalDays };
   const delta = FUZZ_BANDS.reduce(
     (sum, { start, end, factor }) => sum + factor * Math.max(Math.min(intervalDays, end) - start, 0),
     1,
   );
   const maxDays = Math.min(Math.round(intervalDays + delta), MAX_INTERVAL_DAYS);
   const minDays = Math.max(2, Math.round(intervalDays - delta), intervalDays > elapsedDays ? elapsedDays + 1 : 0);
-  return { least: Math.min(minDays, maxDays), most: maxDays };
+  return { minDays: Math.min(minDays, maxDays), maxDays };
 }
 
 /**
  * Picks an interval from the range, seeded by the card's ID and number of grades so that every device picks the same
  * one.
  */
-export function pickFuzzedDay({ least: minDays, most: maxDays }: DayRange, cardId: string, reps: number): number {
+export function pickFuzzedDay({ minDays, maxDays }: DayRange, cardId: string, reps: number): number {
   const fraction = createRandom(hashText(`${cardId} ${reps}`))();
   return minDays + Math.floor(fraction * (maxDays - minDays + 1));
 }

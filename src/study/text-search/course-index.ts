@@ -10,8 +10,7 @@ import { stemWord, tokeniseWords } from './tokenise.ts';
 
 /** One field or passage of a `SearchDocument`. MiniSearch indexes each of these as a separate document. */
 export interface IndexedField {
-  /** The document that this field belongs to. */
-  readonly of: SearchDocument;
+  readonly searchDocument: SearchDocument;
   readonly role: 'title' | 'keywords' | 'words' | 'passage';
   readonly passage?: Passage;
   /** The field's stems, in the format that `stemText` returns. */
@@ -20,7 +19,7 @@ export interface IndexedField {
 
 export interface CourseSearchIndex {
   /** A field's MiniSearch ID is its index in this list. */
-  readonly parts: readonly IndexedField[];
+  readonly fields: readonly IndexedField[];
   readonly engine: MiniSearch<{ readonly id: number; readonly stems: string }>;
   /** Used for prefix completion and typo correction. */
   readonly vocabulary: Vocabulary;
@@ -49,7 +48,7 @@ export function* buildSearchIndex(
     for (const word of words) wordCounts.set(word, (wordCounts.get(word) ?? 0) + 1);
     const stems = ` ${words.map(stemWord).join(' ')} `;
     engine.add({ id: fields.length, stems });
-    fields.push({ of: searchDocument, role, stems, ...(passage && { passage }) });
+    fields.push({ searchDocument, role, stems, ...(passage && { passage }) });
   }
   for (const [index, searchDocument] of documents.entries()) {
     addField(searchDocument, 'title', searchDocument.title);
@@ -58,5 +57,5 @@ export function* buildSearchIndex(
     for (const passage of searchDocument.passages) addField(searchDocument, 'passage', passage.text, passage);
     if (index % DOCUMENTS_PER_SLICE === 0 || searchDocument.kind === 'section') yield;
   }
-  return { parts: fields, engine, vocabulary: SearchableMap.from<number>(wordCounts), synonyms };
+  return { fields, engine, vocabulary: SearchableMap.from<number>(wordCounts), synonyms };
 }

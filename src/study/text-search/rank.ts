@@ -77,19 +77,19 @@ export function searchCourse(
   const queryTerms = words.map((word) => word.forms);
   const matches: MatchScores = new Map();
   const recordScore = (field: IndexedField, termIndex: number, score: number): void => {
-    const scoresByField = matches.get(field.of) ?? new Map<IndexedField, number[]>();
+    const scoresByField = matches.get(field.searchDocument) ?? new Map<IndexedField, number[]>();
     const scores = scoresByField.get(field) ?? queryTerms.map(() => 0);
     scores[termIndex] = score;
-    matches.set(field.of, scoresByField.set(field, scores));
+    matches.set(field.searchDocument, scoresByField.set(field, scores));
   };
   const terms = queryTerms.map((term, termIndex) => {
     const scores = scoreFields(index, term);
     for (const [field, score] of scores) recordScore(field, termIndex, score);
-    return { forms: term, rarity: Math.log(1 + index.parts.length / (scores.size + 1)) };
+    return { forms: term, rarity: Math.log(1 + index.fields.length / (scores.size + 1)) };
   });
   for (const searchDocument of ownTextSearch.findCandidates(terms)) {
     const field: IndexedField = {
-      of: searchDocument,
+      searchDocument,
       role: 'passage',
       stems: stemText([searchDocument.title, ...searchDocument.passages.map(({ text }) => text)].join(' ')),
     };
@@ -102,21 +102,21 @@ export function searchCourse(
 }
 
 /** Returns the BM25 score of each field that contains a form of the term. */
-function scoreFields({ engine, parts: fields }: CourseSearchIndex, term: QueryTerm): ReadonlyMap<IndexedField, number> {
+function scoreFields({ engine, fields }: CourseSearchIndex, term: QueryTerm): ReadonlyMap<IndexedField, number> {
   const resultsByForm = [...term].map(([form, weight]) => {
     const hits = engine.search(form, { combineWith: 'AND' }).flatMap(({ id, score }) => {
       const field = fields[id as number] as IndexedField;
-      return field.stems.includes(` ${form} `) ? [{ part: field, score }] : [];
+      return field.stems.includes(` ${form} `) ? [{ field, score }] : [];
     });
-    return { weight, hits, best: hits[0]?.score ?? 0 };
+    return { weight, hits, bestScore: hits[0]?.score ?? 0 };
   });
   // Cap the scores, so that a rare synonym or completion can't outrank the word that was actually typed.
   const maxScore =
-    Math.max(...resultsByForm.map(({ weight, best: bestScore }) => (weight === 1 ? bestScore : 0))) || Infinity;
+    Math.max(...resultsByForm.map(({ weight, bestScore }) => (weight === 1 ? bestScore : 0))) || Infinity;
   const scores = new Map<IndexedField, number>();
-  for (const { weight, hits, best: bestScore } of resultsByForm) {
+  for (const { weight, hits, bestScore } of resultsByForm) {
     const factor = weight * Math.min(1, maxScore / bestScore);
-    for (const { part: field, score } of hits) scores.set(field, Math.max(scores.get(field) ?? 0, score * factor));
+    for (const { field, score } of hits) scores.set(field, Math.max(scores.get(field) ?? 0, score * factor));
   }
   return scores;
 }
@@ -128,9 +128,9 @@ function rankMatches(matches: MatchScores, query: string, terms: readonly Weight
   const isShortQuery = terms.length <= MAX_SHORT_QUERY_TERMS && !typedWords.some((word) => queryStopWords.has(word));
   const results = [...matches]
     .map(([searchDocument, scoresByField]) => ({
-      findable: searchDocument,
+      searchDocument,
       ...scoreDocument(searchDocument, scoresByField, terms, typedWords.length > 1 ? stemmedQuery : null),
-      title: scoreTitleMatch(searchDocument, stemmedQuery, queryTerms),
+      titleScore: scoreTitleMatch(searchDocument, stemmedQuery, queryTerms),
     }))
     .filter(({ score }) => score > 0);
   const fullMatches = results.filter(({ coverage }) => coverage > 0.999);
@@ -138,17 +138,17 @@ function rankMatches(matches: MatchScores, query: string, terms: readonly Weight
   const relevantResults =
     isShortQuery && fullMatches.length > 0
       ? fullMatches
-      : results.filter(({ score, title: titleScore }) => titleScore > 0 || score >= minScore);
+      : results.filter(({ score, titleScore }) => titleScore > 0 || score >= minScore);
   const countsByKind = new Map<SearchDocument['kind'], number>();
   return relevantResults
-    .sort((a, b) => b.score - a.score || a.findable.title.localeCompare(b.findable.title, 'en'))
+    .sort((a, b) => b.score - a.score || a.searchDocument.title.localeCompare(b.searchDocument.title, 'en'))
     .map((result) => {
-      const count = countsByKind.get(result.findable.kind) ?? 0;
-      countsByKind.set(result.findable.kind, count + 1);
+      const count = countsByKind.get(result.searchDocument.kind) ?? 0;
+      countsByKind.set(result.searchDocument.kind, count + 1);
       return { ...result, score: result.score * REPEATED_KIND_DECAY ** count };
     })
-    .sort((a, b) => b.title - a.title || b.score - a.score)
-    .map(({ findable: searchDocument }) => searchDocument);
+    .sort((a, b) => b.titleScore - a.titleScore || b.score - a.score)
+    .map(({ searchDocument }) => searchDocument);
 }
 
 /**

@@ -9,7 +9,7 @@ import {
 } from '#device/services/device/remembered-days.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import type { Services } from '#device/services/services.ts';
-import { startScript } from '#device/services/updates/chunk-reload.ts';
+import { getStartScriptUrl } from '#device/services/updates/chunk-reload.ts';
 import { hasAnyProgress } from './returning-learner.ts';
 
 /** The log has to stay unchanged for this long, so that a burst of changes only triggers one render. */
@@ -39,7 +39,7 @@ export function startRememberingDays(services: Services, isHeld: () => boolean):
     }
     if (generation !== latestGeneration) return;
     if (Object.keys(days).length === 0) clearRememberedDays();
-    else saveRememberedDays({ app: startScript(), offset: now.offset, days });
+    else saveRememberedDays({ app: getStartScriptUrl(), offset: now.offset, days });
   };
   const cacheUnlessBusy = (): void => (isHeld() && !document.hidden ? scheduleCaching() : void cacheDays());
   const scheduleCaching = (): void => {

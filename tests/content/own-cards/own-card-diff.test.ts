@@ -26,12 +26,12 @@ test.each([
   ],
   ['{{c1::多数派}}接受', '{{c1::少数派}}接受', '<p><b>多</b>数派接受</p>'],
 ])('%j is highlighted where it differs from %j, and keeps its formatting', (text, otherText, html) => {
-  expect(renderRuns(diffMarkdown(text, otherText).shown)).toBe(html);
+  expect(renderRuns(diffMarkdown(text, otherText).markdownRuns)).toBe(html);
 });
 
 test('a plain side and a Markdown side are compared by their displayed text', () => {
   expect(
-    listHighlights(diffCardSides({ text: '3*5 or 7', markup: '' }, toMarkdownSide('3\\*5 **or** 8')).shown),
+    listHighlights(diffCardSides({ text: '3*5 or 7', markup: '' }, toMarkdownSide('3\\*5 **or** 8')).markdownRuns),
   ).toEqual(['7']);
 });
 
@@ -42,10 +42,13 @@ test('a diff has a highlight exactly when the two versions differ, and never los
   fc.assert(
     fc.property(arbitrarySide, arbitrarySide, (textA, textB) => {
       const diffs = [diffMarkdown(textA, textB), diffMarkdown(textB, textA)];
-      expect(diffs.map(({ shown }) => shown.map(({ text }) => text).join(''))).toEqual([textA, textB]);
-      expect(diffs.flatMap(({ shown, typed }) => [...listHighlights(shown), ...listHighlights(typed)]).length > 0).toBe(
-        textA !== textB,
-      );
+      expect(diffs.map(({ markdownRuns }) => markdownRuns.map(({ text }) => text).join(''))).toEqual([textA, textB]);
+      expect(
+        diffs.flatMap(({ markdownRuns, sourceRuns }) => [
+          ...listHighlights(markdownRuns),
+          ...listHighlights(sourceRuns),
+        ]).length > 0,
+      ).toBe(textA !== textB);
     }),
     { seed: 1, numRuns: 1000 },
   );
@@ -55,7 +58,7 @@ test('if two texts are too long to diff, their common prefix and suffix still ar
   const [textA = '', textB = ''] = ['a', 'b'].map((word) => `Start ${`${word} `.repeat(15_000)}end`);
   expect(
     diffMarkdown(textA, textB)
-      .shown.filter(({ isCloze }) => !isCloze)
+      .markdownRuns.filter(({ isCloze }) => !isCloze)
       .map(({ text }) => text),
   ).toEqual(['Start ', ' end']);
 });

@@ -4,7 +4,7 @@ import { markResponse } from '#study/assessment/mark.ts';
 import type { AnswerForms } from '#study/assessment/response.ts';
 import type { Item } from '#content/questions/item.ts';
 import { buildDrillMetadata, parseDrillId } from '#study/assessment/drill-metadata.ts';
-import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import { buildItemResponse } from '#tests/support/responses.ts';
 import { readCheckBank } from './course.ts';
 import { expectFocusOn } from './announcements.ts';
@@ -56,7 +56,7 @@ export async function readRemainingItems(page: Page, module: string): Promise<re
     .flatMap((id) => {
       const drill = parseDrillId(id, drills);
       return drill
-        ? [buildDrillFromHead(buildDrillMetadata(drill.family, drill.level, drill.seed))]
+        ? [buildDrillFromMetadata(buildDrillMetadata(drill.family, drill.level, drill.seed))]
         : items.filter((item) => item.id === id);
     });
 }

@@ -68,7 +68,7 @@ describe.each(guidedPlays)('%s', (_, play) => {
         const path = attempt.play.replay.indexes;
         const reloadedAttempt = startRoundAttempt(play, { path, hints: 0, wrongClaims: 0 });
         expect(tapEndIndex(reloadedAttempt.taps.at(-1))).toBe(path.length);
-        expect(findLosingTap(reloadedAttempt)?.mistake?.written).toBe(findLosingTap(attempt)?.mistake?.written);
+        expect(findLosingTap(reloadedAttempt)?.mistake?.definition).toBe(findLosingTap(attempt)?.mistake?.definition);
         expect(attempt.taps.map(({ says, mistake }) => `${says} ${mistake?.why}`).join()).not.toMatch(/[{}]/);
       }),
       { numRuns: chooseSweepSize(8, 300), seed: 1 },

@@ -49,7 +49,7 @@ function buildQueue({ cards, newCards, slots, lastStudyDay }: QueueRequest) {
   const collection = buildCollection(deck as never, { cardRows } as never, TODAY);
   const isGentle = isAfterBreak(lastStudyDay === null ? [] : [dayProjection.initial(String(lastStudyDay))], TODAY);
   return interleaveGroups(
-    fillSlots({ due: listDueCourseCards(collection, []), fresh: newCards, isGentle }, slots, TODAY),
+    fillSlots({ due: listDueCourseCards(collection, []), newCards, isGentle }, slots, TODAY),
     collection,
   );
 }

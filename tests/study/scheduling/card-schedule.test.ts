@@ -90,8 +90,8 @@ test('a card that was graded Good returns within the fuzz range around the ideal
       const rawInterval = fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), retention);
       const range = computeFuzzRange(Math.min(Math.max(Math.round(rawInterval), 1), MAX_INTERVAL_DAYS), elapsedDays);
       const days = computeDueDay(fsrs, card, TODAY, 'good', retention, load) - TODAY;
-      expect(days).toBeGreaterThanOrEqual(range.least);
-      expect(days).toBeLessThanOrEqual(range.most);
+      expect(days).toBeGreaterThanOrEqual(range.minDays);
+      expect(days).toBeLessThanOrEqual(range.maxDays);
     }),
   );
 });
@@ -108,12 +108,12 @@ test('cards that were learnt together come back on different days, because the f
     };
     days.add(computeDueDay(fsrs, card, TODAY, 'good', 0.9));
   }
-  const { least, most } = computeFuzzRange(
+  const { minDays, maxDays } = computeFuzzRange(
     Math.round(fsrs.intervalDays(fsrs.next({ stability: 30, difficulty: 5 }, 30, 'good'), 0.9)),
     30,
   );
   expect([...days].sort((a, b) => a - b)).toEqual(
-    Array.from({ length: most - least + 1 }, (_, index) => TODAY + least + index),
+    Array.from({ length: maxDays - minDays + 1 }, (_, index) => TODAY + minDays + index),
   );
 });
 
@@ -126,14 +126,16 @@ test('Good chooses the day with the fewest cards, and breaks ties by closeness t
     reps: 4,
   };
   const idealInterval = Math.round(fsrs.intervalDays(computeNextMemory(fsrs, card, TODAY, 'good'), 0.9));
-  const { least, most } = computeFuzzRange(idealInterval, 30);
+  const { minDays, maxDays } = computeFuzzRange(idealInterval, 30);
   const evenLoad = new Map(
-    Array.from({ length: most - least + 1 }, (_, index) => [TODAY + least + index, 20] as const),
+    Array.from({ length: maxDays - minDays + 1 }, (_, index) => [TODAY + minDays + index, 20] as const),
   );
 
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map())).toBe(TODAY + idealInterval);
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, evenLoad)).toBe(TODAY + idealInterval);
-  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...evenLoad, [TODAY + most, 19]]))).toBe(TODAY + most);
+  expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([...evenLoad, [TODAY + maxDays, 19]]))).toBe(
+    TODAY + maxDays,
+  );
   const loadWithTwoLightDays = new Map([...evenLoad, [TODAY + idealInterval - 1, 3], [TODAY + idealInterval + 1, 3]]);
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, loadWithTwoLightDays)).toBe(TODAY + idealInterval - 1);
   expect(computeDueDay(fsrs, card, TODAY, 'good', 0.9, new Map([[TODAY + idealInterval, 1]]))).toBe(

@@ -105,7 +105,7 @@ test('the fuzz has the same range as in ts-fsrs', () => {
   fc.assert(
     fc.property(fc.integer({ min: 3, max: MAX_INTERVAL_DAYS }), fc.nat(40_000), (intervalDays, elapsedDays) => {
       const { min_ivl, max_ivl } = get_fuzz_range(intervalDays, elapsedDays, MAX_INTERVAL_DAYS);
-      expect(computeFuzzRange(intervalDays, elapsedDays)).toEqual({ least: min_ivl, most: max_ivl });
+      expect(computeFuzzRange(intervalDays, elapsedDays)).toEqual({ minDays: min_ivl, maxDays: max_ivl });
     }),
   );
 });

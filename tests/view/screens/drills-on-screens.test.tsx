@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import { buildDrillMetadata, type DrillLevel } from '#study/assessment/drill-metadata.ts';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
@@ -49,7 +49,7 @@ async function press(name: string | RegExp) {
 }
 
 async function answerDrill(level: DrillLevel, isRight: boolean) {
-  const [correctText = ''] = getCorrectAnswerTexts(buildDrillFromHead(buildDrillMetadata(family, level, SEED)));
+  const [correctText = ''] = getCorrectAnswerTexts(buildDrillFromMetadata(buildDrillMetadata(family, level, SEED)));
   const [option] = screen.getAllByRole('radio', { name: (name) => name.includes(correctText) === isRight });
   if (option) fireEvent.click(option);
   await press('Submit');

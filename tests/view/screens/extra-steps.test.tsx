@@ -62,8 +62,8 @@ const firstExtraStepEvent = promptAnsweredEvent('step:letter-and-reply');
 const otherExtraStepEvents = [promptAnsweredEvent('seen:lose-the-receipt'), promptAnsweredEvent('why-wait')];
 
 async function readDayOverview(): Promise<DayOverview> {
-  const { dayAt } = await unwrapValue(readToday(services, (await services.content.track()).modules));
-  return dayAt(services.clock.now())!;
+  const { getDayOverview } = await unwrapValue(readToday(services, (await services.content.track()).modules));
+  return getDayOverview(services.clock.now())!;
 }
 
 test.each(Object.entries({ read: sectionReadEvents, skipped: sectionSkippedEvents, passed: checkPassedEvents }))(

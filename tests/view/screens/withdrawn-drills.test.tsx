@@ -9,7 +9,7 @@ import { findItemMetadata, startAttempt, findFollowUpItem } from '#study/assessm
 import { buildDrillMetadata, type DrillLevel } from '#study/assessment/drill-metadata.ts';
 import type { CheckBank } from '#content/compiled.ts';
 import type { Item } from '#content/questions/item.ts';
-import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
 import { responseToDraft } from '#view/features/item/answer-draft.ts';
 import { createCheckModel } from '#view/screens/check/check-model.ts';
@@ -36,7 +36,7 @@ const family = {
 } as const;
 const seeds = Array.from({ length: 2000 }, (_, seed) => seed);
 const isWithdrawn = (level: DrillLevel, seed: number): boolean =>
-  approvesKeyInMemory(buildDrillFromHead(buildDrillMetadata(family, level, seed)));
+  approvesKeyInMemory(buildDrillFromMetadata(buildDrillMetadata(family, level, seed)));
 /** A seed whose drill is withdrawn at both levels 1 and 2. */
 const WITHDRAWN_SEED = seeds.find((seed) => isWithdrawn(1, seed) && isWithdrawn(2, seed))!;
 const isDrill = ({ id }: Pick<Item, 'id'>): boolean => id.startsWith(`${family.id}/`);
@@ -60,8 +60,8 @@ function expectValidDrill(drill: Item | null | undefined): void {
 }
 
 test('a new check stores the ID of a different drill', () => {
-  const { items } = startAttempt(bank, [], WITHDRAWN_SEED, 0, buildDrillFromHead);
-  expectValidDrill(buildDrillFromHead(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
+  const { items } = startAttempt(bank, [], WITHDRAWN_SEED, 0, buildDrillFromMetadata);
+  expectValidDrill(buildDrillFromMetadata(items.map((id) => findItemMetadata(id, bank)!).find(isDrill)!));
 });
 
 test('an open check and a missed question keep the drill that they stored', async () => {
@@ -77,14 +77,14 @@ test('an open check and a missed question keep the drill that they stored', asyn
 });
 
 test('a miss in a check offers a different drill', async () => {
-  const missedDrill = buildDrillFromHead(buildDrillMetadata(family, 2, 0));
+  const missedDrill = buildDrillFromMetadata(buildDrillMetadata(family, 2, 0));
   const openAttempt = { module: '9.1', items: [missedDrill.id], answers: [], startedAt: 0, result: null };
   // The follow-up question's seed comes from the attempt's ID, so find an ID that leads to a withdrawn drill.
   const attempt = seeds
     .map(String)
     .find((id) =>
       approvesKeyInMemory(
-        buildDrillFromHead(findFollowUpItem(missedDrill, { ...openAttempt, attempt: id }, bank, new Set())!),
+        buildDrillFromMetadata(findFollowUpItem(missedDrill, { ...openAttempt, attempt: id }, bank, new Set())!),
       ),
     )!;
   await appendTestEvents(services, { kind: 'checkStarted', attempt, module: '9.1', items: openAttempt.items });

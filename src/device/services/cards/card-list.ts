@@ -25,9 +25,9 @@ import { writingToOwnCards, type StudyCard, getCardWording } from './study-card.
 export interface ListedCard {
   readonly card: StudyCard;
   /** The card's searchable text, normalised by `normaliseCardSearchText`. */
-  readonly words: string;
+  readonly searchText: string;
   /** The label of the import that added the card, or an empty string if it wasn't imported. */
-  readonly fromImport: string;
+  readonly importLabel: string;
   /** A deleted card is only listed so that it can be restored. */
   readonly isDeleted: boolean;
 }
@@ -71,7 +71,7 @@ export async function readCardList(
     const texts =
       'text' in wording ? [] : [wording.prompt, wording.answer ?? '', wording.note ?? ''].map(markupToPlainText);
     const searchText = normaliseCardSearchText([...texts, conceptNames.get(card.concept) ?? ''].join('\n'));
-    return { card, words: searchText, fromImport: '', isDeleted: false };
+    return { card, searchText, importLabel: '', isDeleted: false };
   });
   const ownWritings = getOwnCardWritings(ownCards);
   const imports = buildDeckImports(ownWritings, importsRow.value ?? emptyImportsRow);
@@ -114,8 +114,8 @@ export async function listOwnCards(
       ].join('\n'),
     );
     const sharedFields = {
-      words: searchText,
-      fromImport: getFieldText(writing, IMPORT_FIELD),
+      searchText,
+      importLabel: getFieldText(writing, IMPORT_FIELD),
       isDeleted: !hasWritingContent(writing),
     };
     return cards.map((card) => ({

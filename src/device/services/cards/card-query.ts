@@ -43,7 +43,7 @@ function createTermPredicate(term: string, decks: readonly ImportedDeck[]): Card
     return withDeckNameMatches(createTagPredicate(tag), decks, (name) => matchesTagPattern(toTagName(name), tag));
   }
   const matchesText = createTextMatcher(unquotedTerm);
-  return withDeckNameMatches(({ words }) => matchesText(words), decks, matchesText);
+  return withDeckNameMatches(({ searchText }) => matchesText(searchText), decks, matchesText);
 }
 
 /** Extends `predicate` to also match every card in an imported deck whose name matches. */

@@ -39,7 +39,7 @@ export async function storeImportImages(
   if (!capacityCheck.ok) return capacityCheck;
   if (source.kind !== 'package') {
     return images
-      .add(readNamedImages(imagesToStore, source.medium, onProgress))
+      .add(readNamedImages(imagesToStore, source.readMediaFile, onProgress))
       .catch(() => failed('unreadable' as const));
   }
   const request = {
@@ -53,6 +53,6 @@ export async function storeImportImages(
 
 /** Loads an image for the preview straight from the import source, because it hasn't been stored yet. */
 export async function loadPreviewImage(source: ImportSource, name: string): Promise<CardImage | undefined> {
-  if (source.kind !== 'package') return readNamedImage(name, source.medium).catch(() => undefined);
+  if (source.kind !== 'package') return readNamedImage(name, source.readMediaFile).catch(() => undefined);
   return (await askPackageWorker({ kind: 'show', file: source.file, name })) ?? undefined;
 }

@@ -21,7 +21,7 @@ export type ImportSource =
       /** The legacy encoding that we assumed because a file isn't Unicode, or an empty string if they all are. */
       readonly legacyEncoding: string;
       /** Reads an image file that came with the cards. */
-      readonly medium: ReadMediaFile;
+      readonly readMediaFile: ReadMediaFile;
     };
 
 export type ImportSourceError =
@@ -80,7 +80,7 @@ async function openArchiveSource(file: File): Promise<Result<ImportSource, Impor
     name: file.name,
     files: [{ name: archive.text.name, text: textResult.value.text }],
     legacyEncoding: '',
-    medium: readMediaFile,
+    readMediaFile,
   });
 }
 
@@ -120,6 +120,6 @@ function createTextSource(
     name,
     files,
     legacyEncoding,
-    medium: readMediaFile,
+    readMediaFile,
   });
 }

@@ -17,7 +17,7 @@ export type PackageReaderError = PackageError | 'noReader';
 interface PackageWorkerOptions {
   readonly onProgress?: (fraction: number) => void;
   /** Receives all the preview chunks just before the result, so that none comes from a worker that was replaced. */
-  readonly onParts?: (chunks: readonly PreviewChunk[]) => void;
+  readonly onChunks?: (chunks: readonly PreviewChunk[]) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -27,7 +27,7 @@ const startPackageWorker = (): TypedWorker<PackageRequest, PackageReply> =>
 /** Resolves with `null` if the worker fails or the signal aborts. */
 export function askPackageWorker<Kind extends PackageRequest['kind']>(
   request: PackageRequest & { readonly kind: Kind },
-  { onProgress, onParts, signal }: PackageWorkerOptions = {},
+  { onProgress, onChunks, signal }: PackageWorkerOptions = {},
 ): Promise<PackageResults[Kind] | null> {
   return askStorageWorker<PackageRequest, PackageReply, PackageResults[Kind] | null>(
     startPackageWorker,
@@ -38,7 +38,7 @@ export function askPackageWorker<Kind extends PackageRequest['kind']>(
         if (data.kind === 'progress') onProgress?.(data.fraction);
         else if (data.kind === 'part') chunks.push(data);
         else {
-          onParts?.(chunks);
+          onChunks?.(chunks);
           resolve(data.answer as PackageResults[Kind]);
         }
       });

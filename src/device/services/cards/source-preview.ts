@@ -51,14 +51,14 @@ export async function previewSource(
   const { knownImages } = options;
   if (source.kind !== 'package') {
     const request = { reading: { kind: source.kind, files: source.files, choices, knownImages, now }, planning };
-    const workerPreview = await previewInWorker(request, source.medium, options);
-    return workerPreview ?? previewOnMainThread(request, source.medium, services.progress, options);
+    const workerPreview = await previewInWorker(request, source.readMediaFile, options);
+    return workerPreview ?? previewOnMainThread(request, source.readMediaFile, services.progress, options);
   }
   let chunks: readonly PreviewChunk[] = [];
   const reading = { file: source.file, leftOutDecks: choices.leftOutDecks ?? [], knownImages, now };
   const previewResult = await askPackageWorker(
     { kind: 'preview', reading, planning, database: storageName('database') },
-    { ...options, onParts: (allChunks) => (chunks = allChunks) },
+    { ...options, onChunks: (allChunks) => (chunks = allChunks) },
   );
   return previewResult ? mergePreviewChunks(previewResult, chunks) : failed('noReader');
 }

@@ -4,4 +4,6 @@ import type { DrillFactory } from '#study/assessment/drill-metadata.ts';
 export const loadDrills = (): Promise<DrillFactory | null> =>
   import.meta.env.WITHOUT_LAB
     ? Promise.resolve(null)
-    : import('#study/drills/build-drill.ts').then(({ buildDrillFromHead }) => buildDrillFromHead).catch(() => null);
+    : import('#study/drills/build-drill.ts')
+        .then(({ buildDrillFromMetadata }) => buildDrillFromMetadata)
+        .catch(() => null);

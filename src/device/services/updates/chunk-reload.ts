@@ -17,11 +17,11 @@ export function reloadOnMissingChunk(isLearnerBusy: () => boolean): void {
 }
 
 /** Returns the URL of the script that started this page. The URL is different in every version. */
-export const startScript = (): string | undefined =>
+export const getStartScriptUrl = (): string | undefined =>
   document.querySelector<HTMLLinkElement>('link[data-late=modulepreload]')?.href;
 
 async function isVersionGone(): Promise<boolean> {
-  const scriptUrl = startScript();
+  const scriptUrl = getStartScriptUrl();
   try {
     return scriptUrl !== undefined && !(await fetch(scriptUrl, { cache: 'no-store' })).ok;
   } catch {

@@ -3,7 +3,7 @@ import type { Clock } from '#device/services/device/clock.ts';
 import { href } from '#device/services/device/navigation-service.ts';
 import { whenIdle } from '#device/services/device/when-idle.ts';
 import { askServiceWorker } from './ask-service-worker.ts';
-import { startScript } from './chunk-reload.ts';
+import { getStartScriptUrl } from './chunk-reload.ts';
 import { offlineError } from './offline-error.ts';
 import { findRefusedFile } from './refused-file.ts';
 
@@ -42,7 +42,9 @@ export async function registerServiceWorker(
   }
   // A newer worker may have taken over before this code loaded. The only sign of that is a reply of `false`, which
   // means that the worker's version isn't this page's.
-  if ((await askServiceWorker(registration.active, { type: 'PAGE_RUNS', startScript: startScript() })) === false) {
+  if (
+    (await askServiceWorker(registration.active, { type: 'PAGE_RUNS', startScript: getStartScriptUrl() })) === false
+  ) {
     offerUpdate();
   }
 }

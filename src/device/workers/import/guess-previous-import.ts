@@ -4,7 +4,7 @@ import type { CardMatchResult } from './match-cards.ts';
 
 export interface PreviousImportGuess {
   /** The earlier import that the file probably updates. */
-  readonly earlier: DeckImport;
+  readonly previousImport: DeckImport;
   /**
    * True if the file has that import's name and at least one of its cards, so it may join the import without the
    * learner's confirmation.
@@ -25,24 +25,25 @@ export function guessPreviousImport(
       .filter(({ rows }) => rows.some(({ index }) => newCardIndexes.has(index)))
       .flatMap(({ own, paired }) => [...own, ...paired]),
   );
-  const scoredImports = imports.map((earlier) => {
-    const sharedCardCount = [...earlier.keys].filter((key) => inFile.has(key)).length;
+  const scoredImports = imports.map((previousImport) => {
+    const sharedCardCount = [...previousImport.keys].filter((key) => inFile.has(key)).length;
     // An identical card counts twice as much as one that only has the same question.
     const score =
-      2 * sharedCardCount + [...earlier.keys].filter((key) => collidingKeys.has(key) && !inFile.has(key)).length;
-    const isNamesake =
-      name !== PASTED_IMPORT_NAME && normaliseFileName(name) === normaliseFileName(parseImportLabelName(earlier.label));
+      2 * sharedCardCount + [...previousImport.keys].filter((key) => collidingKeys.has(key) && !inFile.has(key)).length;
+    const hasSameName =
+      name !== PASTED_IMPORT_NAME &&
+      normaliseFileName(name) === normaliseFileName(parseImportLabelName(previousImport.label));
     // `isFirst` sorts an import ahead of the others, whatever their scores.
     return {
-      earlier,
+      previousImport,
       score,
-      isNamesake,
-      isFirst: isNamesake && score > 0,
-      isLikely: isNamesake && sharedCardCount > 0,
+      hasSameName,
+      isFirst: hasSameName && score > 0,
+      isLikely: hasSameName && sharedCardCount > 0,
     };
   });
   return scoredImports
-    .filter(({ score, isNamesake }) => score > 0 || isNamesake)
+    .filter(({ score, hasSameName }) => score > 0 || hasSameName)
     .sort((a, b) => Number(b.isFirst) - Number(a.isFirst) || b.score - a.score)[0];
 }
 

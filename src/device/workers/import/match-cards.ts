@@ -62,9 +62,9 @@ export interface CardMatchResult {
 }
 
 interface MatchState {
-  readonly known: ExistingCards;
+  readonly existing: ExistingCards;
   /** The matches so far, by row index. */
-  readonly found: Map<number, Pick<MatchedCard, 'key' | 'foundBy'>>;
+  readonly matchesByIndex: Map<number, Pick<MatchedCard, 'key' | 'foundBy'>>;
   /** The keys of the stored card texts that appear in the file, as far as we've matched it. */
   readonly inFile: Set<string>;
   /** Call this for each row or card text. It periodically yields, so that the page stays responsive. */
@@ -81,27 +81,27 @@ export async function matchCards(
 ): Promise<CardMatchResult> {
   let stepCount = 0;
   const step = () => (++stepCount % 500 === 0 ? pause(0) : undefined);
-  const state: MatchState = { known: existing, found: new Map(), inFile: new Set(file.partialMatchKeys), step };
+  const state: MatchState = { existing, matchesByIndex: new Map(), inFile: new Set(file.partialMatchKeys), step };
   const rowsByIdentity = groupBy(file.rows, ({ card }) => card.identity);
   const groups = await buildIdentityGroups(rowsByIdentity, imports, state);
   await matchByIdentity(groups, isAnotherDeck ? [] : selectGroupsWithReliableIds(groups, existing), state);
-  const unmatchedRows = file.rows.filter(({ index }) => !state.found.has(index));
+  const unmatchedRows = file.rows.filter(({ index }) => !state.matchesByIndex.has(index));
   const formerGroups = await buildIdentityGroups(groupByFormerIdentity(file.rows, unmatchedRows), imports, state);
   for (const group of formerGroups) await matchByContent(group, SAME_IDENTITY_STRATEGIES, state);
 
   // Compare the remaining rows with every imported card. Rows from Quorum's own export are excluded: they keep their
   // keys, so that a card is the same one on every device.
   const leftoverRows = unmatchedRows.filter(
-    ({ index, card }) => !state.found.has(index) && !parseExportedKey(card.identity),
+    ({ index, card }) => !state.matchesByIndex.has(index) && !parseExportedKey(card.identity),
   );
   const importedKeys = [...existing.stored.values()].filter(findImportLabel).map(({ key }) => key);
   await matchByContent({ rows: leftoverRows, own: importedKeys, paired: [] }, ANY_IDENTITY_STRATEGIES, state);
 
   const leftoverRowSet = new Set(leftoverRows);
-  const needsKey = (row: FileRow): boolean => leftoverRowSet.has(row) || !state.found.has(row.index);
+  const needsKey = (row: FileRow): boolean => leftoverRowSet.has(row) || !state.matchesByIndex.has(row.index);
   const newKeys = await assignNewKeys(rowsByIdentity, groups, needsKey, state);
   const cards = file.rows.map((row): MatchedCard => {
-    const match = state.found.get(row.index);
+    const match = state.matchesByIndex.get(row.index);
     const key = newKeys.get(row.index) ?? '';
     return { ...row, key, ...match, ...(match && leftoverRowSet.has(row) && { ownKey: key }) };
   });
@@ -129,7 +129,7 @@ async function buildIdentityGroups(
   imports: ImportsRow,
   state: MatchState,
 ): Promise<IdentityGroup[]> {
-  const { writings, stored } = state.known;
+  const { writings, stored } = state.existing;
   if (stored.size === 0) return [];
   const findCandidates = createCandidateFinder(writings, stored, imports);
   // An identity's stem is the identity without the number in front of its question.
@@ -149,8 +149,13 @@ async function buildIdentityGroups(
   return groups;
 }
 
-function recordMatch({ found, inFile }: MatchState, { index }: FileRow, key: string, foundBy: 'id' | 'text'): void {
-  found.set(index, { key, foundBy });
+function recordMatch(
+  { matchesByIndex, inFile }: MatchState,
+  { index }: FileRow,
+  key: string,
+  foundBy: 'id' | 'text',
+): void {
+  matchesByIndex.set(index, { key, foundBy });
   inFile.add(key);
 }
 
@@ -181,7 +186,7 @@ async function matchByIdentity(
     if (row && key && rows.length === 1 && own.length + paired.length === 1) recordMatch(state, row, key, 'id');
   }
   for (const group of groups) await matchByContent(group, SAME_IDENTITY_STRATEGIES, state);
-  const isUnmatched = ({ index }: FileRow): boolean => !state.found.has(index);
+  const isUnmatched = ({ index }: FileRow): boolean => !state.matchesByIndex.has(index);
   for (const group of groupsWithIds.filter(({ paired }) => paired.length === 0)) {
     for (const [row, key] of matchChangedRows(group, group.own, isUnmatched, state)) recordMatch(state, row, key, 'id');
   }
@@ -190,17 +195,17 @@ async function matchByIdentity(
 /** A way to compare rows with stored card texts. They match if the row's signature is one of the text's signatures. */
 interface MatchStrategy {
   /** Returns the row's signature, or `undefined` if this strategy doesn't apply to the row. */
-  readonly ofRow: (row: FileRow) => string | undefined;
+  readonly getRowSignature: (row: FileRow) => string | undefined;
   /** Returns the signatures of the stored card text with this key. */
-  readonly ofText: (key: string, existing: ExistingCards) => readonly string[];
+  readonly getTextSignatures: (key: string, existing: ExistingCards) => readonly string[];
 }
 
 /** Strategies that apply whatever the row's identity, strictest first. */
 const ANY_IDENTITY_STRATEGIES: readonly MatchStrategy[] = [
-  { ofRow: ({ card }) => computeTextChecksums(card.text), ofText: getLastImportedChecksums },
+  { getRowSignature: ({ card }) => computeTextChecksums(card.text), getTextSignatures: getLastImportedChecksums },
   {
-    ofRow: ({ card }) => getComparisonKey(card.text),
-    ofText: (key, existing) => listTextVersions(key, existing).map(getComparisonKey),
+    getRowSignature: ({ card }) => getComparisonKey(card.text),
+    getTextSignatures: (key, existing) => listTextVersions(key, existing).map(getComparisonKey),
   },
 ];
 
@@ -211,12 +216,12 @@ export const hasImages = ({ prompt, answer }: ComparableText): boolean =>
 const SAME_IDENTITY_STRATEGIES: readonly MatchStrategy[] = [
   ...ANY_IDENTITY_STRATEGIES,
   {
-    ofRow: ({ card }) => (card.lacksPictures ? getComparisonKeyWithoutImages(card.text) : undefined),
-    ofText: (key, existing) => listTextVersions(key, existing).map(getComparisonKeyWithoutImages),
+    getRowSignature: ({ card }) => (card.lacksPictures ? getComparisonKeyWithoutImages(card.text) : undefined),
+    getTextSignatures: (key, existing) => listTextVersions(key, existing).map(getComparisonKeyWithoutImages),
   },
   {
-    ofRow: ({ card }) => (hasImages(card.text) ? getComparisonKeyWithoutImages(card.text) : undefined),
-    ofText: (key, existing) =>
+    getRowSignature: ({ card }) => (hasImages(card.text) ? getComparisonKeyWithoutImages(card.text) : undefined),
+    getTextSignatures: (key, existing) =>
       listTextVersions(key, existing).flatMap((text) => (hasImages(text) ? [] : getComparisonKeyWithoutImages(text))),
   },
 ];
@@ -227,21 +232,23 @@ async function matchByContent(
   strategies: readonly MatchStrategy[],
   state: MatchState,
 ): Promise<void> {
-  const { known: existing, found, inFile, step } = state;
-  for (const { ofRow, ofText } of strategies) {
+  const { existing, matchesByIndex, inFile, step } = state;
+  for (const { getRowSignature, getTextSignatures } of strategies) {
     const unmatchedKeys = [...own, ...paired].filter((key) => !inFile.has(key));
     if (unmatchedKeys.length === 0) return;
     const rowsBySignature = new Map<string | undefined, FileRow[]>();
     // Reversed, so that `pop` returns the rows in file order.
-    for (const row of rows.filter(({ index }) => !found.has(index)).reverse()) {
+    for (const row of rows.filter(({ index }) => !matchesByIndex.has(index)).reverse()) {
       await step();
-      const signature = ofRow(row);
+      const signature = getRowSignature(row);
       if (signature !== undefined && !rowsBySignature.get(signature)?.push(row)) rowsBySignature.set(signature, [row]);
     }
     if (rowsBySignature.size === 0) continue;
     for (const key of sortByMatchPreference(unmatchedKeys, new Set(paired), existing)) {
       await step();
-      const signature = ofText(key, existing).find((textSignature) => rowsBySignature.get(textSignature)?.length);
+      const signature = getTextSignatures(key, existing).find(
+        (textSignature) => rowsBySignature.get(textSignature)?.length,
+      );
       const row = rowsBySignature.get(signature)?.pop();
       if (row) recordMatch(state, row, key, 'text');
     }
@@ -253,7 +260,7 @@ async function assignNewKeys(
   rowsByIdentity: RowsByIdentity,
   groups: readonly IdentityGroup[],
   needsKey: (row: FileRow) => boolean,
-  { known: existing, step }: MatchState,
+  { existing, step }: MatchState,
 ): Promise<ReadonlyMap<number, string>> {
   const takenIdentities = new Set(groups.filter(({ own }) => own.length > 0).map(({ rows }) => rows[0]?.card.identity));
   const keysByIndex = new Map<number, string>();
@@ -289,7 +296,7 @@ export function matchChangedCards(
   const keyByRow = new Map<number, string>();
   for (const group of groups) {
     const keys = [...group.own, ...group.paired].filter((key) => importKeys.has(key));
-    for (const [{ index }, key] of matchChangedRows(group, keys, isUnmatched, { known: existing, inFile })) {
+    for (const [{ index }, key] of matchChangedRows(group, keys, isUnmatched, { existing, inFile })) {
       if (!keyByRow.has(index)) keyByRow.set(index, key);
     }
   }
@@ -305,7 +312,7 @@ function matchChangedRows(
   { rows, paired, isNumbered }: IdentityGroup,
   keys: readonly string[],
   isUnmatched: (row: FileRow) => boolean,
-  { known: existing, inFile }: { readonly known: ExistingCards; readonly inFile: ReadonlySet<string> },
+  { existing, inFile }: { readonly existing: ExistingCards; readonly inFile: ReadonlySet<string> },
 ): readonly RowAndKey[] {
   const unmatchedRows = rows.filter(isUnmatched);
   if (unmatchedRows.length === 0) return [];

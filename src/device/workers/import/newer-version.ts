@@ -71,12 +71,7 @@ export async function diffAgainstImport(
   const addedCards = reconciledCards.filter(
     ({ index, key, foundBy }) => !changedKeysByIndex.has(index) && (!foundBy || wasRemovedWithImport(key, existing)),
   );
-  const rewordedPairs = await findRewordedPairs(
-    addedCards,
-    missingKeys,
-    { cards, earlier: previousImport, known: existing },
-    pause,
-  );
+  const rewordedPairs = await findRewordedPairs(addedCards, missingKeys, { cards, previousImport, existing }, pause);
   const pairedKeys = new Set(rewordedPairs.map(({ key }) => key));
   const isSideUnchanged = (normaliseSide: (text: ComparableText) => string, { key, card }: MatchedCard): boolean =>
     normaliseSide(card.text) === normaliseSide(getLastImportedText(key, existing));
@@ -109,8 +104,8 @@ function isChangedById({ key, card, foundBy }: MatchedCard, existing: ExistingCa
 /** The file's cards, and the earlier import that they're compared with. */
 interface ImportVersions {
   readonly cards: readonly MatchedCard[];
-  readonly earlier: DeckImport;
-  readonly known: ExistingCards;
+  readonly previousImport: DeckImport;
+  readonly existing: ExistingCards;
 }
 
 /** `missingKeys` are the card texts that are no longer in the file. We compare their last imported versions. */
@@ -121,7 +116,7 @@ async function findRewordedPairs(
   pause: YieldWithProgress,
 ): Promise<readonly RewordedPair[]> {
   if (addedCards.length === 0 || missingKeys.length === 0) return [];
-  const oldCards = missingKeys.map((key) => ({ key, text: getLastImportedText(key, versions.known) }));
+  const oldCards = missingKeys.map((key) => ({ key, text: getLastImportedText(key, versions.existing) }));
   const newCards = addedCards.map(({ index, card }) => ({ index, text: card.text }));
   const oldTokenLists = oldCards.map(({ text }) => tokeniseCard(text));
   const newTokenLists = newCards.map(({ text }) => tokeniseCard(text));
@@ -144,11 +139,7 @@ async function findRewordedPairs(
 const getUnnumberedQuestion = (text: ComparableText): string => stripLeadingNumber(normaliseQuestion(text));
 
 /** Finds questions that the file or the import has more than once, so only their answers tell the cards apart. */
-function findRepeatedQuestions({
-  cards,
-  earlier: previousImport,
-  known: existing,
-}: ImportVersions): ReadonlySet<string> {
+function findRepeatedQuestions({ cards, previousImport, existing }: ImportVersions): ReadonlySet<string> {
   const versions = [
     cards.map(({ card }) => card.text),
     Array.from(previousImport.keys, (key) => getLastImportedText(key, existing)),

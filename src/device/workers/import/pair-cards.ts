@@ -14,7 +14,7 @@ export interface CardPairing {
 
 interface Candidate extends CardPairing {
   /** The score from `computeSimilarity`. */
-  readonly likeness: number;
+  readonly similarity: number;
 }
 
 /** A term that occurs in more old cards than this is too common to identify any of them. */
@@ -44,7 +44,7 @@ export async function pairCards(
     if (newIndex % 100 === 0) await pause(newIndex / newCards.length);
     for (const oldIndex of findClosestOldCards(tokens, oldIndexesByTerm)) {
       const similarity = computeSimilarity(oldCards[oldIndex] ?? tokens, tokens);
-      if (similarity > 0) candidates.push({ old: oldIndex, next: newIndex, likeness: similarity });
+      if (similarity > 0) candidates.push({ old: oldIndex, next: newIndex, similarity });
     }
   }
   const bestForOldCards = selectClearWinners(candidates, 'old');
@@ -79,10 +79,10 @@ function findClosestOldCards(
 function selectClearWinners(candidates: readonly Candidate[], list: 'old' | 'next'): ReadonlySet<Candidate> {
   const bestByIndex = new Map<number, Candidate>();
   const contestedIndexes = new Set<number>();
-  for (const candidate of candidates.toSorted((a, b) => b.likeness - a.likeness)) {
+  for (const candidate of candidates.toSorted((a, b) => b.similarity - a.similarity)) {
     const leader = bestByIndex.get(candidate[list]);
     if (leader === undefined) bestByIndex.set(candidate[list], candidate);
-    else if (leader.likeness - candidate.likeness < MIN_SIMILARITY_LEAD) contestedIndexes.add(candidate[list]);
+    else if (leader.similarity - candidate.similarity < MIN_SIMILARITY_LEAD) contestedIndexes.add(candidate[list]);
   }
   return new Set([...bestByIndex.values()].filter((candidate) => !contestedIndexes.has(candidate[list])));
 }

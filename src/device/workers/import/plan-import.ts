@@ -111,12 +111,10 @@ export async function planImport(
   const matching = await matchCards(file, existing, existing.importsRow, context.continues === '', pause);
   const guess = findPreviousImport(context, matching, imports);
   const diff =
-    guess && (await diffAgainstImport(matching, guess.earlier, imports, existing, (fraction) => pause(fraction / 2)));
-  const {
-    continued: continuedImport,
-    confirmed: confirmedDiff,
-    doubt: possibleUpdate,
-  } = guess && diff ? decideUpdate(context, guess, diff, decks) : NO_UPDATE;
+    guess &&
+    (await diffAgainstImport(matching, guess.previousImport, imports, existing, (fraction) => pause(fraction / 2)));
+  const { continuedImport, confirmedDiff, possibleUpdate } =
+    guess && diff ? decideUpdate(context, guess, diff, decks) : NO_UPDATE;
 
   const { cards, backs } = reconcileReversedCards((confirmedDiff ?? matching).cards, existing.stored);
   const label = formatImportLabel(
@@ -126,7 +124,7 @@ export async function planImport(
   const keysInOtherImports = new Set(
     imports.filter((deckImport) => deckImport !== continuedImport).flatMap(({ keys }) => [...keys]),
   );
-  const planningContext = { known: existing, label, ofOthers: keysInOtherImports };
+  const planningContext = { existing, label, keysInOtherImports };
   const { texts, tooLong } = await planTexts(cards, confirmedDiff?.pairs ?? [], planningContext, (fraction) =>
     pause((1 + fraction) / 2),
   );
@@ -161,30 +159,28 @@ function findPreviousImport(
 ): PreviousImportGuess | undefined {
   if (context.continues === '') return undefined;
   const previousImport = imports.find(({ id }) => id === (context.continues ?? context.updates));
-  return previousImport
-    ? { earlier: previousImport, isLikely: false }
-    : guessPreviousImport(context.name, matching, imports);
+  return previousImport ? { previousImport, isLikely: false } : guessPreviousImport(context.name, matching, imports);
 }
 
 interface UpdateDecision {
   /** The existing import that the file joins. */
-  readonly continued?: DeckImport;
+  readonly continuedImport?: DeckImport;
   /** Only set if the learner has confirmed that the file is a newer version. */
-  readonly confirmed?: ImportVersionDiff;
-  readonly doubt?: PossibleUpdate;
+  readonly confirmedDiff?: ImportVersionDiff;
+  readonly possibleUpdate?: PossibleUpdate;
 }
 
 const NO_UPDATE: UpdateDecision = {};
 
 function decideUpdate(
   { continues, updates }: ImportContext,
-  { earlier: previousImport, isLikely }: PreviousImportGuess,
+  { previousImport, isLikely }: PreviousImportGuess,
   diff: ImportVersionDiff,
   decks: readonly DeckImport[],
 ): UpdateDecision {
   const { id } = previousImport;
   const { cards, pairs, hasMatch, lacking, changedById, replaced } = diff;
-  if (continues === id || (updates === id && hasMatch)) return { continued: previousImport, confirmed: diff };
+  if (continues === id || (updates === id && hasMatch)) return { continuedImport: previousImport, confirmedDiff: diff };
   const changedCards = [
     ...cards.filter(({ foundBy }) => foundBy === 'question'),
     ...pairs.filter(({ isShared }) => isShared),
@@ -206,8 +202,8 @@ function decideUpdate(
     hasMatch,
     needsAnswer,
   };
-  if (!isLikely || needsAnswer) return { doubt: possibleUpdate };
-  return changedById > 0 ? { continued: previousImport, doubt: possibleUpdate } : { continued: previousImport };
+  if (!isLikely || needsAnswer) return { possibleUpdate };
+  return changedById > 0 ? { continuedImport: previousImport, possibleUpdate } : { continuedImport: previousImport };
 }
 
 /**
@@ -240,11 +236,11 @@ function buildUnmatchedText(key: string, { stored, rows }: ExistingCards): reado
 }
 
 interface PlanningContext {
-  readonly known: ExistingCards;
+  readonly existing: ExistingCards;
   /** The import label for any new card text. */
   readonly label: string;
   /** The keys of the card texts that belong to another import. */
-  readonly ofOthers: ReadonlySet<string>;
+  readonly keysInOtherImports: ReadonlySet<string>;
 }
 
 async function planTexts(
@@ -268,7 +264,7 @@ async function planTexts(
 
 function planMatch(
   matchedCard: MatchedCard,
-  { known: existing, label, ofOthers: keysInOtherImports }: PlanningContext,
+  { existing, label, keysInOtherImports }: PlanningContext,
   isPaired = false,
 ): PlannedText | null {
   const { key, card, foundBy, ownKey } = matchedCard;
@@ -301,12 +297,12 @@ function planPair(
   if (pairedPlan === null || unpairedPlan === null) return null;
   const { markup, prompt, answer } = card.text;
   const rewording = {
-    last: getLastImportedText(key, context.known),
+    last: getLastImportedText(key, context.existing),
     now: { markup, prompt, answer },
     isDoubtful,
     isShared,
     apart: unpairedPlan,
-    unmatched: isShared ? [] : buildUnmatchedText(key, context.known),
+    unmatched: isShared ? [] : buildUnmatchedText(key, context.existing),
   };
   return { ...pairedPlan, pair: { row: ownKey, rewording } };
 }

@@ -107,9 +107,9 @@ export function planText(
 ): PlannedText | null {
   const { index, key } = keyedCard;
   const stored = existing.stored.get(key);
-  const { card, kept: keptImageCount } = stored
+  const { card, restoredCount: keptImageCount } = stored
     ? alignWithStoredCard(keyedCard, existing.histories.get(key), isPaired)
-    : { card: keyedCard.card, kept: 0 };
+    : { card: keyedCard.card, restoredCount: 0 };
   const editPlan = stored ? planMerge(stored, card, existing) : planNew(key, existing.writings.get(key), card, label);
   if (isTooLong(card.text, editPlan)) return null;
   const shouldSuspend = isUnanswered(card.text);
@@ -137,7 +137,9 @@ function alignWithStoredCard(
   const lastSides = getLastImportedSides(history, isOwnExport ? card.identity : key);
   const clozeHistory = { lastPrompt: lastSides.prompt, allPrompts: history?.sides.prompt ?? [], isPaired };
   const renumberedCard = isOwnExport ? card : renumberClozes(card, clozeHistory);
-  return card.lacksPictures ? restoreMissingImages(renumberedCard, lastSides) : { card: renumberedCard, kept: 0 };
+  return card.lacksPictures
+    ? restoreMissingImages(renumberedCard, lastSides)
+    : { card: renumberedCard, restoredCount: 0 };
 }
 
 /** Cloze cards don't need an answer, so they never count as unanswered. */

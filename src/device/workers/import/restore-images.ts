@@ -8,8 +8,7 @@ const IMAGE_PATTERN = /!\[[^[\]]*\]\(image:([0-9a-f]{32})\)/g;
 
 export interface RestoreImagesResult {
   readonly card: IncomingCard;
-  /** The number of images that were restored. */
-  readonly kept: number;
+  readonly restoredCount: number;
 }
 
 /**
@@ -23,7 +22,7 @@ export function restoreMissingImages(card: IncomingCard, previous: SideTexts): R
   const findMissingImages = (side: SideName): readonly string[] =>
     Array.from(previous[side].matchAll(IMAGE_PATTERN)).flatMap(([image, id]) => (isMissing(id) ? image : []));
   const missingCount = findMissingImages('prompt').length + findMissingImages('answer').length;
-  if (missingCount === 0) return { card, kept: missingCount };
+  if (missingCount === 0) return { card, restoredCount: missingCount };
   const restoreSide = (side: SideName): string => {
     const markdown = text.markup === '' ? plainTextToMarkdown(text[side]) : text[side];
     const missingImages = findMissingImages(side);
@@ -40,5 +39,5 @@ export function restoreMissingImages(card: IncomingCard, previous: SideTexts): R
     prompt: restoreSide('prompt'),
     answer: restoreSide('answer'),
   };
-  return { card: { ...card, text: restoredText }, kept: missingCount };
+  return { card: { ...card, text: restoredText }, restoredCount: missingCount };
 }

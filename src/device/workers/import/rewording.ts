@@ -50,12 +50,12 @@ export function computeSimilarity(oldCard: CardTokens, newCard: CardTokens): num
   const score = question.overlap + answer.overlap;
   if (oldCard.question.join(' ') === newCard.question.join(' ')) return score;
   // A question in which words were replaced, rather than only added or removed, may be about something else.
-  const hasReplacedWords = question.gone.length > 0 && question.added.length > 0;
-  const hasDifferentNumber = answer.gone.some(hasDigit) && answer.added.some(hasDigit);
+  const hasReplacedWords = question.removed.length > 0 && question.added.length > 0;
+  const hasDifferentNumber = answer.removed.some(hasDigit) && answer.added.some(hasDigit);
   if (hasDifferentNumber) return 0;
   if (!hasReplacedWords && question.overlap >= 0.6 && answer.overlap >= 0.6) return score;
   // From here on, only the answer can show that the two questions mean the same thing.
-  const hasDifferentSubject = question.gone.some((word) => answer.gone.includes(word) || hasDigit(word));
+  const hasDifferentSubject = question.removed.some((word) => answer.removed.includes(word) || hasDigit(word));
   if (hasDifferentSubject) return 0;
   const answerWordCount = Math.min(oldCard.answer.filter(isWord).length, newCard.answer.filter(isWord).length);
   if (answer.overlap === 1 && answerWordCount >= MIN_DISTINCTIVE_ANSWER_WORDS && question.overlap >= 0.25) return score;
@@ -71,7 +71,7 @@ const NEGATING_PREFIX = /^(?:un|non|in|im|dis|a)/i;
  * only in punctuation, word order or the case of a short word.
  */
 export function mayDifferInMeaning({ question: oldWords }: CardTokens, { question: newWords }: CardTokens): boolean {
-  const { gone: removed, added } = compareWords(oldWords, newWords);
+  const { removed, added } = compareWords(oldWords, newWords);
   const changedWords = [...removed, ...added];
   if (changedWords.some((word) => NEGATION.test(word) || hasDigit(word))) return true;
   const lowercaseWords = new Set(changedWords.map((word) => word.toLowerCase()));
@@ -91,7 +91,7 @@ interface WordComparison {
   /** The fraction of distinct words that both versions share, from 0 to 1. A corrected typo counts as the same word. */
   readonly overlap: number;
   /** The words that only the old version has, excluding typos and stop words such as "the". */
-  readonly gone: readonly string[];
+  readonly removed: readonly string[];
   /** The words that only the new version has, with the same exclusions. */
   readonly added: readonly string[];
 }
@@ -118,7 +118,7 @@ function compareWords(oldWords: readonly string[], newWords: readonly string[]):
   const totalWordCount = oldSet.size + newSet.size;
   return {
     overlap: totalWordCount === 0 ? 1 : 1 - (removed.length + added.length) / totalWordCount,
-    gone: removed.filter(isContentWord),
+    removed: removed.filter(isContentWord),
     added: added.filter(isContentWord),
   };
 }

@@ -9,7 +9,7 @@ export interface OpenCollection extends AnkiCollection {
   /** The number of cards in each deck, by deck ID. */
   readonly cardCounts: ReadonlyMap<number, number>;
   /** Lists the notes that have a card in one of these decks, in the order that Anki would introduce them. */
-  readonly notesIn: (deckIds: ReadonlySet<number>) => Iterable<PackageNote>;
+  readonly readNotes: (deckIds: ReadonlySet<number>) => Iterable<PackageNote>;
   readonly close: () => void;
 }
 
@@ -56,7 +56,7 @@ export async function openCollection(bytes: Uint8Array, now: Instant): Promise<O
         toNumber(count),
       ]),
     ),
-    notesIn: (deckIds) => readNotes(database, deckIds),
+    readNotes: (deckIds) => readNotes(database, deckIds),
     close: () => database.close(),
   };
 }

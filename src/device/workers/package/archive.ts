@@ -28,7 +28,7 @@ export interface PackageArchive {
   /** Reads the SQLite database. */
   readonly collection: () => Promise<Uint8Array>;
   /** Reads an image or sound. Resolves to `undefined` if the package doesn't have it, or `null` if it's too large. */
-  readonly medium: (name: string, maxBytes: number) => Promise<Uint8Array | null | undefined>;
+  readonly readMediaFile: (name: string, maxBytes: number) => Promise<Uint8Array | null | undefined>;
 }
 
 /**
@@ -61,7 +61,7 @@ export async function openArchive(file: Blob): Promise<PackageArchive> {
       if (bytes === null) throw new PackageReadError('collectionTooLarge');
       return bytes;
     },
-    medium: async (name, maxBytes) => {
+    readMediaFile: async (name, maxBytes) => {
       const entry = entries.get(entryNamesByMediaName.get(name.normalize()) ?? '');
       return entry && readEntry(entry, hasZstd, maxBytes);
     },

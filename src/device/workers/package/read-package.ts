@@ -52,13 +52,13 @@ export async function readPackage(
       find: findImage,
       found: getFoundImages,
       tooLarge: getLargeImageNames,
-    } = createImageFinder(archive.medium, knownImages);
+    } = createImageFinder(archive.readMediaFile, knownImages);
     const context = { collection, now, findImage, decks: new Set(isTooMany ? [] : selectedDecks.map(({ id }) => id)) };
     const cards: FileCard[] = [];
     const warnings: ImportWarning[] = [];
     let noteNumber = 0;
     let processedCardCount = 0;
-    for (const note of collection.notesIn(context.decks)) {
+    for (const note of collection.readNotes(context.decks)) {
       const noteCards = await readNoteCards(note, ++noteNumber, context);
       cards.push(...noteCards.cards);
       warnings.push(...noteCards.remarks);

@@ -65,11 +65,11 @@ export function buildChangedLabConfig(
  */
 function inheritEnvironment(
   originalConfig: LabConfig,
-  { setUp, part }: LabChange,
+  { setUp, settingsOverride }: LabChange,
   plannedFaults: readonly TimestampedMove[],
 ): LabConfig {
   // The example for a broken rule may have different clients or a different network, which would be a second change.
-  if ('broken' in part) {
+  if ('broken' in settingsOverride) {
     return {
       ...setUp,
       timed: originalConfig.timed,
@@ -77,7 +77,7 @@ function inheritEnvironment(
       config: { ...setUp.config, requests: originalConfig.config.requests },
     };
   }
-  if (part.size === undefined) return setUp;
+  if (settingsOverride.size === undefined) return setUp;
   const faults = plannedFaults.flatMap(toLabFaults);
   const originalRates = originalConfig.timed.clockRates;
   const clockRates = originalRates && setUp.names.map((name) => originalRates[originalConfig.names.indexOf(name)] ?? 1);

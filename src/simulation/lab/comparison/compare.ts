@@ -24,7 +24,7 @@ export interface RunComparison {
   readonly own: LabTimeline;
   readonly changed: LabTimeline;
   /** The point where the two runs diverge, or `null` if they don't. */
-  readonly parting: RunDivergence | null;
+  readonly divergence: RunDivergence | null;
   /** The time range that's worth drawing. */
   readonly span: NumericRange;
   /** The nodes in charge in each run when the first fault happens, or `null` if they're the same. */
@@ -37,10 +37,10 @@ export interface RunComparison {
  * `change` comes from `listLabChanges(original)`. `joins` has one of the original's nodes for each node that it adds.
  */
 export function compareRuns(original: OriginalRun, change: LabChange, joins: readonly NodeId[] = []): RunComparison {
-  const { setUp: originalConfig, past, until } = original;
+  const { setUp: originalConfig, path, until } = original;
   const recordedDraws: RecordedDraw[] = [];
   const chance = createRecordingChance(originalConfig.names, recordedDraws);
-  const own = recordLabTimeline({ ...originalConfig, timed: { ...originalConfig.timed, chance } }, past, until);
+  const own = recordLabTimeline({ ...originalConfig, timed: { ...originalConfig.timed, chance } }, path, until);
   const { setUp, otherRoles } = findConfigWithSameRoles({ original, recordedDraws, joins }, change);
   let changedRun: RunWithManualMoves | undefined;
   const changed = recordLabTimeline(
@@ -48,10 +48,10 @@ export function compareRuns(original: OriginalRun, change: LabChange, joins: rea
     emptyRunPath,
     until,
   );
-  const parting = findRunDivergence(own, changed, until);
-  const span = computeVisibleSpan(until, [own, changed], parting);
+  const divergence = findRunDivergence(own, changed, until);
+  const span = computeVisibleSpan(until, [own, changed], divergence);
   const missedMoves = changedRun?.missed().length ?? 0;
-  return { original, change, joins, setUp, own, changed, parting, span, otherRoles, missedMoves };
+  return { original, change, joins, setUp, own, changed, divergence, span, otherRoles, missedMoves };
 }
 
 const MAX_ATTEMPTS = 30;
@@ -69,7 +69,7 @@ function findConfigWithSameRoles(
   const firstConfig = buildChangedLabConfig(replayContext, change, 0);
   const firstFaultTime = original.faults[0]?.at;
   if (firstFaultTime === undefined) return { setUp: firstConfig, otherRoles: null };
-  const emptyChange = { ...change, part: {}, setUp: original.setUp, added: [] };
+  const emptyChange = { ...change, settingsOverride: {}, setUp: original.setUp, added: [] };
   const originalInCharge = findNamesInChargeAtFault(
     buildChangedLabConfig(replayContext, emptyChange, 0),
     firstFaultTime,

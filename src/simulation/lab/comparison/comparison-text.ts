@@ -47,21 +47,22 @@ const UNFAIR_COMPARISON_MESSAGE =
   'This comparison isn’t fair, because the nodes have different roles when your first fault happens.';
 
 function summariseDifference(comparison: RunComparison): ComparisonSummary {
-  const { parting } = comparison;
+  const { divergence } = comparison;
   const metricText = describeMetricChange(comparison);
-  if (parting === null) {
+  if (divergence === null) {
     return { sentence: metricText ?? describeNoEffect(comparison), cause: null, side: 'changed', mark: null };
   }
-  const { side } = parting;
-  const divergenceText = describeDivergence(comparison, parting);
-  const cause = parting[side].cause && `At that moment in ${runNouns[side]}: ${parting[side].cause}`;
-  const isDivergenceTheResult = parting.endsAt === null || (metricText === null && !haveSameEnding(comparison));
-  if (isDivergenceTheResult) return { sentence: joinSentences(metricText, divergenceText), cause, side, mark: parting };
+  const { side } = divergence;
+  const divergenceText = describeDivergence(comparison, divergence);
+  const cause = divergence[side].cause && `At that moment in ${runNouns[side]}: ${divergence[side].cause}`;
+  const isDivergenceTheResult = divergence.endsAt === null || (metricText === null && !haveSameEnding(comparison));
+  if (isDivergenceTheResult)
+    return { sentence: joinSentences(metricText, divergenceText), cause, side, mark: divergence };
   return {
     sentence: metricText ?? describeNoEffect(comparison),
     cause: joinSentences(divergenceText, cause),
     side,
-    mark: parting,
+    mark: divergence,
   };
 }
 
@@ -83,17 +84,17 @@ function summariseViolation({ own, changed, setUp }: RunComparison): ComparisonS
 function describeMetricChange(comparison: RunComparison): string | null {
   const metric = selectRelevantMetrics(comparison).find(differsNotably);
   if (metric === undefined) return null;
-  const { subject, own, changed, text } = metric;
-  return `${subject} ${changed > own ? 'rises' : 'falls'} from ${text(own)} to ${text(changed)}.`;
+  const { subject, own, changed, format } = metric;
+  return `${subject} ${changed > own ? 'rises' : 'falls'} from ${format(own)} to ${format(changed)}.`;
 }
 
 /** Returns the metrics that the change could plausibly affect. The others mostly differ by chance. */
 function selectRelevantMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
-  const { change, parting, own, changed } = comparison;
+  const { change, divergence, own, changed } = comparison;
   const metrics = computeComparisonMetrics(comparison);
   const badTime = metrics.find(({ kind }) => kind === 'badTime');
   if (badTime === undefined || isNetworkChange(change)) {
-    return metrics.filter(({ kind }) => kind !== 'inside' || parting !== null);
+    return metrics.filter(({ kind }) => kind !== 'inside' || divergence !== null);
   }
   // A switch is meant to prevent something, so it had no effect if both runs go through the same states.
   return change.group === 'switch' && getStateSequenceKey(own) === getStateSequenceKey(changed) ? [] : [badTime];
@@ -119,7 +120,7 @@ const haveSameEnding = ({ own, changed }: RunComparison): boolean =>
   });
 
 function describeNoEffect(comparison: RunComparison): string {
-  const opening = comparison.parting === null ? 'The result is the same' : 'The result is about the same';
+  const opening = comparison.divergence === null ? 'The result is the same' : 'The result is about the same';
   return `${opening}${describeCommonResult(comparison)}. ${explainNoEffect(comparison)}`;
 }
 
@@ -131,7 +132,7 @@ function describeCommonResult(comparison: RunComparison): string {
   const { original, own, setUp } = comparison;
   const badTime = computeComparisonMetrics(comparison).find(({ kind }) => kind === 'badTime');
   if (badTime) {
-    const [originalText, changedText] = [badTime.own, badTime.changed].map(badTime.text);
+    const [originalText, changedText] = [badTime.own, badTime.changed].map(badTime.format);
     const durationsText =
       originalText === changedText
         ? `${originalText} in both runs`
@@ -226,10 +227,10 @@ export function listComparisonTotals(comparison: RunComparison): readonly Compar
   return [
     ...(safetyRow.own === 'yes' || safetyRow.changed === 'yes' ? [safetyRow] : []),
     ...(own.violation || changed.violation ? [violationRow] : []),
-    ...computeComparisonMetrics(comparison).map(({ name, text, ...values }) => ({
+    ...computeComparisonMetrics(comparison).map(({ name, format, ...values }) => ({
       name,
-      own: text(values.own),
-      changed: text(values.changed),
+      own: format(values.own),
+      changed: format(values.changed),
     })),
   ];
 }

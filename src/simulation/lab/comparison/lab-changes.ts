@@ -22,8 +22,7 @@ interface ChangeOffer {
   readonly group: 'switch' | 'number' | 'rule';
   /** Explains what a switch does, or a side effect of the change. */
   readonly note?: string | undefined;
-  /** The settings that the change overrides. */
-  readonly part: Partial<LabSettings>;
+  readonly settingsOverride: Partial<LabSettings>;
 }
 
 export function listLabChanges(original: OriginalRun): readonly LabChange[] {
@@ -34,13 +33,13 @@ export function listLabChanges(original: OriginalRun): readonly LabChange[] {
       ? [...listOptionOffers(setUp), ...listSizeOffers(setUp), ...listNetworkOffers(setUp), ...listRuleOffers(setUp)]
       : [fixRuleOffer, ...listNetworkOffers(setUp)];
   return offers.flatMap((offer): LabChange[] => {
-    const changedSettings = { ...getBaseLabSettings(setUp), ...offer.part };
+    const changedSettings = { ...getBaseLabSettings(setUp), ...offer.settingsOverride };
     const configResult =
       validateLabSettings(entry, changedSettings) === null ? buildLabConfig(entry, changedSettings) : null;
     if (!configResult?.ok) return [];
     // A broken rule that comes with its own cluster would amount to two changes.
     const isSingleChange =
-      offer.part.size === undefined
+      offer.settingsOverride.size === undefined
         ? configResult.value.names.join() === names.join()
         : canReplayFaults(original, configResult.value.names);
     return isSingleChange
@@ -55,7 +54,8 @@ export function listLabChanges(original: OriginalRun): readonly LabChange[] {
   });
 }
 
-export const isNetworkChange = ({ part }: LabChange): boolean => part.loss !== undefined || part.latency !== undefined;
+export const isNetworkChange = ({ settingsOverride }: LabChange): boolean =>
+  settingsOverride.loss !== undefined || settingsOverride.latency !== undefined;
 
 /** Returns the settings without the fields that only control where and how a link opens the run. */
 export function getBaseLabSettings({ settings, faults }: LabConfig): LabSettings {
@@ -79,16 +79,16 @@ const fixRuleOffer: ChangeOffer = {
   id: 'mend',
   name: 'Fix the broken rule',
   group: 'switch',
-  part: { broken: undefined },
+  settingsOverride: { broken: undefined },
 };
 
 function listOptionOffers({ entry, settings, guide }: LabConfig): readonly ChangeOffer[] {
   const optionValues = resolveProtocolOptions(entry, settings);
-  const buildOverride = (options: Readonly<Record<string, unknown>>): Pick<ChangeOffer, 'id' | 'part'> => ({
+  const buildOverride = (options: Readonly<Record<string, unknown>>): Pick<ChangeOffer, 'id' | 'settingsOverride'> => ({
     id: Object.entries(options)
       .map(([option, value]) => `${option}~${String(value)}`)
       .join('_'),
-    part: { options: { ...settings.options, ...options } },
+    settingsOverride: { options: { ...settings.options, ...options } },
   });
   const singleOptionOffers = Object.entries(entry.optionFields ?? {}).flatMap(([option, field]): ChangeOffer[] => {
     const { label, range = [0, 20], isTime } = field;
@@ -137,7 +137,7 @@ function listSizeOffers({ entry, settings }: LabConfig): readonly ChangeOffer[] 
         name: `${entry.sizeLabel ?? 'Servers'}: ${newSize} instead of ${size}`,
         group: 'number',
         note: sideEffects.length > 0 ? `As a result, ${formatList(sideEffects)}.` : undefined,
-        part: { size: newSize },
+        settingsOverride: { size: newSize },
       };
     });
 }
@@ -146,13 +146,18 @@ function listNetworkOffers({ timed }: LabConfig): readonly ChangeOffer[] {
   const { latency, loss } = timed.link;
   const lossOffer: ChangeOffer =
     loss > 0
-      ? { id: 'loss~0', name: 'Don’t lose any messages', group: 'number', part: { loss: 0 } }
-      : { id: 'loss~0.1', name: 'Lose one message in ten', group: 'number', part: { loss: 0.1 } };
+      ? { id: 'loss~0', name: 'Don’t lose any messages', group: 'number', settingsOverride: { loss: 0 } }
+      : { id: 'loss~0.1', name: 'Lose one message in ten', group: 'number', settingsOverride: { loss: 0.1 } };
   const slowerLatency = [latency[0] * 3, latency[1] * 3] as const;
   if (slowerLatency[1] === 0 || slowerLatency[1] > labLimits.latency[1]) return [lossOffer];
   return [
     lossOffer,
-    { id: 'slower', name: 'Make the network three times slower', group: 'number', part: { latency: slowerLatency } },
+    {
+      id: 'slower',
+      name: 'Make the network three times slower',
+      group: 'number',
+      settingsOverride: { latency: slowerLatency },
+    },
   ];
 }
 
@@ -161,5 +166,5 @@ const listRuleOffers = ({ entry }: LabConfig): readonly ChangeOffer[] =>
     id: `without~${broken}`,
     name,
     group: 'rule',
-    part: { broken },
+    settingsOverride: { broken },
   }));

@@ -15,12 +15,12 @@ export interface ComparisonMetric {
   /** The value in the original run. */
   readonly own: number;
   readonly changed: number;
-  /** Formats a value for display. */
-  readonly text: (value: number) => string;
+  readonly format: (value: number) => string;
 }
 
-/** `of` measures the metric on one run's timeline. */
-type MetricDefinition = Omit<ComparisonMetric, 'own' | 'changed'> & { readonly of: (timeline: LabTimeline) => number };
+type MetricDefinition = Omit<ComparisonMetric, 'own' | 'changed'> & {
+  readonly measure: (timeline: LabTimeline) => number;
+};
 
 /**
  * Returns the metrics, most important first. Time spent in a bad state only covers the visible time range, while the
@@ -28,7 +28,11 @@ type MetricDefinition = Omit<ComparisonMetric, 'own' | 'changed'> & { readonly o
  */
 export function computeComparisonMetrics(comparison: RunComparison): readonly ComparisonMetric[] {
   return listMetricDefinitions(comparison)
-    .map(({ of, ...definition }) => ({ ...definition, own: of(comparison.own), changed: of(comparison.changed) }))
+    .map(({ measure, ...definition }) => ({
+      ...definition,
+      own: measure(comparison.own),
+      changed: measure(comparison.changed),
+    }))
     .filter(({ own, changed }) => own !== 0 || changed !== 0);
 }
 
@@ -47,15 +51,15 @@ const REQUEST_OUTCOME_METRICS: readonly MetricDefinition[] = [
     name: 'Successful requests',
     subject: 'The number of successful requests',
     kind: 'felt',
-    text: String,
-    of: (timeline) => listResponseTimes(timeline).length,
+    format: String,
+    measure: (timeline) => listResponseTimes(timeline).length,
   },
   {
     name: 'Rejected or timed out',
     subject: 'The number of requests that are rejected or time out',
     kind: 'felt',
-    text: String,
-    of: ({ requests }) => requests.filter(({ hasFailed }) => hasFailed).length,
+    format: String,
+    measure: ({ requests }) => requests.filter(({ hasFailed }) => hasFailed).length,
   },
 ];
 
@@ -67,23 +71,29 @@ function listMetricDefinitions({ setUp, span, own, changed }: RunComparison): re
     name: 'Slowest success',
     subject: 'The longest response time',
     kind: 'felt',
-    text: formatTime,
-    of: (timeline) => Math.max(...listResponseTimes(timeline)),
+    format: formatTime,
+    measure: (timeline) => Math.max(...listResponseTimes(timeline)),
   };
   const haveBothSucceeded = [own, changed].every((timeline) => listResponseTimes(timeline).length > 0);
   const stepDownMetric: MetricDefinition = {
     name: 'Leaders that stepped down',
     subject: 'The number of leaders that step down',
     kind: 'inside',
-    text: String,
-    of: (timeline) => timeline.stepDownCount,
+    format: String,
+    measure: (timeline) => timeline.stepDownCount,
   };
   const guideMetrics = Object.entries(guide.measures ?? {}).map(([name, measure]): MetricDefinition => {
-    return { name, subject: `The ${name.toLowerCase()}`, kind: 'inside', text: String, of: ({ end }) => measure(end) };
+    return {
+      name,
+      subject: `The ${name.toLowerCase()}`,
+      kind: 'inside',
+      format: String,
+      measure: ({ end }) => measure(end),
+    };
   });
   const primaryMetrics: readonly MetricDefinition[] = badTime
     ? [
-        { ...badTime, kind: 'badTime', text: formatTime, of: (timeline) => computeBadTime(timeline, span) },
+        { ...badTime, kind: 'badTime', format: formatTime, measure: (timeline) => computeBadTime(timeline, span) },
         ...REQUEST_OUTCOME_METRICS,
       ]
     : [...REQUEST_OUTCOME_METRICS, ...(haveBothSucceeded ? [slowestSuccessMetric] : [])];

@@ -4,25 +4,26 @@ import type { RunComparison } from './compare.ts';
 
 export function explainNoEffect(comparison: RunComparison): string {
   const { change, original } = comparison;
-  if ('broken' in change.part) return 'The rule only matters for an ordering of events that didn’t come up here.';
-  if (change.part.loss !== undefined) return explainNoEffectOfLoss(comparison);
-  if (change.part.latency !== undefined) {
+  if ('broken' in change.settingsOverride)
+    return 'The rule only matters for an ordering of events that didn’t come up here.';
+  if (change.settingsOverride.loss !== undefined) return explainNoEffectOfLoss(comparison);
+  if (change.settingsOverride.latency !== undefined) {
     return 'A slower network only delays messages, and here that didn’t change how the run ends.';
   }
   const effects = listChangedSettings(comparison).flatMap((setting) => original.setUp.guide.effects?.[setting] ?? []);
   return effects.join(' ') || 'Nothing on the timelines depended on this setting.';
 }
 
-function explainNoEffectOfLoss({ change, own, changed, parting }: RunComparison): string {
-  const [{ losses }, runName] = change.part.loss === 0 ? [own, 'Your run'] : [changed, 'The changed run'];
+function explainNoEffectOfLoss({ change, own, changed, divergence }: RunComparison): string {
+  const [{ losses }, runName] = change.settingsOverride.loss === 0 ? [own, 'Your run'] : [changed, 'The changed run'];
   if (losses === 0) return `${runName} doesn’t happen to lose any messages.`;
   const [lostMessages, pronoun] = losses === 1 ? ['one message', 'it'] : [`${losses} messages`, 'them'];
-  if (parting !== null) return `${runName} loses ${lostMessages}, but the protocol makes up for ${pronoun}.`;
+  if (divergence !== null) return `${runName} loses ${lostMessages}, but the protocol makes up for ${pronoun}.`;
   return `${runName} loses ${lostMessages}, but nothing on the timelines depended on ${pronoun}.`;
 }
 
 function listChangedSettings({ change, original, setUp }: RunComparison): readonly string[] {
-  if (change.part.size !== undefined) return ['size'];
+  if (change.settingsOverride.size !== undefined) return ['size'];
   const { entry } = setUp;
   const originalOptions = resolveProtocolOptions(entry, original.setUp.settings);
   const changedOptions = resolveProtocolOptions(entry, setUp.settings);

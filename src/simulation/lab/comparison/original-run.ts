@@ -19,7 +19,7 @@ export interface OriginalRun {
   /** The point that the learner had reached. */
   readonly location: RunLocation;
   /** The path that leads to `location`. */
-  readonly past: RunPath;
+  readonly path: RunPath;
   readonly manualMoves: readonly ManualMove[];
   /** Both scheduled and manual faults, in chronological order. */
   readonly faults: readonly TimestampedMove[];
@@ -34,8 +34,8 @@ const MESSAGE_DELAYS_AFTER_LAST_FAULT = 150;
 
 export function captureOriginalRun(started: StartedRun): OriginalRun {
   const { setUp, run } = started;
-  const past = run.currentPath();
-  const manualMoves = resolveManualMoves(setUp, past);
+  const path = run.currentPath();
+  const manualMoves = resolveManualMoves(setUp, path);
   const manualFaults = manualMoves.flatMap((manualMove) =>
     'move' in manualMove && isFaultMove(manualMove.move) ? [manualMove] : [],
   );
@@ -46,7 +46,7 @@ export function captureOriginalRun(started: StartedRun): OriginalRun {
     Math.floor(run.now()),
     Math.ceil(lastEventTime + MESSAGE_DELAYS_AFTER_LAST_FAULT * Math.max(1, (minLatency + maxLatency) / 2)),
   );
-  return { setUp, location: getRunLocation(started, null), past, manualMoves, faults, until };
+  return { setUp, location: getRunLocation(started, null), path, manualMoves, faults, until };
 }
 
 /** A path only stores the learner's moves as indexes, so it has to be replayed to find out what they were. */

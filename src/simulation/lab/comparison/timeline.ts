@@ -68,7 +68,7 @@ export function recordLabTimeline(labConfig: LabConfig, path: RunPath, until: nu
   const stepsByMoveCount = [0];
   let previousWorld = start;
   let losses = 0;
-  const recordMove = ({ at, world, event, move, past: { steps } }: RunHistoryEntry): void => {
+  const recordMove = ({ at, world, event, move, path: { steps } }: RunHistoryEntry): void => {
     // One fault can take several moves at the same time, such as cutting all of a node's links.
     const isSameFault = isFaultMove(move) && faults.at(-1)?.at === at;
     for (const { getState, stretches } of lanes) {

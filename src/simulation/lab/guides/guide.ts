@@ -59,7 +59,7 @@ export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
   /**
    * Returns a node's term (which decides its colour), the text shown below it, and what it knows about its followers.
    */
-  readonly standing?: (world: World<P>, self: NodeId, summary: NodeSummary) => LeadershipStatus | null;
+  readonly getLeadershipStatus?: (world: World<P>, self: NodeId, summary: NodeSummary) => LeadershipStatus | null;
   /** Extra metrics for comparing two runs, by name. */
   readonly measures?: Readonly<Record<string, (world: World<P>) => number>>;
 }
@@ -67,7 +67,7 @@ export interface LabGuide<P extends AnyProtocol = AnyProtocol> {
 export interface LeadershipStatus {
   readonly term: number;
   /** The node's progress towards becoming leader, such as "2/3 votes". */
-  readonly news: string | null;
+  readonly electionProgress: string | null;
   /** Only set for a leader: the highest log index known to match on each follower, and the next entry to send it. */
   readonly followers?: readonly { readonly node: NodeId; readonly match: number; readonly next: number }[];
 }
@@ -121,7 +121,7 @@ export const getLeadershipStatus = (
   { guide, config }: { readonly guide: LabGuide; readonly config: RunConfig<AnyProtocol> },
   world: World<AnyProtocol>,
   self: NodeId,
-): LeadershipStatus | null => guide.standing?.(world, self, getNodeSummary(config, world, self)) ?? null;
+): LeadershipStatus | null => guide.getLeadershipStatus?.(world, self, getNodeSummary(config, world, self)) ?? null;
 
 export const findFactValue = ({ facts }: NodeSummary, column: FactColumn): string | undefined =>
   facts?.find((fact) => fact.column === column)?.value;

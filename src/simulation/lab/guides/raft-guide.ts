@@ -34,20 +34,20 @@ export const raftGuide: LabGuide<Raft> = {
   },
   // A heartbeat gets the same response as an entry even though nothing is stored, so "stored" would be misleading.
   messageLabels: { stored: 'ok' },
-  standing: ({ nodes }, self, { tally }) => {
+  getLeadershipStatus: ({ nodes }, self, { tally }) => {
     const node = nodes[self];
     if (node === undefined || node.volatile?.role === 'client') return null;
     const { durable, volatile } = node;
     const term = durable.currentTerm;
-    if (tally) return { term, news: `${tally.votes}/${tally.needed} votes` };
-    if (volatile?.role === 'pre-candidate') return { term, news: 'asking' };
-    if (volatile?.role !== 'leader') return { term, news: null };
+    if (tally) return { term, electionProgress: `${tally.votes}/${tally.needed} votes` };
+    if (volatile?.role === 'pre-candidate') return { term, electionProgress: 'asking' };
+    if (volatile?.role !== 'leader') return { term, electionProgress: null };
     const serverProgress = volatile.matchIndex.map((match, peer) => ({
       node: peer,
       match,
       next: volatile.nextIndex[peer] ?? 0,
     }));
-    return { term, news: null, followers: serverProgress.toSpliced(self, 1) };
+    return { term, electionProgress: null, followers: serverProgress.toSpliced(self, 1) };
   },
   measures: { 'Highest term': ({ nodes }) => Math.max(...nodes.map(({ durable }) => durable.currentTerm)) },
 };

@@ -34,9 +34,9 @@ export function narrateFault(
   const effectSentence = settings.broken ? null : entry.cause?.(after, resolveClusterSize(entry, settings));
   const describeFault = (): string => {
     if (kind === 'cut' || kind === 'heal') return describeLinkFault({ names, order }, moves, before, after);
-    const { verbs, meanings } = nodeFaultPhrases[kind];
+    const { verbs, consequences } = nodeFaultPhrases[kind];
     const pluralFormIndex = nodeNames.length === 1 ? 0 : 1;
-    return `${formatList(nodeNames)} ${verbs[pluralFormIndex]}${effectSentence ? '' : meanings[pluralFormIndex]}`;
+    return `${formatList(nodeNames)} ${verbs[pluralFormIndex]}${effectSentence ? '' : consequences[pluralFormIndex]}`;
   };
   return {
     kind: kind === 'crash' || kind === 'pause' || kind === 'cut' ? 'fault' : 'repair',

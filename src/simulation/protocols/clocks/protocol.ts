@@ -78,7 +78,7 @@ export function clocks({
         : nextTimestamp(kind, currentStamp, self, clock);
     const stampedEvent: StampedEvent = { name, stamp, past: nextTimestamp('vector', past, self, clock) };
     return {
-      happened: stampedEvent,
+      stampedEvent,
       durable: { stamp: isSaved ? stamp : durable.stamp, events: [...durable.events, stampedEvent] },
       volatile: { stamp },
     };
@@ -92,17 +92,17 @@ export function clocks({
       const past = durable.events.at(-1)?.past ?? initialTimestamp('vector', size);
       if (event.kind === 'request') {
         const { name, to } = event.request;
-        const { happened, ...states } = stampEvent(name, durable, stamp, past, self, clock);
-        const response = respond(event.operation, happened.stamp);
+        const { stampedEvent, ...states } = stampEvent(name, durable, stamp, past, self, clock);
+        const response = respond(event.operation, stampedEvent.stamp);
         return {
           ...states,
-          effects: to === null ? [response] : [send(to, { kind: 'note', ...happened }), response],
+          effects: to === null ? [response] : [send(to, { kind: 'note', ...stampedEvent }), response],
         };
       }
       assert(event.kind === 'message', 'clocks set no timers');
       const { message } = event;
       const mergedStamp = catchesUp ? mergeTimestamps(kind, stamp, message.stamp) : stamp;
-      const { happened: _, ...states } = stampEvent(
+      const { stampedEvent: _, ...states } = stampEvent(
         `got ${message.name}`,
         durable,
         mergedStamp,

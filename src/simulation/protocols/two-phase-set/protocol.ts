@@ -37,7 +37,7 @@ export function twoPhaseSet(broken?: TwoPhaseSetBrokenRule): StateBasedCrdt<TwoP
       removed: sortedUnion(a.removed, b.removed),
     }),
     value: ({ added, removed }) => added.filter((element) => !removed.includes(element)),
-    remark: ({ removed: [firstRemoved] }) => firstRemoved && `${firstRemoved} gone`,
+    emptySetLabel: ({ removed: [firstRemoved] }) => firstRemoved && `${firstRemoved} gone`,
     updateText: ({ kind, element }) => `${kind} ${element}`,
     updateSentence: describeSetUpdate,
     parts: ({ added, removed }) => ({

@@ -26,8 +26,8 @@ interface Watch {
 
 /** The state after a deletion, and the watches that the deletion fired. */
 interface DeletionResult {
-  readonly left: ZooKeeperDurable;
-  readonly fired: readonly Watch[];
+  readonly nextDurable: ZooKeeperDurable;
+  readonly firedWatches: readonly Watch[];
 }
 
 export const findLockNode = ({ locks }: ZooKeeperDurable, client: NodeId): LockNode | undefined =>
@@ -48,12 +48,12 @@ export const setWatch = (durable: ZooKeeperDurable, watch: Watch): ZooKeeperDura
 export function deleteLockNodes(durable: ZooKeeperDurable, shouldDelete: (lock: LockNode) => boolean): DeletionResult {
   const deletedSequences = durable.locks.filter(shouldDelete).map(({ sequence }) => sequence);
   return {
-    left: {
+    nextDurable: {
       ...durable,
       locks: durable.locks.filter(({ sequence }) => !deletedSequences.includes(sequence)),
       watches: durable.watches.filter(({ watched }) => !deletedSequences.includes(watched)),
     },
-    fired: durable.watches.filter(({ watched }) => deletedSequences.includes(watched)),
+    firedWatches: durable.watches.filter(({ watched }) => deletedSequences.includes(watched)),
   };
 }
 

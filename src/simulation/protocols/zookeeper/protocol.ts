@@ -125,7 +125,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
       }
       case 'delete': {
         const { sequence } = message;
-        const { left: nextDurable, fired: firedWatches } = deleteLockNodes(
+        const { nextDurable, firedWatches } = deleteLockNodes(
           durable,
           (lock) => lock.owner === from && lock.sequence === sequence,
         );
@@ -185,7 +185,7 @@ export function zooKeeperLock({ broken, holder = zooKeeperNode }: ZooKeeperOptio
     if (timer === 'retry') return { durable, volatile, effects: asking ? ask(asking) : [] };
     // ZooKeeper hasn't heard from the client for too long, so it expires the session and deletes the client's lock
     // node.
-    const { left: nextDurable, fired: firedWatches } = expireSession(durable, parseSessionTimer(timer));
+    const { nextDurable, firedWatches } = expireSession(durable, parseSessionTimer(timer));
     return { durable: nextDurable, volatile, effects: firedWatches.map(notifyWatcher) };
   };
 

@@ -14,7 +14,7 @@ import type { GuideStep } from './script.ts';
 
 export interface MistakeMatch {
   /** The mistake as it's defined in the guide. */
-  readonly written: GuideMistake;
+  readonly definition: GuideMistake;
   readonly values: PhraseValues;
 }
 
@@ -33,7 +33,7 @@ export function findMistakeAfterMove(
     const moveValues = mistake.after ? mistake.after.map((phrase) => matchPhrase(sentence, phrase)).find(Boolean) : {};
     const valuesBefore = moveValues && matchBefore(mistake.before ?? {}, moveValues);
     const values = valuesBefore && matchAfter(mistake, valuesBefore);
-    if (values) return isIdleMessageMove(roundInPlay, before, move) ? undefined : { written: mistake, values };
+    if (values) return isIdleMessageMove(roundInPlay, before, move) ? undefined : { definition: mistake, values };
   }
   return undefined;
 }

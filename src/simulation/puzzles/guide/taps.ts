@@ -28,7 +28,7 @@ export interface Tap {
 
 export interface TapMistake {
   /** The mistake as it's defined in the guide. */
-  readonly written: GuideMistake;
+  readonly definition: GuideMistake;
   readonly why: string;
   /** Extra moves that make the failure visible. They're only displayed, and never become part of the attempt. */
   readonly playsOut: MovePath;
@@ -73,11 +73,11 @@ export function resolveTap(
     const { steps: playOutSteps, values } = runGuideScript(
       roundInPlay,
       finalState,
-      match.written.playsOut ?? [],
+      match.definition.playsOut ?? [],
       match.values,
     );
-    const why = fillPhrase(match.written.why, values);
-    return { ...tap, mistake: { written: match.written, why, playsOut: playOutSteps.map(({ index }) => index) } };
+    const why = fillPhrase(match.definition.why, values);
+    return { ...tap, mistake: { definition: match.definition, why, playsOut: playOutSteps.map(({ index }) => index) } };
   }
   return tap;
 }

@@ -41,7 +41,7 @@ export function renderCardHtml(
   const frontSegments = resolveConditionals(front, isFilled).filter(hasText);
   const backSegments = resolveConditionals(back, isFilled).filter(hasText);
   const layout = getCardLayout(frontSegments, backSegments, design);
-  const renderSide = ({ pieces: segments, styling }: SideLayout, isFront: boolean): SideHtml => ({
+  const renderSide = ({ segments, styling }: SideLayout, isFront: boolean): SideHtml => ({
     html: segments
       .map((segment) => (typeof segment === 'string' ? segment : renderField(segment, fieldValues, isFront)))
       .join(''),
@@ -51,7 +51,7 @@ export function renderCardHtml(
   const hasScript = (segment: TemplateSegment): boolean => typeof segment === 'string' && /<script\b/i.test(segment);
   return {
     ...sides,
-    fields: [...layout.front.pieces, ...layout.back.pieces].flatMap((segment) =>
+    fields: [...layout.front.segments, ...layout.back.segments].flatMap((segment) =>
       typeof segment === 'string' ? [] : segment.field,
     ),
     hasScript: [...frontSegments, ...backSegments, sides.front.html, sides.back.html].some(hasScript),

@@ -7,7 +7,7 @@ import { type TemplateLeaf, serialiseTemplateParts, parseTemplateParts } from '.
 import { isClozeReplacement, type TemplateSegment } from './template.ts';
 
 export interface SideLayout {
-  readonly pieces: readonly TemplateSegment[];
+  readonly segments: readonly TemplateSegment[];
   readonly styling: StyleContext;
 }
 
@@ -98,10 +98,10 @@ function computeLayout(
   }
   return {
     front: {
-      pieces: serialiseTemplateParts(front.parts, new Map(questionLeaves.map((leaf) => [leaf, leaf.pieces]))),
+      segments: serialiseTemplateParts(front.parts, new Map(questionLeaves.map((leaf) => [leaf, leaf.pieces]))),
       styling: front.styling,
     },
-    back: { pieces: [...serialiseTemplateParts(back.parts, answerLeaves), ...extras], styling: back.styling },
+    back: { segments: [...serialiseTemplateParts(back.parts, answerLeaves), ...extras], styling: back.styling },
   };
 }
 

@@ -33,7 +33,7 @@ interface ParsedNoteText extends Omit<NoteText, 'front' | 'back'> {
   readonly front: ParsedSide;
   readonly back: ParsedSide;
   /** The question split at its collapsed sections, or `null` if it has none. */
-  readonly folds: CollapsibleQuestion | null;
+  readonly collapsibleQuestion: CollapsibleQuestion | null;
   readonly backHtml: string;
   /** The question as it would appear in an Anki text export. It's used to recognise cards imported from one. */
   readonly exported: string;
@@ -62,7 +62,9 @@ export async function readNoteCards(
     // Each card text gets its own row object, because later steps tell rows apart by object identity.
     const cardRow = { ...row };
     const cardText = buildCardText(text, note, noteType, context);
-    const expandedText = text.folds ? buildCardText({ ...text, folds: null }, note, noteType, context) : cardText;
+    const expandedText = text.collapsibleQuestion
+      ? buildCardText({ ...text, collapsibleQuestion: null }, note, noteType, context)
+      : cardText;
     const skipReason = findSkipReason(text, cardText, noteType);
     const card = {
       identity: text.identity,
@@ -72,7 +74,7 @@ export async function readNoteCards(
       ...(text.cards.get('front')?.ord === 1 && { backOf: note.guid }),
       ...(cardText.isReversed && { backIdentity: `${note.guid}\n1` }),
       text: cardText,
-      ...(text.folds && { formerText: expandedText }),
+      ...(text.collapsibleQuestion && { formerText: expandedText }),
       schedules: convertSchedules(text, cardText, context),
     };
     if (skipReason === 'noAnswer') warnings.push({ row: cardRow, kind: skipReason, card });
@@ -82,7 +84,9 @@ export async function readNoteCards(
     }
     if (skipReason !== null) continue;
     cards.push({ ...card, row: cardRow });
-    warnings.push(...buildCollapsibleWarnings(cardRow, text.folds, text.backHtml, expandedText, cardText));
+    warnings.push(
+      ...buildCollapsibleWarnings(cardRow, text.collapsibleQuestion, text.backHtml, expandedText, cardText),
+    );
   }
   const [firstCard] = cards;
   if (firstCard) {
@@ -140,7 +144,10 @@ const isOcclusion = ({ fields }: PackageNote, noteType: NoteType): boolean =>
 
 /** Returns the names of the fields whose content doesn't appear on any of the note's cards. */
 function findUnshownFields(note: PackageNote, noteType: NoteType, texts: readonly ParsedNoteText[]): readonly string[] {
-  const usedFields = new Set([...texts.flatMap(({ fields }) => fields), ...parseNoteType(noteType).switches]);
+  const usedFields = new Set([
+    ...texts.flatMap(({ fields }) => fields),
+    ...parseNoteType(noteType).conditionOnlyFields,
+  ]);
   let visibleText: string | undefined;
   return note.fields.flatMap((field, index) => {
     const name = noteType.fields[index] ?? `number ${index + 1}`;
@@ -164,7 +171,9 @@ async function parseNoteText(
     fields: html.fields,
     front: await parseSide(html.front),
     back: await parseSide(html.back),
-    folds: await readCollapsibleQuestion(html.front.html, (fragment) => parseSide({ ...html.front, html: fragment })),
+    collapsibleQuestion: await readCollapsibleQuestion(html.front.html, (fragment) =>
+      parseSide({ ...html.front, html: fragment }),
+    ),
     backHtml: html.back.html,
     exported: parseField(html.front.html, true).unescaped,
   });
@@ -191,7 +200,7 @@ function mergeMirroredTemplates(texts: readonly ParsedNoteText[]): readonly Pars
 }
 
 function buildCardText(
-  { front, back, folds, cards, onlyGaps }: ParsedNoteText,
+  { front, back, collapsibleQuestion, cards, onlyGaps }: ParsedNoteText,
   note: PackageNote,
   noteType: NoteType,
   { collection }: NoteReadContext,
@@ -202,7 +211,7 @@ function buildCardText(
     prompt: sides.texts[0]?.text ?? '',
     answer: sides.texts[1]?.unescaped ?? '',
   };
-  const { markup, prompt, answer } = moveCollapsedToAnswer(expandedSides, folds);
+  const { markup, prompt, answer } = moveCollapsedToAnswer(expandedSides, collapsibleQuestion);
   const deckTags = Array.from(cards.values(), ({ deck }) => deckNameToTag(collection.deckNames.get(deck) ?? ''));
   const tags = new Set([...(note.tags.match(/[^\s,]+/g) ?? []), ...deckTags.filter(Boolean)]);
   return {

@@ -31,7 +31,7 @@ interface ParsedNoteType extends Omit<NoteTypeDesign, 'number'> {
   /** The front and back of each template. */
   readonly templates: readonly (readonly [ParsedTemplate, ParsedTemplate])[];
   /** Fields that are only used in conditions and never shown, such as "Add Reverse". */
-  readonly switches: ReadonlySet<string>;
+  readonly conditionOnlyFields: ReadonlySet<string>;
 }
 
 const noteTypeCache = new WeakMap<NoteType, ParsedNoteType>();
@@ -43,7 +43,7 @@ export function parseNoteType(noteType: NoteType): ParsedNoteType {
   const sources = [noteType.css, ...noteType.templates.flatMap(({ front, back }) => [front, back])];
   const parsed = {
     templates,
-    switches: new Set(noteType.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
+    conditionOnlyFields: new Set(noteType.fields.filter((name) => isConditionOnlyField(templates.flat(), name))),
     sheet: parseCardStylesheet(noteType.css),
     canRevealHidden: sources.some((text) =>
       /<script|\son[a-z]{4,12}=|:(?:hover|checked|target|focus|active)/i.test(text),

@@ -18,13 +18,13 @@ export class BlockCollector {
   readonly openMarks: UnclosedMark[] = [];
   private readonly lines: readonly string[];
   /** The index of the first line that hasn't been processed yet. */
-  private next: number;
+  private nextLineIndex: number;
   /** The number of blank lines since the last block. */
-  private emptyLines = 0;
+  private pendingBlankLines = 0;
 
   constructor(lines: readonly string[], firstLine: number) {
     this.lines = lines;
-    this.next = firstLine;
+    this.nextLineIndex = firstLine;
   }
 
   /**
@@ -36,17 +36,17 @@ export class BlockCollector {
       const items = leaf.items.map((item) => item + offset);
       this.addLinesUpTo(leaf.from + offset);
       this.addLeaf({ ...leaf, from: leaf.from + offset, to: leaf.to + offset, items });
-      this.next = leaf.to + offset;
+      this.nextLineIndex = leaf.to + offset;
     }
     this.addLinesUpTo(end);
   }
 
   /** Adds the lines that the tree has no leaf for: blank lines, empty list items and a table's delimiter row. */
   private addLinesUpTo(end: number): void {
-    for (; this.next < end; this.next++) {
-      const source = this.lineAt(this.next);
-      if (source === '') this.emptyLines++;
-      else this.add(this.next, undefined, { words: /[\p{L}\p{N}]/u.test(source) ? source.trim() : '' });
+    for (; this.nextLineIndex < end; this.nextLineIndex++) {
+      const source = this.getLine(this.nextLineIndex);
+      if (source === '') this.pendingBlankLines++;
+      else this.add(this.nextLineIndex, undefined, { words: /[\p{L}\p{N}]/u.test(source) ? source.trim() : '' });
     }
   }
 
@@ -63,7 +63,7 @@ export class BlockCollector {
       this.add(from + 1, leaf, { kind: 'code', source: this.lines.slice(from + 1, to).join('\n') });
     } else {
       // The parser continues a table until a blank line, but a deck may put its next label directly below the last row.
-      const words = this.lineAt(from).replace(/^[\s>]+/, '');
+      const words = this.getLine(from).replace(/^[\s>]+/, '');
       const cells = leaf.cells.map((cell) => extractComments(cell).text.trim());
       this.addText(leaf, words, words.includes('|') ? { kind, cells } : {});
     }
@@ -72,7 +72,7 @@ export class BlockCollector {
   private addCode(leaf: MarkdownLeaf): void {
     const source = this.lines.slice(leaf.from, leaf.to).join('\n');
     if (leaf.isOpen) this.addOpenMark(leaf.from, '```');
-    const label = LABEL_BEFORE_FENCE.exec(this.lineAt(leaf.from))?.[0] ?? '';
+    const label = LABEL_BEFORE_FENCE.exec(this.getLine(leaf.from))?.[0] ?? '';
     if (label !== '') this.add(leaf.from, leaf, { source: label.trim(), words: label.trim() });
     this.add(leaf.from, leaf, { kind: 'code', source: source.slice(label.length) });
   }
@@ -80,7 +80,7 @@ export class BlockCollector {
   /** Text with `===` or `---` below it is either a setext heading or ordinary text followed by a divider. */
   private addUnderlined(leaf: MarkdownLeaf): void {
     const { content, level, to } = leaf;
-    const startsParagraph = this.emptyLines > 0 || this.blocks.at(-1)?.kind !== 'text';
+    const startsParagraph = this.pendingBlankLines > 0 || this.blocks.at(-1)?.kind !== 'text';
     if (startsParagraph && isUnderlinedHeading(leaf, this.blocks.at(-1))) {
       this.addText(leaf, content, { ...getHeadingFields(leaf), source: `${'#'.repeat(level)} ${content}` });
       return;
@@ -97,7 +97,7 @@ export class BlockCollector {
       const index = leaf.from + lineOffset;
       const originalLine = originalLines[lineOffset]?.trim() ?? '';
       const words = line.trim();
-      const source = (overrides.source ?? this.lineAt(index)).replace(originalLine, () => words).trimEnd();
+      const source = (overrides.source ?? this.getLine(index)).replace(originalLine, () => words).trimEnd();
       // Obsidian may store a schedule in a callout of its own.
       const isEmpty = (words === '' && originalLine !== '') || words.startsWith('[!sr');
       if (!isEmpty) this.add(index, leaf, { ...overrides, words, source });
@@ -109,10 +109,10 @@ export class BlockCollector {
 
   private add(index: number, leaf: MarkdownLeaf | undefined, overrides: Partial<MarkdownBlock>): void {
     const { items = [], isQuoted = false, from = index } = leaf ?? {};
-    const line = this.lineAt(index);
+    const line = this.getLine(index);
     // The parser keeps an unindented line in the list item above it, but the author means it to be outside the item.
     const enclosingItems =
-      index === from ? items : items.filter((item) => measureIndent(this.lineAt(item)) < measureIndent(line));
+      index === from ? items : items.filter((item) => measureIndent(this.getLine(item)) < measureIndent(line));
     // The parser also won't start a list in the middle of a paragraph unless the first number is 1.
     const listNumber = index === from ? undefined : /^\d{1,3}[.)] +/.exec(overrides.words ?? '')?.[0];
     const marker = items.at(-1) === index || listNumber ? (/[-*+]|\d+[.)]/.exec(line)?.[0] ?? '') : '';
@@ -125,13 +125,13 @@ export class BlockCollector {
       depth: enclosingItems.length + Number(listNumber !== undefined),
       marker,
       isQuoted: isQuoted && line.includes('>'),
-      emptyLinesAbove: this.emptyLines,
+      emptyLinesAbove: this.pendingBlankLines,
       cells: NO_CELLS,
       ...overrides,
       words,
       maskedText: maskCodeAndFormulas(words),
     });
-    this.emptyLines = 0;
+    this.pendingBlankLines = 0;
   }
 
   private addComment(comment: string): void {
@@ -142,10 +142,10 @@ export class BlockCollector {
   }
 
   private addOpenMark(index: number, mark: UnclosedMark['mark']): void {
-    this.openMarks.push({ number: index + 1, text: this.lineAt(index), mark });
+    this.openMarks.push({ number: index + 1, text: this.getLine(index), mark });
   }
 
-  private lineAt(index: number): string {
+  private getLine(index: number): string {
     return this.lines[index]?.trimEnd() ?? '';
   }
 }

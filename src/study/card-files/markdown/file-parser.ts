@@ -25,15 +25,15 @@ const getLineText = (state: StateBlock, line: number): string =>
 
 /**
  * Caches the last search for `-->`, so that many unclosed comments don't each scan the whole text. `from` is where the
- * search started, and `at` is its result, or -1.
+ * search started, and `offset` is its result, or -1.
  */
-const commentEndCache = new WeakMap<StateBlock, { readonly from: number; readonly at: number }>();
+const commentEndCache = new WeakMap<StateBlock, { readonly from: number; readonly offset: number }>();
 
 function findCommentEnd(state: StateBlock, from: number): number {
   const cached = commentEndCache.get(state);
-  if (cached && from >= cached.from && (cached.at < 0 || from <= cached.at)) return cached.at;
+  if (cached && from >= cached.from && (cached.offset < 0 || from <= cached.offset)) return cached.offset;
   const offset = state.src.indexOf('-->', from);
-  commentEndCache.set(state, { from, at: offset });
+  commentEndCache.set(state, { from, offset });
   return offset;
 }
 

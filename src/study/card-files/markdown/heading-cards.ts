@@ -57,10 +57,14 @@ function guessQuestionLevel(blocks: readonly MarkdownBlock[]): number {
   const levels = [1, 2, 3, 4, 5, 6].map((level) => {
     const titles = headings.filter((heading) => heading.level === level).map(({ words }) => words);
     const questionCount = titles.filter(isMarkdownQuestion).length;
-    return { level, different: new Set(titles).size, asking: questionCount >= titles.length / 2 ? questionCount : 0 };
+    return {
+      level,
+      distinctCount: new Set(titles).size,
+      questionCount: questionCount >= titles.length / 2 ? questionCount : 0,
+    };
   });
-  const best = levels.toSorted((a, b) => b.asking - a.asking || b.different - a.different)[0];
+  const best = levels.toSorted((a, b) => b.questionCount - a.questionCount || b.distinctCount - a.distinctCount)[0];
   // The file's title isn't a card, so if it's tied with a single heading below it, use the deepest level.
-  const isTitle = best?.asking === 0 && best.different === 1;
-  return (isTitle ? levels.findLast(({ different: distinctCount }) => distinctCount > 0) : best)?.level ?? 0;
+  const isTitle = best?.questionCount === 0 && best.distinctCount === 1;
+  return (isTitle ? levels.findLast(({ distinctCount }) => distinctCount > 0) : best)?.level ?? 0;
 }

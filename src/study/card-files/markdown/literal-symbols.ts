@@ -12,7 +12,7 @@ export const maskText = ({ length }: string): string => '\0'.repeat(length);
 
 /** `maskedText` is `text` with the ranges that must not be escaped masked out. */
 export function escapeLiteralSymbols(text: string, maskedText: string): string {
-  const { bare: prose, dollars: dollarOffsets } = maskCodeAndFormulas(maskedText);
+  const { prose, dollarOffsets } = maskCodeAndFormulas(maskedText);
   const literalBackslashes = findLiteralBackslashes(prose);
   const withoutEscapes = prose.replaceAll(/\\[!-~]/g, (pair, offset: number) =>
     literalBackslashes.has(offset) ? pair : maskText(pair),
@@ -42,7 +42,7 @@ const TOKEN_PATTERN = new RegExp(
  * Returns the text with its code, URLs and formulas masked. If any dollar sign would start a formula by mistake, also
  * returns the offsets of all the literal ones, because escaping just that one would let the others pair up.
  */
-function maskCodeAndFormulas(text: string): { readonly bare: string; readonly dollars: readonly number[] } {
+function maskCodeAndFormulas(text: string): { readonly prose: string; readonly dollarOffsets: readonly number[] } {
   const chunks: string[] = [];
   const dollarOffsets: number[] = [];
   const tokenPattern = new RegExp(TOKEN_PATTERN);
@@ -71,7 +71,7 @@ function maskCodeAndFormulas(text: string): { readonly bare: string; readonly do
     );
     copiedUpTo = tokenPattern.lastIndex;
   }
-  return { bare: chunks.join('') + text.slice(copiedUpTo), dollars: hasFalseFormula ? dollarOffsets : [] };
+  return { prose: chunks.join('') + text.slice(copiedUpTo), dollarOffsets: hasFalseFormula ? dollarOffsets : [] };
 }
 
 /** Shells and PostgreSQL use `$$` too, so the text between two of them may be prose and not a formula. */
@@ -111,7 +111,7 @@ function findLiteralBackslashes(prose: string): ReadonlySet<number> {
 }
 
 interface DelimiterRun {
-  readonly signs: string;
+  readonly delimiter: string;
   readonly index: number;
 }
 
@@ -123,7 +123,7 @@ function findLiteralEmphasis(prose: string): readonly number[] {
   const literalRuns: DelimiterRun[] = [];
   let openers = new Map<string, DelimiterRun>();
   for (const { 0: delimiter, index } of prose.matchAll(/\*+|_+|~~|\n[ \t]*(?=\n|[-*+] )/g)) {
-    const run = { signs: delimiter, index };
+    const run = { delimiter, index };
     const opener = openers.get(delimiter.charAt(0));
     const before = prose[index - 1] ?? ' ';
     const after = prose[index + delimiter.length] ?? ' ';
@@ -136,7 +136,7 @@ function findLiteralEmphasis(prose: string): readonly number[] {
       if (!isLiteral || literalRuns.at(-1) === opener) openers.delete(delimiter.charAt(0));
     } else if (isFlanking(delimiter, after, before)) openers.set(delimiter.charAt(0), run);
   }
-  return literalRuns.flatMap(({ signs: delimiter, index }) => Array.from(delimiter, (_, offset) => index + offset));
+  return literalRuns.flatMap(({ delimiter, index }) => Array.from(delimiter, (_, offset) => index + offset));
 }
 
 const isPunctuation = (character: string): boolean => /[\p{P}\p{S}\0]/u.test(character);
@@ -156,18 +156,18 @@ const DUNDER_NAME_PATTERN =
 
 /** Guesses whether the author meant this pair of delimiters as emphasis, and not as part of code or an expression. */
 function isEmphasis(prose: string, opener: DelimiterRun, closer: DelimiterRun): boolean {
-  const inside = prose.slice(opener.index + opener.signs.length, closer.index);
-  const end = closer.index + closer.signs.length;
+  const inside = prose.slice(opener.index + opener.delimiter.length, closer.index);
+  const end = closer.index + closer.delimiter.length;
   const before = prose.slice(Math.max(0, opener.index - 2), opener.index);
   const after = prose.slice(end, end + 2);
   const opensInWord = canEndExpression(before.at(-1));
   const closesInWord = isWordCharacter(after[0]);
-  if (opener.signs === '__' && /^\w+$/.test(inside)) {
+  if (opener.delimiter === '__' && /^\w+$/.test(inside)) {
     return !DUNDER_NAME_PATTERN.test(inside) && !/\w\.$/.test(before) && !/^(?:\(|\.\w)/.test(after);
   }
   // Vocabulary lists often make part of a word bold.
-  if (isOnlyLetters(inside) && opener.signs === '**' && closer.signs === '**') return true;
-  if (opener.signs.length > 1 && closer.signs.length > 1) {
+  if (isOnlyLetters(inside) && opener.delimiter === '**' && closer.delimiter === '**') return true;
+  if (opener.delimiter.length > 1 && closer.delimiter.length > 1) {
     return !(opensInWord && (closesInWord || after[0] === '(')) && !(before.endsWith('/') && inside.startsWith('/'));
   }
   if (opensInWord) return isOnlyLetters(inside) && !closesInWord;

@@ -52,7 +52,7 @@ export interface MarkdownCards extends FileCards {
 interface ScannedFile {
   readonly name: string;
   readonly file: MarkdownFile;
-  readonly drafts: readonly RawCard[];
+  readonly rawCards: readonly RawCard[];
   readonly isVault: boolean;
 }
 
@@ -86,7 +86,7 @@ export async function readMarkdownCards(
     for (const candidate of markdownStyles) {
       counts.set(candidate, (counts.get(candidate) ?? 0) + countResultingCards(cardsByStyle[candidate]));
     }
-    scannedFiles.push({ name, file, drafts: addTopicTags(rawCards, file.blocks), isVault: isFromVault(file, style) });
+    scannedFiles.push({ name, file, rawCards: addTopicTags(rawCards, file.blocks), isVault: isFromVault(file, style) });
   }
   // Any text has paragraphs, so that style is only offered if nothing else fits or the learner has already chosen it.
   if (guessed.size > 0 && options.style !== 'paragraphs') counts.delete('paragraphs');
@@ -147,7 +147,7 @@ async function convertFiles(
   const warnings: ImportWarning[] = [];
   const images: (readonly [SourceRow, string])[] = [];
   const items = new Map(files.flatMap(({ file }) => collectReferenceTargets(file.blocks)));
-  for (const [fileIndex, { name, file, drafts: rawCards, isVault }] of files.entries()) {
+  for (const [fileIndex, { name, file, rawCards, isVault }] of files.entries()) {
     for (const [cardIndex, rawCard] of rawCards.entries()) {
       await pause((1 + (fileIndex + cardIndex / rawCards.length) / files.length) / 2);
       const row = blocksToSourceRow(rawCard.blocks, name);
@@ -162,9 +162,7 @@ async function convertFiles(
     }
     for (const warning of buildFileWarnings(name, file, rawCards)) warnings.push(warning);
   }
-  const titles = files.flatMap(({ file, drafts: rawCards }) =>
-    rawCards.length > 0 ? findFileTitle(file, rawCards) : [],
-  );
+  const titles = files.flatMap(({ file, rawCards }) => (rawCards.length > 0 ? findFileTitle(file, rawCards) : []));
   return {
     cards,
     remarks: [...warnings, ...buildImageNameWarnings(images)],

@@ -73,11 +73,11 @@ export function findQuestionLines(blocks: readonly MarkdownBlock[]): ReadonlySet
     );
     const questionCount = answeredLines.filter(isQuestion).length;
     return {
-      own: lineSet,
-      answered: answeredLines.length,
-      asking: questionCount >= lines.length / 2 ? questionCount : 0,
+      lineSet,
+      answeredCount: answeredLines.length,
+      questionCount: questionCount >= lines.length / 2 ? questionCount : 0,
     };
   });
-  const [best] = candidates.toSorted((a, b) => b.asking - a.asking || b.answered - a.answered);
-  return best && best.answered >= best.own.size / 2 ? best.own : new Set();
+  const [best] = candidates.toSorted((a, b) => b.questionCount - a.questionCount || b.answeredCount - a.answeredCount);
+  return best && best.answeredCount >= best.lineSet.size / 2 ? best.lineSet : new Set();
 }

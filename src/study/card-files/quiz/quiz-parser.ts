@@ -18,7 +18,7 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
   const keyColumns = findAnswerKeyColumns(names);
   const listColumn = names.findIndex((name, index) => isOptionListName(name) && !keyColumns.includes(index));
   const optionColumns = names.flatMap((name, index) =>
-    parseOptionLabel(name) ? { label: parseOptionLabel(name), at: index } : [],
+    parseOptionLabel(name) ? { label: parseOptionLabel(name), index } : [],
   );
   if (listColumn < 0 && optionColumns.length < 2) return () => undefined;
   // Without an answer key, "answers" are all correct, and "options" next to a description are a command's options.
@@ -35,7 +35,7 @@ export function createQuizItemParser(names: readonly string[]): (values: readonl
     const options =
       listedOptions.length > 1
         ? listedOptions
-        : optionColumns.map(({ label, at: index }) => parseOption(values[index] ?? '', label));
+        : optionColumns.map(({ label, index }) => parseOption(values[index] ?? '', label));
     if (options.filter(({ text }) => text !== '').length < 2 || options.length > MAX_OPTIONS) return undefined;
     const keyColumn = keyColumns.find((index) => parseAnswerKey(values[index] ?? '', options).length > 0) ?? -1;
     if (keyColumn < 0 && needsKey && options.every(({ isCorrect }) => isCorrect === undefined)) return undefined;

@@ -66,7 +66,7 @@ export const keepOneWrite: DrillFamily<Banner> = {
           cells: toGridCells([
             `${write.second} s`,
             formatSkew(write),
-            ...(lastColumn ? [lastColumn.cellOf(write)] : []),
+            ...(lastColumn ? [lastColumn.formatCell(write)] : []),
           ]),
         })),
       },
@@ -146,8 +146,11 @@ const formatSkew = ({ skewSeconds }: Write): string =>
   skewSeconds === 0 ? 'exact' : `${Math.abs(skewSeconds)} s ${skewSeconds > 0 ? 'fast' : 'slow'}`;
 
 /** Returns the column that shows what a server knew before it wrote, if the question has one. */
-function getLastColumn({ rule, showsVersions }: Banner): { title: string; cellOf: (write: Write) => string } | null {
-  if (showsVersions) return { title: 'Had read', cellOf: ({ readVersion }) => `v${readVersion}` };
-  if (rule === 'hybrid') return { title: 'Had seen', cellOf: ({ received }) => received ?? 'neither' };
+function getLastColumn({
+  rule,
+  showsVersions,
+}: Banner): { title: string; formatCell: (write: Write) => string } | null {
+  if (showsVersions) return { title: 'Had read', formatCell: ({ readVersion }) => `v${readVersion}` };
+  if (rule === 'hybrid') return { title: 'Had seen', formatCell: ({ received }) => received ?? 'neither' };
   return null;
 }

@@ -20,10 +20,10 @@ interface Chat {
 }
 interface StampedEvent extends ChatEvent {
   /** The server's clock value before the event. */
-  readonly before: number;
+  readonly clockBefore: number;
   /** The timestamp of the incoming message, or 0 for other events. */
-  readonly heard: number;
-  readonly stamp: number;
+  readonly messageTimestamp: number;
+  readonly timestamp: number;
 }
 
 const ASKED_EVENT_COUNT = 4;
@@ -41,7 +41,9 @@ export const orderByLamport: DrillFamily<Chat> = {
 
   ask(chat) {
     const events = assignTimestamps(chat);
-    const askedEvents = events.filter((_, index) => chat.asked.includes(index)).toSorted((a, b) => a.stamp - b.stamp);
+    const askedEvents = events
+      .filter((_, index) => chat.asked.includes(index))
+      .toSorted((a, b) => a.timestamp - b.timestamp);
     return {
       kind: 'ordering',
       text: 'Each server has a Lamport clock.',
@@ -50,10 +52,10 @@ export const orderByLamport: DrillFamily<Chat> = {
       steps: askedEvents.map((event) => ({
         id: `${event.verb}-${event.name}`,
         text: `${serverName(event.server)} ${formatAction(event)}`,
-        why: `${serverName(event.server)} adds one to ${event.heard > 0 ? `the larger of its own counter (${event.before}) and the message’s timestamp (${event.heard})` : `its counter (${event.before})`}, which gives ${event.stamp}.`,
+        why: `${serverName(event.server)} adds one to ${event.messageTimestamp > 0 ? `the larger of its own counter (${event.clockBefore}) and the message’s timestamp (${event.messageTimestamp})` : `its counter (${event.clockBefore})`}, which gives ${event.timestamp}.`,
       })),
       solution: {
-        text: `These events get the timestamps ${formatList(askedEvents.map(({ stamp }) => stamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
+        text: `These events get the timestamps ${formatList(askedEvents.map(({ timestamp }) => timestamp))}. Every cause comes before its effect, but concurrent events might have happened in a different order.`,
         picture: buildPicture(chat, true),
       },
     };
@@ -65,7 +67,7 @@ const formatAction = ({ verb, name }: ChatEvent) => `${verb} ${name}`;
 function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'sequence'> {
   const events = assignTimestamps(chat);
   const formatLabel = (event: StampedEvent): string =>
-    formatAction(event) + (shouldShowTimestamps ? ` at ${event.stamp}` : '');
+    formatAction(event) + (shouldShowTimestamps ? ` at ${event.timestamp}` : '');
   const describeHistory = (count: number, server: number): string =>
     `${serverName(server)} starts at ${count}, then ${formatList(events.filter((event) => event.server === server).map(formatLabel))}.`;
   return {
@@ -79,7 +81,7 @@ function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'seq
     events: events
       .filter(({ verb }) => verb !== 'gets')
       .map((event) => {
-        const { name, server, stamp } = event;
+        const { name, server, timestamp } = event;
         const arrival = events.find((candidate) => candidate.verb === 'gets' && candidate.name === name);
         if (!arrival) return { id: name, at: getLaneId(server), label: formatLabel(event) };
         const previous = events
@@ -88,7 +90,7 @@ function buildPicture(chat: Chat, shouldShowTimestamps: boolean): PictureOf<'seq
         return {
           from: getLaneId(server),
           to: getLaneId(arrival.server),
-          label: shouldShowTimestamps ? `${name} sent at ${stamp}, arrives at ${arrival.stamp}` : name,
+          label: shouldShowTimestamps ? `${name} sent at ${timestamp}, arrives at ${arrival.timestamp}` : name,
           ...(previous && { arrivesAfter: previous.name }),
         };
       }),
@@ -132,9 +134,16 @@ function drawChat(random: Random, level: DrillLevel): Chat {
 function assignTimestamps({ counts, events }: Chat): readonly StampedEvent[] {
   const stampedEvents: StampedEvent[] = [];
   for (const { server, verb, name } of events) {
-    const before = stampedEvents.findLast((event) => event.server === server)?.stamp ?? counts[server] ?? 0;
-    const heard = stampedEvents.find((event) => event.name === name)?.stamp ?? 0;
-    stampedEvents.push({ server, verb, name, before, heard, stamp: Math.max(before, heard) + 1 });
+    const clockBefore = stampedEvents.findLast((event) => event.server === server)?.timestamp ?? counts[server] ?? 0;
+    const messageTimestamp = stampedEvents.find((event) => event.name === name)?.timestamp ?? 0;
+    stampedEvents.push({
+      server,
+      verb,
+      name,
+      clockBefore,
+      messageTimestamp,
+      timestamp: Math.max(clockBefore, messageTimestamp) + 1,
+    });
   }
   return stampedEvents;
 }
@@ -148,15 +157,18 @@ function isWorthAsking(chat: Chat, level: DrillLevel): boolean {
   if (eventCounts.some((eventCount) => eventCount === 0 || eventCount > MAX_EVENTS_PER_SERVER)) return false;
   const askedEvents = assignTimestamps(chat).filter((_, index) => chat.asked.includes(index));
   return (
-    new Set(askedEvents.map(({ stamp }) => stamp)).size === ASKED_EVENT_COUNT &&
+    new Set(askedEvents.map(({ timestamp }) => timestamp)).size === ASKED_EVENT_COUNT &&
     // Two events must have timestamps that contradict their real order, so that the messages alone don't give the
     // answer.
-    askedEvents.some(({ stamp }, index) => stamp < (askedEvents[index - 1]?.stamp ?? 0)) &&
+    askedEvents.some(({ timestamp }, index) => timestamp < (askedEvents[index - 1]?.timestamp ?? 0)) &&
     // Simply putting the arrivals last mustn't give the answer either.
     askedEvents.some(
-      (arrival) => arrival.heard > 0 && askedEvents.some(({ heard, stamp }) => heard === 0 && stamp > arrival.stamp),
+      (arrival) =>
+        arrival.messageTimestamp > 0 &&
+        askedEvents.some(({ messageTimestamp, timestamp }) => messageTimestamp === 0 && timestamp > arrival.timestamp),
     ) &&
-    (level < 2 || askedEvents.some(({ before, heard }) => heard > before)) &&
-    (level < 3 || askedEvents.some(({ before, heard }) => heard > 0 && heard < before))
+    (level < 2 || askedEvents.some(({ clockBefore, messageTimestamp }) => messageTimestamp > clockBefore)) &&
+    (level < 3 ||
+      askedEvents.some(({ clockBefore, messageTimestamp }) => messageTimestamp > 0 && messageTimestamp < clockBefore))
   );
 }

@@ -33,7 +33,7 @@ export function CardFace({ card, isShown, takesFocus = false, position }: CardFa
   const answer = isShown && renderAnswer(card);
   const note = isShown && 'note' in card && card.note;
   // In a cloze card, the focus stays on the prompt, because that's where the answer appears.
-  const isAnswerFocused = answer && !('text' in card && buildCardSides(card, true).hasGap);
+  const isAnswerFocused = answer && !('text' in card && buildCardSides(card, true).hasCloze);
   const hasFigure = 'figureId' in card && card.figureId !== undefined;
   const screenReaderHint = isShown ? hasFigure && 'A diagram follows.' : position;
   const id = useId();

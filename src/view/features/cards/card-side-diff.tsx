@@ -9,7 +9,7 @@ const MAX_SPOKEN_HIGHLIGHTS = 5;
 
 /** Renders one version of a card's side, highlighting the words that aren't in the other version. */
 export function CardSideDiffView({ side, other }: { readonly side: SideVersion; readonly other: SideVersion }) {
-  const { shown: renderedRuns, typed: sourceRuns } = useMemo(
+  const { markdownRuns: renderedRuns, sourceRuns } = useMemo(
     () => diffCardSides(side, other),
     [side.text, side.markup, other.text, other.markup],
   );

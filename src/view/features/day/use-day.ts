@@ -20,7 +20,7 @@ function createDayModel(services: Services) {
   const load = createLatestLoader(async (isLatest) => {
     const track = await services.content.track().catch(nullIfUnavailable);
     const result = track && (await readToday(services, track.modules));
-    if (isLatest()) set({ day: result?.ok ? result.value.dayAt(services.clock.now()) : null });
+    if (isLatest()) set({ day: result?.ok ? result.value.getDayOverview(services.clock.now()) : null });
   });
   return { state, watch: () => loadAndWatch(services.progress, load) };
 }

@@ -41,7 +41,7 @@ const fieldLabels = {
 
 /** A dialog for one card, with its answer, its history, the paragraph that teaches it, and its actions. */
 export function CardDetails({ listed, collection, deckNames, onApply, onClose }: CardDetailsProps) {
-  const { card, isDeleted, fromImport } = listed;
+  const { card, isDeleted, importLabel } = listed;
   const { progress } = useServices();
   const row = collection.rows.get(card.id);
   const status = getCardStatus(card, row, collection.today);
@@ -70,7 +70,7 @@ export function CardDetails({ listed, collection, deckNames, onApply, onClose }:
           </p>
         ))}
         {isOwn && card.text.tags.length > 0 && <p class="quiet">Tags: {card.text.tags.join(', ')}</p>}
-        {fromImport && <p class="quiet">Imported from {fromImport}</p>}
+        {importLabel && <p class="quiet">Imported from {importLabel}</p>}
         <OutdatedWording card={card} row={row} />
         <ConflictResolver
           kind={isOwn ? 'ownCard' : 'wording'}

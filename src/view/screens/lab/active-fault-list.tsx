@@ -20,7 +20,7 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
   // answer, and the odd lost message plays no part in that.
   const isWhatIfActive = model.asked.value !== null;
   const faults = listActiveFaults(setUp, world, model.pastHere()).filter(
-    ({ ends }) => !isWhatIfActive || ends === undefined,
+    ({ networkFaults }) => !isWhatIfActive || networkFaults === undefined,
   );
   // The hint takes up the same space as the list, so that the cluster doesn't move when the first fault appears.
   if (faults.length === 0 && isWhatIfActive) return <div class={styles.hint} />;
@@ -44,7 +44,7 @@ export function ActiveFaultList({ model, progress: { setUp, run }, onRepaired }:
     <ul class={styles.wrong} aria-label="Active faults">
       {faults.map((fault) => (
         <li key={fault.repairLabel}>
-          <button type="button" data-chance={fault.ends !== undefined} onClick={() => repair(fault)}>
+          <button type="button" data-chance={fault.networkFaults !== undefined} onClick={() => repair(fault)}>
             <span>{typeof fault.text === 'string' ? fault.text : <PartitionLabel sides={fault.text} />}</span>
             <span class="hidden-text">: {fault.repairLabel}</span>
             <Icon name="cross" />

@@ -22,7 +22,7 @@ import { createLabPlayback } from './playback.ts';
 
 export type LabModel = ReturnType<typeof createLabModel>;
 
-type LearnerAction = Pick<ActiveFault, 'moves' | 'ends'>;
+type LearnerAction = Pick<ActiveFault, 'moves' | 'networkFaults'>;
 
 /** By this time, Raft has a leader and some log entries, so there's something to look at. */
 const introSettings: LabSettings = { ...initialLabSettings, time: 900 };
@@ -75,7 +75,7 @@ function chooseProtocol(state: LabState, protocol: string): void {
 function getPathToMoment({ progress, looked }: LabState): RunPath {
   const run = progress.peek()?.run;
   const index = looked.peek();
-  return (index === null ? run?.currentPath() : run?.history()[index]?.past) ?? emptyRunPath;
+  return (index === null ? run?.currentPath() : run?.history()[index]?.path) ?? emptyRunPath;
 }
 
 /** Returns the settings for a link to the moment being viewed. */
@@ -91,7 +91,7 @@ function getSettingsForMoment(state: LabState): LabSettings {
 }
 
 /** Makes the learner's moves, or repairs the network, at the moment being viewed. Any later moves are discarded. */
-function applyAction(state: LabState, { moves, ends = [] }: LearnerAction): void {
+function applyAction(state: LabState, { moves, networkFaults = [] }: LearnerAction): void {
   // Once the learner intervenes, the run has nothing to do with the what-if question any more.
   state.asked.value = null;
   state.isIntro.value = false;
@@ -101,7 +101,7 @@ function applyAction(state: LabState, { moves, ends = [] }: LearnerAction): void
   if (state.comparison.peek()?.original.setUp === progress.setUp) state.comparison.value = null;
   const run = state.looked.peek() === null ? progress.run : createLabRun(progress.setUp, getPathToMoment(state));
   for (const move of moves) run.makeMove(move);
-  for (const fault of ends) run.repairNetwork(fault);
+  for (const fault of networkFaults) run.repairNetwork(fault);
   state.looked.value = null;
   state.show({ setUp: progress.setUp, run });
 }
@@ -126,9 +126,9 @@ function watchComparedRun(
   const { original } = comparison;
   const setUp = side === 'own' ? original.setUp : comparison.setUp;
   // Play the learner's own run to its end and then seek back, so that their later moves aren't lost.
-  const { made: interventions, steps: stepsTaken } = side === 'own' ? original.past : emptyRunPath;
+  const { made: interventions, steps: stepsTaken } = side === 'own' ? original.path : emptyRunPath;
   let run = createLabRun(setUp, { made: interventions, steps: Math.max(steps, stepsTaken) });
-  const findMarkIndex = (): number => run.history().findLastIndex(({ past }) => past.steps <= steps);
+  const findMarkIndex = (): number => run.history().findLastIndex(({ path }) => path.steps <= steps);
   // If the mark is too old to be in the run's history, play the run only as far as the mark.
   if (findMarkIndex() < 0 && run.history().length < run.moveCount()) {
     run = createLabRun(setUp, { made: interventions.filter(({ after }) => after <= steps), steps });

@@ -41,7 +41,7 @@ export function buildUserTextIndex(notes: readonly LearnerNote[], list: CardList
   const texts = [
     ...notes.map(({ title, text, quote }) => normaliseForSearch([title, text, quote].join(' '))),
     ...deckDocuments.map(({ title }) => normaliseForSearch(title)),
-    ...cards.map(({ words }) => words),
+    ...cards.map(({ searchText }) => searchText),
     ...retiredWordings.map(({ prompt, answer }) => normaliseForSearch(`${prompt} ${answer}`)),
   ];
   return {
@@ -97,10 +97,10 @@ function findBestMatchingCards(list: CardList, terms: readonly WeightedTerm[]): 
     // Drop a final "i", because the stem of "retry" is "retri", which isn't a substring of the word.
     return { rarity, parts: topForms.map(([form]) => form.replace(/(..)i$/, '$1')) };
   });
-  const scoreCard = ({ words }: ListedCard): number =>
+  const scoreCard = ({ searchText }: ListedCard): number =>
     searchTerms.reduce(
       (total, { rarity, parts: substrings }) =>
-        total + (substrings.some((substring) => words.includes(substring)) ? rarity : 0),
+        total + (substrings.some((substring) => searchText.includes(substring)) ? rarity : 0),
       0,
     );
   return cards

@@ -21,7 +21,7 @@ export async function* renderUpcomingDays(
   const result = courseFiles && (await readToday(services, courseFiles[0].modules));
   if (!result?.ok) return;
   for (let daysAhead = 0; daysAhead < DAYS_TO_RENDER; daysAhead++) {
-    const day = result.value.dayAt({ ...now, at: now.at + daysAhead * DAY_MS });
+    const day = result.value.getDayOverview({ ...now, at: now.at + daysAhead * DAY_MS });
     // The notice about edit conflicts has a button, which wouldn't work until the app has started.
     if (!day || day.openChoices > 0) return;
     yield [

@@ -28,7 +28,7 @@ export function createTodayModel(services: Services, { modules }: TrackIndex) {
     if (isDisposed || !isLatest()) return;
     error.value = result.ok ? null : result.error;
     if (!result.ok) return;
-    const day = result.value.dayAt(clock.now());
+    const day = result.value.getDayOverview(clock.now());
     if (day?.collection) cacheForReview(day.collection);
     state.value = { answered: result.value.answered, day };
   });

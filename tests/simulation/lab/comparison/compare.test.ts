@@ -213,7 +213,7 @@ test('in a larger cluster, the fault still hits the leader, and cuts it off from
 test('a smaller cluster is only offered if it still has every node that a fault targets', async () => {
   const listOfferedSizes = async (name: string) =>
     listLabChanges(captureOriginalRun(getRunProgress(await openWithCutOffServer(name)))).flatMap(
-      ({ part }) => part.size ?? [],
+      ({ settingsOverride }) => settingsOverride.size ?? [],
     );
   expect(await listOfferedSizes('B')).toEqual([3, 4, 6, 7]);
   expect(await listOfferedSizes('D')).toEqual([4, 6, 7]);

@@ -48,12 +48,19 @@ const protocols = Object.keys(protocolCatalog);
 test.each(protocols)('in %s, an empty change gives the same run, move for move', async (protocol) => {
   for (let seed = 1; seed <= chooseSweepSize(2, 25); seed++) {
     const original = captureOriginalRun(await createRunWithRandomMoves(protocol, seed));
-    const { setUp, past, until } = original;
-    const comparison = compareRuns(original, { id: '', name: '', group: 'switch', part: {}, setUp, added: [] });
+    const { setUp, path, until } = original;
+    const comparison = compareRuns(original, {
+      id: '',
+      name: '',
+      group: 'switch',
+      settingsOverride: {},
+      setUp,
+      added: [],
+    });
     expect(recordTranscript(comparison.setUp, emptyRunPath, until), `seed ${seed}`).toEqual(
-      recordTranscript(setUp, past, until),
+      recordTranscript(setUp, path, until),
     );
-    expect(comparison, `seed ${seed}`).toMatchObject({ parting: null, otherRoles: null, missedMoves: 0 });
+    expect(comparison, `seed ${seed}`).toMatchObject({ divergence: null, otherRoles: null, missedMoves: 0 });
   }
 });
 

@@ -69,7 +69,7 @@ test.each(protocols)(
     const checkedSettings = new Set<string>();
     for (const settings of listSettingsToTry(entry)) {
       for (const comparison of await compareAllChanges(settings)) {
-        const changedSettings = { ...settings, ...comparison.change.part };
+        const changedSettings = { ...settings, ...comparison.change.settingsOverride };
         const caseName = JSON.stringify([settings, comparison.change.id]);
         const warning = getComparisonWarning(comparison);
         if (!isUnsafe(entry, changedSettings)) {
@@ -101,7 +101,7 @@ test.each(protocols)(
   'in %s, fuzzing finds no violation for any option that’s offered without a warning',
   async (protocol, entry) => {
     for (const comparison of await compareAllChanges({ protocol, seed: 1, ...healthyNetwork })) {
-      const { options } = comparison.change.part;
+      const { options } = comparison.change.settingsOverride;
       if (options === undefined || getComparisonWarning(comparison)?.unsafe) continue;
       const example = entry.example(undefined, undefined, options);
       for (let seed = 1; seed <= 10; seed++) expect(fuzzForViolation(example, seed), comparison.change.name).toBeNull();

@@ -8,7 +8,7 @@ import { getOpeningWords } from '#study/assessment/openings.ts';
 import type { CheckBank, ConceptPages, ModuleContent } from '#content/compiled.ts';
 import type { ItemMetadata } from '#content/questions/item.ts';
 import { buildDrillMetadata, parseDrillId } from '#study/assessment/drill-metadata.ts';
-import { buildDrillFromHead } from '#study/drills/build-drill.ts';
+import { buildDrillFromMetadata } from '#study/drills/build-drill.ts';
 import type { CheckRow } from '#study/progress/projections/rows.ts';
 import { findItemMetadata, startAttempt } from '#study/assessment/check-attempt.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
@@ -111,11 +111,11 @@ test.each(['5.1', '5.2', '5.3'])(
   (module) => {
     const bank = getCompiledFile(`check-${module}`) as CheckBank;
     for (let seed = 0; seed < 40; seed++) {
-      const openings = startAttempt(bank, [], seed, 0, buildDrillFromHead)
+      const openings = startAttempt(bank, [], seed, 0, buildDrillFromMetadata)
         .items.flatMap((id) => findItemMetadata(id, bank) ?? [])
         .map((metadata) =>
           getOpeningWords(
-            getFullQuestionText(bank.items.find((item) => item === metadata) ?? buildDrillFromHead(metadata)),
+            getFullQuestionText(bank.items.find((item) => item === metadata) ?? buildDrillFromMetadata(metadata)),
           ),
         );
       expect(openings.filter((opening, index) => opening === openings[index - 1])).toEqual([]);

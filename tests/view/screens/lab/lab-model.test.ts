@@ -78,7 +78,7 @@ test('the learner can turn off message loss, and a link to that moment has it tu
       .history()
       .filter(({ move }) => move.kind === kind).length;
   stepTimes(model, 100);
-  model.act({ moves: [], ends: ['loss', 'duplication'] });
+  model.act({ moves: [], networkFaults: ['loss', 'duplication'] });
   // Let the messages in flight finish first, because it's already decided whether they'll be lost or duplicated.
   stepTimes(model, 60);
   const lostCount = countMoves('drop');

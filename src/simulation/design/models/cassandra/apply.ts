@@ -47,7 +47,7 @@ function applyNodeFailure(cluster: Cluster, state: State, { kind, nodes }: NodeF
   const isDestroyed = kind === 'lostDisk' || kind === 'lostZone';
   const nextState = updateReplicas(state, nodes, {
     status: isDestroyed ? 'destroyed' : 'down',
-    ...((isDestroyed || !cluster.syncsFirst) && { holds: 'old' }),
+    ...((isDestroyed || !cluster.syncsBeforeAck) && { holds: 'old' }),
   });
   if (state.coordinator === null || !nodes.includes(state.coordinator)) return nextState;
   // The coordinator's hints are lost with it, because hints are buffered for ten seconds regardless of

@@ -13,7 +13,7 @@ export function buildCassandraBoard(cluster: Cluster, state: State): BoardState 
     coordinator,
     summary: (node) => {
       const { holds, status } = replicaAt(state, node);
-      const isOnDisk = holds === 'old' || cluster.syncsFirst;
+      const isOnDisk = holds === 'old' || cluster.syncsBeforeAck;
       return {
         facts: [
           ...(cluster.replicas.includes(node) && status !== 'destroyed'

@@ -91,8 +91,8 @@ function describeReplacement(state: State, nodes: readonly number[], source: num
   return `A new node replaces ${replacedName} and streams the ${value} value from ${formatNodeLetters([source])}, and nobody has run a repair yet`;
 }
 
-function describeUnsyncedLog({ syncsFirst }: Cluster, state: State, { kind, nodes }: NodeFailure): string {
-  if (syncsFirst || (kind !== 'crash' && kind !== 'powerLoss')) return '';
+function describeUnsyncedLog({ syncsBeforeAck }: Cluster, state: State, { kind, nodes }: NodeFailure): string {
+  if (syncsBeforeAck || (kind !== 'crash' && kind !== 'powerLoss')) return '';
   return nodes.some((node) => replicaAt(state, node).holds !== 'old') ? ' before it has synced its commit log' : '';
 }
 

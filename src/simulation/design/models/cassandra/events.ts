@@ -54,7 +54,7 @@ function buildMoveEvents(cluster: Cluster, { before, move, after }: Step): reado
     after,
     ({ holds }, node) => holds === 'new' && replicaAt(before, node).holds !== 'new',
   );
-  const storedLabel = `write ${cluster.syncsFirst ? 'on disk' : 'in memory'}`;
+  const storedLabel = `write ${cluster.syncsBeforeAck ? 'on disk' : 'in memory'}`;
   switch (move.kind) {
     case 'send': {
       const acceptors = move.accepting.filter((node) => node !== coordinator);

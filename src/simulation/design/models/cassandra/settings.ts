@@ -23,7 +23,7 @@ export interface Cluster {
   readonly readerCentres: readonly number[];
   readonly repairsOnRead: boolean;
   /** Whether a replica syncs its commit log before it acknowledges a write. */
-  readonly syncsFirst: boolean;
+  readonly syncsBeforeAck: boolean;
   /** Whether `SimpleStrategy` has put all the row's replicas in one zone, even though the cluster spans several. */
   readonly ignoresRacks: boolean;
 }
@@ -50,7 +50,7 @@ export function toCassandraCluster(settings: SettingValues): Cluster {
     serial,
     readerCentres: settings.readers === 'both' ? [0, 1] : [0],
     repairsOnRead: settings.readRepair !== 'NONE',
-    syncsFirst: settings.commitLog === 'batch',
+    syncsBeforeAck: settings.commitLog === 'batch',
     ignoresRacks,
   };
 }

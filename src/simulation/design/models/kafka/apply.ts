@@ -36,7 +36,10 @@ export function applyKafkaMove(config: Config, focus: KafkaSearchFocus, state: S
       return applyElection(config, state, move.at, move.by);
     case 'restart':
       // The controller only checks whether a broker shut down cleanly if eligible leader replicas are enabled.
-      return withBrokers(state, [move.at], { isDown: false, ...(config.tracksEligible && { standing: 'out' }) });
+      return withBrokers(state, [move.at], {
+        isDown: false,
+        ...(config.hasEligibleLeaderReplicas && { standing: 'out' }),
+      });
     case 'crash':
     case 'powerLoss':
     case 'lostDisk':
@@ -69,7 +72,7 @@ function applyRejoin(config: Config, focus: KafkaSearchFocus, state: State, brok
 }
 
 function applyBrokerFailure(config: Config, state: State, brokerId: number, failure: BrokerFailure): State {
-  const keepsLog = failure === 'crash' || (failure === 'powerLoss' && config.flushes);
+  const keepsLog = failure === 'crash' || (failure === 'powerLoss' && config.flushesEveryRecord);
   const copies = keepsLog ? brokerAt(state, brokerId).copies : 0;
   return withBrokers(state, [brokerId], { ...failedBroker, isWiped: failure === 'lostDisk', copies });
 }
@@ -97,7 +100,7 @@ const healNetwork = (state: State): State =>
  */
 export function fenceBroker(config: Config, state: State, brokerId: number): State {
   const remainingInSync = inSyncSet(state).length - 1;
-  const isEligible = remainingInSync < (config.tracksEligible ? config.minInSync : 1);
+  const isEligible = remainingInSync < (config.hasEligibleLeaderReplicas ? config.minInSync : 1);
   const nextState = withBrokers(state, [brokerId], {
     standing: isEligible ? 'eligible' : 'out',
     isDeposed: brokerId === state.leader && brokerAt(state, brokerId).isCut,

@@ -23,7 +23,7 @@ export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, clientN
       // If a crashed broker still has the record, its operating system flushes it to disk.
       summary: {
         isInCharge: !isDown && brokerId === state.leader,
-        row: { name: 'log', cells, isOnDisk: config.flushes || isDown },
+        row: { name: 'log', cells, isOnDisk: config.flushesEveryRecord || isDown },
       },
     };
   });
@@ -53,8 +53,10 @@ export function buildKafkaBoard(config: Config, focus: KafkaSearchFocus, clientN
 export const getClientNodeIndex = ({ zones }: Config, focus: KafkaSearchFocus): number =>
   zones.length + Number(focus === 'outage');
 
-export const formatIsrStatus = ({ tracksEligible }: Config, { standing }: Broker): string =>
-  ({ inSync: 'in sync', eligible: tracksEligible ? 'eligible' : 'last in sync', out: 'out of sync' })[standing];
+export const formatIsrStatus = ({ hasEligibleLeaderReplicas }: Config, { standing }: Broker): string =>
+  ({ inSync: 'in sync', eligible: hasEligibleLeaderReplicas ? 'eligible' : 'last in sync', out: 'out of sync' })[
+    standing
+  ];
 
 const buildClientNode = (name: string, role: string | null): BoardNode => ({
   name,

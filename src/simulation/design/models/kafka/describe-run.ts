@@ -74,12 +74,14 @@ function describeFetch(state: State, followers: readonly number[]): string {
   return `${formatBrokerNames(followers)} ${followers.length === 1 ? 'fetches' : 'fetch'} the record from ${brokerName(state.leader)}`;
 }
 
-function describeElectionReason({ tracksEligible }: Config, election: ElectionKind): string {
+function describeElectionReason({ hasEligibleLeaderReplicas }: Config, election: ElectionKind): string {
   switch (election) {
     case 'inSync':
       return 'because it’s in the in-sync set';
     case 'eligible':
-      return tracksEligible ? 'because it’s an eligible leader replica' : 'because it was the last in-sync replica';
+      return hasEligibleLeaderReplicas
+        ? 'because it’s an eligible leader replica'
+        : 'because it was the last in-sync replica';
     case 'lastLeader':
       return 'because no replica is eligible and it was the last leader';
     case 'unclean':
@@ -92,7 +94,8 @@ function describeRestart(config: Config, state: State, brokerId: number): string
   let sentence = `${brokerName(brokerId)} restarts`;
   if (isWiped) sentence += ' with an empty volume';
   else if (state.producer === 'confirmed' && copies === 0) sentence += ' without the record';
-  if (config.tracksEligible && standing === 'eligible') sentence += ', and its unclean shutdown makes it ineligible';
+  if (config.hasEligibleLeaderReplicas && standing === 'eligible')
+    sentence += ', and its unclean shutdown makes it ineligible';
   return sentence;
 }
 
@@ -106,7 +109,7 @@ function describeFailure(config: Config, state: State, brokerId: number, failure
   const sentence = `${brokerName(brokerId)} ${failurePhrases[failure]}`;
   if (failure === 'lostDisk' || brokerAt(state, brokerId).copies === 0) return sentence;
   if (failure === 'crash') return `${sentence}, but its machine keeps the record`;
-  if (config.flushes) return `${sentence} with the record on its disk`;
+  if (config.flushesEveryRecord) return `${sentence} with the record on its disk`;
   return `${sentence} while the record is only in its page cache`;
 }
 

@@ -93,9 +93,9 @@ function buildMoveEvents(config: Config, client: number, step: Step): readonly S
   }
 }
 
-function buildStoredRecordEvent({ flushes }: Config, brokers: readonly number[], copies: number): StepEvent {
+function buildStoredRecordEvent({ flushesEveryRecord }: Config, brokers: readonly number[], copies: number): StepEvent {
   if (copies > 1) return mark('harm', brokers, `${copies} copies`);
-  return mark('fact', brokers, `record ${flushes ? 'on disk' : 'in memory'}`);
+  return mark('fact', brokers, `record ${flushesEveryRecord ? 'on disk' : 'in memory'}`);
 }
 
 function buildAppendEvent(config: Config, { before, after }: Step): StepEvent {

@@ -131,9 +131,9 @@ function listLeaderMoves(config: Config, focus: KafkaSearchFocus, state: State):
   if (leader.isDown) return [];
   const inSync = inSyncSet(state);
   const leaderView: LeaderView = {
-    at: state.leader,
+    brokerId: state.leader,
     inSync,
-    behind: inSync.filter((brokerId) => brokerAt(state, brokerId).copies !== leader.copies),
+    laggingFollowers: inSync.filter((brokerId) => brokerAt(state, brokerId).copies !== leader.copies),
     connected: findBrokers(state, ({ isDown, isCut }) => !isDown && isCut === leader.isCut),
   };
   return [
@@ -145,11 +145,10 @@ function listLeaderMoves(config: Config, focus: KafkaSearchFocus, state: State):
 
 /** The running leader's view of the other brokers. */
 interface LeaderView {
-  /** The leader's broker index. */
-  readonly at: number;
+  readonly brokerId: number;
   readonly inSync: readonly number[];
   /** The members of the ISR whose log differs from the leader's. */
-  readonly behind: readonly number[];
+  readonly laggingFollowers: readonly number[];
   /** The brokers that the leader can reach, including itself. */
   readonly connected: readonly number[];
 }
@@ -161,11 +160,11 @@ function listProducerMoves(config: Config, focus: KafkaSearchFocus, state: State
   if (config.acks === 'all' && leader.inSync.length < config.minInSync) return [];
   const moves: Move[] = [];
   const wantsToSend = state.producer === 'idle' || state.producer === 'unsure';
-  if (wantsToSend && brokerAt(state, leader.at).copies < MAX_RECORD_COPIES) {
+  if (wantsToSend && brokerAt(state, leader.brokerId).copies < MAX_RECORD_COPIES) {
     moves.push({ kind: 'send' });
     if (config.acks === '0' && focus === 'loss') moves.push({ kind: 'lostRecord' });
   }
-  if (state.producer === 'waiting' && (config.acks === '1' || leader.behind.length === 0)) {
+  if (state.producer === 'waiting' && (config.acks === '1' || leader.laggingFollowers.length === 0)) {
     moves.push({ kind: 'confirm' });
     if (focus === 'duplicate') moves.push({ kind: 'lostReply' });
   }
@@ -174,10 +173,10 @@ function listProducerMoves(config: Config, focus: KafkaSearchFocus, state: State
 
 function listFollowerMoves(config: Config, focus: KafkaSearchFocus, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
-  const fetchingFollowers = leader.behind.filter((brokerId) => leader.connected.includes(brokerId));
+  const fetchingFollowers = leader.laggingFollowers.filter((brokerId) => leader.connected.includes(brokerId));
   if (fetchingFollowers.length > 0) moves.push({ kind: 'fetch', brokers: fetchingFollowers });
   // The ISR only changes through the controller.
-  if (brokerAt(state, leader.at).isCut || !canElect(config, focus, state)) return moves;
+  if (brokerAt(state, leader.brokerId).isCut || !canElect(config, focus, state)) return moves;
   for (const brokerId of leader.connected) {
     if (!leader.inSync.includes(brokerId)) moves.push({ kind: 'rejoin', at: brokerId });
   }
@@ -187,13 +186,15 @@ function listFollowerMoves(config: Config, focus: KafkaSearchFocus, state: State
 /** Lists the consumer fetches that would miss the acknowledged record. */
 function listStaleReads(config: Config, state: State, leader: LeaderView): readonly Move[] {
   const moves: Move[] = [];
-  if (!isVisibleToConsumers(config, state)) moves.push({ kind: 'read', at: leader.at });
+  if (!isVisibleToConsumers(config, state)) moves.push({ kind: 'read', at: leader.brokerId });
   for (const brokerId of findBrokers(state, ({ isDeposed, copies }) => isDeposed && copies === 0)) {
     moves.push({ kind: 'read', at: brokerId });
   }
   // A follower only learns the high watermark from a later fetch.
-  const follower = leader.inSync.find((brokerId) => brokerId !== leader.at && leader.connected.includes(brokerId));
-  if (config.readsFollowers && follower !== undefined) moves.push({ kind: 'read', at: follower });
+  const follower = leader.inSync.find(
+    (brokerId) => brokerId !== leader.brokerId && leader.connected.includes(brokerId),
+  );
+  if (config.readsFromFollowers && follower !== undefined) moves.push({ kind: 'read', at: follower });
   return moves;
 }
 

@@ -20,11 +20,11 @@ export interface Config {
   /** Whether an out-of-sync replica can be elected (`unclean.leader.election.enable`). */
   readonly allowsUnclean: boolean;
   /** Whether eligible leader replicas (ELR) are enabled. */
-  readonly tracksEligible: boolean;
+  readonly hasEligibleLeaderReplicas: boolean;
   /** Whether a broker flushes every record to disk (`flush.messages=1`). */
-  readonly flushes: boolean;
+  readonly flushesEveryRecord: boolean;
   /** Whether consumers fetch from the nearest replica, which may be a follower. */
-  readonly readsFollowers: boolean;
+  readonly readsFromFollowers: boolean;
 }
 
 export function toKafkaConfig(settings: SettingValues): Config {
@@ -37,9 +37,9 @@ export function toKafkaConfig(settings: SettingValues): Config {
     minInSync: Math.min(Number(settings.minInSync), zones.length),
     isIdempotent: settings.idempotence === 'true',
     allowsUnclean: settings.unclean === 'true',
-    tracksEligible: settings.elr === '1',
-    flushes: settings.flush === '1',
-    readsFollowers: settings.reads === 'nearest',
+    hasEligibleLeaderReplicas: settings.elr === '1',
+    flushesEveryRecord: settings.flush === '1',
+    readsFromFollowers: settings.reads === 'nearest',
   };
 }
 

@@ -31,7 +31,7 @@ export interface StateBasedCrdt<State, Update> {
    */
   readonly messageText?: (state: State) => string;
   /** Replaces the label "empty set" with something that the value hides, such as "milk gone". At most 12 characters. */
-  readonly remark?: (state: State) => string | undefined;
+  readonly emptySetLabel?: (state: State) => string | undefined;
   /** Returns the state's internal components, such as per-replica counts or tagged elements, as a row of cells. */
   readonly parts: (state: State) => Omit<CellRow, 'isOnDisk'>;
 }
@@ -88,7 +88,7 @@ export function crdtProtocol<State, Update>(crdt: StateBasedCrdt<State, Update>)
           return { brief: formatCount(value.split(' ').length, 'word'), noun: `text “${value}” ${updatesSuffix}` };
         }
         if (value.length === 0) {
-          return { brief: crdt.remark?.(state) ?? 'empty set', noun: `empty set ${updatesSuffix}` };
+          return { brief: crdt.emptySetLabel?.(state) ?? 'empty set', noun: `empty set ${updatesSuffix}` };
         }
         return {
           brief: text.length > 12 ? formatCount(value.length, 'element') : text,

@@ -49,8 +49,11 @@ export function computeNodeAppearances(moment: LabMoment, stageSize: StageSize):
       : unreachableNames.length > 0 && `cut off from ${unreachableNames.join(', ')}`;
     // The newest leader's followers share its colour, so only the other nodes need their term spelled out.
     const showsTerm =
-      leadership && (leadership.news !== null || leadership.followers || leadership.term !== newestLeaderTerm);
-    const termText = showsTerm ? [`term ${leadership.term}`, leadership.news].filter(Boolean).join(', ') : null;
+      leadership &&
+      (leadership.electionProgress !== null || leadership.followers || leadership.term !== newestLeaderTerm);
+    const termText = showsTerm
+      ? [`term ${leadership.term}`, leadership.electionProgress].filter(Boolean).join(', ')
+      : null;
     const isInCharge = getNodeSummary(config, world, node).isInCharge === true;
     // In a crowded ring, a lone client's icon is enough to identify it.
     const needsName = label === null && (order.length < 8 || clients.length > 1);
